@@ -43,7 +43,7 @@ internal sealed class Episode : ILiving<EpisodeState>, INumbered, IShared
     /// <summary>补录: it was announced outside the house, so it binds from its own beginning and not only from its approval here.</summary>
     public bool Recorded { get; init; }
 
-    [Asks("会商意见", Most = 1000)]
+    [FormField("会商意见", MaxLength = 1000)]
     public required string Reason { get; init; }
 
     /// <summary>Set only where it was proposed on a forecast of the model of an earlier release.</summary>

@@ -3,7 +3,7 @@ namespace Qingjian.Ambient.Episodes;
 /// <summary>延长: the present level and its orders hold longer.</summary>
 internal sealed class ExtendEpisode(Staging staging) : ActOn<Episode, ExtendEpisode.Request>
 {
-    internal sealed record Request(long Version, [Asks("预计解除时间")] DateTimeOffset UntilAt, [Asks("理由", Most = 1000)] string Reason) : IRequest, IHasReason;
+    internal sealed record Request(long Version, [FormField("预计解除时间")] DateTimeOffset UntilAt, [FormField("理由", MaxLength = 1000)] string Reason) : IRequest, IHasReason;
 
     public override async Task<Refusal?> Do(Episode entity, Request request, Work work)
     {

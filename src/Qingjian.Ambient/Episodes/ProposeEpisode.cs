@@ -8,12 +8,12 @@ internal static class ProposeEpisode
     private const int RecordedDaysBack = 366;
 
     internal sealed record Request(
-        [Asks("启动时间")] DateTimeOffset FromAt,
-        [Asks("预计解除时间", Hint = "到时自动解除，此前可以延长")] DateTimeOffset UntilAt,
-        [Asks<Episode>(Example = "例如：与气象台会商，静稳天气持续，扩散条件差")] string Reason,
-        [Asks("预警级别", Optional = true, Hint = "不选就按预报达到的级别")] ControlLevel? Level = null,
-        [Asks("地区", Optional = true, Hint = "不选就是整个辖区")] string? Division = null,
-        [Asks("补录", Optional = true, Hint = "预警已经另行发布并通知了企业；停限产自启动时间起核查")] bool Recorded = false
+        [FormField("启动时间")] DateTimeOffset FromAt,
+        [FormField("预计解除时间", Hint = "到时自动解除，此前可以延长")] DateTimeOffset UntilAt,
+        [FormField<Episode>(Example = "例如：与气象台会商，静稳天气持续，扩散条件差")] string Reason,
+        [FormField("预警级别", Optional = true, Hint = "不选就按预报达到的级别")] ControlLevel? Level = null,
+        [FormField("地区", Optional = true, Hint = "不选就是整个辖区")] string? Division = null,
+        [FormField("补录", Optional = true, Hint = "预警已经另行发布并通知了企业；停限产自启动时间起核查")] bool Recorded = false
     );
 
     internal sealed record Proposed(string Id);
@@ -29,7 +29,7 @@ internal static class ProposeEpisode
         CancellationToken ct
     )
     {
-        if ((AskedFields.Fault(request) ?? Untimely(request, db.Now)) is { } fault)
+        if ((FormFields.Validate(request) ?? Untimely(request, db.Now)) is { } fault)
             return fault.ToProblem();
         if (
             divisions.Find(request.Division ?? db.Caller.DivisionCode) is not { Code.Length: 6 } area

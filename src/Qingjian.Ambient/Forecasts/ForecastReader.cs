@@ -25,10 +25,10 @@ internal sealed partial class ForecastReader(AmbientDb db, AmbientLaw law, IDivi
     /// <param name="Primary">E.g. PM2.5、PM10.</param>
     internal sealed record Line(
         DateOnly Day,
-        [property: Asks("AQI范围", Most = LongestCell, Optional = true)] string? Range = null,
-        [property: Asks("级别", Most = LongestCell, Optional = true)] string? Grade = null,
-        [property: Asks("首要污染物", Most = LongestCell, Optional = true)] string? Primary = null,
-        [property: Asks("预报说明", Most = 500, Optional = true)] string? Words = null
+        [property: FormField("AQI范围", MaxLength = LongestCell, Optional = true)] string? Range = null,
+        [property: FormField("级别", MaxLength = LongestCell, Optional = true)] string? Grade = null,
+        [property: FormField("首要污染物", MaxLength = LongestCell, Optional = true)] string? Primary = null,
+        [property: FormField("预报说明", MaxLength = 500, Optional = true)] string? Words = null
     );
 
     /// <summary>Null where there is a fault.</summary>
@@ -37,7 +37,7 @@ internal sealed partial class ForecastReader(AmbientDb db, AmbientLaw law, IDivi
         var area = divisions.Find(division);
         if (area is not { Code.Length: 6 } || !DivisionScope.Prefix(area.Code).StartsWith(db.Caller.Division, StringComparison.Ordinal))
             faults.Add("division", "请填写本辖区或者其中的市、区县。");
-        issuer = AskedFields.ReadText<OfficialForecast>(nameof(OfficialForecast.Issuer), issuer, faults);
+        issuer = FormFields.ReadText<OfficialForecast>(nameof(OfficialForecast.Issuer), issuer, faults);
         // The clock of a browser may be a little ahead.
         if (issuedAt > db.Now.AddMinutes(5) || issuedAt.Year < EarliestYear)
             faults.Add("issuedAt", "发布时间应是已经过去的时间，请核对年份和钟点。");
@@ -63,7 +63,7 @@ internal sealed partial class ForecastReader(AmbientDb db, AmbientLaw law, IDivi
     public ForecastWording? Wording(Line line, List<Refusal> faults)
     {
         var index = law.Air(line.Day).Body;
-        line = AskedFields.ReadRequest(line, faults);
+        line = FormFields.ReadRequest(line, faults);
         var (range, levels) = (Range(Key(line.Range), index, faults), Levels(Key(line.Grade), index, faults));
         var (primary, words) = (Primary(Key(line.Primary), line.Day, faults), UserInput.Line(UserInput.Filled(line.Words)));
         if (range is var (low, high))

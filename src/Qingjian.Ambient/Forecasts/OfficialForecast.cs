@@ -26,7 +26,7 @@ internal sealed class OfficialForecast : ILiving<OfficialForecastState>, IShared
     public required string AreaName { get; init; }
     public DateOnly Day { get; init; }
 
-    [Asks("发布单位", Most = 60)]
+    [FormField("发布单位", MaxLength = 60)]
     public required string Issuer { get; init; }
 
     /// <summary>As typed. It orders the forecasts of one day, and never decides whether one came in time.</summary>

@@ -5,11 +5,11 @@ internal sealed class ReviseOfficialForecast(ForecastReader reader) : ActOn<Offi
 {
     internal sealed record Request(
         long Version,
-        [Asks("理由", Hint = "地区、日期、发布单位或者发布时间填错的，请撤回后重新录入")] string Reason,
-        [Asks<ForecastReader.Line>(Optional = true, Example = "例如：80-110")] string? Range = null,
-        [Asks<ForecastReader.Line>(Optional = true, Hint = "不填就按AQI范围定级", Example = "例如：良-轻度")] string? Grade = null,
-        [Asks<ForecastReader.Line>(Optional = true)] string? Primary = null,
-        [Asks<ForecastReader.Line>(Optional = true, Hint = "向社会公开")] string? Words = null
+        [FormField("理由", Hint = "地区、日期、发布单位或者发布时间填错的，请撤回后重新录入")] string Reason,
+        [FormField<ForecastReader.Line>(Optional = true, Example = "例如：80-110")] string? Range = null,
+        [FormField<ForecastReader.Line>(Optional = true, Hint = "不填就按AQI范围定级", Example = "例如：良-轻度")] string? Grade = null,
+        [FormField<ForecastReader.Line>(Optional = true)] string? Primary = null,
+        [FormField<ForecastReader.Line>(Optional = true, Hint = "向社会公开")] string? Words = null
     ) : IRequest, IHasReason;
 
     public override Task<Refusal?> Do(OfficialForecast entity, Request request, Work work)

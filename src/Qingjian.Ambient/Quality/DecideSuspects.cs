@@ -11,7 +11,7 @@ internal static class DecideSuspects
     /// <param name="SeenAt">When the person read the matter; values that came later go on waiting.</param>
     internal sealed record Request(
         bool Valid,
-        [Asks("理由", Most = 500)] string Reason,
+        [FormField("理由", MaxLength = 500)] string Reason,
         DateOnly? From = null,
         DateOnly? To = null,
         IReadOnlyList<string>? Codes = null,
@@ -21,7 +21,7 @@ internal static class DecideSuspects
     /// <param name="Id">Of the decision.</param>
     internal sealed record Decided(string Id, int Hours);
 
-    internal sealed record Undoing(string DecisionId, [Asks("理由", Most = 500)] string Reason);
+    internal sealed record Undoing(string DecisionId, [FormField("理由", MaxLength = 500)] string Reason);
 
     public static async Task<Results<Ok<Decided>, ProblemHttpResult>> Handle(
         string id,
@@ -35,7 +35,7 @@ internal static class DecideSuspects
         var seenAt = request.SeenAt ?? db.Now;
         if (await matters.Find(id, ct) is not { Site: var site } matter)
             return Problems.NotFound();
-        if ((site.NotKeptBy(db.Caller) ?? AskedFields.Fault(request)) is { } fault)
+        if ((site.NotKeptBy(db.Caller) ?? FormFields.Validate(request)) is { } fault)
             return fault.ToProblem();
         var meant = (
             from day in matter.Days
@@ -89,7 +89,7 @@ internal static class DecideSuspects
     {
         if (await matters.Find(id, ct) is not { Site: var site } matter)
             return Problems.NotFound();
-        if ((site.NotKeptBy(db.Caller) ?? AskedFields.Fault(request)) is { } fault)
+        if ((site.NotKeptBy(db.Caller) ?? FormFields.Validate(request)) is { } fault)
             return fault.ToProblem();
         if (matter.Decisions.FirstOrDefault(each => each.Id == request.DecisionId) is not { Undone: null } decision)
             return Refusal.Of("suspect-undone", "没有这次核实，或者它已经撤销，请刷新页面。").ToProblem();

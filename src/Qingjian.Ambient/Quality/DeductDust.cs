@@ -11,9 +11,9 @@ internal static class DeductDust
 
     /// <param name="Division">The area that it affected; the caller's own unless given.</param>
     internal sealed record Request(
-        [Asks("开始日期", Past = true)] DateOnly FirstDay,
-        [Asks("结束日期", Past = true)] DateOnly LastDay,
-        [Asks("认定依据", Hint = "总站或者省级监测机构的认定文件，随通报公开。")] string Basis,
+        [FormField("开始日期", NotFuture = true)] DateOnly FirstDay,
+        [FormField("结束日期", NotFuture = true)] DateOnly LastDay,
+        [FormField("认定依据", Hint = "总站或者省级监测机构的认定文件，随通报公开。")] string Basis,
         string? Division = null
     );
 
@@ -27,7 +27,7 @@ internal static class DeductDust
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request, db.Today) is { } fault)
+        if (FormFields.Validate(request, db.Today) is { } fault)
             return fault.ToProblem();
         if (!DaySpan.Of(request.FirstDay, request.LastDay, 1, MostDays).Try(out var days, out var why))
             return Refusal.OfField("dust-days", "lastDay", why.Message).ToProblem();

@@ -3,7 +3,7 @@ namespace Qingjian.Ambient.Ranking;
 /// <summary>填写工作要求. The figures cannot be edited.</summary>
 internal sealed class EditBulletin : ActOn<QualityBulletin, EditBulletin.Request>
 {
-    internal sealed record Request(long Version, [Asks("工作要求", Most = 2000, Optional = true, Hint = "印在通报末尾，并向社会公开")] string Remarks = "")
+    internal sealed record Request(long Version, [FormField("工作要求", MaxLength = 2000, Optional = true, Hint = "印在通报末尾，并向社会公开")] string Remarks = "")
         : IRequest;
 
     public override Task<Refusal?> Do(QualityBulletin entity, Request request, Work work)

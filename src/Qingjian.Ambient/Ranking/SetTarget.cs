@@ -13,8 +13,8 @@ internal static class SetTarget
         string Area,
         int Year,
         long Version,
-        [Asks("PM2.5年均浓度不高于（μg/m³）", Optional = true)] decimal? FineParticles = null,
-        [Asks("优良天数不少于（天）", Optional = true)] int? GoodDays = null
+        [FormField("PM2.5年均浓度不高于（μg/m³）", Optional = true)] decimal? FineParticles = null,
+        [FormField("优良天数不少于（天）", Optional = true)] int? GoodDays = null
     );
 
     /// <param name="Level">1 for Ⅰ类.</param>

@@ -5,7 +5,7 @@ internal sealed class ExplainDifference(ComparePlaces compare) : ActOn<DataRelea
 {
     /// <param name="Key">Of the place and factor.</param>
     /// <param name="Holds">Id of the site whose figure holds.</param>
-    internal sealed record Request(long Version, string Key, string Holds, [Asks("差异原因", Most = 500)] string Reason) : IRequest, IHasReason;
+    internal sealed record Request(long Version, string Key, string Holds, [FormField("差异原因", MaxLength = 500)] string Reason) : IRequest, IHasReason;
 
     public override async Task<Refusal?> Do(DataRelease entity, Request request, Work work)
     {

@@ -3,7 +3,7 @@ namespace Qingjian.Ambient.Sites;
 /// <summary>停用, 恢复使用. A closed site keeps its values and takes no more.</summary>
 internal static class CloseSite
 {
-    internal sealed record Request(long Version, bool Closed, [Asks("理由", Most = 500)] string Reason);
+    internal sealed record Request(long Version, bool Closed, [FormField("理由", MaxLength = 500)] string Reason);
 
     public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
         string id,
@@ -18,7 +18,7 @@ internal static class CloseSite
             return Problems.NotFound();
         if (site.NotKeptBy(db.Caller) is { } above)
             return above.ToProblem();
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (site.Closed == request.Closed)
             return Refusal.Of("site-so-already", $"点位{(site.Closed ? "已经停用" : "正在使用")}，请刷新页面。").ToProblem();

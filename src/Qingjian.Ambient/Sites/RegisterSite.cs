@@ -6,17 +6,17 @@ namespace Qingjian.Ambient.Sites;
 internal static class RegisterSite
 {
     internal sealed record Request(
-        [Asks("点位编码", Most = 30)] string Code,
-        [Asks("名称", Most = 60)] string Name,
-        [Asks("要素")] SiteKind Kind,
-        [Asks("事权")] SiteLevel Level,
-        [Asks("所在区县")] string Division,
-        [Asks("经度")] double Longitude,
-        [Asks("纬度")] double Latitude,
-        [Asks("监测部门", Most = 30)] string Department = Site.OwnDepartment,
-        [Asks("湖库", Optional = true)] bool Lake = false,
-        [Asks("责任单位", Picks = Picker.Unit, Most = 60, Optional = true)] string Keeper = "",
-        [Asks("监测方法", Optional = true)] string Method = "",
+        [FormField("点位编码", MaxLength = 30)] string Code,
+        [FormField("名称", MaxLength = 60)] string Name,
+        [FormField("要素")] SiteKind Kind,
+        [FormField("事权")] SiteLevel Level,
+        [FormField("所在区县")] string Division,
+        [FormField("经度")] double Longitude,
+        [FormField("纬度")] double Latitude,
+        [FormField("监测部门", MaxLength = 30)] string Department = Site.OwnDepartment,
+        [FormField("湖库", Optional = true)] bool Lake = false,
+        [FormField("责任单位", Picker = Picker.Unit, MaxLength = 60, Optional = true)] string Keeper = "",
+        [FormField("监测方法", Optional = true)] string Method = "",
         SiteZone? Zone = null,
         SitePurpose? Purpose = null,
         DateOnly? PurposeFrom = null
@@ -27,7 +27,7 @@ internal static class RegisterSite
         /// <summary>What is wrong with it, whether the site is new or changed.</summary>
         public Refusal? Fault(IDivisions divisions, string area)
         {
-            if (AskedFields.Fault(this) is { } fault)
+            if (FormFields.Validate(this) is { } fault)
                 return fault;
             if (!Enum.IsDefined(Kind) || !Enum.IsDefined(Level))
                 return Refusal.OfField("site-kind", "kind", "请从列表中选择要素和事权。");

@@ -13,7 +13,7 @@ internal static class ReviewValues
         DateTimeOffset From,
         DateTimeOffset To,
         bool Valid,
-        [Asks("理由", Most = 500)] string Reason,
+        [FormField("理由", MaxLength = 500)] string Reason,
         IReadOnlyList<string>? Codes = null
     );
 
@@ -32,7 +32,7 @@ internal static class ReviewValues
             return Problems.NotFound();
         if (site.NotKeptBy(db.Caller) is { } above)
             return above.ToProblem();
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (request.From > request.To || (request.To - request.From).TotalDays > DaySpan.OfHours)
             return Refusal.OfField("site-review-times", "from", $"开始时间应不晚于结束时间，一次最多{DaySpan.OfHours}天，请改正。").ToProblem();

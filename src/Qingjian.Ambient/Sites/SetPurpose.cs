@@ -9,17 +9,17 @@ internal static class SetPurpose
 
     internal sealed record Request(
         IReadOnlyList<string> SiteIds,
-        [Asks("评价用途", Hint = "前两种计入排名和考核，其余的只看本站数据。")] SitePurpose Purpose,
-        [Asks("依据", Example = "例如：省厅点位批复的文号")] string Basis,
-        [Asks("起始日期", Optional = true, Hint = "不填为从一开始就如此，以往的排名随之重算。")] DateOnly? From = null
+        [FormField("评价用途", Hint = "前两种计入排名和考核，其余的只看本站数据。")] SitePurpose Purpose,
+        [FormField("依据", Example = "例如：省厅点位批复的文号")] string Basis,
+        [FormField("起始日期", Optional = true, Hint = "不填为从一开始就如此，以往的排名随之重算。")] DateOnly? From = null
     );
 
     /// <param name="Entry">Its place among the site's entries, from 0.</param>
-    internal sealed record Withdrawal(long Version, int Entry, [Asks("理由", Most = 500)] string Reason);
+    internal sealed record Withdrawal(long Version, int Entry, [FormField("理由", MaxLength = 500)] string Reason);
 
     public static async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, AmbientDb db, LiveSignals live, CancellationToken ct)
     {
-        if (AskedFields.Fault(request, db.Today) is { } fault)
+        if (FormFields.Validate(request, db.Today) is { } fault)
             return fault.ToProblem();
         var ids = request.SiteIds.Distinct().ToList();
         if (ids.Count is 0 or > Most)
@@ -55,7 +55,7 @@ internal static class SetPurpose
             return Problems.NotFound();
         if (site.Purposes.ElementAtOrDefault(request.Entry) is not { Withdrawn: null } entry)
             return Refusal.Of("site-purpose-gone", "没有这条设定，或者它已经撤回，请刷新页面。").ToProblem();
-        if ((Bar(site, entry, db, await Divisions(db, ct)) ?? AskedFields.Fault(request)) is { } why)
+        if ((Bar(site, entry, db, await Divisions(db, ct)) ?? FormFields.Validate(request)) is { } why)
             return why.ToProblem();
         db.Expect(site, request.Version);
         var reason = UserInput.Text(request.Reason);

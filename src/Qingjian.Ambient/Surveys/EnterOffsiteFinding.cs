@@ -6,12 +6,12 @@ internal static class EnterOffsiteFinding
     public const int MostText = 2000;
 
     internal sealed record Request(
-        [Asks<OffsiteFinding>] string EnterpriseId,
-        [Asks("手段")] OffsiteKind Kind,
-        [Asks<OffsiteFinding>] OffsiteElement Element,
-        [Asks<OffsiteFinding>] DateTimeOffset FoundAt,
-        [Asks<OffsiteFinding>("情况", Example = "例如：上月取水量是排水量的三倍，去向不明")] string Text,
-        [Asks("图片和附件", Optional = true)] IReadOnlyList<string>? FileIds = null
+        [FormField<OffsiteFinding>] string EnterpriseId,
+        [FormField("手段")] OffsiteKind Kind,
+        [FormField<OffsiteFinding>] OffsiteElement Element,
+        [FormField<OffsiteFinding>] DateTimeOffset FoundAt,
+        [FormField<OffsiteFinding>("情况", Example = "例如：上月取水量是排水量的三倍，去向不明")] string Text,
+        [FormField("图片和附件", Optional = true)] IReadOnlyList<string>? FileIds = null
     );
 
     internal sealed record Entered(string Id);
@@ -25,7 +25,7 @@ internal static class EnterOffsiteFinding
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (await sources.Enterprise(request.EnterpriseId, ct) is not { } source)
             return Refusal.OfField("offsite-source", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内，请重新选择。").ToProblem();

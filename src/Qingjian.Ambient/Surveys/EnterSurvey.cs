@@ -9,12 +9,12 @@ internal static class EnterSurvey
     /// <param name="Columns">Columns of the file that are to be taken otherwise than proposed.</param>
     [StableSchema("SurveyRequest")]
     internal sealed record Request(
-        [Asks<Survey>(Example = "例如：工业园夜间走航")] string Name,
-        [Asks<Survey>] SurveyCraft Craft,
-        [Asks("坐标系", Hint = "仪器自带的定位一般是 WGS-84；从高德、百度地图导出的不是")] Datum Datum,
-        [Asks("数据文件", Optional = true, Hint = "csv 或 xlsx：有时间、经度、纬度，每个因子一列，如“TVOC(ppb)”")] IReadOnlyList<string>? FileIds = null,
-        [Asks<Survey>(Optional = true)] string? Device = null,
-        [Asks("风向（度）", Optional = true, Hint = "风的来向，北为0、东为90。文件里有风向，或者附近有空气站时可以不填", To = 360, Code = "survey-wind")]
+        [FormField<Survey>(Example = "例如：工业园夜间走航")] string Name,
+        [FormField<Survey>] SurveyCraft Craft,
+        [FormField("坐标系", Hint = "仪器自带的定位一般是 WGS-84；从高德、百度地图导出的不是")] Datum Datum,
+        [FormField("数据文件", Optional = true, Hint = "csv 或 xlsx：有时间、经度、纬度，每个因子一列，如“TVOC(ppb)”")] IReadOnlyList<string>? FileIds = null,
+        [FormField<Survey>(Optional = true)] string? Device = null,
+        [FormField("风向（度）", Optional = true, Hint = "风的来向，北为0、东为90。文件里有风向，或者附近有空气站时可以不填", Max = 360, Code = "survey-wind")]
             double? WindFrom = null,
         IReadOnlyList<TrackFactor>? Factors = null,
         IReadOnlyList<TrackRow>? Rows = null,
@@ -34,7 +34,7 @@ internal static class EnterSurvey
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         var file = request.FileIds is [{ } id] && await files.Find([id], ct) is [var found] ? found : null;
         if (!Came(request, file, files).Try(out var came, out var why) || !came.Cleaned(request.Datum, db.Now).Try(out var rows, out why))

@@ -60,18 +60,18 @@ internal sealed class OffsiteFinding : ILiving<OffsiteState>
     public required string Id { get; init; }
     public OffsiteKind Kind { get; init; }
 
-    [Asks("企业")]
+    [FormField("企业")]
     public required string EnterpriseId { get; init; }
     public required string EnterpriseName { get; init; }
     public required string Division { get; init; }
 
-    [Asks("环境要素")]
+    [FormField("环境要素")]
     public OffsiteElement Element { get; init; }
 
-    [Asks("发现时间")]
+    [FormField("发现时间")]
     public DateTimeOffset FoundAt { get; init; }
 
-    [Asks("发现的情况", Most = 2000)]
+    [FormField("发现的情况", MaxLength = 2000)]
     public required string Text { get; init; }
     public IReadOnlyList<string> FileIds { get; set; } = [];
 

@@ -27,14 +27,14 @@ internal sealed class Survey : ILiving<SurveyState>
 {
     public required string Id { get; init; }
 
-    [Asks("名称", Most = 60)]
+    [FormField("名称", MaxLength = 60)]
     public required string Name { get; init; }
     public required string Division { get; init; }
 
-    [Asks("方式")]
+    [FormField("方式")]
     public SurveyCraft Craft { get; init; }
 
-    [Asks("设备", Most = 60, Optional = true)]
+    [FormField("设备", MaxLength = 60, Optional = true)]
     public string? Device { get; init; }
     public required string ByName { get; init; }
     public DateTimeOffset FromAt { get; init; }

@@ -5,7 +5,7 @@ internal sealed class ConcludeTrace : ActOn<SourceTrace, ConcludeTrace.Request>
 {
     internal sealed record Request(
         long Version,
-        [Asks<SourceTrace>(Hint = "站点所在区县的人员都能看到", Example = "例如：脱硝设施故障所致，已责令改正")] string Conclusion
+        [FormField<SourceTrace>(Hint = "站点所在区县的人员都能看到", Example = "例如：脱硝设施故障所致，已责令改正")] string Conclusion
     ) : IRequest;
 
     public override Task<Refusal?> Do(SourceTrace entity, Request request, Work work)

@@ -56,7 +56,7 @@ internal sealed class SourceTrace : ILiving<TraceState>, INumbered
     public IReadOnlyList<string> Visited { get; set; } = [];
     public DateTimeOffset? AnsweredAt { get; set; }
 
-    [Asks("结论", Most = 2000)]
+    [FormField("结论", MaxLength = 2000)]
     public string? Conclusion { get; set; }
     public TraceState State { get; set; }
     public long Version { get; set; }

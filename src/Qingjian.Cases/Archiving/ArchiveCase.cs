@@ -14,8 +14,8 @@ internal sealed class ArchiveCase(CaseOffice office, MattersDb db, SideTracks tr
 
     internal sealed record Request(
         long Version,
-        [Asks<CaseVolume>(Optional = true, Hint = "不填则按全宗号自动编号，自编的不宜超过 36 个字符。归档以后不能再增加、修改案卷材料")] string? Number = null,
-        [Asks<CaseVolume>(Optional = true, Hint = "按本单位的档案保管期限表；不选则取建议的期限")] ArchiveTerm? Term = null
+        [FormField<CaseVolume>(Optional = true, Hint = "不填则按全宗号自动编号，自编的不宜超过 36 个字符。归档以后不能再增加、修改案卷材料")] string? Number = null,
+        [FormField<CaseVolume>(Optional = true, Hint = "按本单位的档案保管期限表；不选则取建议的期限")] ArchiveTerm? Term = null
     ) : IRequest;
 
     /// <summary>What the case still waits for; null when nothing.</summary>

@@ -23,7 +23,7 @@ internal sealed class ArchiveTransfer : ILiving<ArchiveTransferState>
     public required string Division { get; init; }
     public required string Number { get; init; }
 
-    [Asks("接收单位", Most = 100)]
+    [FormField("接收单位", MaxLength = 100)]
     public required string Archive { get; set; }
 
     /// <summary>How many stand on its list.</summary>
@@ -35,13 +35,13 @@ internal sealed class ArchiveTransfer : ILiving<ArchiveTransferState>
     /// <summary>Beijing day of its newest package.</summary>
     public DateOnly PackedOn { get; init; }
 
-    [Asks("接收人", Most = 50)]
+    [FormField("接收人", MaxLength = 50)]
     public string? Receiver { get; set; }
 
-    [Asks("接收日期", Past = true)]
+    [FormField("接收日期", NotFuture = true)]
     public DateOnly? ReceivedOn { get; set; }
 
-    [Asks("回执编号", Most = 60)]
+    [FormField("回执编号", MaxLength = 60)]
     public string? ReceiptNumber { get; set; }
 
     /// <summary>The receipt.</summary>

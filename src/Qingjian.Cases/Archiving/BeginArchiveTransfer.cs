@@ -5,13 +5,13 @@ internal static class BeginArchiveTransfer
 {
     private const int Most = 1000;
 
-    internal sealed record Request(IReadOnlyList<string> VolumeIds, [Asks<ArchiveTransfer>(Hint = "档案室或者档案馆的全称")] string Archive);
+    internal sealed record Request(IReadOnlyList<string> VolumeIds, [FormField<ArchiveTransfer>(Hint = "档案室或者档案馆的全称")] string Archive);
 
     internal sealed record Begun(string Id);
 
     public static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(Request request, MattersDb db, Desk<ArchiveTransfer> desk, CancellationToken ct)
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         var ids = request.VolumeIds.Distinct().ToList();
         if (ids.Count is 0 or > Most)

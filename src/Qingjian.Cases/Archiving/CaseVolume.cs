@@ -52,19 +52,19 @@ internal sealed class CaseVolume : ILiving<VolumeState>
     public DateTimeOffset ActedAt { get; set; }
 
     /// <summary>档号; empty until it is archived.</summary>
-    [Asks("档号", Most = 60)]
+    [FormField("档号", MaxLength = 60)]
     public string Number { get; set; } = "";
 
     /// <summary>分类号 of HJ 7-2022.</summary>
-    [Asks("分类号", Most = 20)]
+    [FormField("分类号", MaxLength = 20)]
     public required string ClassCode { get; set; }
 
     /// <summary>保管期限; a proposal until it is archived.</summary>
-    [Asks("保管期限")]
+    [FormField("保管期限")]
     public ArchiveTerm Term { get; set; }
 
     /// <summary>备考说明.</summary>
-    [Asks("备考说明", Most = 1000, Optional = true)]
+    [FormField("备考说明", MaxLength = 1000, Optional = true)]
     public string? Remark { get; set; }
     public DateOnly? ArchivedOn { get; set; }
     public string? ArchivedByName { get; set; }

@@ -5,10 +5,10 @@ internal sealed class RecordArchiveReceipt(MattersDb db, FileStore files) : ActO
 {
     internal sealed record Request(
         long Version,
-        [Asks<ArchiveTransfer>] string Receiver,
-        [Asks<ArchiveTransfer>] DateOnly ReceivedOn,
-        [Asks<ArchiveTransfer>(Optional = true, Hint = "回执编号和回执文件至少填一项")] string? ReceiptNumber = null,
-        [Asks("回执文件", Optional = true)] IReadOnlyList<string>? FileIds = null
+        [FormField<ArchiveTransfer>] string Receiver,
+        [FormField<ArchiveTransfer>] DateOnly ReceivedOn,
+        [FormField<ArchiveTransfer>(Optional = true, Hint = "回执编号和回执文件至少填一项")] string? ReceiptNumber = null,
+        [FormField("回执文件", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
     public override async Task<Refusal?> Do(ArchiveTransfer entity, Request request, Work work)

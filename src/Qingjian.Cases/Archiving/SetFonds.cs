@@ -7,11 +7,11 @@ internal static class SetFonds
 {
     internal sealed record Request(
         long Version,
-        [Asks("全宗号", Most = 10, Hint = "由综合档案馆给定，一般为4位，请向本单位档案员询问", Example = "例如：G258")] string Code,
-        [Asks("接收单位", Most = 100, Hint = "案卷移交给哪个档案室或者档案馆")] string Archive,
-        [Asks("档案馆（室）代号", Most = 10, Optional = true)] string? ArchiveCode = null,
-        [Asks("已用到的案卷号", To = 99999, Optional = true, Hint = "以前手工编过号的，系统从下一号编起")] int? UsedUpTo = null,
-        [Asks("一般案卷的保管期限", Optional = true, Hint = "按本单位的档案保管期限表；归档时仍可逐卷选择")] ArchiveTerm? UsualTerm = null
+        [FormField("全宗号", MaxLength = 10, Hint = "由综合档案馆给定，一般为4位，请向本单位档案员询问", Example = "例如：G258")] string Code,
+        [FormField("接收单位", MaxLength = 100, Hint = "案卷移交给哪个档案室或者档案馆")] string Archive,
+        [FormField("档案馆（室）代号", MaxLength = 10, Optional = true)] string? ArchiveCode = null,
+        [FormField("已用到的案卷号", Max = 99999, Optional = true, Hint = "以前手工编过号的，系统从下一号编起")] int? UsedUpTo = null,
+        [FormField("一般案卷的保管期限", Optional = true, Hint = "按本单位的档案保管期限表；归档时仍可逐卷选择")] ArchiveTerm? UsualTerm = null
     );
 
     /// <param name="Version">0 where the bureau has none of its own.</param>
@@ -34,7 +34,7 @@ internal static class SetFonds
 
     public static async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, MattersDb db, CancellationToken ct)
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         var code = Volumes.Plain(request.Code).ToUpperInvariant();
         if (!code.All(char.IsAsciiLetterOrDigit))

@@ -7,10 +7,10 @@ internal sealed class ApplyForDeferral(CaseOffice office, Debts debts, FileStore
 {
     internal sealed record Request(
         long Version,
-        [Asks("经济困难的情况", Most = 2000)] string Hardship,
-        [Asks("申请的缴纳安排", Example = "例如：分三期，每月月底前缴纳13万元")] string Wish,
-        [Asks("书面申请和困难证明")] IReadOnlyList<string> FileIds,
-        [Asks("申请日期", Optional = true, Hint = "执法人员登记书面申请时填写；不填为今天")] DateOnly? AppliedOn = null
+        [FormField("经济困难的情况", MaxLength = 2000)] string Hardship,
+        [FormField("申请的缴纳安排", Example = "例如：分三期，每月月底前缴纳13万元")] string Wish,
+        [FormField("书面申请和困难证明")] IReadOnlyList<string> FileIds,
+        [FormField("申请日期", Optional = true, Hint = "执法人员登记书面申请时填写；不填为今天")] DateOnly? AppliedOn = null
     ) : IRequest;
 
     protected override Rule<CaseWork>[] Rules =>

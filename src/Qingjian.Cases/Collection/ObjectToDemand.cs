@@ -7,9 +7,9 @@ internal sealed class ObjectToDemand(CaseOffice office, Debts debts, FileStore f
 {
     internal sealed record Request(
         long Version,
-        [Asks("陈述申辩的事实和理由", Most = 2000)] string Text,
-        [Asks("书面意见和证据", Optional = true)] IReadOnlyList<string>? FileIds = null,
-        [Asks("收到日期", Optional = true, Hint = "不填为今天")] DateOnly? On = null
+        [FormField("陈述申辩的事实和理由", MaxLength = 2000)] string Text,
+        [FormField("书面意见和证据", Optional = true)] IReadOnlyList<string>? FileIds = null,
+        [FormField("收到日期", Optional = true, Hint = "不填为今天")] DateOnly? On = null
     ) : IRequest;
 
     protected override Task<bool> Useful(CaseWork work) => Allowed(work);

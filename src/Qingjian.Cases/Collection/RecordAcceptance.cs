@@ -8,9 +8,9 @@ internal sealed class RecordAcceptance(CaseOffice office, Debts debts) : ActOnCa
 {
     internal sealed record Request(
         long Version,
-        [Asks("受理日期", Past = true, Code = "court-day")] DateOnly On,
-        [Asks("案号", Most = 60)] string Number,
-        [Asks("法院通知听取意见", Optional = true, Hint = "听取意见的，裁定期限按行政强制法第五十八条计算")] bool HearsOpinions = false
+        [FormField("受理日期", NotFuture = true, Code = "court-day")] DateOnly On,
+        [FormField("案号", MaxLength = 60)] string Number,
+        [FormField("法院通知听取意见", Optional = true, Hint = "听取意见的，裁定期限按行政强制法第五十八条计算")] bool HearsOpinions = false
     ) : IRequest;
 
     protected override Task<bool> Useful(CaseWork work) => Allowed(work);

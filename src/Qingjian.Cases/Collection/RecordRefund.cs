@@ -8,8 +8,8 @@ internal sealed class RecordRefund(CaseOffice office, Debts debts) : ActOnCase<R
 {
     internal sealed record Request(
         long Version,
-        [Asks("退款日期", Hint = "登记的是应退的全部款项，数额见“执行”", Past = true, Code = "refund-day")] DateOnly On,
-        [Asks("退库凭证号", Most = 60)] string VoucherNo
+        [FormField("退款日期", Hint = "登记的是应退的全部款项，数额见“执行”", NotFuture = true, Code = "refund-day")] DateOnly On,
+        [FormField("退库凭证号", MaxLength = 60)] string VoucherNo
     ) : IRequest;
 
     // A review that is entered late can show that too much late fee was paid.

@@ -7,8 +7,8 @@ internal sealed class RecordRejection(CaseOffice office, Debts debts) : ActOnCas
 {
     internal sealed record Request(
         long Version,
-        [Asks("裁定日期", Past = true, Code = "court-day")] DateOnly On,
-        [Asks("不予受理的理由", Most = 1000)] string Reason
+        [FormField("裁定日期", NotFuture = true, Code = "court-day")] DateOnly On,
+        [FormField("不予受理的理由", MaxLength = 1000)] string Reason
     ) : IRequest, IHasReason;
 
     protected override Task<bool> Useful(CaseWork work) => Allowed(work);

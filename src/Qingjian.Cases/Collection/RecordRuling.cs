@@ -8,11 +8,11 @@ internal sealed class RecordRuling(CaseOffice office, Debts debts, FileStore fil
 {
     internal sealed record Request(
         long Version,
-        [Asks("裁定结果", Hint = "不予执行、终结执行的，未缴的款项自裁定之日起核销；请在裁定不再申请复议后登记")] RulingResult Result,
-        [Asks("裁定日期", Past = true, Code = "court-day")] DateOnly On,
-        [Asks("裁定书文号", Most = 60)] string Number,
-        [Asks("裁定的理由", Most = 1000)] string Reason,
-        [Asks("裁定书")] IReadOnlyList<string> FileIds
+        [FormField("裁定结果", Hint = "不予执行、终结执行的，未缴的款项自裁定之日起核销；请在裁定不再申请复议后登记")] RulingResult Result,
+        [FormField("裁定日期", NotFuture = true, Code = "court-day")] DateOnly On,
+        [FormField("裁定书文号", MaxLength = 60)] string Number,
+        [FormField("裁定的理由", MaxLength = 1000)] string Reason,
+        [FormField("裁定书")] IReadOnlyList<string> FileIds
     ) : IRequest, IHasReason;
 
     protected override Task<bool> Useful(CaseWork work) => Allowed(work);

@@ -21,9 +21,9 @@ internal sealed class OfferSourceFile(MattersDb db, ISources sources, CaseOrigin
 
     /// <param name="KnownId">One of the known files, which it joins; null opens a new one.</param>
     internal sealed record Request(
-        [Asks("种类")] FoundKind Kind,
-        [Asks("名称", Most = 100, Hint = "没有字号的，写明谁的什么场所")] string Name,
-        [Asks("地址")] string Address,
+        [FormField("种类")] FoundKind Kind,
+        [FormField("名称", MaxLength = 100, Hint = "没有字号的，写明谁的什么场所")] string Name,
+        [FormField("地址")] string Address,
         string? KnownId = null
     );
 
@@ -66,7 +66,7 @@ internal sealed class OfferSourceFile(MattersDb db, ISources sources, CaseOrigin
             return Refusal.Of("source-filed", "当事人已经有档案，或者这一件不能建档。请刷新页面。").ToProblem();
         if (!May(it))
             return Refusal.OfCaller("source-register", "档案由承办人、负责人或者管理污染源档案的人员建立。").ToProblem();
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         var sourceId = request.KnownId ?? NewId.Make();
         if (await clues.Take<NameSource, NameSource.As>(it.Clue, new(work => Open(it, sourceId, request, work)), ct) is { } why)

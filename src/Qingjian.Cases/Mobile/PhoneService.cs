@@ -30,13 +30,13 @@ internal sealed class PhoneService : ILiving<PhoneServiceState>, IHoldsFiles
     [UnderSeal, SealedWith, NamesVisit]
     public required string OwnerId { get; init; }
 
-    [Asks("收到日期")]
+    [FormField("收到日期")]
     public DateOnly ReceivedOn { get; init; }
 
-    [Asks("收件人", Most = 50)]
+    [FormField("收件人", MaxLength = 50)]
     public required string Receiver { get; init; }
 
-    [Asks("收件人身份", Most = 100)]
+    [FormField("收件人身份", MaxLength = 100)]
     public required string Relation { get; init; }
     public required string Place { get; init; }
 

@@ -8,9 +8,9 @@ internal class CorrectPaper(CaseOffice office) : ActOnPaper<CorrectPaper.Request
     /// <param name="Wrong">原文: the words as they stand in the paper.</param>
     /// <param name="Reason">Why.</param>
     internal sealed record Request(
-        [Asks("有误的原文", Most = AsksAttribute.Paragraphs, Hint = "照文书原文填写；系统会核对文书中确有这段文字。")] string Wrong,
-        [Asks("补正为", Most = AsksAttribute.Paragraphs)] string Right,
-        [Asks("补正的理由", Most = AsksAttribute.Paragraphs)] string Reason,
+        [FormField("有误的原文", MaxLength = FormFieldAttribute.Paragraphs, Hint = "照文书原文填写；系统会核对文书中确有这段文字。")] string Wrong,
+        [FormField("补正为", MaxLength = FormFieldAttribute.Paragraphs)] string Right,
+        [FormField("补正的理由", MaxLength = FormFieldAttribute.Paragraphs)] string Reason,
         long Version
     ) : IRequest, IHasReason;
 

@@ -15,21 +15,21 @@ internal class ServePaper(CaseOffice office, Rulebook book, FileStore files) : A
     /// <param name="ProofFileId">Signed proof, picture of the leaving, postal receipt, record of the electronic arrival, or the notice as it appeared.</param>
     /// <param name="Through">Number of the letter, or the body that was entrusted or passed it on; empty for other ways.</param>
     internal sealed record Request(
-        [Asks("送达方式")] ServiceMethod Method,
-        [Asks("收件人")] string Receiver,
-        [Asks("与当事人的关系", Optional = true)] string? ReceiverRelation,
-        [Asks("送达地点")] string Place,
-        [Asks("收到日期", Hint = "陈述申辩、缴款、复议、诉讼等期限自该日的次日起算。")] DateOnly ReceivedOn,
-        [Asks("见证人", Optional = true, Hint = "留置送达须有见证人，或者上传照片、录像。")] string? Witness,
-        [Asks("拒收理由", Optional = true)] string? RefusalReason,
-        [Asks(
+        [FormField("送达方式")] ServiceMethod Method,
+        [FormField("收件人")] string Receiver,
+        [FormField("与当事人的关系", Optional = true)] string? ReceiverRelation,
+        [FormField("送达地点")] string Place,
+        [FormField("收到日期", Hint = "陈述申辩、缴款、复议、诉讼等期限自该日的次日起算。")] DateOnly ReceivedOn,
+        [FormField("见证人", Optional = true, Hint = "留置送达须有见证人，或者上传照片、录像。")] string? Witness,
+        [FormField("拒收理由", Optional = true)] string? RefusalReason,
+        [FormField(
             "送达凭证",
             Optional = true,
             Hint = "签名的回证、留置的影像、邮寄回执、电子送达的截屏或者刊登的公告。空白回证在文书旁下载。直接送达的可以事后上传，上传以前显示为“缺送达凭证”。"
         )]
             string? ProofFileId,
         long Version,
-        [Asks("邮件号码、受委托机关或者转交单位", Most = 100, Optional = true, Hint = "邮寄、委托、转交送达时填写。")] string? Through = null
+        [FormField("邮件号码、受委托机关或者转交单位", MaxLength = 100, Optional = true, Hint = "邮寄、委托、转交送达时填写。")] string? Through = null
     ) : IRequest
     {
         /// <summary>Those who signed the receipt on a phone. No request can set it.</summary>

@@ -5,9 +5,9 @@ internal sealed class AssignFinding(IPersonnel personnel) : ActOn<OversightFindi
 {
     internal sealed record Request(
         long Version,
-        [Asks("整改责任人")] string OwnerId,
-        [Asks("整改措施", Most = 1000)] string Measures,
-        [Asks("计划完成日期", Hint = "不晚于整改期限")] DateOnly DueOn
+        [FormField("整改责任人")] string OwnerId,
+        [FormField("整改措施", MaxLength = 1000)] string Measures,
+        [FormField("计划完成日期", Hint = "不晚于整改期限")] DateOnly DueOn
     ) : IRequest;
 
     public override Task<Refusal?> Not(OversightFinding entity, Work work) => Task.FromResult(entity.NotInspected(work.Caller));

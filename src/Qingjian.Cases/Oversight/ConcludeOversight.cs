@@ -5,8 +5,8 @@ internal sealed class ConcludeOversight(MattersDb db) : ByInspector<ConcludeOver
 {
     internal sealed record Request(
         long Version,
-        [Asks("总体评价", Most = 2000, Hint = "各项问题由系统列入稽查意见书，不必重复")] string Opinion,
-        [Asks("整改期限", Optional = true)] DateOnly? MendBy = null
+        [FormField("总体评价", MaxLength = 2000, Hint = "各项问题由系统列入稽查意见书，不必重复")] string Opinion,
+        [FormField("整改期限", Optional = true)] DateOnly? MendBy = null
     ) : IRequest;
 
     public override async Task<Refusal?> Not(OversightRound entity, Work work)

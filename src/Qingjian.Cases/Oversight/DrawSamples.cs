@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Oversight;
 /// <summary>抽取 as the files of 案卷评查 are drawn.</summary>
 internal sealed class DrawSamples(MattersDb db, AgencyWork agencyWork, SecretBox secrets) : ByInspector<DrawSamples.Request>
 {
-    internal sealed record Request(long Version, [Asks("公开随机数", Hint = "照公告录入，各数之间空一格；抽取后不能更改")] string Value) : IRequest;
+    internal sealed record Request(long Version, [FormField("公开随机数", Hint = "照公告录入，各数之间空一格；抽取后不能更改")] string Value) : IRequest;
 
     public override async Task<Refusal?> Not(OversightRound entity, Work work) =>
         await base.Not(entity, work)

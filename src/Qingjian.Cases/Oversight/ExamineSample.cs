@@ -3,7 +3,7 @@ namespace Qingjian.Cases.Oversight;
 /// <summary>查毕: a member has been through one file.</summary>
 internal sealed class ExamineSample(MattersDb db) : ByInspector<ExamineSample.Request>
 {
-    internal sealed record Request(long Version, string SampleId, [Asks("查阅情况", Optional = true, Most = 500)] string? Note = null) : IRequest;
+    internal sealed record Request(long Version, string SampleId, [FormField("查阅情况", Optional = true, MaxLength = 500)] string? Note = null) : IRequest;
 
     /// <summary>A file of this oversight in which the caller had no hand.</summary>
     public static async Task<Outcome<OversightSample>> Open(MattersDb db, OversightRound round, string id, Work work)

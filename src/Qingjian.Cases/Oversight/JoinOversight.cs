@@ -3,7 +3,7 @@ namespace Qingjian.Cases.Oversight;
 /// <summary>增加成员: somebody whose organisation covers the agency's area, and who is not of the agency.</summary>
 internal sealed class JoinOversight(IPersonnel personnel) : ByInspector<JoinOversight.Request>
 {
-    internal sealed record Request(long Version, [Asks("稽查人员")] string MemberId) : IRequest;
+    internal sealed record Request(long Version, [FormField("稽查人员")] string MemberId) : IRequest;
 
     public async Task<Refusal?> Add(OversightRound round, string personId, CancellationToken ct)
     {

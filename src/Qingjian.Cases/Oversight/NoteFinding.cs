@@ -5,10 +5,10 @@ internal sealed class NoteFinding(MattersDb db) : ByInspector<NoteFinding.Reques
 {
     internal sealed record Request(
         long Version,
-        [Asks("问题类别")] OversightFault Sort,
-        [Asks("问题", Most = 1000, Hint = "写事实，将印在稽查意见书上")] string Facts,
-        [Asks("违反的规定", Example = "例如：《中华人民共和国行政处罚法》第四十二条")] string Basis,
-        [Asks("整改要求", Most = 500)] string Demand,
+        [FormField("问题类别")] OversightFault Sort,
+        [FormField("问题", MaxLength = 1000, Hint = "写事实，将印在稽查意见书上")] string Facts,
+        [FormField("违反的规定", Example = "例如：《中华人民共和国行政处罚法》第四十二条")] string Basis,
+        [FormField("整改要求", MaxLength = 500)] string Demand,
         string? SampleId = null
     ) : IRequest;
 

@@ -79,7 +79,7 @@ internal sealed class OversightRound : ILiving<OversightState>, IOverseen
     public DateOnly PeriodFrom { get; init; }
     public DateOnly PeriodTo { get; init; }
 
-    [Asks("稽查事项", Most = 500)]
+    [FormField("稽查事项", MaxLength = 500)]
     public required string Subject { get; init; }
 
     /// <summary>What narrows the list of a special one.</summary>
@@ -88,7 +88,7 @@ internal sealed class OversightRound : ILiving<OversightState>, IOverseen
     /// <summary>Its head first.</summary>
     public required IReadOnlyList<OversightMember> Team { get; set; }
 
-    [Asks("计划完成日期")]
+    [FormField("计划完成日期")]
     public DateOnly FinishBy { get; init; }
 
     /// <summary>Null for a directed one, whose files are named.</summary>

@@ -11,18 +11,18 @@ internal static class PlanOversight
 
     internal sealed record Request(
         OversightKind Kind,
-        [Asks("被稽查单位")] string OrganisationId,
-        [Asks<OversightRound>(Example = "例如：现场检查和行政处罚是否规范")] string Subject,
-        [Asks("稽查时段自")] DateOnly PeriodFrom,
-        [Asks("稽查时段至")] DateOnly PeriodTo,
-        [Asks("另一名稽查人员", Hint = "您任组长；其他成员可以以后增加")] string MemberId,
-        [Asks<OversightRound>] DateOnly FinishBy,
-        [Asks("案由或者检查事项含有", Optional = true, Most = 20, Example = "例如：排污许可")] string? Keyword = null,
-        [Asks("抽取案件数", Optional = true, Hint = "从时段内作出决定的案件中抽取，不足的全部抽取")] int? Cases = null,
-        [Asks("抽取现场检查数", Optional = true)] int? Inspections = null,
-        [Asks("公开随机数", Optional = true, Most = 100, Hint = "现在谁都不知道、到时人人查得到的数", Example = "例如：第2026150期双色球开奖号码")]
+        [FormField("被稽查单位")] string OrganisationId,
+        [FormField<OversightRound>(Example = "例如：现场检查和行政处罚是否规范")] string Subject,
+        [FormField("稽查时段自")] DateOnly PeriodFrom,
+        [FormField("稽查时段至")] DateOnly PeriodTo,
+        [FormField("另一名稽查人员", Hint = "您任组长；其他成员可以以后增加")] string MemberId,
+        [FormField<OversightRound>] DateOnly FinishBy,
+        [FormField("案由或者检查事项含有", Optional = true, MaxLength = 20, Example = "例如：排污许可")] string? Keyword = null,
+        [FormField("抽取案件数", Optional = true, Hint = "从时段内作出决定的案件中抽取，不足的全部抽取")] int? Cases = null,
+        [FormField("抽取现场检查数", Optional = true)] int? Inspections = null,
+        [FormField("公开随机数", Optional = true, MaxLength = 100, Hint = "现在谁都不知道、到时人人查得到的数", Example = "例如：第2026150期双色球开奖号码")]
             string? ValueName = null,
-        [Asks("公开随机数的公布日期", Optional = true)] DateOnly? ValueOn = null
+        [FormField("公开随机数的公布日期", Optional = true)] DateOnly? ValueOn = null
     );
 
     internal sealed record Planned(string Id);
@@ -40,7 +40,7 @@ internal static class PlanOversight
     )
     {
         var (caller, today) = (db.Caller, db.Today);
-        if ((AskedFields.Fault(request) ?? Unfit(request, today) ?? UnfitDraw(request, today)) is { } fault)
+        if ((FormFields.Validate(request) ?? Unfit(request, today) ?? UnfitDraw(request, today)) is { } fault)
             return fault.ToProblem();
         var all = (await personnel.Employers(ct)).Select(each => each.Card).ToList();
         if (all.Find(card => card.Id == request.OrganisationId) is not { } agency)

@@ -5,8 +5,8 @@ internal sealed class ReportMending(FileStore store) : ActOn<OversightFinding, R
 {
     internal sealed record Request(
         long Version,
-        [Asks("整改情况", Most = 2000)] string Report,
-        [Asks("证明材料", Optional = true)] IReadOnlyList<string>? Files = null
+        [FormField("整改情况", MaxLength = 2000)] string Report,
+        [FormField("证明材料", Optional = true)] IReadOnlyList<string>? Files = null
     ) : IRequest;
 
     public override Task<Refusal?> Not(OversightFinding entity, Work work) =>

@@ -3,7 +3,7 @@ namespace Qingjian.Cases.Oversight;
 /// <summary>退回整改, with a new last day.</summary>
 internal sealed class ReturnFinding : ActOn<OversightFinding, ReturnFinding.Request>
 {
-    internal sealed record Request(long Version, [Asks("退回理由", Most = 500)] string Reason, [Asks("新的整改期限")] DateOnly MendBy) : IRequest, IHasReason;
+    internal sealed record Request(long Version, [FormField("退回理由", MaxLength = 500)] string Reason, [FormField("新的整改期限")] DateOnly MendBy) : IRequest, IHasReason;
 
     public override Task<Refusal?> Not(OversightFinding entity, Work work) => Task.FromResult(entity.Partial(work.Caller));
 

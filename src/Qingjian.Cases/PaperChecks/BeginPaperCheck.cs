@@ -8,13 +8,13 @@ internal sealed class BeginPaperCheck(MattersDb db, SecondReader reader, LiveSig
     public const int MostInBatch = 500;
     private const int LongestBatchName = 80;
 
-    internal sealed record Pasted([Asks("文书全文", Most = SecondReader.Longest, Hint = "从标题到落款日期，一次一份")] string Text);
+    internal sealed record Pasted([FormField("文书全文", MaxLength = SecondReader.Longest, Hint = "从标题到落款日期，一次一份")] string Text);
 
     /// <param name="Unread">Why a file of a batch could not be read.</param>
     internal sealed record Begun(string Id, string? Unread);
 
     public async Task<Results<Ok<Begun>, ProblemHttpResult>> OfPaste(Pasted request, CancellationToken ct) =>
-        AskedFields.Fault(request, db.Today) is { } fault ? fault.ToProblem() : await Keep("粘贴的文书", null, request.Text, ct);
+        FormFields.Validate(request, db.Today) is { } fault ? fault.ToProblem() : await Keep("粘贴的文书", null, request.Text, ct);
 
     /// <param name="batch">Where it is given, a file that cannot be read gets a row that says why, instead of a refusal.</param>
     public async Task<Results<Ok<Begun>, ProblemHttpResult>> OfFile(IFormFile file, string? batch, CancellationToken ct)

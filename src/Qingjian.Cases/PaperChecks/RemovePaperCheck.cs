@@ -3,13 +3,13 @@ namespace Qingjian.Cases.PaperChecks;
 /// <summary>Deletes a check with its text, or all checks of a batch. The audit trail keeps who did so.</summary>
 internal static class RemovePaperCheck
 {
-    internal sealed record OfBatch([Asks("批次", Most = 80)] string Batch);
+    internal sealed record OfBatch([FormField("批次", MaxLength = 80)] string Batch);
 
     public static async Task<Results<NoContent, ProblemHttpResult>> One(string id, MattersDb db, LiveSignals live, CancellationToken ct) =>
         await Remove(await PaperCheck.Open(db).Where(each => each.Id == id).ToListAsync(ct), db, live, ct);
 
     public static async Task<Results<NoContent, ProblemHttpResult>> All(OfBatch request, MattersDb db, LiveSignals live, CancellationToken ct) =>
-        AskedFields.Fault(request, db.Today) is { } fault
+        FormFields.Validate(request, db.Today) is { } fault
             ? fault.ToProblem()
             : await Remove(await PaperCheck.Open(db).Where(each => each.Batch == request.Batch).ToListAsync(ct), db, live, ct);
 

@@ -5,7 +5,7 @@ internal static class ReviewPaperFinding
 {
     /// <param name="Finding">Its number, from 1.</param>
     /// <param name="Confirmed">Null opens it again.</param>
-    internal sealed record Request(long Version, int Finding, bool? Confirmed, [Asks("说明", Most = 300, Optional = true)] string? Note = null);
+    internal sealed record Request(long Version, int Finding, bool? Confirmed, [FormField("说明", MaxLength = 300, Optional = true)] string? Note = null);
 
     public static async Task<Results<Ok<ReadPaperCheck.View>, ProblemHttpResult>> Handle(
         string id,
@@ -18,7 +18,7 @@ internal static class ReviewPaperFinding
         if (await PaperCheck.Open(db).SingleOrDefaultAsync(each => each.Id == id, ct) is not { } check)
             return Problems.NotFound();
         db.Expect(check, request.Version);
-        if (AskedFields.Fault(request, db.Today) is { } fault)
+        if (FormFields.Validate(request, db.Today) is { } fault)
             return fault.ToProblem();
         if (request.Finding < 1 || check.Report?.Findings.ElementAtOrDefault(request.Finding - 1) is not { } finding)
             return Refusal.OfField("paper-finding", "finding", "没有这一条问题，请刷新页面后再试。").ToProblem();

@@ -7,7 +7,7 @@ internal static class ListOldDecisions
     /// <param name="Why">What stands in the way.</param>
     internal sealed record Left(string Id, string Number, string Party, string? CreditCode, string Facts, DateOnly DecidedOn, Money? Fine, string Why);
 
-    internal sealed record Removal([Asks("删除的理由", Most = 200)] string Reason);
+    internal sealed record Removal([FormField("删除的理由", MaxLength = 200)] string Reason);
 
     public static void Map(RouteGroupBuilder old)
     {
@@ -41,7 +41,7 @@ internal static class ListOldDecisions
     {
         if (await db.Set<OldDecision>().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } left)
             return Problems.NotFound();
-        if (AskedFields.Fault(removal) is { } unfit)
+        if (FormFields.Validate(removal) is { } unfit)
             return unfit.ToProblem();
         db.Remove(left);
         db.RemoveRange(await db.Set<OldDecisionFault>().Where(each => each.Id == id).ToListAsync(ct));

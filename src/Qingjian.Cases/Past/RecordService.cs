@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Past;
 /// <summary>登记送达日期: a decision that was made before the import is served with its own proof of service, so only the day is entered.</summary>
 internal sealed class RecordService(CaseOffice office, Debts debts) : ActOnCase<RecordService.Request>(office)
 {
-    internal sealed record Request(long Version, [Asks("送达日期", Past = true, Hint = "按送达回证填写；缴款、复议和起诉的期限从这天起算")] DateOnly ReceivedOn)
+    internal sealed record Request(long Version, [FormField("送达日期", NotFuture = true, Hint = "按送达回证填写；缴款、复议和起诉的期限从这天起算")] DateOnly ReceivedOn)
         : IRequest;
 
     protected override Rule<CaseWork>[] Rules =>

@@ -9,7 +9,7 @@ internal sealed class AnswerRemedy(CaseOffice office) : ActOnTrack<Remedy, Answe
 {
     internal sealed record Request(
         long Version,
-        [Asks("答复意见", Most = 5000, Hint = "逐条回应当事人的理由；事实、证据、依据和程序由案卷带出")] string Opinion
+        [FormField("答复意见", MaxLength = 5000, Hint = "逐条回应当事人的理由；事实、证据、依据和程序由案卷带出")] string Opinion
     ) : IRequest;
 
     protected override async Task<Refusal?> Do(Remedy track, Request request, CaseWork work)

@@ -8,14 +8,14 @@ internal sealed class BeginReview(CaseOffice office, Debts debts, FileStore file
 {
     internal sealed record Request(
         long Version,
-        [Asks<Remedy>("复议机关")] string Body,
-        [Asks<Remedy>] string Number,
-        [Asks<Remedy>("申请日期", Hint = "自这一天起不计加处罚款")] DateOnly AppliedOn,
-        [Asks<Remedy>("收到申请书副本的日期")] DateOnly CopyReceivedOn,
-        [Asks<Remedy>("复议请求和理由")] string Claim,
-        [Asks("适用简易程序", Optional = true)] bool Simplified = false,
-        [Asks("答复通知书和申请书副本", Optional = true)] IReadOnlyList<string>? FileIds = null,
-        [Asks("逾期受理的理由", Optional = true, Hint = "超过申请期限的才填")] string? LateReason = null
+        [FormField<Remedy>("复议机关")] string Body,
+        [FormField<Remedy>] string Number,
+        [FormField<Remedy>("申请日期", Hint = "自这一天起不计加处罚款")] DateOnly AppliedOn,
+        [FormField<Remedy>("收到申请书副本的日期")] DateOnly CopyReceivedOn,
+        [FormField<Remedy>("复议请求和理由")] string Claim,
+        [FormField("适用简易程序", Optional = true)] bool Simplified = false,
+        [FormField("答复通知书和申请书副本", Optional = true)] IReadOnlyList<string>? FileIds = null,
+        [FormField("逾期受理的理由", Optional = true, Hint = "超过申请期限的才填")] string? LateReason = null
     ) : IRemedyNotice;
 
     protected override RemedyKind Kind => RemedyKind.Review;

@@ -8,13 +8,13 @@ internal sealed class BeginSuit(CaseOffice office, Debts debts, FileStore files)
 {
     internal sealed record Request(
         long Version,
-        [Asks<Remedy>("受诉法院", Picks = Picker.Court)] string Body,
-        [Asks<Remedy>] string Number,
-        [Asks<Remedy>("起诉日期", Hint = "自这一天起不计加处罚款")] DateOnly AppliedOn,
-        [Asks<Remedy>("收到起诉状副本的日期")] DateOnly CopyReceivedOn,
-        [Asks<Remedy>("诉讼请求和理由")] string Claim,
-        [Asks("应诉通知书和起诉状副本", Optional = true)] IReadOnlyList<string>? FileIds = null,
-        [Asks("逾期受理的理由", Optional = true, Hint = "超过起诉期限的才填")] string? LateReason = null
+        [FormField<Remedy>("受诉法院", Picker = Picker.Court)] string Body,
+        [FormField<Remedy>] string Number,
+        [FormField<Remedy>("起诉日期", Hint = "自这一天起不计加处罚款")] DateOnly AppliedOn,
+        [FormField<Remedy>("收到起诉状副本的日期")] DateOnly CopyReceivedOn,
+        [FormField<Remedy>("诉讼请求和理由")] string Claim,
+        [FormField("应诉通知书和起诉状副本", Optional = true)] IReadOnlyList<string>? FileIds = null,
+        [FormField("逾期受理的理由", Optional = true, Hint = "超过起诉期限的才填")] string? LateReason = null
     ) : IRemedyNotice;
 
     protected override RemedyKind Kind => RemedyKind.Suit;

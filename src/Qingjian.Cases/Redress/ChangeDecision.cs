@@ -11,12 +11,12 @@ internal sealed class ChangeDecision(CaseOffice office, Undoing undoing) : ActOn
 {
     internal sealed record Request(
         long Version,
-        [Asks("纠错原因")] UndoneGround Ground,
-        [Asks("变更的事实和理由", Most = 2000)] string Reason,
-        [Asks("变更后的罚款（元）", Optional = true, Hint = "不变的不填；不再罚款的填0")] Money? Fine = null,
-        [Asks("变更后没收的违法所得（元）", Optional = true, Hint = "不变的不填")] Money? Confiscated = null,
-        [Asks("减轻处罚的法定情形", Optional = true, Most = 500, Hint = "罚款低于法定最低额的填写，写入变更决定书")] string? Mitigation = null,
-        [Asks(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
+        [FormField("纠错原因")] UndoneGround Ground,
+        [FormField("变更的事实和理由", MaxLength = 2000)] string Reason,
+        [FormField("变更后的罚款（元）", Optional = true, Hint = "不变的不填；不再罚款的填0")] Money? Fine = null,
+        [FormField("变更后没收的违法所得（元）", Optional = true, Hint = "不变的不填")] Money? Confiscated = null,
+        [FormField("减轻处罚的法定情形", Optional = true, MaxLength = 500, Hint = "罚款低于法定最低额的填写，写入变更决定书")] string? Mitigation = null,
+        [FormField(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
     ) : ITicked, IHasReason;
 
     protected override bool AfterArchive => true;

@@ -12,14 +12,14 @@ internal sealed class ConcludeRemedy(CaseOffice office, Debts debts, FileStore f
 {
     internal sealed record Request(
         long Version,
-        [Asks<Remedy>] RemedyOutcome Outcome,
-        [Asks("生效日期", Hint = "复议决定送达当事人之日；判决、裁定发生法律效力之日")] DateOnly On,
-        [Asks("决定书、判决书或者裁定书的文号", Most = 60)] string Number,
-        [Asks<Remedy>] string Reason,
-        [Asks("决定书、判决书或者裁定书")] IReadOnlyList<string> FileIds,
-        [Asks("纠错原因", Optional = true, Hint = "变更、撤销、确认违法或者无效的必填")] UndoneGround? Ground = null,
-        [Asks("变更后的罚款（元）", Optional = true, Hint = "变更的才填；不再罚款的填0")] Money? Fine = null,
-        [Asks("变更后没收的违法所得（元）", Optional = true, Hint = "不变的不填")] Money? Confiscated = null
+        [FormField<Remedy>] RemedyOutcome Outcome,
+        [FormField("生效日期", Hint = "复议决定送达当事人之日；判决、裁定发生法律效力之日")] DateOnly On,
+        [FormField("决定书、判决书或者裁定书的文号", MaxLength = 60)] string Number,
+        [FormField<Remedy>] string Reason,
+        [FormField("决定书、判决书或者裁定书")] IReadOnlyList<string> FileIds,
+        [FormField("纠错原因", Optional = true, Hint = "变更、撤销、确认违法或者无效的必填")] UndoneGround? Ground = null,
+        [FormField("变更后的罚款（元）", Optional = true, Hint = "变更的才填；不再罚款的填0")] Money? Fine = null,
+        [FormField("变更后没收的违法所得（元）", Optional = true, Hint = "不变的不填")] Money? Confiscated = null
     ) : IRequest, IHasReason;
 
     protected override async Task<Refusal?> Do(Remedy track, Request request, CaseWork work)

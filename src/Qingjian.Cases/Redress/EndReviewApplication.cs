@@ -21,8 +21,8 @@ internal sealed class PassReviewOn(CaseOffice office) : EndReviewApplication<Pas
 {
     internal sealed record Request(
         long Version,
-        [Asks("复议机关", Picks = Picker.Unit, Optional = true, Most = 100, Hint = "不填的，用本机关登记的复议机关")] string? Body,
-        [Asks("维持决定的理由", Most = 2000)] string Reason
+        [FormField("复议机关", Picker = Picker.Unit, Optional = true, MaxLength = 100, Hint = "不填的，用本机关登记的复议机关")] string? Body,
+        [FormField("维持决定的理由", MaxLength = 2000)] string Reason
     ) : IRequest, IHasReason;
 
     protected override async Task<Refusal?> Do(ReviewApplication track, Request request, CaseWork work)
@@ -40,8 +40,8 @@ internal sealed class RecordOwnCorrection(CaseOffice office) : EndReviewApplicat
 {
     internal sealed record Request(
         long Version,
-        [Asks("告知申请人和复议机关的日期", Past = true, Code = "remedy-day")] DateOnly On,
-        [Asks("纠正和告知的情况", Most = 1000, Hint = "申请人仍坚持申请的，应当告知其向复议机关申请")] string Reason
+        [FormField("告知申请人和复议机关的日期", NotFuture = true, Code = "remedy-day")] DateOnly On,
+        [FormField("纠正和告知的情况", MaxLength = 1000, Hint = "申请人仍坚持申请的，应当告知其向复议机关申请")] string Reason
     ) : IRequest, IHasReason;
 
     protected override Task<Refusal?> Not(ReviewApplication track, CaseWork work) =>

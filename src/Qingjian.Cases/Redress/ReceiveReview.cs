@@ -9,9 +9,9 @@ internal sealed class ReceiveReview(CaseOffice office) : ActOnCase<ReceiveReview
 {
     internal sealed record Request(
         long Version,
-        [Asks("收到申请的日期", Past = true, Code = "remedy-day", Hint = "当事人把申请交到本机关的用这里；复议机关已经受理的，用“登记行政复议”")] DateOnly On,
-        [Asks<ReviewApplication>] string Claim,
-        [Asks("复议申请书", Optional = true)] IReadOnlyList<string>? FileIds = null
+        [FormField("收到申请的日期", NotFuture = true, Code = "remedy-day", Hint = "当事人把申请交到本机关的用这里；复议机关已经受理的，用“登记行政复议”")] DateOnly On,
+        [FormField<ReviewApplication>] string Claim,
+        [FormField("复议申请书", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
     protected override bool AfterArchive => true;

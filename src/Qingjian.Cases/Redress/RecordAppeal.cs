@@ -8,10 +8,10 @@ internal sealed class RecordAppeal(CaseOffice office) : ActOnTrack<Remedy, Recor
 {
     internal sealed record Request(
         long Version,
-        [Asks("上诉日期", Past = true, Code = "remedy-day")] DateOnly On,
-        [Asks("二审法院", Picks = Picker.Court, Most = 100)] string Body,
-        [Asks("二审案号", Most = 60)] string Number,
-        [Asks("一审结果和上诉人", Most = 500)] string Reason
+        [FormField("上诉日期", NotFuture = true, Code = "remedy-day")] DateOnly On,
+        [FormField("二审法院", Picker = Picker.Court, MaxLength = 100)] string Body,
+        [FormField("二审案号", MaxLength = 60)] string Number,
+        [FormField("一审结果和上诉人", MaxLength = 500)] string Reason
     ) : IRequest, IHasReason;
 
     protected override async Task<bool> Useful(Remedy track, CaseWork work) => await Not(track, work) is null;

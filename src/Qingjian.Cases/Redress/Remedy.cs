@@ -20,22 +20,22 @@ internal sealed class Remedy : SideTrack, ILiving<RemedyState>
     public required string DecisionNumber { get; init; }
 
     /// <summary>Review body or court; after an appeal the higher court.</summary>
-    [Asks("复议机关或法院", Most = 100, Picks = Picker.Unit)]
+    [FormField("复议机关或法院", MaxLength = 100, Picker = Picker.Unit)]
     public required string Body { get; set; }
 
     /// <summary>案号 there.</summary>
-    [Asks("案号", Most = 60)]
+    [FormField("案号", MaxLength = 60)]
     public required string Number { get; set; }
 
     /// <summary>What the party asks, and why.</summary>
-    [Asks("请求和理由", Most = 2000)]
+    [FormField("请求和理由", MaxLength = 2000)]
     public required string Claim { get; init; }
 
-    [Asks("申请（起诉）日期")]
+    [FormField("申请（起诉）日期")]
     public DateOnly AppliedOn { get; init; }
 
     /// <summary>Day on which the agency got the copy; its time to answer runs from it.</summary>
-    [Asks("收到副本的日期")]
+    [FormField("收到副本的日期")]
     public DateOnly CopyReceivedOn { get; init; }
 
     /// <summary>A review by the summary procedure, which leaves less time to answer (行政复议法 art 54).</summary>
@@ -49,17 +49,17 @@ internal sealed class Remedy : SideTrack, ILiving<RemedyState>
     public DateOnly? StayedOn { get; set; }
     public DateOnly? AppealedOn { get; set; }
 
-    [Asks("生效日期")]
+    [FormField("生效日期")]
     public DateOnly? EndedOn { get; set; }
 
-    [Asks("结果")]
+    [FormField("结果")]
     public RemedyOutcome? Outcome { get; set; }
     public UndoneGround? Ground { get; set; }
 
-    [Asks("决定书或裁判文书的文号")]
+    [FormField("决定书或裁判文书的文号")]
     public string? OutcomeNumber { get; set; }
 
-    [Asks("主要理由", Most = 2000)]
+    [FormField("主要理由", MaxLength = 2000)]
     public string? Reason { get; set; }
 
     /// <summary>Key of the time to answer in <c>law/deadlines</c>.</summary>

@@ -18,7 +18,7 @@ internal sealed class ReviewApplication : SideTrack, ILiving<ReviewApplicationSt
     public DateOnly ReceivedOn { get; init; }
 
     /// <summary>What the party asks, and why.</summary>
-    [Asks("复议请求和理由", Most = 2000)]
+    [FormField("复议请求和理由", MaxLength = 2000)]
     public required string Claim { get; init; }
     public List<string> FileIds { get; init; } = [];
     public DateOnly? EndedOn { get; set; }

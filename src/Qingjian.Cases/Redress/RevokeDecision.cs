@@ -10,9 +10,9 @@ internal sealed class RevokeDecision(CaseOffice office, Undoing undoing) : ActOn
 {
     internal sealed record Request(
         long Version,
-        [Asks("纠错原因")] UndoneGround Ground,
-        [Asks("撤销的事实和理由", Most = 2000)] string Reason,
-        [Asks(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
+        [FormField("纠错原因")] UndoneGround Ground,
+        [FormField("撤销的事实和理由", MaxLength = 2000)] string Reason,
+        [FormField(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
     ) : ITicked, IHasReason;
 
     protected override bool AfterArchive => true;

@@ -8,8 +8,8 @@ internal sealed class StayExecution(CaseOffice office) : ActOnTrack<Remedy, Stay
 {
     internal sealed record Request(
         long Version,
-        [Asks("停止执行的日期", Past = true, Code = "remedy-day")] DateOnly On,
-        [Asks("决定或者裁定的文号和理由", Most = 500)] string Reason
+        [FormField("停止执行的日期", NotFuture = true, Code = "remedy-day")] DateOnly On,
+        [FormField("决定或者裁定的文号和理由", MaxLength = 500)] string Reason
     ) : IRequest, IHasReason;
 
     protected override Task<bool> Useful(Remedy track, CaseWork work) => Task.FromResult(track.StayedOn is null);

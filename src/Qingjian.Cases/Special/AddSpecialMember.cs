@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Special;
 /// <summary>增加成员: also whoever has to review or approve while the case is sealed.</summary>
 internal sealed class AddSpecialMember(CaseOffice office, IOfficers officers) : ActOnTrack<SpecialCase, AddSpecialMember.Request>(office)
 {
-    internal sealed record Request(long Version, [Asks("人员")] string PersonId, [Asks("分工", Most = 60)] string Part) : IRequest;
+    internal sealed record Request(long Version, [FormField("人员")] string PersonId, [FormField("分工", MaxLength = 60)] string Part) : IRequest;
 
     internal sealed record Candidate(string PersonId, string Name, string Post);
 

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Special;
 /// <summary>专案总结: once every task has its result and the seal is lifted.</summary>
 internal sealed class EndSpecialCase(CaseOffice office) : ActOnTrack<SpecialCase, EndSpecialCase.Request>(office)
 {
-    internal sealed record Request(long Version, [Asks<SpecialCase>("查办结果")] string Result) : IRequest;
+    internal sealed record Request(long Version, [FormField<SpecialCase>("查办结果")] string Result) : IRequest;
 
     protected override Task<Refusal?> Not(SpecialCase track, CaseWork work) =>
         Task.FromResult(

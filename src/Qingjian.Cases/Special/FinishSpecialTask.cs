@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Special;
 /// <summary>登记任务结果: by whom it was given to, or by a head.</summary>
 internal sealed class FinishSpecialTask(CaseOffice office) : ActOnTrack<SpecialCase, FinishSpecialTask.Request>(office)
 {
-    internal sealed record Request(long Version, [Asks("任务序号")] int Number, [Asks("结果", Most = 2000)] string Result) : IRequest;
+    internal sealed record Request(long Version, [FormField("任务序号")] int Number, [FormField("结果", MaxLength = 2000)] string Result) : IRequest;
 
     protected override Task<bool> Useful(SpecialCase track, CaseWork work) => Task.FromResult(track.Tasks.Any(task => IsHis(task, work.Caller)));
 

@@ -8,9 +8,9 @@ internal sealed class PlanSpecialTask(CaseOffice office) : ActOnTrack<SpecialCas
 {
     internal sealed record Request(
         long Version,
-        [Asks("任务")] string What,
-        [Asks("负责人")] string PersonId,
-        [Asks("完成期限", DaysAhead = 365, Code = "task-due")] DateOnly DueOn
+        [FormField("任务")] string What,
+        [FormField("负责人")] string PersonId,
+        [FormField("完成期限", DaysAhead = 365, Code = "task-due")] DateOnly DueOn
     ) : IRequest;
 
     protected override Task<Refusal?> Not(SpecialCase track, CaseWork work) => Task.FromResult(track.NotMember(work.Caller));

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Special;
 /// <summary>调出成员. Nobody takes himself out, so that a head is always left who can lift the seal.</summary>
 internal sealed class RemoveSpecialMember(CaseOffice office) : ActOnTrack<SpecialCase, RemoveSpecialMember.Request>(office)
 {
-    internal sealed record Request(long Version, [Asks("人员")] string PersonId, [Asks("理由")] string Reason) : IRequest, IHasReason;
+    internal sealed record Request(long Version, [FormField("人员")] string PersonId, [FormField("理由")] string Reason) : IRequest, IHasReason;
 
     protected override async Task<Refusal?> Not(SpecialCase track, CaseWork work) => track.IsSealed ? await work.NoStake() : null;
 

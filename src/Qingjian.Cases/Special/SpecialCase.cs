@@ -31,11 +31,11 @@ internal sealed class SpecialCase : SideTrack, ILiving<SpecialState>
 {
     public SpecialState State { get; set; }
 
-    [Asks("专案名称", Most = 60)]
+    [FormField("专案名称", MaxLength = 60)]
     public required string Name { get; init; }
 
     /// <summary>目标和方案.</summary>
-    [Asks("目标和方案", Most = 4000)]
+    [FormField("目标和方案", MaxLength = 4000)]
     public required string Aim { get; init; }
 
     /// <summary>No official but the members finds the case.</summary>
@@ -46,7 +46,7 @@ internal sealed class SpecialCase : SideTrack, ILiving<SpecialState>
 
     public IReadOnlyList<SpecialTask> Tasks { get; set; } = [];
 
-    [Asks("专案总结", Most = 4000)]
+    [FormField("专案总结", MaxLength = 4000)]
     public string? Result { get; set; }
 
     public bool Has(string personId) => Members.Any(member => member.PersonId == personId);

@@ -10,7 +10,7 @@ internal static class TakeOverSpecialCase
     /// <param name="ActedAt">When somebody last acted in the team.</param>
     internal sealed record Row(string Id, string FormedBy, DateTimeOffset BegunAt, DateTimeOffset ActedAt);
 
-    internal sealed record Request([Asks("理由", Example = "例如：原负责人已调离，案件期限在即")] string Reason);
+    internal sealed record Request([FormField("理由", Example = "例如：原负责人已调离，案件期限在即")] string Reason);
 
     private static readonly Register<Row, Row> Register = new("待接任的保密专案", Permission.DecideCases, ("special-case.export", "list", "leaderless"), Rows)
     {
@@ -41,7 +41,7 @@ internal static class TakeOverSpecialCase
     {
         if ((await leaderless.ForCaller(ct)).Find(each => each.Id == id) is not { } team)
             return Problems.NotFound();
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         // With the version that was found without a head: of two heads at once, one comes in.
         db.Attach(team);

@@ -7,8 +7,8 @@ internal sealed class BankCash(Clocks clocks) : ActOnSpotPenalty<BankCash.Reques
 {
     internal sealed record Request(
         long Version,
-        [Asks("缴付日期", Past = true, Code = "cash-day")] DateOnly On,
-        [Asks("银行凭证号", Most = 60)] string VoucherNo
+        [FormField("缴付日期", NotFuture = true, Code = "cash-day")] DateOnly On,
+        [FormField("银行凭证号", MaxLength = 60)] string VoucherNo
     ) : IRequest;
 
     public override async Task<bool> Useful(SpotPenalty entity, Work work) => await Not(entity, work) is null;

@@ -11,7 +11,7 @@ namespace Qingjian.Cases.Summary;
 [Issues("DOC41")]
 internal sealed class CloseSpotPenalty(Clocks clocks, MattersDb db, Approvals approvals) : ActOnSpotPenalty<CloseSpotPenalty.Request>(clocks)
 {
-    internal sealed record Request(long Version, [Asks(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null) : ITicked;
+    internal sealed record Request(long Version, [FormField(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null) : ITicked;
 
     public override Task<Refusal?> Not(SpotPenalty entity, Work work) =>
         Task.FromResult(

@@ -45,13 +45,13 @@ internal sealed class DecideOnSpot(
     /// <param name="Cash">Where the fine was taken on the spot.</param>
     internal sealed record Request(
         string SecondOfficerId,
-        [Asks("违法事实", Most = 2000)] string Facts,
+        [FormField("违法事实", MaxLength = 2000)] string Facts,
         bool Warning,
         bool CertificatesShown,
         bool RightsTold,
         string Statement,
         string Finding,
-        [Asks("签收人", Most = 50)] string Receiver,
+        [FormField("签收人", MaxLength = 50)] string Receiver,
         bool RefusedToSign,
         Money? Fine = null,
         string? BasisKey = null,
@@ -70,7 +70,7 @@ internal sealed class DecideOnSpot(
         public DateOnly? ActTo { get; init; }
 
         /// <summary>Why it is not the act for which the party is fined in another case or penalty.</summary>
-        [Asks(OneFine.Label, Most = 500, Optional = true)]
+        [FormField(OneFine.Label, MaxLength = 500, Optional = true)]
         public string? AnotherAct { get; init; }
     }
 
@@ -226,7 +226,7 @@ internal sealed class DecideOnSpot(
             return SpotCases.NoAgency;
         var pair = new NamedOfficers(db, officers, [db.Caller.PersonId, request.SecondOfficerId], clue.Division, clue.EnterpriseId, ct);
         var spot = new SpotDraft(request, draft, party, source, limits, today, ct);
-        if ((AskedFields.Fault(request) ?? await db.Check(Rules, spot)) is { } unfit)
+        if ((FormFields.Validate(request) ?? await db.Check(Rules, spot)) is { } unfit)
             return unfit;
         if (!Articles(request, draft, party, clue.Division).Try(out var articles, out var why))
             return why;

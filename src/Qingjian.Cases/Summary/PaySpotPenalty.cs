@@ -9,11 +9,11 @@ internal sealed class PaySpotPenalty(SpotCases cases, RecordPayment act) : AsOnC
 {
     internal sealed record Request(
         long Version,
-        [Asks("缴款日期")] DateOnly On,
-        [Asks("罚款（元）")] Money Principal,
-        [Asks("票据号", Most = 60)] string ReceiptNo,
-        [Asks("加处罚款（元）", Optional = true)] Money? LateFee = null,
-        [Asks("缴款方式", Optional = true, Hint = "不填为银行")] string? Channel = null
+        [FormField("缴款日期")] DateOnly On,
+        [FormField("罚款（元）")] Money Principal,
+        [FormField("票据号", MaxLength = 60)] string ReceiptNo,
+        [FormField("加处罚款（元）", Optional = true)] Money? LateFee = null,
+        [FormField("缴款方式", Optional = true, Hint = "不填为银行")] string? Channel = null
     ) : IRequest;
 
     public override async Task<Refusal?> Not(SpotPenalty entity, Work work) =>

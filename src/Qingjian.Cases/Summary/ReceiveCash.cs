@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Summary;
 /// <summary>收到交来的罚款 (处罚法 art 71): somebody else than the two officers confirms that the agency has the cash.</summary>
 internal sealed class ReceiveCash(Clocks clocks) : ActOnSpotPenalty<ReceiveCash.Request>(clocks)
 {
-    internal sealed record Request(long Version, [Asks("交到机关的日期", Past = true, Code = "cash-day")] DateOnly On) : IRequest;
+    internal sealed record Request(long Version, [FormField("交到机关的日期", NotFuture = true, Code = "cash-day")] DateOnly On) : IRequest;
 
     public override Task<bool> Useful(SpotPenalty entity, Work work) => Task.FromResult(entity.Cash is { HandedInOn: null });
 

@@ -46,7 +46,7 @@ internal sealed class AnswerSpotObjection(SpotCases cases, AnswerObjectionToDema
 [Issues("DOC40")]
 internal sealed class ApplySpotToCourt(SpotCases cases, ApplyToCourt act) : AsOnCase<ApplySpotToCourt.Request, ApplyToCourt.Request>(cases, act)
 {
-    internal sealed record Request(long Version, [Asks("受理法院", Picks = Picker.Court, Most = 100)] string Court) : IRequest;
+    internal sealed record Request(long Version, [FormField("受理法院", Picker = Picker.Court, MaxLength = 100)] string Court) : IRequest;
 
     protected override ApplyToCourt.Request Asked(Request request) => new(request.Court, request.Version);
 }

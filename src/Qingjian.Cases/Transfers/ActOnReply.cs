@@ -21,21 +21,21 @@ internal interface IReplying : IRequest
 /// <summary>An answer that says no more.</summary>
 internal sealed record Replying(
     long Version,
-    [Asks("内容和理由", Most = 2000)] string Text,
-    [Asks("文号", Optional = true, Most = 60)] string? Number,
-    [Asks("作出日期", Optional = true, Hint = ReplyHints.On)] DateOnly? On,
-    [Asks("生态环境部门收到日期", Optional = true, Hint = ReplyHints.ToldOn)] DateOnly? ToldOn,
-    [Asks("文书", Optional = true, Hint = ReplyHints.Files)] IReadOnlyList<string>? FileIds
+    [FormField("内容和理由", MaxLength = 2000)] string Text,
+    [FormField("文号", Optional = true, MaxLength = 60)] string? Number,
+    [FormField("作出日期", Optional = true, Hint = ReplyHints.On)] DateOnly? On,
+    [FormField("生态环境部门收到日期", Optional = true, Hint = ReplyHints.ToldOn)] DateOnly? ToldOn,
+    [FormField("文书", Optional = true, Hint = ReplyHints.Files)] IReadOnlyList<string>? FileIds
 ) : IReplying;
 
 /// <summary>A receipt, which needs no words.</summary>
 internal sealed record Receiving(
     long Version,
-    [Asks("备注", Optional = true, Most = 2000)] string? Text,
-    [Asks("文号", Optional = true, Most = 60)] string? Number,
-    [Asks("接收日期", Optional = true, Hint = ReplyHints.On)] DateOnly? On,
-    [Asks("生态环境部门收到日期", Optional = true, Hint = ReplyHints.ToldOn)] DateOnly? ToldOn,
-    [Asks("回执", Optional = true, Hint = ReplyHints.Files)] IReadOnlyList<string>? FileIds
+    [FormField("备注", Optional = true, MaxLength = 2000)] string? Text,
+    [FormField("文号", Optional = true, MaxLength = 60)] string? Number,
+    [FormField("接收日期", Optional = true, Hint = ReplyHints.On)] DateOnly? On,
+    [FormField("生态环境部门收到日期", Optional = true, Hint = ReplyHints.ToldOn)] DateOnly? ToldOn,
+    [FormField("回执", Optional = true, Hint = ReplyHints.Files)] IReadOnlyList<string>? FileIds
 ) : IReplying;
 
 internal static class ReplyHints

@@ -6,9 +6,9 @@ namespace Qingjian.Cases.Transfers;
 
 internal sealed record Enclosing(
     long Version,
-    [Asks("材料")] TransferMaterial Material,
-    [Asks("文件", Optional = true)] IReadOnlyList<string>? FileIds,
-    [Asks("没有这项材料的原因", Optional = true, Most = 500, Hint = "确实没有的写明原因，随材料清单送出")] string? Excuse
+    [FormField("材料")] TransferMaterial Material,
+    [FormField("文件", Optional = true)] IReadOnlyList<string>? FileIds,
+    [FormField("没有这项材料的原因", Optional = true, MaxLength = 500, Hint = "确实没有的写明原因，随材料清单送出")] string? Excuse
 ) : IRequest;
 
 /// <summary>补充材料 before the delivery: what the file lacks, or why there is none.</summary>

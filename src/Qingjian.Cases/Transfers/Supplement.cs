@@ -5,9 +5,9 @@ namespace Qingjian.Cases.Transfers;
 
 internal sealed record Completion(
     long Version,
-    [Asks("补充情况", Most = 2000, Hint = "因客观条件无法补正的，写明原因")] string Text,
-    [Asks("补充的材料", Optional = true)] IReadOnlyList<string>? FileIds,
-    [Asks("送交公安机关的日期", Optional = true, Past = true, Hint = EventDay.Hint)] DateOnly? On = null
+    [FormField("补充情况", MaxLength = 2000, Hint = "因客观条件无法补正的，写明原因")] string Text,
+    [FormField("补充的材料", Optional = true)] IReadOnlyList<string>? FileIds,
+    [FormField("送交公安机关的日期", Optional = true, NotFuture = true, Hint = EventDay.Hint)] DateOnly? On = null
 ) : IRequest;
 
 /// <summary>补正 what the police asked for, or say in writing why it cannot be done (衔接办法 art 8, 拘留办法 art 13).</summary>

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Transfers;
 internal abstract class Transfer : Correspondence
 {
     /// <summary>What the other authority is told of the case.</summary>
-    [Asks("核实情况", Most = 4000)]
+    [FormField("核实情况", MaxLength = 4000)]
     public required string Facts { get; init; }
 
     /// <summary>Name of the authority; empty until it is known.</summary>

@@ -5,7 +5,7 @@ namespace Qingjian.Exchange.Batches;
 /// <summary>How a batch begins: with all of the caller's area that is new or changed, checked.</summary>
 internal static class MakeUpwardBatch
 {
-    internal sealed record Request([Asks("报表")] string Form);
+    internal sealed record Request([FormField("报表")] string Form);
 
     internal sealed record Made(string Id);
 

@@ -7,15 +7,15 @@ namespace Qingjian.Exchange.Batches;
 internal static class SupplyUpwardRow
 {
     internal sealed record Request(
-        [Asks("补填项目")] string Heading,
-        [Asks("内容", Optional = true, Most = 2000, Hint = "填错的可以再改，清空后保存即为撤回")] string? Text = null
+        [FormField("补填项目")] string Heading,
+        [FormField("内容", Optional = true, MaxLength = 2000, Hint = "填错的可以再改，清空后保存即为撤回")] string? Text = null
     );
 
     public static async Task<Results<NoContent, ProblemHttpResult>> Handle(string id, Request request, ExchangeDb db, CancellationToken ct)
     {
         if (await db.Rows.AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, ct) is not { } row)
             return Problems.NotFound();
-        if ((row.Matter.NotFor(db.Caller) ?? AskedFields.Fault(request)) is { } why)
+        if ((row.Matter.NotFor(db.Caller) ?? FormFields.Validate(request)) is { } why)
             return why.ToProblem();
         if (
             await db.Batches.IgnoreQueryFilters().Where(batch => batch.Id == row.BatchId).Select(batch => batch.Form).SingleAsync(ct) is { Partner: not null }

@@ -6,9 +6,9 @@ internal sealed class EnterOutside(ExchangeDb db, CopySheets sheets, FileStore f
     /// <param name="Seen">The digest of the sheet that he copied from.</param>
     internal sealed record Request(
         long Version,
-        [Asks<OutsideEntry>(Optional = true, Hint = "对方系统不给编号的不填")] string? OutsideNumber = null,
+        [FormField<OutsideEntry>(Optional = true, Hint = "对方系统不给编号的不填")] string? OutsideNumber = null,
         string? Seen = null,
-        [Asks("回执截图", Optional = true)] IReadOnlyList<string>? FileIds = null
+        [FormField("回执截图", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
     public override Task<Refusal?> Not(OutsideEntry entity, Work work) => Task.FromResult(entity.NotFor(work.Caller));
@@ -34,7 +34,7 @@ internal sealed class EnterOutside(ExchangeDb db, CopySheets sheets, FileStore f
 /// <summary>Corrects the number that the other system gave, or enters it afterwards.</summary>
 internal sealed class RenumberOutside(ExchangeDb db) : ActOn<OutsideEntry, RenumberOutside.Request>
 {
-    internal sealed record Request(long Version, [Asks<OutsideEntry>(Optional = true)] string? OutsideNumber = null) : IRequest;
+    internal sealed record Request(long Version, [FormField<OutsideEntry>(Optional = true)] string? OutsideNumber = null) : IRequest;
 
     public override Task<Refusal?> Not(OutsideEntry entity, Work work) => Task.FromResult(entity.NotFor(work.Caller));
 

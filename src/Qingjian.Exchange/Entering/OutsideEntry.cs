@@ -62,7 +62,7 @@ internal sealed class OutsideEntry : ILiving<OutsideEntryState>
     public DateOnly RunsFrom { get; set; }
     public DateTimeOffset DueAt { get; set; }
 
-    [Asks("对方系统给的编号", Most = 100, Optional = true)]
+    [FormField("对方系统给的编号", MaxLength = 100, Optional = true)]
     public string? OutsideNumber { get; set; }
 
     /// <summary>What the other system was given, by heading; null until then.</summary>

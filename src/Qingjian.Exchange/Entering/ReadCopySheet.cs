@@ -27,13 +27,13 @@ internal static class ReadCopySheet
     /// <param name="Digest">Goes back with 登记已录入, which is refused if the matter has changed since.</param>
     internal sealed record View(IReadOnlyList<Cell> Cells, string Digest, string Source, bool TakesFile, IReadOnlyList<PaperLink> Papers);
 
-    internal sealed record Wanted([Asks("栏目")] string Heading);
+    internal sealed record Wanted([FormField("栏目")] string Heading);
 
     internal sealed record Whole(string Text);
 
     internal sealed record Given(
-        [Asks("补填项目")] string Heading,
-        [Asks("内容", Optional = true, Most = 2000, Hint = "填错的可以再改，清空后保存即为撤回")] string? Text = null
+        [FormField("补填项目")] string Heading,
+        [FormField("内容", Optional = true, MaxLength = 2000, Hint = "填错的可以再改，清空后保存即为撤回")] string? Text = null
     );
 
     public static Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, ExchangeDb db, CopySheets sheets, CancellationToken ct) =>
@@ -84,7 +84,7 @@ internal static class ReadCopySheet
             sheets,
             async (entry, sheet) =>
             {
-                if (AskedFields.Fault(request) is { } fault)
+                if (FormFields.Validate(request) is { } fault)
                     return fault;
                 if (!(await Supplement.Give(db, entry.FormName, entry.Matter, sheet.Blanks, request.Heading, request.Text, ct)).Try(out var did, out var why))
                     return why;

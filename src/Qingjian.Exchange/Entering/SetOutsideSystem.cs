@@ -6,13 +6,13 @@ namespace Qingjian.Exchange.Entering;
 internal static class SetOutsideSystem
 {
     internal sealed record Request(
-        [Asks("系统", Hint = "没有合适的，先在“上报报表”添加它的栏目")] string Form,
-        [Asks("从哪一天起算")] string DayField,
-        [Asks("几个工作日内录入", From = 0, To = 60, Hint = "按上级的要求填写")] int WorkingDays,
-        [Asks("起录日期", Hint = "此前的事项不列入")] DateOnly Since,
-        [Asks("由专人录入", Optional = true, Picks = Picker.ColleagueId, Hint = "不填的，由各事项的承办人员录入")] string? PersonId = null,
-        [Asks("对方系统可以上传表格")] bool TakesFile = false,
-        [Asks("停用")] bool Stopped = false
+        [FormField("系统", Hint = "没有合适的，先在“上报报表”添加它的栏目")] string Form,
+        [FormField("从哪一天起算")] string DayField,
+        [FormField("几个工作日内录入", Min = 0, Max = 60, Hint = "按上级的要求填写")] int WorkingDays,
+        [FormField("起录日期", Hint = "此前的事项不列入")] DateOnly Since,
+        [FormField("由专人录入", Optional = true, Picker = Picker.ColleagueId, Hint = "不填的，由各事项的承办人员录入")] string? PersonId = null,
+        [FormField("对方系统可以上传表格")] bool TakesFile = false,
+        [FormField("停用")] bool Stopped = false
     );
 
     /// <param name="Area">Name of the area whose bureau has set it.</param>
@@ -44,7 +44,7 @@ internal static class SetOutsideSystem
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request, db.Today) is { } fault)
+        if (FormFields.Validate(request, db.Today) is { } fault)
             return fault.ToProblem();
         if ((await Offers(forms, ct)).Find(offer => offer.Form == request.Form) is not { } form)
             return Refusal.OfField("no-form", "form", "没有这个系统的栏目，请从列表中选择。").ToProblem();

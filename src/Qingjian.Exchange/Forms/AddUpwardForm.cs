@@ -6,12 +6,12 @@ namespace Qingjian.Exchange.Forms;
 internal static class AddUpwardForm
 {
     internal sealed record Request(
-        [Asks("报表名称", Most = 60, Hint = "与本局已有报表同名的，成为它的新版本")] string Name,
-        [Asks("上报内容")] string Subject,
-        [Asks("依据", Example = "例如：省厅通知的文号、模板的版本")] string Source,
-        [Asks("日期写法")] string DateFormat,
-        [Asks("报表的列", Hint = "下载一张现有报表，改好后在这里上传")] IReadOnlyList<string> FileIds,
-        [Asks("起报日期", Optional = true, Hint = "此前的检查和立案不上报")] DateOnly? Since = null
+        [FormField("报表名称", MaxLength = 60, Hint = "与本局已有报表同名的，成为它的新版本")] string Name,
+        [FormField("上报内容")] string Subject,
+        [FormField("依据", Example = "例如：省厅通知的文号、模板的版本")] string Source,
+        [FormField("日期写法")] string DateFormat,
+        [FormField("报表的列", Hint = "下载一张现有报表，改好后在这里上传")] IReadOnlyList<string> FileIds,
+        [FormField("起报日期", Optional = true, Hint = "此前的检查和立案不上报")] DateOnly? Since = null
     );
 
     internal sealed record Added(int Edition);
@@ -34,7 +34,7 @@ internal static class AddUpwardForm
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (!(await Read(new(request.Subject, request.FileIds), forms, files, ct)).Try(out var sheet, out var why))
             return why.ToProblem();

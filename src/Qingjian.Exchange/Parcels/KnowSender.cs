@@ -6,16 +6,16 @@ namespace Qingjian.Exchange.Parcels;
 internal static class KnowSender
 {
     internal sealed record Request(
-        [Asks("单位名称", Most = 100)] string Name,
-        [Asks("区划代码", Most = 12, Hint = "显示在对方的“交换包”页面上", Example = "例如：611002")] string Area,
-        [Asks("公钥", Most = 4000, Hint = "请通过公文等其他途径取得，不要用随交换包带来的")] string Keys
+        [FormField("单位名称", MaxLength = 100)] string Name,
+        [FormField("区划代码", MaxLength = 12, Hint = "显示在对方的“交换包”页面上", Example = "例如：611002")] string Area,
+        [FormField("公钥", MaxLength = 4000, Hint = "请通过公文等其他途径取得，不要用随交换包带来的")] string Keys
     );
 
     /// <summary>登记协作单位: the same of a bureau of another city or province.</summary>
     internal sealed record OfPartner(
-        [Asks("单位名称", Most = 100, Picks = Picker.Unit, Hint = "移送线索时选这个单位")] string Name,
-        [Asks("区划代码", Most = 12, Hint = "显示在对方的“交换包”页面上", Example = "例如：510100")] string Area,
-        [Asks("公钥", Most = 4000, Hint = "请通过公文等其他途径取得，不要用随交换包带来的")] string Keys
+        [FormField("单位名称", MaxLength = 100, Picker = Picker.Unit, Hint = "移送线索时选这个单位")] string Name,
+        [FormField("区划代码", MaxLength = 12, Hint = "显示在对方的“交换包”页面上", Example = "例如：510100")] string Area,
+        [FormField("公钥", MaxLength = 4000, Hint = "请通过公文等其他途径取得，不要用随交换包带来的")] string Keys
     );
 
     internal sealed record Sender(string Id, string Area, string Name, string Keys, DateTimeOffset KnownAt)
@@ -50,7 +50,7 @@ internal static class KnowSender
 
     public static async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, ExchangeDb db, IDivisions divisions, CancellationToken ct)
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         var area = UserInput.Narrow(request.Area);
         if (divisions.Find(area) is null || !area.StartsWith(db.Caller.Division, StringComparison.Ordinal))
@@ -60,7 +60,7 @@ internal static class KnowSender
 
     public static async Task<Results<NoContent, ProblemHttpResult>> Partner(OfPartner request, ExchangeDb db, Attestations attestations, CancellationToken ct)
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         var (area, name) = (UserInput.Narrow(request.Area), UserInput.Line(request.Name));
         if (area.Length != 6 || !area.All(char.IsAsciiDigit) || area.StartsWith(db.Caller.Division, StringComparison.Ordinal))

@@ -8,7 +8,7 @@ namespace Qingjian.Exchange.Parcels;
 /// <summary>接收交换包: who sent it, whether it is what he sent, and whether it is his next. A parcel that fails leaves a line in the trail.</summary>
 internal static class ReceiveParcel
 {
-    internal sealed record Request([Asks("交换包", Hint = "对方系统制成的压缩文件，不要解压")] IReadOnlyList<string> FileIds);
+    internal sealed record Request([FormField("交换包", Hint = "对方系统制成的压缩文件，不要解压")] IReadOnlyList<string> FileIds);
 
     internal sealed record Received(string Id);
 

@@ -76,7 +76,7 @@ internal static class InterfaceDescription
         options.AddSchemaTransformer(
             (schema, context, _) =>
             {
-                if (AskedFields.Of(context.JsonTypeInfo.Type) is { Count: > 0 } fields)
+                if (FormFields.Of(context.JsonTypeInfo.Type) is { Count: > 0 } fields)
                     Add(
                         schema.Extensions ??= new Dictionary<string, IOpenApiExtension>(),
                         "x-fields",
@@ -86,13 +86,13 @@ internal static class InterfaceDescription
                             {
                                 field.Asks.Label,
                                 field.Asks.Optional,
-                                field.Asks.Most,
+                                Most = field.Asks.MaxLength,
                                 field.Asks.Hint,
                                 field.Asks.Example,
-                                field.Asks.Past,
+                                Past = field.Asks.NotFuture,
                                 field.Asks.DaysAhead,
                                 Money = field.Property.PropertyType == typeof(Money) || field.Property.PropertyType == typeof(Money?),
-                                Picks = field.Asks.Picks == Picker.None ? null : JsonNamingPolicy.CamelCase.ConvertName($"{field.Asks.Picks}"),
+                                Picks = field.Asks.Picker == Picker.None ? null : JsonNamingPolicy.CamelCase.ConvertName($"{field.Asks.Picker}"),
                             }
                         )
                     );

@@ -6,9 +6,9 @@ namespace Qingjian.Insight.Announcements;
 /// <summary>发布公告: of a public hearing (处罚法 art 64), or to serve a paper that cannot be served otherwise (民事诉讼法 art 95).</summary>
 internal sealed class PostAnnouncement(InsightDb db, Desk<Announcement> desk, ICasePublicity cases, Rulebook book)
 {
-    internal sealed record OfHearing([Asks("本案不涉及国家秘密、商业秘密或者个人隐私", Hint = "涉及的，听证不公开举行，不发公告。")] bool Open);
+    internal sealed record OfHearing([FormField("本案不涉及国家秘密、商业秘密或者个人隐私", Hint = "涉及的，听证不公开举行，不发公告。")] bool Open);
 
-    internal sealed record OfService([Asks("备注", Optional = true, Hint = "不公开。公告的原因和日期取自案件中的送达公告。")] string? Reason = null);
+    internal sealed record OfService([FormField("备注", Optional = true, Hint = "不公开。公告的原因和日期取自案件中的送达公告。")] string? Reason = null);
 
     internal sealed record Posted(string Id);
 
@@ -51,7 +51,7 @@ internal sealed class PostAnnouncement(InsightDb db, Desk<Announcement> desk, IC
             return Refusal.Of("not-for-service", "这份文书没有等待期满的送达公告（《民事诉讼法》第九十五条）。请先在案件的文书旁点“公告”。").ToProblem();
         if (paper.AnnouncedOn > db.Today)
             return Refusal.Of("announce-day", $"送达公告定于{BeijingTime.InChinese(paper.AnnouncedOn)}刊登，请到那一天再发布。").ToProblem();
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (book.Deadlines.Compute(new DeadlineRequest("service_public_notice", paper.AnnouncedOn)) is not DeadlineAnswer.Known(var time))
             return Refusal.Of("public-notice", "公告送达的期限无法计算，请系统管理员核对工作日历。").ToProblem();

@@ -9,7 +9,7 @@ internal static class KeepBoards
         MostBoards = 100;
 
     /// <param name="Version">Version the page was shown; 0 for a new one.</param>
-    internal sealed record Request(long Version, [Asks("名称", Most = 40)] string Title, AnalysisPeriod Period, IReadOnlyList<BoardPiece> Pieces);
+    internal sealed record Request(long Version, [FormField("名称", MaxLength = 40)] string Title, AnalysisPeriod Period, IReadOnlyList<BoardPiece> Pieces);
 
     /// <param name="OwnerName">Empty for a template.</param>
     internal sealed record View(string Id, long Version, string Title, AnalysisPeriod Period, IReadOnlyList<BoardPiece> Pieces, string OwnerName, bool Mine);
@@ -80,7 +80,7 @@ internal static class KeepBoards
     }
 
     private static Refusal? Fault(Request request) =>
-        AskedFields.Fault(request)
+        FormFields.Validate(request)
         ?? (
             request.Pieces.Count > MostPieces || request.Pieces.Any(piece => piece is null)
                 ? Refusal.Of("board-full", $"一个看板最多放{MostPieces}块，请移除一些，或者另建一个看板。")

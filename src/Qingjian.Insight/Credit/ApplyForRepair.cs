@@ -6,9 +6,9 @@ namespace Qingjian.Insight.Credit;
 internal sealed class ApplyForRepair(InsightDb db, Desk<CreditRepair> desk, RepairConditions conditions, ShowingTerms terms, Rulebook book, FileStore files)
 {
     internal sealed record Request(
-        [Asks("履行和改正情况", Most = 1000)] string Statement,
-        [Asks("守信承诺", Hint = "申请人承诺所述属实，今后依法履行生态环境保护义务。")] bool Promised,
-        [Asks("证明材料", Optional = true, Hint = "缴款和复查的情况案卷里已有，不必再交。")] IReadOnlyList<string>? FileIds = null
+        [FormField("履行和改正情况", MaxLength = 1000)] string Statement,
+        [FormField("守信承诺", Hint = "申请人承诺所述属实，今后依法履行生态环境保护义务。")] bool Promised,
+        [FormField("证明材料", Optional = true, Hint = "缴款和复查的情况案卷里已有，不必再交。")] IReadOnlyList<string>? FileIds = null
     );
 
     internal sealed record Applied(string Id);
@@ -29,7 +29,7 @@ internal sealed class ApplyForRepair(InsightDb db, Desk<CreditRepair> desk, Repa
     {
         if (await db.Publications.OfParty(db.Caller).SingleOrDefaultAsync(p => p.Id == id, ct) is not { } publication)
             return Problems.NotFound();
-        if ((await Not(publication, ct) ?? AskedFields.Fault(request)) is { } why)
+        if ((await Not(publication, ct) ?? FormFields.Validate(request)) is { } why)
             return why.ToProblem();
         if (!request.Promised)
             return Refusal.OfField("repair-promise", "promised", "申请信用修复须作出守信承诺。").ToProblem();

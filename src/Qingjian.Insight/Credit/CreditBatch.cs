@@ -59,7 +59,7 @@ internal sealed class CreditBatch : ILiving<CreditBatchState>
     public DateOnly? FieldsOn { get; set; }
 
     /// <summary>What the platform answered, e.g. its number of the upload.</summary>
-    [Asks("回执")]
+    [FormField("回执")]
     public string Receipt { get; set; } = "";
     public CreditBatchState State { get; set; }
     public long Version { get; set; }

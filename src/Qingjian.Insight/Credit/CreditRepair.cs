@@ -31,7 +31,7 @@ internal sealed class CreditRepair : ILiving<CreditRepairState>, IOfEnterprise
     public DateTimeOffset DueAt { get; set; }
 
     /// <summary>The party reads it.</summary>
-    [Asks("答复", Most = 1000)]
+    [FormField("答复", MaxLength = 1000)]
     public string Answer { get; set; } = "";
     public CreditRepairState State { get; set; }
     public long Version { get; set; }

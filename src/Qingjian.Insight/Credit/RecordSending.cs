@@ -5,8 +5,8 @@ internal sealed class RecordSending : ActOn<CreditBatch, RecordSending.Request>
 {
     internal sealed record Request(
         long Version,
-        [Asks("报送日期", Past = true, Code = "sent-day")] DateOnly SentOn,
-        [Asks<CreditBatch>("平台回执", Example = "例如：批次号、入库条数")] string Receipt
+        [FormField("报送日期", NotFuture = true, Code = "sent-day")] DateOnly SentOn,
+        [FormField<CreditBatch>("平台回执", Example = "例如：批次号、入库条数")] string Receipt
     ) : IRequest;
 
     public override Task<Refusal?> Do(CreditBatch entity, Request request, Work work)

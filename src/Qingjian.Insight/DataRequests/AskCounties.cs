@@ -12,8 +12,8 @@ internal sealed class AskCounties(InsightDb db, Counter counter, IDivisions divi
 
     /// <param name="Areas">Division codes; empty for all below the caller's.</param>
     internal sealed record Request(
-        [Asks("名称", Most = 60)] string Title,
-        [Asks<Canvass>(Optional = true)] string Note,
+        [FormField("名称", MaxLength = 60)] string Title,
+        [FormField<Canvass>(Optional = true)] string Note,
         DateOnly From,
         DateOnly To,
         DateOnly DueOn,
@@ -38,7 +38,7 @@ internal sealed class AskCounties(InsightDb db, Counter counter, IDivisions divi
         var below = divisions.PartsOf(own);
         if (below.Count == 0 || request.Areas.Except(below.Select(area => area.Code)).Any())
             return Refusal.OfField("canvass-areas", "areas", "调度表由省、市发给本辖区的下一级，请从列表中选择。");
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault;
         if (!AnalysisDays.Of(AnalysisPeriod.Days, request.From, request.To, today, today).Try(out _, out var why))
             return why;

@@ -13,7 +13,7 @@ internal sealed class Canvass : ILiving<CanvassState>, IShared
     public required string Number { get; init; }
     public required string Title { get; init; }
 
-    [Asks("填报说明", Most = 1000, Optional = true)]
+    [FormField("填报说明", MaxLength = 1000, Optional = true)]
     public required string Note { get; init; }
     public DateOnly FromDay { get; init; }
     public DateOnly ToDay { get; init; }

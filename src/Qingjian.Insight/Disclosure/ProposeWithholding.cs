@@ -27,8 +27,8 @@ internal sealed class ProposeWithholding : ActOn<Publication, ProposeWithholding
 {
     internal sealed record Request(
         long Version,
-        [Asks("情形", Hint = "限于《生态环境行政处罚办法》第六十三条所列情形；商业秘密和个人隐私隐去后仍应公开。")] WithholdingGround? Ground,
-        [Asks("理由", Most = 500, Hint = "不要写入涉密内容本身。")] string Reason
+        [FormField("情形", Hint = "限于《生态环境行政处罚办法》第六十三条所列情形；商业秘密和个人隐私隐去后仍应公开。")] WithholdingGround? Ground,
+        [FormField("理由", MaxLength = 500, Hint = "不要写入涉密内容本身。")] string Reason
     ) : IRequest, IHasReason;
 
     public override Task<bool> Useful(Publication entity, Work work) => Task.FromResult(entity.FellOn is null);

@@ -5,10 +5,10 @@ internal sealed class CloseDrill(InsightDb db, RankDrill rank) : ActOn<Drill, Cl
 {
     internal sealed record Request(
         long Version,
-        [Asks("个人荣誉称号", Most = 30)] string OfficerHonour,
-        [Asks("授予个人的前几名", Hint = "并列的一并授予；不授予的填0")] int Officers,
-        [Asks("集体荣誉称号", Most = 30)] string UnitHonour,
-        [Asks("授予集体的前几名")] int Units
+        [FormField("个人荣誉称号", MaxLength = 30)] string OfficerHonour,
+        [FormField("授予个人的前几名", Hint = "并列的一并授予；不授予的填0")] int Officers,
+        [FormField("集体荣誉称号", MaxLength = 30)] string UnitHonour,
+        [FormField("授予集体的前几名")] int Units
     ) : IRequest;
 
     public override Task<Refusal?> Not(Drill entity, Work work) =>

@@ -7,9 +7,9 @@ internal sealed class EnterDrillScore(InsightDb db) : ActOn<Drill, EnterDrillSco
 {
     internal sealed record Request(
         long Version,
-        [Asks("参加人员")] string PersonId,
-        [Asks("项目")] string Item,
-        [Asks("成绩", Optional = true, Hint = "不填则清除已录入的成绩")] decimal? Score = null
+        [FormField("参加人员")] string PersonId,
+        [FormField("项目")] string Item,
+        [FormField("成绩", Optional = true, Hint = "不填则清除已录入的成绩")] decimal? Score = null
     ) : IRequest;
 
     public override Task<bool> Useful(Drill entity, Work work) => Task.FromResult(entity.Items.Any(item => item.Measure is null));

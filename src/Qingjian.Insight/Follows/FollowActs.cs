@@ -18,7 +18,7 @@ internal static class FollowActs
 
     /// <param name="EnterpriseId">One source.</param>
     /// <param name="Division">Or all of a county, six digits.</param>
-    internal sealed record Request([Asks("邮箱", Most = 200)] string Address, string? EnterpriseId = null, string? Division = null);
+    internal sealed record Request([FormField("邮箱", MaxLength = 200)] string Address, string? EnterpriseId = null, string? Division = null);
 
     internal sealed record Seen(string Name, bool Confirmed);
 
@@ -44,7 +44,7 @@ internal static class FollowActs
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (PublicMail.Read(request.Address) is not { } address)
             return Refusal.OfField("follow-address", "address", "请填写完整的邮箱地址，如name@example.com。").ToProblem();

@@ -102,7 +102,7 @@ internal sealed class TargetSheet(IndicatorLaw law) : IRuleSheet
                 cells.Fault(Target, "请填写百分数，如95；表格软件可能去掉了百分号。");
             else if (how is null && unit.Length == 0)
                 cells.Fault(Unit, "请填写单位。");
-            return (target, how?.Unit ?? AskedFields.ReadText(new(Unit) { Most = 20, Optional = true }, Unit, unit, cells.Faults));
+            return (target, how?.Unit ?? FormFields.ReadText(new(Unit) { MaxLength = 20, Optional = true }, Unit, unit, cells.Faults));
         }
     }
 }

@@ -6,10 +6,10 @@ namespace Qingjian.Insight.Letters;
 internal static class DraftLetter
 {
     internal sealed record Request(
-        [Asks<JointLetter>(Example = "例如：演示市发展和改革委员会")] string Recipient,
-        [Asks<JointLetter>] string Measures,
-        [Asks<JointLetter>(Hint = "规定这项措施的法律、法规或者失信惩戒措施清单的条目。")] string Basis,
-        [Asks("请对方回复的期限")] DateOnly ReplyBy
+        [FormField<JointLetter>(Example = "例如：演示市发展和改革委员会")] string Recipient,
+        [FormField<JointLetter>] string Measures,
+        [FormField<JointLetter>(Hint = "规定这项措施的法律、法规或者失信惩戒措施清单的条目。")] string Basis,
+        [FormField("请对方回复的期限")] DateOnly ReplyBy
     );
 
     internal sealed record Drafted(string Id);
@@ -33,7 +33,7 @@ internal static class DraftLetter
     {
         if (await db.Publications.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, ct) is not { } publication)
             return Problems.NotFound();
-        if ((Unfounded(publication) ?? AskedFields.Fault(request)) is { } why)
+        if ((Unfounded(publication) ?? FormFields.Validate(request)) is { } why)
             return why.ToProblem();
         if (request.ReplyBy <= db.Today || request.ReplyBy > publication.ShownUntil)
             return Refusal.OfField("reply-day", "replyBy", "回复期限应在今天之后、公示期满之前。").ToProblem();

@@ -36,14 +36,14 @@ internal sealed class JointLetter : ILiving<JointLetterState>
     /// <summary>Number of the decision.</summary>
     public required string Decision { get; init; }
 
-    [Asks("致送机关", Most = 60, Picks = Picker.Unit)]
+    [FormField("致送机关", MaxLength = 60, Picker = Picker.Unit)]
     public required string Recipient { get; init; }
 
-    [Asks("建议采取的措施", Most = 500)]
+    [FormField("建议采取的措施", MaxLength = 500)]
     public required string Measures { get; init; }
 
     /// <summary>The law or list that provides for the measures.</summary>
-    [Asks("措施的依据")]
+    [FormField("措施的依据")]
     public required string Basis { get; init; }
     public DateOnly ReplyBy { get; init; }
     public required string DraftedBy { get; init; }
@@ -53,7 +53,7 @@ internal sealed class JointLetter : ILiving<JointLetterState>
     public string? Number { get; set; }
     public DateOnly? RepliedOn { get; set; }
 
-    [Asks("对方的回复", Most = 2000)]
+    [FormField("对方的回复", MaxLength = 2000)]
     public string Reply { get; set; } = "";
     public IReadOnlyList<string> FileIds { get; set; } = [];
     public string? RecallReason { get; set; }

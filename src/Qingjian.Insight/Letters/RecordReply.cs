@@ -5,9 +5,9 @@ internal sealed class RecordReply(FileStore files) : ActOn<JointLetter, RecordRe
 {
     internal sealed record Request(
         long Version,
-        [Asks("回复日期", Past = true, Code = "reply-day")] DateOnly RepliedOn,
-        [Asks<JointLetter>("对方采取的措施", Hint = "没有采取的，写明对方的理由。")] string Reply,
-        [Asks("复函", Optional = true)] IReadOnlyList<string>? FileIds = null
+        [FormField("回复日期", NotFuture = true, Code = "reply-day")] DateOnly RepliedOn,
+        [FormField<JointLetter>("对方采取的措施", Hint = "没有采取的，写明对方的理由。")] string Reply,
+        [FormField("复函", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
     public override async Task<Refusal?> Do(JointLetter entity, Request request, Work work)

@@ -3,7 +3,7 @@ namespace Qingjian.Insight.Sources;
 /// <summary>答复, which stands on the public page of the enterprise from then on.</summary>
 internal sealed class AnswerDoubt : ActOn<FigureDoubt, AnswerDoubt.Request>
 {
-    internal sealed record Request(long Version, [Asks<FigureDoubt>(Hint = "公开显示在企业页面上；请写清数据是否更正，不要写个人信息")] string Answer) : IRequest;
+    internal sealed record Request(long Version, [FormField<FigureDoubt>(Hint = "公开显示在企业页面上；请写清数据是否更正，不要写个人信息")] string Answer) : IRequest;
 
     public override Task<Refusal?> Do(FigureDoubt entity, Request request, Work work)
     {

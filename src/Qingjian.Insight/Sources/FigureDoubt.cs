@@ -37,7 +37,7 @@ internal sealed class FigureDoubt : ILiving<DoubtState>
     public DateTimeOffset DueAt { get; set; }
 
     /// <summary>Public once it is given.</summary>
-    [Asks("答复", Most = 2000)]
+    [FormField("答复", MaxLength = 2000)]
     public string Answer { get; set; } = "";
     public DateTimeOffset? AnsweredAt { get; set; }
 

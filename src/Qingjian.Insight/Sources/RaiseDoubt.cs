@@ -14,8 +14,8 @@ internal static class RaiseDoubt
     /// <param name="Text">What is wrong with it.</param>
     internal sealed record Request(
         string EnterpriseId,
-        [Asks("哪个数据", Most = 100)] string Figure,
-        [Asks("哪里有误", Most = 500, Hint = "不需要填写姓名和电话")] string Text
+        [FormField("哪个数据", MaxLength = 100)] string Figure,
+        [FormField("哪里有误", MaxLength = 500, Hint = "不需要填写姓名和电话")] string Text
     );
 
     /// <param name="Code">Shows the answer later.</param>
@@ -51,7 +51,7 @@ internal static class RaiseDoubt
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (await sources.Find(request.EnterpriseId, ct) is not { } page)
             return Problems.NotFound();

@@ -8,10 +8,10 @@ internal sealed class EditTypical(TypicalSource source) : ActOnTypical<EditTypic
 {
     internal sealed record Request(
         long Version,
-        [Asks("标题", Most = 100)] string Title,
-        [Asks("基本案情", Most = 4000)] string Facts,
-        [Asks("查处情况", Most = 4000)] string Handling,
-        [Asks("案件启示", Most = 4000)] string Lesson
+        [FormField("标题", MaxLength = 100)] string Title,
+        [FormField("基本案情", MaxLength = 4000)] string Facts,
+        [FormField("查处情况", MaxLength = 4000)] string Handling,
+        [FormField("案件启示", MaxLength = 4000)] string Lesson
     ) : IRequest;
 
     public static IEnumerable<PublicField> Fields(string title, string facts, string handling, string lesson) =>

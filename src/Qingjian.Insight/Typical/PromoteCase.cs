@@ -3,7 +3,7 @@ namespace Qingjian.Insight.Typical;
 /// <summary>编为典型案例: the first draft is the decision's own words; the lesson is for a person to write.</summary>
 internal static class PromoteCase
 {
-    internal sealed record Request([Asks("入选理由", Example = "例如：本市首例以自动监测数据定案")] string Reason);
+    internal sealed record Request([FormField("入选理由", Example = "例如：本市首例以自动监测数据定案")] string Reason);
 
     internal sealed record Promoted(string Id);
 
@@ -22,7 +22,7 @@ internal static class PromoteCase
             return why.ToProblem();
         if (await db.Set<TypicalCase>().AnyAsync(t => t.PublicationId == id, ct))
             return Refusal.Of("typical-exists", "这份决定已经编为典型案例，请在典型案例中修改。").ToProblem();
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         var typical = new TypicalCase
         {

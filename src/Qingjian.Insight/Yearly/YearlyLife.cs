@@ -25,7 +25,7 @@ internal static class YearlyLife
 /// <summary>编制年报 of the caller's own area.</summary>
 internal static class MakeYearly
 {
-    internal sealed record Request([Asks("年度", From = 2000, To = 2999)] int Year);
+    internal sealed record Request([FormField("年度", Min = 2000, Max = 2999)] int Year);
 
     internal sealed record Made(string Id);
 
@@ -40,7 +40,7 @@ internal static class MakeYearly
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         var division = db.Caller.DivisionCode;
         if (request.Year > db.Today.Year)
@@ -71,7 +71,7 @@ internal sealed class FillYearly(CountYear count) : ActOn<YearlyReport, FillYear
     private const decimal Most = 100_000_000_000;
 
     /// <param name="Figures">By key; amounts in yuan.</param>
-    internal sealed record Request(long Version, IReadOnlyDictionary<string, decimal> Figures, [Asks<YearlyReport>(Optional = true)] string? TypedNote = null)
+    internal sealed record Request(long Version, IReadOnlyDictionary<string, decimal> Figures, [FormField<YearlyReport>(Optional = true)] string? TypedNote = null)
         : IRequest;
 
     public override async Task<Refusal?> Do(YearlyReport entity, Request request, Work work)
@@ -104,7 +104,7 @@ internal sealed class EditYearly : ActOn<YearlyReport, EditYearly.Request>
 {
     internal sealed record Request(
         long Version,
-        [Asks<YearlyReport>(Optional = true, Hint = "接在系统起草的文字后面，例如主要做法、问题和下一步的打算")] string? Words = null
+        [FormField<YearlyReport>(Optional = true, Hint = "接在系统起草的文字后面，例如主要做法、问题和下一步的打算")] string? Words = null
     ) : IRequest;
 
     public override Task<Refusal?> Do(YearlyReport entity, Request request, Work work)
@@ -119,8 +119,8 @@ internal sealed class RecountYearly(CountYear count) : ActOn<YearlyReport, Recou
 {
     internal sealed record Request(
         long Version,
-        [Asks<YearlyReport>(Optional = true)] bool WithRevoked = false,
-        [Asks<YearlyReport>(Optional = true)] bool InYuan = false
+        [FormField<YearlyReport>(Optional = true)] bool WithRevoked = false,
+        [FormField<YearlyReport>(Optional = true)] bool InYuan = false
     ) : IRequest;
 
     public override Task<Refusal?> Do(YearlyReport entity, Request request, Work work)
@@ -189,8 +189,8 @@ internal sealed class SendYearly : ActOn<YearlyReport, SendYearly.Request>
 {
     internal sealed record Request(
         long Version,
-        [Asks<YearlyReport>(Hint = "本级政府（司法局）和上一级生态环境部门")] string SentTo,
-        [Asks("报送日期", Past = true)] DateOnly SentOn
+        [FormField<YearlyReport>(Hint = "本级政府（司法局）和上一级生态环境部门")] string SentTo,
+        [FormField("报送日期", NotFuture = true)] DateOnly SentOn
     ) : IRequest;
 
     public override Task<Refusal?> Do(YearlyReport entity, Request request, Work work)

@@ -55,21 +55,21 @@ internal sealed class YearlyReport : ILiving<YearlyState>
     public required string Agency { get; set; }
     public DateOnly DueOn { get; init; }
 
-    [Asks("被撤销的处罚决定也计入", Optional = true)]
+    [FormField("被撤销的处罚决定也计入", Optional = true)]
     public bool WithRevoked { get; set; }
 
-    [Asks("金额以元为单位（不选为万元）", Optional = true)]
+    [FormField("金额以元为单位（不选为万元）", Optional = true)]
     public bool InYuan { get; set; }
     public IReadOnlyList<YearTable> Tables { get; set; } = [];
 
     /// <summary>Why counted figures were changed.</summary>
-    [Asks("增减的理由", Most = 500)]
+    [FormField("增减的理由", MaxLength = 500)]
     public string? TypedNote { get; set; }
 
     /// <summary>The words that follow from the figures. Nobody edits them, so they cannot say anything else.</summary>
     public string Drafted { get; set; } = "";
 
-    [Asks("补充的文字", Most = AsksAttribute.Paragraphs)]
+    [FormField("补充的文字", MaxLength = FormFieldAttribute.Paragraphs)]
     public string Words { get; set; } = "";
 
     /// <summary>The day in its year from which the installation has run; null where it ran all year.</summary>
@@ -82,7 +82,7 @@ internal sealed class YearlyReport : ILiving<YearlyState>
     public DateOnly? FirstPublishedOn { get; set; }
 
     /// <summary>To whom it was reported, and when.</summary>
-    [Asks("报送给", Most = 200)]
+    [FormField("报送给", MaxLength = 200)]
     public string? SentTo { get; set; }
     public DateOnly? SentOn { get; set; }
     public YearlyState State { get; set; }

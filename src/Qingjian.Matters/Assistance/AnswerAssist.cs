@@ -5,12 +5,12 @@ internal sealed class AnswerAssist(FileStore files) : ActOn<AssistRequest, Answe
 {
     internal sealed record Request(
         long Version,
-        [Asks("调查情况", Most = 4000)] string Answer,
-        [Asks("证据")] IReadOnlyList<string> FileIds,
-        [Asks("取证人", Most = 100, Hint = "两名执法人员的姓名和证号")] string TakenBy,
-        [Asks("取证时间")] DateTimeOffset TakenAt,
-        [Asks("取证地点")] string TakenWhere,
-        [Asks("取证方式", Example = "例如：现场拍摄；复印件经核对与原件无误，原件存于该公司财务室")] string How
+        [FormField("调查情况", MaxLength = 4000)] string Answer,
+        [FormField("证据")] IReadOnlyList<string> FileIds,
+        [FormField("取证人", MaxLength = 100, Hint = "两名执法人员的姓名和证号")] string TakenBy,
+        [FormField("取证时间")] DateTimeOffset TakenAt,
+        [FormField("取证地点")] string TakenWhere,
+        [FormField("取证方式", Example = "例如：现场拍摄；复印件经核对与原件无误，原件存于该公司财务室")] string How
     ) : IRequest;
 
     public override Task<Refusal?> Not(AssistRequest entity, Work work) => Task.FromResult(entity.NotHelper(work.Caller));

@@ -6,10 +6,10 @@ internal static class AskForAssist
 {
     internal sealed record Request(
         string ClueId,
-        [Asks("协助单位", Picks = Picker.Unit, Most = 60, Hint = "本局的分局会直接收到待办")] string Helper,
-        [Asks<AssistRequest>(Hint = "查什么、取什么证据。不要写举报人的情况")] string Matter,
-        [Asks<AssistRequest>(Code = "assist-due")] DateOnly DueOn,
-        [Asks<AssistRequest>] string Contact
+        [FormField("协助单位", Picker = Picker.Unit, MaxLength = 60, Hint = "本局的分局会直接收到待办")] string Helper,
+        [FormField<AssistRequest>(Hint = "查什么、取什么证据。不要写举报人的情况")] string Matter,
+        [FormField<AssistRequest>(Code = "assist-due")] DateOnly DueOn,
+        [FormField<AssistRequest>] string Contact
     );
 
     internal sealed record Sent(string Id, string Number);
@@ -24,7 +24,7 @@ internal static class AskForAssist
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request, db.Today) is { } fault)
+        if (FormFields.Validate(request, db.Today) is { } fault)
             return fault.ToProblem();
         if (await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == request.ClueId, ct) is not { } clue)
             return Problems.NotFound();

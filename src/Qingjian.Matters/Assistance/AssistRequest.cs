@@ -57,14 +57,14 @@ internal sealed class AssistRequest : ILiving<AssistState>, IShared
     public required string ClueId { get; init; }
     public required string Target { get; init; }
 
-    [Asks("协助事项", Most = 2000)]
+    [FormField("协助事项", MaxLength = 2000)]
     public required string Matter { get; init; }
 
-    [Asks("联系人和电话", Most = 60)]
+    [FormField("联系人和电话", MaxLength = 60)]
     public required string Contact { get; init; }
 
     /// <summary>Last Beijing day.</summary>
-    [Asks("期限", DaysAhead = 365)]
+    [FormField("期限", DaysAhead = 365)]
     public DateOnly DueOn { get; init; }
     public string? Answer { get; set; }
 

@@ -12,11 +12,11 @@ internal static partial class AddPoints
     private const int SamePlace = 500;
 
     internal sealed record Request(
-        [Asks("按标签添加企业", Optional = true, Hint = "污染源 › 企业标签中的名称，或者“重点排污单位”")] string? Label = null,
-        [Asks("粘贴点位", Most = 200_000, Optional = true, Hint = "每行一个：名称、经度、纬度，可从表格复制；写企业全称的，连到它的档案")]
+        [FormField("按标签添加企业", Optional = true, Hint = "污染源 › 企业标签中的名称，或者“重点排污单位”")] string? Label = null,
+        [FormField("粘贴点位", MaxLength = 200_000, Optional = true, Hint = "每行一个：名称、经度、纬度，可从表格复制；写企业全称的，连到它的档案")]
             string? Places = null,
-        [Asks("周边半径（米）", Optional = true, Hint = "把已有点位这个范围内的在产单位也加进来，例如考点周边500米的工地")] int? Around = null,
-        [Asks("检查组", Most = 30, Optional = true)] string? Group = null
+        [FormField("周边半径（米）", Optional = true, Hint = "把已有点位这个范围内的在产单位也加进来，例如考点周边500米的工地")] int? Around = null,
+        [FormField("检查组", MaxLength = 30, Optional = true)] string? Group = null
     );
 
     /// <param name="Added">New points.</param>
@@ -39,7 +39,7 @@ internal static partial class AddPoints
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (await db.Set<Campaign>().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } campaign)
             return Problems.NotFound();

@@ -7,13 +7,13 @@ internal sealed class AddSites(ExamRings rings, IDivisions divisions) : ActOn<Ca
 
     internal sealed record Request(
         long Version,
-        [Asks("考点", Most = 50_000, Hint = "每行一个：名称、经度、纬度，可从表格复制", Example = "例如：商州一中 109.9401 33.8701")] string Places,
-        [Asks<ExamSite>] DateTimeOffset BeginsAt,
-        [Asks<ExamSite>] DateTimeOffset EndsAt,
-        [Asks<ExamSite>(Hint = QuietTimes.Hint)] string QuietHours,
-        [Asks<ExamSite>(Code = "campaign-around")] int Radius = ExamSite.UsualRadius,
-        [Asks("圈内点位的检查组", Most = 30, Optional = true)] string? Group = null,
-        [Asks("考试期间值守", Optional = true, Picks = Picker.Colleagues)] string? Keeper = null
+        [FormField("考点", MaxLength = 50_000, Hint = "每行一个：名称、经度、纬度，可从表格复制", Example = "例如：商州一中 109.9401 33.8701")] string Places,
+        [FormField<ExamSite>] DateTimeOffset BeginsAt,
+        [FormField<ExamSite>] DateTimeOffset EndsAt,
+        [FormField<ExamSite>(Hint = QuietTimes.Hint)] string QuietHours,
+        [FormField<ExamSite>(Code = "campaign-around")] int Radius = ExamSite.UsualRadius,
+        [FormField("圈内点位的检查组", MaxLength = 30, Optional = true)] string? Group = null,
+        [FormField("考试期间值守", Optional = true, Picker = Picker.Colleagues)] string? Keeper = null
     ) : IRequest;
 
     public static Refusal? Reversed(DateTimeOffset begins, DateTimeOffset ends) =>
@@ -68,7 +68,7 @@ internal sealed class AddSites(ExamRings rings, IDivisions divisions) : ActOn<Ca
 /// <summary>排值守 at one site, or at many at once.</summary>
 internal sealed class StaffSite : ActOn<ExamSite, StaffSite.Request>
 {
-    internal sealed record Request(long Version, [Asks("考试期间值守", Picks = Picker.Colleagues)] string Keeper) : IRequest;
+    internal sealed record Request(long Version, [FormField("考试期间值守", Picker = Picker.Colleagues)] string Keeper) : IRequest;
 
     public override Task<Refusal?> Do(ExamSite entity, Request request, Work work)
     {

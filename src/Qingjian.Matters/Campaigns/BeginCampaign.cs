@@ -6,16 +6,16 @@ namespace Qingjian.Matters.Campaigns;
 internal static class BeginCampaign
 {
     internal sealed record Request(
-        [Asks("类型")] CampaignKind Kind,
-        [Asks<Campaign>(Example = "例如：涉挥发性有机物专项执法行动")] string Title,
-        [Asks<Campaign>(Hint = "查什么、依据什么、怎么查")] string Scheme,
-        [Asks<Campaign>] DateOnly From,
-        [Asks<Campaign>] DateOnly Until,
-        [Asks<Campaign>(Optional = true)] Presence Presence = Presence.OnSite,
-        [Asks<Campaign>(Optional = true, Example = "例如：22:00至次日6:00")] string? Hours = null,
-        [Asks(
+        [FormField("类型")] CampaignKind Kind,
+        [FormField<Campaign>(Example = "例如：涉挥发性有机物专项执法行动")] string Title,
+        [FormField<Campaign>(Hint = "查什么、依据什么、怎么查")] string Scheme,
+        [FormField<Campaign>] DateOnly From,
+        [FormField<Campaign>] DateOnly Until,
+        [FormField<Campaign>(Optional = true)] Presence Presence = Presence.OnSite,
+        [FormField<Campaign>(Optional = true, Example = "例如：22:00至次日6:00")] string? Hours = null,
+        [FormField(
             "检查事项",
-            Most = 200,
+            MaxLength = 200,
             Optional = true,
             Hint = "事项目录里的名称，用顿号隔开；它们的问题进入每份现场检查表",
             Example = "例如：大气污染防治、危险废物规范化管理"
@@ -43,7 +43,7 @@ internal static class BeginCampaign
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (request.Until < request.From)
             return Refusal.OfField("campaign-days", "until", "结束日期不能早于开始日期。").ToProblem();

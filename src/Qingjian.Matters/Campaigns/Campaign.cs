@@ -61,34 +61,34 @@ internal sealed class Campaign : ILiving<CampaignState>, IShared, IWithdrawable
     public required string Division { get; init; }
     public CampaignKind Kind { get; init; }
 
-    [Asks("方式")]
+    [FormField("方式")]
     public Presence Presence { get; init; }
 
-    [Asks("名称", Most = 60)]
+    [FormField("名称", MaxLength = 60)]
     public required string Title { get; set; }
 
     /// <summary>What is looked at, on what grounds, how.</summary>
-    [Asks("方案", Most = 5000)]
+    [FormField("方案", MaxLength = 5000)]
     public required string Scheme { get; set; }
 
     /// <summary>Codes in the catalogue of matters: the checklist of its inspections.</summary>
     public IReadOnlyList<string> Matters { get; init; } = [];
 
     /// <summary>Hours of the day, e.g. 22:00 to 06:00; empty for any.</summary>
-    [Asks("时段", Most = 40, Optional = true)]
+    [FormField("时段", MaxLength = 40, Optional = true)]
     public string Hours { get; set; } = "";
 
-    [Asks("开始")]
+    [FormField("开始")]
     public DateOnly From { get; set; }
 
-    [Asks("结束")]
+    [FormField("结束")]
     public DateOnly Until { get; set; }
     public IReadOnlyList<CampaignGroup> Groups { get; set; } = [];
     public required string BegunBy { get; init; }
     public DateTimeOffset BegunAt { get; init; }
 
     /// <summary>What it came to, in words.</summary>
-    [Asks("总结", Most = 5000)]
+    [FormField("总结", MaxLength = 5000)]
     public string? Summary { get; set; }
 
     public CampaignApproval? Approval { get; set; }

@@ -35,10 +35,10 @@ internal sealed class RecordApproval(IUnits units) : ActOn<Campaign, RecordAppro
 {
     internal sealed record Request(
         long Version,
-        [Asks("批准机关", Most = 60, Hint = "县级以上政府，或者实行垂直管理的上一级机关")] string By,
-        [Asks("批准文号", Most = 60)] string Number,
-        [Asks("批准日期", Past = true)] DateOnly On,
-        [Asks("是上级统一部署的，不计入本局当年的次数", Optional = true)] bool FromAbove = false
+        [FormField("批准机关", MaxLength = 60, Hint = "县级以上政府，或者实行垂直管理的上一级机关")] string By,
+        [FormField("批准文号", MaxLength = 60)] string Number,
+        [FormField("批准日期", NotFuture = true)] DateOnly On,
+        [FormField("是上级统一部署的，不计入本局当年的次数", Optional = true)] bool FromAbove = false
     ) : IRequest;
 
     public override async Task<Refusal?> Do(Campaign entity, Request request, Work work)
@@ -58,8 +58,8 @@ internal sealed class RecordFiling : ActOn<Campaign, RecordFiling.Request>
 {
     internal sealed record Request(
         long Version,
-        [Asks("备案机关", Most = 60, Example = "例如：县司法局")] string With,
-        [Asks("备案日期", Past = true)] DateOnly On
+        [FormField("备案机关", MaxLength = 60, Example = "例如：县司法局")] string With,
+        [FormField("备案日期", NotFuture = true)] DateOnly On
     ) : IRequest;
 
     public override Task<bool> Useful(Campaign entity, Work work) => Task.FromResult(entity.Approval is not null);
@@ -79,7 +79,7 @@ internal sealed class RecordFiling : ActOn<Campaign, RecordFiling.Request>
 /// <summary>向社会公布: name, days, approval and these words stand on the public site. Done again, it changes the words.</summary>
 internal sealed class PublishCampaign : ActOn<Campaign, PublishCampaign.Request>
 {
-    internal sealed record Request(long Version, [Asks("公布的检查范围和内容", Most = 2000, Hint = "不要写企业名单和到场的时间")] string Text) : IRequest;
+    internal sealed record Request(long Version, [FormField("公布的检查范围和内容", MaxLength = 2000, Hint = "不要写企业名单和到场的时间")] string Text) : IRequest;
 
     public override Task<bool> Useful(Campaign entity, Work work) => Task.FromResult(entity.Approval is not null);
 

@@ -9,11 +9,11 @@ internal sealed class CampaignGuest
     public required string Name { get; init; }
     public required string Unit { get; init; }
 
-    [Asks("执法证号", Most = 40)]
+    [FormField("执法证号", MaxLength = 40)]
     public required string Certificate { get; set; }
 
     /// <summary>The group whose points he sees; null for all points.</summary>
-    [Asks("检查组", Most = 30)]
+    [FormField("检查组", MaxLength = 30)]
     public string? Group { get; set; }
 }
 
@@ -22,9 +22,9 @@ internal sealed class InviteGuest(MattersDb db, IPostHolders holders) : ActOn<Ca
 {
     internal sealed record Request(
         long Version,
-        [Asks("人员", Hint = "先请安全管理员为他开设“外地参加人员”账号")] string PersonId,
-        [Asks<CampaignGuest>] string Certificate,
-        [Asks<CampaignGuest>(Optional = true, Hint = "他只看到这个组的点位；不选的，看到全部点位")] string? Group = null
+        [FormField("人员", Hint = "先请安全管理员为他开设“外地参加人员”账号")] string PersonId,
+        [FormField<CampaignGuest>] string Certificate,
+        [FormField<CampaignGuest>(Optional = true, Hint = "他只看到这个组的点位；不选的，看到全部点位")] string? Group = null
     ) : IRequest;
 
     /// <summary>Those whose posts lie in the area of the campaign, or hold it.</summary>
@@ -66,7 +66,7 @@ internal sealed class InviteGuest(MattersDb db, IPostHolders holders) : ActOn<Ca
 /// <summary>取消邀请: he sees nothing of the campaign any more. What he has entered stays.</summary>
 internal sealed class EndGuest(MattersDb db) : ActOn<Campaign, EndGuest.Request>
 {
-    internal sealed record Request(long Version, [Asks("人员")] string PersonId) : IRequest;
+    internal sealed record Request(long Version, [FormField("人员")] string PersonId) : IRequest;
 
     public override Task<bool> Useful(Campaign entity, Work work) => db.Set<CampaignGuest>().AnyAsync(one => one.CampaignId == entity.Id, work.Cancellation);
 

@@ -34,7 +34,7 @@ internal sealed class CampaignPoint : ILiving<PointState>, ITellsOfTask, IWithdr
     public required string CampaignId { get; init; }
     public required string Division { get; init; }
 
-    [Asks("点位名称", Most = 100)]
+    [FormField("点位名称", MaxLength = 100)]
     public required string Name { get; init; }
     public string? EnterpriseId { get; init; }
 
@@ -46,7 +46,7 @@ internal sealed class CampaignPoint : ILiving<PointState>, ITellsOfTask, IWithdr
     public string? Near { get; set; }
     public string? Group { get; set; }
 
-    [Asks("情况", Most = 2000)]
+    [FormField("情况", MaxLength = 2000)]
     public string? Note { get; set; }
     public IReadOnlyList<string> FileIds { get; set; } = [];
     public string? VisitedBy { get; set; }

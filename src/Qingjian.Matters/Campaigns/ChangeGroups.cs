@@ -5,10 +5,10 @@ internal sealed class ChangeGroups(IOfficers officers, IUnits units) : ActOn<Cam
 {
     internal sealed record Request(
         long Version,
-        [Asks("组名", Most = 30, Example = "例如：一组")] string Name,
-        [Asks("成员", Most = 500, Picks = Picker.Colleagues)] string Members,
-        [Asks("职责", Most = 200, Optional = true)] string? Duty = null,
-        [Asks("参加的外部门", Most = 500, Optional = true, Picks = Picker.Units)] string? Partners = null
+        [FormField("组名", MaxLength = 30, Example = "例如：一组")] string Name,
+        [FormField("成员", MaxLength = 500, Picker = Picker.Colleagues)] string Members,
+        [FormField("职责", MaxLength = 200, Optional = true)] string? Duty = null,
+        [FormField("参加的外部门", MaxLength = 500, Optional = true, Picker = Picker.Units)] string? Partners = null
     ) : IRequest;
 
     private static readonly Rule<string?> Members = new("campaign-member", "成员都在人员名录里", "", stranger =>
@@ -56,9 +56,9 @@ internal sealed class SharePoints(MattersDb db) : ActOn<Campaign, SharePoints.Re
 {
     internal sealed record Request(
         long Version,
-        [Asks("调入的检查组", Most = 30)] string To,
-        [Asks("点位数", From = 1, To = AddPoints.Most)] int Count,
-        [Asks("调出的检查组", Most = 30, Optional = true, Hint = "不选为还没有分组的点位")] string? From = null
+        [FormField("调入的检查组", MaxLength = 30)] string To,
+        [FormField("点位数", Min = 1, Max = AddPoints.Most)] int Count,
+        [FormField("调出的检查组", MaxLength = 30, Optional = true, Hint = "不选为还没有分组的点位")] string? From = null
     ) : IRequest;
 
     public override Task<bool> Useful(Campaign entity, Work work) => Task.FromResult(entity.Groups.Count > 0);
@@ -87,7 +87,7 @@ internal sealed class SharePoints(MattersDb db) : ActOn<Campaign, SharePoints.Re
 /// <summary>改分组 of one point.</summary>
 internal sealed class RegroupPoint(MattersDb db) : ActOn<CampaignPoint, RegroupPoint.Request>
 {
-    internal sealed record Request(long Version, [Asks("检查组", Most = 30)] string Group) : IRequest;
+    internal sealed record Request(long Version, [FormField("检查组", MaxLength = 30)] string Group) : IRequest;
 
     public override async Task<Refusal?> Do(CampaignPoint entity, Request request, Work work)
     {

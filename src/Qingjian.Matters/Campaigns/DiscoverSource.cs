@@ -21,12 +21,12 @@ internal sealed class DiscoverSource(MattersDb db, ISources sources, IDivisions 
 {
     internal sealed record Request(
         long Version,
-        [Asks("种类")] FoundKind Kind,
-        [Asks("名称", Most = 100, Example = "例如：丹江左岸二龙桥下排污口")] string Name,
-        [Asks("经度")] double Longitude,
-        [Asks("纬度")] double Latitude,
-        [Asks("照片")] IReadOnlyList<string> FileIds,
-        [Asks("责任主体", Most = 100, Optional = true, Hint = "还不知道的留空，之后在档案里补")] string? Owner = null
+        [FormField("种类")] FoundKind Kind,
+        [FormField("名称", MaxLength = 100, Example = "例如：丹江左岸二龙桥下排污口")] string Name,
+        [FormField("经度")] double Longitude,
+        [FormField("纬度")] double Latitude,
+        [FormField("照片")] IReadOnlyList<string> FileIds,
+        [FormField("责任主体", MaxLength = 100, Optional = true, Hint = "还不知道的留空，之后在档案里补")] string? Owner = null
     ) : IRequest;
 
     public override async Task<bool> Useful(CampaignPoint entity, Work work) => await Not(entity, work) is null;

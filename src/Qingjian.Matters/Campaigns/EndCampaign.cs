@@ -5,8 +5,8 @@ internal sealed class EndCampaign(MattersDb db) : ActOn<Campaign, EndCampaign.Re
 {
     internal sealed record Request(
         long Version,
-        [Asks<Campaign>] string Summary,
-        [Asks("没有查的点位", Most = 500, Optional = true, Hint = "还有待查点位的，写明为什么不再查")] string? Unvisited = null
+        [FormField<Campaign>] string Summary,
+        [FormField("没有查的点位", MaxLength = 500, Optional = true, Hint = "还有待查点位的，写明为什么不再查")] string? Unvisited = null
     ) : IRequest;
 
     public override async Task<Refusal?> Do(Campaign entity, Request request, Work work)

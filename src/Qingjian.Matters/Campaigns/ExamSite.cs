@@ -18,29 +18,29 @@ internal sealed class ExamSite : ILiving<ExamSiteState>, IWithdrawable
     public required string CampaignId { get; init; }
     public required string Division { get; set; }
 
-    [Asks("考点名称", Most = 100)]
+    [FormField("考点名称", MaxLength = 100)]
     public required string Name { get; set; }
 
     /// <summary>Degrees CGCS2000.</summary>
-    [Asks("经度")]
+    [FormField("经度")]
     public double Longitude { get; set; }
 
-    [Asks("纬度")]
+    [FormField("纬度")]
     public double Latitude { get; set; }
 
     /// <summary>Metres.</summary>
-    [Asks("禁噪半径（米）", From = 50, To = 5000)]
+    [FormField("禁噪半径（米）", Min = 50, Max = 5000)]
     public int Radius { get; set; }
 
     /// <summary>Start of the first paper and end of the last.</summary>
-    [Asks("开考时间")]
+    [FormField("开考时间")]
     public DateTimeOffset BeginsAt { get; set; }
 
-    [Asks("考试结束时间")]
+    [FormField("考试结束时间")]
     public DateTimeOffset EndsAt { get; set; }
 
     /// <summary>As <see cref="QuietTimes.Read"/> writes them.</summary>
-    [Asks("禁噪时段")]
+    [FormField("禁噪时段")]
     public required string QuietHours { get; set; }
 
     /// <summary>Names of those who keep watch there during the exam.</summary>

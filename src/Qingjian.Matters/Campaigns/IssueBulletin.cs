@@ -8,9 +8,9 @@ internal sealed class IssueBulletin(MattersDb db, CampaignProgress progress) : A
 {
     internal sealed record Request(
         long Version,
-        [Asks("从")] DateOnly From,
-        [Asks("到")] DateOnly Until,
-        [Asks("下一步安排", Most = 2000, Hint = "下周或者下月查哪些点位、要求是什么")] string Next
+        [FormField("从")] DateOnly From,
+        [FormField("到")] DateOnly Until,
+        [FormField("下一步安排", MaxLength = 2000, Hint = "下周或者下月查哪些点位、要求是什么")] string Next
     ) : IRequest;
 
     public override async Task<Refusal?> Do(Campaign entity, Request request, Work work)

@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Campaigns;
 /// <summary>派人复查 of an open problem of a campaign. It is a task like any other, and leaves no line on the problem, which the enterprise reads.</summary>
 internal static class RecheckProblem
 {
-    internal sealed record Request([Asks("问题")] string ProblemId);
+    internal sealed record Request([FormField("问题")] string ProblemId);
 
     /// <param name="Id">Of the task, which waits for its officers.</param>
     internal sealed record Begun(string Id);

@@ -19,9 +19,9 @@ internal sealed class RecordPoint(MattersDb db, ListProblem list, FileStore file
 {
     internal sealed record Request(
         long Version,
-        [Asks("结果")] PointResult Result,
-        [Asks<CampaignPoint>(Optional = true, Hint = "有问题或者未能检查的必填")] string? Note = null,
-        [Asks("照片", Optional = true, Hint = "更正结果时不再上传的，保留原来的照片")] IReadOnlyList<string>? FileIds = null
+        [FormField("结果")] PointResult Result,
+        [FormField<CampaignPoint>(Optional = true, Hint = "有问题或者未能检查的必填")] string? Note = null,
+        [FormField("照片", Optional = true, Hint = "更正结果时不再上传的，保留原来的照片")] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
     public override Task<Refusal?> Not(CampaignPoint entity, Work work) =>

@@ -10,10 +10,10 @@ internal sealed class AcceptComplaint(MattersDb db, ISources sources, ReceiveCom
     /// <param name="JoinNumber">Number of a complaint about the same thing, whose clue it joins.</param>
     internal sealed record Request(
         long Version,
-        [Asks<Clue>(In = nameof(Clue.Content), Hint = "写进线索和检查材料。请删去能认出举报人的内容：姓名、电话、住处、单位")] string Matter,
-        [Asks<Complaint>("被反映的企业", Optional = true, Hint = "知道是哪家的填写")] string? EnterpriseId = null,
-        [Asks<Clue>("检查地点", Optional = true, Hint = "企业会在笔录上看到，不要写举报人的住处；选了企业的不填，取企业地址")] string? Place = null,
-        [Asks("并入的举报件", Optional = true, Hint = "已有人反映同一件事的，填它的编号，一起办理")] string? JoinNumber = null
+        [FormField<Clue>(Property = nameof(Clue.Content), Hint = "写进线索和检查材料。请删去能认出举报人的内容：姓名、电话、住处、单位")] string Matter,
+        [FormField<Complaint>("被反映的企业", Optional = true, Hint = "知道是哪家的填写")] string? EnterpriseId = null,
+        [FormField<Clue>("检查地点", Optional = true, Hint = "企业会在笔录上看到，不要写举报人的住处；选了企业的不填，取企业地址")] string? Place = null,
+        [FormField("并入的举报件", Optional = true, Hint = "已有人反映同一件事的，填它的编号，一起办理")] string? JoinNumber = null
     ) : IRequest;
 
     private static readonly Rule<(Complaint Other, Clue Clue, DateTimeOffset Received)>[] JoinRules =

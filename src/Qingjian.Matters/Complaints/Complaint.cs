@@ -135,32 +135,32 @@ internal sealed class Complaint : ILiving<ComplaintState>, INumbered, IWithdrawa
     /// <summary>Shows the state of it to whoever knows this code.</summary>
     public required string Code { get; init; }
 
-    [Asks("所在区县")]
+    [FormField("所在区县")]
     public required string Division { get; init; }
 
-    [Asks("渠道")]
+    [FormField("渠道")]
     public Channel Channel { get; init; }
 
     /// <summary>Number and last instant that the platform gave it from which it came.</summary>
-    [Asks("来源编号", Most = 60, Optional = true)]
+    [FormField("来源编号", MaxLength = 60, Optional = true)]
     public string? OuterNumber { get; init; }
 
-    [Asks("来源平台的期限", Optional = true)]
+    [FormField("来源平台的期限", Optional = true)]
     public DateTimeOffset? OuterDueAt { get; set; }
 
-    [Asks("问题类别")]
+    [FormField("问题类别")]
     public Nuisance Kind { get; init; }
     public Lasting Lasting { get; init; }
 
     /// <summary>Like all its texts, without what leads to the informant (<see cref="SealInformant"/>).</summary>
-    [Asks("事发地点")]
+    [FormField("事发地点")]
     public required string Place { get; set; }
 
     /// <summary>Degrees CGCS2000.</summary>
     public double? Longitude { get; init; }
     public double? Latitude { get; init; }
 
-    [Asks("反映内容", Most = 4000)]
+    [FormField("反映内容", MaxLength = 4000)]
     public required string Text { get; set; }
     public IReadOnlyList<string> FileIds { get; set; } = [];
     public bool Named { get; init; }
@@ -168,7 +168,7 @@ internal sealed class Complaint : ILiving<ComplaintState>, INumbered, IWithdrawa
     /// <summary>False for a row of an earlier build that has not been looked at for its informant yet.</summary>
     public bool Screened { get; init; } = true;
 
-    [Asks("收到时间")]
+    [FormField("收到时间")]
     public DateTimeOffset ReceivedAt { get; init; }
 
     /// <summary>Last moment to say whether it is accepted.</summary>
@@ -180,10 +180,10 @@ internal sealed class Complaint : ILiving<ComplaintState>, INumbered, IWithdrawa
     public bool Extended { get; set; }
 
     /// <summary>Why it takes longer, as the informant is told.</summary>
-    [Asks("延期的理由", Most = 500)]
+    [FormField("延期的理由", MaxLength = 500)]
     public string? ExtendedFor { get; set; }
 
-    [Asks("被反映方", Optional = true)]
+    [FormField("被反映方", Optional = true)]
     public string? EnterpriseId { get; set; }
     public string? EnterpriseName { get; set; }
 
@@ -191,25 +191,25 @@ internal sealed class Complaint : ILiving<ComplaintState>, INumbered, IWithdrawa
     public string? ClueId { get; set; }
 
     /// <summary>The authority that answers it instead.</summary>
-    [Asks("承办部门", Most = 60, Picks = Picker.Unit)]
+    [FormField("承办部门", MaxLength = 60, Picker = Picker.Unit)]
     public string? ForwardedTo { get; set; }
 
     /// <summary>What the informant was told at last: the reply, or why it was not accepted.</summary>
-    [Asks("答复", Most = 4000)]
+    [FormField("答复", MaxLength = 4000)]
     public string? Reply { get; set; }
     public DateTimeOffset? RepliedAt { get; set; }
     public Satisfaction? Satisfaction { get; set; }
     public string? Remark { get; set; }
 
     /// <summary>What came of talking to an informant who was not content.</summary>
-    [Asks("回访情况", Most = 1000)]
+    [FormField("回访情况", MaxLength = 1000)]
     public string? CalledBack { get; set; }
 
     /// <summary>Beijing day on which it was imported from the time before this program; null for one that began here.</summary>
     public DateOnly? ImportedOn { get; init; }
 
     /// <summary>It was found to be true, as its reply or its imported row says. Where neither does, its clue tells.</summary>
-    [Asks("是否属实")]
+    [FormField("是否属实")]
     public bool? Proved { get; set; }
 
     /// <summary>部分属实 or 基本属实, where an imported register said so of a complaint that counts as true.</summary>

@@ -5,9 +5,9 @@ internal sealed class ConcludeAppeal : ActOn<Complaint, ConcludeAppeal.Request>
 {
     internal sealed record Request(
         long Version,
-        [Asks("结论")] AppealResult Result,
-        [Asks("意见", Most = 2000, Hint = "举报人凭查询码看到全文")] string Opinion,
-        [Asks("举报人收到的日期", Past = true, Code = "complaint-appeal-day")] DateOnly ToldOn
+        [FormField("结论")] AppealResult Result,
+        [FormField("意见", MaxLength = 2000, Hint = "举报人凭查询码看到全文")] string Opinion,
+        [FormField("举报人收到的日期", NotFuture = true, Code = "complaint-appeal-day")] DateOnly ToldOn
     ) : IRequest;
 
     public override Task<bool> Useful(Complaint entity, Work work) => Task.FromResult(entity.OpenAppeal is not null);

@@ -41,14 +41,14 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
         [
             new("field-unfit", "写明核查事项", "", it =>
                 it.Complaint.State == ComplaintState.Received
-                    ? AskedFields.Why(AsksAttribute.Of(typeof(Clue), nameof(Clue.Content)), it.Ask.Matter, null)
+                    ? FormFields.CheckValue(FormFieldAttribute.Of(typeof(Clue), nameof(Clue.Content)), it.Ask.Matter, null)
                     : null
             )
             {
                 Field = "matter",
             },
-            AskedFields.Limit<FieldTask, Sent>(nameof(FieldTask.Place), it => it.Ask.Place),
-            AskedFields.Limit<FieldTask, Sent>(nameof(FieldTask.Instruction), it => it.Ask.Instruction),
+            FormFields.Limit<FieldTask, Sent>(nameof(FieldTask.Place), it => it.Ask.Place),
+            FormFields.Limit<FieldTask, Sent>(nameof(FieldTask.Instruction), it => it.Ask.Instruction),
             rules.KnownMatters.For<Sent>(it => it.Ask.Matters),
             new("complaint-feedback-by", "反馈期限晚于现在，不早于到场日期", "", it =>
                 it.Ask.FeedbackBy is { } by && (by <= db.Now || BeijingTime.DayOf(by) < it.Ask.VisitOn) ? "反馈期限应晚于现在，并且不早于到场日期。" : null

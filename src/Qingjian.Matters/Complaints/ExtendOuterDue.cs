@@ -7,8 +7,8 @@ internal sealed class ExtendOuterDue : ActOn<Complaint, ExtendOuterDue.Request>
 {
     internal sealed record Request(
         long Version,
-        [Asks("延期后的期限", Hint = "先在热线平台申请，获准后在这里登记；线索和任务的期限随之顺延")] DateTimeOffset Until,
-        [Asks("延期的理由", Most = 500)] string Reason
+        [FormField("延期后的期限", Hint = "先在热线平台申请，获准后在这里登记；线索和任务的期限随之顺延")] DateTimeOffset Until,
+        [FormField("延期的理由", MaxLength = 500)] string Reason
     ) : IRequest, IHasReason;
 
     public override Task<bool> Useful(Complaint entity, Work work) => Task.FromResult(entity.OuterDueAt is not null);

@@ -7,8 +7,8 @@ internal sealed class ForwardComplaint(MattersDb db) : ActOn<Complaint, ForwardC
 {
     internal sealed record Request(
         long Version,
-        [Asks<Complaint>(In = nameof(Complaint.ForwardedTo), Example = "例如：商州区城市管理局")] string To,
-        [Asks<Complaint>("告知举报人的内容", Hint = "为什么转、怎样联系")] string Reply
+        [FormField<Complaint>(Property = nameof(Complaint.ForwardedTo), Example = "例如：商州区城市管理局")] string To,
+        [FormField<Complaint>("告知举报人的内容", Hint = "为什么转、怎样联系")] string Reply
     ) : IRequest;
 
     private static readonly Rule<Clue>[] Rules =

@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Complaints;
 /// <summary>What the informant thinks of the reply; once.</summary>
 internal sealed class RateReply : ActOn<Complaint, RateReply.Request>
 {
-    internal sealed record Request(Satisfaction Satisfaction, [Asks("说明", Most = 500, Optional = true)] string? Remark = null);
+    internal sealed record Request(Satisfaction Satisfaction, [FormField("说明", MaxLength = 500, Optional = true)] string? Remark = null);
 
     private static readonly Rule<Complaint>[] Rules = [new("complaint-rated", "只评价一次", "", it => it.Satisfaction is not null, "已经评价过了，谢谢。")];
 

@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Complaints;
 /// <summary>Reads an order that was copied from a hotline's platform, by the labels in it. What is not sure stays empty, and nothing is kept.</summary>
 internal static partial class ReadOrderText
 {
-    internal sealed record Request([Asks("工单原文", Most = 10_000)] string Text);
+    internal sealed record Request([FormField("工单原文", MaxLength = 10_000)] string Text);
 
     /// <param name="Notes">What stood there and could not be read.</param>
     /// <param name="Secret">The caller has asked for secrecy or a reward.</param>
@@ -33,7 +33,7 @@ internal static partial class ReadOrderText
         complaints.MapPost("/read-order", Handle).Requires(Permission.TriageClues).WithSummary("读出粘贴的热线工单里的各项内容，不保存");
 
     private static Results<Ok<Order>, ProblemHttpResult> Handle(Request request, MattersDb db, IDivisions divisions) =>
-        AskedFields.Fault(request) is { } fault ? fault.ToProblem() : TypedResults.Ok(Read(request.Text, [.. divisions.Counties(db.Caller.DivisionCode)]));
+        FormFields.Validate(request) is { } fault ? fault.ToProblem() : TypedResults.Ok(Read(request.Text, [.. divisions.Counties(db.Caller.DivisionCode)]));
 
     /// <param name="pasted">As it was copied.</param>
     /// <param name="counties">Those of the reader's area.</param>

@@ -5,9 +5,9 @@ internal sealed class RecordAppeal(ReceiveComplaint receive) : ActOn<Complaint, 
 {
     internal sealed record Request(
         long Version,
-        [Asks("收到请求的日期", Past = true, Code = "complaint-appeal-day")] DateOnly On,
-        [Asks("受理机关", Picks = Picker.Unit, Most = 60, Hint = "作出答复或者复查意见的机关的上一级机关")] string Body,
-        [Asks("请求的理由", Most = 1000)] string Reason
+        [FormField("收到请求的日期", NotFuture = true, Code = "complaint-appeal-day")] DateOnly On,
+        [FormField("受理机关", Picker = Picker.Unit, MaxLength = 60, Hint = "作出答复或者复查意见的机关的上一级机关")] string Body,
+        [FormField("请求的理由", MaxLength = 1000)] string Reason
     ) : IRequest, IHasReason;
 
     public override Task<bool> Useful(Complaint entity, Work work) => Task.FromResult(entity.NextAppeal is not null);

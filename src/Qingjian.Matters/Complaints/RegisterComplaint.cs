@@ -7,17 +7,17 @@ internal static class RegisterComplaint
 {
     /// <param name="Secret">The informant has asked for secrecy or a reward, so it is never sent to a language model.</param>
     internal sealed record Request(
-        [Asks<Complaint>] Channel Channel,
-        [Asks<Complaint>] Nuisance Kind,
-        [Asks<Complaint>] string Division,
-        [Asks<Complaint>] string Place,
-        [Asks<Complaint>] string Text,
-        [Asks<Complaint>(Optional = true, Hint = "12345等平台的工单号")] string? OuterNumber = null,
-        [Asks<Complaint>(Optional = true)] DateTimeOffset? OuterDueAt = null,
-        [Asks("举报人姓名", Most = 50, Optional = true, Hint = "单独加密保存，查看留痕")] string? Name = null,
-        [Asks("举报人电话", Phone = true, Optional = true)] string? Phone = null,
-        [Asks("材料", Optional = true)] IReadOnlyList<string>? FileIds = null,
-        [Asks<Complaint>(Optional = true, Hint = "期限从这时起算；不填为现在")] DateTimeOffset? ReceivedAt = null,
+        [FormField<Complaint>] Channel Channel,
+        [FormField<Complaint>] Nuisance Kind,
+        [FormField<Complaint>] string Division,
+        [FormField<Complaint>] string Place,
+        [FormField<Complaint>] string Text,
+        [FormField<Complaint>(Optional = true, Hint = "12345等平台的工单号")] string? OuterNumber = null,
+        [FormField<Complaint>(Optional = true)] DateTimeOffset? OuterDueAt = null,
+        [FormField("举报人姓名", MaxLength = 50, Optional = true, Hint = "单独加密保存，查看留痕")] string? Name = null,
+        [FormField("举报人电话", Phone = true, Optional = true)] string? Phone = null,
+        [FormField("材料", Optional = true)] IReadOnlyList<string>? FileIds = null,
+        [FormField<Complaint>(Optional = true, Hint = "期限从这时起算；不填为现在")] DateTimeOffset? ReceivedAt = null,
         bool Secret = false
     );
 
@@ -36,7 +36,7 @@ internal static class RegisterComplaint
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (await files.Lacking(request.FileIds, ct) is { } lacking)
             return lacking.ToProblem();

@@ -10,8 +10,8 @@ internal sealed class ReplyToComplaint(MattersDb db) : ActOn<Complaint, ReplyToC
     /// <param name="TaskVersion">Version of the task whose findings the caller has read and passes: it is closed along with the reply.</param>
     internal sealed record Request(
         long Version,
-        [Asks<Complaint>(Hint = "查了什么、结果怎样、怎么处理。举报人凭查询码看到全文")] string Reply,
-        [Asks("一并答复同一件事的其他举报", Optional = true)] bool All = false,
+        [FormField<Complaint>(Hint = "查了什么、结果怎样、怎么处理。举报人凭查询码看到全文")] string Reply,
+        [FormField("一并答复同一件事的其他举报", Optional = true)] bool All = false,
         bool? Proved = null,
         long? TaskVersion = null
     ) : IRequest;

@@ -5,8 +5,8 @@ internal sealed class ReturnComplaint(ReceiveComplaint receive) : ActOn<Complain
 {
     internal sealed record Request(
         long Version,
-        [Asks<Complaint>("转来的机关", In = nameof(Complaint.ForwardedTo), Hint = "经它核实同意后退回")] string To,
-        [Asks<Complaint>("异议的理由", In = nameof(Complaint.Reply), Hint = "为什么不属于本机关的职权范围。举报人凭查询码看到全文")] string Reason
+        [FormField<Complaint>("转来的机关", Property = nameof(Complaint.ForwardedTo), Hint = "经它核实同意后退回")] string To,
+        [FormField<Complaint>("异议的理由", Property = nameof(Complaint.Reply), Hint = "为什么不属于本机关的职权范围。举报人凭查询码看到全文")] string Reason
     ) : IRequest, IHasReason;
 
     public override Task<bool> Useful(Complaint entity, Work work) => Task.FromResult(HandedOver(entity));

@@ -14,14 +14,14 @@ internal static class SendComplaint
     /// <param name="Key">A random text that the sender keeps secret. The same complaint with the same key is entered once, so it can be sent again.</param>
     internal sealed record Request(
         Nuisance Kind,
-        [Asks<Complaint>] string Place,
-        [Asks<Complaint>] string Text,
+        [FormField<Complaint>] string Place,
+        [FormField<Complaint>] string Text,
         Lasting Lasting = Lasting.Now,
         string? Division = null,
         double? Longitude = null,
         double? Latitude = null,
-        [Asks("姓名", Most = 50, Optional = true)] string? Name = null,
-        [Asks("手机号", Phone = true, Optional = true)] string? Phone = null,
+        [FormField("姓名", MaxLength = 50, Optional = true)] string? Name = null,
+        [FormField("手机号", Phone = true, Optional = true)] string? Phone = null,
         string? Website = null,
         string? Key = null
     );
@@ -110,7 +110,7 @@ internal static class SendComplaint
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (UserInput.Text(request.Phone) is { Length: > 0 and < 10 })
             return Refusal.OfField("complaint-phone", "phone", "请填写11位手机号，或者带区号的座机号；不留电话的请清空。").ToProblem();

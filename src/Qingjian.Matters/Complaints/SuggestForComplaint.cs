@@ -18,10 +18,10 @@ internal sealed partial class SuggestForComplaint(MattersDb db, LanguageModel mo
     /// <param name="Name">Like the telephone, it is only used to hide him in the text.</param>
     /// <param name="Secret">He has asked for secrecy or a reward.</param>
     internal sealed record Request(
-        [Asks<Complaint>] string Text,
-        [Asks<Complaint>(Optional = true)] string? Place = null,
-        [Asks("举报人姓名", Most = 50, Optional = true)] string? Name = null,
-        [Asks("举报人电话", Most = 100, Optional = true)] string? Phone = null,
+        [FormField<Complaint>] string Text,
+        [FormField<Complaint>(Optional = true)] string? Place = null,
+        [FormField("举报人姓名", MaxLength = 50, Optional = true)] string? Name = null,
+        [FormField("举报人电话", MaxLength = 100, Optional = true)] string? Phone = null,
         bool Secret = false
     );
 
@@ -41,7 +41,7 @@ internal sealed partial class SuggestForComplaint(MattersDb db, LanguageModel mo
 
     private static Results<Assisted<Suggestion>, ProblemHttpResult> ForTyped(Request request, LanguageModel model, SuggestForComplaint suggest)
     {
-        if ((model.IsOn ? AskedFields.Fault(request) : ModelRefusals.Off) is { } fault)
+        if ((model.IsOn ? FormFields.Validate(request) : ModelRefusals.Off) is { } fault)
             return fault.ToProblem();
         if (request.Secret || InformantClauses.AsksSecrecyOrReward($"{request.Name}，{request.Phone}"))
             return ModelRefusals.Informant.ToProblem();

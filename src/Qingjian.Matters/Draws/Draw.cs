@@ -76,11 +76,11 @@ internal sealed class Draw : ILiving<DrawState>
     public DateTimeOffset? DrawnAt { get; set; }
 
     /// <summary>Last Beijing day for visits, where that was said.</summary>
-    [Asks("查完的期限", Optional = true)]
+    [FormField("查完的期限", Optional = true)]
     public DateOnly? VisitBy { get; set; }
 
     /// <summary>Last Beijing day to publish. What is not finished by then follows later.</summary>
-    [Asks("公开的期限")]
+    [FormField("公开的期限")]
     public DateOnly PublishBy { get; set; }
 
     /// <summary>Since when the finished visits are public although others are still open.</summary>

@@ -23,13 +23,13 @@ internal static class PrepareDraw
     /// <param name="Matters">Codes of the matters of the catalogue that are checked; without any, all that concern an object.</param>
     /// <param name="Partners">The other departments of a joint draw, chosen from the register, with their inspectors.</param>
     internal sealed record Request(
-        [Asks("公开随机数", Most = 60)] string ValueName,
-        [Asks("公开随机数的公布日期")] DateOnly ValueOn,
-        [Asks<Draw>] DateOnly PublishBy,
+        [FormField("公开随机数", MaxLength = 60)] string ValueName,
+        [FormField("公开随机数的公布日期")] DateOnly ValueOn,
+        [FormField<Draw>] DateOnly PublishBy,
         IReadOnlyDictionary<string, int> Counts,
         TimeOnly? ValueTime = null,
-        [Asks("联合抽查的对象", Most = 500_000, Optional = true)] string? JointObjects = null,
-        [Asks("其他部门的检查人员", Most = 50_000, Optional = true)] string? JointInspectors = null,
+        [FormField("联合抽查的对象", MaxLength = 500_000, Optional = true)] string? JointObjects = null,
+        [FormField("其他部门的检查人员", MaxLength = 50_000, Optional = true)] string? JointInspectors = null,
         IReadOnlyDictionary<string, decimal>? Percents = null,
         DateOnly? VisitBy = null,
         IReadOnlyList<string>? Labels = null,
@@ -159,7 +159,7 @@ internal static class PrepareDraw
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         var today = db.Today;
         DateTimeOffset? valueAt = request.ValueTime is { } time ? BeijingTime.InstantOf(request.ValueOn.ToDateTime(time)) : null;

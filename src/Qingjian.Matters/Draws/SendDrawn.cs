@@ -12,8 +12,8 @@ internal static class SendDrawn
     /// <param name="Spread">Without a number for a day, as few as the draw's time allows. Tasks that their officers gave back are sent again too.</param>
     /// <param name="Most">Stops after so many tasks, for a page that shows progress.</param>
     internal sealed record Request(
-        [Asks("开始检查的日期", DaysAhead = 365, Code = "visit-past")] DateOnly VisitOn,
-        [Asks("每人每天最多几家", Optional = true, Hint = "排不下的顺延到以后的工作日")] int? PerDay = null,
+        [FormField("开始检查的日期", DaysAhead = 365, Code = "visit-past")] DateOnly VisitOn,
+        [FormField("每人每天最多几家", Optional = true, Hint = "排不下的顺延到以后的工作日")] int? PerDay = null,
         bool Spread = false,
         int? Most = null
     );
@@ -38,7 +38,7 @@ internal static class SendDrawn
     {
         if (await db.Set<Draw>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } draw)
             return Problems.NotFound();
-        if (AskedFields.Fault(request, db.Today) is { } fault)
+        if (FormFields.Validate(request, db.Today) is { } fault)
             return fault.ToProblem();
         if (request.PerDay < 1)
             return Refusal.OfField("visits-per-day", "perDay", "每人每天至少一家，请改正或者不填。").ToProblem();

@@ -16,10 +16,10 @@ internal static class BeginDuties
     }
 
     internal sealed record Request(
-        [Asks("清单", Hint = "前两份是商洛市的清单，其他地方只作样本")] Template Template,
-        [Asks("完成期限", Hint = "各项都先用这个期限，之后可以逐项调整", DaysAhead = 3650, Code = "duty-due")] DateOnly DueOn,
-        [Asks("清单名称", Most = 60, Optional = true, Hint = "不填用清单原名")] string? Name = null,
-        [Asks("任务", Most = 50_000, Optional = true, Hint = "自己的清单每行一项：任务、牵头单位、配合单位，可从表格复制")] string? Lines = null
+        [FormField("清单", Hint = "前两份是商洛市的清单，其他地方只作样本")] Template Template,
+        [FormField("完成期限", Hint = "各项都先用这个期限，之后可以逐项调整", DaysAhead = 3650, Code = "duty-due")] DateOnly DueOn,
+        [FormField("清单名称", MaxLength = 60, Optional = true, Hint = "不填用清单原名")] string? Name = null,
+        [FormField("任务", MaxLength = 50_000, Optional = true, Hint = "自己的清单每行一项：任务、牵头单位、配合单位，可从表格复制")] string? Lines = null
     );
 
     internal sealed record Begun(int Count);
@@ -43,7 +43,7 @@ internal static class BeginDuties
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request, db.Today) is { } fault)
+        if (FormFields.Validate(request, db.Today) is { } fault)
             return fault.ToProblem();
         var today = db.Today;
         var name = UserInput.Text(request.Name);

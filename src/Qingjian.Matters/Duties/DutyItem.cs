@@ -26,14 +26,14 @@ internal sealed class DutyItem : ILiving<DutyState>, IWithdrawable
     public string Goal { get; init; } = "";
     public int Place { get; init; }
 
-    [Asks("任务", Most = 2000)]
+    [FormField("任务", MaxLength = 2000)]
     public required string Task { get; init; }
     public string Summary { get; init; } = "";
 
-    [Asks("牵头单位", Picks = Picker.Unit)]
+    [FormField("牵头单位", Picker = Picker.Unit)]
     public required string Lead { get; init; }
 
-    [Asks("配合单位", Optional = true)]
+    [FormField("配合单位", Optional = true)]
     public string Support { get; init; } = "";
 
     /// <summary>The leading unit where it is one of the house; else whoever keeps the list reports for it.</summary>
@@ -44,7 +44,7 @@ internal sealed class DutyItem : ILiving<DutyState>, IWithdrawable
     /// <summary>Per cent, as its unit last reported.</summary>
     public int Percent { get; set; }
 
-    [Asks("进展", Most = 2000)]
+    [FormField("进展", MaxLength = 2000)]
     public string? Progress { get; set; }
 
     /// <summary>What the house counts to tell how far it is; null where people report it.</summary>

@@ -26,9 +26,9 @@ internal sealed class ReportProgress(FileStore files) : ActOn<DutyItem, ReportPr
 {
     internal sealed record Request(
         long Version,
-        [Asks("完成比例（%）", To = 100, Code = "duty-percent")] int Percent,
-        [Asks<DutyItem>] string Progress,
-        [Asks("佐证材料", Optional = true, Hint = "完成的必须附上")] IReadOnlyList<string>? FileIds = null
+        [FormField("完成比例（%）", Max = 100, Code = "duty-percent")] int Percent,
+        [FormField<DutyItem>] string Progress,
+        [FormField("佐证材料", Optional = true, Hint = "完成的必须附上")] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
     public override async Task<Refusal?> Do(DutyItem entity, Request request, Work work)
@@ -49,7 +49,7 @@ internal sealed class ReportProgress(FileStore files) : ActOn<DutyItem, ReportPr
 /// <summary>调整期限, with its reason on the time line.</summary>
 internal sealed class Postpone : ActOn<DutyItem, Postpone.Request>
 {
-    internal sealed record Request(long Version, [Asks("新的期限")] DateOnly DueOn, [Asks("理由", Most = 500)] string Reason) : IRequest, IHasReason;
+    internal sealed record Request(long Version, [FormField("新的期限")] DateOnly DueOn, [FormField("理由", MaxLength = 500)] string Reason) : IRequest, IHasReason;
 
     public override Task<Refusal?> Do(DutyItem entity, Request request, Work work)
     {

@@ -22,7 +22,7 @@ internal enum DutyMeasure
 /// <summary>按系统数据计算: from now on the house says how far the task is. Without a measure people report it again.</summary>
 internal sealed class MeasureDuty(CountDuty count) : ActOn<DutyItem, MeasureDuty.Request>
 {
-    internal sealed record Request(long Version, [Asks("计算方式", Optional = true, Hint = "每小时重新计算；不选则改回人工报进展")] DutyMeasure? Measure = null)
+    internal sealed record Request(long Version, [FormField("计算方式", Optional = true, Hint = "每小时重新计算；不选则改回人工报进展")] DutyMeasure? Measure = null)
         : IRequest;
 
     public override async Task<Refusal?> Do(DutyItem entity, Request request, Work work)

@@ -4,17 +4,17 @@ namespace Qingjian.Matters.Emergencies;
 internal static class BeginEmergency
 {
     internal sealed record Request(
-        [Asks<Emergency>(Example = "例如：某化工厂苯罐泄漏")] string Title,
-        [Asks("级别", Hint = "按现有信息先定，之后可以调整")] EmergencyLevel Level,
-        [Asks<Emergency>] DateTimeOffset HappenedAt,
-        [Asks<Emergency>(Hint = "泄漏或者排放了什么、多少、影响哪里")] string Matter,
-        [Asks<Emergency>(Optional = true)] string? EnterpriseId = null,
-        [Asks("所在区县", Optional = true, Hint = "选了企业的不用填")] string? Division = null,
-        [Asks<Emergency>(Optional = true)] string? Place = null,
-        [Asks("经度", Optional = true, To = 180)] double? Longitude = null,
-        [Asks("纬度", Optional = true, To = 90)] double? Latitude = null,
-        [Asks<Emergency>(Optional = true)] bool Drill = false,
-        [Asks("接报时间", Optional = true, Hint = "事后补登的，请填写实际接报的时间，报告时限从此起算；不填为现在")] DateTimeOffset? ReportedAt = null
+        [FormField<Emergency>(Example = "例如：某化工厂苯罐泄漏")] string Title,
+        [FormField("级别", Hint = "按现有信息先定，之后可以调整")] EmergencyLevel Level,
+        [FormField<Emergency>] DateTimeOffset HappenedAt,
+        [FormField<Emergency>(Hint = "泄漏或者排放了什么、多少、影响哪里")] string Matter,
+        [FormField<Emergency>(Optional = true)] string? EnterpriseId = null,
+        [FormField("所在区县", Optional = true, Hint = "选了企业的不用填")] string? Division = null,
+        [FormField<Emergency>(Optional = true)] string? Place = null,
+        [FormField("经度", Optional = true, Max = 180)] double? Longitude = null,
+        [FormField("纬度", Optional = true, Max = 90)] double? Latitude = null,
+        [FormField<Emergency>(Optional = true)] bool Drill = false,
+        [FormField("接报时间", Optional = true, Hint = "事后补登的，请填写实际接报的时间，报告时限从此起算；不填为现在")] DateTimeOffset? ReportedAt = null
     );
 
     internal sealed record Begun(string Id);
@@ -31,7 +31,7 @@ internal static class BeginEmergency
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (request.HappenedAt > db.Now)
             return Refusal.OfField("emergency-time", "happenedAt", "发生时间不能晚于现在。").ToProblem();

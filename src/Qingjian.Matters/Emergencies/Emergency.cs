@@ -42,28 +42,28 @@ internal sealed class Emergency : ILiving<EmergencyState>, IWithdrawable
     public required string Id { get; init; }
     public required string Division { get; init; }
 
-    [Asks("名称", Most = 60)]
+    [FormField("名称", MaxLength = 60)]
     public required string Title { get; init; }
 
     /// <summary>应急演练: everything is the same, and everywhere it says so.</summary>
-    [Asks("这是演练", Optional = true)]
+    [FormField("这是演练", Optional = true)]
     public bool Drill { get; init; }
     public EmergencyLevel Level { get; set; }
 
-    [Asks("地点", Optional = true)]
+    [FormField("地点", Optional = true)]
     public required string Place { get; init; }
 
     /// <summary>Degrees CGCS2000.</summary>
     public double? Longitude { get; init; }
     public double? Latitude { get; init; }
 
-    [Asks("涉事企业", Optional = true)]
+    [FormField("涉事企业", Optional = true)]
     public string? EnterpriseId { get; init; }
 
-    [Asks("情况", Most = 2000)]
+    [FormField("情况", MaxLength = 2000)]
     public required string Matter { get; init; }
 
-    [Asks("发生时间")]
+    [FormField("发生时间")]
     public DateTimeOffset HappenedAt { get; init; }
     public DateTimeOffset ReportedAt { get; init; }
     public required string ReportedBy { get; init; }
@@ -78,7 +78,7 @@ internal sealed class Emergency : ILiving<EmergencyState>, IWithdrawable
     public int Reports { get; set; }
 
     /// <summary>What went well, what did not, what changes.</summary>
-    [Asks("经验教训", Most = 5000)]
+    [FormField("经验教训", MaxLength = 5000)]
     public string? Lessons { get; set; }
 
     /// <summary>Who assessed the harm, and what it came to; null where nobody did.</summary>

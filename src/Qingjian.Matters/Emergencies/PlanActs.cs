@@ -5,11 +5,11 @@ internal sealed class DraftWatchPlan : ActOn<Emergency, DraftWatchPlan.Request>
 {
     internal sealed record Request(
         long Version,
-        [Asks("评价标准", Hint = "按受影响水体的功能类别或者环境空气功能区选择")] WatchStandard Standard,
-        [Asks("监测项目", Most = 200, Example = "例如：石油类、化学需氧量")] string Factors,
-        [Asks("监测间隔（小时）", From = 0.25, To = 168, Hint = "初期加密，摸清变化规律后再调整")] double EveryHours,
-        [Asks("采样单位或人员", Picks = Picker.People, Most = 100)] string Who,
-        [Asks("是湖泊或者水库", Optional = true)] bool Lake = false
+        [FormField("评价标准", Hint = "按受影响水体的功能类别或者环境空气功能区选择")] WatchStandard Standard,
+        [FormField("监测项目", MaxLength = 200, Example = "例如：石油类、化学需氧量")] string Factors,
+        [FormField("监测间隔（小时）", Min = 0.25, Max = 168, Hint = "初期加密，摸清变化规律后再调整")] double EveryHours,
+        [FormField("采样单位或人员", Picker = Picker.People, MaxLength = 100)] string Who,
+        [FormField("是湖泊或者水库", Optional = true)] bool Lake = false
     ) : IRequest;
 
     public override Task<bool> Useful(Emergency entity, Work work) => Task.FromResult(entity.Points.Count == 0);
@@ -41,16 +41,16 @@ internal sealed class AdjustWatchPoint(IDivisions divisions, EmergencyLimits lim
     internal sealed record Request(
         long Version,
         string Point,
-        [Asks("点位", Most = 40)] string Name,
-        [Asks("监测项目", Most = 200)] string Factors,
-        [Asks("评价标准")] WatchStandard Standard,
-        [Asks("理由", Most = 500)] string Reason,
-        [Asks("监测间隔（小时）", Optional = true, From = 0.25, To = 168)] double? EveryHours = null,
-        [Asks("采样单位或人员", Picks = Picker.People, Optional = true, Most = 100)] string? Who = null,
-        [Asks("是湖泊或者水库", Optional = true)] bool Lake = false,
-        [Asks("经度", Optional = true, To = 180)] double? Longitude = null,
-        [Asks("纬度", Optional = true, To = 90)] double? Latitude = null,
-        [Asks("停止监测", Optional = true, Hint = "没有结果的点位，停止后从方案中去掉")] bool Stopped = false
+        [FormField("点位", MaxLength = 40)] string Name,
+        [FormField("监测项目", MaxLength = 200)] string Factors,
+        [FormField("评价标准")] WatchStandard Standard,
+        [FormField("理由", MaxLength = 500)] string Reason,
+        [FormField("监测间隔（小时）", Optional = true, Min = 0.25, Max = 168)] double? EveryHours = null,
+        [FormField("采样单位或人员", Picker = Picker.People, Optional = true, MaxLength = 100)] string? Who = null,
+        [FormField("是湖泊或者水库", Optional = true)] bool Lake = false,
+        [FormField("经度", Optional = true, Max = 180)] double? Longitude = null,
+        [FormField("纬度", Optional = true, Max = 90)] double? Latitude = null,
+        [FormField("停止监测", Optional = true, Hint = "没有结果的点位，停止后从方案中去掉")] bool Stopped = false
     ) : IRequest, IHasReason;
 
     public static string Words(WatchPoint point) =>
@@ -102,10 +102,10 @@ internal sealed class SetWatchLimit(EmergencyLimits limits) : ActOn<Emergency, S
 {
     internal sealed record Request(
         long Version,
-        [Asks("监测项目", Most = 40, Example = "例如：氯气")] string Factor,
-        [Asks("限值", Optional = true, From = 0.000000001, To = 1_000_000_000, Hint = "不填就是取消已经设定的")] decimal? Upper,
-        [Asks("单位", Most = 20, Example = "例如：mg/m³")] string Unit,
-        [Asks("依据", Most = 200, Hint = "参照的标准及其条款，或者专家组的意见")] string Basis
+        [FormField("监测项目", MaxLength = 40, Example = "例如：氯气")] string Factor,
+        [FormField("限值", Optional = true, Min = 0.000000001, Max = 1_000_000_000, Hint = "不填就是取消已经设定的")] decimal? Upper,
+        [FormField("单位", MaxLength = 20, Example = "例如：mg/m³")] string Unit,
+        [FormField("依据", MaxLength = 200, Hint = "参照的标准及其条款，或者专家组的意见")] string Basis
     ) : IRequest;
 
     public override Task<Refusal?> Do(Emergency entity, Request request, Work work)
@@ -126,7 +126,7 @@ internal sealed class SetWatchLimit(EmergencyLimits limits) : ActOn<Emergency, S
 /// <summary>撤销监测结果 that was entered for the wrong point, factor or round. The time line keeps it.</summary>
 internal sealed class StrikeValue : ActOn<Emergency, StrikeValue.Request>
 {
-    internal sealed record Request(long Version, int Round, string Point, string Factor, [Asks("理由", Most = 500)] string Reason) : IRequest, IHasReason;
+    internal sealed record Request(long Version, int Round, string Point, string Factor, [FormField("理由", MaxLength = 500)] string Reason) : IRequest, IHasReason;
 
     public override Task<Refusal?> Do(Emergency entity, Request request, Work work)
     {

@@ -5,10 +5,10 @@ internal sealed class RecordSupply : ActOn<Emergency, RecordSupply.Request>
 {
     internal sealed record Request(
         long Version,
-        [Asks("物资", Most = 40, Example = "例如：吸油毡")] string Name,
-        [Asks("累计数量", To = 100_000_000, Hint = "同一来源的同一物资再次登记，以新的数量为准；填0就是去掉")] decimal Amount,
-        [Asks("单位", Most = 10, Example = "例如：箱")] string Unit,
-        [Asks("来源", Most = 100, Example = "例如：市应急物资库")] string From
+        [FormField("物资", MaxLength = 40, Example = "例如：吸油毡")] string Name,
+        [FormField("累计数量", Max = 100_000_000, Hint = "同一来源的同一物资再次登记，以新的数量为准；填0就是去掉")] decimal Amount,
+        [FormField("单位", MaxLength = 10, Example = "例如：箱")] string Unit,
+        [FormField("来源", MaxLength = 100, Example = "例如：市应急物资库")] string From
     ) : IRequest;
 
     public override Task<Refusal?> Do(Emergency entity, Request request, Work work)
@@ -28,11 +28,11 @@ internal sealed class RecordDrill : ActOn<Emergency, RecordDrill.Request>
 {
     internal sealed record Request(
         long Version,
-        [Asks("演练形式")] DrillWay Way,
-        [Asks("参加单位", Picks = Picker.Units, Most = 500)] string Units,
-        [Asks("参加人数", From = 1, To = 100_000)] int People,
-        [Asks("演练科目", Most = 1000)] string Subjects,
-        [Asks("评估和发现的问题", Most = 2000)] string Findings
+        [FormField("演练形式")] DrillWay Way,
+        [FormField("参加单位", Picker = Picker.Units, MaxLength = 500)] string Units,
+        [FormField("参加人数", Min = 1, Max = 100_000)] int People,
+        [FormField("演练科目", MaxLength = 1000)] string Subjects,
+        [FormField("评估和发现的问题", MaxLength = 2000)] string Findings
     ) : IRequest;
 
     public override Task<bool> Useful(Emergency entity, Work work) => Task.FromResult(entity.Drill);

@@ -18,9 +18,9 @@ internal sealed class ReportEmergency(MattersDb db) : ActOn<Emergency, ReportEme
 {
     internal sealed record Request(
         long Version,
-        [Asks("种类")] ReportKind Kind,
-        [Asks("报送单位", Picks = Picker.Units, Most = 100, Example = "例如：市政府、省生态环境厅")] string To,
-        [Asks("处置情况和下一步", Most = 3000)] string Text
+        [FormField("种类")] ReportKind Kind,
+        [FormField("报送单位", Picker = Picker.Units, MaxLength = 100, Example = "例如：市政府、省生态环境厅")] string To,
+        [FormField("处置情况和下一步", MaxLength = 3000)] string Text
     ) : IRequest;
 
     public override async Task<Refusal?> Do(Emergency entity, Request request, Work work)

@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Emergencies;
 /// <summary>完成步骤: one that is named, so that two people who do the same do not complete two.</summary>
 internal sealed class DoStep : ActOn<Emergency, DoStep.Request>
 {
-    internal sealed record Request(long Version, [Asks("步骤", Most = 40)] string Name, [Asks("完成情况", Most = 500)] string Note) : IRequest;
+    internal sealed record Request(long Version, [FormField("步骤", MaxLength = 40)] string Name, [FormField("完成情况", MaxLength = 500)] string Note) : IRequest;
 
     public override Task<Refusal?> Do(Emergency entity, Request request, Work work)
     {
@@ -25,14 +25,14 @@ internal sealed class AddWatchPoint(IDivisions divisions) : ActOn<Emergency, Add
 {
     internal sealed record Request(
         long Version,
-        [Asks("点位", Most = 40, Example = "例如：下游500米桥")] string Name,
-        [Asks("监测项目", Most = 200, Example = "例如：苯、pH")] string Factors,
-        [Asks("评价标准", Optional = true, Hint = "按水体的功能类别或者环境空气功能区选择")] WatchStandard? Standard = null,
-        [Asks("监测间隔（小时）", Optional = true, From = 0.25, To = 168)] double? EveryHours = null,
-        [Asks("采样单位或人员", Picks = Picker.People, Optional = true, Most = 100)] string? Who = null,
-        [Asks("是湖泊或者水库", Optional = true)] bool Lake = false,
-        [Asks("经度", Optional = true, To = 180)] double? Longitude = null,
-        [Asks("纬度", Optional = true, To = 90)] double? Latitude = null
+        [FormField("点位", MaxLength = 40, Example = "例如：下游500米桥")] string Name,
+        [FormField("监测项目", MaxLength = 200, Example = "例如：苯、pH")] string Factors,
+        [FormField("评价标准", Optional = true, Hint = "按水体的功能类别或者环境空气功能区选择")] WatchStandard? Standard = null,
+        [FormField("监测间隔（小时）", Optional = true, Min = 0.25, Max = 168)] double? EveryHours = null,
+        [FormField("采样单位或人员", Picker = Picker.People, Optional = true, MaxLength = 100)] string? Who = null,
+        [FormField("是湖泊或者水库", Optional = true)] bool Lake = false,
+        [FormField("经度", Optional = true, Max = 180)] double? Longitude = null,
+        [FormField("纬度", Optional = true, Max = 90)] double? Latitude = null
     ) : IRequest;
 
     /// <param name="old">What the point was before; null for a new one.</param>
@@ -72,9 +72,9 @@ internal sealed class EnterRound(EmergencyLimits limits) : ActOn<Emergency, Ente
 
     internal sealed record Request(
         long Version,
-        [Asks("采样时间")] DateTimeOffset At,
-        [Asks("结果", Most = 5000, Hint = "每行一个：点位、项目、数值、单位，可从表格复制；水样不写单位的按mg/L。是否超标按点位的标准判定")] string Lines,
-        [Asks("第几轮", Optional = true, Hint = "不填就是新的一轮")] int? Round = null
+        [FormField("采样时间")] DateTimeOffset At,
+        [FormField("结果", MaxLength = 5000, Hint = "每行一个：点位、项目、数值、单位，可从表格复制；水样不写单位的按mg/L。是否超标按点位的标准判定")] string Lines,
+        [FormField("第几轮", Optional = true, Hint = "不填就是新的一轮")] int? Round = null
     ) : IRequest;
 
     public override Task<bool> Useful(Emergency entity, Work work) => Task.FromResult(entity.Points.Count > 0);
@@ -133,7 +133,7 @@ internal sealed class EnterRound(EmergencyLimits limits) : ActOn<Emergency, Ente
 /// <summary>调整级别: open steps take the times of the new one, counted from the same moment.</summary>
 internal sealed class ChangeLevel(EmergencyLaw law) : ActOn<Emergency, ChangeLevel.Request>
 {
-    internal sealed record Request(long Version, [Asks("级别")] EmergencyLevel Level, [Asks("依据", Most = 500)] string Reason) : IRequest, IHasReason;
+    internal sealed record Request(long Version, [FormField("级别")] EmergencyLevel Level, [FormField("依据", MaxLength = 500)] string Reason) : IRequest, IHasReason;
 
     public override Task<Refusal?> Do(Emergency entity, Request request, Work work)
     {
@@ -152,8 +152,8 @@ internal sealed class ReviewEmergency : ActOn<Emergency, ReviewEmergency.Request
 {
     internal sealed record Request(
         long Version,
-        [Asks<Emergency>("总结", Hint = "原因、处置中的得失、预案要改什么")] string Lessons,
-        [Asks("损害评估", Optional = true, Most = 2000, Hint = "评估机构、报告编号和直接经济损失；没有评估的不填")] string? Assessment = null
+        [FormField<Emergency>("总结", Hint = "原因、处置中的得失、预案要改什么")] string Lessons,
+        [FormField("损害评估", Optional = true, MaxLength = 2000, Hint = "评估机构、报告编号和直接经济损失；没有评估的不填")] string? Assessment = null
     ) : IRequest;
 
     public override Task<Refusal?> Do(Emergency entity, Request request, Work work)

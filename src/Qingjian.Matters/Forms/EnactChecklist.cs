@@ -5,7 +5,7 @@ internal sealed class EnactChecklist(MattersDb db, IDivisions divisions) : ActOn
 {
     internal sealed record Request(
         long Version,
-        [Asks("生效日期", Hint = "从这一天起开始的检查使用这一版；已经开始的笔录不变", DaysAhead = 365, Code = "checklist-day")] DateOnly FirstDay
+        [FormField("生效日期", Hint = "从这一天起开始的检查使用这一版；已经开始的笔录不变", DaysAhead = 365, Code = "checklist-day")] DateOnly FirstDay
     ) : IRequest;
 
     public override async Task<Refusal?> Not(OwnChecklist entity, Work work)

@@ -39,27 +39,27 @@ internal sealed class LinkedMeasure : ILiving<MeasureState>, IWithdrawable
     public required string Id { get; init; }
     public required string Division { get; init; }
 
-    [Asks("企业")]
+    [FormField("企业")]
     public required string EnterpriseId { get; init; }
     public required string EnterpriseName { get; init; }
 
-    [Asks("措施")]
+    [FormField("措施")]
     public MeasureKind Kind { get; init; }
 
     /// <summary>The authority or company that carries it out.</summary>
-    [Asks("执行单位", Most = 60, Picks = Picker.Unit)]
+    [FormField("执行单位", MaxLength = 60, Picker = Picker.Unit)]
     public required string By { get; init; }
 
     /// <summary>The decision it rests on.</summary>
-    [Asks("依据", Most = 300)]
+    [FormField("依据", MaxLength = 300)]
     public required string Basis { get; init; }
     public required string AskedBy { get; init; }
     public DateTimeOffset AskedAt { get; init; }
 
-    [Asks("开始执行")]
+    [FormField("开始执行")]
     public DateOnly? From { get; set; }
 
-    [Asks("执行到")]
+    [FormField("执行到")]
     public DateOnly? Until { get; set; }
     public IReadOnlyList<string> FileIds { get; set; } = [];
     public MeasureState State { get; set; }

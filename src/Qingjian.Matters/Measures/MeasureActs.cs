@@ -14,11 +14,11 @@ internal static class MeasureLife
 internal static class AskForMeasure
 {
     internal sealed record Request(
-        [Asks<LinkedMeasure>] string EnterpriseId,
-        [Asks<LinkedMeasure>] MeasureKind Kind,
-        [Asks<LinkedMeasure>(Example = "例如：国网商州供电公司")] string By,
-        [Asks<LinkedMeasure>(Example = "例如：停产整治决定书文号和条款")] string Basis,
-        [Asks("提请文书")] IReadOnlyList<string> FileIds
+        [FormField<LinkedMeasure>] string EnterpriseId,
+        [FormField<LinkedMeasure>] MeasureKind Kind,
+        [FormField<LinkedMeasure>(Example = "例如：国网商州供电公司")] string By,
+        [FormField<LinkedMeasure>(Example = "例如：停产整治决定书文号和条款")] string Basis,
+        [FormField("提请文书")] IReadOnlyList<string> FileIds
     );
 
     internal sealed record Asked(string Id);
@@ -34,7 +34,7 @@ internal static class AskForMeasure
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (await files.Lacking(request.FileIds, ct) is { } lacking)
             return lacking.ToProblem();
@@ -63,9 +63,9 @@ internal sealed class EnforceMeasure(FileStore files) : ActOn<LinkedMeasure, Enf
 {
     internal sealed record Request(
         long Version,
-        [Asks<LinkedMeasure>] DateOnly From,
-        [Asks<LinkedMeasure>(Optional = true, Hint = "没有定日期的留空，到时手动解除")] DateOnly? Until = null,
-        [Asks("回函", Optional = true)] IReadOnlyList<string>? FileIds = null
+        [FormField<LinkedMeasure>] DateOnly From,
+        [FormField<LinkedMeasure>(Optional = true, Hint = "没有定日期的留空，到时手动解除")] DateOnly? Until = null,
+        [FormField("回函", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
     public override async Task<Refusal?> Do(LinkedMeasure entity, Request request, Work work)

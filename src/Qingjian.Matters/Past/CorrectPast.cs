@@ -13,9 +13,9 @@ internal static class CorrectPast
     internal sealed record View(ListPast.Row Row, long Version, IReadOnlyList<Cell> Cells, bool MayChange, string? Blocked);
 
     /// <param name="Cells">The whole row, by the headings of its columns.</param>
-    internal sealed record Correction(long Version, IReadOnlyDictionary<string, string> Cells, [Asks("更正的理由", Most = 200)] string Reason);
+    internal sealed record Correction(long Version, IReadOnlyDictionary<string, string> Cells, [FormField("更正的理由", MaxLength = 200)] string Reason);
 
-    internal sealed record Removal([Asks("撤回的理由", Most = 200)] string Reason);
+    internal sealed record Removal([FormField("撤回的理由", MaxLength = 200)] string Reason);
 
     public static void Map(RouteGroupBuilder past)
     {
@@ -51,7 +51,7 @@ internal static class CorrectPast
     ) =>
         Change(
             id,
-            AskedFields.Fault(correction),
+            FormFields.Validate(correction),
             (kind, row) =>
             {
                 db.Expect(row, correction.Version);
@@ -69,7 +69,7 @@ internal static class CorrectPast
         MattersDb db,
         IEnumerable<IPastImport> kinds,
         CancellationToken ct
-    ) => Change(id, AskedFields.Fault(removal), (kind, row) => kind.Remove(row, removal.Reason.Trim(), ct), db, kinds, ct);
+    ) => Change(id, FormFields.Validate(removal), (kind, row) => kind.Remove(row, removal.Reason.Trim(), ct), db, kinds, ct);
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Change(
         string id,

@@ -17,11 +17,11 @@ internal sealed class AnswerDues(MattersDb db, PermitCalendar calendar, LiveSign
 {
     internal sealed record Finding(
         IReadOnlyList<string> Ids,
-        [Asks("核对结果")] PermitDueAnswer Answer,
-        [Asks("核对情况", Most = 500, Hint = "企业也能看到", Example = "例如：今天在全国排污许可证管理信息平台上查看")] string Remark
+        [FormField("核对结果")] PermitDueAnswer Answer,
+        [FormField("核对情况", MaxLength = 500, Hint = "企业也能看到", Example = "例如：今天在全国排污许可证管理信息平台上查看")] string Remark
     );
 
-    internal sealed record Claim(IReadOnlyList<string> Ids, [Asks("完成情况", Most = 500, Hint = "哪一期的什么事项，哪天、在哪里完成的")] string Remark);
+    internal sealed record Claim(IReadOnlyList<string> Ids, [FormField("完成情况", MaxLength = 500, Hint = "哪一期的什么事项，哪天、在哪里完成的")] string Remark);
 
     internal sealed record Chosen(IReadOnlyList<string> Ids);
 
@@ -34,7 +34,7 @@ internal sealed class AnswerDues(MattersDb db, PermitCalendar calendar, LiveSign
             .Requires(Permission.CheckOrders)
             .WithSummary("提醒企业办理许可事项");
         dues.MapPost("/own", (Claim request, AnswerDues answers, CancellationToken ct) =>
-                answers.Note(request.Ids, AskedFields.Fault(request), PermitNoteKind.Claimed, "企业告知已完成", request.Remark, due => due.IsOpen, ct)
+                answers.Note(request.Ids, FormFields.Validate(request), PermitNoteKind.Claimed, "企业告知已完成", request.Remark, due => due.IsOpen, ct)
             )
             .Requires(Permission.AnswerOrders)
             .WithSummary("企业告知许可事项已完成");
@@ -50,7 +50,7 @@ internal sealed class AnswerDues(MattersDb db, PermitCalendar calendar, LiveSign
         };
         return Note(
             request.Ids,
-            AskedFields.Fault(request),
+            FormFields.Validate(request),
             kind,
             $"核对为{state.InChinese()}",
             request.Remark,

@@ -18,17 +18,17 @@ internal sealed class AnswerPermitQuestions(
 
     internal sealed record Settlement(
         IReadOnlyList<string> Ids,
-        [Asks("核实结论", Most = 500, Hint = "为什么没有问题，是怎样核实的")] string Reason,
-        [Asks("到这一天再问", Optional = true, DaysAhead = 1830, Hint = "尚未投产、正在申领等暂时的情况填写")] DateOnly? AskAgainOn = null
+        [FormField("核实结论", MaxLength = 500, Hint = "为什么没有问题，是怎样核实的")] string Reason,
+        [FormField("到这一天再问", Optional = true, DaysAhead = 1830, Hint = "尚未投产、正在申领等暂时的情况填写")] DateOnly? AskAgainOn = null
     );
 
     internal sealed record Demand(
         IReadOnlyList<string> Ids,
-        [Asks("说明期限", DaysAhead = 365)] DateOnly DueOn,
-        [Asks("补充要求", Optional = true, Most = 300)] string? Remark = null
+        [FormField("说明期限", DaysAhead = 365)] DateOnly DueOn,
+        [FormField("补充要求", Optional = true, MaxLength = 300)] string? Remark = null
     );
 
-    internal sealed record Suspicion(IReadOnlyList<string> Ids, [Asks("补充情况", Optional = true, Most = 500)] string? Remark = null);
+    internal sealed record Suspicion(IReadOnlyList<string> Ids, [FormField("补充情况", Optional = true, MaxLength = 500)] string? Remark = null);
 
     public static void Map(RouteGroupBuilder questions)
     {
@@ -50,7 +50,7 @@ internal sealed class AnswerPermitQuestions(
     private Task<Results<Ok<PermitTally>, ProblemHttpResult>> Settle(Settlement request, CancellationToken ct) =>
         Each(
             request.Ids,
-            AskedFields.Fault(request, db.Today),
+            FormFields.Validate(request, db.Today),
             PermitNoteKind.Settled,
             request.Reason,
             (question, note) =>
@@ -67,7 +67,7 @@ internal sealed class AnswerPermitQuestions(
     private Task<Results<Ok<PermitTally>, ProblemHttpResult>> Ask(Demand request, CancellationToken ct) =>
         Each(
             request.Ids,
-            AskedFields.Fault(request, db.Today),
+            FormFields.Validate(request, db.Today),
             PermitNoteKind.Asked,
             request.Remark,
             (question, note) =>
@@ -87,7 +87,7 @@ internal sealed class AnswerPermitQuestions(
     private Task<Results<Ok<PermitTally>, ProblemHttpResult>> Raise(Suspicion request, CancellationToken ct) =>
         Each(
             request.Ids,
-            AskedFields.Fault(request),
+            FormFields.Validate(request),
             PermitNoteKind.Clue,
             null,
             async (question, note) =>

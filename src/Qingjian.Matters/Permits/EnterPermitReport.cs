@@ -19,7 +19,7 @@ internal static class EnterPermitReport
         string? Reason = null
     );
 
-    internal sealed record Removal(string Period, string Stamp, [Asks("理由", Most = 500)] string Reason);
+    internal sealed record Removal(string Period, string Stamp, [FormField("理由", MaxLength = 500)] string Reason);
 
     private static Refusal Stale => Refusal.Of("permit-report-changed", "这份报告刚被更改或者删除，请刷新后再办。");
 
@@ -80,7 +80,7 @@ internal static class EnterPermitReport
     {
         if (await sources.Enterprise(id, ct) is not { } firm)
             return Problems.NotFound();
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         var lines = await Stored(db, firm.Id, request.Period).ToListAsync(ct);
         if (lines.Count == 0 || ReportedAmount.Stamp(lines) != request.Stamp)

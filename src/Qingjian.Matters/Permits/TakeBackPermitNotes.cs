@@ -3,11 +3,11 @@ namespace Qingjian.Matters.Permits;
 /// <summary>Takes back the last answer on each of some items. A request or a clue is withdrawn on its own page, which opens its question again.</summary>
 internal static class TakeBackPermitNotes
 {
-    internal sealed record Request(IReadOnlyList<string> Ids, [Asks("理由", Most = 500)] string Reason);
+    internal sealed record Request(IReadOnlyList<string> Ids, [FormField("理由", MaxLength = 500)] string Reason);
 
     public static async Task<Results<Ok<PermitTally>, ProblemHttpResult>> Handle(Request request, MattersDb db, LiveSignals live, CancellationToken ct)
     {
-        if ((AskedFields.Fault(request) ?? PermitTally.Fault(request.Ids)) is { } fault)
+        if ((FormFields.Validate(request) ?? PermitTally.Fault(request.Ids)) is { } fault)
             return fault.ToProblem();
         var notes = await PermitNotes.Read(db, PermitItem.FirmsOf(request.Ids), ct);
         var ids = request.Ids.Distinct().ToList();

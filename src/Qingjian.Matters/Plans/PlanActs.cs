@@ -19,7 +19,7 @@ internal static class PlanLife
 /// <summary>编制计划 for a year. The first numbers follow from the registry; whoever makes it changes them line by line.</summary>
 internal static class DraftPlan
 {
-    internal sealed record Request([Asks("年度")] int Year);
+    internal sealed record Request([FormField("年度")] int Year);
 
     internal sealed record Drafted(string Id);
 
@@ -162,11 +162,11 @@ internal sealed class ChangeLine(IDivisions divisions) : ActOn<YearPlan, ChangeL
 {
     internal sealed record Request(
         long Version,
-        [Asks("区县", Hint = "名称如表中所写")] string County,
-        [Asks("一季度")] int First,
-        [Asks("二季度")] int Second,
-        [Asks("三季度")] int Third,
-        [Asks("四季度")] int Fourth
+        [FormField("区县", Hint = "名称如表中所写")] string County,
+        [FormField("一季度")] int First,
+        [FormField("二季度")] int Second,
+        [FormField("三季度")] int Third,
+        [FormField("四季度")] int Fourth
     ) : IRequest;
 
     public override Task<Refusal?> Do(YearPlan entity, Request request, Work work)
@@ -188,12 +188,12 @@ internal sealed class ReviseLine(ChangeLine change) : ActOn<YearPlan, ReviseLine
 {
     internal sealed record Request(
         long Version,
-        [Asks("区县", Hint = "名称如表中所写")] string County,
-        [Asks("一季度")] int First,
-        [Asks("二季度")] int Second,
-        [Asks("三季度")] int Third,
-        [Asks("四季度")] int Fourth,
-        [Asks("理由", Most = 500)] string Reason
+        [FormField("区县", Hint = "名称如表中所写")] string County,
+        [FormField("一季度")] int First,
+        [FormField("二季度")] int Second,
+        [FormField("三季度")] int Third,
+        [FormField("四季度")] int Fourth,
+        [FormField("理由", MaxLength = 500)] string Reason
     ) : IRequest, IHasReason;
 
     public override Task<Refusal?> Do(YearPlan entity, Request request, Work work) =>

@@ -6,8 +6,8 @@ internal static class DescribeRecording
     internal sealed record Request(
         long Version,
         DateTimeOffset? StartedAt = null,
-        [Asks("设备型号和编号", Optional = true, Most = 80)] string? Device = null,
-        [Asks("拍摄地点", Optional = true)] string? Place = null
+        [FormField("设备型号和编号", Optional = true, MaxLength = 80)] string? Device = null,
+        [FormField("拍摄地点", Optional = true)] string? Place = null
     );
 
     public static void Map(RouteGroupBuilder beside) =>
@@ -19,7 +19,7 @@ internal static class DescribeRecording
         if (file is null || await db.Record(id, ct) is not { } record)
             return Problems.NotFound();
         var typed = request with { Device = UserInput.Optional(request.Device), Place = UserInput.Optional(request.Place) };
-        if ((record.NothingBeside(db.Caller) ?? AskedFields.Fault(typed) ?? Wrong(file, typed)) is { } why)
+        if ((record.NothingBeside(db.Caller) ?? FormFields.Validate(typed) ?? Wrong(file, typed)) is { } why)
             return why.ToProblem();
         db.Expect(file, request.Version);
         if (typed.StartedAt is not null)

@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Recordings;
 /// <summary>The officer says why a visit was not filmed, or why the files differ from the record.</summary>
 internal static class ExplainRecording
 {
-    internal sealed record Request([Asks("原因", Most = 500)] string Reason);
+    internal sealed record Request([FormField("原因", MaxLength = 500)] string Reason);
 
     public static void Map(RouteGroupBuilder beside) => beside.MapPost("/notes", Handle).Requires(Permission.Inspect).WithSummary("说明未摄录或音像与笔录不符的原因");
 
@@ -11,7 +11,7 @@ internal static class ExplainRecording
     {
         if (await db.Record(id, ct) is not { } record)
             return Problems.NotFound();
-        if ((record.NothingBeside(db.Caller) ?? AskedFields.Fault(request)) is { } why)
+        if ((record.NothingBeside(db.Caller) ?? FormFields.Validate(request)) is { } why)
             return why.ToProblem();
         var note = new RecordingNote
         {

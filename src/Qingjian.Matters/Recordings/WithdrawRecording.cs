@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Recordings;
 /// <summary>A file was laid beside the wrong record. It stays there, marked, and counts no more.</summary>
 internal static class WithdrawRecording
 {
-    internal sealed record Request(long Version, [Asks("理由")] string Reason);
+    internal sealed record Request(long Version, [FormField("理由")] string Reason);
 
     public static void Map(RouteGroupBuilder beside) => beside.MapPost("/{recording}/withdraw", Handle).Requires(Permission.Inspect).WithSummary("撤回音像记录");
 
@@ -12,7 +12,7 @@ internal static class WithdrawRecording
         var file = await db.Set<Recording>().FirstOrDefaultAsync(each => each.Id == recording && each.InspectionId == id && each.WithdrawnFor == null, ct);
         if (file is null || await db.Record(id, ct) is not { } record)
             return Problems.NotFound();
-        if ((record.NothingBeside(db.Caller) ?? AskedFields.Fault(request)) is { } why)
+        if ((record.NothingBeside(db.Caller) ?? FormFields.Validate(request)) is { } why)
             return why.ToProblem();
         db.Expect(file, request.Version);
         file.WithdrawnFor = request.Reason.Trim();

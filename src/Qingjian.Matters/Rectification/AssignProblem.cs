@@ -6,10 +6,10 @@ internal sealed class AssignProblem(IUnits units, IOfficers officers) : ActOn<Pr
 {
     internal sealed record Request(
         long Version,
-        [Asks("整改期限", DaysAhead = 1825, Code = "problem-due")] DateOnly MendBy,
-        [Asks<Problem>(Optional = true, Hint = "不填的，每个问题各自写为：针对“（问题的内容）”的问题，按期完成整改，并提交整改前后的照片。")]
+        [FormField("整改期限", DaysAhead = 1825, Code = "problem-due")] DateOnly MendBy,
+        [FormField<Problem>(Optional = true, Hint = "不填的，每个问题各自写为：针对“（问题的内容）”的问题，按期完成整改，并提交整改前后的照片。")]
             string? Demand = null,
-        [Asks<Problem>(Optional = true, Hint = "不选的，交给有问题的企业；不是企业的，交给所在区县的分局")] string? Owner = null
+        [FormField<Problem>(Optional = true, Hint = "不选的，交给有问题的企业；不是企业的，交给所在区县的分局")] string? Owner = null
     ) : IRequest;
 
     public override async Task<Refusal?> Do(Problem entity, Request request, Work work)

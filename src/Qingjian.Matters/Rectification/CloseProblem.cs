@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Rectification;
 /// <summary>销号 by somebody else than whoever mended it. Some are chosen to be looked at again.</summary>
 internal sealed class CloseProblem(ProblemLaw law) : ActOn<Problem, CloseProblem.Request>
 {
-    internal sealed record Request(long Version, [Asks("验收意见", Most = 1000, Hint = "怎样核实的：到现场、看照片、查台账")] string Opinion) : IRequest;
+    internal sealed record Request(long Version, [FormField("验收意见", MaxLength = 1000, Hint = "怎样核实的：到现场、看照片、查台账")] string Opinion) : IRequest;
 
     private static readonly Rule<(Problem Problem, Work Work)>[] Rules =
     [

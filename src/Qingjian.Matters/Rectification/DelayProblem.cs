@@ -5,8 +5,8 @@ internal class AskDelay : ActOn<Problem, AskDelay.Request>
 {
     internal sealed record Request(
         long Version,
-        [Asks("延期至", DaysAhead = 1825, Code = "problem-due")] DateOnly Until,
-        [Asks("延期的理由", Most = 1000, Hint = "为什么不能按期完成，已经做了什么")] string Reason
+        [FormField("延期至", DaysAhead = 1825, Code = "problem-due")] DateOnly Until,
+        [FormField("延期的理由", MaxLength = 1000, Hint = "为什么不能按期完成，已经做了什么")] string Reason
     ) : IRequest, IHasReason;
 
     public override Task<bool> Useful(Problem entity, Work work) => Task.FromResult(entity.DelayUntil is null);

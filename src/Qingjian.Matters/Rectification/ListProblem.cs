@@ -4,14 +4,14 @@ namespace Qingjian.Matters.Rectification;
 internal sealed class ListProblem(MattersDb db, IOfficers officers)
 {
     internal sealed record Request(
-        [Asks<Problem>] ProblemSource Source,
-        [Asks<Problem>] string Matter,
-        [Asks<Problem>(Optional = true, Hint = "不涉及企业的留空，填写下面三项")] string? EnterpriseId = null,
-        [Asks<Problem>(Optional = true, Example = "例如：某施工工地")] string? Target = null,
-        [Asks<Problem>(Optional = true)] string? Division = null,
-        [Asks<Problem>(Optional = true)] string? Place = null,
-        [Asks<Problem>(Optional = true, Code = "problem-found")] DateOnly? FoundOn = null,
-        [Asks("整改前照片", Optional = true)] IReadOnlyList<string>? BeforeIds = null
+        [FormField<Problem>] ProblemSource Source,
+        [FormField<Problem>] string Matter,
+        [FormField<Problem>(Optional = true, Hint = "不涉及企业的留空，填写下面三项")] string? EnterpriseId = null,
+        [FormField<Problem>(Optional = true, Example = "例如：某施工工地")] string? Target = null,
+        [FormField<Problem>(Optional = true)] string? Division = null,
+        [FormField<Problem>(Optional = true)] string? Place = null,
+        [FormField<Problem>(Optional = true, Code = "problem-found")] DateOnly? FoundOn = null,
+        [FormField("整改前照片", Optional = true)] IReadOnlyList<string>? BeforeIds = null
     );
 
     internal sealed record Listed(string Id, string Number);
@@ -63,7 +63,7 @@ internal sealed class ListProblem(MattersDb db, IOfficers officers)
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request, db.Today) is { } fault)
+        if (FormFields.Validate(request, db.Today) is { } fault)
             return fault.ToProblem();
         var firm = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.Enterprise(request.EnterpriseId, ct);
         if (!string.IsNullOrEmpty(request.EnterpriseId) && firm is null)

@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Rectification;
 [Issues("PROBURGE")]
 internal sealed class UrgeProblem : ActOn<Problem, UrgeProblem.Request>
 {
-    internal sealed record Request(long Version, [Asks("督办要求", Most = 1000)] string Demand) : IRequest;
+    internal sealed record Request(long Version, [FormField("督办要求", MaxLength = 1000)] string Demand) : IRequest;
 
     public override Task<bool> Useful(Problem entity, Work work) => Task.FromResult(entity.MendBy < work.Today);
 
@@ -30,9 +30,9 @@ internal sealed class SummonProblem : ActOn<Problem, SummonProblem.Request>
 {
     internal sealed record Request(
         long Version,
-        [Asks("约谈时间")] DateTimeOffset At,
-        [Asks("约谈地点", Most = 100)] string Place,
-        [Asks("约谈事项", Most = 1000)] string Topic
+        [FormField("约谈时间")] DateTimeOffset At,
+        [FormField("约谈地点", MaxLength = 100)] string Place,
+        [FormField("约谈事项", MaxLength = 1000)] string Topic
     ) : IRequest;
 
     private static readonly Rule<(DateTimeOffset At, DateTimeOffset Now)>[] RequestRules =
@@ -71,9 +71,9 @@ internal sealed class HandOverProblem(MattersDb db, IUnits units) : ActOn<Proble
 {
     internal sealed record Request(
         long Version,
-        [Asks("移交给", Most = 60, Picks = Picker.Unit)] string To,
-        [Asks("请对方办理的事项", Most = 1000)] string Demand,
-        [Asks("请对方反馈的期限", DaysAhead = 365, Code = "problem-due")] DateOnly ReplyBy
+        [FormField("移交给", MaxLength = 60, Picker = Picker.Unit)] string To,
+        [FormField("请对方办理的事项", MaxLength = 1000)] string Demand,
+        [FormField("请对方反馈的期限", DaysAhead = 365, Code = "problem-due")] DateOnly ReplyBy
     ) : IRequest;
 
     public override Task<Refusal?> Not(Problem entity, Work work) => work.Check([ProblemRules.ByAssigner], (entity, work));

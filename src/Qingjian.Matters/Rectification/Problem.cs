@@ -64,27 +64,27 @@ internal sealed class Problem : ILiving<ProblemState>, INumbered, IOfEnterprise,
     /// <summary>E.g. 演环问题〔2026〕12号.</summary>
     public required string Number { get; init; }
 
-    [Asks("所在区县")]
+    [FormField("所在区县")]
     public required string Division { get; init; }
 
-    [Asks("来源")]
+    [FormField("来源")]
     public ProblemSource Source { get; init; }
 
-    [Asks("企业", Optional = true)]
+    [FormField("企业", Optional = true)]
     public string? EnterpriseId { get; init; }
 
     /// <summary>The enterprise, or whatever else it is about.</summary>
-    [Asks("对象")]
+    [FormField("对象")]
     public required string Target { get; init; }
 
-    [Asks("地点")]
+    [FormField("地点")]
     public required string Place { get; init; }
 
-    [Asks("问题", Most = 2000)]
+    [FormField("问题", MaxLength = 2000)]
     public required string Matter { get; init; }
     public IReadOnlyList<string> BeforeIds { get; init; } = [];
 
-    [Asks("发现日期", Past = true)]
+    [FormField("发现日期", NotFuture = true)]
     public DateOnly FoundOn { get; init; }
     public DateTimeOffset ListedAt { get; init; }
     public required string ListedBy { get; init; }
@@ -103,17 +103,17 @@ internal sealed class Problem : ILiving<ProblemState>, INumbered, IOfEnterprise,
     public string? RecurrenceOf { get; init; }
 
     /// <summary>The unit that answers for the mending, and what it is to do.</summary>
-    [Asks("责任单位", Picks = Picker.Unit)]
+    [FormField("责任单位", Picker = Picker.Unit)]
     public string? Owner { get; set; }
 
-    [Asks("整改要求", Most = 2000)]
+    [FormField("整改要求", MaxLength = 2000)]
     public string? Demand { get; set; }
 
     /// <summary>Last Beijing day.</summary>
-    [Asks("整改期限")]
+    [FormField("整改期限")]
     public DateOnly? MendBy { get; set; }
 
-    [Asks("整改情况", Most = 2000)]
+    [FormField("整改情况", MaxLength = 2000)]
     public string? Mending { get; set; }
     public IReadOnlyList<string> AfterIds { get; set; } = [];
     public string? MendedBy { get; set; }

@@ -40,16 +40,16 @@ internal sealed class ProblemRules(MattersDb db, IDivisions divisions)
                 Field = "division",
             },
             new("problem-found", "发现日期不晚于今天", "", it => it.FoundOn > db.Today, "发现日期不能晚于今天，请改正。") { Field = "foundOn" },
-            new("problem-found", "发现日期的年份有四位", "", it => it.FoundOn is { Year: > 1 and < AskedFields.FirstYear }, AskedFields.WrongYear("发现日期"))
+            new("problem-found", "发现日期的年份有四位", "", it => it.FoundOn is { Year: > 1 and < FormFields.FirstYear }, FormFields.WrongYear("发现日期"))
             {
                 Field = "foundOn",
             },
             DueAfterFinding.For<Entry>(it => (it.FoundOn, it.Order.MendBy)),
-            AskedFields.Limit<Problem, Entry>(nameof(Problem.Matter), it => it.Matter),
-            AskedFields.Limit<Problem, Entry>(nameof(Problem.Target), it => it.Target),
-            AskedFields.Limit<Problem, Entry>(nameof(Problem.Place), it => it.Place),
-            AskedFields.Limit<Problem, Entry>(nameof(Problem.Owner), it => it.Order.Owner),
-            AskedFields.Limit<Problem, Entry>(nameof(Problem.Demand), it => it.Order.Demand),
+            FormFields.Limit<Problem, Entry>(nameof(Problem.Matter), it => it.Matter),
+            FormFields.Limit<Problem, Entry>(nameof(Problem.Target), it => it.Target),
+            FormFields.Limit<Problem, Entry>(nameof(Problem.Place), it => it.Place),
+            FormFields.Limit<Problem, Entry>(nameof(Problem.Owner), it => it.Order.Owner),
+            FormFields.Limit<Problem, Entry>(nameof(Problem.Demand), it => it.Order.Demand),
         ];
 
     public IEnumerable<Rule<Problem>> Stored => All.Select(rule => rule.For<Problem>(EntryOf));

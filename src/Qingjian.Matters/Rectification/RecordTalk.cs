@@ -6,10 +6,10 @@ internal sealed class RecordTalk : ActOn<Problem, RecordTalk.Request>
 {
     internal sealed record Request(
         long Version,
-        [Asks("约谈日期", Past = true, Code = "problem-talk")] DateOnly On,
-        [Asks("参加人员", Most = 500, Picks = Picker.People, Hint = "对方的人员，输入姓名和职务")] string People,
-        [Asks("约谈情况", Most = 2000, Hint = "未按期整改的原因、承诺的措施")] string Agreed,
-        [Asks("新的整改期限", Optional = true, DaysAhead = 1825, Code = "problem-due")] DateOnly? MendBy = null
+        [FormField("约谈日期", NotFuture = true, Code = "problem-talk")] DateOnly On,
+        [FormField("参加人员", MaxLength = 500, Picker = Picker.People, Hint = "对方的人员，输入姓名和职务")] string People,
+        [FormField("约谈情况", MaxLength = 2000, Hint = "未按期整改的原因、承诺的措施")] string Agreed,
+        [FormField("新的整改期限", Optional = true, DaysAhead = 1825, Code = "problem-due")] DateOnly? MendBy = null
     ) : IRequest;
 
     private static readonly Rule<Problem>[] Rules = [new("act-not-allowed", "已经通知约谈", "", it => !Summoned(it), "还没有通知约谈，不能记录约谈。")];

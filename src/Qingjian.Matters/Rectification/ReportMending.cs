@@ -5,8 +5,8 @@ internal class ReportMending(FileStore files) : ActOn<Problem, ReportMending.Req
 {
     internal sealed record Request(
         long Version,
-        [Asks<Problem>] string Mending,
-        [Asks("整改后照片", Hint = "与整改前同一位置、同一角度")] IReadOnlyList<string> AfterIds
+        [FormField<Problem>] string Mending,
+        [FormField("整改后照片", Hint = "与整改前同一位置、同一角度")] IReadOnlyList<string> AfterIds
     ) : IRequest;
 
     public override async Task<Refusal?> Do(Problem entity, Request request, Work work)

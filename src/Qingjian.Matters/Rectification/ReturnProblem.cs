@@ -5,9 +5,9 @@ internal sealed class ReturnProblem : ActOn<Problem, ReturnProblem.Request>
 {
     internal sealed record Request(
         long Version,
-        [Asks("理由", Most = 10_000)] string Reason,
-        [Asks<Problem>("新的整改要求", Optional = true, Hint = "还要整改什么；不填的，原要求不变")] string? Demand = null,
-        [Asks("新的整改期限", Optional = true, DaysAhead = 1825, Code = "problem-due", Hint = "不填的，原期限不变；原期限已过的，退回后即为逾期")]
+        [FormField("理由", MaxLength = 10_000)] string Reason,
+        [FormField<Problem>("新的整改要求", Optional = true, Hint = "还要整改什么；不填的，原要求不变")] string? Demand = null,
+        [FormField("新的整改期限", Optional = true, DaysAhead = 1825, Code = "problem-due", Hint = "不填的，原期限不变；原期限已过的，退回后即为逾期")]
             DateOnly? MendBy = null
     ) : IRequest, IHasReason;
 

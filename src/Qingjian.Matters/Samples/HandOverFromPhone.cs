@@ -6,11 +6,11 @@ internal sealed class HandOverFromPhone : ActOn<FieldSample, SampleHandover>
 {
     /// <param name="Key">The same for each try of one handover.</param>
     internal sealed record Request(
-        [Asks("交接编号", Most = 64)] string Key,
-        [Asks("瓶号", Most = 100)] string Bottle,
-        [Asks("接收人", Most = 60)] string To,
-        [Asks("交接时间")] DateTimeOffset At,
-        [Asks("说明", Optional = true)] string? Note = null
+        [FormField("交接编号", MaxLength = 64)] string Key,
+        [FormField("瓶号", MaxLength = 100)] string Bottle,
+        [FormField("接收人", MaxLength = 60)] string To,
+        [FormField("交接时间")] DateTimeOffset At,
+        [FormField("说明", Optional = true)] string? Note = null
     );
 
     public static void Map(RouteGroupBuilder samples) => samples.MapPost("/handovers", Handle).Requires(Permission.HandleTasks).WithSummary("手机登记样品交接");
@@ -19,7 +19,7 @@ internal sealed class HandOverFromPhone : ActOn<FieldSample, SampleHandover>
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, MattersDb db, Desk<FieldSample> desk, CancellationToken ct)
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         var code = BottleCode.Of(request.Bottle);
         var bearers = await db.Set<FieldSample>().Where(sample => sample.Bottle == code).OrderByDescending(sample => sample.TakenAt).ToListAsync(ct);

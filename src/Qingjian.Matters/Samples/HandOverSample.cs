@@ -5,9 +5,9 @@ internal sealed class HandOverSample : ActOn<FieldSample, HandOverSample.Request
 {
     internal sealed record Request(
         long Version,
-        [Asks("接收人", Picks = Picker.Person, Most = 60, Example = "例如：市监测站 张某")] string To,
-        [Asks("交接时间")] DateTimeOffset At,
-        [Asks("说明", Optional = true, Example = "例如：冷藏箱 4℃，封条完好")] string? Note = null
+        [FormField("接收人", Picker = Picker.Person, MaxLength = 60, Example = "例如：市监测站 张某")] string To,
+        [FormField("交接时间")] DateTimeOffset At,
+        [FormField("说明", Optional = true, Example = "例如：冷藏箱 4℃，封条完好")] string? Note = null
     ) : IRequest;
 
     public override Task<Refusal?> Do(FieldSample entity, Request request, Work work) =>

@@ -5,11 +5,11 @@ internal sealed class ReceiveSample : ActOn<FieldSample, ReceiveSample.Request>
 {
     internal sealed record Request(
         long Version,
-        [Asks("实验室", Most = 60, Example = "例如：市环境监测站")] string Laboratory,
-        [Asks("收样人", Picks = Picker.Person, Most = 30)] string By,
-        [Asks("接收时间")] DateTimeOffset At,
-        [Asks("封条", Hint = "对照登记的封条号查看")] SealFound Seal,
-        [Asks("说明", Optional = true, Hint = "封条破损或不符的必须写明")] string? Note = null
+        [FormField("实验室", MaxLength = 60, Example = "例如：市环境监测站")] string Laboratory,
+        [FormField("收样人", Picker = Picker.Person, MaxLength = 30)] string By,
+        [FormField("接收时间")] DateTimeOffset At,
+        [FormField("封条", Hint = "对照登记的封条号查看")] SealFound Seal,
+        [FormField("说明", Optional = true, Hint = "封条破损或不符的必须写明")] string? Note = null
     ) : IRequest;
 
     public override Task<Refusal?> Do(FieldSample entity, Request request, Work work) => Task.FromResult(Receive(entity, request, work));

@@ -5,10 +5,10 @@ internal sealed class ReportSample(FileStore files) : ActOn<FieldSample, ReportS
 {
     internal sealed record Request(
         long Version,
-        [Asks("报告编号", Most = 60)] string Number,
-        [Asks("报告日期", Past = true, Code = "sample-time")] DateOnly Day,
-        [Asks("监测结果", Most = 1000, Example = "例如：化学需氧量 86 mg/L，超过限值 50 mg/L")] string Result,
-        [Asks("监测报告")] IReadOnlyList<string> FileIds
+        [FormField("报告编号", MaxLength = 60)] string Number,
+        [FormField("报告日期", NotFuture = true, Code = "sample-time")] DateOnly Day,
+        [FormField("监测结果", MaxLength = 1000, Example = "例如：化学需氧量 86 mg/L，超过限值 50 mg/L")] string Result,
+        [FormField("监测报告")] IReadOnlyList<string> FileIds
     ) : IRequest;
 
     public override async Task<Refusal?> Do(FieldSample entity, Request request, Work work)

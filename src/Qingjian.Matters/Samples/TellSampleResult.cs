@@ -5,10 +5,10 @@ internal sealed class TellSampleResult(FileStore files) : ActOn<FieldSample, Tel
 {
     internal sealed record Request(
         long Version,
-        [Asks("告知对象", Most = 60, Example = "例如：环保负责人 吴某")] string To,
-        [Asks("告知日期", Past = true, Code = "sample-time")] DateOnly Day,
-        [Asks("告知方式", Most = 60, Example = "例如：直接送达监测结果告知书")] string How,
-        [Asks("告知凭证", Hint = "送达回证、签收页或邮寄回执")] IReadOnlyList<string> FileIds
+        [FormField("告知对象", MaxLength = 60, Example = "例如：环保负责人 吴某")] string To,
+        [FormField("告知日期", NotFuture = true, Code = "sample-time")] DateOnly Day,
+        [FormField("告知方式", MaxLength = 60, Example = "例如：直接送达监测结果告知书")] string How,
+        [FormField("告知凭证", Hint = "送达回证、签收页或邮寄回执")] IReadOnlyList<string> FileIds
     ) : IRequest;
 
     public override async Task<Refusal?> Do(FieldSample entity, Request request, Work work)

@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Targeting;
 /// <summary>转为线索: a person holds one hit to be worth a visit, whatever the combined score says.</summary>
 internal static class ClueFromHit
 {
-    internal sealed record Request([Asks("理由", Most = 1000, Hint = "看了什么，为什么值得到现场核查")] string Reason);
+    internal sealed record Request([FormField("理由", MaxLength = 1000, Hint = "看了什么，为什么值得到现场核查")] string Reason);
 
     /// <param name="Clues">Those that the hit stands behind, the latest first.</param>
     /// <param name="Blocked">Why no clue can be made of it now; null when one can.</param>
@@ -33,7 +33,7 @@ internal static class ClueFromHit
     {
         if (await hits.Find(id, ct) is not { } hit)
             return Problems.NotFound();
-        if ((Not(hit, await CluesOf(hit, db, clues, ct)) ?? AskedFields.Fault(request)) is { } why)
+        if ((Not(hit, await CluesOf(hit, db, clues, ct)) ?? FormFields.Validate(request)) is { } why)
             return why.ToProblem();
         var what = await Raised.From(sources, hit.Hit.EnterpriseId, hit.OutletId, hit.Division, ct);
         var clue = await entry.Make(

@@ -9,7 +9,7 @@ internal static class MakeTargetList
         Most = 200;
 
     /// <param name="Division">A part of the caller's area; all of it where none is asked.</param>
-    internal sealed record Request([Asks("检查家数", Hint = "其中一部分随机抽取，其余按排序")] int Size, string? Division = null);
+    internal sealed record Request([FormField("检查家数", Hint = "其中一部分随机抽取，其余按排序")] int Size, string? Division = null);
 
     internal sealed record Made(string Id);
 

@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Tracks;
 /// <summary>A message from headquarters to the crew of a task, or back.</summary>
 internal static class WriteToCrew
 {
-    internal sealed record Request(string Id, [Asks("消息", Most = 500)] string Text, DateTimeOffset? WrittenAt = null, DateTimeOffset? SentAt = null)
+    internal sealed record Request(string Id, [FormField("消息", MaxLength = 500)] string Text, DateTimeOffset? WrittenAt = null, DateTimeOffset? SentAt = null)
         : IWritten;
 
     public static void Map(RouteGroupBuilder tasks) => tasks.MapPost("/{id}/messages", Handle).Requires(Permission.ReadCases).WithSummary("指挥中心与现场互发消息");
@@ -13,7 +13,7 @@ internal static class WriteToCrew
         var (task, problem) = await outing.Enter(id, "message", null, ct);
         if (problem is not null)
             return problem;
-        var why = AskedFields.Fault(request) ?? await line.Keep(task, request, CrewMessageKind.Text, UserInput.Text(request.Text), null, ct);
+        var why = FormFields.Validate(request) ?? await line.Keep(task, request, CrewMessageKind.Text, UserInput.Text(request.Text), null, ct);
         return why is null ? TypedResults.NoContent() : why.ToProblem();
     }
 }

@@ -19,10 +19,10 @@ internal static class CameraSettings
 
     internal sealed record Choice(
         long Version,
-        [Asks("摄像机和视频平台的网段", Most = 4000, Optional = true)] string Networks,
-        [Asks("循环录像保存小时数", From = 2, To = 720)] int BufferHours,
-        [Asks("循环录像最多占用", From = 1, To = 100_000)] int BufferGigabytes,
-        [Asks("自动留存的上限", From = 0, To = 100_000)] int ClipGigabytes
+        [FormField("摄像机和视频平台的网段", MaxLength = 4000, Optional = true)] string Networks,
+        [FormField("循环录像保存小时数", Min = 2, Max = 720)] int BufferHours,
+        [FormField("循环录像最多占用", Min = 1, Max = 100_000)] int BufferGigabytes,
+        [FormField("自动留存的上限", Min = 0, Max = 100_000)] int ClipGigabytes
     );
 
     public static void Map(IEndpointRouteBuilder app)
@@ -41,7 +41,7 @@ internal static class CameraSettings
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Set(Choice choice, SettingsDesk desk, HttpContext http, CancellationToken ct)
     {
-        if (AskedFields.Fault(choice) is { } fault)
+        if (FormFields.Validate(choice) is { } fault)
             return fault.ToProblem();
         var parts = choice.Networks.Split([',', '，', '、', ';', '；', ' ', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
         if (Array.Find(parts, part => Networks.Read(part) is not { } network || Networks.IsInner(network.BaseAddress)) is { } wrong)

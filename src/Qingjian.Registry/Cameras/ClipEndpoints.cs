@@ -27,7 +27,7 @@ internal static class ClipEndpoints
     );
 
     /// <param name="From">Beginning; the end may still lie ahead.</param>
-    internal sealed record Request(DateTimeOffset From, [Asks("时长（分钟）", From = 1, To = 10)] int Minutes, [Asks("留存理由", Most = 200)] string Reason);
+    internal sealed record Request(DateTimeOffset From, [FormField("时长（分钟）", Min = 1, Max = 10)] int Minutes, [FormField("留存理由", MaxLength = 200)] string Reason);
 
     private static readonly Register<Listed, Row> Register = new("留存录像", Permission.ReadDuty, ("camera.export", "list", "camera-clips"), Rows, each => new Row(
         each.Id,
@@ -97,7 +97,7 @@ internal static class ClipEndpoints
     {
         if (await find.One(id, ct) is not { } camera)
             return Problems.NotFound();
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (!camera.Records)
             return Refusal.Of("camera-not-recorded", "这台摄像机没有开启录像。请监控中心在“视频监控”中开启，此后的录像才能留存。").ToProblem();

@@ -21,7 +21,7 @@ internal static class SetUpCameras
     /// <param name="Certificates">Each camera takes those of its own hosts. None withdraws all trust.</param>
     internal sealed record Trust(IReadOnlyList<string> Ids, IReadOnlyList<UntrustedCertificate> Certificates);
 
-    internal sealed record Handling(IReadOnlyList<string> Ids, [Asks("处理情况", Most = 200)] string Note);
+    internal sealed record Handling(IReadOnlyList<string> Ids, [FormField("处理情况", MaxLength = 200)] string Note);
 
     /// <param name="Count">Cameras to which it applied.</param>
     internal sealed record Changed(int Count);
@@ -180,7 +180,7 @@ internal static class SetUpCameras
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (await Chosen(request.Ids, find, ct) is not { } cameras)
             return Problems.NotFound();

@@ -4,4 +4,4 @@ namespace Qingjian.Registry.Contract;
 internal sealed record Contact(string Name, string Phone);
 
 /// <summary>Whoever wants to see a whole number says why.</summary>
-internal sealed record ContactAsked([Asks("查看联系方式的事由")] string Reason);
+internal sealed record ContactAsked([FormField("查看联系方式的事由")] string Reason);

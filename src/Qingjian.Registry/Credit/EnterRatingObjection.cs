@@ -5,9 +5,9 @@ internal sealed class EnterRatingObjection(FileStore files) : ActOn<CreditRating
 {
     internal sealed record Request(
         long Version,
-        [Asks("提出日期", Past = true, Hint = "企业交来或者寄出异议的那一天。")] DateOnly On,
-        [Asks("企业的理由", Most = 500)] string Reason,
-        [Asks("异议书和证明材料", Optional = true)] IReadOnlyList<string>? FileIds = null
+        [FormField("提出日期", NotFuture = true, Hint = "企业交来或者寄出异议的那一天。")] DateOnly On,
+        [FormField("企业的理由", MaxLength = 500)] string Reason,
+        [FormField("异议书和证明材料", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest, IHasReason;
 
     public override async Task<Refusal?> Do(CreditRating entity, Request request, Work work)

@@ -3,8 +3,8 @@ namespace Qingjian.Registry.Credit;
 /// <summary>What an enterprise says of its rating, and what proves it.</summary>
 internal sealed record Plea(
     long Version,
-    [Asks("理由", Most = 500)] string Reason,
-    [Asks("证明材料", Optional = true, Hint = "如校准记录、整改报告、复测报告。")] IReadOnlyList<string>? FileIds = null
+    [FormField("理由", MaxLength = 500)] string Reason,
+    [FormField("证明材料", Optional = true, Hint = "如校准记录、整改报告、复测报告。")] IReadOnlyList<string>? FileIds = null
 ) : IRequest, IHasReason
 {
     /// <summary>Puts it into the rating; refuses files that have not arrived.</summary>

@@ -12,7 +12,7 @@ internal static class RateEnterprises
 
     /// <param name="Year">Calendar year that is over.</param>
     /// <param name="EnterpriseId">One enterprise; null for all key units.</param>
-    internal sealed record Request([Asks("评价年度", Hint = "为管辖范围内还没有评价的重点排污单位计分")] int Year, string? EnterpriseId = null);
+    internal sealed record Request([FormField("评价年度", Hint = "为管辖范围内还没有评价的重点排污单位计分")] int Year, string? EnterpriseId = null);
 
     /// <param name="Rated">How many results there are now.</param>
     /// <param name="Left">Key units that still have none.</param>

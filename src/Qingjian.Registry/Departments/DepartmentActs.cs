@@ -7,12 +7,12 @@ internal sealed class EditDepartment(IUnits units, IDivisions divisions) : ActOn
 {
     internal sealed record Request(
         long Version,
-        [Asks("部门全称", Most = 60)] string Name,
-        [Asks("类别")] DepartmentKind Kind,
-        [Asks("别名", Most = 1000, Optional = true, Hint = RegisterDepartment.OtherNamesHint)] string? OtherNames = null,
-        [Asks("所在区县", Optional = true, Hint = "不选则不变")] string? Division = null,
-        [Asks("地址", Optional = true)] string? Address = null,
-        [Asks("办公电话", Most = 30, Optional = true)] string? Phone = null
+        [FormField("部门全称", MaxLength = 60)] string Name,
+        [FormField("类别")] DepartmentKind Kind,
+        [FormField("别名", MaxLength = 1000, Optional = true, Hint = RegisterDepartment.OtherNamesHint)] string? OtherNames = null,
+        [FormField("所在区县", Optional = true, Hint = "不选则不变")] string? Division = null,
+        [FormField("地址", Optional = true)] string? Address = null,
+        [FormField("办公电话", MaxLength = 30, Optional = true)] string? Phone = null
     ) : IRequest;
 
     public override Task<Refusal?> Not(Department entity, Work work) => Task.FromResult(entity.Foreign(work.Caller));
@@ -49,7 +49,7 @@ internal sealed class EditDepartment(IUnits units, IDivisions divisions) : ActOn
 /// <summary>合并 of a double: all its names mean the other unit from now on.</summary>
 internal sealed class MergeDepartment(IUnits units, OtherNames others) : ActOn<Department, MergeDepartment.Request>
 {
-    internal sealed record Request(long Version, [Asks("合并到", Picks = Picker.Unit, Hint = "以前交给它的事项，此后都算在所选的单位名下")] string Into) : IRequest;
+    internal sealed record Request(long Version, [FormField("合并到", Picker = Picker.Unit, Hint = "以前交给它的事项，此后都算在所选的单位名下")] string Into) : IRequest;
 
     public override Task<Refusal?> Not(Department entity, Work work) =>
         Task.FromResult(entity.Foreign(work.Caller) ?? (entity.OrganisationId is null ? null : Refusal.Of("department-own", "本局的机构不能合并到别的单位。")));

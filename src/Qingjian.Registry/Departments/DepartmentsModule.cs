@@ -25,8 +25,8 @@ internal static class DepartmentsModule
     internal sealed record ColleagueOffer(string Id, string Name, string Unit);
 
     internal sealed record Spelling(
-        [Asks("原来的写法", Most = 60)] string Text,
-        [Asks("指的是", Picks = Picker.Unit, Hint = "原来的写法记为它的别名，这样写的事项都算在它的名下")] string Unit
+        [FormField("原来的写法", MaxLength = 60)] string Text,
+        [FormField("指的是", Picker = Picker.Unit, Hint = "原来的写法记为它的别名，这样写的事项都算在它的名下")] string Unit
     );
 
     private static readonly Register<Department, Row> Register = new("部门名录", Permission.ReadCases, each => each.RegisteredAt)
@@ -94,7 +94,7 @@ internal static class DepartmentsModule
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         var book = await units.Book(ct);
         if (book.Find(request.Unit, db.Caller.DivisionCode) is not { } unit)

@@ -6,12 +6,12 @@ namespace Qingjian.Registry.Departments;
 internal static class RegisterDepartment
 {
     internal sealed record Request(
-        [Asks("部门全称", Most = 60, Example = "例如：商州区住房和城乡建设局")] string Name,
-        [Asks("别名", Most = 1000, Optional = true, Hint = OtherNamesHint)] string? OtherNames = null,
-        [Asks("类别", Optional = true, Hint = "不选的按名称判断")] DepartmentKind? Kind = null,
-        [Asks("所在区县", Optional = true, Hint = "不选为本级")] string? Division = null,
-        [Asks("地址", Optional = true)] string? Address = null,
-        [Asks("办公电话", Most = 30, Optional = true)] string? Phone = null
+        [FormField("部门全称", MaxLength = 60, Example = "例如：商州区住房和城乡建设局")] string Name,
+        [FormField("别名", MaxLength = 1000, Optional = true, Hint = OtherNamesHint)] string? OtherNames = null,
+        [FormField("类别", Optional = true, Hint = "不选的按名称判断")] DepartmentKind? Kind = null,
+        [FormField("所在区县", Optional = true, Hint = "不选为本级")] string? Division = null,
+        [FormField("地址", Optional = true)] string? Address = null,
+        [FormField("办公电话", MaxLength = 30, Optional = true)] string? Phone = null
     );
 
     internal sealed record Registered(string Id, string Name);
@@ -27,7 +27,7 @@ internal static class RegisterDepartment
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         var name = UserInput.Line(request.Name);
         var usual = UsualDepartments.For(db.Caller.DivisionCode, divisions).FirstOrDefault(each => each.Name == name);

@@ -9,10 +9,10 @@ internal static class KeepDisclosures
     /// <param name="Address">Where anybody can read it.</param>
     /// <param name="EnterpriseId">Needed from the bureau; an enterprise speaks for itself.</param>
     internal sealed record Request(
-        [Called("年度")] int Year,
+        [SignerLabel("年度")] int Year,
         IReadOnlyList<string> Items,
-        [Called("披露日期")] DateOnly PublishedOn,
-        [Called("网址")] string Address,
+        [SignerLabel("披露日期")] DateOnly PublishedOn,
+        [SignerLabel("网址")] string Address,
         string? EnterpriseId = null
     );
 

@@ -9,7 +9,7 @@ internal static class EntryActs
 {
     /// <param name="Reason">Why it never was right.</param>
     /// <param name="Version">The version shown.</param>
-    internal sealed record Removal([Asks("理由", Most = 500)] string Reason, long Version);
+    internal sealed record Removal([FormField("理由", MaxLength = 500)] string Reason, long Version);
 
     public static void Map(RouteGroupBuilder sources, RouteGroupBuilder entries)
     {
@@ -103,7 +103,7 @@ internal static class EntryActs
     {
         if (await db.Entries.SingleOrDefaultAsync(e => e.Id == id, ct) is not { } row || law.Now.Find(row.Kind) is not { } kind)
             return Problems.NotFound();
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         db.Expect(row, request.Version);
         db.Entries.Remove(row);

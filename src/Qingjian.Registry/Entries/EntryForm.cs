@@ -19,7 +19,7 @@ internal sealed record EntryForm(
     DateOnly? From = null,
     DateOnly? Until = null,
     IReadOnlyList<string>? Files = null,
-    [Asks("备注", Most = 1000, Optional = true)] string? Note = null,
+    [FormField("备注", MaxLength = 1000, Optional = true)] string? Note = null,
     long Version = 0
 )
 {
@@ -51,7 +51,7 @@ internal sealed record EntryForm(
             faults.Add(strange, $"{kind.Name}没有“{strange}”这一项。");
         if (Until < From)
             faults.Add("until", "截止日期早于起始日期。");
-        AskedFields.ReadRequest(this, faults);
+        FormFields.ReadRequest(this, faults);
         return kept;
     }
 

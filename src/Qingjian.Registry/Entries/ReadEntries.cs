@@ -37,7 +37,7 @@ internal static class ReadEntries
 
     internal sealed record FileView(string Id, string Name);
 
-    internal sealed record Asking([Asks("事由")] string Reason);
+    internal sealed record Asking([FormField("事由")] string Reason);
 
     public static void Map(RouteGroupBuilder sources, RouteGroupBuilder entries)
     {
@@ -115,7 +115,7 @@ internal static class ReadEntries
     {
         if (await db.Entries.AsNoTracking().SingleOrDefaultAsync(e => e.Id == id, ct) is not { } row || law.Now.Find(row.Kind) is not { } kind)
             return Problems.NotFound();
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         await db.Commit(
             new Act("source.contact", "source", row.EnterpriseId!, $"查看{kind.Name}“{row.Name}”的联系方式") { Reason = request.Reason.Trim() },

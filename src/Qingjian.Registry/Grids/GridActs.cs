@@ -36,11 +36,11 @@ internal static class GridActs
     );
 
     internal sealed record Form(
-        [Asks("网格名称", Most = 50)] string Name,
+        [FormField("网格名称", MaxLength = 50)] string Name,
         string Division,
-        [Asks("网格长", Picks = Picker.Person, Most = 50)] string Keeper,
-        [Asks("电话", Optional = true, Phone = true)] string? Phone,
-        [Asks("网格员", Picks = Picker.People, Optional = true, Most = 500)] string? Workers,
+        [FormField("网格长", Picker = Picker.Person, MaxLength = 50)] string Keeper,
+        [FormField("电话", Optional = true, Phone = true)] string? Phone,
+        [FormField("网格员", Picker = Picker.People, Optional = true, MaxLength = 500)] string? Workers,
         int EveryDays = 7,
         string? ParentId = null,
         long Version = 0
@@ -190,7 +190,7 @@ internal static class GridActs
     {
         if (await db.Grids.AsNoTracking().SingleOrDefaultAsync(g => g.Id == id, ct) is not { } grid)
             return Problems.NotFound();
-        if (AskedFields.Fault(asked) is { } fault)
+        if (FormFields.Validate(asked) is { } fault)
             return fault.ToProblem();
         await db.Commit(new Act("grid.contact", "grid", id, $"查看{grid.Name}网格长的联系方式") { Reason = asked.Reason.Trim() }, ct);
         return TypedResults.Ok(new Contact(grid.Keeper, grid.Phone));
@@ -209,7 +209,7 @@ internal static class GridActs
 
     private static async Task<Refusal?> Fault(Form form, string? self, RegistryDb db, Divisions divisions, CancellationToken ct)
     {
-        if (AskedFields.Fault(form) is { } fault)
+        if (FormFields.Validate(form) is { } fault)
             return fault;
         if (divisions.Find(form.Division) is null || !form.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.OfField("grid-division", "division", "请选择管辖范围内的区划。");

@@ -24,7 +24,7 @@ internal static class GridTree
         int? Sources
     );
 
-    internal sealed record Removal([Asks("理由", Most = 500)] string Reason, long Version);
+    internal sealed record Removal([FormField("理由", MaxLength = 500)] string Reason, long Version);
 
     public static void Map(RouteGroupBuilder grids)
     {
@@ -69,7 +69,7 @@ internal static class GridTree
     {
         if (await db.Grids.SingleOrDefaultAsync(g => g.Id == id, ct) is not { } grid)
             return Problems.NotFound();
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (await db.Grids.AnyAsync(g => g.ParentId == id, ct))
             return Refusal.Of("grid-parts", "这个网格还有下级网格，请先修改它们的上级网格。").ToProblem();

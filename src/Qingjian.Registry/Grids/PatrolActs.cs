@@ -6,16 +6,16 @@ namespace Qingjian.Registry.Grids;
 internal static class PatrolActs
 {
     internal sealed record Walk(
-        [Asks("巡查时间")] DateTimeOffset At,
-        [Asks("用时（分钟）")] int Minutes,
-        [Asks("巡查情况", Most = 1000, Hint = "走了哪些地方，看到什么；发现的问题登记后逐个上报")] string Seen,
+        [FormField("巡查时间")] DateTimeOffset At,
+        [FormField("用时（分钟）")] int Minutes,
+        [FormField("巡查情况", MaxLength = 1000, Hint = "走了哪些地方，看到什么；发现的问题登记后逐个上报")] string Seen,
         int Problems = 0,
-        [Asks("照片", Optional = true)] IReadOnlyList<string>? FileIds = null
+        [FormField("照片", Optional = true)] IReadOnlyList<string>? FileIds = null
     );
 
     internal sealed record Ending(
-        [Asks("巡查情况", Most = 1000, Hint = "走了哪些地方，看到什么；发现的问题已经上报的不用重复")] string Seen,
-        [Asks("照片", Optional = true)] IReadOnlyList<string>? FileIds = null
+        [FormField("巡查情况", MaxLength = 1000, Hint = "走了哪些地方，看到什么；发现的问题已经上报的不用重复")] string Seen,
+        [FormField("照片", Optional = true)] IReadOnlyList<string>? FileIds = null
     );
 
     /// <param name="Minutes">0 while the round is under way.</param>
@@ -57,7 +57,7 @@ internal static class PatrolActs
     {
         if (await db.Grids.AsNoTracking().SingleOrDefaultAsync(g => g.Id == id, ct) is not { } grid)
             return Problems.NotFound();
-        if (AskedFields.Fault(walk) is { } fault)
+        if (FormFields.Validate(walk) is { } fault)
             return fault.ToProblem();
         if (walk.At > db.Now)
             return Refusal.OfField("patrol-time", "at", "巡查时间不能晚于现在。").ToProblem();
@@ -131,7 +131,7 @@ internal static class PatrolActs
             return Refusal.Of("patrol-over", "这次巡查已经结束。").ToProblem();
         if (patrol.By != db.Caller.Name)
             return Refusal.Of("patrol-other", $"这次巡查由{patrol.By}开始，请由本人结束。").ToProblem();
-        if (AskedFields.Fault(ending) is { } fault)
+        if (FormFields.Validate(ending) is { } fault)
             return fault.ToProblem();
         if (await Missing(ending.FileIds, files, ct) is { } missing)
             return missing.ToProblem();

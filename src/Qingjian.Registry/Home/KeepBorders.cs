@@ -13,7 +13,7 @@ internal static class KeepBorders
 
     /// <param name="Origin">Name of the file, or 天地图.</param>
     /// <param name="Pieces">Several of one division are joined.</param>
-    internal sealed record Request([Asks("来源", Most = 200)] string Origin, IReadOnlyList<Piece> Pieces);
+    internal sealed record Request([FormField("来源", MaxLength = 200)] string Origin, IReadOnlyList<Piece> Pieces);
 
     internal sealed record Removal(IReadOnlyList<string> Divisions);
 
@@ -26,7 +26,7 @@ internal static class KeepBorders
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (await home.Division(ct) is not { } seat)
             return ChooseHome.NotYet.ToProblem();

@@ -8,9 +8,9 @@ internal static class KeepZones
 {
     /// <param name="Parent">The city or county that it belongs to; the installation's own where none is named.</param>
     /// <param name="Code">Where the province has given it one; else a free one is taken from the end of the parent's range.</param>
-    internal sealed record Request([Asks("名称", Most = 30)] string Name, string? Parent = null, string? Code = null);
+    internal sealed record Request([FormField("名称", MaxLength = 30)] string Name, string? Parent = null, string? Code = null);
 
-    internal sealed record Renaming([Asks("名称", Most = 30)] string Name, long Version);
+    internal sealed record Renaming([FormField("名称", MaxLength = 30)] string Name, long Version);
 
     internal sealed record Added(string Code);
 
@@ -23,7 +23,7 @@ internal static class KeepZones
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (await home.Division(ct) is not { } seat)
             return ChooseHome.NotYet.ToProblem();
@@ -74,7 +74,7 @@ internal static class KeepZones
         if (await Find(code, db, ct) is not { } zone)
             return Problems.NotFound();
         var (before, name) = (zone.Name, UserInput.Line(request.Name));
-        if ((AskedFields.Fault(request) ?? Taken(name, zone.Parent, code, divisions)) is { } fault)
+        if ((FormFields.Validate(request) ?? Taken(name, zone.Parent, code, divisions)) is { } fault)
             return fault.ToProblem();
         db.Expect(zone, request.Version);
         zone.Name = name;

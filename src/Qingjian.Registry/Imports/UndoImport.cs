@@ -10,7 +10,7 @@ internal static class UndoImport
 {
     /// <param name="Most">The answer comes after about so many rows, and says where to go on. Without it, all rows are taken back.</param>
     /// <param name="From">The <c>next</c> of the answer before.</param>
-    internal sealed record Request([Asks("撤销理由", Most = 500)] string Reason, int? Most = null, long? From = null);
+    internal sealed record Request([FormField("撤销理由", MaxLength = 500)] string Reason, int? Most = null, long? From = null);
 
     /// <param name="Removed">Stored records that the import had made; one row of the file may have made several.</param>
     /// <param name="Restored">Stored records that it had changed.</param>
@@ -74,7 +74,7 @@ internal static class UndoImport
             return refused;
         if (kind is IAccountImport && await ConfirmIdentity.Owed(sessions, policies, db.Now, ct) is { } owed)
             return owed;
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (!await ImportBatch.Claim(id, db, ct))
             return ImportBatch.Busy.ToProblem();

@@ -12,7 +12,7 @@ internal static class LabelActs
     /// <param name="Sources">How many the caller may see that bear it now.</param>
     internal sealed record Row(string Id, string Name, string Note, LabelRule Rule, int Sources, string MadeBy, DateTimeOffset MadeAt, long Version);
 
-    internal sealed record Form([Asks("标签名称", Most = 20)] string Name, [Asks("说明", Optional = true)] string? Note, LabelRule Rule, long Version = 0);
+    internal sealed record Form([FormField("标签名称", MaxLength = 20)] string Name, [FormField("说明", Optional = true)] string? Note, LabelRule Rule, long Version = 0);
 
     public static void Map(RouteGroupBuilder labels)
     {
@@ -113,7 +113,7 @@ internal static class LabelActs
     }
 
     private static async Task<Refusal?> Fault(Form form, string? self, RegistryDb db, CancellationToken ct) =>
-        AskedFields.Fault(form) is { } fault ? fault
+        FormFields.Validate(form) is { } fault ? fault
         : form.Name.Contains(',') ? Refusal.OfField("label-comma", "name", "标签名称中不能有逗号。")
         : form.Rule == new LabelRule() ? Refusal.OfField("label-empty", "rule", "请至少设置一个条件，否则所有污染源都会带上这个标签。")
         : form.Rule.Tag?.Split(',').Contains(form.Name.Trim()) == true ? Refusal.OfField("label-self", "rule", "条件中不能有这个标签自己。")

@@ -33,18 +33,18 @@ internal sealed class Listing : ILiving<ListingState>, IOfEnterprise, IKept
     public int? Year { get; set; }
 
     /// <summary>Why it is to be listed; of a yearly list the document that decided it.</summary>
-    [Asks("列入理由", Most = 500)]
+    [FormField("列入理由", MaxLength = 500)]
     public required string Reason { get; init; }
     public DateTimeOffset ProposedAt { get; init; }
 
     /// <summary>Who proposed it does not decide on it.</summary>
     public required string ProposedBy { get; init; }
 
-    [Asks("列入日期")]
+    [FormField("列入日期")]
     public DateOnly? From { get; set; }
 
     /// <summary>Last day on the list, inclusive.</summary>
-    [Asks("截止日期")]
+    [FormField("截止日期")]
     public DateOnly? Until { get; set; }
     public string RemovedFor { get; set; } = "";
     public ListingState State { get; set; }

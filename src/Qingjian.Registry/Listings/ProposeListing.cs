@@ -9,7 +9,7 @@ internal static class ProposeListing
     /// <param name="List">Code of the list.</param>
     /// <param name="Category">One of the list's categories, where it has any.</param>
     /// <param name="Reason">Why.</param>
-    internal sealed record Request(string EnterpriseId, string List, string? Category, [Asks<Listing>] string Reason);
+    internal sealed record Request(string EnterpriseId, string List, string? Category, [FormField<Listing>] string Reason);
 
     internal sealed record Made(string Id);
 
@@ -30,7 +30,7 @@ internal static class ProposeListing
             return Refusal.OfField("listing-list", "list", "请选择名单。").ToProblem();
         if (list.Categories.Count > 0 && list.CategoryOf(request.Category) is null)
             return Refusal.OfField("listing-category", "category", $"请选择类别：{string.Join('、', list.Categories)}。").ToProblem();
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         var category = list.CategoryOf(request.Category) ?? "";
         await db.ClaimUnique(["listing", source.Id, list.Code, category], ct);

@@ -12,7 +12,7 @@ internal static class MergeSources
     /// <param name="IntoId">The file that stays.</param>
     /// <param name="Reason">How it is known that they are one.</param>
     /// <param name="SamePlant">They are one plant, although the same company has a permit for each.</param>
-    internal sealed record Request(string IntoId, [Asks("合并理由", Most = 500)] string Reason, bool SamePlant = false);
+    internal sealed record Request(string IntoId, [FormField("合并理由", MaxLength = 500)] string Reason, bool SamePlant = false);
 
     public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
         string id,
@@ -25,7 +25,7 @@ internal static class MergeSources
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (await db.Enterprises.SingleOrDefaultAsync(e => e.Id == id, ct) is not { } doubled)
             return Problems.NotFound();

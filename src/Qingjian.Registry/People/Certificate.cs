@@ -9,10 +9,10 @@ internal sealed class Certificate : IVersioned, IKept
     public required string Id { get; init; }
     public required string PersonId { get; init; }
 
-    [Asks("证号", Most = 40)]
+    [FormField("证号", MaxLength = 40)]
     public required string Number { get; set; }
 
-    [Asks("发证机关", Most = 100, Optional = true, Picks = Picker.Unit)]
+    [FormField("发证机关", MaxLength = 100, Optional = true, Picker = Picker.Unit)]
     public required string Issuer { get; set; }
 
     /// <summary>Division in which it holds.</summary>

@@ -8,15 +8,15 @@ internal static class CertificateActs
 {
     /// <summary>A certificate as entered. Suspension and revocation need the reason.</summary>
     internal sealed record Form(
-        [Asks<Certificate>] string Number,
-        [Asks<Certificate>(Optional = true)] string Issuer,
-        [Asks("有效区域")] string Area,
-        [Asks("有效期起", Hint = "照证件填写；不清楚的，从今天起算。")] DateOnly ValidFrom,
-        [Asks("有效期止", Hint = "当日仍有效。")] DateOnly ValidTo,
-        [Asks("暂扣起日", Optional = true)] DateOnly? SuspendedFrom,
-        [Asks("暂扣止日", Optional = true)] DateOnly? SuspendedTo,
-        [Asks("吊销日期", Optional = true)] DateOnly? RevokedOn,
-        [Asks("原因", Optional = true, Hint = "暂扣或吊销时填写。")] string? Reason,
+        [FormField<Certificate>] string Number,
+        [FormField<Certificate>(Optional = true)] string Issuer,
+        [FormField("有效区域")] string Area,
+        [FormField("有效期起", Hint = "照证件填写；不清楚的，从今天起算。")] DateOnly ValidFrom,
+        [FormField("有效期止", Hint = "当日仍有效。")] DateOnly ValidTo,
+        [FormField("暂扣起日", Optional = true)] DateOnly? SuspendedFrom,
+        [FormField("暂扣止日", Optional = true)] DateOnly? SuspendedTo,
+        [FormField("吊销日期", Optional = true)] DateOnly? RevokedOn,
+        [FormField("原因", Optional = true, Hint = "暂扣或吊销时填写。")] string? Reason,
         long Version
     );
 
@@ -99,7 +99,7 @@ internal static class CertificateActs
 
     private static async Task Put(Form form, Certificate row, RegistryDb db, Divisions divisions, List<Refusal> faults, CancellationToken ct)
     {
-        form = AskedFields.ReadRequest(form, faults);
+        form = FormFields.ReadRequest(form, faults);
         row.Number = CodeText.Normalise(form.Number, out _);
         row.Issuer = form.Issuer;
         row.Area = CodeText.Normalise(form.Area, out _);

@@ -31,32 +31,32 @@ internal static class OrganisationActs
     }
 
     internal sealed record Form(
-        [Asks("机构名称", Most = 100)] string Name,
-        [Asks("简称", Most = 50)] string ShortName,
-        [Asks("类别")] OrganisationKind Kind,
-        [Asks("管辖区划")] string Division,
-        [Asks("文书字头", Most = 20, Optional = true, Hint = "文书编号的开头，如“银环”。")] string? DocumentPrefix,
-        [Asks("上级机构", Optional = true)] string? ParentId,
-        [Asks("地址", Optional = true)] string? Address,
-        [Asks("电话", Most = 40, Phone = true, Optional = true)] string? Phone,
-        [Asks("统一社会信用代码", Most = 30, Optional = true)] string? CreditCode,
+        [FormField("机构名称", MaxLength = 100)] string Name,
+        [FormField("简称", MaxLength = 50)] string ShortName,
+        [FormField("类别")] OrganisationKind Kind,
+        [FormField("管辖区划")] string Division,
+        [FormField("文书字头", MaxLength = 20, Optional = true, Hint = "文书编号的开头，如“银环”。")] string? DocumentPrefix,
+        [FormField("上级机构", Optional = true)] string? ParentId,
+        [FormField("地址", Optional = true)] string? Address,
+        [FormField("电话", MaxLength = 40, Phone = true, Optional = true)] string? Phone,
+        [FormField("统一社会信用代码", MaxLength = 30, Optional = true)] string? CreditCode,
         bool Closed,
         long Version
     )
     {
-        [Asks(
+        [FormField(
             "复议机关",
-            Most = 100,
+            MaxLength = 100,
             Optional = true,
-            Picks = Picker.Government,
+            Picker = Picker.Government,
             Hint = "本级人民政府；市局的分局写市政府，也可以写所在地的县区政府（行政复议法第二十四条）。"
         )]
         public string? ReviewBody { get; init; }
 
-        [Asks("管辖法院", Most = 100, Optional = true, Picks = Picker.Court, Hint = "当事人提起行政诉讼的法院。")]
+        [FormField("管辖法院", MaxLength = 100, Optional = true, Picker = Picker.Court, Hint = "当事人提起行政诉讼的法院。")]
         public string? Court { get; init; }
 
-        [Asks("缴款银行", Most = 100, Optional = true, Hint = "当事人缴纳罚款的银行。")]
+        [FormField("缴款银行", MaxLength = 100, Optional = true, Hint = "当事人缴纳罚款的银行。")]
         public string? Bank { get; init; }
     }
 
@@ -197,7 +197,7 @@ internal static class OrganisationActs
 
     private static async Task Put(Form form, Organisation row, RegistryDb db, Divisions divisions, List<Refusal> faults, CancellationToken ct)
     {
-        form = AskedFields.ReadRequest(form, faults);
+        form = FormFields.ReadRequest(form, faults);
         (row.Name, row.ShortName, row.DocumentPrefix) = (form.Name, form.ShortName, form.DocumentPrefix ?? "");
         (row.Address, row.Phone) = (form.Address ?? "", form.Phone ?? "");
         (row.ReviewBody, row.Court, row.Bank) = (UserInput.Optional(form.ReviewBody), UserInput.Optional(form.Court), UserInput.Optional(form.Bank));

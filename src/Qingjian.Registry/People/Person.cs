@@ -12,7 +12,7 @@ internal sealed class Person : IScoped, IVersioned, IKept
     public required string Division { get; set; }
     public required string OrganisationId { get; set; }
 
-    [Asks("姓名", Most = 50)]
+    [FormField("姓名", MaxLength = 50)]
     public required string Name { get; set; }
 
     /// <summary>Pinyin initials of the name, lower case. They follow the name by themselves.</summary>
@@ -23,17 +23,17 @@ internal sealed class Person : IScoped, IVersioned, IKept
         private set => _ = value;
     }
 
-    [Asks("职务", Most = 50, Optional = true)]
+    [FormField("职务", MaxLength = 50, Optional = true)]
     public string JobTitle { get; set; } = "";
 
-    [Asks("电话", Most = 40, Phone = true, Optional = true)]
+    [FormField("电话", MaxLength = 40, Phone = true, Optional = true)]
     public string Phone { get; set; } = "";
 
     /// <summary>Whether he may give legal reviews; null where nobody registered it.</summary>
     public LegalStanding? LegalStanding { get; set; }
 
     /// <summary>Number of his certificate, or what shows his earlier work.</summary>
-    [Asks("证书编号或者从业证明", Most = 100, Optional = true)]
+    [FormField("证书编号或者从业证明", MaxLength = 100, Optional = true)]
     public string? LegalProof { get; set; }
 
     /// <summary>Last day on post; null while on post.</summary>

@@ -9,26 +9,26 @@ internal static class PersonActs
 {
     /// <summary>A person as entered; a null phone or legal standing leaves the stored one as it is.</summary>
     internal sealed record Form(
-        [Asks<Person>] string Name,
-        [Asks("单位")] string OrganisationId,
-        [Asks<Person>(Optional = true)] string? JobTitle,
-        [Asks<Person>(Optional = true)] string? Phone,
-        [Asks("离岗日期", Optional = true, Hint = "在岗的不填。填最后一个工作日，此后不能登录和承办；手机里的记录请先传回。有误的可以改正。")] DateOnly? LeftOn,
+        [FormField<Person>] string Name,
+        [FormField("单位")] string OrganisationId,
+        [FormField<Person>(Optional = true)] string? JobTitle,
+        [FormField<Person>(Optional = true)] string? Phone,
+        [FormField("离岗日期", Optional = true, Hint = "在岗的不填。填最后一个工作日，此后不能登录和承办；手机里的记录请先传回。有误的可以改正。")] DateOnly? LeftOn,
         long Version
     )
     {
-        [Asks("法制审核资格", Optional = true, Hint = "从事处罚决定法制审核的人员登记（行政处罚法第五十八条）。")]
+        [FormField("法制审核资格", Optional = true, Hint = "从事处罚决定法制审核的人员登记（行政处罚法第五十八条）。")]
         public LegalStanding? LegalStanding { get; init; }
 
         /// <summary>Number of the certificate, or what shows the earlier work.</summary>
-        [Asks<Person>(Optional = true)]
+        [FormField<Person>(Optional = true)]
         public string? LegalProof { get; init; }
     }
 
     internal sealed record AbsenceForm(
-        [Asks("事由", Most = 100, Example = "如休假、培训、借调")] string Reason,
-        [Asks("开始日期")] DateOnly From,
-        [Asks("结束日期")] DateOnly Until
+        [FormField("事由", MaxLength = 100, Example = "如休假、培训、借调")] string Reason,
+        [FormField("开始日期")] DateOnly From,
+        [FormField("结束日期")] DateOnly Until
     );
 
     public static void Map(RouteGroupBuilder people)
@@ -109,7 +109,7 @@ internal static class PersonActs
         if (await db.People.SingleOrDefaultAsync(p => p.Id == id, ct) is not { } person)
             return Problems.NotFound();
         List<Refusal> faults = [];
-        var reason = AskedFields.ReadRequest(form, faults).Reason;
+        var reason = FormFields.ReadRequest(form, faults).Reason;
         if (form.Until < form.From)
             faults.Add("until", "结束日期早于开始日期。");
         if (faults.Join() is { } refusal)
@@ -169,7 +169,7 @@ internal static class PersonActs
 
     private static async Task Put(Form form, Person person, RegistryDb db, List<Refusal> faults, CancellationToken ct)
     {
-        form = AskedFields.ReadRequest(form, faults);
+        form = FormFields.ReadRequest(form, faults);
         person.Name = form.Name;
         person.JobTitle = form.JobTitle ?? "";
         person.LeftOn = form.LeftOn;

@@ -49,7 +49,7 @@ internal static class CompleteFromRecords
     private static string? Fitting(string filed, string written, string property)
     {
         List<Refusal> faults = [];
-        var value = AskedFields.ReadText<Enterprise>(property, written, faults);
+        var value = FormFields.ReadText<Enterprise>(property, written, faults);
         return filed.Length == 0 && faults.Count == 0 && value is not ("" or "无" or "不详" or "未登记" or "/") ? value : null;
     }
 

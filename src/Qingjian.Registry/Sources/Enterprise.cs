@@ -17,11 +17,11 @@ internal sealed class Enterprise : IScoped, IVersioned, IKept, IPlant
     /// <summary>Code of its kind in <c>law/source-entries</c>.</summary>
     public string Kind { get; set; } = Ordinary;
 
-    [Asks("企业名称", Most = 100)]
+    [FormField("企业名称", MaxLength = 100)]
     public required string Name { get; set; }
 
     /// <summary>Name on the business licence, which papers give as party; empty where it is <see cref="Name"/>, or not known.</summary>
-    [Asks("营业执照名称", Most = 100, Optional = true)]
+    [FormField("营业执照名称", MaxLength = 100, Optional = true)]
     public string LegalName { get; set; } = "";
 
     /// <summary>统一社会信用代码 with a right check symbol, shared by the plants of a company; null for the few units that have none.</summary>
@@ -39,13 +39,13 @@ internal sealed class Enterprise : IScoped, IVersioned, IKept, IPlant
     /// <summary>Four-digit class of GB/T 4754-2017; empty for kinds that have none.</summary>
     public required string Industry { get; set; }
 
-    [Asks("地址", Optional = true)]
+    [FormField("地址", Optional = true)]
     public string Address { get; set; } = "";
 
-    [Asks("法定代表人", Most = 50, Optional = true)]
+    [FormField("法定代表人", MaxLength = 50, Optional = true)]
     public string LegalRepresentative { get; set; } = "";
 
-    [Asks("联系人", Most = 50, Optional = true)]
+    [FormField("联系人", MaxLength = 50, Optional = true)]
     public string ContactName { get; set; } = "";
     public string ContactPhone { get; set; } = "";
 
@@ -60,7 +60,7 @@ internal sealed class Enterprise : IScoped, IVersioned, IKept, IPlant
     public IReadOnlyList<string> Tags { get; set; } = [];
     public EnterpriseState State { get; set; }
 
-    [Asks("备注", Most = 1000, Optional = true)]
+    [FormField("备注", MaxLength = 1000, Optional = true)]
     public string Note { get; set; } = "";
 
     /// <summary>File that took its place when two of one enterprise were merged; null for all others.</summary>

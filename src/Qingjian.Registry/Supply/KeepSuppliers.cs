@@ -24,7 +24,7 @@ internal static class KeepSuppliers
 
     /// <param name="Kinds">Codes of the kinds of entry that it may bring and read.</param>
     /// <param name="Days">How long the key holds, 1 to <see cref="LongestKey"/>.</param>
-    internal sealed record Form([Asks("平台名称", Most = 50)] string Name, string Division, string Origin, IReadOnlyList<string> Kinds, int Days);
+    internal sealed record Form([FormField("平台名称", MaxLength = 50)] string Name, string Division, string Origin, IReadOnlyList<string> Kinds, int Days);
 
     /// <param name="Key">Shown once.</param>
     internal sealed record Made(string Id, string Key);
@@ -85,7 +85,7 @@ internal static class KeepSuppliers
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(form) is { } fault)
+        if (FormFields.Validate(form) is { } fault)
             return fault.ToProblem();
         if (divisions.Find(form.Division) is null || !form.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.OfField("supplier-division", "division", "请选择管辖范围内的区划。").ToProblem();

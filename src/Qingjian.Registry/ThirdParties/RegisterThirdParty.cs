@@ -4,21 +4,21 @@ namespace Qingjian.Registry.ThirdParties;
 internal static class RegisterThirdParty
 {
     internal sealed record Request(
-        [Asks("机构名称", Most = 100)] string Name,
-        [Asks("服务内容", Example = "环境监测、自动监控运维")] string Services,
-        [Asks("统一社会信用代码", Optional = true)] string? CreditCode,
-        [Asks("负责人", Optional = true)] string? Person,
-        [Asks("电话", Optional = true, Phone = true)] string? Phone,
-        [Asks("资质证书编号", Optional = true)] string? Qualification,
-        [Asks("资质有效期至", Optional = true)] DateOnly? QualifiedUntil,
-        [Asks("授权签字人和技术人员", Optional = true, Most = 1000)] string? Staff
+        [FormField("机构名称", MaxLength = 100)] string Name,
+        [FormField("服务内容", Example = "环境监测、自动监控运维")] string Services,
+        [FormField("统一社会信用代码", Optional = true)] string? CreditCode,
+        [FormField("负责人", Optional = true)] string? Person,
+        [FormField("电话", Optional = true, Phone = true)] string? Phone,
+        [FormField("资质证书编号", Optional = true)] string? Qualification,
+        [FormField("资质有效期至", Optional = true)] DateOnly? QualifiedUntil,
+        [FormField("授权签字人和技术人员", Optional = true, MaxLength = 1000)] string? Staff
     );
 
     internal sealed record Made(string Id);
 
     public static async Task<Results<Ok<Made>, ProblemHttpResult>> Handle(Request request, RegistryDb db, Desk<ThirdParty> desk, CancellationToken ct)
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         var body = new ThirdParty
         {
@@ -61,14 +61,14 @@ internal sealed class EditThirdParty(RegistryDb db) : ActOn<ThirdParty, EditThir
 {
     internal sealed record Request(
         long Version,
-        [Asks("机构名称", Most = 100)] string Name,
-        [Asks("服务内容", Example = "环境监测、自动监控运维")] string Services,
-        [Asks("统一社会信用代码", Optional = true)] string? CreditCode,
-        [Asks("负责人", Optional = true)] string? Person,
-        [Asks("电话", Optional = true, Phone = true)] string? Phone,
-        [Asks("资质证书编号", Optional = true)] string? Qualification,
-        [Asks("资质有效期至", Optional = true)] DateOnly? QualifiedUntil,
-        [Asks("授权签字人和技术人员", Optional = true, Most = 1000)] string? Staff
+        [FormField("机构名称", MaxLength = 100)] string Name,
+        [FormField("服务内容", Example = "环境监测、自动监控运维")] string Services,
+        [FormField("统一社会信用代码", Optional = true)] string? CreditCode,
+        [FormField("负责人", Optional = true)] string? Person,
+        [FormField("电话", Optional = true, Phone = true)] string? Phone,
+        [FormField("资质证书编号", Optional = true)] string? Qualification,
+        [FormField("资质有效期至", Optional = true)] DateOnly? QualifiedUntil,
+        [FormField("授权签字人和技术人员", Optional = true, MaxLength = 1000)] string? Staff
     ) : IRequest;
 
     public override Task<Refusal?> Do(ThirdParty entity, Request request, Work work) =>
@@ -83,7 +83,7 @@ internal sealed class EditThirdParty(RegistryDb db) : ActOn<ThirdParty, EditThir
 /// <summary>列入禁入, until a day.</summary>
 internal sealed class BarThirdParty : ActOn<ThirdParty, BarThirdParty.Request>
 {
-    internal sealed record Request(long Version, [Asks("事由", Most = 500)] string Reason, [Asks("禁入至")] DateOnly Until) : IRequest, IHasReason;
+    internal sealed record Request(long Version, [FormField("事由", MaxLength = 500)] string Reason, [FormField("禁入至")] DateOnly Until) : IRequest, IHasReason;
 
     public override Task<Refusal?> Do(ThirdParty entity, Request request, Work work)
     {

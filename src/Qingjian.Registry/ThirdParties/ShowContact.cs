@@ -9,7 +9,7 @@ internal static class ShowContact
     {
         if (await db.ThirdParties.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, ct) is not { } body)
             return Problems.NotFound();
-        if (AskedFields.Fault(asked) is { } fault)
+        if (FormFields.Validate(asked) is { } fault)
             return fault.ToProblem();
         await db.Commit(new Act("third-party.contact", "third-party", id, $"查看{body.Name}的联系方式") { Reason = asked.Reason.Trim() }, ct);
         return TypedResults.Ok(new Contact(body.Person, body.Phone));

@@ -4,21 +4,21 @@ namespace Qingjian.Registry.Vehicles;
 internal static class VehicleActs
 {
     internal sealed record Request(
-        [Asks("号牌号码", Most = 30, Hint = "非道路移动机械填写环保登记号码；已经登记的，按所填内容更正")] string Plate,
-        [Asks("车辆类型", Most = 30, Optional = true)] string? Kind = null,
-        [Asks("燃料种类", Most = 30, Optional = true)] string? Fuel = null,
-        [Asks("排放阶段", Most = 30, Optional = true)] string? Stage = null,
-        [Asks("所有人", Most = 100, Optional = true)] string? Owner = null,
-        [Asks("所在区县", Optional = true)] string? Division = null,
-        [Asks("登记日期", Optional = true)] DateOnly? RegisteredOn = null,
-        [Asks("检验日期", Optional = true)] DateOnly? CheckedOn = null,
-        [Asks("检验结论", Most = 10, Optional = true, Example = "合格或者不合格")] string? Result = null,
-        [Asks("检验机构", Picks = Picker.Body, Most = 100, Optional = true)] string? Station = null,
-        [Asks("检验数据", Most = 200, Optional = true)] string? Values = null,
-        [Asks("号牌种类", Most = 20, Optional = true, Example = "大型汽车")] string? PlateKind = null
+        [FormField("号牌号码", MaxLength = 30, Hint = "非道路移动机械填写环保登记号码；已经登记的，按所填内容更正")] string Plate,
+        [FormField("车辆类型", MaxLength = 30, Optional = true)] string? Kind = null,
+        [FormField("燃料种类", MaxLength = 30, Optional = true)] string? Fuel = null,
+        [FormField("排放阶段", MaxLength = 30, Optional = true)] string? Stage = null,
+        [FormField("所有人", MaxLength = 100, Optional = true)] string? Owner = null,
+        [FormField("所在区县", Optional = true)] string? Division = null,
+        [FormField("登记日期", Optional = true)] DateOnly? RegisteredOn = null,
+        [FormField("检验日期", Optional = true)] DateOnly? CheckedOn = null,
+        [FormField("检验结论", MaxLength = 10, Optional = true, Example = "合格或者不合格")] string? Result = null,
+        [FormField("检验机构", Picker = Picker.Body, MaxLength = 100, Optional = true)] string? Station = null,
+        [FormField("检验数据", MaxLength = 200, Optional = true)] string? Values = null,
+        [FormField("号牌种类", MaxLength = 20, Optional = true, Example = "大型汽车")] string? PlateKind = null
     );
 
-    internal sealed record Removal([Asks("删除的理由", Most = 500, Hint = "登记错了的才删除；检验记录一并删除")] string Reason);
+    internal sealed record Removal([FormField("删除的理由", MaxLength = 500, Hint = "登记错了的才删除；检验记录一并删除")] string Reason);
 
     public static void Map(RouteGroupBuilder vehicles)
     {
@@ -28,7 +28,7 @@ internal static class VehicleActs
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Enter(Request request, VehicleImport list, RegistryDb db, CancellationToken ct)
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         string?[] cells =
         [
@@ -60,7 +60,7 @@ internal static class VehicleActs
     {
         if (await db.Vehicles.SingleOrDefaultAsync(v => v.Plate == plate, ct) is not { } vehicle)
             return Problems.NotFound();
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         db.RemoveRange(await db.VehicleChecks.Where(check => check.Plate == plate).ToListAsync(ct));
         db.Remove(vehicle);

@@ -105,7 +105,7 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
                 .ToListAsync(ct);
             var plate = KeyOf(
                 number,
-                AskedFields.ReadText(new(PlateKind) { Most = 20, Optional = true }, PlateKind, KindOf(cells), cells.Faults),
+                FormFields.ReadText(new(PlateKind) { MaxLength = 20, Optional = true }, PlateKind, KindOf(cells), cells.Faults),
                 stored,
                 cells
             );

@@ -8,10 +8,10 @@ internal static class AddWebhook
 {
     /// <param name="Division">Code of its area: that of the key, or one below.</param>
     internal sealed record Request(
-        [Asks("接口密钥")] string KeyId,
-        [Asks("接收地址", Most = ChangeWebhook.LongestUrl, Example = ChangeWebhook.ExampleUrl)] string Url,
-        [Asks("事件")] IReadOnlyList<string> Kinds,
-        [Asks("数据范围")] string Division
+        [FormField("接口密钥")] string KeyId,
+        [FormField("接收地址", MaxLength = ChangeWebhook.LongestUrl, Example = ChangeWebhook.ExampleUrl)] string Url,
+        [FormField("事件")] IReadOnlyList<string> Kinds,
+        [FormField("数据范围")] string Division
     );
 
     /// <param name="Secret">Shown this once.</param>
@@ -28,7 +28,7 @@ internal static class AddWebhook
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (await db.KeysInForce().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.KeyId, ct) is not { } key)
             return Refusal.OfField("webhook-key", "keyId", "请选择一个在用的接口密钥；对方还没有的，先为它签发。").ToProblem();

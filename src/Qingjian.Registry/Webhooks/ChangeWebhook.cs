@@ -11,8 +11,8 @@ internal sealed class ChangeWebhook(RegistryDb db, WebhookLine line, IEnumerable
 
     internal sealed record Request(
         long Version,
-        [Asks("接收地址", Most = LongestUrl, Example = ExampleUrl)] string Url,
-        [Asks("事件")] IReadOnlyList<string> Kinds
+        [FormField("接收地址", MaxLength = LongestUrl, Example = ExampleUrl)] string Url,
+        [FormField("事件")] IReadOnlyList<string> Kinds
     ) : IRequest;
 
     public override async Task<Refusal?> Do(Webhook entity, Request request, Work work)

@@ -5,7 +5,7 @@ internal sealed class RestartWebhook(RegistryDb db) : ActOn<Webhook, RestartWebh
 {
     internal sealed record Request(
         long Version,
-        [Asks("跳过送不到的那一条", Optional = true, Hint = "对方只是不收那一条的才跳过；其余积压的都按次序补发")] bool Skip = false
+        [FormField("跳过送不到的那一条", Optional = true, Hint = "对方只是不收那一条的才跳过；其余积压的都按次序补发")] bool Skip = false
     ) : IRequest;
 
     public override async Task<Refusal?> Do(Webhook entity, Request request, Work work)

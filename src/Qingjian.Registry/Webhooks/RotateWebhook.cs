@@ -7,7 +7,7 @@ internal sealed class RotateWebhook(SecretBox box) : ActOn<Webhook, RotateWebhoo
 {
     private const int MostHours = 168;
 
-    internal sealed record Request(long Version, [Asks("旧密钥再用几小时", Hint = "留给对方更换的时间，最多168；已经泄露的填0")] int Hours) : IRequest;
+    internal sealed record Request(long Version, [FormField("旧密钥再用几小时", Hint = "留给对方更换的时间，最多168；已经泄露的填0")] int Hours) : IRequest;
 
     public override Task<Refusal?> Do(Webhook entity, Request request, Work work)
     {

@@ -8,8 +8,8 @@ internal static class SetEstablishment
     /// <param name="Version">0 where nothing is registered yet.</param>
     internal sealed record Request(
         long Version,
-        [Asks("核定编制数", Optional = true, Hint = "只填本级的，不含下属机构。")] int? Quota = null,
-        [Asks("局队站合一", Optional = true, Hint = "分局、执法大队和监测站是一个单位。")] bool Combined = false
+        [FormField("核定编制数", Optional = true, Hint = "只填本级的，不含下属机构。")] int? Quota = null,
+        [FormField("局队站合一", Optional = true, Hint = "分局、执法大队和监测站是一个单位。")] bool Combined = false
     );
 
     public static bool MayCombine(OrganisationCard unit) =>

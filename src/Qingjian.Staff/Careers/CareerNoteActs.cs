@@ -4,14 +4,14 @@ namespace Qingjian.Staff.Careers;
 internal static class CareerNoteActs
 {
     internal sealed record Request(
-        [Asks("类别")] CareerNoteKind Kind,
-        [Asks("名称", Most = 100)] string Title,
-        [Asks("日期")] DateOnly FirstDay,
-        [Asks("结束日期", Optional = true, Hint = "还没有结束的不填。")] DateOnly? LastDay = null,
-        [Asks("说明", Optional = true, Most = 500)] string? Detail = null
+        [FormField("类别")] CareerNoteKind Kind,
+        [FormField("名称", MaxLength = 100)] string Title,
+        [FormField("日期")] DateOnly FirstDay,
+        [FormField("结束日期", Optional = true, Hint = "还没有结束的不填。")] DateOnly? LastDay = null,
+        [FormField("说明", Optional = true, MaxLength = 500)] string? Detail = null
     );
 
-    internal sealed record Ending([Asks("结束日期")] DateOnly LastDay);
+    internal sealed record Ending([FormField("结束日期")] DateOnly LastDay);
 
     internal sealed record Added(string Id);
 
@@ -36,7 +36,7 @@ internal static class CareerNoteActs
             FirstDay = request.FirstDay,
             LastDay = request.LastDay,
         };
-        if ((AskedFields.Fault(request) ?? await Fault(note, db, ct)) is { } fault)
+        if ((FormFields.Validate(request) ?? await Fault(note, db, ct)) is { } fault)
             return fault.ToProblem();
         db.CareerNotes.Add(note);
         await db.Commit(new Act("career-note.add", "person", id, $"登记{person.Name}的{note.InTrail}"), ct);

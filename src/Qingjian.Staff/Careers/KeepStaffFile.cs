@@ -6,12 +6,12 @@ internal static class KeepStaffFile
     /// <param name="Version">0 for a person who has no file yet.</param>
     internal sealed record Request(
         long Version,
-        [Asks("编制")] StaffTenure Tenure,
-        [Asks("从事")] StaffWork Work,
-        [Asks("学历", Optional = true)] Schooling? Schooling = null,
-        [Asks("专业类别", Optional = true)] MajorField? MajorField = null,
-        [Asks("专业", Optional = true, Most = 50)] string? Major = null,
-        [Asks("开始一线执法的年份", Optional = true)] int? FrontLineYear = null
+        [FormField("编制")] StaffTenure Tenure,
+        [FormField("从事")] StaffWork Work,
+        [FormField("学历", Optional = true)] Schooling? Schooling = null,
+        [FormField("专业类别", Optional = true)] MajorField? MajorField = null,
+        [FormField("专业", Optional = true, MaxLength = 50)] string? Major = null,
+        [FormField("开始一线执法的年份", Optional = true)] int? FrontLineYear = null
     );
 
     public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
@@ -25,7 +25,7 @@ internal static class KeepStaffFile
     {
         if (await personnel.Find(id, ct) is not { } person)
             return Problems.NotFound();
-        if ((AskedFields.Fault(request) ?? StaffFile.UnfitYear(request.FrontLineYear, db.Today)) is { } fault)
+        if ((FormFields.Validate(request) ?? StaffFile.UnfitYear(request.FrontLineYear, db.Today)) is { } fault)
             return fault.ToProblem();
         var file = await db.StaffFiles.SingleOrDefaultAsync(each => each.Id == id, ct);
         if ((file?.Version ?? 0) != request.Version)

@@ -4,11 +4,11 @@ internal sealed class AmendDevice : ActOn<Device, AmendDevice.Request>
 {
     internal sealed record Request(
         long Version,
-        [Asks("存放位置", Optional = true, Most = 100)] string? Location = null,
-        [Asks("出厂编号", Optional = true, Most = 60)] string? Serial = null,
-        [Asks("购置日期", Optional = true)] DateOnly? BoughtOn = null,
-        [Asks("单价（元）", Optional = true)] Money? Price = null,
-        [Asks("需要检定", Optional = true)] bool NeedsCalibration = false
+        [FormField("存放位置", Optional = true, MaxLength = 100)] string? Location = null,
+        [FormField("出厂编号", Optional = true, MaxLength = 60)] string? Serial = null,
+        [FormField("购置日期", Optional = true)] DateOnly? BoughtOn = null,
+        [FormField("单价（元）", Optional = true)] Money? Price = null,
+        [FormField("需要检定", Optional = true)] bool NeedsCalibration = false
     ) : IRequest;
 
     public override Task<Refusal?> Do(Device entity, Request request, Work work)

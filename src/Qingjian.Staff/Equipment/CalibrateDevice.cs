@@ -7,11 +7,11 @@ internal sealed class CalibrateDevice(GuideFiles guideFiles) : ActOn<Device, Cal
 {
     internal sealed record Request(
         long Version,
-        [Asks("证书编号", Most = 60)] string Certificate,
-        [Asks("检定机构", Picks = Picker.Body, Most = 100)] string Body,
-        [Asks("检定日期")] DateOnly On,
-        [Asks("有效期至", Hint = "证书上的最后一天，当天仍然有效。")] DateOnly Until,
-        [Asks("证书扫描件", Optional = true)] IReadOnlyList<string>? FileIds = null
+        [FormField("证书编号", MaxLength = 60)] string Certificate,
+        [FormField("检定机构", Picker = Picker.Body, MaxLength = 100)] string Body,
+        [FormField("检定日期")] DateOnly On,
+        [FormField("有效期至", Hint = "证书上的最后一天，当天仍然有效。")] DateOnly Until,
+        [FormField("证书扫描件", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
     public override async Task<Refusal?> Do(Device entity, Request request, Work work)

@@ -5,8 +5,8 @@ internal sealed class FetchDevice : ActOn<Device, FetchDevice.Request>
 {
     internal sealed record Request(
         long Version,
-        [Asks("维修或送检的情况", Most = 300)] string Reason,
-        [Asks("费用（元）", Optional = true, Hint = "保修等没有花钱的填0，不知道的留空。")] Money? Cost = null
+        [FormField("维修或送检的情况", MaxLength = 300)] string Reason,
+        [FormField("费用（元）", Optional = true, Hint = "保修等没有花钱的填0，不知道的留空。")] Money? Cost = null
     ) : IRequest, IHasReason;
 
     public override Task<Refusal?> Do(Device entity, Request request, Work work)

@@ -5,9 +5,9 @@ internal sealed class LendDevice(Colleagues colleagues) : ActOn<Device, LendDevi
 {
     internal sealed record Request(
         long Version,
-        [Asks("借用人")] string BorrowerId,
-        [Asks("应还日期", DaysAhead = 3653, Code = "loan-until")] DateOnly Until,
-        [Asks("用途", Optional = true, Example = "例如：砖瓦行业专项检查")] string? Purpose = null
+        [FormField("借用人")] string BorrowerId,
+        [FormField("应还日期", DaysAhead = 3653, Code = "loan-until")] DateOnly Until,
+        [FormField("用途", Optional = true, Example = "例如：砖瓦行业专项检查")] string? Purpose = null
     ) : IRequest;
 
     public override Refusal? Closed(Device entity) => entity.BorrowerName is { } name ? Refusal.Of("equipment-lent", $"已经借给{name}，请先办理归还。") : null;

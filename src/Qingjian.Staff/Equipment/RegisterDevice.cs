@@ -7,15 +7,15 @@ namespace Qingjian.Staff.Equipment;
 internal static class RegisterDevice
 {
     internal sealed record Request(
-        [Asks("种类")] string KindCode,
-        [Asks("型号", Most = 60, Hint = "同一型号的参数、视频、说明书和故障排除只需维护一次。")] string Model,
-        [Asks("所属单位")] string OrganisationId,
-        [Asks("装备编号", Optional = true, Most = DeviceNumber.Longest, Hint = "已有资产编号的照填，不填由系统编号。登记后不能再改。")] string? Number = null,
-        [Asks("出厂编号", Optional = true, Most = 60)] string? Serial = null,
-        [Asks("存放位置", Optional = true, Most = 100, Example = "例如：装备室2号柜")] string? Location = null,
-        [Asks("购置日期", Optional = true)] DateOnly? BoughtOn = null,
-        [Asks("单价（元）", Optional = true)] Money? Price = null,
-        [Asks("需要检定", Optional = true, Hint = "测量用的仪器请打开：没有有效检定时不能借出，测得的数值不能作为证据。")] bool NeedsCalibration = false
+        [FormField("种类")] string KindCode,
+        [FormField("型号", MaxLength = 60, Hint = "同一型号的参数、视频、说明书和故障排除只需维护一次。")] string Model,
+        [FormField("所属单位")] string OrganisationId,
+        [FormField("装备编号", Optional = true, MaxLength = DeviceNumber.Longest, Hint = "已有资产编号的照填，不填由系统编号。登记后不能再改。")] string? Number = null,
+        [FormField("出厂编号", Optional = true, MaxLength = 60)] string? Serial = null,
+        [FormField("存放位置", Optional = true, MaxLength = 100, Example = "例如：装备室2号柜")] string? Location = null,
+        [FormField("购置日期", Optional = true)] DateOnly? BoughtOn = null,
+        [FormField("单价（元）", Optional = true)] Money? Price = null,
+        [FormField("需要检定", Optional = true, Hint = "测量用的仪器请打开：没有有效检定时不能借出，测得的数值不能作为证据。")] bool NeedsCalibration = false
     );
 
     internal sealed record Registered(string Id, string Number);
@@ -30,7 +30,7 @@ internal static class RegisterDevice
     )
     {
         var number = DeviceNumber.Of(request.Number);
-        if ((AskedFields.Fault(request) ?? Purchase.Fault(request.BoughtOn, request.Price, db.Today)) is { } fault)
+        if ((FormFields.Validate(request) ?? Purchase.Fault(request.BoughtOn, request.Price, db.Today)) is { } fault)
             return fault.ToProblem();
         if (law.Now.Find(request.KindCode) is not { } kind)
             return Refusal.OfField("equipment-kind", "kindCode", "请从装备标准的种类中选择。").ToProblem();

@@ -5,9 +5,9 @@ internal sealed class TransferDevice(Holders holders) : ActOn<Device, TransferDe
 {
     internal sealed record Request(
         long Version,
-        [Asks("调入单位", Hint = "调往其他区县的，由市级办理。")] string OrganisationId,
-        [Asks("调拨的依据", Example = "例如：调拨单的文号")] string Reason,
-        [Asks("新的存放位置", Optional = true, Most = 100)] string? Location = null
+        [FormField("调入单位", Hint = "调往其他区县的，由市级办理。")] string OrganisationId,
+        [FormField("调拨的依据", Example = "例如：调拨单的文号")] string Reason,
+        [FormField("新的存放位置", Optional = true, MaxLength = 100)] string? Location = null
     ) : IRequest, IHasReason;
 
     public override async Task<Refusal?> Do(Device entity, Request request, Work work)

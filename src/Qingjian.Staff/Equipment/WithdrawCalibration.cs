@@ -3,7 +3,7 @@ namespace Qingjian.Staff.Equipment;
 /// <summary>A calibration that was entered wrongly counts no more, and stays to be read.</summary>
 internal sealed class WithdrawCalibration : ActOn<Device, WithdrawCalibration.Request>
 {
-    internal sealed record Request(long Version, [Asks("证书编号", Most = 60)] string Certificate, [Asks("理由", Most = 500)] string Reason) : IRequest, IHasReason;
+    internal sealed record Request(long Version, [FormField("证书编号", MaxLength = 60)] string Certificate, [FormField("理由", MaxLength = 500)] string Reason) : IRequest, IHasReason;
 
     public override Task<bool> Useful(Device entity, Work work) => Task.FromResult(entity.CalibratedUntil is not null);
 

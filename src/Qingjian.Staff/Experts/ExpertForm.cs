@@ -5,20 +5,20 @@ internal sealed class ExpertForm(StaffDb db, TalentLaw law, IOfficers officers)
 {
     /// <param name="Name">With <paramref name="Unit"/>, of somebody from outside; a colleague has those of the roll.</param>
     internal sealed record Facts(
-        [Asks("类别")] IReadOnlyList<ExpertRole> Roles,
-        [Asks("专业领域")] IReadOnlyList<ExpertField> Fields,
-        [Asks("姓名", Optional = true, Most = 30)] string? Name = null,
-        [Asks("单位", Optional = true, Most = 60)] string? Unit = null,
-        [Asks("职称或职务", Optional = true, Most = 40)] string? JobTitle = null,
-        [Asks("办公电话", Optional = true, Most = 30, Phone = true)] string? OfficePhone = null,
-        [Asks("梯队", Optional = true)] string? Grade = null,
-        [Asks("专长", Optional = true, Most = 1000)] string? About = null
+        [FormField("类别")] IReadOnlyList<ExpertRole> Roles,
+        [FormField("专业领域")] IReadOnlyList<ExpertField> Fields,
+        [FormField("姓名", Optional = true, MaxLength = 30)] string? Name = null,
+        [FormField("单位", Optional = true, MaxLength = 60)] string? Unit = null,
+        [FormField("职称或职务", Optional = true, MaxLength = 40)] string? JobTitle = null,
+        [FormField("办公电话", Optional = true, MaxLength = 30, Phone = true)] string? OfficePhone = null,
+        [FormField("梯队", Optional = true)] string? Grade = null,
+        [FormField("专长", Optional = true, MaxLength = 1000)] string? About = null
     );
 
     public async Task<Refusal?> Fill(Expert expert, Facts? facts, CancellationToken ct)
     {
         facts ??= new([], []);
-        if (AskedFields.Fault(facts) is { } fault)
+        if (FormFields.Validate(facts) is { } fault)
             return fault;
         var person = expert.PersonId is { } id ? await officers.Person(id, ct) : null;
         var (name, unit) = (person?.Name ?? UserInput.Line(facts.Name), person?.Organisation.ShortName ?? UserInput.Line(facts.Unit));

@@ -9,8 +9,8 @@ internal sealed class KeepLibrary(StaffDb db, EquipmentLaw law, IDivisions divis
 
     internal sealed record Request(
         LibraryShelf Shelf,
-        [Asks("标题", Most = 80)] string Title,
-        [Asks("内容", Most = 10_000)] string Text,
+        [FormField("标题", MaxLength = 80)] string Title,
+        [FormField("内容", MaxLength = 10_000)] string Text,
         IReadOnlyList<string> Kinds,
         IReadOnlyList<string> Industries,
         IReadOnlyList<string> FileIds,
@@ -57,7 +57,7 @@ internal sealed class KeepLibrary(StaffDb db, EquipmentLaw law, IDivisions divis
 
     private async Task<Results<Ok<Kept>, ProblemHttpResult>> Write(LibraryItem item, Request request, string act, string word, CancellationToken ct)
     {
-        if ((AskedFields.Fault(request) ?? Unknown(request)) is { } fault)
+        if ((FormFields.Validate(request) ?? Unknown(request)) is { } fault)
             return fault.ToProblem();
         if (!(await guideFiles.Take(request.FileIds, item.Files, "fileIds", ct)).Try(out var files, out var why))
             return why.ToProblem();

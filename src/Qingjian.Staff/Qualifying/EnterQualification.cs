@@ -6,15 +6,15 @@ namespace Qingjian.Staff.Qualifying;
 internal static class EnterQualification
 {
     internal sealed record Request(
-        [Asks("人员")] string PersonId,
-        [Asks("类别")] QualificationKind Kind,
-        [Asks("等级")] Tier Tier,
-        [Asks("培训或证书名称", Most = 100)] string Title,
-        [Asks("证书编号", Most = 60)] string Number,
-        [Asks("发证单位", Picks = Picker.Unit, Most = 100)] string Issuer,
-        [Asks("取得日期")] DateOnly ValidFrom,
-        [Asks("有效期止", Optional = true, Hint = "长期有效的不填；岗位培训的期限按规定计算，也不填。")] DateOnly? ValidUntil = null,
-        [Asks("装备", Optional = true, Hint = "类别为装备操作的选择。")] string? DeviceKind = null
+        [FormField("人员")] string PersonId,
+        [FormField("类别")] QualificationKind Kind,
+        [FormField("等级")] Tier Tier,
+        [FormField("培训或证书名称", MaxLength = 100)] string Title,
+        [FormField("证书编号", MaxLength = 60)] string Number,
+        [FormField("发证单位", Picker = Picker.Unit, MaxLength = 100)] string Issuer,
+        [FormField("取得日期")] DateOnly ValidFrom,
+        [FormField("有效期止", Optional = true, Hint = "长期有效的不填；岗位培训的期限按规定计算，也不填。")] DateOnly? ValidUntil = null,
+        [FormField("装备", Optional = true, Hint = "类别为装备操作的选择。")] string? DeviceKind = null
     );
 
     internal sealed record Entered(string Id);
@@ -33,7 +33,7 @@ internal static class EnterQualification
     )
     {
         var today = db.Today;
-        if ((AskedFields.Fault(request) ?? Fault(request, today, law.Now)) is { } fault)
+        if ((FormFields.Validate(request) ?? Fault(request, today, law.Now)) is { } fault)
             return fault.ToProblem();
         if (await personnel.Find(request.PersonId, ct) is not { } person)
             return Refusal.OfField("qualification-person", "personId", "请选择管辖范围内的人员。").ToProblem();

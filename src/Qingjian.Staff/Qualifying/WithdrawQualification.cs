@@ -3,7 +3,7 @@ namespace Qingjian.Staff.Qualifying;
 /// <summary>撤销资格: it stays on the list, and counts no more.</summary>
 internal static class WithdrawQualification
 {
-    internal sealed record Request(long Version, [Asks("撤销的理由", Most = 300)] string Reason);
+    internal sealed record Request(long Version, [FormField("撤销的理由", MaxLength = 300)] string Reason);
 
     public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
         string id,
@@ -19,7 +19,7 @@ internal static class WithdrawQualification
             return Problems.NotFound();
         if (row.WithdrawnFor is not null)
             return Refusal.Of("qualification-withdrawn", "这项资格已经撤销。").ToProblem();
-        if ((db.Caller.Is(person.Id) ? EnterQualification.Own : AskedFields.Fault(request)) is { } fault)
+        if ((db.Caller.Is(person.Id) ? EnterQualification.Own : FormFields.Validate(request)) is { } fault)
             return fault.ToProblem();
         db.Expect(row, request.Version);
         (row.WithdrawnFor, row.Division) = (UserInput.Text(request.Reason), person.Division);

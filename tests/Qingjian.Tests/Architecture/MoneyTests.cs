@@ -33,7 +33,7 @@ public sealed partial class MoneyTests
         "FinesInWords",
     ];
 
-    private sealed record Sample(decimal? Fine, long CostFen, double[] Prices, [Asks("数额（元）")] decimal Sum, Money Reward, decimal FineParticles);
+    private sealed record Sample(decimal? Fine, long CostFen, double[] Prices, [FormField("数额（元）")] decimal Sum, Money Reward, decimal FineParticles);
 
     [GeneratedRegex(
         "(Fine|Fee|Yuan|Fen|Price|Cost|Reward|Paid|Owed|Confiscated|Gain|Loss|Refund|Payment|Compensation|Investment|Income|Subsidy|Tax)s?(Min|Max)?$"
@@ -63,7 +63,7 @@ public sealed partial class MoneyTests
         where IsPlainNumber(property.PropertyType)
         where
             AmountName.IsMatch(property.Name)
-            || AskedFields.Of(type).Any(field => field.Property.Name == property.Name && field.Asks.Label.Contains("元）", StringComparison.Ordinal))
+            || FormFields.Of(type).Any(field => field.Property.Name == property.Name && field.Asks.Label.Contains("元）", StringComparison.Ordinal))
         select $"{type.FullName!.Split('.')[^1].Replace('+', '.')}.{property.Name}";
 
     private static bool IsPlainNumber(Type type) =>

@@ -6,9 +6,9 @@ namespace Qingjian.Ambient.Appraisal.Audits;
 internal static class BeginStationAudit
 {
     internal sealed record Request(
-        [Asks("监测站")] string LaboratoryId,
-        [Asks<StationAudit>] DateOnly Day,
-        [Asks<StationAudit>(Example = "例如：抽查原始记录、标准物质和仪器检定，核对实验室面积")] string Scope
+        [FormField("监测站")] string LaboratoryId,
+        [FormField<StationAudit>] DateOnly Day,
+        [FormField<StationAudit>(Example = "例如：抽查原始记录、标准物质和仪器检定，核对实验室面积")] string Scope
     );
 
     internal sealed record Begun(string Id);
@@ -21,7 +21,7 @@ internal static class BeginStationAudit
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (await db.Set<Laboratory>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.LaboratoryId, ct) is not { } station)
             return Refusal.OfField("lab-station", "laboratoryId", "请选择管辖范围内的监测站。").ToProblem();

@@ -5,8 +5,8 @@ internal sealed class MendStation(FileStore files) : ActOn<StationAudit, MendSta
 {
     internal sealed record Request(
         long Version,
-        [Asks("整改情况", Most = 2000, Hint = "请逐条写明。")] string Text,
-        [Asks("证明材料", Optional = true)] IReadOnlyList<string>? FileIds = null
+        [FormField("整改情况", MaxLength = 2000, Hint = "请逐条写明。")] string Text,
+        [FormField("证明材料", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
     public override Task<Refusal?> Not(StationAudit entity, Work work) =>

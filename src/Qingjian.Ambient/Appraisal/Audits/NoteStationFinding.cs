@@ -5,8 +5,8 @@ internal sealed class NoteStationFinding : ActOn<StationAudit, NoteStationFindin
 {
     internal sealed record Request(
         long Version,
-        [Asks("程度", Hint = "影响数据真实或者准确的是严重问题。")] StationFault Severity,
-        [Asks("问题", Most = 500)] string Text
+        [FormField("程度", Hint = "影响数据真实或者准确的是严重问题。")] StationFault Severity,
+        [FormField("问题", MaxLength = 500)] string Text
     ) : IRequest;
 
     public override Task<Refusal?> Not(StationAudit entity, Work work) => Task.FromResult(entity.NotAuditing(work.Caller));

@@ -41,11 +41,11 @@ internal sealed class StationAudit : ILiving<StationAuditState>
     public required string LaboratoryId { get; init; }
     public required string LaboratoryName { get; init; }
 
-    [Asks("核查日期")]
+    [FormField("核查日期")]
     public DateOnly Day { get; init; }
 
     /// <summary>What was looked at.</summary>
-    [Asks("核查内容", Most = 500)]
+    [FormField("核查内容", MaxLength = 500)]
     public required string Scope { get; init; }
     public required string AuditorId { get; init; }
     public required string Auditor { get; init; }

@@ -7,8 +7,8 @@ internal sealed class AnswerBlindSample : ActOn<BlindRound, AnswerBlindSample.Re
 {
     internal sealed record Request(
         long Version,
-        [Asks("监测站")] string LaboratoryId,
-        [Asks("测定值", Hint = "揭晓之前不再显示；截止之前可以重新报送，以最后一次为准。")] decimal Value
+        [FormField("监测站")] string LaboratoryId,
+        [FormField("测定值", Hint = "揭晓之前不再显示；截止之前可以重新报送，以最后一次为准。")] decimal Value
     ) : IRequest;
 
     public override Task<Refusal?> Not(BlindRound entity, Work work) =>

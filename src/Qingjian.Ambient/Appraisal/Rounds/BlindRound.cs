@@ -47,7 +47,7 @@ internal sealed class BlindRound : ILiving<BlindRoundState>, IShared
     public required string Division { get; init; }
     public required string Guests { get; init; }
 
-    [Asks("名称", Most = 60)]
+    [FormField("名称", MaxLength = 60)]
     public required string Title { get; init; }
     public required string Item { get; init; }
     public required string Unit { get; init; }
@@ -60,7 +60,7 @@ internal sealed class BlindRound : ILiving<BlindRoundState>, IShared
     public required string Organiser { get; init; }
     public DateTimeOffset SentAt { get; init; }
 
-    [Asks("报送截止时间")]
+    [FormField("报送截止时间")]
     public DateTimeOffset DueAt { get; init; }
     public IReadOnlyList<BlindAnswer> Answers { get; set; } = [];
     public BlindRoundState State { get; set; }

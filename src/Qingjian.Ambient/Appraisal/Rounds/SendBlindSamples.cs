@@ -9,13 +9,13 @@ internal static class SendBlindSamples
     private const decimal Least = 1 / Concentration.Most;
 
     internal sealed record Request(
-        [Asks<BlindRound>(Example = "例如：第四季度氨氮盲样考核")] string Title,
-        [Asks("项目", Most = 40, Hint = "辖区内通过这个项目资质认定的监测站都参加，您所在的站除外。")] string Item,
-        [Asks("单位", Most = 20, Example = "例如：mg/L")] string Unit,
-        [Asks("标准值", Hint = "揭晓之前对所有人隐藏，也不能修改，请对照证书核对。")] decimal TrueValue,
-        [Asks("报送截止日期")] DateOnly Due,
-        [Asks("允许相对误差（%）", Optional = true, Hint = "和标准差二选一。")] decimal? Tolerance = null,
-        [Asks("能力评定标准差", Optional = true, Hint = "填写后按z比分数评定。")] decimal? Sigma = null
+        [FormField<BlindRound>(Example = "例如：第四季度氨氮盲样考核")] string Title,
+        [FormField("项目", MaxLength = 40, Hint = "辖区内通过这个项目资质认定的监测站都参加，您所在的站除外。")] string Item,
+        [FormField("单位", MaxLength = 20, Example = "例如：mg/L")] string Unit,
+        [FormField("标准值", Hint = "揭晓之前对所有人隐藏，也不能修改，请对照证书核对。")] decimal TrueValue,
+        [FormField("报送截止日期")] DateOnly Due,
+        [FormField("允许相对误差（%）", Optional = true, Hint = "和标准差二选一。")] decimal? Tolerance = null,
+        [FormField("能力评定标准差", Optional = true, Hint = "填写后按z比分数评定。")] decimal? Sigma = null
     );
 
     internal sealed record Sent(string Id);
@@ -23,7 +23,7 @@ internal static class SendBlindSamples
     public static async Task<Results<Ok<Sent>, ProblemHttpResult>> Handle(Request request, AmbientDb db, Desk<BlindRound> desk, CancellationToken ct)
     {
         var today = db.Today;
-        if ((AskedFields.Fault(request) ?? Fault(request, today)) is { } fault)
+        if ((FormFields.Validate(request) ?? Fault(request, today)) is { } fault)
             return fault.ToProblem();
         if (db.Caller.Division.Length >= 6)
             return Refusal.Of("blind-level", "盲样考核由市级或者省级单位组织，请联系上级。").ToProblem();

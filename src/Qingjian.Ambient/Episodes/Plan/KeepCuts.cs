@@ -5,18 +5,18 @@ internal static class KeepCuts
 {
     /// <param name="Version">Of the row that is changed; none for a new one.</param>
     internal sealed record Request(
-        [Asks("企业")] string EnterpriseId,
-        [Asks("黄色预警压减（%）", Hint = "0为不限产，100为停产")] int Yellow,
-        [Asks("橙色预警压减（%）")] int Orange,
-        [Asks("红色预警压减（%）")] int Red,
-        [Asks("颗粒物（千克/天）", Optional = true, Hint = "正常生产时的排放量，不知道的不填")] decimal? Dust = null,
-        [Asks("二氧化硫（千克/天）", Optional = true)] decimal? Sulphur = null,
-        [Asks("氮氧化物（千克/天）", Optional = true)] decimal? Nitrogen = null,
-        [Asks("VOCs（千克/天）", Optional = true)] decimal? Organics = null,
+        [FormField("企业")] string EnterpriseId,
+        [FormField("黄色预警压减（%）", Hint = "0为不限产，100为停产")] int Yellow,
+        [FormField("橙色预警压减（%）")] int Orange,
+        [FormField("红色预警压减（%）")] int Red,
+        [FormField("颗粒物（千克/天）", Optional = true, Hint = "正常生产时的排放量，不知道的不填")] decimal? Dust = null,
+        [FormField("二氧化硫（千克/天）", Optional = true)] decimal? Sulphur = null,
+        [FormField("氮氧化物（千克/天）", Optional = true)] decimal? Nitrogen = null,
+        [FormField("VOCs（千克/天）", Optional = true)] decimal? Organics = null,
         long? Version = null,
-        [Asks("黄色预警措施原文", Optional = true, Most = EmissionCut.LongestWording, Hint = "停哪些工序、限哪些车辆")] string? YellowWording = null,
-        [Asks("橙色预警措施原文", Optional = true, Most = EmissionCut.LongestWording)] string? OrangeWording = null,
-        [Asks("红色预警措施原文", Optional = true, Most = EmissionCut.LongestWording)] string? RedWording = null
+        [FormField("黄色预警措施原文", Optional = true, MaxLength = EmissionCut.LongestWording, Hint = "停哪些工序、限哪些车辆")] string? YellowWording = null,
+        [FormField("橙色预警措施原文", Optional = true, MaxLength = EmissionCut.LongestWording)] string? OrangeWording = null,
+        [FormField("红色预警措施原文", Optional = true, MaxLength = EmissionCut.LongestWording)] string? RedWording = null
     );
 
     public static void Map(RouteGroupBuilder cuts)
@@ -33,7 +33,7 @@ internal static class KeepCuts
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } unfit)
+        if (FormFields.Validate(request) is { } unfit)
             return unfit.ToProblem();
         if (await sources.Enterprise(request.EnterpriseId, ct) is not { } enterprise)
             return Refusal.OfField("enterprise-unknown", "enterpriseId", "企业不存在或者不在您的辖区，请从列表中选择。").ToProblem();

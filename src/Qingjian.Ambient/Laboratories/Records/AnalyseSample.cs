@@ -12,17 +12,17 @@ internal sealed class AnalyseSample(AmbientDb db, LaboratoryLaw law, IInstrument
 
     internal sealed record Request(
         long Version,
-        [Asks("项目", Most = 40)] string Item,
-        [Asks("仪器")] string InstrumentId,
-        [Asks("分析时间")] DateTimeOffset At,
-        [Asks("测定值", Hint = "按资质认定项目的单位填写；低于检出限的照填读数。")] decimal Value,
-        [Asks("原始记录")] IReadOnlyList<string> FileIds,
-        [Asks("方法", Optional = true, Most = 120, Hint = "这个项目只认定了一种方法的，可以不选。")] string? Method = null,
-        [Asks("空白值", Optional = true)] decimal? Blank = null,
-        [Asks("平行样测定值", Optional = true, Hint = "做了平行样的，以两次的均值报出。")] decimal? Duplicate = null,
-        [Asks("加标量", Optional = true, Hint = "折算为样品中增加的浓度。")] decimal? SpikeAdded = null,
-        [Asks("加标后测定值", Optional = true)] decimal? SpikeFound = null,
-        [Asks("重新录入的原因", Optional = true, Hint = "这个项目已有结果时必须写明，原来的记录仍然保留。")] string? Why = null
+        [FormField("项目", MaxLength = 40)] string Item,
+        [FormField("仪器")] string InstrumentId,
+        [FormField("分析时间")] DateTimeOffset At,
+        [FormField("测定值", Hint = "按资质认定项目的单位填写；低于检出限的照填读数。")] decimal Value,
+        [FormField("原始记录")] IReadOnlyList<string> FileIds,
+        [FormField("方法", Optional = true, MaxLength = 120, Hint = "这个项目只认定了一种方法的，可以不选。")] string? Method = null,
+        [FormField("空白值", Optional = true)] decimal? Blank = null,
+        [FormField("平行样测定值", Optional = true, Hint = "做了平行样的，以两次的均值报出。")] decimal? Duplicate = null,
+        [FormField("加标量", Optional = true, Hint = "折算为样品中增加的浓度。")] decimal? SpikeAdded = null,
+        [FormField("加标后测定值", Optional = true)] decimal? SpikeFound = null,
+        [FormField("重新录入的原因", Optional = true, Hint = "这个项目已有结果时必须写明，原来的记录仍然保留。")] string? Why = null
     ) : IRequest;
 
     public override async Task<Refusal?> Do(LabSample entity, Request request, Work work)

@@ -11,21 +11,21 @@ internal static class ReceiveLabSample
     public static readonly TimeSpan Slack = TimeSpan.FromMinutes(2);
 
     internal sealed record FromSite(
-        [Asks("监测站")] string LaboratoryId,
-        [Asks("点位")] string SiteId,
-        [Asks("采样时间")] DateTimeOffset TakenAt,
-        [Asks("采样人", Picks = Picker.People, Most = 60)] string TakenBy,
-        [Asks("接收时间")] DateTimeOffset ReceivedAt,
-        [Asks("待测项目", Optional = true)] string? Wanted = null,
-        [Asks("样品状态", Optional = true, Example = "例如：无色透明，加硫酸，冷藏")] string? Condition = null
+        [FormField("监测站")] string LaboratoryId,
+        [FormField("点位")] string SiteId,
+        [FormField("采样时间")] DateTimeOffset TakenAt,
+        [FormField("采样人", Picker = Picker.People, MaxLength = 60)] string TakenBy,
+        [FormField("接收时间")] DateTimeOffset ReceivedAt,
+        [FormField("待测项目", Optional = true)] string? Wanted = null,
+        [FormField("样品状态", Optional = true, Example = "例如：无色透明，加硫酸，冷藏")] string? Condition = null
     );
 
     internal sealed record FromBottle(
-        [Asks("监测站")] string LaboratoryId,
-        [Asks("样品瓶", Hint = "执法人员在检查笔录里登记的样品。")] string BottleId,
-        [Asks("类别")] SampleMatrix Matrix,
-        [Asks("接收时间")] DateTimeOffset ReceivedAt,
-        [Asks("样品状态", Example = "例如：封条完好，微黄，冷藏")] string Condition
+        [FormField("监测站")] string LaboratoryId,
+        [FormField("样品瓶", Hint = "执法人员在检查笔录里登记的样品。")] string BottleId,
+        [FormField("类别")] SampleMatrix Matrix,
+        [FormField("接收时间")] DateTimeOffset ReceivedAt,
+        [FormField("样品状态", Example = "例如：封条完好，微黄，冷藏")] string Condition
     );
 
     internal sealed record Received(string Id, string Number);
@@ -47,7 +47,7 @@ internal static class ReceiveLabSample
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (await sites.Find(request.SiteId, ct) is not { Closed: false } site)
             return Refusal.OfField("lab-site", "siteId", "请选择管辖范围内在用的点位。").ToProblem();
@@ -72,7 +72,7 @@ internal static class ReceiveLabSample
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if ((await Unreceived(db, bottles, ct)).Find(each => each.Id == request.BottleId) is not { } bottle)
             return Refusal.OfField("lab-bottle", "bottleId", "这个样品瓶已经接收、已有结果或者已经作废，请重新选择。").ToProblem();

@@ -5,7 +5,7 @@ namespace Qingjian.Ambient.Laboratories.Records;
 /// <summary>撤销一项: it stays in the record and is reported no more.</summary>
 internal sealed class StrikeAnalysis : ActOn<LabSample, StrikeAnalysis.Request>
 {
-    internal sealed record Request(long Version, [Asks("项目", Most = 40)] string Item, [Asks("理由", Most = 300)] string Reason) : IRequest, IHasReason;
+    internal sealed record Request(long Version, [FormField("项目", MaxLength = 40)] string Item, [FormField("理由", MaxLength = 300)] string Reason) : IRequest, IHasReason;
 
     public override Task<bool> Useful(LabSample entity, Work work) => Task.FromResult(entity.Counting().Count > 0);
 

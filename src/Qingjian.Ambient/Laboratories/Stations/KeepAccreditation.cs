@@ -10,14 +10,14 @@ internal static class KeepAccreditation
     private const int MostHours = 366 * 24;
 
     internal sealed record Request(
-        [Asks("类别")] SampleMatrix Matrix,
-        [Asks("项目", Most = 40, Example = "例如：氨氮")] string Name,
-        [Asks("方法", Most = 120, Example = "例如：纳氏试剂分光光度法 HJ 535-2009")] string Method,
-        [Asks("有效期至")] DateOnly ValidUntil,
-        [Asks("批准日期", Optional = true, Hint = "此前的分析不算在资质之内。")] DateOnly? ValidFrom = null,
-        [Asks("单位", Optional = true, Most = 20, Example = "例如：mg/L")] string? Unit = null,
-        [Asks("检出限", Optional = true, Hint = "没有检出限的项目不填。")] decimal? DetectionLimit = null,
-        [Asks("保存期（小时）", Optional = true, Hint = "按方法标准和本站的保存方式填写；不填的按通用的保存期判定。")] int? HoldingHours = null
+        [FormField("类别")] SampleMatrix Matrix,
+        [FormField("项目", MaxLength = 40, Example = "例如：氨氮")] string Name,
+        [FormField("方法", MaxLength = 120, Example = "例如：纳氏试剂分光光度法 HJ 535-2009")] string Method,
+        [FormField("有效期至")] DateOnly ValidUntil,
+        [FormField("批准日期", Optional = true, Hint = "此前的分析不算在资质之内。")] DateOnly? ValidFrom = null,
+        [FormField("单位", Optional = true, MaxLength = 20, Example = "例如：mg/L")] string? Unit = null,
+        [FormField("检出限", Optional = true, Hint = "没有检出限的项目不填。")] decimal? DetectionLimit = null,
+        [FormField("保存期（小时）", Optional = true, Hint = "按方法标准和本站的保存方式填写；不填的按通用的保存期判定。")] int? HoldingHours = null
     );
 
     public static async Task<Results<NoContent, ProblemHttpResult>> Enter(string id, Request request, AmbientDb db, LiveSignals live, CancellationToken ct)
@@ -44,7 +44,7 @@ internal static class KeepAccreditation
     }
 
     public static Refusal? Fault(Request request, DateOnly today) =>
-        AskedFields.Fault(request)
+        FormFields.Validate(request)
         ?? (
             !request.Name.Any(char.IsLetter) ? Refusal.OfField("accredited-name", "name", "请填写项目的名称，而不是它的序号。")
             : request.ValidUntil < request.ValidFrom || Math.Abs(request.ValidUntil.Year - today.Year) > LongestYears

@@ -6,17 +6,17 @@ internal static class KeepLaboratory
     private const int MostArea = 100_000;
 
     internal sealed record Request(
-        [Asks("所属机构", Hint = "人员和仪器取自这个机构的人员名单和装备台账。")] string OrganisationId,
-        [Asks("名称", Optional = true, Most = 60, Hint = "不填为机构的全称。")] string? Name = null,
-        [Asks("实验室面积（平方米）", Optional = true)] decimal? Area = null,
-        [Asks("资质认定证书编号", Optional = true, Most = 40)] string? Certificate = null
+        [FormField("所属机构", Hint = "人员和仪器取自这个机构的人员名单和装备台账。")] string OrganisationId,
+        [FormField("名称", Optional = true, MaxLength = 60, Hint = "不填为机构的全称。")] string? Name = null,
+        [FormField("实验室面积（平方米）", Optional = true)] decimal? Area = null,
+        [FormField("资质认定证书编号", Optional = true, MaxLength = 40)] string? Certificate = null
     );
 
     internal sealed record Change(
         long Version,
-        [Asks("名称", Most = 60)] string Name,
-        [Asks("实验室面积（平方米）", Optional = true)] decimal? Area = null,
-        [Asks("资质认定证书编号", Optional = true, Most = 40)] string? Certificate = null
+        [FormField("名称", MaxLength = 60)] string Name,
+        [FormField("实验室面积（平方米）", Optional = true)] decimal? Area = null,
+        [FormField("资质认定证书编号", Optional = true, MaxLength = 40)] string? Certificate = null
     );
 
     internal sealed record Registered(string Id);
@@ -29,7 +29,7 @@ internal static class KeepLaboratory
         CancellationToken ct
     )
     {
-        if ((AskedFields.Fault(request) ?? Fault(request.Area)) is { } fault)
+        if ((FormFields.Validate(request) ?? Fault(request.Area)) is { } fault)
             return fault.ToProblem();
         if ((await personnel.Employers(ct)).FirstOrDefault(each => each.Card.Id == request.OrganisationId) is not { Card: var card })
             return Refusal.OfField("laboratory-organisation", "organisationId", "请选择管辖范围内的机构。").ToProblem();
@@ -53,7 +53,7 @@ internal static class KeepLaboratory
     {
         if (await db.Set<Laboratory>().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } station)
             return Problems.NotFound();
-        if ((AskedFields.Fault(request) ?? Fault(request.Area)) is { } fault)
+        if ((FormFields.Validate(request) ?? Fault(request.Area)) is { } fault)
             return fault.ToProblem();
         db.Expect(station, request.Version);
         (station.Name, station.Area, station.Certificate) = (UserInput.Line(request.Name), request.Area, UserInput.Narrow(request.Certificate ?? ""));

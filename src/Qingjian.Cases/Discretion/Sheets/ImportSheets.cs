@@ -24,9 +24,9 @@ internal static class ImportSheets
     /// <param name="Rounding">How the province rounds a fine; a sheet whose remark says otherwise keeps its own rule.</param>
     /// <param name="Formula">What makes a fine of the grades of a sheet, in words: 下限+(上限-下限)×(平均(各项)-1)÷4.</param>
     internal sealed record Request(
-        [Asks("名称", Most = 80)] string Title,
-        [Asks("发布机关", Most = 80)] string Issuer,
-        [Asks("文号", Most = 80)] string Document,
+        [FormField("名称", MaxLength = 80)] string Title,
+        [FormField("发布机关", MaxLength = 80)] string Issuer,
+        [FormField("文号", MaxLength = 80)] string Document,
         DateOnly FirstDay,
         DateOnly? LastDay = null,
         string? FileId = null,
@@ -189,7 +189,7 @@ internal static class ImportSheets
     private static Outcome<Request> Checked(Request request)
     {
         List<Refusal> faults = [];
-        var head = AskedFields.ReadRequest(request, faults);
+        var head = FormFields.ReadRequest(request, faults);
         head = head with { Title = head.Title.Trim('《', '》'), Formula = UserInput.Optional(request.Formula) };
         foreach (var (field, percent) in new[] { ("heavierMost", head.HeavierMost), ("lighterMost", head.LighterMost), ("mitigatedMost", head.MitigatedMost) })
             if (percent is < 0 or > 100)

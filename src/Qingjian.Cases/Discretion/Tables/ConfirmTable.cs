@@ -3,7 +3,7 @@ namespace Qingjian.Cases.Discretion.Tables;
 /// <summary>A second person has held the table against its text; from then on cases are weighed by it.</summary>
 internal sealed class ConfirmTable(IDivisions divisions) : ActOn<OwnTable, ConfirmTable.Request>
 {
-    internal sealed record Request(long Version, [Asks("对照的文件", Hint = "文件名称和出处，如省厅网站公布的文本", Most = 200)] string Source) : IRequest;
+    internal sealed record Request(long Version, [FormField("对照的文件", Hint = "文件名称和出处，如省厅网站公布的文本", MaxLength = 200)] string Source) : IRequest;
 
     public override Task<bool> Useful(OwnTable entity, Work work) => Task.FromResult(Confirms(work.Caller));
 

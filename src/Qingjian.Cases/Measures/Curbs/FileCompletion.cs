@@ -7,13 +7,13 @@ namespace Qingjian.Cases.Measures.Curbs;
 internal sealed class FileCompletion(CaseOffice office, FileStore files) : ActOnTrack<Curb, FileCompletion.Request>(office)
 {
     internal sealed record Request(
-        [Asks("整改完成日期")] DateOnly DoneOn,
-        [Asks("整改任务完成情况", Most = 4000)] string Result,
-        [Asks("用电量、用水量、主要产品产量与整改前的对比", Most = 2000)] string Comparison,
-        [Asks("向社会公开的网址或者场所")] string PublishedAt,
+        [FormField("整改完成日期")] DateOnly DoneOn,
+        [FormField("整改任务完成情况", MaxLength = 4000)] string Result,
+        [FormField("用电量、用水量、主要产品产量与整改前的对比", MaxLength = 2000)] string Comparison,
+        [FormField("向社会公开的网址或者场所")] string PublishedAt,
         long Version,
-        [Asks("监测报告", Optional = true, Hint = "须附监测报告；决定自备案之日起解除")] IReadOnlyList<string>? FileIds = null,
-        [Asks("收到日期", Optional = true, Hint = "仅执法人员登记书面材料时填写")] DateOnly? ReceivedOn = null
+        [FormField("监测报告", Optional = true, Hint = "须附监测报告；决定自备案之日起解除")] IReadOnlyList<string>? FileIds = null,
+        [FormField("收到日期", Optional = true, Hint = "仅执法人员登记书面材料时填写")] DateOnly? ReceivedOn = null
     ) : IRequest;
 
     protected override async Task<Refusal?> Not(Curb track, CaseWork work) =>

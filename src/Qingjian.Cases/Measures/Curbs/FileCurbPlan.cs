@@ -7,11 +7,11 @@ namespace Qingjian.Cases.Measures.Curbs;
 internal sealed class FileCurbPlan(CaseOffice office, FileStore files) : ActOnTrack<Curb, FileCurbPlan.Request>(office)
 {
     internal sealed record Request(
-        [Asks("整改方案", Most = 4000, Hint = "改正措施、工程进度、资金保障和责任人员")] string Plan,
-        [Asks("向社会公开的网址或者场所")] string PublishedAt,
+        [FormField("整改方案", MaxLength = 4000, Hint = "改正措施、工程进度、资金保障和责任人员")] string Plan,
+        [FormField("向社会公开的网址或者场所")] string PublishedAt,
         long Version,
-        [Asks("附件", Optional = true)] IReadOnlyList<string>? FileIds = null,
-        [Asks("收到日期", Optional = true, Hint = "仅执法人员登记书面材料时填写")] DateOnly? ReceivedOn = null
+        [FormField("附件", Optional = true)] IReadOnlyList<string>? FileIds = null,
+        [FormField("收到日期", Optional = true, Hint = "仅执法人员登记书面材料时填写")] DateOnly? ReceivedOn = null
     ) : IRequest;
 
     protected override Task<bool> Useful(Curb track, CaseWork work) => Task.FromResult(track.PlanOn is null);

@@ -7,11 +7,11 @@ namespace Qingjian.Cases.Measures.Curbs;
 internal sealed class FollowUpCurb(CaseOffice office, FileStore files) : ActOnTrack<Curb, FollowUpCurb.Request>(office)
 {
     internal sealed record Request(
-        [Asks("检查日期", Past = true, Code = "measure-time")] DateOnly On,
-        [Asks("又实施同一违法行为", Optional = true)] bool Relapsed,
-        [Asks("检查情况", Most = 2000)] string Reason,
+        [FormField("检查日期", NotFuture = true, Code = "measure-time")] DateOnly On,
+        [FormField("又实施同一违法行为", Optional = true)] bool Relapsed,
+        [FormField("检查情况", MaxLength = 2000)] string Reason,
         long Version,
-        [Asks("笔录、监测报告", Optional = true)] IReadOnlyList<string>? FileIds = null
+        [FormField("笔录、监测报告", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest, IHasReason;
 
     public override Refusal? Closed(Curb entity) =>

@@ -15,10 +15,10 @@ internal sealed class OrderCurb(CaseOffice office, MeasureLaw law, CurbTrust tru
     /// <param name="Version">Version of the case shown.</param>
     /// <param name="Items">The ticks.</param>
     internal sealed record Request(
-        [Asks("法定情形")] string GroundId,
-        [Asks("改正方式", Most = 2000, Hint = "限制生产的写明限产的比例或者工序，写入决定书")] string Manner,
+        [FormField("法定情形")] string GroundId,
+        [FormField("改正方式", MaxLength = 2000, Hint = "限制生产的写明限产的比例或者工序，写入决定书")] string Manner,
         long Version,
-        [Asks(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
+        [FormField(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
     ) : ITicked;
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;

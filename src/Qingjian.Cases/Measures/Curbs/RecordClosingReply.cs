@@ -7,11 +7,11 @@ namespace Qingjian.Cases.Measures.Curbs;
 internal sealed class RecordClosingReply(CaseOffice office, FileStore files) : ActOnTrack<Curb, RecordClosingReply.Request>(office)
 {
     internal sealed record Request(
-        [Asks("批准停业、关闭", Optional = true)] bool Approved,
-        [Asks("批复文号和内容", Most = 1000)] string Reason,
-        [Asks("批复文件")] IReadOnlyList<string> FileIds,
+        [FormField("批准停业、关闭", Optional = true)] bool Approved,
+        [FormField("批复文号和内容", MaxLength = 1000)] string Reason,
+        [FormField("批复文件")] IReadOnlyList<string> FileIds,
         long Version,
-        [Asks("批复日期", Optional = true, Past = true, Hint = EventDay.Hint)] DateOnly? On = null
+        [FormField("批复日期", Optional = true, NotFuture = true, Hint = EventDay.Hint)] DateOnly? On = null
     ) : IRequest, IHasReason;
 
     protected override Task<Refusal?> Not(Curb track, CaseWork work) => work.Uncertified();

@@ -7,8 +7,8 @@ namespace Qingjian.Cases.Measures.Curbs;
 internal sealed class RecordHalt(CaseOffice office) : ActOnTrack<Curb, RecordHalt.Request>(office)
 {
     internal sealed record Request(
-        [Asks("停止违法排污的日期", Hint = "自这一天起不再按日计罚", Past = true, Code = "measure-time")] DateOnly On,
-        [Asks("核查情况", Most = 1000)] string Reason,
+        [FormField("停止违法排污的日期", Hint = "自这一天起不再按日计罚", NotFuture = true, Code = "measure-time")] DateOnly On,
+        [FormField("核查情况", MaxLength = 1000)] string Reason,
         long Version
     ) : IRequest, IHasReason;
 

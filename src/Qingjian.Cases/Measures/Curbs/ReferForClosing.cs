@@ -14,11 +14,11 @@ internal sealed class ReferForClosing(CaseOffice office, MeasureLaw law, CurbTru
     /// <param name="Version">Version shown.</param>
     /// <param name="Items">The ticks.</param>
     internal sealed record Request(
-        [Asks("法定情形")] string GroundId,
-        [Asks("有批准权的人民政府", Picks = Picker.Government)] string Government,
-        [Asks("事实和理由", Most = 2000)] string Reason,
+        [FormField("法定情形")] string GroundId,
+        [FormField("有批准权的人民政府", Picker = Picker.Government)] string Government,
+        [FormField("事实和理由", MaxLength = 2000)] string Reason,
         long Version,
-        [Asks(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
+        [FormField(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
     ) : ITicked, IHasReason;
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;

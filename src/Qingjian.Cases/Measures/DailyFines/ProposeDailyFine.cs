@@ -5,10 +5,10 @@ namespace Qingjian.Cases.Measures.DailyFines;
 /// <summary>提请按日连续处罚 (按日办法 arts 5, 7, 15): a case of its own, which goes the whole ordinary way with an amount that the rounds fix.</summary>
 internal sealed class ProposeDailyFine(CaseOffice office, DailyReckoning reckoning) : ActOnCase<ProposeDailyFine.Request>(office)
 {
-    internal sealed record Request([Asks("立案理由", Most = 2000)] string Reason, long Version) : IRequest, IHasReason
+    internal sealed record Request([FormField("立案理由", MaxLength = 2000)] string Reason, long Version) : IRequest, IHasReason
     {
         /// <summary>Number of the violation that goes on; needed where several can be fined by the day.</summary>
-        [Asks("拒不改正的违法行为", Optional = true)]
+        [FormField("拒不改正的违法行为", Optional = true)]
         public int? Violation { get; init; }
     }
 

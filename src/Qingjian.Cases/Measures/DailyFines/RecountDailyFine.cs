@@ -6,9 +6,9 @@ namespace Qingjian.Cases.Measures.DailyFines;
 internal sealed class RecountDailyFine(CaseOffice office, DailyReckoning reckoning) : ActOnCase<RecountDailyFine.Request>(office)
 {
     internal sealed record Request(
-        [Asks("理由", Most = 1000, Hint = "按原案现有的各轮复查和原罚款数额重新计算")] string Reason,
+        [FormField("理由", MaxLength = 1000, Hint = "按原案现有的各轮复查和原罚款数额重新计算")] string Reason,
         long Version,
-        [Asks("查实已停止违法排污的日期", Optional = true, Hint = "自这一天起不计罚", Past = true, Code = "measure-time")] DateOnly? StoppedOn = null
+        [FormField("查实已停止违法排污的日期", Optional = true, Hint = "自这一天起不计罚", NotFuture = true, Code = "measure-time")] DateOnly? StoppedOn = null
     ) : IRequest, IHasReason;
 
     protected override Rule<CaseWork>[] Rules =>

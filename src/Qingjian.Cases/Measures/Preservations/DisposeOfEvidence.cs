@@ -9,10 +9,10 @@ namespace Qingjian.Cases.Measures.Preservations;
 internal sealed class DisposeOfEvidence(CaseOffice office, FileStore files) : ActOnTrack<Preservation, DisposeOfEvidence.Request>(office)
 {
     internal sealed record Request(
-        [Asks("处理方式")] PreservationDisposal Disposal,
-        [Asks("处理情况", Most = 1000, Hint = "写入通知书；送交鉴定的写明鉴定机构")] string Reason,
+        [FormField("处理方式")] PreservationDisposal Disposal,
+        [FormField("处理情况", MaxLength = 1000, Hint = "写入通知书；送交鉴定的写明鉴定机构")] string Reason,
         long Version,
-        [Asks("保全的材料或者鉴定委托书", Optional = true, Hint = "上传后列入本案证据")] IReadOnlyList<string>? FileIds = null
+        [FormField("保全的材料或者鉴定委托书", Optional = true, Hint = "上传后列入本案证据")] IReadOnlyList<string>? FileIds = null
     ) : IRequest, IHasReason;
 
     public override Refusal? Closed(Preservation entity) =>

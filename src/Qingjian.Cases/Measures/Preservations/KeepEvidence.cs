@@ -8,12 +8,12 @@ namespace Qingjian.Cases.Measures.Preservations;
 internal sealed class KeepEvidence(CaseOffice office) : ActOnTrack<Preservation, KeepEvidence.Request>(office)
 {
     internal sealed record Request(
-        [Asks("实施时间")] DateTimeOffset At,
-        [Asks("签名情况")] PartyPresence Presence,
+        [FormField("实施时间")] DateTimeOffset At,
+        [FormField("签名情况")] PartyPresence Presence,
         long Version,
-        [Asks("到场的当事人", Optional = true, Most = 50)] string? Attendee = null,
-        [Asks("见证人", Optional = true, Most = 50, Hint = "当事人不到场或者拒绝签名的必填")] string? Witness = null,
-        [Asks("紧急情况及负责人同意情况", Optional = true, Most = 500, Hint = "批准以前实施的必填：哪位负责人、何时、以何种即时通讯方式同意")]
+        [FormField("到场的当事人", Optional = true, MaxLength = 50)] string? Attendee = null,
+        [FormField("见证人", Optional = true, MaxLength = 50, Hint = "当事人不到场或者拒绝签名的必填")] string? Witness = null,
+        [FormField("紧急情况及负责人同意情况", Optional = true, MaxLength = 500, Hint = "批准以前实施的必填：哪位负责人、何时、以何种即时通讯方式同意")]
             string? Urgency = null
     ) : IRequest;
 

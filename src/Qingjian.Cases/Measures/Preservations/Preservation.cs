@@ -54,7 +54,7 @@ internal sealed class Preservation : Measure, ILiving<PreservationState>
     public PreservationState State { get; set; }
 
     /// <summary>Why the evidence may be lost or hard to get later.</summary>
-    [Asks("理由", Most = 2000)]
+    [FormField("理由", MaxLength = 2000)]
     public required string Reason { get; init; }
     public required List<HeldThing> Things { get; init; }
     public DateTimeOffset? ApprovedAt { get; set; }

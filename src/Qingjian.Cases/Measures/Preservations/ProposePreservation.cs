@@ -8,7 +8,7 @@ internal sealed class ProposePreservation(CaseOffice office) : ActOnCase<Propose
     /// <param name="Reason">Why it may be lost or hard to get later.</param>
     /// <param name="Things">The list.</param>
     /// <param name="Version">Version of the case shown.</param>
-    internal sealed record Request([Asks<Preservation>] string Reason, IReadOnlyList<HeldThing> Things, long Version) : IRequest, IHasReason;
+    internal sealed record Request([FormField<Preservation>] string Reason, IReadOnlyList<HeldThing> Things, long Version) : IRequest, IHasReason;
 
     protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
 

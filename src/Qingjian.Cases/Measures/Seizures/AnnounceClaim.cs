@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Measures.Seizures;
 [Issues("DOC33N")]
 internal sealed class AnnounceClaim(CaseOffice office) : ActOnTrack<Seizure, AnnounceClaim.Request>(office)
 {
-    internal sealed record Request([Asks("无法通知的情况", Most = 500)] string Reason, [Asks("公告的场所或者媒体")] string Medium, long Version)
+    internal sealed record Request([FormField("无法通知的情况", MaxLength = 500)] string Reason, [FormField("公告的场所或者媒体")] string Medium, long Version)
         : IRequest,
             IHasReason;
 

@@ -7,10 +7,10 @@ namespace Qingjian.Cases.Measures.Seizures;
 internal sealed class ApplyForRelease(CaseOffice office, FileStore files) : ActOnTrack<Seizure, ApplyForRelease.Request>(office)
 {
     internal sealed record Request(
-        [Asks("申请理由", Most = 2000)] string Reason,
+        [FormField("申请理由", MaxLength = 2000)] string Reason,
         long Version,
-        [Asks("证明材料", Optional = true)] IReadOnlyList<string>? FileIds = null,
-        [Asks("收到日期", Optional = true, Hint = "仅执法人员登记书面申请时填写")] DateOnly? ReceivedOn = null
+        [FormField("证明材料", Optional = true)] IReadOnlyList<string>? FileIds = null,
+        [FormField("收到日期", Optional = true, Hint = "仅执法人员登记书面申请时填写")] DateOnly? ReceivedOn = null
     ) : IRequest, IHasReason;
 
     protected override Task<bool> Useful(Seizure track, CaseWork work) => Task.FromResult(track.Application is null);

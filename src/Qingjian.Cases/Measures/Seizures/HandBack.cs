@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Measures.Seizures;
 /// <summary>登记领回 (强制法 art 28): who fetched the things, and when.</summary>
 internal sealed class HandBack(CaseOffice office) : ActOnTrack<Seizure, HandBack.Request>(office)
 {
-    internal sealed record Request([Asks("领回日期")] DateOnly On, [Asks("领取人", Most = 50)] string Receiver, long Version) : IRequest;
+    internal sealed record Request([FormField("领回日期")] DateOnly On, [FormField("领取人", MaxLength = 50)] string Receiver, long Version) : IRequest;
 
     public static Refusal WrongDay => Refusal.OfField("measure-time", "on", "领回日期应在解除之后、今天之前，请核对。");
 

@@ -16,7 +16,7 @@ internal sealed class ProposeSeizure(CaseOffice office, MeasureLaw law) : ActOnC
     internal sealed record Request(
         SeizureKind Kind,
         string GroundId,
-        [Asks<Seizure>] string Reason,
+        [FormField<Seizure>] string Reason,
         IReadOnlyList<HeldThing> Things,
         bool Related,
         bool NotSeizedElsewhere,

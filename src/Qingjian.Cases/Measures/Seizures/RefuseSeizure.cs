@@ -18,11 +18,11 @@ internal sealed class RefuseSeizure(CaseOffice office, MeasureLaw law) : ActOnTr
     /// <param name="Unfounded">The ground that the officers named does not hold.</param>
     /// <param name="Items">The ticks.</param>
     internal sealed record Request(
-        [Asks("理由", Most = 2000)] string Reason,
+        [FormField("理由", MaxLength = 2000)] string Reason,
         long Version,
-        [Asks("可以不予实施的情形", Optional = true)] string? ExemptionId = null,
-        [Asks("所报情形不成立", Optional = true)] bool Unfounded = false,
-        [Asks(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
+        [FormField("可以不予实施的情形", Optional = true)] string? ExemptionId = null,
+        [FormField("所报情形不成立", Optional = true)] bool Unfounded = false,
+        [FormField(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
     ) : ITicked, IHasReason;
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;

@@ -11,7 +11,7 @@ internal sealed class ReleasePart(CaseOffice office) : ActOnTrack<Seizure, Relea
     /// <param name="Amount">How much of it, in the unit of its quantity; null for all.</param>
     internal sealed record Part(int Line, decimal? Amount = null);
 
-    internal sealed record Request(IReadOnlyList<Part> Parts, ReleaseGround Ground, [Asks("理由", Most = 1000)] string Reason, long Version) : IRequest, IHasReason;
+    internal sealed record Request(IReadOnlyList<Part> Parts, ReleaseGround Ground, [FormField("理由", MaxLength = 1000)] string Reason, long Version) : IRequest, IHasReason;
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 

@@ -29,7 +29,7 @@ internal enum ReleaseGround
 [Issues("DOC33")]
 internal sealed class ReleaseSeizure(CaseOffice office) : ActOnTrack<Seizure, ReleaseSeizure.Request>(office)
 {
-    internal sealed record Request([Asks("解除情形")] ReleaseGround Ground, [Asks("理由", Most = 1000)] string Reason, long Version) : IRequest, IHasReason;
+    internal sealed record Request([FormField("解除情形")] ReleaseGround Ground, [FormField("理由", MaxLength = 1000)] string Reason, long Version) : IRequest, IHasReason;
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 

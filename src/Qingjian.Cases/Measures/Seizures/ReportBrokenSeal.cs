@@ -8,11 +8,11 @@ namespace Qingjian.Cases.Measures.Seizures;
 internal sealed class ReportBrokenSeal(CaseOffice office, FileStore files) : ActOnTrack<Seizure, ReportBrokenSeal.Request>(office)
 {
     internal sealed record Request(
-        [Asks("发现日期", Past = true, Code = "measure-time")] DateOnly On,
-        [Asks("发现的情况", Most = 2000, Hint = "损毁封条、变更查封状态，或者隐藏、转移、变卖、启用")] string Reason,
-        [Asks("公安机关", Picks = Picker.Police)] string Police,
+        [FormField("发现日期", NotFuture = true, Code = "measure-time")] DateOnly On,
+        [FormField("发现的情况", MaxLength = 2000, Hint = "损毁封条、变更查封状态，或者隐藏、转移、变卖、启用")] string Reason,
+        [FormField("公安机关", Picker = Picker.Police)] string Police,
         long Version,
-        [Asks("照片、录像", Optional = true)] IReadOnlyList<string>? FileIds = null
+        [FormField("照片、录像", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest, IHasReason;
 
     protected override Task<Refusal?> Not(Seizure track, CaseWork work) => work.Uncertified();

@@ -21,17 +21,17 @@ internal sealed class Seize(CaseOffice office, MeasureLaw law) : ActOnTrack<Seiz
     /// <param name="Statement">What the party said.</param>
     /// <param name="Urgency">Why it could not wait for the approval.</param>
     internal sealed record Request(
-        [Asks("开始时间")] DateTimeOffset At,
-        [Asks("结束时间")] DateTimeOffset Until,
+        [FormField("开始时间")] DateTimeOffset At,
+        [FormField("结束时间")] DateTimeOffset Until,
         IReadOnlyList<string> Seals,
-        [Asks("签名情况")] PartyPresence Presence,
-        [Asks("已出示证件，告知理由、依据、权利和救济途径", Optional = true)] bool RightsTold,
-        [Asks("违法排污已因此停止（自当日起不再按日计罚）", Optional = true)] bool HaltsDischarge,
+        [FormField("签名情况")] PartyPresence Presence,
+        [FormField("已出示证件，告知理由、依据、权利和救济途径", Optional = true)] bool RightsTold,
+        [FormField("违法排污已因此停止（自当日起不再按日计罚）", Optional = true)] bool HaltsDischarge,
         long Version,
-        [Asks("到场的当事人", Optional = true)] string? Attendee = null,
-        [Asks("见证人", Optional = true, Hint = "当事人不到场或者拒绝签名的必填")] string? Witness = null,
-        [Asks("当事人的陈述申辩", Most = MostWords, Optional = true)] string? Statement = null,
-        [Asks("紧急情况", Most = MostWords, Optional = true, Hint = "批准以前就已实施的才填")] string? Urgency = null
+        [FormField("到场的当事人", Optional = true)] string? Attendee = null,
+        [FormField("见证人", Optional = true, Hint = "当事人不到场或者拒绝签名的必填")] string? Witness = null,
+        [FormField("当事人的陈述申辩", MaxLength = MostWords, Optional = true)] string? Statement = null,
+        [FormField("紧急情况", MaxLength = MostWords, Optional = true, Hint = "批准以前就已实施的才填")] string? Urgency = null
     ) : IRequest;
 
     protected override Task<Refusal?> Not(Seizure track, CaseWork work) => work.Uncertified();

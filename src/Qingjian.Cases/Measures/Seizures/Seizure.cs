@@ -95,7 +95,7 @@ internal sealed class Seizure : Restraint, ILiving<SeizureState>, IHoldsFiles
     /// <summary>The law demands it, and does not only allow it.</summary>
     public bool Required { get; init; }
 
-    [Asks("理由", Most = 2000)]
+    [FormField("理由", MaxLength = 2000)]
     public required string Reason { get; init; }
 
     /// <summary>The list of the decision; <see cref="Left"/> is what remains of it.</summary>

@@ -10,10 +10,10 @@ internal sealed class TellTestDays(CaseOffice office) : ActOnTrack<Seizure, Tell
     private const int MostDays = 180;
 
     internal sealed record Request(
-        [Asks("检测、检验、检疫或者鉴定事项")] string Subject,
-        [Asks("承担机构", Picks = Picker.Body)] string Body,
-        [Asks("开始日期")] DateOnly From,
-        [Asks("结束日期", Hint = "告知书在查封、扣押期满前送达的，这些日子才不计入期限")] DateOnly To,
+        [FormField("检测、检验、检疫或者鉴定事项")] string Subject,
+        [FormField("承担机构", Picker = Picker.Body)] string Body,
+        [FormField("开始日期")] DateOnly From,
+        [FormField("结束日期", Hint = "告知书在查封、扣押期满前送达的，这些日子才不计入期限")] DateOnly To,
         long Version
     ) : IRequest;
 

@@ -16,6 +16,6 @@ internal interface ITicked : IRequest
 /// <summary>An act that takes the ticks and an opinion.</summary>
 internal sealed record Ticked(
     long Version,
-    [Asks("意见和理由", Most = 2000)] string Reason,
-    [Asks(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
+    [FormField("意见和理由", MaxLength = 2000)] string Reason,
+    [FormField(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
 ) : ITicked, IHasReason;

@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Ordinary.Choosing;
 /// <param name="Name">What the party did, as the title of the case says it.</param>
 /// <param name="Duty">违反的条款.</param>
 /// <param name="Penalty">处罚依据.</param>
-internal sealed partial record TypedBasis([Asks("违法行为的名称", Most = 40)] string Name, string Duty, string Penalty)
+internal sealed partial record TypedBasis([FormField("违法行为的名称", MaxLength = 40)] string Name, string Duty, string Penalty)
 {
     /// <summary>Stands where a cause has its code, and a row its regime.</summary>
     public const string Code = "typed";
@@ -35,7 +35,7 @@ internal sealed partial record TypedBasis([Asks("违法行为的名称", Most = 
     public Outcome<LawCandidate> Read(DateOnly actDay, CauseCatalogue catalogue, Statutes statutes)
     {
         List<Refusal> faults = [];
-        var name = AskedFields.ReadRequest(this with { Name = UserInput.Line(Name).TrimEnd('案', '。') }, faults, "typedBasis.").Name;
+        var name = FormFields.ReadRequest(this with { Name = UserInput.Line(Name).TrimEnd('案', '。') }, faults, "typedBasis.").Name;
         var duty = Cited(faults, "typedBasis.duty", "违反的条款", Duty, actDay, statutes);
         var penalty = CitedPenalty(faults, "typedBasis.penalty", Penalty, actDay, catalogue, statutes);
         var tier = new TypedPenalty(FineMin, FineMax, Shall, May).Read(faults, "typedBasis");
@@ -59,7 +59,7 @@ internal sealed partial record TypedBasis([Asks("违法行为的名称", Most = 
     /// <summary>The places of a typed citation, held against the statutes. 《某条例》第五十八条第（二）项 is read as 某条例第58条第2项.</summary>
     public static List<Citation> Cited(List<Refusal> faults, string field, string word, string typed, DateOnly actDay, Statutes statutes)
     {
-        var text = AskedFields.ReadText(new(word), field, typed, faults);
+        var text = FormFields.ReadText(new(word), field, typed, faults);
         if (text.Length == 0)
             return [];
         if (Places(text, statutes) is not { } places)

@@ -8,7 +8,7 @@ namespace Qingjian.Cases.Ordinary;
 [Issues("DOC40")]
 internal sealed class ApplyToCourt(CaseOffice office, Debts debts, Rulebook book) : ActOnCase<ApplyToCourt.Request>(office)
 {
-    internal sealed record Request([Asks("受理法院", Picks = Picker.Court)] string Court, long Version) : IRequest;
+    internal sealed record Request([FormField("受理法院", Picker = Picker.Court)] string Court, long Version) : IRequest;
 
     protected override Rule<CaseWork>[] Rules =>
         [

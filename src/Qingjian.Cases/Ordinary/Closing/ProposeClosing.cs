@@ -5,8 +5,8 @@ internal sealed class ProposeClosing(CaseOffice office, Debts debts, Mandates ma
 {
     /// <param name="Ground">One of <see cref="Grounds"/>.</param>
     internal sealed record Request(
-        [Asks("结案理由", Code = "closing-ground")] string Ground,
-        [Asks("处理结果和说明", Most = AsksAttribute.Paragraphs)] string Result,
+        [FormField("结案理由", Code = "closing-ground")] string Ground,
+        [FormField("处理结果和说明", MaxLength = FormFieldAttribute.Paragraphs)] string Result,
         long Version
     ) : IRequest;
 

@@ -10,13 +10,13 @@ internal sealed class RecordPayment(CaseOffice office, Debts debts, IReceipts re
     /// <param name="LateFee">Of the late fee, in yuan.</param>
     /// <param name="Confiscated">Of the confiscated gains, in yuan.</param>
     internal sealed record Request(
-        [Asks("缴款日期")] DateOnly On,
-        [Asks("罚款（元）")] Money Principal,
-        [Asks("加处罚款（元）")] Money LateFee,
-        [Asks("票据号")] string ReceiptNo,
-        [Asks("缴款方式", Optional = true)] string Channel,
+        [FormField("缴款日期")] DateOnly On,
+        [FormField("罚款（元）")] Money Principal,
+        [FormField("加处罚款（元）")] Money LateFee,
+        [FormField("票据号")] string ReceiptNo,
+        [FormField("缴款方式", Optional = true)] string Channel,
         long Version,
-        [Asks("没收的违法所得（元）", Optional = true)] Money? Confiscated = null
+        [FormField("没收的违法所得（元）", Optional = true)] Money? Confiscated = null
     ) : IRequest;
 
     protected override async Task<bool> Useful(CaseWork work) => (await debts.Owed(work)).Yuan > 0;

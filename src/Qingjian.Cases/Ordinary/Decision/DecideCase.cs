@@ -18,13 +18,13 @@ internal sealed class DecideCase(
     /// <param name="Fine">A lower fine than told, in yuan; null keeps the notice's amount.</param>
     /// <param name="Reason">Required when the penalty differs from the notice, and printed only then.</param>
     internal sealed record Request(
-        [Asks("罚款数额（元）", Optional = true)] Money? Fine,
-        [Asks("改变数额的理由（写入决定书）", Most = AsksAttribute.Paragraphs, Optional = true)] string? Reason,
+        [FormField("罚款数额（元）", Optional = true)] Money? Fine,
+        [FormField("改变数额的理由（写入决定书）", MaxLength = FormFieldAttribute.Paragraphs, Optional = true)] string? Reason,
         long Version
     ) : IRequest
     {
         /// <summary>Each argument of the party at the hearing, with the answer. Without them the decision quotes the record.</summary>
-        [Asks("对当事人听证意见的答复（写入决定书）", Optional = true)]
+        [FormField("对当事人听证意见的答复（写入决定书）", Optional = true)]
         public IReadOnlyList<ArgumentFinding>? HearingFindings { get; init; }
 
         /// <summary>Of several violations: the fine for each in yuan, in their order; null keeps what was told.</summary>

@@ -9,9 +9,9 @@ internal sealed class DecideNoPenalty(CaseOffice office, ICrimeHints hints) : Ac
     /// <param name="Basis">依据和理由 (办法30 art 42); may be empty where an item of pardon was shown, which the paper states by itself.</param>
     /// <param name="Education">教育内容和改正情况; must be recorded.</param>
     internal sealed record Request(
-        [Asks("不予处罚的依据和理由", Most = AsksAttribute.Paragraphs, Optional = true, Hint = "已适用的清单事项自动写入，不必重复；没有适用的须填写。")]
+        [FormField("不予处罚的依据和理由", MaxLength = FormFieldAttribute.Paragraphs, Optional = true, Hint = "已适用的清单事项自动写入，不必重复；没有适用的须填写。")]
             string Basis,
-        [Asks("教育内容和改正情况", Most = AsksAttribute.Paragraphs)] string Education,
+        [FormField("教育内容和改正情况", MaxLength = FormFieldAttribute.Paragraphs)] string Education,
         long Version
     ) : IRequest;
 

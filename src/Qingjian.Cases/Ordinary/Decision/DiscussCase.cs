@@ -9,16 +9,16 @@ internal sealed class DiscussCase(CaseOffice office, HeadsMeeting meeting) : Act
     /// <param name="On">Day of the meeting.</param>
     /// <param name="Votes">Those who voted, by person id.</param>
     internal sealed record Request(
-        [Asks("讨论日期")] DateOnly On,
-        [Asks("地点")] string Place,
-        [Asks("参加人及表决", Hint = "调查人员列席，不参与表决。", Code = "votes")] IReadOnlyList<VoteGiven> Votes,
-        [Asks("记录人", Picks = Picker.Person)] string RecorderName,
-        [Asks("结论", Most = AsksAttribute.Paragraphs)] string Conclusion,
+        [FormField("讨论日期")] DateOnly On,
+        [FormField("地点")] string Place,
+        [FormField("参加人及表决", Hint = "调查人员列席，不参与表决。", Code = "votes")] IReadOnlyList<VoteGiven> Votes,
+        [FormField("记录人", Picker = Picker.Person)] string RecorderName,
+        [FormField("结论", MaxLength = FormFieldAttribute.Paragraphs)] string Conclusion,
         long Version
     ) : IRequest
     {
         /// <summary>Who attends without a vote beside the investigators, as the record names them.</summary>
-        [Asks("其他列席人员", Optional = true, Hint = "如大队长、法制审核人员；写姓名，用顿号隔开。调查人员不用填。")]
+        [FormField("其他列席人员", Optional = true, Hint = "如大队长、法制审核人员；写姓名，用顿号隔开。调查人员不用填。")]
         public string? Attending { get; init; }
     }
 

@@ -8,17 +8,17 @@ internal sealed class ExtendDecision(CaseOffice office, HeadsMeeting meeting) : 
     /// <param name="On">Day of the collective discussion; it and the following only for the second extension.</param>
     /// <param name="Votes">Those who voted.</param>
     internal sealed record Request(
-        [Asks("延长的理由", Most = AsksAttribute.Paragraphs)] string Reason,
+        [FormField("延长的理由", MaxLength = FormFieldAttribute.Paragraphs)] string Reason,
         long Version,
-        [Asks("讨论日期", Optional = true)] DateOnly? On,
-        [Asks("地点", Optional = true)] string? Place,
-        [Asks("参加人及表决", Hint = "调查人员列席，不参与表决。", Optional = true)] IReadOnlyList<DiscussCase.VoteGiven>? Votes,
-        [Asks("记录人", Picks = Picker.Person, Optional = true)] string? RecorderName,
-        [Asks("结论", Most = AsksAttribute.Paragraphs, Optional = true)] string? Conclusion
+        [FormField("讨论日期", Optional = true)] DateOnly? On,
+        [FormField("地点", Optional = true)] string? Place,
+        [FormField("参加人及表决", Hint = "调查人员列席，不参与表决。", Optional = true)] IReadOnlyList<DiscussCase.VoteGiven>? Votes,
+        [FormField("记录人", Picker = Picker.Person, Optional = true)] string? RecorderName,
+        [FormField("结论", MaxLength = FormFieldAttribute.Paragraphs, Optional = true)] string? Conclusion
     ) : IRequest, IHasReason
     {
         /// <inheritdoc cref="DiscussCase.Request.Attending"/>
-        [Asks("其他列席人员", Optional = true)]
+        [FormField("其他列席人员", Optional = true)]
         public string? Attending { get; init; }
     }
 
@@ -72,7 +72,7 @@ internal sealed class ExtendDecision(CaseOffice office, HeadsMeeting meeting) : 
             {
                 Attending = request.Attending,
             };
-            if ((AskedFields.Fault(held) ?? await work.Check([HeadsMeeting.Follows], (held.On, [("第一次延期", clock.Extensions[0].On)]))) is { } unfit)
+            if ((FormFields.Validate(held) ?? await work.Check([HeadsMeeting.Follows], (held.On, [("第一次延期", clock.Extensions[0].On)]))) is { } unfit)
                 return unfit;
             var proposed = $"办案期限（现为{was}）再延长{next.LimitOnPaper}。理由：{reason}";
             if (!(await meeting.Held(work, held, proposed)).Try(out var discussion, out var why))

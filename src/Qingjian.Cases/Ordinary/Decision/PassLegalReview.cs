@@ -10,13 +10,13 @@ internal sealed class PassLegalReview(CaseOffice office, IOfficers people) : Act
 {
     /// <param name="Items">The seven items, each passed or not, with a note.</param>
     internal sealed record Request(
-        [Asks(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem> Items,
-        [Asks("审核结论", Most = AsksAttribute.Paragraphs)] string Opinion,
+        [FormField(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem> Items,
+        [FormField("审核结论", MaxLength = FormFieldAttribute.Paragraphs)] string Opinion,
         long Version
     ) : ITicked
     {
         /// <summary>He has held each typed basis against the law: it is in force, and articles and range are right. A case with one needs it.</summary>
-        [Asks("已对照原文：自填的依据有效，条款和幅度无误", Optional = true)]
+        [FormField("已对照原文：自填的依据有效，条款和幅度无误", Optional = true)]
         public bool ConfirmsTypedBasis { get; init; }
     }
 

@@ -27,10 +27,10 @@ internal sealed class PauseDecision(CaseOffice office) : ActOnCase<PauseDecision
 {
     internal sealed record Request(
         long Version,
-        [Asks("事由")] TimeNotCounted Ground,
-        [Asks("不计入的第一天", Past = true, Code = "pause-day")] DateOnly From,
-        [Asks("凭据", Example = "例如：鉴定委托书 演环委〔2026〕3号")] string Proof,
-        [Asks("不计入的最后一天", Optional = true, Hint = "还没有结束的不填，结束时再登记。", Past = true, Code = "pause-day")] DateOnly? Until = null
+        [FormField("事由")] TimeNotCounted Ground,
+        [FormField("不计入的第一天", NotFuture = true, Code = "pause-day")] DateOnly From,
+        [FormField("凭据", Example = "例如：鉴定委托书 演环委〔2026〕3号")] string Proof,
+        [FormField("不计入的最后一天", Optional = true, Hint = "还没有结束的不填，结束时再登记。", NotFuture = true, Code = "pause-day")] DateOnly? Until = null
     ) : IRequest;
 
     /// <summary>The code of a ground in <c>law/deadlines</c>.</summary>

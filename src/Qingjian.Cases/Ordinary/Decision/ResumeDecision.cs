@@ -7,8 +7,8 @@ internal sealed class ResumeDecision(CaseOffice office) : ActOnCase<ResumeDecisi
 {
     internal sealed record Request(
         long Version,
-        [Asks("事由")] TimeNotCounted Ground,
-        [Asks("不计入的最后一天", Hint = "收到报告、公告期满或者送达的那一天。", Past = true, Code = "pause-day")] DateOnly Until
+        [FormField("事由")] TimeNotCounted Ground,
+        [FormField("不计入的最后一天", Hint = "收到报告、公告期满或者送达的那一天。", NotFuture = true, Code = "pause-day")] DateOnly Until
     ) : IRequest;
 
     protected override async Task<bool> Useful(CaseWork work) => (await Open(work)).Count > 0;

@@ -11,9 +11,9 @@ internal sealed class ApproveFiling(CaseOffice office, UnitHeads heads) : ActOnC
 {
     /// <param name="Linked">The filings against the responsible persons are approved too.</param>
     internal sealed record Request(
-        [Asks("审批意见", Most = AsksAttribute.Paragraphs)] string Opinion,
+        [FormField("审批意见", MaxLength = FormFieldAttribute.Paragraphs)] string Opinion,
         long Version,
-        [Asks("对责任人员的立案一并批准", Optional = true)] bool Linked = false
+        [FormField("对责任人员的立案一并批准", Optional = true)] bool Linked = false
     ) : IRequest;
 
     protected override CaseRoleKind? Role => CaseRoleKind.FilingApprover;

@@ -6,9 +6,9 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed class EndorseFiling(CaseOffice office) : ActOnCase<EndorseFiling.Request>(office)
 {
     internal sealed record Request(
-        [Asks("机构意见", Most = 500)] string Opinion,
+        [FormField("机构意见", MaxLength = 500)] string Opinion,
         long Version,
-        [Asks("对责任人员的立案一并签署", Optional = true)] bool Linked = false
+        [FormField("对责任人员的立案一并签署", Optional = true)] bool Linked = false
     ) : IRequest;
 
     /// <summary>Whether the proposal lies before him. One that was stored before the step, or before his post was filled, does too.</summary>

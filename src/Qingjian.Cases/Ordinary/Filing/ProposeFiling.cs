@@ -29,7 +29,7 @@ internal sealed class ProposeFiling(
     /// <param name="ActTo">Last day of the act; null takes the clue's.</param>
     internal sealed record Request(
         string CauseCode,
-        [Asks("立案理由", Most = AsksAttribute.Paragraphs)] string Reason,
+        [FormField("立案理由", MaxLength = FormFieldAttribute.Paragraphs)] string Reason,
         FilingConditions Conditions,
         string? SecondOfficerId,
         string? Facts,
@@ -56,7 +56,7 @@ internal sealed class ProposeFiling(
         public ResponsibleChoice? Responsible { get; init; }
 
         /// <summary>Why it is not the act of the cases that the preview names as likely doubles.</summary>
-        [Asks(OneFine.Label, Most = 500, Optional = true)]
+        [FormField(OneFine.Label, MaxLength = 500, Optional = true)]
         public string? AnotherAct { get; init; }
     }
 
@@ -113,7 +113,7 @@ internal sealed class ProposeFiling(
     {
         var along = await origin.Along(entity, request.ActFrom, request.ActTo, work.Cancellation);
         var draft = await origin.Draft(entity, along, work.Cancellation);
-        if ((AskedFields.Fault(request) ?? await work.Check(Rules, new(request, draft, work.Today))) is { } why)
+        if ((FormFields.Validate(request) ?? await work.Check(Rules, new(request, draft, work.Today))) is { } why)
             return why;
         var party = draft.Party;
         if (request.Party is { } entered && !entered.Read(draft.Party).Try(out party, out why))

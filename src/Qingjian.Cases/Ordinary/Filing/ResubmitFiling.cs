@@ -6,24 +6,24 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed class ResubmitFiling(CaseOffice office, CausePicks picks, CaseLaw law, UnitHeads heads) : ActOnCase<ResubmitFiling.Request>(office)
 {
     /// <summary>What is left out stays as it is.</summary>
-    internal sealed record Request([Asks("立案理由", Most = AsksAttribute.Paragraphs)] string Reason, long Version) : IRequest, IHasReason, IPicksCause
+    internal sealed record Request([FormField("立案理由", MaxLength = FormFieldAttribute.Paragraphs)] string Reason, long Version) : IRequest, IHasReason, IPicksCause
     {
-        [Asks("违法事实", Most = AsksAttribute.Paragraphs, Hint = "时间、地点、行为、情节、后果。", Optional = true)]
+        [FormField("违法事实", MaxLength = FormFieldAttribute.Paragraphs, Hint = "时间、地点、行为、情节、后果。", Optional = true)]
         public string? Facts { get; init; }
 
-        [Asks("违法地点", Optional = true)]
+        [FormField("违法地点", Optional = true)]
         public string? Place { get; init; }
 
-        [Asks("违法行为起始日", Optional = true)]
+        [FormField("违法行为起始日", Optional = true)]
         public DateOnly? ActFrom { get; init; }
 
-        [Asks("违法行为终了日", Hint = "法律依据按终了日选取。", Optional = true)]
+        [FormField("违法行为终了日", Hint = "法律依据按终了日选取。", Optional = true)]
         public DateOnly? ActTo { get; init; }
 
-        [Asks("危害后果", Hint = "决定追责期限的长短。", Optional = true)]
+        [FormField("危害后果", Hint = "决定追责期限的长短。", Optional = true)]
         public HarmDone? Harm { get; init; }
 
-        [Asks("案由（违法行为）", Optional = true)]
+        [FormField("案由（违法行为）", Optional = true)]
         public string? CauseCode { get; init; }
         public string? CauseKey { get; init; }
         public TypedBasis? TypedBasis { get; init; }

@@ -11,8 +11,8 @@ internal sealed class BeginInterview(CaseOffice office, QuestionBanks banks) : A
 
     internal sealed record Request(
         long Version,
-        [Asks("被询问人姓名", Most = 50, Hint = "询问应当个别进行，每人一份笔录")] string Person,
-        [Asks("被询问人是")] InterviewedAs Capacity
+        [FormField("被询问人姓名", MaxLength = 50, Hint = "询问应当个别进行，每人一份笔录")] string Person,
+        [FormField("被询问人是")] InterviewedAs Capacity
     ) : IRequest;
 
     protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];

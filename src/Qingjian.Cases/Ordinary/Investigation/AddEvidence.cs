@@ -9,16 +9,16 @@ internal sealed class AddEvidence(CaseOffice office) : ActOnCase<AddEvidence.Req
     /// <param name="ResultToldOn">Day the party was told.</param>
     /// <param name="Point">What of the case it proves; null leaves that to its kind.</param>
     internal sealed record Request(
-        [Asks("证据种类")] EvidenceKind Kind,
-        [Asks("名称")] string Name,
-        [Asks("文件")] string FileId,
-        [Asks("提取日期")] DateOnly TakenOn,
-        [Asks("提供单位或者个人")] string Provider,
-        [Asks("证明内容", Most = AsksAttribute.Paragraphs)] string Proves,
-        [Asks("这是监测报告，结果须告知当事人", Optional = true)] bool MonitoringReport,
-        [Asks("结果告知日期", Optional = true, Hint = "已告知的填写；未告知的在证据列表中制作监测结果告知书并送达。")] DateOnly? ResultToldOn,
+        [FormField("证据种类")] EvidenceKind Kind,
+        [FormField("名称")] string Name,
+        [FormField("文件")] string FileId,
+        [FormField("提取日期")] DateOnly TakenOn,
+        [FormField("提供单位或者个人")] string Provider,
+        [FormField("证明内容", MaxLength = FormFieldAttribute.Paragraphs)] string Proves,
+        [FormField("这是监测报告，结果须告知当事人", Optional = true)] bool MonitoringReport,
+        [FormField("结果告知日期", Optional = true, Hint = "已告知的填写；未告知的在证据列表中制作监测结果告知书并送达。")] DateOnly? ResultToldOn,
         long Version,
-        [Asks("证明哪一项", Optional = true, Hint = "营业执照、质控记录等请选明；也可以随后在“对应证据”中逐项勾选。")] ProofPoint? Point = null
+        [FormField("证明哪一项", Optional = true, Hint = "营业执照、质控记录等请选明；也可以随后在“对应证据”中逐项勾选。")] ProofPoint? Point = null
     ) : IRequest;
 
     protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];

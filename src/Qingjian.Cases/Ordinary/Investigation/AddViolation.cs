@@ -12,13 +12,13 @@ internal sealed class AddViolation(CaseOffice office, CaseLaw law, CausePicks pi
     /// <param name="ActTo">Its last; the law is chosen by it.</param>
     /// <param name="FoundOn">Beijing day on which it was discovered.</param>
     internal sealed record Request(
-        [Asks("案由（违法行为）")] string CauseCode,
-        [Asks("违法事实", Most = AsksAttribute.Paragraphs, Hint = "时间、地点、行为、情节、后果。")] string Facts,
-        [Asks("违法地点")] string Place,
-        [Asks("违法行为起始日")] DateOnly ActFrom,
-        [Asks("违法行为终了日", Hint = "法律依据按终了日选取。")] DateOnly ActTo,
-        [Asks("发现日期", Hint = "调查中才发现的，请改为那一天。")] DateOnly FoundOn,
-        [Asks("危害后果", Hint = "决定追责期限的长短。")] HarmDone Harm,
+        [FormField("案由（违法行为）")] string CauseCode,
+        [FormField("违法事实", MaxLength = FormFieldAttribute.Paragraphs, Hint = "时间、地点、行为、情节、后果。")] string Facts,
+        [FormField("违法地点")] string Place,
+        [FormField("违法行为起始日")] DateOnly ActFrom,
+        [FormField("违法行为终了日", Hint = "法律依据按终了日选取。")] DateOnly ActTo,
+        [FormField("发现日期", Hint = "调查中才发现的，请改为那一天。")] DateOnly FoundOn,
+        [FormField("危害后果", Hint = "决定追责期限的长短。")] HarmDone Harm,
         long Version
     ) : IRequest, IPicksCause
     {

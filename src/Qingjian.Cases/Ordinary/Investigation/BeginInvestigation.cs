@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed class BeginInvestigation(CaseOffice office) : ActOnCase<BeginInvestigation.Request>(office)
 {
     /// <param name="NoConflict">Neither officer has a reason to withdraw.</param>
-    internal sealed record Request([Asks("两名承办人均无应当回避的情形")] bool NoConflict, long Version) : IRequest;
+    internal sealed record Request([FormField("两名承办人均无应当回避的情形")] bool NoConflict, long Version) : IRequest;
 
     protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
 

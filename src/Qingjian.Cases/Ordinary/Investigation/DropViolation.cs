@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed class DropViolation(CaseOffice office) : ActOnCase<DropViolation.Request>(office)
 {
     /// <param name="Violation">Its number, from 2.</param>
-    internal sealed record Request(int Violation, [Asks("撤回的理由", Most = AsksAttribute.Paragraphs)] string Reason, long Version) : IRequest, IHasReason;
+    internal sealed record Request(int Violation, [FormField("撤回的理由", MaxLength = FormFieldAttribute.Paragraphs)] string Reason, long Version) : IRequest, IHasReason;
 
     protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.Further.Count > 0);
 

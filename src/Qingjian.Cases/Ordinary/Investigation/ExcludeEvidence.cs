@@ -24,9 +24,9 @@ internal sealed class ExcludeEvidence(CaseOffice office) : ActOnCase<ExcludeEvid
     /// <param name="Reason">What is the matter with it.</param>
     internal sealed record Request(
         long Version,
-        [Asks("证据", Code = "no-evidence")] string EvidenceId,
-        [Asks("法定理由")] Exclusion Ground,
-        [Asks("具体情况", Most = AsksAttribute.Paragraphs)] string Reason
+        [FormField("证据", Code = "no-evidence")] string EvidenceId,
+        [FormField("法定理由")] Exclusion Ground,
+        [FormField("具体情况", MaxLength = FormFieldAttribute.Paragraphs)] string Reason
     ) : IRequest, IHasReason;
 
     protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];

@@ -6,7 +6,7 @@ internal sealed class ForgoPenalty(CaseOffice office, Mandates mandates) : ActOn
     /// <param name="Step">As the file of the case names it among what is ordered.</param>
     /// <param name="Reason">Goes into the form of closing.</param>
     /// <param name="Version">Version of the case shown.</param>
-    internal sealed record Request([Asks("不作的处罚")] string Step, [Asks("理由", Most = 2000)] string Reason, long Version) : IRequest, IHasReason;
+    internal sealed record Request([FormField("不作的处罚")] string Step, [FormField("理由", MaxLength = 2000)] string Reason, long Version) : IRequest, IHasReason;
 
     protected override async Task<bool> Useful(CaseWork work) => work.Case.State != CaseState.Investigating && (await Open(work)).Count > 0;
 

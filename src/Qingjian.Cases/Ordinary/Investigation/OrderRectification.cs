@@ -7,10 +7,10 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed class OrderRectification(CaseOffice office, CaseLaw law, Quotation quotation) : ActOnCase<OrderRectification.Request>(office)
 {
     /// <param name="Due">改正期限, a Beijing day.</param>
-    internal sealed record Request([Asks("改正内容", Most = AsksAttribute.Paragraphs)] string Content, [Asks("改正期限")] DateOnly Due, long Version) : IRequest
+    internal sealed record Request([FormField("改正内容", MaxLength = FormFieldAttribute.Paragraphs)] string Content, [FormField("改正期限")] DateOnly Due, long Version) : IRequest
     {
         /// <summary>Beijing day on which the monitoring report that shows the discharge came in; the order is due from it (按日办法 art 8).</summary>
-        [Asks("取得监测报告的日期", Optional = true)]
+        [FormField("取得监测报告的日期", Optional = true)]
         public DateOnly? ReportOn { get; init; }
     }
 

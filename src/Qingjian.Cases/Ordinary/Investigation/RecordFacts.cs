@@ -9,16 +9,16 @@ internal sealed class RecordFacts(CaseOffice office, CausePicks picks) : ActOnCa
     /// <param name="ActTo">Last Beijing day of the act; the law is chosen by it.</param>
     /// <param name="CauseCode">V-code of the catalogue.</param>
     internal sealed record Request(
-        [Asks("违法事实", Most = AsksAttribute.Paragraphs, Hint = "时间、地点、行为、情节、后果。")] string Facts,
-        [Asks("违法地点")] string Place,
-        [Asks("违法行为起始日")] DateOnly ActFrom,
-        [Asks("违法行为终了日", Hint = "法律依据按终了日选取。")] DateOnly ActTo,
-        [Asks("案由（违法行为）")] string CauseCode,
+        [FormField("违法事实", MaxLength = FormFieldAttribute.Paragraphs, Hint = "时间、地点、行为、情节、后果。")] string Facts,
+        [FormField("违法地点")] string Place,
+        [FormField("违法行为起始日")] DateOnly ActFrom,
+        [FormField("违法行为终了日", Hint = "法律依据按终了日选取。")] DateOnly ActTo,
+        [FormField("案由（违法行为）")] string CauseCode,
         long Version
     ) : IRequest, IPicksCause
     {
         /// <summary>What the act did; null leaves what was said at filing.</summary>
-        [Asks("危害后果", Optional = true, Hint = "决定追责期限的长短。")]
+        [FormField("危害后果", Optional = true, Hint = "决定追责期限的长短。")]
         public HarmDone? Harm { get; init; }
 
         /// <summary>Number of the violation; null is the first.</summary>

@@ -8,14 +8,14 @@ internal sealed class RecordReinspection(CaseOffice office, FileStore files) : A
 {
     /// <param name="On">Beijing day of the re-inspection.</param>
     internal sealed record Request(
-        [Asks("复查日期")] DateOnly On,
-        [Asks("复查结果", Hint = "登记为已改正的，不再按日连续处罚。")] ReinspectionFinding Finding,
-        [Asks("复查情况", Most = AsksAttribute.Paragraphs)] string Note,
+        [FormField("复查日期")] DateOnly On,
+        [FormField("复查结果", Hint = "登记为已改正的，不再按日连续处罚。")] ReinspectionFinding Finding,
+        [FormField("复查情况", MaxLength = FormFieldAttribute.Paragraphs)] string Note,
         long Version
     ) : IRequest
     {
         /// <summary>Stored files of its record; they become evidence of this case and of a daily fine that follows.</summary>
-        [Asks("复查笔录", Optional = true, Hint = "登记为证据，按日连续处罚时随案带入。")]
+        [FormField("复查笔录", Optional = true, Hint = "登记为证据，按日连续处罚时随案带入。")]
         public IReadOnlyList<string>? FileIds { get; init; }
     }
 

@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Ordinary;
 /// <summary>申请再次检查: the handler has a task sent out for the case. It counts as no visit of the year; its record comes back by itself.</summary>
 internal sealed class RequestVisit(CaseOffice office, MakeTask maker) : ActOnCase<RequestVisit.Request>(office)
 {
-    internal sealed record Request(long Version, [Asks("目的")] VisitPurpose Purpose, [Asks("待查事项", Most = 1000)] string Matter) : IRequest;
+    internal sealed record Request(long Version, [FormField("目的")] VisitPurpose Purpose, [FormField("待查事项", MaxLength = 1000)] string Matter) : IRequest;
 
     protected override Rule<CaseWork>[] Rules =>
         [

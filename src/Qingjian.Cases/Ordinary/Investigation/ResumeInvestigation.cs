@@ -5,8 +5,8 @@ internal sealed class ResumeInvestigation(CaseOffice office) : ActOnCase<ResumeI
 {
     internal sealed record Request(
         long Version,
-        [Asks("理由", Most = AsksAttribute.Paragraphs)] string Reason,
-        [Asks("中止情形消除的日期", Optional = true, Past = true, Hint = EventDay.Hint)] DateOnly? On = null
+        [FormField("理由", MaxLength = FormFieldAttribute.Paragraphs)] string Reason,
+        [FormField("中止情形消除的日期", Optional = true, NotFuture = true, Hint = EventDay.Hint)] DateOnly? On = null
     ) : IRequest, IHasReason;
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)

@@ -13,10 +13,10 @@ internal sealed class ReviewMonitor(CaseOffice office) : ActOnCase<ReviewMonitor
 {
     internal sealed record Request(
         long Version,
-        [Asks("法制和技术审核（验收）文件", Example = "名称、文号和日期；没有的写“无”")] string Document,
-        [Asks("设备经过审核，符合标准、设置合理、标志明显")] bool Conforms,
-        [Asks("设置地点已向社会公布")] bool Published,
-        [Asks("记录真实、清晰、完整、准确", Hint = "三项都要打开才算通过；有一项关着，自动监测数据就不再作为本案证据。填错了可以重新审核。")] bool Faithful
+        [FormField("法制和技术审核（验收）文件", Example = "名称、文号和日期；没有的写“无”")] string Document,
+        [FormField("设备经过审核，符合标准、设置合理、标志明显")] bool Conforms,
+        [FormField("设置地点已向社会公布")] bool Published,
+        [FormField("记录真实、清晰、完整、准确", Hint = "三项都要打开才算通过；有一项关着，自动监测数据就不再作为本案证据。填错了可以重新审核。")] bool Faithful
     ) : IRequest;
 
     protected override async Task<bool> Useful(CaseWork work) => work.Case.MonitorReview is not { Faults.Count: 0 } && await Data(work).AnyAsync(work.Cancellation);

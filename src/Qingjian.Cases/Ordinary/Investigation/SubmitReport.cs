@@ -13,49 +13,49 @@ internal sealed class SubmitReport(CaseOffice office, CaseLaw law, Mandates mand
     /// <param name="Other">Further kinds from <see cref="PenaltyKinds"/>.</param>
     /// <param name="OtherBasis">Article for the kinds which the chosen basis does not provide for, e.g. 固体废物污染环境防治法第102条.</param>
     internal sealed record Request(
-        [Asks("调查经过", Most = AsksAttribute.Paragraphs)] string Course,
-        [Asks("调查结论", Most = AsksAttribute.Paragraphs)] string Conclusion,
-        [Asks("建议警告", Optional = true)] bool Warning,
-        [Asks("建议罚款", Optional = true)] bool WithFine,
-        [Asks("其他处罚种类", Optional = true)] IReadOnlyList<string> Other,
-        [Asks("案情疑难复杂，涉及多个法律关系（须法制审核）", Optional = true)] bool Complex,
-        [Asks("涉及重大公共利益（须法制审核）", Optional = true)] bool PublicInterest,
+        [FormField("调查经过", MaxLength = FormFieldAttribute.Paragraphs)] string Course,
+        [FormField("调查结论", MaxLength = FormFieldAttribute.Paragraphs)] string Conclusion,
+        [FormField("建议警告", Optional = true)] bool Warning,
+        [FormField("建议罚款", Optional = true)] bool WithFine,
+        [FormField("其他处罚种类", Optional = true)] IReadOnlyList<string> Other,
+        [FormField("案情疑难复杂，涉及多个法律关系（须法制审核）", Optional = true)] bool Complex,
+        [FormField("涉及重大公共利益（须法制审核）", Optional = true)] bool PublicInterest,
         long Version,
-        [Asks("警告或者其他种类的依据", Optional = true, Hint = "所选档次没有规定该种类，须另有依据，例如“某法第10条第1款”。")] string? OtherBasis = null
+        [FormField("警告或者其他种类的依据", Optional = true, Hint = "所选档次没有规定该种类，须另有依据，例如“某法第10条第1款”。")] string? OtherBasis = null
     ) : IRequest
     {
         /// <summary>Unlawful gains that are to be confiscated, yuan.</summary>
-        [Asks("没收违法所得（元）", Optional = true)]
+        [FormField("没收违法所得（元）", Optional = true)]
         public Money? Confiscated { get; init; }
 
         /// <summary>How that amount was established; report, notice and decision print it.</summary>
-        [Asks("违法所得的认定", Most = 1000, Optional = true, Code = "gains-unfound", Hint = "写明所得的款项、算法和证据；写入调查报告、告知书和决定书。")]
+        [FormField("违法所得的认定", MaxLength = 1000, Optional = true, Code = "gains-unfound", Hint = "写明所得的款项、算法和证据；写入调查报告、告知书和决定书。")]
         public string? GainsFound { get; init; }
 
         /// <inheritdoc cref="Penalty.Goods"/>
-        [Asks("没收的财物", Most = 500, Optional = true, Code = "goods", Hint = "写明名称和数量，如“2蒸吨燃煤锅炉1台”；写入告知书和决定书。")]
+        [FormField("没收的财物", MaxLength = 500, Optional = true, Code = "goods", Hint = "写明名称和数量，如“2蒸吨燃煤锅炉1台”；写入告知书和决定书。")]
         public string? Goods { get; init; }
 
         /// <inheritdoc cref="Penalty.Licence"/>
-        [Asks("暂扣或者吊销的证件", Optional = true, Code = "licence", Hint = "写明名称和编号；写入告知书和决定书。")]
+        [FormField("暂扣或者吊销的证件", Optional = true, Code = "licence", Hint = "写明名称和编号；写入告知书和决定书。")]
         public string? Licence { get; init; }
 
         /// <summary>Why a penalty that the article orders is not proposed, by its step, e.g. 没收违法所得.</summary>
         public IReadOnlyList<Excuse>? Forgone { get; init; }
 
         /// <inheritdoc cref="Penalty.Instead"/>
-        [Asks("改报其他机关决定", Optional = true)]
+        [FormField("改报其他机关决定", Optional = true)]
         public bool Instead { get; init; }
 
         /// <summary>Why an element needs no evidence of its own, by its id.</summary>
         public IReadOnlyList<Excuse>? Unproven { get; init; }
 
         /// <summary>Why it is not the act of the likely doubles that the case shows.</summary>
-        [Asks(OneFine.Label, Most = 500, Optional = true)]
+        [FormField(OneFine.Label, MaxLength = 500, Optional = true)]
         public string? AnotherAct { get; init; }
 
         /// <inheritdoc cref="Report.Ended"/>
-        [Asks("违法行为已经改正或者终止，没有需要改正的事项", Optional = true, Hint = "勾选的，决定书不再责令改正。")]
+        [FormField("违法行为已经改正或者终止，没有需要改正的事项", Optional = true, Hint = "勾选的，决定书不再责令改正。")]
         public bool Ended { get; init; }
     }
 

@@ -9,10 +9,10 @@ internal sealed class TellResult(CaseOffice office) : ActOnCase<TellResult.Reque
     /// <param name="EvidenceId">The monitoring report among the evidence.</param>
     internal sealed record Request(
         string EvidenceId,
-        [Asks("监测机构", Picks = Picker.Body)] string Body,
-        [Asks("报告字号")] string ReportNumber,
-        [Asks("监测结果", Most = AsksAttribute.Paragraphs)] string Result,
-        [Asks("超标情况", Most = AsksAttribute.Paragraphs)] string Exceeded,
+        [FormField("监测机构", Picker = Picker.Body)] string Body,
+        [FormField("报告字号")] string ReportNumber,
+        [FormField("监测结果", MaxLength = FormFieldAttribute.Paragraphs)] string Result,
+        [FormField("超标情况", MaxLength = FormFieldAttribute.Paragraphs)] string Exceeded,
         long Version
     ) : IRequest;
 

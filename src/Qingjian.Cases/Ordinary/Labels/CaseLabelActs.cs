@@ -11,7 +11,7 @@ internal static class CaseLabelActs
     /// <param name="Cases">How many the caller may see that bear it now.</param>
     internal sealed record Row(string Id, string Name, CaseRule Rule, int Cases, string MadeBy, DateTimeOffset MadeAt);
 
-    internal sealed record Form([Asks("标签名称", Most = Longest)] string Name, CaseRule Rule);
+    internal sealed record Form([FormField("标签名称", MaxLength = Longest)] string Name, CaseRule Rule);
 
     internal sealed record Made(string Id);
 
@@ -82,7 +82,7 @@ internal static class CaseLabelActs
     {
         var name = form.Name?.Trim() ?? "";
         var fault =
-            AskedFields.Fault(form) is { } missing ? missing
+            FormFields.Validate(form) is { } missing ? missing
             : name.Contains(',') ? Refusal.OfField("label-comma", "name", "标签名称中不能有逗号。")
             : form.Rule == new CaseRule() ? Refusal.OfField("label-empty", "rule", "请至少设置一个条件，否则所有案件都会带上这个标签。")
             : form.Rule.Q?.Length > 200 ? Refusal.OfField("label-words", "rule", "条件中的关键词太长，请只写几个词。")

@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed class AnswerStatement(CaseOffice office) : ActOnCase<AnswerStatement.Request>(office)
 {
     /// <param name="Findings">Each argument with the finding on it.</param>
-    internal sealed record Request([Asks("逐条复核")] IReadOnlyList<ArgumentFinding> Findings, long Version) : IRequest;
+    internal sealed record Request([FormField("逐条复核")] IReadOnlyList<ArgumentFinding> Findings, long Version) : IRequest;
 
     protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.Defence?.Unanswered == true);
 

@@ -13,23 +13,23 @@ internal sealed class NoticeHearing(CaseOffice office, Rulebook book, IOfficers 
     /// <param name="ChairId">主持人; may not have investigated the case.</param>
     /// <param name="RecorderName">记录员; may not have investigated the case.</param>
     internal sealed record Request(
-        [Asks("听证时间")] DateTimeOffset At,
-        [Asks("地点")] string Place,
-        [Asks("主持人", Picks = Picker.ColleagueId, Hint = "不得是本案调查人员。", Code = "no-chair")] string ChairId,
-        [Asks("记录员", Picks = Picker.Person, Hint = "不得是本案调查人员。")] string RecorderName,
+        [FormField("听证时间")] DateTimeOffset At,
+        [FormField("地点")] string Place,
+        [FormField("主持人", Picker = Picker.ColleagueId, Hint = "不得是本案调查人员。", Code = "no-chair")] string ChairId,
+        [FormField("记录员", Picker = Picker.Person, Hint = "不得是本案调查人员。")] string RecorderName,
         long Version
     ) : IRequest
     {
         /// <summary>听证员, four at most; none may have investigated the case.</summary>
-        [Asks("听证员", Picks = Picker.ColleagueId, Optional = true, Hint = "可以不设，不得是本案调查人员。")]
+        [FormField("听证员", Picker = Picker.ColleagueId, Optional = true, Hint = "可以不设，不得是本案调查人员。")]
         public IReadOnlyList<string>? AssessorIds { get; init; }
 
         /// <summary>What keeps it from being public; null holds it in public.</summary>
-        [Asks("不公开举行的事由", Optional = true, Hint = "公开举行的不选。")]
+        [FormField("不公开举行的事由", Optional = true, Hint = "公开举行的不选。")]
         public HearingSecret? Secret { get; init; }
 
         /// <summary>What of the case falls under that ground; required with it.</summary>
-        [Asks("不公开的具体情况", Optional = true, Hint = "写入通知书、笔录和报告；不要写秘密本身。")]
+        [FormField("不公开的具体情况", Optional = true, Hint = "写入通知书、笔录和报告；不要写秘密本身。")]
         public string? SecretReason { get; init; }
     }
 

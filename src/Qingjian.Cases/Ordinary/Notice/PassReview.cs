@@ -9,8 +9,8 @@ internal sealed class PassReview(CaseOffice office, PaperTrust trust) : ActOnCas
 {
     /// <param name="Items">The six items of art 39, each passed or not, with a note.</param>
     internal sealed record Request(
-        [Asks(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem> Items,
-        [Asks("审查结论", Most = AsksAttribute.Paragraphs)] string Opinion,
+        [FormField(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem> Items,
+        [FormField("审查结论", MaxLength = FormFieldAttribute.Paragraphs)] string Opinion,
         long Version
     ) : ITicked;
 

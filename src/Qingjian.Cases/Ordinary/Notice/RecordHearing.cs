@@ -8,9 +8,9 @@ internal sealed class RecordHearing(CaseOffice office) : ActOnCase<RecordHearing
 {
     /// <param name="PartyAbsent">The party stayed away without good reason.</param>
     internal sealed record Request(
-        [Asks("听证经过", Most = AsksAttribute.Paragraphs)] string Course,
-        [Asks("主持人意见", Most = AsksAttribute.Paragraphs)] string Opinion,
-        [Asks("当事人无正当理由未到场", Optional = true)] bool PartyAbsent,
+        [FormField("听证经过", MaxLength = FormFieldAttribute.Paragraphs)] string Course,
+        [FormField("主持人意见", MaxLength = FormFieldAttribute.Paragraphs)] string Opinion,
+        [FormField("当事人无正当理由未到场", Optional = true)] bool PartyAbsent,
         long Version
     ) : IRequest;
 

@@ -7,10 +7,10 @@ internal sealed class RecordStatement(CaseOffice office, FileStore files) : ActO
     /// <param name="FileIds">What it hands in.</param>
     /// <param name="On">Beijing day on which the paper was handed in or posted; null for today.</param>
     internal sealed record Request(
-        [Asks("陈述申辩的内容", Most = AsksAttribute.Paragraphs), Called("陈述申辩")] string Text,
-        [Asks("当事人提交的材料", Optional = true), Called("附件")] IReadOnlyList<string> FileIds,
+        [FormField("陈述申辩的内容", MaxLength = FormFieldAttribute.Paragraphs), SignerLabel("陈述申辩")] string Text,
+        [FormField("当事人提交的材料", Optional = true), SignerLabel("附件")] IReadOnlyList<string> FileIds,
         long Version,
-        [Asks("提出日期", Optional = true, Hint = "当面提交的填收到的日期，邮寄的填邮戳日期。")] DateOnly? On = null
+        [FormField("提出日期", Optional = true, Hint = "当面提交的填收到的日期，邮寄的填邮戳日期。")] DateOnly? On = null
     ) : IRequest;
 
     protected override Task<bool> Useful(CaseWork work) => Allowed(work);

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Ordinary;
 [Issues("DOC22")]
 internal sealed class ReportHearing(CaseOffice office) : ActOnCase<ReportHearing.Request>(office)
 {
-    internal sealed record Request(long Version, [Asks("争议焦点", Most = 4000)] string Disputes, [Asks("处理意见", Most = 4000)] string Opinion) : IRequest;
+    internal sealed record Request(long Version, [FormField("争议焦点", MaxLength = 4000)] string Disputes, [FormField("处理意见", MaxLength = 4000)] string Opinion) : IRequest;
 
     protected override Task<bool> Useful(CaseWork work) => Allowed(work);
 

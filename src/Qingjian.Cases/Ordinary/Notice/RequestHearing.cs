@@ -7,10 +7,10 @@ internal sealed class RequestHearing(CaseOffice office, FileStore files) : ActOn
     /// <param name="On">Beijing day on which the paper was handed in or posted; null for today.</param>
     /// <param name="FileId">Scan of the request.</param>
     internal sealed record Request(
-        [Asks("申请听证的理由", Most = AsksAttribute.Paragraphs, Optional = true)] string Reason,
+        [FormField("申请听证的理由", MaxLength = FormFieldAttribute.Paragraphs, Optional = true)] string Reason,
         long Version,
-        [Asks("提出日期", Optional = true, Hint = "当面提交的填收到的日期，邮寄的填邮戳日期。")] DateOnly? On = null,
-        [Asks("听证申请书", Optional = true)] string? FileId = null
+        [FormField("提出日期", Optional = true, Hint = "当面提交的填收到的日期，邮寄的填邮戳日期。")] DateOnly? On = null,
+        [FormField("听证申请书", Optional = true)] string? FileId = null
     ) : IRequest;
 
     protected override Task<bool> Useful(CaseWork work) => Allowed(work);

@@ -12,9 +12,9 @@ internal sealed class DecideRecusal(CaseOffice office, Successor successor) : Ac
     /// <param name="SuccessorId">Who takes over from an officer who withdraws.</param>
     internal sealed record Request(
         long Version,
-        [Asks("决定")] bool Granted,
-        [Asks("决定的理由", Most = AsksAttribute.Paragraphs)] string Reason,
-        [Asks("接替的承办人", Picks = Picker.ColleagueId, Optional = true)] string? SuccessorId = null
+        [FormField("决定")] bool Granted,
+        [FormField("决定的理由", MaxLength = FormFieldAttribute.Paragraphs)] string Reason,
+        [FormField("接替的承办人", Picker = Picker.ColleagueId, Optional = true)] string? SuccessorId = null
     ) : IRequest, IHasReason;
 
     protected override CaseRoleKind? Role => CaseRoleKind.FilingApprover;

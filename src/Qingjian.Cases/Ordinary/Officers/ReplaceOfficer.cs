@@ -8,9 +8,9 @@ internal sealed class ReplaceOfficer(CaseOffice office, Successor successor) : A
     /// <param name="Reason">Why.</param>
     internal sealed record Request(
         long Version,
-        [Asks("不再承办", Code = "not-handler")] string PersonId,
-        [Asks("接替的承办人", Picks = Picker.ColleagueId, Code = "two-officers")] string SuccessorId,
-        [Asks("理由", Most = AsksAttribute.Paragraphs)] string Reason
+        [FormField("不再承办", Code = "not-handler")] string PersonId,
+        [FormField("接替的承办人", Picker = Picker.ColleagueId, Code = "two-officers")] string SuccessorId,
+        [FormField("理由", MaxLength = FormFieldAttribute.Paragraphs)] string Reason
     ) : IRequest, IHasReason;
 
     protected override CaseRoleKind? Role => CaseRoleKind.FilingApprover;

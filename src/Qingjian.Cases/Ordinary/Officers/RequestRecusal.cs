@@ -8,9 +8,9 @@ internal sealed class RequestRecusal(CaseOffice office) : ActOnCase<RequestRecus
     /// <param name="Own">The officer asks it for himself.</param>
     internal sealed record Request(
         long Version,
-        [Asks("申请回避的人员", Code = "no-person")] string Name,
-        [Asks("理由", Most = AsksAttribute.Paragraphs)] string Reason,
-        [Asks("本人自行回避（不勾选为登记当事人的申请）", Optional = true)] bool Own = false
+        [FormField("申请回避的人员", Code = "no-person")] string Name,
+        [FormField("理由", MaxLength = FormFieldAttribute.Paragraphs)] string Reason,
+        [FormField("本人自行回避（不勾选为登记当事人的申请）", Optional = true)] bool Own = false
     ) : IRequest, IHasReason;
 
     /// <summary>Who can be asked to withdraw.</summary>

@@ -149,7 +149,7 @@ internal sealed class CorrectParty(CaseOffice office, ISources sources) : ActOnC
             was.Post is { } held && request.Position is { } typed
                 ? held with
                 {
-                    Position = AskedFields.ReadText<Responsible.ResponsibleInput>(nameof(request.Position), typed, faults),
+                    Position = FormFields.ReadText<Responsible.ResponsibleInput>(nameof(request.Position), typed, faults),
                 }
                 : was.Post;
         return faults.Join() is { } refusal ? refusal : party with { Post = post };

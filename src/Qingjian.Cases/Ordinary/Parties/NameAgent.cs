@@ -7,11 +7,11 @@ internal sealed class NameAgent(CaseOffice office, FileStore files) : ActOnCase<
 
     internal sealed record Request(
         long Version,
-        [Asks("代理人姓名", Most = 40)] string Name,
-        [Asks("工作单位和职务", Most = 100, Example = "例如：某某律师事务所律师")] string Post,
-        [Asks("代理权限", Example = "例如：陈述、申辩、质证，签收文书")] string Powers,
-        [Asks("授权委托书")] IReadOnlyList<string> FileIds,
-        [Asks("不再委托的代理人", Optional = true, Most = 40, Hint = "更换代理人的，填写原代理人的姓名。")] string? Replaces = null
+        [FormField("代理人姓名", MaxLength = 40)] string Name,
+        [FormField("工作单位和职务", MaxLength = 100, Example = "例如：某某律师事务所律师")] string Post,
+        [FormField("代理权限", Example = "例如：陈述、申辩、质证，签收文书")] string Powers,
+        [FormField("授权委托书")] IReadOnlyList<string> FileIds,
+        [FormField("不再委托的代理人", Optional = true, MaxLength = 40, Hint = "更换代理人的，填写原代理人的姓名。")] string? Replaces = null
     ) : IRequest;
 
     protected override Task<bool> Useful(CaseWork work) => Allowed(work);

@@ -38,17 +38,17 @@ internal sealed record PartyInput(PartyForm? Form, string? Name)
     {
         var (words, trader) = (PartyWords.Of(Form), Form == PartyForm.IndividualBusiness);
         // The labels depend on the kind of the party.
-        var head = new AsksAttribute(words.Representative) { Most = 50, Optional = !trader || !string.IsNullOrWhiteSpace(Name) };
-        var representative = person ? null : AskedFields.ReadText(head, $"{at}representative", Representative, faults);
-        var name = AskedFields.ReadText(new(words.Name) { Most = 100, Optional = trader }, $"{at}name", Name, faults);
+        var head = new FormFieldAttribute(words.Representative) { MaxLength = 50, Optional = !trader || !string.IsNullOrWhiteSpace(Name) };
+        var representative = person ? null : FormFields.ReadText(head, $"{at}representative", Representative, faults);
+        var name = FormFields.ReadText(new(words.Name) { MaxLength = 100, Optional = trader }, $"{at}name", Name, faults);
         var number = person || trader ? Identity(faults, $"{at}idNumber", IdNumber, known?.IdNumber()) : null;
         return new Party(
             person ? PartyKind.Person : PartyKind.Organisation,
             name.Length > 0 ? name : representative ?? "",
             person ? number : Code(faults, $"{at}creditCode", known),
             representative,
-            AskedFields.ReadText(new(words.Address) { Optional = true }, $"{at}address", Address, faults),
-            Phone == known?.Phone ? Phone : AskedFields.ReadText(new("联系电话") { Phone = true, Optional = true }, $"{at}phone", Phone, faults)
+            FormFields.ReadText(new(words.Address) { Optional = true }, $"{at}address", Address, faults),
+            Phone == known?.Phone ? Phone : FormFields.ReadText(new("联系电话") { Phone = true, Optional = true }, $"{at}phone", Phone, faults)
         )
         {
             Form = Form,

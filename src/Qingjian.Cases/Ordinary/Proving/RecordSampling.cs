@@ -11,23 +11,23 @@ internal sealed partial class RecordSampling(CaseOffice office, ElementLaw law) 
     /// <param name="Demanded">The same.</param>
     internal sealed record Request(
         long Version,
-        [Asks("监测报告", Code = "no-report")] string EvidenceId,
-        [Asks("采样记录", Optional = true, Hint = "附在报告后面的，请再上传一次那份报告。")] string? FileId,
-        [Asks("采样日期", Past = true)] DateOnly On,
-        [Asks("采样方式")] string Method,
-        [Asks("规定样品数量的标准和条款", Optional = true)] string? Standard,
-        [Asks("标准要求的样品数", From = 1, To = 1000, Optional = true)] int? Demanded,
-        [Asks("实际的样品数", From = 1, To = 1000, Hint = "得出这一结果所用的样品或者测量次数。")] int Taken,
-        [Asks("采样点位")] string Point,
-        [Asks("点位符合排放标准和监测规范", Optional = true)] bool PointConforms,
-        [Asks("采样人员", Hint = "两人以上，用顿号隔开。")] string Samplers,
-        [Asks("采样人员都有上岗资格，记录上的签名和时间已经核对", Optional = true)] bool SamplersQualified,
-        [Asks("当事人是否在场")] Attendance Attendance,
-        [Asks("在场人或者见证人", Optional = true, Hint = "写明身份；全程录像的写明录像的名称。")] string? Attended,
-        [Asks("监测机构")] string Laboratory,
-        [Asks("资质认定证书（CMA）编号")] string Accreditation,
-        [Asks("证书有效期至")] DateOnly AccreditedUntil,
-        [Asks("监测项目和方法在资质认定的范围内", Optional = true)] bool Covered
+        [FormField("监测报告", Code = "no-report")] string EvidenceId,
+        [FormField("采样记录", Optional = true, Hint = "附在报告后面的，请再上传一次那份报告。")] string? FileId,
+        [FormField("采样日期", NotFuture = true)] DateOnly On,
+        [FormField("采样方式")] string Method,
+        [FormField("规定样品数量的标准和条款", Optional = true)] string? Standard,
+        [FormField("标准要求的样品数", Min = 1, Max = 1000, Optional = true)] int? Demanded,
+        [FormField("实际的样品数", Min = 1, Max = 1000, Hint = "得出这一结果所用的样品或者测量次数。")] int Taken,
+        [FormField("采样点位")] string Point,
+        [FormField("点位符合排放标准和监测规范", Optional = true)] bool PointConforms,
+        [FormField("采样人员", Hint = "两人以上，用顿号隔开。")] string Samplers,
+        [FormField("采样人员都有上岗资格，记录上的签名和时间已经核对", Optional = true)] bool SamplersQualified,
+        [FormField("当事人是否在场")] Attendance Attendance,
+        [FormField("在场人或者见证人", Optional = true, Hint = "写明身份；全程录像的写明录像的名称。")] string? Attended,
+        [FormField("监测机构")] string Laboratory,
+        [FormField("资质认定证书（CMA）编号")] string Accreditation,
+        [FormField("证书有效期至")] DateOnly AccreditedUntil,
+        [FormField("监测项目和方法在资质认定的范围内", Optional = true)] bool Covered
     ) : IRequest;
 
     [GeneratedRegex(@"[、，,；;\s和]+")]

@@ -2,7 +2,7 @@ namespace Qingjian.Cases.Ordinary.Responsible;
 
 /// <summary>责任人员: somebody whom an article fines for the act of his firm. Number and address may follow until the notice.</summary>
 /// <param name="Position">What he was in the firm when it acted, e.g. 法定代表人 or 分管环保的副总经理.</param>
-internal sealed record ResponsibleInput(string Name, [property: Asks("职务", Most = 50)] string Position)
+internal sealed record ResponsibleInput(string Name, [property: FormField("职务", MaxLength = 50)] string Position)
 {
     /// <summary>Number of his identity document.</summary>
     public string? IdNumber { get; init; }
@@ -20,7 +20,7 @@ internal sealed record ResponsibleInput(string Name, [property: Asks("职务", M
         )
             return why;
         List<Refusal> faults = [];
-        var position = AskedFields.ReadRequest(this, faults, at).Position;
+        var position = FormFields.ReadRequest(this, faults, at).Position;
         return faults.Join() is { } refusal ? refusal : party with { Post = new(firm, position) };
     }
 }

@@ -13,9 +13,9 @@ internal sealed class AnnouncePaper(CaseOffice office) : ActOnPaper<AnnouncePape
     /// <param name="PublishedOn">Beijing day on which it appears; today or soon.</param>
     internal sealed record Request(
         long Version,
-        [Asks("公告送达的原因和经过", Most = 1000, Hint = "当事人下落不明，或者用其他方式无法送达的，才可以公告。")] string Reason,
-        [Asks("公告载体", Most = 100, Hint = "报纸、网站或者公告栏的名称。")] string Medium,
-        [Asks("刊登日期", DaysAhead = FarthestDays, Code = "announce-day")] DateOnly PublishedOn
+        [FormField("公告送达的原因和经过", MaxLength = 1000, Hint = "当事人下落不明，或者用其他方式无法送达的，才可以公告。")] string Reason,
+        [FormField("公告载体", MaxLength = 100, Hint = "报纸、网站或者公告栏的名称。")] string Medium,
+        [FormField("刊登日期", DaysAhead = FarthestDays, Code = "announce-day")] DateOnly PublishedOn
     ) : IRequest, IHasReason;
 
     protected override Rule<CaseWork>[] PaperRules =>

@@ -8,10 +8,10 @@ internal sealed class ConfirmAddress(CaseOffice office) : ActOnCase<ConfirmAddre
 {
     internal sealed record Request(
         long Version,
-        [Asks("送达地址")] string Address,
-        [Asks("收件人", Most = 40)] string Receiver,
-        [Asks("电话", Most = 40, Phone = true)] string Phone,
-        [Asks("同意电子送达的地址", Optional = true, Most = 100, Hint = "传真、电子邮箱或者手机号码；当事人不同意电子送达的留空")] string? Electronic = null
+        [FormField("送达地址")] string Address,
+        [FormField("收件人", MaxLength = 40)] string Receiver,
+        [FormField("电话", MaxLength = 40, Phone = true)] string Phone,
+        [FormField("同意电子送达的地址", Optional = true, MaxLength = 100, Hint = "传真、电子邮箱或者手机号码；当事人不同意电子送达的留空")] string? Electronic = null
     ) : IRequest;
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)

@@ -6,10 +6,10 @@ internal sealed class ConfirmOnline(CaseOffice office) : ActOnCase<ConfirmOnline
 {
     internal sealed record Request(
         long Version,
-        [Asks("送达地址"), Called("送达地址")] string Address,
-        [Asks("收件人", Most = 40), Called("收件人")] string Receiver,
-        [Asks("电话", Most = 40, Phone = true), Called("电话")] string Phone,
-        [Asks("是否同意网上送达"), Called("同意网上送达本案文书，包括处罚决定书；到达本账号之日为送达日期")] bool Agrees
+        [FormField("送达地址"), SignerLabel("送达地址")] string Address,
+        [FormField("收件人", MaxLength = 40), SignerLabel("收件人")] string Receiver,
+        [FormField("电话", MaxLength = 40, Phone = true), SignerLabel("电话")] string Phone,
+        [FormField("是否同意网上送达"), SignerLabel("同意网上送达本案文书，包括处罚决定书；到达本账号之日为送达日期")] bool Agrees
     ) : IRequest;
 
     protected override Rule<CaseWork>[] Rules =>

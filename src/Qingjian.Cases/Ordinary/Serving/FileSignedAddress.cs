@@ -5,8 +5,8 @@ internal sealed class FileSignedAddress(CaseOffice office, FileStore files) : Ac
 {
     internal sealed record Request(
         long Version,
-        [Asks("当事人签名的日期", Past = true, Code = "signed-day")] DateOnly SignedOn,
-        [Asks("签名的确认书")] IReadOnlyList<string> FileIds
+        [FormField("当事人签名的日期", NotFuture = true, Code = "signed-day")] DateOnly SignedOn,
+        [FormField("签名的确认书")] IReadOnlyList<string> FileIds
     ) : IRequest;
 
     protected override Rule<CaseWork>[] Rules =>

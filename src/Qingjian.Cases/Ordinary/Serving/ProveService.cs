@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Ordinary.Serving;
 /// replaced stays in the file.</summary>
 internal sealed class ProveService(CaseOffice office) : ActOnPaper<ProveService.Request>(office)
 {
-    internal sealed record Request(long Version, [Asks("送达凭证")] string FileId, [Asks("更换的理由", Optional = true, Most = 500)] string? Reason = null)
+    internal sealed record Request(long Version, [FormField("送达凭证")] string FileId, [FormField("更换的理由", Optional = true, MaxLength = 500)] string? Reason = null)
         : IRequest;
 
     protected override Rule<CaseWork>[] PaperRules =>

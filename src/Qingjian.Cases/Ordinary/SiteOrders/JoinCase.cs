@@ -5,8 +5,8 @@ internal sealed class JoinCase(MattersDb db) : ActOn<SiteOrder, JoinCase.Request
 {
     internal sealed record Request(
         long Version,
-        [Asks("理由", Most = 500, Hint = "写明为什么是同一当事人的同一行为")] string Reason,
-        [Asks("立案文号", Optional = true, Hint = "这个当事人有几个在办案件时才填")] string? CaseNumber = null
+        [FormField("理由", MaxLength = 500, Hint = "写明为什么是同一当事人的同一行为")] string Reason,
+        [FormField("立案文号", Optional = true, Hint = "这个当事人有几个在办案件时才填")] string? CaseNumber = null
     ) : IRequest, IHasReason;
 
     public override async Task<bool> Useful(SiteOrder entity, Work work) => await Cases(entity, work.Cancellation) is [_, ..];

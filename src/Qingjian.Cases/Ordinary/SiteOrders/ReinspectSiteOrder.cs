@@ -5,10 +5,10 @@ internal sealed class ReinspectSiteOrder(MattersDb db, FileStore files, Rulebook
 {
     internal sealed record Request(
         long Version,
-        [Asks("复查日期", Past = true)] DateOnly On,
-        [Asks("复查结果")] ReinspectionFinding Finding,
-        [Asks("复查情况", Most = 2000)] string Note,
-        [Asks("复查笔录和照片", Optional = true)] IReadOnlyList<string>? FileIds = null
+        [FormField("复查日期", NotFuture = true)] DateOnly On,
+        [FormField("复查结果")] ReinspectionFinding Finding,
+        [FormField("复查情况", MaxLength = 2000)] string Note,
+        [FormField("复查笔录和照片", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
     public override async Task<Refusal?> Do(SiteOrder entity, Request request, Work work)

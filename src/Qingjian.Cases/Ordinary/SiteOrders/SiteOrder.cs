@@ -51,13 +51,13 @@ internal sealed class SiteOrder : ILiving<SiteOrderState>, IHoldsFiles
     public required string Officers { get; init; }
     public string PaperId { get; set; } = "";
 
-    [Asks("送达日期")]
+    [FormField("送达日期")]
     public DateOnly ServedOn { get; init; }
 
-    [Asks("收件人", Most = 50)]
+    [FormField("收件人", MaxLength = 50)]
     public required string Receiver { get; init; }
 
-    [Asks("收件人身份", Most = 100)]
+    [FormField("收件人身份", MaxLength = 100)]
     public required string Relation { get; init; }
 
     /// <summary>The stored sheet that was signed.</summary>

@@ -8,8 +8,8 @@ internal sealed class AnswerObjection : ActOn<FileReview, AnswerObjection.Reques
     /// <param name="Answer">Why, or why not.</param>
     internal sealed record Request(
         long Version,
-        [Asks("异议成立", Hint = "成立的，原评分作废，案卷重新评查；不成立的，原评分确定")] bool Upheld,
-        [Asks("答复", Most = 2000)] string Answer
+        [FormField("异议成立", Hint = "成立的，原评分作废，案卷重新评查；不成立的，原评分确定")] bool Upheld,
+        [FormField("答复", MaxLength = 2000)] string Answer
     ) : IRequest;
 
     public override Task<Refusal?> Not(FileReview entity, Work work) =>

@@ -10,7 +10,7 @@ internal sealed class DrawFiles(MattersDb db, FileReader reader, SecretBox secre
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Value">The public value as it was published.</param>
-    internal sealed record Request(long Version, [Asks("公开随机数", Hint = "照公告录入，各数之间空一格；抽取后不能更改")] string Value) : IRequest;
+    internal sealed record Request(long Version, [FormField("公开随机数", Hint = "照公告录入，各数之间空一格；抽取后不能更改")] string Value) : IRequest;
 
     public override Task<Refusal?> Not(ReviewRound entity, Work work) =>
         Task.FromResult(

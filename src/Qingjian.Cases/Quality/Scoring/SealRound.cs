@@ -12,12 +12,12 @@ internal static class SealRound
     private const int MostPicked = 500;
 
     internal sealed record Request(
-        [Asks("案卷类型")] DossierKind Kind,
-        [Asks("结案日期自")] DateOnly ClosedFrom,
-        [Asks("结案日期至")] DateOnly ClosedTo,
-        [Asks("每个县区抽取卷数", Hint = "不足此数的县区全部抽取")] int PerCounty,
-        [Asks("公开随机数", Most = 100, Hint = "现在谁都不知道、到时人人查得到的数", Example = "例如：第2026150期双色球开奖号码")] string ValueName,
-        [Asks("公开随机数的公布日期")] DateOnly ValueOn
+        [FormField("案卷类型")] DossierKind Kind,
+        [FormField("结案日期自")] DateOnly ClosedFrom,
+        [FormField("结案日期至")] DateOnly ClosedTo,
+        [FormField("每个县区抽取卷数", Hint = "不足此数的县区全部抽取")] int PerCounty,
+        [FormField("公开随机数", MaxLength = 100, Hint = "现在谁都不知道、到时人人查得到的数", Example = "例如：第2026150期双色球开奖号码")] string ValueName,
+        [FormField("公开随机数的公布日期")] DateOnly ValueOn
     );
 
     internal sealed record Sealed(string Id);
@@ -32,7 +32,7 @@ internal static class SealRound
     )
     {
         var today = db.Today;
-        if ((AskedFields.Fault(request) ?? Unfit(request, today)) is { } fault)
+        if ((FormFields.Validate(request) ?? Unfit(request, today)) is { } fault)
             return fault.ToProblem();
         var paper = $"|{law.On(today).Body.SheetOf(request.Kind).Paper}|";
         var cases = await db.Set<CaseTally>()

@@ -7,9 +7,9 @@ namespace Qingjian.Cases.Transfers.Crime;
 
 internal sealed record ChiefsWord(
     long Version,
-    [Asks("意见和理由", Most = 1000)] string Reason,
-    [Asks("我是主持工作的副职负责人", Optional = true, Hint = "涉嫌犯罪移送由正职负责人或者主持工作的负责人审批")] bool Presides,
-    [Asks(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
+    [FormField("意见和理由", MaxLength = 1000)] string Reason,
+    [FormField("我是主持工作的副职负责人", Optional = true, Hint = "涉嫌犯罪移送由正职负责人或者主持工作的负责人审批")] bool Presides,
+    [FormField(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
 ) : ITicked, IHasReason;
 
 /// <summary>The chief decides on the report (DOC44); either way his reasons are kept (移送规定 art 5).</summary>

@@ -84,13 +84,13 @@ internal sealed class CrimeTransfer : Transfer, ILiving<CrimeState>
     public CrimeState State { get; set; }
 
     /// <summary>涉嫌罪名.</summary>
-    [Asks("涉嫌罪名", Most = 60)]
+    [FormField("涉嫌罪名", MaxLength = 60)]
     public required string Charge { get; init; }
 
-    [Asks("依据")]
+    [FormField("依据")]
     public required string Basis { get; init; }
 
-    [Asks("犯罪嫌疑人基本情况", Most = 1000)]
+    [FormField("犯罪嫌疑人基本情况", MaxLength = 1000)]
     public required string Suspects { get; init; }
 
     /// <summary>专案组, by name.</summary>

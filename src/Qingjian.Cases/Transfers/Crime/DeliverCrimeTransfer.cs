@@ -9,9 +9,9 @@ internal sealed class DeliverCrimeTransfer(CaseOffice office, Materials material
 {
     internal sealed record Request(
         long Version,
-        [Asks("公安机关", Picks = Picker.Police, Most = 60)] string Police,
-        [Asks("抄送的人民检察院（衔接办法第六条）", Picks = Picker.Procuratorate, Most = 60)] string Procuratorate,
-        [Asks("移送案发地的县级机关", Optional = true, Hint = "不选则移送本局的同级机关；选了的，请核对上面的名称")] bool ToCounty
+        [FormField("公安机关", Picker = Picker.Police, MaxLength = 60)] string Police,
+        [FormField("抄送的人民检察院（衔接办法第六条）", Picker = Picker.Procuratorate, MaxLength = 60)] string Procuratorate,
+        [FormField("移送案发地的县级机关", Optional = true, Hint = "不选则移送本局的同级机关；选了的，请核对上面的名称")] bool ToCounty
     ) : IRequest;
 
     public override Refusal? Closed(CrimeTransfer entity) =>

@@ -8,8 +8,8 @@ internal sealed class EnterOnPlatform(CaseOffice office) : ActOnTrack<CrimeTrans
 {
     internal sealed record Request(
         long Version,
-        [Asks("平台编号或者通报方式", Hint = "尚未建成平台的，写明何时以何种方式通报")] string Entry,
-        [Asks("录入或通报的日期", Optional = true, Past = true, Hint = EventDay.Hint)] DateOnly? On = null
+        [FormField("平台编号或者通报方式", Hint = "尚未建成平台的，写明何时以何种方式通报")] string Entry,
+        [FormField("录入或通报的日期", Optional = true, NotFuture = true, Hint = EventDay.Hint)] DateOnly? On = null
     ) : IRequest;
 
     protected override Task<bool> Useful(CrimeTransfer track, CaseWork work) => Task.FromResult(track.ToEnter);

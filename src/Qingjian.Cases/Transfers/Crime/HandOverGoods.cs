@@ -8,10 +8,10 @@ internal sealed class HandOverGoods(CaseOffice office, FileStore files) : ByHand
 {
     internal sealed record Request(
         long Version,
-        [Asks("移交的物品和材料", Most = 2000, Hint = "名称、数量、存放地；没有涉案物品的写明")] string Goods,
-        [Asks("公安机关接收人", Most = 60)] string Receiver,
-        [Asks("交接手续（衔接办法第十条）")] IReadOnlyList<string> FileIds,
-        [Asks("移交日期", Optional = true, Past = true, Hint = EventDay.Hint)] DateOnly? On = null
+        [FormField("移交的物品和材料", MaxLength = 2000, Hint = "名称、数量、存放地；没有涉案物品的写明")] string Goods,
+        [FormField("公安机关接收人", MaxLength = 60)] string Receiver,
+        [FormField("交接手续（衔接办法第十条）")] IReadOnlyList<string> FileIds,
+        [FormField("移交日期", Optional = true, NotFuture = true, Hint = EventDay.Hint)] DateOnly? On = null
     ) : IRequest;
 
     public override Refusal? Closed(CrimeTransfer entity) =>

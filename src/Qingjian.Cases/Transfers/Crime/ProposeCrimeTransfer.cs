@@ -10,11 +10,11 @@ internal sealed class ProposeCrimeTransfer(CaseOffice office, HintsOfCase hints)
 {
     internal sealed record Request(
         long Version,
-        [Asks<CrimeTransfer>(Example = "例如：污染环境罪")] string Charge,
-        [Asks<CrimeTransfer>(Example = "例如：《刑法》第三百三十八条、经法释〔2026〕4号修正的法释〔2023〕7号第一条第二项")] string Basis,
-        [Asks<CrimeTransfer>(Hint = "涉嫌犯罪的事实；案卷中的违法事实和证据会自动写入调查报告")] string Facts,
-        [Asks<CrimeTransfer>] string Suspects,
-        [Asks("专案组其他成员", Picks = Picker.Colleagues, Optional = true, Hint = "两名承办人已是专案组成员")] string? Others
+        [FormField<CrimeTransfer>(Example = "例如：污染环境罪")] string Charge,
+        [FormField<CrimeTransfer>(Example = "例如：《刑法》第三百三十八条、经法释〔2026〕4号修正的法释〔2023〕7号第一条第二项")] string Basis,
+        [FormField<CrimeTransfer>(Hint = "涉嫌犯罪的事实；案卷中的违法事实和证据会自动写入调查报告")] string Facts,
+        [FormField<CrimeTransfer>] string Suspects,
+        [FormField("专案组其他成员", Picker = Picker.Colleagues, Optional = true, Hint = "两名承办人已是专案组成员")] string? Others
     ) : IRequest;
 
     /// <summary>A case that is over goes to the police only when the procuratorate demands it.</summary>

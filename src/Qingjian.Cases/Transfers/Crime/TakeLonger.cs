@@ -18,12 +18,12 @@ internal sealed class TakeLonger(CaseOffice office, FileStore files, Rulebook bo
 {
     internal sealed record Request(
         long Version,
-        [Asks("情形")] LongerReview Ground,
-        [Asks("理由", Most = 2000, Hint = "重大疑难复杂的，写明批准人")] string Text,
-        [Asks("文号", Optional = true, Most = 60)] string? Number,
-        [Asks("作出日期", Optional = true, Hint = ReplyHints.On)] DateOnly? On,
-        [Asks("生态环境部门收到日期", Optional = true, Hint = ReplyHints.ToldOn)] DateOnly? ToldOn,
-        [Asks("文书", Optional = true, Hint = ReplyHints.Files)] IReadOnlyList<string>? FileIds
+        [FormField("情形")] LongerReview Ground,
+        [FormField("理由", MaxLength = 2000, Hint = "重大疑难复杂的，写明批准人")] string Text,
+        [FormField("文号", Optional = true, MaxLength = 60)] string? Number,
+        [FormField("作出日期", Optional = true, Hint = ReplyHints.On)] DateOnly? On,
+        [FormField("生态环境部门收到日期", Optional = true, Hint = ReplyHints.ToldOn)] DateOnly? ToldOn,
+        [FormField("文书", Optional = true, Hint = ReplyHints.Files)] IReadOnlyList<string>? FileIds
     ) : IReplying;
 
     protected override async Task<Refusal?> Follow(CrimeTransfer track, Request request, TransferReply reply, CaseWork work)

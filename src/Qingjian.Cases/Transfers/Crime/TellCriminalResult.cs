@@ -7,12 +7,12 @@ internal sealed class TellCriminalResult(CaseOffice office, FileStore files) : A
 {
     internal sealed record Request(
         long Version,
-        [Asks("结果")] CriminalResult Result,
-        [Asks("内容", Most = 2000, Hint = "作出机关、刑罚和罚金，或者予以行政处罚的检察意见")] string Text,
-        [Asks("文号", Optional = true, Most = 60)] string? Number,
-        [Asks("作出日期", Optional = true, Hint = ReplyHints.On)] DateOnly? On,
-        [Asks("生态环境部门收到日期", Optional = true, Hint = ReplyHints.ToldOn)] DateOnly? ToldOn,
-        [Asks("文书", Optional = true, Hint = ReplyHints.Files)] IReadOnlyList<string>? FileIds
+        [FormField("结果")] CriminalResult Result,
+        [FormField("内容", MaxLength = 2000, Hint = "作出机关、刑罚和罚金，或者予以行政处罚的检察意见")] string Text,
+        [FormField("文号", Optional = true, MaxLength = 60)] string? Number,
+        [FormField("作出日期", Optional = true, Hint = ReplyHints.On)] DateOnly? On,
+        [FormField("生态环境部门收到日期", Optional = true, Hint = ReplyHints.ToldOn)] DateOnly? ToldOn,
+        [FormField("文书", Optional = true, Hint = ReplyHints.Files)] IReadOnlyList<string>? FileIds
     ) : IReplying;
 
     public override Refusal? Closed(CrimeTransfer entity) =>

@@ -8,10 +8,10 @@ internal sealed class AcceptRepair(CaseOffice office, FileStore files) : ActOnDa
 {
     internal sealed record Request(
         long Version,
-        [Asks("日期")] DateOnly On,
-        [Asks("情况", Most = 4000)] string Text,
-        [Asks("材料", Optional = true)] IReadOnlyList<string>? FileIds,
-        [Asks(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
+        [FormField("日期")] DateOnly On,
+        [FormField("情况", MaxLength = 4000)] string Text,
+        [FormField("材料", Optional = true)] IReadOnlyList<string>? FileIds,
+        [FormField(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
     ) : IDamageNote, ITicked;
 
     protected override Task<Refusal?> Not(DamageClaim track, CaseWork work) => Task.FromResult(work.OwnCase());

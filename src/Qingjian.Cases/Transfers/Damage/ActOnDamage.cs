@@ -14,9 +14,9 @@ internal interface IDamageNote : IRequest
 
 internal sealed record DamageNote(
     long Version,
-    [Asks("日期")] DateOnly On,
-    [Asks("情况", Most = 4000)] string Text,
-    [Asks("材料", Optional = true)] IReadOnlyList<string>? FileIds
+    [FormField("日期")] DateOnly On,
+    [FormField("情况", MaxLength = 4000)] string Text,
+    [FormField("材料", Optional = true)] IReadOnlyList<string>? FileIds
 ) : IDamageNote;
 
 /// <summary>An act that enters what happened, with its papers, into a claim.</summary>

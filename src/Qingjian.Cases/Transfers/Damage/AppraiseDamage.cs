@@ -7,10 +7,10 @@ internal sealed class AppraiseDamage(CaseOffice office, FileStore files) : ActOn
 {
     internal sealed record Request(
         long Version,
-        [Asks("出具日期")] DateOnly On,
-        [Asks("鉴定评估机构（专家）和结论", Most = 4000)] string Text,
-        [Asks("损害数额（元）")] Money Amount,
-        [Asks("鉴定评估报告或者专家意见")] IReadOnlyList<string> FileIds
+        [FormField("出具日期")] DateOnly On,
+        [FormField("鉴定评估机构（专家）和结论", MaxLength = 4000)] string Text,
+        [FormField("损害数额（元）")] Money Amount,
+        [FormField("鉴定评估报告或者专家意见")] IReadOnlyList<string> FileIds
     ) : IDamageNote;
 
     protected override Task<Refusal?> Follow(DamageClaim claim, Request request, CaseWork work)

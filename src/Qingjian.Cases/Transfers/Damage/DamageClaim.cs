@@ -82,17 +82,17 @@ internal sealed class DamageClaim : SideTrack, ILiving<DamageState>, IHoldsFiles
     public DamageState State { get; set; }
 
     /// <summary>损害事实.</summary>
-    [Asks("损害事实", Most = 4000)]
+    [FormField("损害事实", MaxLength = 4000)]
     public required string Harm { get; init; }
 
     /// <summary>赔偿义务人.</summary>
-    [Asks("赔偿义务人", Optional = true)]
+    [FormField("赔偿义务人", Optional = true)]
     public required string Liable { get; init; }
 
     /// <summary>The body that negotiates for the government; null until the claim is started.</summary>
     public string? Negotiator { get; set; }
 
-    [Asks("鉴定评估的损害金额（元）")]
+    [FormField("鉴定评估的损害金额（元）")]
     public Money? Appraised { get; set; }
 
     /// <summary>To be paid by agreement or judgment; null before either.</summary>
@@ -101,7 +101,7 @@ internal sealed class DamageClaim : SideTrack, ILiving<DamageState>, IHoldsFiles
     public Money Paid { get; set; }
 
     /// <summary>What is to be repaired; null where only money is owed.</summary>
-    [Asks("修复要求", Most = 2000)]
+    [FormField("修复要求", MaxLength = 2000)]
     public string? Repair { get; set; }
 
     /// <summary>Last Beijing day of agreement or judgment.</summary>

@@ -38,9 +38,9 @@ internal sealed class StartClaim(CaseOffice office) : DecideClaim<StartClaim.Req
 {
     internal sealed record Request(
         long Version,
-        [Asks("审批意见", Most = 1000)] string Reason,
-        [Asks("磋商部门", Picks = Picker.Unit, Most = 60, Hint = "设区的市级以上人民政府或者其指定的部门、机构")] string Negotiator,
-        [Asks(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
+        [FormField("审批意见", MaxLength = 1000)] string Reason,
+        [FormField("磋商部门", Picker = Picker.Unit, MaxLength = 60, Hint = "设区的市级以上人民政府或者其指定的部门、机构")] string Negotiator,
+        [FormField(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
     ) : ITicked, IHasReason;
 
     protected override Task<Refusal?> Do(DamageClaim track, Request request, CaseWork work)

@@ -8,10 +8,10 @@ internal sealed class PayDamage(CaseOffice office, FileStore files, IReceipts re
 {
     internal sealed record Request(
         long Version,
-        [Asks("缴纳日期")] DateOnly On,
-        [Asks("金额（元）")] Money Amount,
-        [Asks("票据号")] string Receipt,
-        [Asks("票据", Optional = true)] IReadOnlyList<string>? FileIds
+        [FormField("缴纳日期")] DateOnly On,
+        [FormField("金额（元）")] Money Amount,
+        [FormField("票据号")] string Receipt,
+        [FormField("票据", Optional = true)] IReadOnlyList<string>? FileIds
     ) : IDamageNote
     {
         string IDamageNote.Text => $"{PaperWords.Figures(Amount)}元，票据号{Receipt.Trim()}";

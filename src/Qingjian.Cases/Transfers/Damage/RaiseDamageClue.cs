@@ -8,8 +8,8 @@ internal sealed class RaiseDamageClue(CaseOffice office) : ActOnCase<RaiseDamage
 {
     internal sealed record Request(
         long Version,
-        [Asks<DamageClaim>(Hint = "受损的水体、土壤、生物等，范围和程度")] string Harm,
-        [Asks<DamageClaim>(Optional = true, Hint = "不填为本案当事人")] string? Liable
+        [FormField<DamageClaim>(Hint = "受损的水体、土壤、生物等，范围和程度")] string Harm,
+        [FormField<DamageClaim>(Optional = true, Hint = "不填为本案当事人")] string? Liable
     ) : IRequest;
 
     protected override Rule<CaseWork>[] Rules => [CaseRules.Handler with { OfCaller = true }];

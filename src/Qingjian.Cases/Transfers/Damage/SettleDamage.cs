@@ -4,12 +4,12 @@ namespace Qingjian.Cases.Transfers.Damage;
 
 internal sealed record DamageTerms(
     long Version,
-    [Asks("签订或者生效日期")] DateOnly On,
-    [Asks("主要内容", Most = 4000)] string Text,
-    [Asks("应缴赔偿金（元）", Hint = "只须修复的填 0")] Money Amount,
-    [Asks<DamageClaim>("修复内容", Optional = true, Hint = "只须赔偿的留空")] string? Repair,
-    [Asks("履行期限", Optional = true, Hint = "有赔偿金或者修复内容的必须填写")] DateOnly? PerformBy,
-    [Asks("协议或者裁判文书")] IReadOnlyList<string> FileIds
+    [FormField("签订或者生效日期")] DateOnly On,
+    [FormField("主要内容", MaxLength = 4000)] string Text,
+    [FormField("应缴赔偿金（元）", Hint = "只须修复的填 0")] Money Amount,
+    [FormField<DamageClaim>("修复内容", Optional = true, Hint = "只须赔偿的留空")] string? Repair,
+    [FormField("履行期限", Optional = true, Hint = "有赔偿金或者修复内容的必须填写")] DateOnly? PerformBy,
+    [FormField("协议或者裁判文书")] IReadOnlyList<string> FileIds
 ) : IDamageNote;
 
 /// <summary>Agreement or judgment says what is owed, and by when.</summary>

@@ -10,7 +10,7 @@ internal sealed class AnswerDemand(CaseOffice office) : ByHandler<TransferDemand
 {
     internal sealed record Request(
         long Version,
-        [Asks("其他需要说明的情况", Optional = true, Most = 2000, Hint = "移送的日期、机关和文号会自动写入；逾期移送的写明原因")] string? Remark = null
+        [FormField("其他需要说明的情况", Optional = true, MaxLength = 2000, Hint = "移送的日期、机关和文号会自动写入；逾期移送的写明原因")] string? Remark = null
     ) : IRequest;
 
     public override Refusal? Closed(TransferDemand entity) =>

@@ -8,12 +8,12 @@ internal sealed class EnterDemand(CaseOffice office) : ActOnCase<EnterDemand.Req
 {
     internal sealed record Request(
         long Version,
-        [Asks<TransferDemand>] string Procuratorate,
-        [Asks<TransferDemand>] string Number,
-        [Asks("应当移送的理由", Most = 2000)] string Text,
-        [Asks("作出日期", Optional = true, Hint = ReplyHints.On)] DateOnly? On = null,
-        [Asks("收到日期", Optional = true, Hint = "移送的期限自次日起算；不填为今天")] DateOnly? ToldOn = null,
-        [Asks("检察意见书", Optional = true, Hint = ReplyHints.Files)] IReadOnlyList<string>? FileIds = null
+        [FormField<TransferDemand>] string Procuratorate,
+        [FormField<TransferDemand>] string Number,
+        [FormField("应当移送的理由", MaxLength = 2000)] string Text,
+        [FormField("作出日期", Optional = true, Hint = ReplyHints.On)] DateOnly? On = null,
+        [FormField("收到日期", Optional = true, Hint = "移送的期限自次日起算；不填为今天")] DateOnly? ToldOn = null,
+        [FormField("检察意见书", Optional = true, Hint = ReplyHints.Files)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
     // A penalty in the place of a transfer is found when the file is long closed.

@@ -6,12 +6,12 @@ namespace Qingjian.Cases.Transfers.Demands;
 internal static class SendDemand
 {
     internal sealed record Request(
-        [Asks("当事人", Hint = "与文书上的名称一致")] string PartyName,
-        [Asks("立案文号或者处罚决定书文号", Most = 60)] string CaseNumber,
-        [Asks<TransferDemand>] string Procuratorate,
-        [Asks<TransferDemand>] string Number,
-        [Asks("应当移送的理由", Most = 2000)] string Text,
-        [Asks("检察意见书", Optional = true)] IReadOnlyList<string>? FileIds = null
+        [FormField("当事人", Hint = "与文书上的名称一致")] string PartyName,
+        [FormField("立案文号或者处罚决定书文号", MaxLength = 60)] string CaseNumber,
+        [FormField<TransferDemand>] string Procuratorate,
+        [FormField<TransferDemand>] string Number,
+        [FormField("应当移送的理由", MaxLength = 2000)] string Text,
+        [FormField("检察意见书", Optional = true)] IReadOnlyList<string>? FileIds = null
     );
 
     internal sealed record Sent(string Id);
@@ -20,7 +20,7 @@ internal static class SendDemand
 
     private static async Task<Results<Created<Sent>, ProblemHttpResult>> Handle(Request request, MattersDb db, Desk<Case> desk, CancellationToken ct)
     {
-        if (AskedFields.Fault(request) is { } unfit)
+        if (FormFields.Validate(request) is { } unfit)
             return unfit.ToProblem();
         var number = DocumentNumber.Read(request.CaseNumber);
         var owners = await db.Set<Paper>().Where(paper => paper.Number == number).Select(paper => paper.OwnerId).ToListAsync(ct);

@@ -28,11 +28,11 @@ internal sealed class TransferDemand : Correspondence, ILiving<DemandState>
     public DemandState State { get; set; }
 
     /// <summary>Name of the procuratorate.</summary>
-    [Asks("人民检察院", Most = 60, Picks = Picker.Procuratorate)]
+    [FormField("人民检察院", MaxLength = 60, Picker = Picker.Procuratorate)]
     public required string Procuratorate { get; init; }
 
     /// <summary>Number of its opinion.</summary>
-    [Asks("检察意见书文号", Most = 60)]
+    [FormField("检察意见书文号", MaxLength = 60)]
     public required string Number { get; init; }
 
     /// <summary>The crime transfer that meets it; null until one is proposed.</summary>

@@ -9,9 +9,9 @@ internal sealed class CheckDetention(CaseOffice office) : ByApprover<DetentionTr
     /// <param name="Result">Null leaves it to the words of the opinion.</param>
     internal sealed record Request(
         long Version,
-        [Asks("审核结果", Optional = true, Hint = "同意或者不同意的交负责人决定，退回补正的交还承办人")] DetentionFinding? Result,
-        [Asks("审核意见", Most = 2000)] string Reason,
-        [Asks(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
+        [FormField("审核结果", Optional = true, Hint = "同意或者不同意的交负责人决定，退回补正的交还承办人")] DetentionFinding? Result,
+        [FormField("审核意见", MaxLength = 2000)] string Reason,
+        [FormField(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
     ) : ITicked
     {
         public bool Refuses() => Result is DetentionFinding.Opposed or DetentionFinding.SentBack;

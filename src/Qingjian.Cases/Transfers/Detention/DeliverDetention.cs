@@ -8,8 +8,8 @@ internal sealed class DeliverDetention(CaseOffice office, Materials materials) :
 {
     internal sealed record Request(
         long Version,
-        [Asks("公安机关", Picks = Picker.Police, Most = 60, Hint = "移送原件，移送前将案卷材料复印备查")] string Police,
-        [Asks("移送案发地的县级机关", Optional = true, Hint = "不选则移送本局的同级机关；选了的，请核对上面的名称")] bool ToCounty
+        [FormField("公安机关", Picker = Picker.Police, MaxLength = 60, Hint = "移送原件，移送前将案卷材料复印备查")] string Police,
+        [FormField("移送案发地的县级机关", Optional = true, Hint = "不选则移送本局的同级机关；选了的，请核对上面的名称")] bool ToCounty
     ) : IRequest;
 
     public override Refusal? Closed(DetentionTransfer entity) =>

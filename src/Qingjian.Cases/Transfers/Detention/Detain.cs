@@ -11,13 +11,13 @@ internal sealed class Detain(CaseOffice office, FileStore files) : ActOnReply<De
     /// <param name="Text">Needed where no person is named.</param>
     internal sealed record Request(
         long Version,
-        [Asks("被拘留人", Optional = true, Hint = "几人日数不同的，逐人写明姓名和日数")] string? Detainees,
-        [Asks<DetentionTransfer>(Optional = true, Hint = "几人日数不同的，填最长的")] int? Days,
-        [Asks("说明", Optional = true, Most = 2000)] string? Text,
-        [Asks("文号", Optional = true, Most = 60)] string? Number,
-        [Asks("作出日期", Optional = true, Hint = ReplyHints.On)] DateOnly? On,
-        [Asks("生态环境部门收到日期", Optional = true, Hint = ReplyHints.ToldOn)] DateOnly? ToldOn,
-        [Asks("拘留决定书", Optional = true)] IReadOnlyList<string>? FileIds
+        [FormField("被拘留人", Optional = true, Hint = "几人日数不同的，逐人写明姓名和日数")] string? Detainees,
+        [FormField<DetentionTransfer>(Optional = true, Hint = "几人日数不同的，填最长的")] int? Days,
+        [FormField("说明", Optional = true, MaxLength = 2000)] string? Text,
+        [FormField("文号", Optional = true, MaxLength = 60)] string? Number,
+        [FormField("作出日期", Optional = true, Hint = ReplyHints.On)] DateOnly? On,
+        [FormField("生态环境部门收到日期", Optional = true, Hint = ReplyHints.ToldOn)] DateOnly? ToldOn,
+        [FormField("拘留决定书", Optional = true)] IReadOnlyList<string>? FileIds
     ) : IReplying;
 
     public override Refusal? Closed(DetentionTransfer entity) =>

@@ -75,7 +75,7 @@ internal sealed class DetentionTransfer : Transfer, ILiving<DetentionState>
     public string? Term { get; init; }
 
     /// <summary>直接负责的主管人员和其他直接责任人员.</summary>
-    [Asks("直接负责的主管人员和其他直接责任人员", Most = 1000)]
+    [FormField("直接负责的主管人员和其他直接责任人员", MaxLength = 1000)]
     public required string Persons { get; set; }
 
     public DetentionOpinion? LegalOpinion { get; set; }
@@ -84,7 +84,7 @@ internal sealed class DetentionTransfer : Transfer, ILiving<DetentionState>
     public string? Detainees { get; set; }
 
     /// <summary>Days of detention; the longest where they differ.</summary>
-    [Asks("拘留日数")]
+    [FormField("拘留日数")]
     public int? Days { get; set; }
 
     public bool Stands() => State is not (Refused or Returned);

@@ -11,10 +11,10 @@ internal sealed class ProposeDetention(CaseOffice office, TransferLaw law, CaseL
     /// <param name="Ground">Code of one of the case's grounds.</param>
     internal sealed record Request(
         long Version,
-        [Asks("移送依据")] string Ground,
-        [Asks<DetentionTransfer>] string Persons,
-        [Asks("经核查尚不构成犯罪", Optional = true)] bool NoCrime,
-        [Asks("处罚决定前移送的理由", Optional = true, Most = 500)] string? Early
+        [FormField("移送依据")] string Ground,
+        [FormField<DetentionTransfer>] string Persons,
+        [FormField("经核查尚不构成犯罪", Optional = true)] bool NoCrime,
+        [FormField("处罚决定前移送的理由", Optional = true, MaxLength = 500)] string? Early
     ) : IRequest;
 
     /// <param name="Fits">The catalogue puts the cause of the case under it.</param>

@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Transfers.Detention;
 /// <summary>What the legal desk sent back goes to it again.</summary>
 internal sealed class ResubmitDetention(CaseOffice office) : ByHandler<DetentionTransfer, ResubmitDetention.Request>(office)
 {
-    internal sealed record Request(long Version, [Asks<DetentionTransfer>] string Persons, [Asks("补正情况", Most = 2000)] string Text) : IRequest;
+    internal sealed record Request(long Version, [FormField<DetentionTransfer>] string Persons, [FormField("补正情况", MaxLength = 2000)] string Text) : IRequest;
 
     protected override Task<Refusal?> Do(DetentionTransfer track, Request request, CaseWork work)
     {

@@ -7,11 +7,11 @@ internal sealed class ProposeReferral(CaseOffice office, CaseLaw law) : ActOnCas
 {
     internal sealed record Request(
         long Version,
-        [Asks("受移送机关", Picks = Picker.Unit, Most = 60)] string Recipient,
-        [Asks("对方是生态环境部门", Optional = true)] bool ToBureau,
-        [Asks<Referral>] string Why,
-        [Asks<Referral>(Optional = true, Hint = "本案是其他机关移送来的才须填写")] string? Designation,
-        [Asks("报送事由", Optional = true, Hint = "条文规定的处罚须由政府批准或者其他机关决定的才选；整案移送的不选")] ImposedBy? Decides = null
+        [FormField("受移送机关", Picker = Picker.Unit, MaxLength = 60)] string Recipient,
+        [FormField("对方是生态环境部门", Optional = true)] bool ToBureau,
+        [FormField<Referral>] string Why,
+        [FormField<Referral>(Optional = true, Hint = "本案是其他机关移送来的才须填写")] string? Designation,
+        [FormField("报送事由", Optional = true, Hint = "条文规定的处罚须由政府批准或者其他机关决定的才选；整案移送的不选")] ImposedBy? Decides = null
     ) : IRequest;
 
     protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];

@@ -34,14 +34,14 @@ internal sealed class Referral : Transfer, ILiving<ReferralState>
     public ReferralState State { get; set; }
 
     /// <summary>Why it belongs there.</summary>
-    [Asks("由对方管辖的理由和依据", Most = 2000)]
+    [FormField("由对方管辖的理由和依据", MaxLength = 2000)]
     public required string Why { get; init; }
 
     /// <summary>It goes to another bureau of the environment (art 16), not to an authority of another kind (art 17).</summary>
     public bool ToBureau { get; init; }
 
     /// <summary>Number of the paper by which the common superior named who is competent.</summary>
-    [Asks("上级指定管辖的文号", Most = 60, Optional = true)]
+    [FormField("上级指定管辖的文号", MaxLength = 60, Optional = true)]
     public string? Designation { get; init; }
 
     /// <summary>The step that an article orders and that it takes; null where the case itself is handed over.</summary>

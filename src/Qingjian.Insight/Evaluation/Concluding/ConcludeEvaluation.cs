@@ -7,8 +7,8 @@ namespace Qingjian.Insight.Evaluation.Concluding;
 internal static class ConcludeEvaluation
 {
     internal sealed record Request(
-        [Asks("名称", Most = 60, Example = "例如：第三季度执法效能评估")] string Title,
-        [Asks("评估结论", Most = 4000, Hint = "总体情况和薄弱环节")] string Conclusion,
+        [FormField("名称", MaxLength = 60, Example = "例如：第三季度执法效能评估")] string Title,
+        [FormField("评估结论", MaxLength = 4000, Hint = "总体情况和薄弱环节")] string Conclusion,
         DateOnly? From = null,
         DateOnly? To = null,
         string? Division = null,
@@ -27,7 +27,7 @@ internal static class ConcludeEvaluation
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (
             !new AskedExtent(request.Division, request.From, request.To, null, request.Period is { } period ? new(period) : null)

@@ -29,10 +29,10 @@ internal sealed class Improvement : ILiving<ImprovementState>
     public required string EvaluationId { get; init; }
     public required string EvaluationTitle { get; init; }
 
-    [Asks("薄弱环节")]
+    [FormField("薄弱环节")]
     public required string Title { get; init; }
 
-    [Asks("改进要求")]
+    [FormField("改进要求")]
     public required string Demand { get; init; }
 
     /// <summary>Key of the measure, as <see cref="Gauges"/> has it.</summary>
@@ -40,7 +40,7 @@ internal sealed class Improvement : ILiving<ImprovementState>
     public required string GaugeTitle { get; init; }
     public required string Unit { get; init; }
 
-    [Asks("目标值", Optional = true)]
+    [FormField("目标值", Optional = true)]
     public decimal? Target { get; init; }
 
     /// <summary>The figure in the period of the evaluation.</summary>

@@ -2,7 +2,7 @@ namespace Qingjian.Insight.Evaluation.Improving;
 
 internal sealed class ReassignImprovement(IPersonnel personnel, IPostHolders holders) : ActOn<Improvement, ReassignImprovement.Request>
 {
-    internal sealed record Request(long Version, [Asks("责任人")] string OwnerId, [Asks("完成期限")] DateOnly DueOn, [Asks("理由", Most = 500)] string Reason)
+    internal sealed record Request(long Version, [FormField("责任人")] string OwnerId, [FormField("完成期限")] DateOnly DueOn, [FormField("理由", MaxLength = 500)] string Reason)
         : IRequest,
             IHasReason;
 

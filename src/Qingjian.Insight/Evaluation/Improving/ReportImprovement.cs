@@ -2,7 +2,7 @@ namespace Qingjian.Insight.Evaluation.Improving;
 
 internal sealed class ReportImprovement : ActOn<Improvement, ReportImprovement.Request>
 {
-    internal sealed record Request(long Version, [Asks("采取的措施和效果", Most = 2000)] string Report) : IRequest;
+    internal sealed record Request(long Version, [FormField("采取的措施和效果", MaxLength = 2000)] string Report) : IRequest;
 
     public override Task<Refusal?> Not(Improvement entity, Work work) =>
         Task.FromResult(work.Caller.Is(entity.OwnerId) ? null : Refusal.OfCaller("improvement-not-owner", $"改进情况由责任人{entity.OwnerName}报告。"));

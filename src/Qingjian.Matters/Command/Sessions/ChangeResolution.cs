@@ -2,7 +2,7 @@ namespace Qingjian.Matters.Command.Sessions;
 
 internal sealed class ChangeResolution(Attendees attendees) : ActOn<Resolution, ChangeResolution.Request>
 {
-    internal sealed record Request(long Version, [Asks("负责人")] string OwnerId, [Asks("完成期限")] DateOnly DueOn, [Asks("理由", Most = 500)] string Reason)
+    internal sealed record Request(long Version, [FormField("负责人")] string OwnerId, [FormField("完成期限")] DateOnly DueOn, [FormField("理由", MaxLength = 500)] string Reason)
         : IRequest,
             IHasReason;
 

@@ -7,11 +7,11 @@ internal static class ConveneSession
 {
     /// <param name="People">Ids of those of the house who take part.</param>
     internal sealed record Request(
-        [Asks<JointSession>] string Topic,
+        [FormField<JointSession>] string Topic,
         DateTimeOffset HeldAt,
-        [Asks<JointSession>] string Place,
+        [FormField<JointSession>] string Place,
         IReadOnlyList<string> People,
-        [Asks<JointSession>(Optional = true)] string? Others = null,
+        [FormField<JointSession>(Optional = true)] string? Others = null,
         string? TaskId = null,
         string? EmergencyId = null,
         string? EnterpriseId = null
@@ -38,7 +38,7 @@ internal static class ConveneSession
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (request.HeldAt > db.Now)
             return Refusal.OfField("session-time", "heldAt", "会商时间不能晚于现在。").ToProblem();

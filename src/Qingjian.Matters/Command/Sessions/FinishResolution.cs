@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Command.Sessions;
 
 internal sealed class FinishResolution(MattersDb db) : ActOn<Resolution, FinishResolution.Request>
 {
-    internal sealed record Request(long Version, [Asks<Resolution>] string Result) : IRequest;
+    internal sealed record Request(long Version, [FormField<Resolution>] string Result) : IRequest;
 
     public override async Task<Refusal?> Not(Resolution entity, Work work)
     {

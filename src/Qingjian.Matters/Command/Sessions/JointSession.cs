@@ -34,11 +34,11 @@ internal sealed class JointSession : ILiving<JointSessionState>, IShared
     /// <summary>That of its paper.</summary>
     public string? Number { get; set; }
 
-    [Asks("议题", Most = 100)]
+    [FormField("议题", MaxLength = 100)]
     public required string Topic { get; init; }
     public DateTimeOffset HeldAt { get; init; }
 
-    [Asks("地点或方式", Most = 60)]
+    [FormField("地点或方式", MaxLength = 60)]
     public required string Place { get; init; }
 
     /// <summary>The task, emergency or source that it is about; its own id where there is none.</summary>
@@ -52,7 +52,7 @@ internal sealed class JointSession : ILiving<JointSessionState>, IShared
     public IReadOnlyList<Attendee> Attendees { get; set; } = [];
 
     /// <summary>Those from outside the house.</summary>
-    [Asks("其他单位人员", Most = 300, Optional = true)]
+    [FormField("其他单位人员", MaxLength = 300, Optional = true)]
     public string? Others { get; set; }
     public IReadOnlyList<SessionRemark> Remarks { get; set; } = [];
     public IReadOnlyList<SessionMotion> Motions { get; set; } = [];

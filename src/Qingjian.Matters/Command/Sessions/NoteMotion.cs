@@ -5,10 +5,10 @@ internal sealed class NoteMotion(Attendees attendees, ISources sources, IListing
 {
     internal sealed record Request(
         long Version,
-        [Asks<Resolution>(Example = "例如：调取中控记录，核对脱硫设施的运行时间")] string Text,
-        [Asks("负责人")] string OwnerId,
-        [Asks("完成期限")] DateOnly DueOn,
-        [Asks("需要现场检查", Optional = true, Hint = "同时发起对涉及企业的检查任务，计入它的年度检查频次")] bool Visit = false
+        [FormField<Resolution>(Example = "例如：调取中控记录，核对脱硫设施的运行时间")] string Text,
+        [FormField("负责人")] string OwnerId,
+        [FormField("完成期限")] DateOnly DueOn,
+        [FormField("需要现场检查", Optional = true, Hint = "同时发起对涉及企业的检查任务，计入它的年度检查频次")] bool Visit = false
     ) : IRequest;
 
     public override async Task<Refusal?> Do(JointSession entity, Request request, Work work)

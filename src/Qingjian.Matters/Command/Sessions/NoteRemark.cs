@@ -2,7 +2,7 @@ namespace Qingjian.Matters.Command.Sessions;
 
 internal sealed class NoteRemark : ActOn<JointSession, NoteRemark.Request>
 {
-    internal sealed record Request(long Version, [Asks("发言人", Picks = Picker.Person, Most = 60)] string Speaker, [Asks("发言要点", Most = 2000)] string Text)
+    internal sealed record Request(long Version, [FormField("发言人", Picker = Picker.Person, MaxLength = 60)] string Speaker, [FormField("发言要点", MaxLength = 2000)] string Text)
         : IRequest;
 
     public override Task<Refusal?> Do(JointSession entity, Request request, Work work)

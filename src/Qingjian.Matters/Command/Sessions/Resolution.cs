@@ -23,7 +23,7 @@ internal sealed class Resolution : ILiving<ResolutionState>, IShared
     [UnderSeal, NamesVisit]
     public required string AboutId { get; init; }
 
-    [Asks("议定事项", Most = 1000)]
+    [FormField("议定事项", MaxLength = 1000)]
     public required string Text { get; init; }
     public required string OwnerId { get; set; }
     public required string Owner { get; set; }
@@ -39,7 +39,7 @@ internal sealed class Resolution : ILiving<ResolutionState>, IShared
     public string? TaskNumber { get; init; }
 
     /// <summary>What was done, or why it is not.</summary>
-    [Asks("完成情况", Most = 2000)]
+    [FormField("完成情况", MaxLength = 2000)]
     public string? Result { get; set; }
     public DateTimeOffset? EndedAt { get; set; }
     public string Guests { get; set; } = "";

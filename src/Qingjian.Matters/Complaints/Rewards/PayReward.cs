@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Complaints.Rewards;
 /// <summary>发放 to whoever brings the code.</summary>
 internal sealed class PayReward : ActOn<Reward, PayReward.Request>
 {
-    internal sealed record Request(long Version, [Asks("领取码", Hint = "由领取人出示，不问姓名")] string Code) : IRequest;
+    internal sealed record Request(long Version, [FormField("领取码", Hint = "由领取人出示，不问姓名")] string Code) : IRequest;
 
     public override Task<Refusal?> Do(Reward entity, Request request, Work work)
     {

@@ -7,7 +7,7 @@ namespace Qingjian.Matters.Complaints.Rewards;
 /// <summary>提出奖励 for a complaint that proved true (环办执法〔2020〕8号). The first one about a violation wins; it is worked out from the fine.</summary>
 internal static class ProposeReward
 {
-    internal sealed record Request([Asks("等级")] HelpGrade Grade);
+    internal sealed record Request([FormField("等级")] HelpGrade Grade);
 
     internal sealed record Proposed(string Id, Money Amount, string Working);
 

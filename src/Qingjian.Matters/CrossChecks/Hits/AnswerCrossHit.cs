@@ -11,7 +11,7 @@ internal sealed class RaiseCrossHit(MattersDb db, CrossLaw law, HitRows rows, IS
 {
     private const int LongestAddress = 60;
 
-    internal sealed record Request(long Version, [Asks("补充情况", Optional = true, Most = 500)] string? Remark = null) : IRequest;
+    internal sealed record Request(long Version, [FormField("补充情况", Optional = true, MaxLength = 500)] string? Remark = null) : IRequest;
 
     public override async Task<Refusal?> Do(CrossHit entity, Request request, Work work)
     {
@@ -98,7 +98,7 @@ internal sealed class IdentifyCrossParty(MattersDb db, ISources sources) : ActOn
 {
     internal sealed record Request(
         long Version,
-        [Asks("企业", Optional = true, Hint = "以后导入的表也照此对应。先前对应错了的，留空即取消")] string? EnterpriseId = null
+        [FormField("企业", Optional = true, Hint = "以后导入的表也照此对应。先前对应错了的，留空即取消")] string? EnterpriseId = null
     ) : IRequest;
 
     public override Task<bool> Useful(CrossHit entity, Work work) => Task.FromResult(entity.Proof.Names.Count > 0);

@@ -117,7 +117,7 @@ internal static class ChangeChecks
             return known!.Check;
         if (known is null && own >= MostOwn)
             return Refusal.Of("cross-too-many", $"自建的比对最多{MostOwn}项，请改用一项已经停用的。");
-        if (AskedFields.Fault(request.Own) is { } fault)
+        if (FormFields.Validate(request.Own) is { } fault)
             return fault;
         try
         {

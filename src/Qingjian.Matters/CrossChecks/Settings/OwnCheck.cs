@@ -40,7 +40,7 @@ internal sealed record CrossCondition(string Field, CrossSign Sign, string Value
 /// <param name="Keep">What makes a row a hit.</param>
 /// <param name="Counted">The field that is summed, counted or held against its median; or the time by which rows follow each other.</param>
 internal sealed record OwnCheck(
-    [Asks("名称", Most = 40)] string Title,
+    [FormField("名称", MaxLength = 40)] string Title,
     CrossShape Shape,
     string Table,
     IReadOnlyList<CrossCondition> Where,
@@ -49,7 +49,7 @@ internal sealed record OwnCheck(
     string? With = null,
     string? Counted = null,
     int Metres = 0,
-    [Asks("怎样核查", Most = 300, Optional = true)] string? NextStep = null
+    [FormField("怎样核查", MaxLength = 300, Optional = true)] string? NextStep = null
 )
 {
     public const string Figure = "统计值";

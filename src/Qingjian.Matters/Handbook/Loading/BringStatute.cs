@@ -7,9 +7,9 @@ internal sealed class BringStatute(MattersDb db, Desk<StatuteText> desk, Statute
     public const string NonePasted = "没有找到条文。每条要以“第×条”开头，另起一行。";
 
     internal sealed record Pasted(
-        [Asks("法规名称", Most = 100, Example = "例如：生态环境法典")] string Law,
-        [Asks("条文", Most = LongestPaste, Hint = "可以粘贴一条或者几条。每条以“第×条”开头，每款、每项各占一行")] string Text,
-        [Asks("施行日期", Optional = true, Hint = "不填则补入这部法规现有的最新版本；还没有任何版本的要填")] DateOnly? FirstDay = null
+        [FormField("法规名称", MaxLength = 100, Example = "例如：生态环境法典")] string Law,
+        [FormField("条文", MaxLength = LongestPaste, Hint = "可以粘贴一条或者几条。每条以“第×条”开头，每款、每项各占一行")] string Text,
+        [FormField("施行日期", Optional = true, Hint = "不填则补入这部法规现有的最新版本；还没有任何版本的要填")] DateOnly? FirstDay = null
     );
 
     /// <param name="Faults">What has to be mended before it can be confirmed.</param>
@@ -59,7 +59,7 @@ internal sealed class BringStatute(MattersDb db, Desk<StatuteText> desk, Statute
 
     public async Task<Results<Ok<Brought>, ProblemHttpResult>> OfPaste(Pasted request, CancellationToken ct)
     {
-        if ((await area.NotForStatutes(ct) ?? AskedFields.Fault(request, db.Today) ?? DescribeStatute.Unfit(request.FirstDay, null)) is { } why)
+        if ((await area.NotForStatutes(ct) ?? FormFields.Validate(request, db.Today) ?? DescribeStatute.Unfit(request.FirstDay, null)) is { } why)
             return why.ToProblem();
         if (statutes.NameOf(request.Law) is not { Length: > 0 } name)
             return Refusal.OfField("statute-name", "law", "请填写法规名称。").ToProblem();

@@ -5,13 +5,13 @@ internal sealed class DescribeStatute(Statutes statutes, IInstallationArea area)
 {
     internal sealed record Request(
         long Version,
-        [Asks("全称", Most = 100)] string Title,
-        [Asks("施行日期", Hint = "这个文本开始施行的日期。修改过的法规，填最后一次修改的施行日期")] DateOnly FirstDay,
-        [Asks("是全文", Hint = "全文会替换同一天施行的原有文本；不是全文的，只增加或者替换其中的条文")] bool Whole,
-        [Asks("最后有效日", Optional = true, Hint = "已经废止的，填废止日的前一天；仍然有效的不填")] DateOnly? LastDay = null,
-        [Asks("案由库里的简称", Optional = true, Most = 100, Hint = "不填则按全称确定")] string? Name = null,
-        [Asks("制定机关", Optional = true, Most = 100)] string? Issuer = null,
-        [Asks("题注或者文号", Optional = true, Most = StatuteHead.LongestNote)] string? Document = null
+        [FormField("全称", MaxLength = 100)] string Title,
+        [FormField("施行日期", Hint = "这个文本开始施行的日期。修改过的法规，填最后一次修改的施行日期")] DateOnly FirstDay,
+        [FormField("是全文", Hint = "全文会替换同一天施行的原有文本；不是全文的，只增加或者替换其中的条文")] bool Whole,
+        [FormField("最后有效日", Optional = true, Hint = "已经废止的，填废止日的前一天；仍然有效的不填")] DateOnly? LastDay = null,
+        [FormField("案由库里的简称", Optional = true, MaxLength = 100, Hint = "不填则按全称确定")] string? Name = null,
+        [FormField("制定机关", Optional = true, MaxLength = 100)] string? Issuer = null,
+        [FormField("题注或者文号", Optional = true, MaxLength = StatuteHead.LongestNote)] string? Document = null
     ) : IRequest;
 
     /// <summary>Why no law can have these days.</summary>

@@ -5,9 +5,9 @@ internal sealed class MendArticles(IInstallationArea area) : StatuteAct<MendArti
 {
     internal sealed record Request(
         long Version,
-        [Asks("正确的条文", Optional = true, Most = BringStatute.LongestPaste, Hint = "每条以“第×条”开头，每款、每项各占一行。替换条号相同的条文，没有的补入")]
+        [FormField("正确的条文", Optional = true, MaxLength = BringStatute.LongestPaste, Hint = "每条以“第×条”开头，每款、每项各占一行。替换条号相同的条文，没有的补入")]
             string? Text = null,
-        [Asks("要删去的条", Optional = true, Example = "例如：第5条、第九条之一")] string? Remove = null
+        [FormField("要删去的条", Optional = true, Example = "例如：第5条、第九条之一")] string? Remove = null
     ) : IRequest;
 
     public override Task<Refusal?> Do(StatuteText entity, Request request, Work work) => Task.FromResult(Mend(entity, request, work));

@@ -7,7 +7,7 @@ internal static class MakeAudit
     /// <param name="Answers">At most one for each question.</param>
     /// <param name="MendBy">Needed where a problem was found.</param>
     /// <param name="EnterpriseId">Needed only from somebody who looks at several enterprises.</param>
-    internal sealed record Request(string FormId, IReadOnlyList<FormAnswer> Answers, [Called("整改期限")] DateOnly? MendBy = null, string? EnterpriseId = null);
+    internal sealed record Request(string FormId, IReadOnlyList<FormAnswer> Answers, [SignerLabel("整改期限")] DateOnly? MendBy = null, string? EnterpriseId = null);
 
     internal sealed record Made(string Id, AuditState State, int Problems);
 

@@ -7,7 +7,7 @@ internal sealed class MendProblem(FileStore files) : ActOn<SelfAudit, MendProble
     /// <param name="ItemId">The question whose answer was no.</param>
     /// <param name="Mended">What was done.</param>
     /// <param name="FileIds">Photos and papers.</param>
-    internal sealed record Request(long Version, string ItemId, [Called("整改情况")] string Mended, [Called("附件")] IReadOnlyList<string> FileIds) : IRequest;
+    internal sealed record Request(long Version, string ItemId, [SignerLabel("整改情况")] string Mended, [SignerLabel("附件")] IReadOnlyList<string> FileIds) : IRequest;
 
     public override async Task<Refusal?> Do(SelfAudit entity, Request request, Work work)
     {

@@ -24,10 +24,10 @@ internal sealed class Lesson : ILiving<LessonState>, IOfEnterprise
     public required string EnterpriseId { get; init; }
     public required string EnterpriseName { get; init; }
 
-    [Asks("标题", Most = 60)]
+    [FormField("标题", MaxLength = 60)]
     public required string Title { get; init; }
 
-    [Asks("内容", Most = 10_000)]
+    [FormField("内容", MaxLength = 10_000)]
     public required string Text { get; init; }
 
     /// <summary>Ids of stored files; the enterprise reads them through its lesson.</summary>
@@ -35,7 +35,7 @@ internal sealed class Lesson : ILiving<LessonState>, IOfEnterprise
     public required string PublishedBy { get; init; }
     public DateTimeOffset PublishedAt { get; init; }
 
-    [Asks("学习期限")]
+    [FormField("学习期限")]
     public DateTimeOffset DueAt { get; init; }
     public IReadOnlyList<LessonReader> Readers { get; set; } = [];
     public LessonState State { get; set; }

@@ -11,9 +11,9 @@ internal static class PublishLesson
     /// <param name="Industries">First digits of classes of GB/T 4754; empty for all.</param>
     /// <param name="Label">Label of sources; null for all.</param>
     internal sealed record Request(
-        [Asks<Lesson>] string Title,
-        [Asks<Lesson>] string Text,
-        [Asks("学习期限", DaysAhead = 365, Code = "lesson-due")] DateOnly DueOn,
+        [FormField<Lesson>] string Title,
+        [FormField<Lesson>] string Text,
+        [FormField("学习期限", DaysAhead = 365, Code = "lesson-due")] DateOnly DueOn,
         IReadOnlyList<string> FileIds,
         IReadOnlyList<string> Industries,
         string? Label = null
@@ -37,7 +37,7 @@ internal static class PublishLesson
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request, db.Today) is { } fault)
+        if (FormFields.Validate(request, db.Today) is { } fault)
             return fault.ToProblem();
         var attached = request.FileIds.Distinct().ToList();
         if ((await files.Find(attached, ct)).Count != attached.Count)

@@ -5,8 +5,8 @@ internal sealed class AgreeOnDay : ActOn<HelpRequest, AgreeOnDay.Request>
 {
     internal sealed record Request(
         long Version,
-        [Asks("日期", DaysAhead = 365, Code = "help-day")] DateOnly Day,
-        [Asks<HelpRequest>("前往人员", Hint = "姓名和单位，企业凭此接待")] string Visitors
+        [FormField("日期", DaysAhead = 365, Code = "help-day")] DateOnly Day,
+        [FormField<HelpRequest>("前往人员", Hint = "姓名和单位，企业凭此接待")] string Visitors
     ) : IRequest;
 
     public override Task<Refusal?> Do(HelpRequest entity, Request request, Work work)

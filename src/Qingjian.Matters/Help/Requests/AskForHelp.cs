@@ -8,9 +8,9 @@ internal static class AskForHelp
 
     /// <param name="EnterpriseId">Needed only from somebody who looks at several enterprises.</param>
     internal sealed record Request(
-        [Asks("主题", Most = 50, Example = "例如：危废贮存间怎样整改")] string Topic,
-        [Asks("咨询内容", Most = 2000)] string Question,
-        [Asks("希望上门的日期", Optional = true, Hint = "只要书面答复的留空", DaysAhead = 365, Code = "help-day")] DateOnly? WantedOn = null,
+        [FormField("主题", MaxLength = 50, Example = "例如：危废贮存间怎样整改")] string Topic,
+        [FormField("咨询内容", MaxLength = 2000)] string Question,
+        [FormField("希望上门的日期", Optional = true, Hint = "只要书面答复的留空", DaysAhead = 365, Code = "help-day")] DateOnly? WantedOn = null,
         string? EnterpriseId = null
     );
 
@@ -29,7 +29,7 @@ internal static class AskForHelp
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request, db.Today) is { } fault)
+        if (FormFields.Validate(request, db.Today) is { } fault)
             return fault.ToProblem();
         if (db.Caller.SpeaksFor(request.EnterpriseId) is not { } id || await sources.Enterprise(id, ct) is not { } firm)
             return Refusal.OfField("help-enterprise", "enterpriseId", "请先在页面上方选定一家企业，再提出咨询。").ToProblem();

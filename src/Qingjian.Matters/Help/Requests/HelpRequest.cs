@@ -43,11 +43,11 @@ internal sealed class HelpRequest : ILiving<HelpState>, IOfEnterprise
     public DateOnly? Day { get; set; }
 
     /// <summary>Who comes, as the enterprise is told.</summary>
-    [Asks("帮扶人员", Picks = Picker.People)]
+    [FormField("帮扶人员", Picker = Picker.People)]
     public string Visitors { get; set; } = "";
 
     /// <summary>The answer in writing, or what was advised on site.</summary>
-    [Asks("答复和建议", Most = 4000)]
+    [FormField("答复和建议", MaxLength = 4000)]
     public string Advice { get; set; } = "";
     public HelpState State { get; set; }
     public long Version { get; set; }

@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Help.Requests;
 /// <summary>登记帮扶: what was seen and advised. It is help, not an inspection: nothing is punished by it.</summary>
 internal sealed class HoldHelp : ActOn<HelpRequest, HoldHelp.Request>
 {
-    internal sealed record Request(long Version, [Asks<HelpRequest>("所提建议", Hint = "看了什么、建议怎么改，企业能看到全文")] string Advice) : IRequest;
+    internal sealed record Request(long Version, [FormField<HelpRequest>("所提建议", Hint = "看了什么、建议怎么改，企业能看到全文")] string Advice) : IRequest;
 
     public override Task<Refusal?> Do(HelpRequest entity, Request request, Work work)
     {

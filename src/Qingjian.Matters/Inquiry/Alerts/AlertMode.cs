@@ -25,15 +25,15 @@ internal sealed class AlertMode : ILiving<AlertState>
     public required string Division { get; init; }
 
     /// <summary>E.g. 重污染天气橙色预警.</summary>
-    [Asks("原因", Most = 60)]
+    [FormField("原因", MaxLength = 60)]
     public required string Title { get; init; }
 
     /// <summary>Element of the environment (air, water …); null for all.</summary>
-    [Asks("环境要素", Optional = true)]
+    [FormField("环境要素", Optional = true)]
     public string? Element { get; init; }
 
     /// <summary>Label of the sources it is about; null for all.</summary>
-    [Asks("标签", Most = 40, Optional = true)]
+    [FormField("标签", MaxLength = 40, Optional = true)]
     public string? Label { get; set; }
 
     /// <summary>The warning of heavy pollution that it came with, or null.</summary>

@@ -17,9 +17,9 @@ internal static class AlertLife
 internal sealed class BeginAlert(MattersDb db, AlertsInForce alerts, Desk<AlertMode> desk, Desk<FieldTask> tasks)
 {
     internal sealed record Request(
-        [Asks<AlertMode>(Example = "例如：重污染天气橙色预警")] string Title,
-        [Asks<AlertMode>(Optional = true, Hint = "不选就是全部")] AlertElement? Element = null,
-        [Asks<AlertMode>(Optional = true, Hint = "只涉及带这个标签的企业；不填就是全部")] string? Label = null
+        [FormField<AlertMode>(Example = "例如：重污染天气橙色预警")] string Title,
+        [FormField<AlertMode>(Optional = true, Hint = "不选就是全部")] AlertElement? Element = null,
+        [FormField<AlertMode>(Optional = true, Hint = "只涉及带这个标签的企业；不填就是全部")] string? Label = null
     );
 
     /// <param name="Tasks">Open tasks that it shortened.</param>
@@ -29,7 +29,7 @@ internal sealed class BeginAlert(MattersDb db, AlertsInForce alerts, Desk<AlertM
 
     private static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(Request request, MattersDb db, BeginAlert begin, CancellationToken ct)
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         var label = UserInput.Text(request.Label) is { Length: > 0 } typed ? typed : null;
         if (label is not null && !await db.Segments.AnyAsync(each => each.Name == label, ct))

@@ -23,7 +23,7 @@ internal sealed class Clue : ILiving<ClueState>, INumbered, IHoldsFiles, IWithdr
     public long Version { get; set; }
 
     // 线索来源
-    [Asks("线索来源")]
+    [FormField("线索来源")]
     public required string SourceCode { get; init; }
     public string? SourceSubcode { get; init; }
 
@@ -46,7 +46,7 @@ internal sealed class Clue : ILiving<ClueState>, INumbered, IHoldsFiles, IWithdr
     public string? GridId { get; init; }
 
     // 发现时间, 登记
-    [Asks("发现时间")]
+    [FormField("发现时间")]
     public DateTimeOffset FoundAt { get; init; }
     public DateTimeOffset RegisteredAt { get; init; }
     public required string RegisteredBy { get; init; }
@@ -57,19 +57,19 @@ internal sealed class Clue : ILiving<ClueState>, INumbered, IHoldsFiles, IWithdr
     public string? HandlerName { get; set; }
 
     // 被反映对象, 地点, 事项
-    [Asks("被反映方", Optional = true)]
+    [FormField("被反映方", Optional = true)]
     public string? EnterpriseId { get; init; }
     public string? OutletId { get; init; }
     public string? OutletName { get; init; }
 
     /// <summary>Name of the enterprise, person or place complained of.</summary>
-    [Asks("被反映的单位或个人")]
+    [FormField("被反映的单位或个人")]
     public required string Target { get; init; }
 
-    [Asks("所在区县")]
+    [FormField("所在区县")]
     public required string Division { get; init; }
 
-    [Asks("地点")]
+    [FormField("地点")]
     public required string Place { get; init; }
 
     /// <summary>Where it was seen, degrees; null where nobody's device said so.</summary>
@@ -77,10 +77,10 @@ internal sealed class Clue : ILiving<ClueState>, INumbered, IHoldsFiles, IWithdr
     public double? Latitude { get; init; }
 
     /// <summary>water, air, noise, solid, other.</summary>
-    [Asks("环境要素")]
+    [FormField("环境要素")]
     public required string Element { get; init; }
 
-    [Asks("反映事项", Most = 4000)]
+    [FormField("反映事项", MaxLength = 4000)]
     public required string Content { get; set; }
     public string? FactorCode { get; init; }
     public DateTimeOffset? FactFrom { get; init; }
@@ -101,13 +101,13 @@ internal sealed class Clue : ILiving<ClueState>, INumbered, IHoldsFiles, IWithdr
     public Dispute? Dispute { get; set; }
 
     // 处理意见, 答复
-    [Asks("初核意见", Most = 10_000)]
+    [FormField("初核意见", MaxLength = 10_000)]
     public string? Opinion { get; set; }
     public string? ReviewedBy { get; set; }
     public DateTimeOffset? ReviewedAt { get; set; }
 
     /// <summary>What the person or unit that gave the clue was told.</summary>
-    [Asks("给来源方的答复", Most = 10_000)]
+    [FormField("给来源方的答复", MaxLength = 10_000)]
     public string? Reply { get; set; }
     public DateTimeOffset? RepliedAt { get; set; }
 
@@ -119,7 +119,7 @@ internal sealed class Clue : ILiving<ClueState>, INumbered, IHoldsFiles, IWithdr
     public DateOnly? TransferOutcomeBy { get; set; }
     public DateOnly? TransferReceivedOn { get; set; }
 
-    [Asks("对方的办理结果", Most = 2000)]
+    [FormField("对方的办理结果", MaxLength = 2000)]
     public string? TransferOutcome { get; set; }
 
     /// <summary>The department that sent it, the number of its letter, the day that came, and the days by and on which it is answered.</summary>

@@ -17,16 +17,16 @@ internal sealed class ClueRules(MattersDb db, InquiryLaw law, IDivisions divisio
             Of("sourceCode", "网格员上报本人巡查发现或者群众反映的问题", IsOfAnotherPost, "这种来源的线索由执法人员登记。请选择日常检查或者群众举报。"),
             Of("element", "有环境要素", it => law.Sources(db.Today).Elements.All(each => each.Code != it.Element), "请选择环境要素。"),
             Of("foundAt", "发现时间不晚于登记时间", it => it.FoundAt > registered, "发现时间不能晚于登记时间。"),
-            Of("foundAt", "发现时间的年份有四位", it => it.FoundAt.Year is > 1 and < AskedFields.FirstYear, AskedFields.WrongYear("发现时间")),
+            Of("foundAt", "发现时间的年份有四位", it => it.FoundAt.Year is > 1 and < FormFields.FirstYear, FormFields.WrongYear("发现时间")),
             Of("content", "写明反映的事项", it => it.Content.Length == 0, "请写明反映的事项：何时、何地、什么情况。"),
             Of("target", "写明被反映方", it => it.Target.Length == 0, "请填写被反映的单位、个人或地点。"),
             Of("place", "没有选企业的写明地点", it => it.EnterpriseId is null && it.Place.Length == 0, "请填写地点。"),
             Of("place", "经度和纬度一起填写", HasHalfPosition, "经度和纬度要一起填写，请核对。"),
             Of("division", "有所在区县", it => it.EnterpriseId is null && divisions.Find(it.Division) is null, "请选择所在区县。"),
             Of("division", "所在区县在管辖范围内", IsElsewhere, "所选区县不在您的管辖范围内，请转给有管辖权的单位登记。"),
-            AskedFields.Limit<Clue, NewClue>(nameof(Clue.Content), it => it.Content),
-            AskedFields.Limit<Clue, NewClue>(nameof(Clue.Target), it => it.Target),
-            AskedFields.Limit<Clue, NewClue>(nameof(Clue.Place), it => it.Place),
+            FormFields.Limit<Clue, NewClue>(nameof(Clue.Content), it => it.Content),
+            FormFields.Limit<Clue, NewClue>(nameof(Clue.Target), it => it.Target),
+            FormFields.Limit<Clue, NewClue>(nameof(Clue.Place), it => it.Place),
         ];
 
     public IEnumerable<Rule<Clue>> Stored(Clue stored) => All(stored.RegisteredAt).Select(rule => rule.For<Clue>(Entered));

@@ -12,7 +12,7 @@ internal enum Designation
 /// <summary>指定管辖: by the arbiter, or as its letter says. The clue comes back, or goes to the other body.</summary>
 internal sealed class DesignateClue(TransferClue transfer) : ActOn<Clue, DesignateClue.Request>
 {
-    internal sealed record Request(long Version, [Asks("管辖单位")] Designation To, [Asks("理由或者指定管辖的文号", Most = 2000)] string Reason)
+    internal sealed record Request(long Version, [FormField("管辖单位")] Designation To, [FormField("理由或者指定管辖的文号", MaxLength = 2000)] string Reason)
         : IRequest,
             IHasReason;
 

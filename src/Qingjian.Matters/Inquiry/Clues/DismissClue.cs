@@ -8,8 +8,8 @@ internal sealed class DismissClue(ClueRegister register) : ActOn<Clue, DismissCl
     /// <param name="Reply">What the giver was told; may follow later.</param>
     internal sealed record Request(
         long Version,
-        [Asks<Clue>("理由", In = nameof(Clue.Opinion))] string Reason,
-        [Asks<Clue>(Optional = true, Hint = "可以以后再补。")] string? Reply
+        [FormField<Clue>("理由", Property = nameof(Clue.Opinion))] string Reason,
+        [FormField<Clue>(Optional = true, Hint = "可以以后再补。")] string? Reply
     ) : IRequest, IHasReason;
 
     public override Task<Refusal?> Not(Clue entity, Work work) => work.Check([ClueRules.NotInCase], entity);

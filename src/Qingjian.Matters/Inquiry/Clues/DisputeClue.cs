@@ -13,9 +13,9 @@ internal sealed class DisputeClue(IOfficers officers) : ActOn<Clue, DisputeClue.
 {
     internal sealed record Request(
         long Version,
-        [Asks("对方单位", Picks = Picker.Unit, Most = 60)] string With,
-        [Asks("争议的理由", Most = 2000)] string Reason,
-        [Asks("报请的机关", Picks = Picker.Unit, Most = 60, Optional = true, Hint = "不填为本系统中的上一级生态环境局")] string? Arbiter = null
+        [FormField("对方单位", Picker = Picker.Unit, MaxLength = 60)] string With,
+        [FormField("争议的理由", MaxLength = 2000)] string Reason,
+        [FormField("报请的机关", Picker = Picker.Unit, MaxLength = 60, Optional = true, Hint = "不填为本系统中的上一级生态环境局")] string? Arbiter = null
     ) : IRequest, IHasReason;
 
     public override Task<bool> Useful(Clue entity, Work work) => Task.FromResult(entity is { Dispute: null, TransferReceivedOn: null });

@@ -5,8 +5,8 @@ internal sealed class ReceiptOfClue : ActOn<Clue, ReceiptOfClue.Request>
 {
     internal sealed record Request(
         long Version,
-        [Asks("签收日期", Past = true, Code = "transfer-day")] DateOnly On,
-        [Asks("签收人或者回执文号", Most = 100)] string By
+        [FormField("签收日期", NotFuture = true, Code = "transfer-day")] DateOnly On,
+        [FormField("签收人或者回执文号", MaxLength = 100)] string By
     ) : IRequest;
 
     private static readonly Rule<Clue>[] Rules =
@@ -36,7 +36,7 @@ internal sealed class ReceiptOfClue : ActOn<Clue, ReceiptOfClue.Request>
 /// <summary>登记对方办理结果.</summary>
 internal sealed class OutcomeOfClue : ActOn<Clue, OutcomeOfClue.Request>
 {
-    internal sealed record Request(long Version, [Asks<Clue>("办理结果", In = nameof(Clue.TransferOutcome))] string Outcome) : IRequest;
+    internal sealed record Request(long Version, [FormField<Clue>("办理结果", Property = nameof(Clue.TransferOutcome))] string Outcome) : IRequest;
 
     private static readonly Rule<Clue>[] Rules = [new("transfer-ended", "还没有登记办理结果", "", it => it.TransferOutcome is not null, "办理结果已经登记。")];
 

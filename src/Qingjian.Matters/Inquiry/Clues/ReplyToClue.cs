@@ -5,7 +5,7 @@ internal sealed class ReplyToClue : ActOn<Clue, ReplyToClue.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Reply">What he was told.</param>
-    internal sealed record Request(long Version, [Asks<Clue>("答复内容", Code = "reply-missing")] string Reply) : IRequest;
+    internal sealed record Request(long Version, [FormField<Clue>("答复内容", Code = "reply-missing")] string Reply) : IRequest;
 
     public override Task<Refusal?> Do(Clue entity, Request request, Work work)
     {

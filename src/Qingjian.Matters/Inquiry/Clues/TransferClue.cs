@@ -10,9 +10,9 @@ internal sealed class TransferClue(ClueRegister register, InquiryLaw law, IOffic
     /// <param name="Reply">What the giver was told; may follow later.</param>
     internal sealed record Request(
         long Version,
-        [Asks("接收单位", Code = "receiver-missing", Picks = Picker.Unit, Hint = "本局的分局直接收到线索，结果自动反馈")] string To,
-        [Asks<Clue>("理由", In = nameof(Clue.Opinion), Example = "例如：不属于生态环境部门职责，违法行为发生地在……")] string Reason,
-        [Asks<Clue>(Optional = true, Hint = "可以以后再补。")] string? Reply
+        [FormField("接收单位", Code = "receiver-missing", Picker = Picker.Unit, Hint = "本局的分局直接收到线索，结果自动反馈")] string To,
+        [FormField<Clue>("理由", Property = nameof(Clue.Opinion), Example = "例如：不属于生态环境部门职责，违法行为发生地在……")] string Reason,
+        [FormField<Clue>(Optional = true, Hint = "可以以后再补。")] string? Reply
     ) : IRequest, IHasReason;
 
     private static readonly Rule<Clue>[] Rules =

@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Inquiry.Clues;
 [Issues("CLUEMOVE")]
 internal sealed class RedirectClue(MattersDb db, IUnits units, TransferClue transfer) : ActOn<Clue, RedirectClue.Request>
 {
-    internal sealed record Request(long Version, [Asks("改送给", Most = 60, Picks = Picker.Unit)] string To, [Asks("更正的理由", Most = 500)] string Reason)
+    internal sealed record Request(long Version, [FormField("改送给", MaxLength = 60, Picker = Picker.Unit)] string To, [FormField("更正的理由", MaxLength = 500)] string Reason)
         : IRequest,
             IHasReason;
 
@@ -60,9 +60,9 @@ internal sealed class AmendTransfer : ActOn<Clue, AmendTransfer.Request>
 {
     internal sealed record Request(
         long Version,
-        [Asks("更正的理由", Most = 500)] string Reason,
-        [Asks("签收日期", Optional = true, Past = true, Code = "transfer-day", Hint = "对方其实还没有签收的，清空")] DateOnly? ReceivedOn = null,
-        [Asks<Clue>("办理结果", In = nameof(Clue.TransferOutcome), Optional = true, Hint = "对方其实还没有反馈的，清空")] string? Outcome = null
+        [FormField("更正的理由", MaxLength = 500)] string Reason,
+        [FormField("签收日期", Optional = true, NotFuture = true, Code = "transfer-day", Hint = "对方其实还没有签收的，清空")] DateOnly? ReceivedOn = null,
+        [FormField<Clue>("办理结果", Property = nameof(Clue.TransferOutcome), Optional = true, Hint = "对方其实还没有反馈的，清空")] string? Outcome = null
     ) : IRequest, IHasReason;
 
     public override Task<bool> Useful(Clue entity, Work work) => Task.FromResult(entity.TransferReceivedOn is not null);
@@ -93,11 +93,11 @@ internal sealed class LogLetter(InquiryLaw law, IUnits units) : ActOn<Clue, LogL
 {
     internal sealed record Request(
         long Version,
-        [Asks("移送单位", Most = 60, Picks = Picker.Unit)] string From,
-        [Asks("签收日期", Past = true, Code = "transfer-day")] DateOnly ReceivedOn,
-        [Asks("来函文号", Most = 60, Optional = true)] string? Number = null,
-        [Asks("答复期限", Optional = true, Hint = "来函没有写的不填，按本单位的反馈期限计算")] DateOnly? AnswerBy = null,
-        [Asks("更正的理由", Most = 500, Optional = true, Hint = "改动已经登记的来函时填写")] string? Reason = null
+        [FormField("移送单位", MaxLength = 60, Picker = Picker.Unit)] string From,
+        [FormField("签收日期", NotFuture = true, Code = "transfer-day")] DateOnly ReceivedOn,
+        [FormField("来函文号", MaxLength = 60, Optional = true)] string? Number = null,
+        [FormField("答复期限", Optional = true, Hint = "来函没有写的不填，按本单位的反馈期限计算")] DateOnly? AnswerBy = null,
+        [FormField("更正的理由", MaxLength = 500, Optional = true, Hint = "改动已经登记的来函时填写")] string? Reason = null
     ) : IRequest;
 
     public override Task<bool> Useful(Clue entity, Work work) => Task.FromResult(IsFromOutside(entity));
@@ -149,7 +149,7 @@ internal sealed class LogLetter(InquiryLaw law, IUnits units) : ActOn<Clue, LogL
 [Issues("CLUEREPLY")]
 internal sealed class AnswerLetter : ActOn<Clue, AnswerLetter.Request>
 {
-    internal sealed record Request(long Version, [Asks("办理情况", Most = 2000)] string Outcome) : IRequest;
+    internal sealed record Request(long Version, [FormField("办理情况", MaxLength = 2000)] string Outcome) : IRequest;
 
     public override Task<bool> Useful(Clue entity, Work work) => Task.FromResult(entity is { SentBy: not null, CameFrom: null });
 

@@ -4,9 +4,9 @@ namespace Qingjian.Matters.Inquiry.OffSite;
 internal static class AskForMaterial
 {
     internal sealed record Request(
-        [Asks("企业")] string EnterpriseId,
-        [Asks<MaterialRequest>("所需材料", Example = "例如：12月的治污设施运行台账、药剂采购单据")] string What,
-        [Asks<MaterialRequest>(Code = "material-due")] DateOnly DueOn
+        [FormField("企业")] string EnterpriseId,
+        [FormField<MaterialRequest>("所需材料", Example = "例如：12月的治污设施运行台账、药剂采购单据")] string What,
+        [FormField<MaterialRequest>(Code = "material-due")] DateOnly DueOn
     );
 
     internal sealed record Asked(string Id);
@@ -34,7 +34,7 @@ internal static class AskForMaterial
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request, db.Today) is { } fault)
+        if (FormFields.Validate(request, db.Today) is { } fault)
             return fault.ToProblem();
         if (await sources.Enterprise(request.EnterpriseId, ct) is not { } firm)
             return Refusal.OfField("material-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。").ToProblem();
@@ -47,7 +47,7 @@ internal static class AskForMaterial
 /// <summary>提交材料 by the enterprise.</summary>
 internal sealed class GiveMaterial(FileStore files) : ActOn<MaterialRequest, GiveMaterial.Request>
 {
-    internal sealed record Request(long Version, [Asks("说明", Most = 1000)] string Answer, [Asks("材料")] IReadOnlyList<string> FileIds) : IRequest;
+    internal sealed record Request(long Version, [FormField("说明", MaxLength = 1000)] string Answer, [FormField("材料")] IReadOnlyList<string> FileIds) : IRequest;
 
     public override async Task<Refusal?> Do(MaterialRequest entity, Request request, Work work)
     {

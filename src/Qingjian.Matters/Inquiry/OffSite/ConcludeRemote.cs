@@ -9,8 +9,8 @@ internal sealed class ConcludeRemote(MattersDb db, WhatCanBeSeen seen, ISources 
 {
     internal sealed record Request(
         long Version,
-        [Asks("核查情况", Most = 4000, Hint = "看了哪些数据、视频、用电和材料，怎样判断的")] string Findings,
-        [Asks("建议到现场检查", Optional = true)] bool Visit = false
+        [FormField("核查情况", MaxLength = 4000, Hint = "看了哪些数据、视频、用电和材料，怎样判断的")] string Findings,
+        [FormField("建议到现场检查", Optional = true)] bool Visit = false
     ) : IRequest;
 
     public override async Task<Refusal?> Do(RemoteCheck entity, Request request, Work work)

@@ -25,7 +25,7 @@ internal sealed class RemoteCheck : ILiving<RemoteState>, IWithdrawable
     [UnderSeal, SealedWith]
     public required string TaskId { get; init; }
 
-    [Asks("检查事项", Most = 1000)]
+    [FormField("检查事项", MaxLength = 1000)]
     public required string Matter { get; init; }
     public DateTimeOffset BegunAt { get; init; }
     public required string BegunBy { get; init; }
@@ -70,10 +70,10 @@ internal sealed class MaterialRequest : ILiving<MaterialState>, IOfEnterprise
     public required string EnterpriseId { get; init; }
     public required string EnterpriseName { get; init; }
 
-    [Asks("要哪些材料", Most = 1000)]
+    [FormField("要哪些材料", MaxLength = 1000)]
     public required string What { get; init; }
 
-    [Asks("提交期限", DaysAhead = 365)]
+    [FormField("提交期限", DaysAhead = 365)]
     public DateOnly DueOn { get; init; }
     public required string AskedBy { get; init; }
     public DateTimeOffset AskedAt { get; init; }

@@ -29,9 +29,9 @@ internal static class ListOutreach
 
     internal sealed record Request(
         long Version,
-        [Asks("宣讲内容", Most = 500)] string Matter,
-        [Asks("人次", To = 10_000, Hint = "填0就是撤回这条记录")] int People,
-        [Asks("理由", Most = 500)] string Reason,
+        [FormField("宣讲内容", MaxLength = 500)] string Matter,
+        [FormField("人次", Max = 10_000, Hint = "填0就是撤回这条记录")] int People,
+        [FormField("理由", MaxLength = 500)] string Reason,
         IReadOnlyList<HandedMaterial>? Materials = null
     );
 
@@ -117,7 +117,7 @@ internal static class ListOutreach
         if (await db.Tasks.SingleOrDefaultAsync(each => each.Id == id && each.Outreach != null, ct) is not { } task)
             return Problems.NotFound();
         var heads = db.Caller.May(Permission.DispatchTasks) && task.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal);
-        if ((AskedFields.Fault(request) ?? (heads ? null : task.NotOfCrew(db.Caller))) is { } fault)
+        if ((FormFields.Validate(request) ?? (heads ? null : task.NotOfCrew(db.Caller))) is { } fault)
             return fault.ToProblem();
         var (stays, was) = (request.People > 0, $"{task.OutreachPeople}人次，{task.Outreach}");
         if (!(await Handouts.Replace(db, id, stays ? request.Materials ?? [] : [], ct)).Try(out var handed, out var why))

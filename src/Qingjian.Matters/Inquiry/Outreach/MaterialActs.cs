@@ -4,11 +4,11 @@ namespace Qingjian.Matters.Inquiry.Outreach;
 internal static class AddMaterial
 {
     internal sealed record Request(
-        [Asks("名称", Most = 100, Example = "例如：排污许可管理条例问答")] string Title,
-        [Asks("种类")] OutreachMaterialKind Kind,
-        [Asks("内容简介", Optional = true, Most = 500)] string? Summary = null,
-        [Asks("文件", Optional = true)] IReadOnlyList<string>? FileIds = null,
-        [Asks("印制份数", Optional = true, To = 1_000_000, Hint = "只有电子版的不填")] int? Copies = null
+        [FormField("名称", MaxLength = 100, Example = "例如：排污许可管理条例问答")] string Title,
+        [FormField("种类")] OutreachMaterialKind Kind,
+        [FormField("内容简介", Optional = true, MaxLength = 500)] string? Summary = null,
+        [FormField("文件", Optional = true)] IReadOnlyList<string>? FileIds = null,
+        [FormField("印制份数", Optional = true, Max = 1_000_000, Hint = "只有电子版的不填")] int? Copies = null
     );
 
     internal sealed record Added(string Id);
@@ -21,7 +21,7 @@ internal static class AddMaterial
         CancellationToken ct
     )
     {
-        if ((AskedFields.Fault(request) ?? await files.Lacking(request.FileIds, ct)) is { } fault)
+        if ((FormFields.Validate(request) ?? await files.Lacking(request.FileIds, ct)) is { } fault)
             return fault.ToProblem();
         var (title, area) = (request.Title.Trim(), db.Caller.DivisionCode);
         await db.ClaimUnique(["material", area, title], ct);
@@ -47,7 +47,7 @@ internal static class AddMaterial
 /// <summary>入库.</summary>
 internal sealed class RestockMaterial : ActOn<OutreachMaterial, RestockMaterial.Request>
 {
-    internal sealed record Request(long Version, [Asks("入库份数", From = 1, To = 1_000_000)] int Copies) : IRequest;
+    internal sealed record Request(long Version, [FormField("入库份数", Min = 1, Max = 1_000_000)] int Copies) : IRequest;
 
     public override Task<Refusal?> Not(OutreachMaterial entity, Work work) => Task.FromResult(entity.NotKeptBy(work.Caller));
 
@@ -64,11 +64,11 @@ internal sealed class EditMaterial(FileStore files) : ActOn<OutreachMaterial, Ed
 {
     internal sealed record Request(
         long Version,
-        [Asks("名称", Most = 100)] string Title,
-        [Asks("种类")] OutreachMaterialKind Kind,
-        [Asks("累计入库份数", To = 10_000_000)] int Copies,
-        [Asks("内容简介", Optional = true, Most = 500)] string? Summary = null,
-        [Asks("更换文件", Optional = true, Hint = "不上传就保留原有的")] IReadOnlyList<string>? FileIds = null
+        [FormField("名称", MaxLength = 100)] string Title,
+        [FormField("种类")] OutreachMaterialKind Kind,
+        [FormField("累计入库份数", Max = 10_000_000)] int Copies,
+        [FormField("内容简介", Optional = true, MaxLength = 500)] string? Summary = null,
+        [FormField("更换文件", Optional = true, Hint = "不上传就保留原有的")] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
     public override Task<Refusal?> Not(OutreachMaterial entity, Work work) => Task.FromResult(entity.NotKeptBy(work.Caller));

@@ -36,20 +36,20 @@ internal sealed class FieldTask : ILiving<TaskState>, INumbered, IShared, ITells
     public required string Title { get; init; }
 
     /// <summary>Facts as the source gave them; the record takes them over.</summary>
-    [Asks("检查事项", Most = 4000)]
+    [FormField("检查事项", MaxLength = 4000)]
     public required string Facts { get; set; }
 
-    [Asks("环境要素")]
+    [FormField("环境要素")]
     public required string Element { get; init; }
 
-    [Asks("检查对象")]
+    [FormField("检查对象")]
     public string? EnterpriseId { get; init; }
     public string? OutletId { get; init; }
     public string? OutletName { get; init; }
     public required string Target { get; init; }
     public required string Division { get; set; }
 
-    [Asks("检查地点")]
+    [FormField("检查地点")]
     public required string Place { get; set; }
 
     /// <summary>Codes of the matters of the catalogue that are looked at; their questions join the checklist.</summary>
@@ -70,14 +70,14 @@ internal sealed class FieldTask : ILiving<TaskState>, INumbered, IShared, ITells
     public const string OffSiteWord = "非现场";
 
     // 统筹调度
-    [Asks("紧急程度")]
+    [FormField("紧急程度")]
     public TaskPriority Priority { get; set; } = TaskPriority.Normal;
 
     /// <summary>战时: heavy-pollution alert; shorter limits.</summary>
     public bool Alert { get; set; }
     public string? TriagedBy { get; set; }
 
-    [Asks("检查要求", Most = 2000)]
+    [FormField("检查要求", MaxLength = 2000)]
     public string? Instruction { get; set; }
 
     // 派送接受
@@ -86,14 +86,14 @@ internal sealed class FieldTask : ILiving<TaskState>, INumbered, IShared, ITells
     public List<CrewMember> Crew { get; set; } = [];
 
     /// <summary>Person ids of the crew, for "mine" without opening the JSON.</summary>
-    [Asks("主办人")]
+    [FormField("主办人")]
     public string? LeadPersonId { get; set; }
 
-    [Asks("协办人")]
+    [FormField("协办人")]
     public string? SecondPersonId { get; set; }
 
     /// <summary>Beijing day the visit is planned for.</summary>
-    [Asks("检查日期")]
+    [FormField("检查日期")]
     public DateOnly? VisitOn { get; set; }
 
     /// <summary>People of other units who come along (协同单位), and those who take samples.</summary>
@@ -140,10 +140,10 @@ internal sealed class FieldTask : ILiving<TaskState>, INumbered, IShared, ITells
     public string? InspectionId { get; set; }
     public bool? Found { get; set; }
 
-    [Asks("检查情况", Most = 4000, Optional = true)]
+    [FormField("检查情况", MaxLength = 4000, Optional = true)]
     public string? Findings { get; set; }
 
-    [Asks("处理措施", Most = 2000, Optional = true)]
+    [FormField("处理措施", MaxLength = 2000, Optional = true)]
     public string? Measures { get; set; }
     public DateTimeOffset? FeedbackAt { get; set; }
 
@@ -168,7 +168,7 @@ internal sealed class FieldTask : ILiving<TaskState>, INumbered, IShared, ITells
     public IReadOnlyList<FilledForm> Forms { get; set; } = [];
 
     /// <summary>Limit of the whole task as triage set it.</summary>
-    [Asks("办结期限")]
+    [FormField("办结期限")]
     public DateTimeOffset? DueAt { get; set; }
 
     /// <summary>The nearest last instant of the hotline's orders that wait for it, and the Chinese word for that channel (<see cref="OuterLimit"/>).</summary>

@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>综合查一次: another task at the same enterprise is done on the same visit. Its clues, and whoever waits for it, hear what this visit found.</summary>
 internal sealed class MergeTask(MattersDb db) : ActOn<FieldTask, MergeTask.Request>
 {
-    internal sealed record Request(long Version, [Asks("一并检查的任务", Hint = "填任务编号；这家企业其他待派发的任务列在页面上")] string Number) : IRequest;
+    internal sealed record Request(long Version, [FormField("一并检查的任务", Hint = "填任务编号；这家企业其他待派发的任务列在页面上")] string Number) : IRequest;
 
     public override Task<bool> Useful(FieldTask entity, Work work) => Others(entity).AnyAsync(work.Cancellation);
 

@@ -5,8 +5,8 @@ internal sealed class NoteVisit(MattersDb db) : ActOn<FieldTask, NoteVisit.Reque
 {
     internal sealed record Request(
         long Version,
-        [Asks("政府平台的检查码", Most = 100, Optional = true, Hint = "在当地政府的行政检查平台上为这次检查领的码")] string? OfficialCode = null,
-        [Asks("联合检查的部门", Most = 200, Optional = true, Picks = Picker.Units, Hint = "同一次入企、各查各的事项的其他部门")] string? JointWith = null
+        [FormField("政府平台的检查码", MaxLength = 100, Optional = true, Hint = "在当地政府的行政检查平台上为这次检查领的码")] string? OfficialCode = null,
+        [FormField("联合检查的部门", MaxLength = 200, Optional = true, Picker = Picker.Units, Hint = "同一次入企、各查各的事项的其他部门")] string? JointWith = null
     ) : IRequest;
 
     public override Task<Refusal?> Not(FieldTask entity, Work work) =>

@@ -13,7 +13,7 @@ internal static class PlanCheck
     internal sealed record Request(
         string EnterpriseId,
         string Element,
-        [Asks<FieldTask>(In = nameof(FieldTask.Facts), Optional = true)] string Matter,
+        [FormField<FieldTask>(Property = nameof(FieldTask.Facts), Optional = true)] string Matter,
         IReadOnlyList<string>? Matters = null,
         bool OffSite = false
     );
@@ -27,7 +27,7 @@ internal static class PlanCheck
             TaskRules.Operating.For<Plan>(it => it.Source),
             new("check-element", "有环境要素", "", it => known.Elements.All(each => each.Code != it.Ask.Element), "请选择环境要素。") { Field = "element" },
             rules.KnownMatters.For<Plan>(it => it.Ask.Matters),
-            new("check-matter", "写明检查事项", "", it => AskedFields.Why(AsksAttribute.Of(typeof(FieldTask), nameof(FieldTask.Facts)), it.Ask.Matter, null))
+            new("check-matter", "写明检查事项", "", it => FormFields.CheckValue(FormFieldAttribute.Of(typeof(FieldTask), nameof(FieldTask.Facts)), it.Ask.Matter, null))
             {
                 Field = "matter",
             },

@@ -7,8 +7,8 @@ internal sealed class RecordOutreach(MattersDb db) : ActOn<FieldTask, RecordOutr
 {
     internal sealed record Request(
         long Version,
-        [Asks("宣讲内容", Most = 500, Example = "例如：排污许可管理条例中的自行监测要求")] string Matter,
-        [Asks("人次", From = 1, To = 10_000, Code = "outreach-people")] int People,
+        [FormField("宣讲内容", MaxLength = 500, Example = "例如：排污许可管理条例中的自行监测要求")] string Matter,
+        [FormField("人次", Min = 1, Max = 10_000, Code = "outreach-people")] int People,
         IReadOnlyList<HandedMaterial>? Materials = null
     ) : IRequest;
 

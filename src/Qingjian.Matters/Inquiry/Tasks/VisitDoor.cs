@@ -85,7 +85,7 @@ internal static class VisitDoor
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         await using var scope = scopes.AsHouse();
         if (await Find(scope.ServiceProvider, code, ct) is not { } task)
@@ -112,7 +112,7 @@ internal sealed class ScanVisit : ActOn<FieldTask, ScanVisit.Seen>
 /// <summary>评价 of the visit by the enterprise; once, when it is over.</summary>
 internal sealed class RateVisit : ActOn<FieldTask, RateVisit.Request>
 {
-    internal sealed record Request(VisitRating Rating, [Asks("说明", Most = 500, Optional = true)] string? Remark = null);
+    internal sealed record Request(VisitRating Rating, [FormField("说明", MaxLength = 500, Optional = true)] string? Remark = null);
 
     private static readonly Rule<FieldTask>[] Rules = [new("visit-rated", "只评价一次", "", it => it.Rating is not null, "已经评价过了，谢谢。")];
 

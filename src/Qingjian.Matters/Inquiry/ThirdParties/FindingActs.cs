@@ -4,13 +4,13 @@ namespace Qingjian.Matters.Inquiry.ThirdParties;
 internal static class ReportThirdPartyFinding
 {
     internal sealed record Request(
-        [Asks("单位名称", Most = 100, Hint = "写全称；不知道是哪家的，写明是什么点位")] string Target,
-        [Asks("所在区县")] string Division,
-        [Asks("地点", Most = 200)] string Place,
-        [Asks("发现时间")] DateTimeOffset FoundAt,
-        [Asks("环境要素")] FindingElement Element,
-        [Asks("发现的问题", Most = 2000, Hint = "看到或者测到了什么；不作违法认定")] string Content,
-        [Asks("照片和报告", Optional = true)] IReadOnlyList<string>? FileIds = null
+        [FormField("单位名称", MaxLength = 100, Hint = "写全称；不知道是哪家的，写明是什么点位")] string Target,
+        [FormField("所在区县")] string Division,
+        [FormField("地点", MaxLength = 200)] string Place,
+        [FormField("发现时间")] DateTimeOffset FoundAt,
+        [FormField("环境要素")] FindingElement Element,
+        [FormField("发现的问题", MaxLength = 2000, Hint = "看到或者测到了什么；不作违法认定")] string Content,
+        [FormField("照片和报告", Optional = true)] IReadOnlyList<string>? FileIds = null
     );
 
     internal sealed record Reported(string Id);
@@ -25,7 +25,7 @@ internal static class ReportThirdPartyFinding
         CancellationToken ct
     )
     {
-        if ((AskedFields.Fault(request) ?? await files.Lacking(request.FileIds, ct)) is { } fault)
+        if ((FormFields.Validate(request) ?? await files.Lacking(request.FileIds, ct)) is { } fault)
             return fault.ToProblem();
         if (db.Caller.OrganisationId is not { } body || !(await bodies.NamesById(ct)).TryGetValue(body, out var name))
             return Refusal.Of("third-party-barred", "贵机构不在册或者处于禁入期，不能上报，请联系生态环境局。").ToProblem();
@@ -64,10 +64,10 @@ internal sealed class AmendThirdPartyFinding : ActOn<ThirdPartyFinding, AmendThi
 {
     internal sealed record Request(
         long Version,
-        [Asks("单位名称", Most = 100)] string Target,
-        [Asks("地点", Most = 200)] string Place,
-        [Asks("发现的问题", Most = 2000)] string Content,
-        [Asks("理由", Most = 500)] string Reason
+        [FormField("单位名称", MaxLength = 100)] string Target,
+        [FormField("地点", MaxLength = 200)] string Place,
+        [FormField("发现的问题", MaxLength = 2000)] string Content,
+        [FormField("理由", MaxLength = 500)] string Reason
     ) : IRequest, IHasReason;
 
     public override Task<Refusal?> Do(ThirdPartyFinding entity, Request request, Work work)

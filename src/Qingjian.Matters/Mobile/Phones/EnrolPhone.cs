@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Mobile.Phones;
 internal static class EnrolPhone
 {
     /// <param name="PublicKey">ECDSA P-256, SubjectPublicKeyInfo in base64.</param>
-    internal sealed record Request([Asks("手机名称", Most = 60)] string Name, [Asks("公钥", Most = 200)] string PublicKey);
+    internal sealed record Request([FormField("手机名称", MaxLength = 60)] string Name, [FormField("公钥", MaxLength = 200)] string PublicKey);
 
     /// <param name="SealingKey">With it the phone wraps the key of each notebook for the house.</param>
     /// <param name="ReceiptKey">With it the phone checks receipts.</param>
@@ -22,7 +22,7 @@ internal static class EnrolPhone
     {
         if (!db.Caller.May(Permission.Inspect) && !db.Caller.OnlyReports)
             return Refusal.Of("phone-not-needed", "只有执法人员和网格员登记手机。您的岗位联网使用即可。").ToProblem();
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         using var key = Phone.KeyOf(request.PublicKey);
         if (key is null)

@@ -7,7 +7,7 @@ namespace Qingjian.Matters.Mobile.Sightings;
 /// <summary>关联已有档案: it is a registered source after all, or another than was thought. What came of it moves into that file; no signed word changes.</summary>
 internal sealed class LinkSighted(MattersDb db, ISources sources, ICasesOfClue cases) : ActOn<Sighting, LinkSighted.Request>
 {
-    internal sealed record Request(long Version, [Asks("企业", Optional = true, Hint = "原来关联错了、又没有它的档案的，留空")] string? EnterpriseId = null)
+    internal sealed record Request(long Version, [FormField("企业", Optional = true, Hint = "原来关联错了、又没有它的档案的，留空")] string? EnterpriseId = null)
         : IRequest;
 
     public override async Task<Refusal?> Not(Sighting entity, Work work) =>

@@ -7,12 +7,12 @@ internal sealed class RegisterSighted(MattersDb db, ISources sources, LinkSighte
 {
     internal sealed record Request(
         long Version,
-        [Asks("种类")] FoundKind Kind,
-        [Asks("名称", Most = 100, Hint = "没有字号的，写明谁的什么场所")] string Name,
-        [Asks("地址")] string Address,
-        [Asks("统一社会信用代码", Most = 30, Optional = true)] string? CreditCode = null,
-        [Asks("法定代表人或经营者", Most = 50, Optional = true)] string? Representative = null,
-        [Asks("是已登记单位的另一个厂区", Optional = true)] bool AnotherPlant = false
+        [FormField("种类")] FoundKind Kind,
+        [FormField("名称", MaxLength = 100, Hint = "没有字号的，写明谁的什么场所")] string Name,
+        [FormField("地址")] string Address,
+        [FormField("统一社会信用代码", MaxLength = 30, Optional = true)] string? CreditCode = null,
+        [FormField("法定代表人或经营者", MaxLength = 50, Optional = true)] string? Representative = null,
+        [FormField("是已登记单位的另一个厂区", Optional = true)] bool AnotherPlant = false
     ) : IRequest;
 
     public override Task<bool> Useful(Sighting entity, Work work) => Task.FromResult(entity.EnterpriseId is null);

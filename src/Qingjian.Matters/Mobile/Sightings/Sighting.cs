@@ -25,7 +25,7 @@ internal sealed class Sighting : ILiving<SightingState>, IWithdrawable
 
     public required string Id { get; init; }
 
-    [Asks("所在区县")]
+    [FormField("所在区县")]
     public required string Division { get; init; }
     public required string NotebookId { get; init; }
     public required string PersonId { get; init; }
@@ -39,7 +39,7 @@ internal sealed class Sighting : ILiving<SightingState>, IWithdrawable
     /// <summary>The source, else the party, else the place.</summary>
     public required string Target { get; set; }
 
-    [Asks("地点")]
+    [FormField("地点")]
     public required string Place { get; set; }
 
     /// <summary>Degrees; null where the phone could not say.</summary>
@@ -47,23 +47,23 @@ internal sealed class Sighting : ILiving<SightingState>, IWithdrawable
     public double? Latitude { get; init; }
     public required string Element { get; init; }
 
-    [Asks("看到的情况", Most = 4000)]
+    [FormField("看到的情况", MaxLength = 4000)]
     public required string Matter { get; set; }
 
     // 当事人; what is not known is null or empty.
-    [Asks("当事人类别", Optional = true)]
+    [FormField("当事人类别", Optional = true)]
     public PartyForm? PartyForm { get; set; }
 
-    [Asks("当事人", Most = 100, Optional = true)]
+    [FormField("当事人", MaxLength = 100, Optional = true)]
     public string PartyName { get; set; } = "";
 
-    [Asks("统一社会信用代码", Most = 18, Optional = true)]
+    [FormField("统一社会信用代码", MaxLength = 18, Optional = true)]
     public string CreditCode { get; set; } = "";
 
-    [Asks("法定代表人或经营者", Most = 50, Optional = true)]
+    [FormField("法定代表人或经营者", MaxLength = 50, Optional = true)]
     public string Representative { get; set; } = "";
 
-    [Asks("住所", Optional = true)]
+    [FormField("住所", Optional = true)]
     public string Address { get; set; } = "";
 
     [Encrypted("检查和询问笔录", InLists = "")]

@@ -161,7 +161,7 @@ internal sealed class TakeSighting(
 
     private static int LastOnParty(Noted noted) => noted.Notes.LastOrDefault(note => note.Write is { } fields && PartyFields.Any(fields.ContainsKey))?.N ?? 0;
 
-    private static int Most(string property) => AsksAttribute.Of(typeof(Sighting), property).Most;
+    private static int Most(string property) => FormFieldAttribute.Of(typeof(Sighting), property).MaxLength;
 
     private static string Cut(string? typed, int most, string absent = "") =>
         UserInput.Text(typed) is { Length: > 0 } text ? string.Concat(text.EnumerateRunes().Take(most)) : absent;

@@ -11,7 +11,7 @@ internal static class SetAsideFinding
     /// <param name="Reason">Why, 5 to 1000 characters.</param>
     internal sealed record Request(long Version, string Reason);
 
-    internal sealed record Many(IReadOnlyList<string> Ids, [Asks("理由", Most = LongestReason)] string Reason);
+    internal sealed record Many(IReadOnlyList<string> Ids, [FormField("理由", MaxLength = LongestReason)] string Reason);
 
     internal sealed record Changed(string Id, long Version, DateTimeOffset? SetAsideAt);
 

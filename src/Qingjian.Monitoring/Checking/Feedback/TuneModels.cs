@@ -16,8 +16,8 @@ internal static class TuneModels
     /// <param name="Thresholds">The same, by code and name, such as <c>P31.evidence</c>.</param>
     /// <param name="Budget">Groundless clues per 100 outlets and month, from which the score of a clue follows.</param>
     internal sealed record Request(
-        [Asks("施行日期", Hint = "自这一天的数据起按新的设置；以前的线索不变")] DateOnly InForceFrom,
-        [Asks("理由", Most = 1000)] string Reason,
+        [FormField("施行日期", Hint = "自这一天的数据起按新的设置；以前的线索不变")] DateOnly InForceFrom,
+        [FormField("理由", MaxLength = 1000)] string Reason,
         decimal? ClueFrom = null,
         IReadOnlyDictionary<string, decimal>? Weights = null,
         IReadOnlyDictionary<string, decimal>? Thresholds = null,
@@ -32,7 +32,7 @@ internal static class TuneModels
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         var (today, newest) = (db.Today, law.Book.PatternVersions[^1]);
         // Each version gives the whole rule anew, so one that came between two others, or beside a second draft, would be undone unseen.

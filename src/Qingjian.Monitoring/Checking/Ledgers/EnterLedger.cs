@@ -15,13 +15,13 @@ internal sealed class EnterLedger(MonitoringDb db, ISources sources, LiveSignals
     /// <param name="Note">Up to 500 characters.</param>
     internal sealed record Request(
         string OutletId,
-        [Called("日期")] DateOnly Day,
-        [Called("燃煤量（吨）")] decimal? CoalTonnes = null,
-        [Called("含硫量（%）")] decimal? SulfurPercent = null,
-        [Called("脱硫效率（%）")] decimal? EfficiencyPercent = null,
-        [Called("进水量（吨）")] decimal? WaterIn = null,
-        [Called("进水化学需氧量")] decimal? DemandIn = null,
-        [Called("备注")] string? Note = null
+        [SignerLabel("日期")] DateOnly Day,
+        [SignerLabel("燃煤量（吨）")] decimal? CoalTonnes = null,
+        [SignerLabel("含硫量（%）")] decimal? SulfurPercent = null,
+        [SignerLabel("脱硫效率（%）")] decimal? EfficiencyPercent = null,
+        [SignerLabel("进水量（吨）")] decimal? WaterIn = null,
+        [SignerLabel("进水化学需氧量")] decimal? DemandIn = null,
+        [SignerLabel("备注")] string? Note = null
     )
     {
         internal LedgerFigures Figures => new(CoalTonnes, SulfurPercent, EfficiencyPercent, WaterIn, DemandIn);
@@ -32,12 +32,12 @@ internal sealed class EnterLedger(MonitoringDb db, ISources sources, LiveSignals
     internal sealed record Correction(
         long Version,
         string Reason,
-        [Called("燃煤量（吨）")] decimal? CoalTonnes = null,
-        [Called("含硫量（%）")] decimal? SulfurPercent = null,
-        [Called("脱硫效率（%）")] decimal? EfficiencyPercent = null,
-        [Called("进水量（吨）")] decimal? WaterIn = null,
-        [Called("进水化学需氧量")] decimal? DemandIn = null,
-        [Called("备注")] string? Note = null
+        [SignerLabel("燃煤量（吨）")] decimal? CoalTonnes = null,
+        [SignerLabel("含硫量（%）")] decimal? SulfurPercent = null,
+        [SignerLabel("脱硫效率（%）")] decimal? EfficiencyPercent = null,
+        [SignerLabel("进水量（吨）")] decimal? WaterIn = null,
+        [SignerLabel("进水化学需氧量")] decimal? DemandIn = null,
+        [SignerLabel("备注")] string? Note = null
     )
     {
         internal LedgerFigures Figures => new(CoalTonnes, SulfurPercent, EfficiencyPercent, WaterIn, DemandIn);

@@ -93,9 +93,9 @@ internal sealed class AnswerQuestion(FileStore files) : ActOn<DataQuestion, Answ
 {
     internal sealed record Request(
         long Version,
-        [Asks("原因")] StatedCause Cause,
-        [Asks("情况说明", Most = 1000)] string Answer,
-        [Asks("证明材料", Optional = true)] IReadOnlyList<string>? FileIds
+        [FormField("原因")] StatedCause Cause,
+        [FormField("情况说明", MaxLength = 1000)] string Answer,
+        [FormField("证明材料", Optional = true)] IReadOnlyList<string>? FileIds
     ) : IRequest;
 
     public override async Task<Refusal?> Do(DataQuestion entity, Request request, Work work)

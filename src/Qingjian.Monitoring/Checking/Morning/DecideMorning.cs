@@ -20,17 +20,17 @@ internal sealed class DecideMorning(
     private readonly HashSet<string> withoutAccount = [];
 
     /// <param name="Text">Null sends each enterprise the question that was drafted for it.</param>
-    internal sealed record Ask(IReadOnlyList<string> Keys, [Asks("问题", Most = 1000, Optional = true)] string? Text);
+    internal sealed record Ask(IReadOnlyList<string> Keys, [FormField("问题", MaxLength = 1000, Optional = true)] string? Text);
 
-    internal sealed record Clue(IReadOnlyList<string> Keys, [Asks("核查建议", Most = 500, Optional = true)] string? Advice);
+    internal sealed record Clue(IReadOnlyList<string> Keys, [FormField("核查建议", MaxLength = 500, Optional = true)] string? Advice);
 
     internal sealed record Normal(
         IReadOnlyList<string> Keys,
-        [Asks("理由", Most = 500)] string Reason,
-        [Asks("截止日期", DaysAhead = NormalSpell.LongestDays, Hint = "只认可已经发生的，选今天")] DateOnly LastDay
+        [FormField("理由", MaxLength = 500)] string Reason,
+        [FormField("截止日期", DaysAhead = NormalSpell.LongestDays, Hint = "只认可已经发生的，选今天")] DateOnly LastDay
     );
 
-    internal sealed record Reopen(IReadOnlyList<string> Keys, [Asks("理由", Most = 500)] string Reason);
+    internal sealed record Reopen(IReadOnlyList<string> Keys, [FormField("理由", MaxLength = 500)] string Reason);
 
     public static void Map(RouteGroupBuilder morning)
     {
@@ -61,7 +61,7 @@ internal sealed class DecideMorning(
     )
         where T : class
     {
-        if (AskedFields.Fault(request, db.Today) is { } unfit)
+        if (FormFields.Validate(request, db.Today) is { } unfit)
             return unfit.ToProblem();
         var (today, stored) = await MorningDay.Of(db, await gather.Of(null, ct), ct);
         var result = await DecideEach.Of(keys, Decide);

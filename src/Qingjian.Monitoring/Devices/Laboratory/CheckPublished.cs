@@ -11,9 +11,9 @@ internal static class CheckPublished
     internal sealed record Request(
         int Year,
         long Version,
-        [Asks("公开的平台或者网址", Most = 200, Example = "例如：全国排污许可证管理信息平台")] string Address,
-        [Asks("核对日期", Past = true)] DateOnly CheckedOn,
-        [Asks("公开的结果", Optional = true, Most = Longest, Hint = "每行一个：排放口编号、项目、采样日期、数值，可从网页或者表格复制；什么都没有公开的不填")]
+        [FormField("公开的平台或者网址", MaxLength = 200, Example = "例如：全国排污许可证管理信息平台")] string Address,
+        [FormField("核对日期", NotFuture = true)] DateOnly CheckedOn,
+        [FormField("公开的结果", Optional = true, MaxLength = Longest, Hint = "每行一个：排放口编号、项目、采样日期、数值，可从网页或者表格复制；什么都没有公开的不填")]
             string? Lines = null
     );
 
@@ -34,7 +34,7 @@ internal static class CheckPublished
     {
         if (await sources.Enterprise(id, ct) is not { } firm)
             return Problems.NotFound();
-        if (AskedFields.Fault(request, db.Today) is { } fault)
+        if (FormFields.Validate(request, db.Today) is { } fault)
             return fault.ToProblem();
         if (request.Year < 2000 || request.Year > request.CheckedOn.Year)
             return Refusal.OfField("published-year", "checkedOn", "核对日期不能早于所核对的年度。").ToProblem();

@@ -113,16 +113,16 @@ internal sealed class Sample : ILiving<SampleState>, IOfEnterprise
     public decimal? Value { get; init; }
     public string? Unit { get; init; }
 
-    [Asks("封条号")]
+    [FormField("封条号")]
     public string? SealNo { get; set; }
 
-    [Asks("检测结果")]
+    [FormField("检测结果")]
     public decimal? ResultValue { get; set; }
 
-    [Asks("单位")]
+    [FormField("单位")]
     public string? ResultUnit { get; set; }
 
-    [Asks("检测报告编号")]
+    [FormField("检测报告编号")]
     public string? ReportNo { get; set; }
 
     /// <summary>Who held it, as the laboratory's papers want it.</summary>

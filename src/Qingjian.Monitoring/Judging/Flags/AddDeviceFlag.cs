@@ -8,8 +8,8 @@ namespace Qingjian.Monitoring.Judging.Flags;
 internal static class AddDeviceFlag
 {
     internal sealed record Request(
-        [Asks("数采仪MN", Most = 32)] string Mn,
-        [Asks("标记", Most = FlagMeaning.Longest, Hint = "照报文填写，区分大小写")] string Flag
+        [FormField("数采仪MN", MaxLength = 32)] string Mn,
+        [FormField("标记", MaxLength = FlagMeaning.Longest, Hint = "照报文填写，区分大小写")] string Flag
     );
 
     internal sealed record Added(string Id);
@@ -23,7 +23,7 @@ internal static class AddDeviceFlag
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (stations.OfMn(UserInput.Text(request.Mn)) is not { } station)
             return Refusal.OfField("flag-logger", "mn", "本辖区没有这个MN的数采仪，请核对。").ToProblem();

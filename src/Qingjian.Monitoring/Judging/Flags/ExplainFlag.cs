@@ -7,8 +7,8 @@ internal sealed class ExplainFlag : ActOn<DeviceFlag, ExplainFlag.Request>
 {
     internal sealed record Request(
         long Version,
-        [Asks("含义", Hint = "这台数采仪带此标记的数据，包括已经收到的，都按这个含义重新判定")] StandardFlag? Meaning,
-        [Asks("依据", Most = 500, Example = "例如：厂家通讯协议说明书第12页")] string Basis
+        [FormField("含义", Hint = "这台数采仪带此标记的数据，包括已经收到的，都按这个含义重新判定")] StandardFlag? Meaning,
+        [FormField("依据", MaxLength = 500, Example = "例如：厂家通讯协议说明书第12页")] string Basis
     ) : IRequest;
 
     public override Task<Refusal?> Do(DeviceFlag entity, Request request, Work work)

@@ -11,11 +11,11 @@ internal static class KeepGuidance
     /// <param name="Advice">What was advised.</param>
     /// <param name="DataCount">How many data were looked through.</param>
     internal sealed record Request(
-        [Asks("日期")] DateOnly Day,
-        [Asks("事项", Most = 2000, Code = Unfit, Example = "例如：炉温波动、活性炭投加")] string Topic,
-        [Asks("发现的问题", Most = 2000, Code = Unfit)] string Found,
-        [Asks("指导意见", Most = 2000, Code = Unfit)] string Advice,
-        [Asks("核查数据条数", Optional = true, To = 10_000_000, Code = "guidance-count")] int DataCount = 0
+        [FormField("日期")] DateOnly Day,
+        [FormField("事项", MaxLength = 2000, Code = Unfit, Example = "例如：炉温波动、活性炭投加")] string Topic,
+        [FormField("发现的问题", MaxLength = 2000, Code = Unfit)] string Found,
+        [FormField("指导意见", MaxLength = 2000, Code = Unfit)] string Advice,
+        [FormField("核查数据条数", Optional = true, Max = 10_000_000, Code = "guidance-count")] int DataCount = 0
     );
 
     private const string Unfit = "guidance-text";
@@ -57,7 +57,7 @@ internal static class KeepGuidance
             return Problems.NotFound();
         if (request.Day > db.Today)
             return Refusal.OfField("guidance-future", "day", "帮扶日期不能晚于今天。").ToProblem();
-        if (AskedFields.Fault(request) is { } unfit)
+        if (FormFields.Validate(request) is { } unfit)
             return unfit.ToProblem();
         var line = new Guidance
         {

@@ -13,11 +13,11 @@ internal sealed class ChangeMark(OutletMarks outlets, PlaceMark place) : ActOn<M
     internal sealed record Request(
         long Version,
         string Kind,
-        [Called("自")] DateTimeOffset From,
-        [Called("至")] DateTimeOffset To,
-        [Called("说明")] string Reason,
+        [SignerLabel("自")] DateTimeOffset From,
+        [SignerLabel("至")] DateTimeOffset To,
+        [SignerLabel("说明")] string Reason,
         IReadOnlyList<string>? Factors = null,
-        [Called("附件")] IReadOnlyList<string>? FileIds = null
+        [SignerLabel("附件")] IReadOnlyList<string>? FileIds = null
     ) : IRequest, IHasReason;
 
     public override Task<Refusal?> Not(Mark entity, Work work) => MarkLife.NotOfOrder(entity);

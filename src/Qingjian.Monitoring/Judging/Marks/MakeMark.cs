@@ -15,13 +15,13 @@ internal static class MakeMark
     [StableSchema("MarkRequest")]
     internal sealed record Request(
         string Kind,
-        [Called("自")] DateTimeOffset From,
-        [Called("至")] DateTimeOffset To,
-        [Called("说明")] string Reason,
-        [Called("排放口")] string? OutletId = null,
+        [SignerLabel("自")] DateTimeOffset From,
+        [SignerLabel("至")] DateTimeOffset To,
+        [SignerLabel("说明")] string Reason,
+        [SignerLabel("排放口")] string? OutletId = null,
         string? Mn = null,
         IReadOnlyList<string>? Factors = null,
-        [Called("附件")] IReadOnlyList<string>? FileIds = null,
+        [SignerLabel("附件")] IReadOnlyList<string>? FileIds = null,
         string? Key = null
     );
 

@@ -21,16 +21,16 @@ internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook boo
     /// <param name="Note">Instrument, standard gas or sample, remarks; up to 500 characters.</param>
     /// <param name="FileIds">Records already uploaded.</param>
     internal sealed record Request(
-        [Called("排放口")] string OutletId,
-        [Called("因子")] string Factor,
-        [Called("种类")] InstrumentCheckKind Kind,
-        [Called("时间")] DateTimeOffset MadeOn,
-        [Called("零点漂移（%）")] decimal? ZeroDrift,
-        [Called("量程漂移（%）")] decimal? SpanDrift,
-        [Called("相对误差（%）")] decimal? RelativeError,
-        [Called("操作人员")] string Worker,
-        [Called("备注")] string? Note = null,
-        [Called("附件")] IReadOnlyList<string>? FileIds = null
+        [SignerLabel("排放口")] string OutletId,
+        [SignerLabel("因子")] string Factor,
+        [SignerLabel("种类")] InstrumentCheckKind Kind,
+        [SignerLabel("时间")] DateTimeOffset MadeOn,
+        [SignerLabel("零点漂移（%）")] decimal? ZeroDrift,
+        [SignerLabel("量程漂移（%）")] decimal? SpanDrift,
+        [SignerLabel("相对误差（%）")] decimal? RelativeError,
+        [SignerLabel("操作人员")] string Worker,
+        [SignerLabel("备注")] string? Note = null,
+        [SignerLabel("附件")] IReadOnlyList<string>? FileIds = null
     );
 
     internal sealed record Entered(string Id, QualityState State, InstrumentCheckResult Result, string Sentence);

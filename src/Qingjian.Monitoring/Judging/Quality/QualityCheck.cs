@@ -28,10 +28,10 @@ internal sealed class QualityCheck : ILiving<QualityState>, IOfEnterprise
     public decimal? RelativeError { get; init; }
 
     /// <summary>Who made it.</summary>
-    [Asks("操作人员", Most = 100)]
+    [FormField("操作人员", MaxLength = 100)]
     public required string Worker { get; init; }
 
-    [Asks("说明", Most = 1000, Optional = true)]
+    [FormField("说明", MaxLength = 1000, Optional = true)]
     public string Note { get; init; } = "";
     public IReadOnlyList<string> FileIds { get; init; } = [];
     public InstrumentCheckResult Result { get; init; }

@@ -12,7 +12,7 @@ internal static class MendUnjudged
 
     /// <param name="Ids">Rows of the list.</param>
     /// <param name="Reason">Why their values need no judging.</param>
-    internal sealed record Waiver(IReadOnlyList<string> Ids, [Asks("理由", Most = 500)] string Reason);
+    internal sealed record Waiver(IReadOnlyList<string> Ids, [FormField("理由", MaxLength = 500)] string Reason);
 
     /// <param name="Outlets">Rows that changed.</param>
     internal sealed record Mended(int Outlets);
@@ -46,7 +46,7 @@ internal static class MendUnjudged
         MonitoringDb db,
         LiveSignals live,
         CancellationToken ct
-    ) => AskedFields.Fault(request) is { } fault ? fault.ToProblem() : await Set(request.Ids, request.Reason.Trim(), find, db, live, ct);
+    ) => FormFields.Validate(request) is { } fault ? fault.ToProblem() : await Set(request.Ids, request.Reason.Trim(), find, db, live, ct);
 
     private static Task<Results<Ok<Mended>, ProblemHttpResult>> Resume(
         Chosen request,

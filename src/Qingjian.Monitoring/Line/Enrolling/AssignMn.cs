@@ -8,7 +8,7 @@ internal sealed class AssignMn(MonitoringDb db, IStations stations, VisibleStati
 {
     internal sealed record Request(
         long Version,
-        [Asks("MN", Most = 40, Optional = true, Hint = "须是档案里已登记的数采仪。不填就用平台生成的 MN；更换设备时填原来的 MN，数据可以接续。")]
+        [FormField("MN", MaxLength = 40, Optional = true, Hint = "须是档案里已登记的数采仪。不填就用平台生成的 MN；更换设备时填原来的 MN，数据可以接续。")]
             string? Mn = null
     ) : IRequest;
 

@@ -9,9 +9,9 @@ internal sealed class ResendSpan(MonitoringDb db, IStations stations) : ActOn<Re
 
     internal sealed record Request(
         long Version,
-        [Asks("开始", Hint = "按报文的请求编号（QN）所记的时间")] DateTimeOffset From,
-        [Asks("结束")] DateTimeOffset Until,
-        [Asks("MN", Optional = true, Most = 64, Hint = "不填，则补发这个平台接收的全部监控点")] string? Mn = null
+        [FormField("开始", Hint = "按报文的请求编号（QN）所记的时间")] DateTimeOffset From,
+        [FormField("结束")] DateTimeOffset Until,
+        [FormField("MN", Optional = true, MaxLength = 64, Hint = "不填，则补发这个平台接收的全部监控点")] string? Mn = null
     ) : IRequest;
 
     public static async Task<bool> IsGoingOn(Relay relay, MonitoringDb db, CancellationToken ct) =>

@@ -5,9 +5,9 @@ internal sealed class CorrectOutage(OutageGuards guards, OutageRecounts recounts
 {
     internal sealed record Request(
         long Version,
-        [Asks("原因和依据", Most = 500, Hint = "企业也能看到", Example = "例如：本局专线被挖断，见运营商故障单")] string Reason,
-        [Asks("开始时间")] DateTimeOffset Since,
-        [Asks("恢复时间", Optional = true, Hint = "尚未恢复的留空")] DateTimeOffset? EndedAt = null
+        [FormField("原因和依据", MaxLength = 500, Hint = "企业也能看到", Example = "例如：本局专线被挖断，见运营商故障单")] string Reason,
+        [FormField("开始时间")] DateTimeOffset Since,
+        [FormField("恢复时间", Optional = true, Hint = "尚未恢复的留空")] DateTimeOffset? EndedAt = null
     ) : IRequest, IHasReason;
 
     public override Task<Refusal?> Not(Outage entity, Work work) =>

@@ -4,9 +4,9 @@ namespace Qingjian.Monitoring.Line.Outages;
 internal static class EnterOutage
 {
     internal sealed record Request(
-        [Asks("原因和依据", Most = 500, Hint = "企业也能看到", Example = "例如：本局专线被挖断，见运营商故障单")] string Reason,
-        [Asks("开始时间")] DateTimeOffset Since,
-        [Asks("恢复时间", Optional = true, Hint = "尚未恢复的留空")] DateTimeOffset? EndedAt = null
+        [FormField("原因和依据", MaxLength = 500, Hint = "企业也能看到", Example = "例如：本局专线被挖断，见运营商故障单")] string Reason,
+        [FormField("开始时间")] DateTimeOffset Since,
+        [FormField("恢复时间", Optional = true, Hint = "尚未恢复的留空")] DateTimeOffset? EndedAt = null
     );
 
     internal sealed record Entered(string Id);
@@ -20,7 +20,7 @@ internal static class EnterOutage
     )
     {
         var id = NewId.Make();
-        if ((guards.OfArea() ?? AskedFields.Fault(request) ?? await guards.OfTimes(id, request.Since, request.EndedAt, ct)) is { } refusal)
+        if ((guards.OfArea() ?? FormFields.Validate(request) ?? await guards.OfTimes(id, request.Since, request.EndedAt, ct)) is { } refusal)
             return refusal.ToProblem();
         var outage = new Outage
         {

@@ -14,10 +14,10 @@ internal sealed class AnswerOrder(MonitoringDb db, Rulebook book, FileStore file
     internal sealed record Request(
         long Version,
         string Cause,
-        [Called("情况说明")] string Text,
-        [Called("措施")] string Measures,
-        [Called("标记")] IReadOnlyList<MarkRequest> Marks,
-        [Called("附件")] IReadOnlyList<string> FileIds
+        [SignerLabel("情况说明")] string Text,
+        [SignerLabel("措施")] string Measures,
+        [SignerLabel("标记")] IReadOnlyList<MarkRequest> Marks,
+        [SignerLabel("附件")] IReadOnlyList<string> FileIds
     ) : IRequest;
 
     /// <param name="Kind">Mark kind of the supervision rules.</param>
@@ -25,10 +25,10 @@ internal sealed class AnswerOrder(MonitoringDb db, Rulebook book, FileStore file
     /// <param name="To">End, exclusive.</param>
     /// <param name="Note">What happened.</param>
     internal sealed record MarkRequest(
-        [Called("")] string Kind,
-        [Called("自")] DateTimeOffset From,
-        [Called("至")] DateTimeOffset To,
-        [Called("")] string Note
+        [SignerLabel("")] string Kind,
+        [SignerLabel("自")] DateTimeOffset From,
+        [SignerLabel("至")] DateTimeOffset To,
+        [SignerLabel("")] string Note
     );
 
     // An early warning shows why it needs none.

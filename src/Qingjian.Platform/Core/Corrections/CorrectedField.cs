@@ -10,11 +10,11 @@ namespace Qingjian.Platform.Corrections;
 public sealed record CorrectionChoice(string Key, string Word);
 
 /// <summary>One field of a thing that can be corrected. Values travel as text.</summary>
-internal sealed class CorrectedField<T>(string name, PropertyInfo? property, AsksAttribute asks)
+internal sealed class CorrectedField<T>(string name, PropertyInfo? property, FormFieldAttribute formField)
 {
     public string Key { get; } = JsonNamingPolicy.CamelCase.ConvertName(name);
-    public string Label => asks.Label;
-    public AsksAttribute Asks => asks;
+    public string Label => formField.Label;
+    public FormFieldAttribute Asks => formField;
 
     /// <summary>Null for a part, and for a secret, which is kept elsewhere and never shown.</summary>
     public PropertyInfo? Property => property;
@@ -41,7 +41,7 @@ internal sealed class CorrectedField<T>(string name, PropertyInfo? property, Ask
         Control
         ?? (
             Options is not null || Part?.Choices is not null || Type.IsEnum ? "choice"
-            : Type == typeof(string) ? (asks.Most > 200 ? "long" : "text")
+            : Type == typeof(string) ? (formField.MaxLength > 200 ? "long" : "text")
             : Type == typeof(DateOnly) ? "day"
             : Type == typeof(DateTimeOffset) ? "moment"
             : Type == typeof(bool) ? "flag"
@@ -49,7 +49,7 @@ internal sealed class CorrectedField<T>(string name, PropertyInfo? property, Ask
         );
 
     public static CorrectedField<T> Of(CorrectedPart part) =>
-        new(part.Key, null, new AsksAttribute($"{part.Of} {part.Label}") { Optional = part.Optional, Most = part.Most }) { Part = part };
+        new(part.Key, null, new FormFieldAttribute($"{part.Of} {part.Label}") { Optional = part.Optional, MaxLength = part.Most }) { Part = part };
 
     public bool IsOpen(T entity, Caller caller) => Conditions.TrueForAll(holds => holds(entity, caller));
 
@@ -86,7 +86,7 @@ internal sealed class CorrectedField<T>(string name, PropertyInfo? property, Ask
         value = text.Length == 0 ? null : Parsed(text, choices);
         if (text.Length > 0 && value is null)
             return Fault(choices is null ? $"{Label}的写法无法识别，请改正。" : $"请从列表中选择{Label}。");
-        if (AskedFields.Why(asks, value, today) is { } why)
+        if (FormFields.CheckValue(formField, value, today) is { } why)
             return Fault(why);
         if (value is null && property is not null && new NullabilityInfoContext().Create(property).ReadState == NullabilityState.NotNull)
         {

@@ -101,8 +101,8 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
         {
             var choices = await field.Choices(services, entity, ct);
             var shown = await Shown(field, entity, choices, lookups, ct);
-            var (value, asks) = (field.ValueOf(entity), field.Asks);
-            fields.Add(new(field.Key, field.Label, field.Input, value, shown, !asks.Optional, asks.Most, choices, asks.Picks) { Of = field.Part?.Of });
+            var (value, formField) = (field.ValueOf(entity), field.Asks);
+            fields.Add(new(field.Key, field.Label, field.Input, value, shown, !formField.Optional, formField.MaxLength, choices, formField.Picker) { Of = field.Part?.Of });
         }
         var begun = await db.Set<Step>().AsNoTracking().Where(step => step.ObjectId == id).OrderBy(step => step.Position).FirstOrDefaultAsync(ct);
         var standing = entity.Standing();

@@ -9,7 +9,7 @@ namespace Qingjian.Platform.Corrections;
 
 /// <summary>
 /// How slips in one kind of thing are put right. It says of 更正 and of 撤回 each one of three things: how it is done here, which acts of the thing's own life
-/// do it, or why it cannot be done. A field is held to the <see cref="AsksAttribute"/> of its property.
+/// do it, or why it cannot be done. A field is held to the <see cref="FormFieldAttribute"/> of its property.
 /// </summary>
 /// <typeparam name="T">The thing.</typeparam>
 public sealed class CorrectionRules<T>
@@ -41,7 +41,7 @@ public sealed class CorrectionRules<T>
     {
         var member = PropertyOf(property);
         Fields.RemoveAll(each => each.Property?.Name == member.Name);
-        Fields.Add(new(member.Name, member, AsksAttribute.Of(typeof(T), member.Name)));
+        Fields.Add(new(member.Name, member, FormFieldAttribute.Of(typeof(T), member.Name)));
         return this;
     }
 
@@ -66,7 +66,7 @@ public sealed class CorrectionRules<T>
 
     /// <summary>A text that is kept elsewhere and never shown, such as an informant's telephone. <see cref="Then"/> stores it.</summary>
     public CorrectionRules<T> Secret(string name, string label, int most, bool phone = false) =>
-        With(() => Fields.Add(new(name, null, new AsksAttribute(label) { Most = most, Phone = phone })));
+        With(() => Fields.Add(new(name, null, new FormFieldAttribute(label) { MaxLength = most, Phone = phone })));
 
     /// <summary>Values within the thing, as many as it has. <see cref="Then"/> reads them by <see cref="Correcting{T}.Part"/> and stores them.</summary>
     public CorrectionRules<T> Parts(Func<T, IEnumerable<CorrectedPart>> parts) => With(() => PartSources.Add((_, entity, _) => Task.FromResult(parts(entity))));

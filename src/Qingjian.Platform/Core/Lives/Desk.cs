@@ -328,7 +328,7 @@ public sealed partial class Desk<T>
         }
         if (await row.Not(services, entity, work) is { } blocked)
             return blocked;
-        if (AskedFields.Fault(request, work.Today) is { } unfit)
+        if (FormFields.Validate(request, work.Today) is { } unfit)
             return unfit;
         var was = life.StateOf(entity);
         if (await row.Do(services, entity, request, work) is { } refused)

@@ -14,8 +14,8 @@ internal sealed record FilledIn(string Label, string Value, IReadOnlyList<string
     public static IReadOnlyList<FilledIn> Of(object request, IReadOnlyDictionary<string, string> names) =>
         [
             .. from parameter in request.GetType().GetConstructors().SelectMany(each => each.GetParameters())
-            let label = parameter.GetCustomAttribute<CalledAttribute>()?.Label
-                ?? parameter.GetCustomAttribute<AsksAttribute>()?.For(parameter.Name!).Label
+            let label = parameter.GetCustomAttribute<SignerLabelAttribute>()?.Label
+                ?? parameter.GetCustomAttribute<FormFieldAttribute>()?.For(parameter.Name!).Label
                 ?? (parameter.Name == nameof(Lives.IHasReason.Reason) ? "理由" : null)
             let value = request.GetType().GetProperty(parameter.Name!)?.GetValue(request)
             where label is not null

@@ -4,28 +4,28 @@ namespace Qingjian.Registry.Contract.Imports;
 public sealed partial class Cells
 {
     /// <summary>Reads a text that must be there, on one line.</summary>
-    public string RequireLine(string title, int most) => AskedFields.ReadText(new(title) { Most = most }, title, UserInput.Line(Text(title)), Faults);
+    public string RequireLine(string title, int most) => FormFields.ReadText(new(title) { MaxLength = most }, title, UserInput.Line(Text(title)), Faults);
 
     /// <summary>Reads a text on one line.</summary>
     /// <param name="otherwise">It stands in for an empty cell.</param>
     public string ReadLine(string title, int most = 200, string? otherwise = null) =>
-        AskedFields.ReadText(new(title) { Most = most, Optional = true }, title, UserInput.Line(Optional(title) ?? otherwise), Faults);
+        FormFields.ReadText(new(title) { MaxLength = most, Optional = true }, title, UserInput.Line(Optional(title) ?? otherwise), Faults);
 
     /// <summary>Reads a long text with its line breaks.</summary>
-    public string ReadLines(string title, int most) => AskedFields.ReadText(new(title) { Most = most, Optional = true }, title, Text(title), Faults);
+    public string ReadLines(string title, int most) => FormFields.ReadText(new(title) { MaxLength = most, Optional = true }, title, Text(title), Faults);
 
     /// <summary>Reads a text by the declaration of the property that stores it.</summary>
     /// <param name="optional">Where the table differs from the entity.</param>
     /// <param name="otherwise">It stands in for an empty cell.</param>
     public string ReadField<TEntity>(string title, string property, bool? optional = null, string? otherwise = null)
     {
-        var stored = AsksAttribute.Of(typeof(TEntity), property);
-        var asks = new AsksAttribute(title)
+        var stored = FormFieldAttribute.Of(typeof(TEntity), property);
+        var formField = new FormFieldAttribute(title)
         {
-            Most = stored.Most,
+            MaxLength = stored.MaxLength,
             Phone = stored.Phone,
             Optional = optional ?? stored.Optional,
         };
-        return AskedFields.ReadText(asks, title, Optional(title) ?? otherwise, Faults);
+        return FormFields.ReadText(formField, title, Optional(title) ?? otherwise, Faults);
     }
 }

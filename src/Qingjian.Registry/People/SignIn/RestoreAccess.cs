@@ -3,7 +3,7 @@ namespace Qingjian.Registry.People.SignIn;
 /// <summary>What the security administrator does for somebody who cannot get in, never for himself.</summary>
 internal static class RestoreAccess
 {
-    internal sealed record Request([Asks("理由", Hint = "请先当面或电话核实是本人，并写明怎样核实的")] string Reason);
+    internal sealed record Request([FormField("理由", Hint = "请先当面或电话核实是本人，并写明怎样核实的")] string Reason);
 
     public static void Map(RouteGroupBuilder accounts)
     {
@@ -73,5 +73,5 @@ internal static class RestoreAccess
     }
 
     private static Refusal? Fault(Account account, Request request, SignInDb db) =>
-        db.Caller.Is(account.PersonId) ? Refusal.Of("own-account", "自己的账号请由另一位安全管理员办理。") : AskedFields.Fault(request);
+        db.Caller.Is(account.PersonId) ? Refusal.Of("own-account", "自己的账号请由另一位安全管理员办理。") : FormFields.Validate(request);
 }

@@ -6,10 +6,10 @@ namespace Qingjian.Registry.People.SignIn;
 internal sealed class WeComContacts(SignInDb db) : IEnterpriseContacts
 {
     internal sealed record Request(
-        [Asks(
+        [FormField(
             "企业微信账号",
             Optional = true,
-            Most = 64,
+            MaxLength = 64,
             Hint = "本局企业微信通讯录中的账号（userid），不是姓名和手机号；留空就不再发送",
             Example = "例如：zhangsan"
         )]

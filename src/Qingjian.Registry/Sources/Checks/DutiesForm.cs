@@ -13,7 +13,7 @@ internal sealed record DutiesForm(IReadOnlyList<OutletFactor> Factors, IReadOnly
 internal sealed class DutiesCheck(ISourceRules rules, FactorWords words)
 {
     private const string Acidity = "w01001";
-    private static readonly AsksAttribute Reference = new("依据") { Optional = true };
+    private static readonly FormFieldAttribute Reference = new("依据") { Optional = true };
 
     public DutiesForm Check(DutiesForm form, Medium medium, List<Refusal> faults, List<FormNote> notes)
     {
@@ -61,7 +61,7 @@ internal sealed class DutiesCheck(ISourceRules rules, FactorWords words)
             faults.Add($"{field}.upper", "有下限时也要填写上限，如pH 6到9。");
         if (limit.Until is { } until && until < limit.From)
             faults.Add($"{field}.until", "终止日期早于起始日期。");
-        var reference = AskedFields.ReadText(Reference, $"{field}.reference", limit.Reference, faults);
+        var reference = FormFields.ReadText(Reference, $"{field}.reference", limit.Reference, faults);
         if (reference.Length == 0)
             faults.Add($"{field}.reference", "请填写依据，如排污许可证编号或者文件号。");
         return limit with { Code = code, Unit = unit, Reference = reference };

@@ -27,32 +27,32 @@ namespace Qingjian.Registry.Sources.Checks;
 /// <param name="LegalName">Name on the business licence where it is not <paramref name="Name"/>; null leaves the stored one.</param>
 [StableSchema("SourceRequest")]
 internal sealed record EnterpriseForm(
-    [Asks<Enterprise>] string Name,
+    [FormField<Enterprise>] string Name,
     string? CreditCode,
     bool NoCreditCode,
     string? PermitNo,
     string Division,
     string Industry,
-    [Asks<Enterprise>(Optional = true)] string? Address,
-    [Asks<Enterprise>(Optional = true)] string? LegalRepresentative,
-    [Asks<Enterprise>(Optional = true)] string? ContactName,
-    [Asks("联系电话", Most = 40, Phone = true, Optional = true)] string? ContactPhone,
+    [FormField<Enterprise>(Optional = true)] string? Address,
+    [FormField<Enterprise>(Optional = true)] string? LegalRepresentative,
+    [FormField<Enterprise>(Optional = true)] string? ContactName,
+    [FormField("联系电话", MaxLength = 40, Phone = true, Optional = true)] string? ContactPhone,
     double? Longitude,
     double? Latitude,
     Datum Datum,
     bool CoordinateConfirmed,
     IReadOnlyList<string>? Tags,
     EnterpriseState State,
-    [Asks<Enterprise>(Optional = true)] string? Note,
+    [FormField<Enterprise>(Optional = true)] string? Note,
     long Version,
     string? Kind = null,
-    [Asks<Enterprise>(Optional = true)] string? LegalName = null
+    [FormField<Enterprise>(Optional = true)] string? LegalName = null
 ) : IPlant;
 
 /// <summary>Checks and normalises what was entered about an enterprise.</summary>
 internal sealed partial class EnterpriseCheck(Divisions divisions, PlaceCheck places, EntryLaw law)
 {
-    private static readonly AsksAttribute Tag = new("标签") { Most = 20, Optional = true };
+    private static readonly FormFieldAttribute Tag = new("标签") { MaxLength = 20, Optional = true };
 
     /// <summary>The form with codes normalised and the coordinate in CGCS2000. Uniqueness is the store's to check.</summary>
     /// <param name="form">What was entered.</param>
@@ -77,7 +77,7 @@ internal sealed partial class EnterpriseCheck(Divisions divisions, PlaceCheck pl
             kind = law.Now.Sources[0];
         }
         // Only whoever must have a code says that it has none.
-        form = AskedFields.ReadRequest(form, faults) with { NoCreditCode = form.NoCreditCode || !kind.HasCreditCode };
+        form = FormFields.ReadRequest(form, faults) with { NoCreditCode = form.NoCreditCode || !kind.HasCreditCode };
         var mayWait = fromList || stored is { CreditCodeUnknown: true };
         var division = places.Division(faults, notes, form.Division, callerScope, fromList || form.Division == stored?.Division);
         var at = places.Coordinates(
@@ -105,7 +105,7 @@ internal sealed partial class EnterpriseCheck(Divisions divisions, PlaceCheck pl
             Industry = industry,
             Longitude = at?.Longitude,
             Latitude = at?.Latitude,
-            Tags = [.. (form.Tags ?? []).Select(t => AskedFields.ReadText(Tag, "tags", t, faults)).Where(t => t.Length > 0).Distinct().Take(20)],
+            Tags = [.. (form.Tags ?? []).Select(t => FormFields.ReadText(Tag, "tags", t, faults)).Where(t => t.Length > 0).Distinct().Take(20)],
         };
     }
 

@@ -25,7 +25,7 @@ namespace Qingjian.Registry.Sources.Checks;
 /// <param name="LastDay">Of a logger that is no longer active: its latest bindings end on this day. Null leaves them as they are.</param>
 internal sealed record MonitorForm(
     string Mn,
-    [Asks("设备名称", Most = 100)] string Name,
+    [FormField("设备名称", MaxLength = 100)] string Name,
     string? Password,
     ProtocolEdition Edition,
     Medium Medium,
@@ -38,8 +38,8 @@ internal sealed record MonitorForm(
     bool DataTimeIsPeriodEnd,
     MonitorState State,
     string? SuccessorId,
-    [Asks("生产厂家", Most = 100, Optional = true)] string? Maker,
-    [Asks("型号", Most = 100, Optional = true)] string? Model,
+    [FormField("生产厂家", MaxLength = 100, Optional = true)] string? Maker,
+    [FormField("型号", MaxLength = 100, Optional = true)] string? Model,
     long Version,
     string? Key = null,
     DateOnly? LastDay = null
@@ -86,7 +86,7 @@ internal static partial class MonitorCheck
             faults.Add("minInterval", $"分钟数据间隔应能整除60分钟，现为{form.MinInterval}。");
         if (form.State == MonitorState.Active && form.SuccessorId is not null)
             faults.Add("successorId", "在用的设备不能指定接替设备；请先停用或者报废。");
-        return AskedFields.ReadRequest(form, faults) with { Mn = mn, Password = password, SystemType = system, Key = CheckKey(form.Key?.Trim(), faults) };
+        return FormFields.ReadRequest(form, faults) with { Mn = mn, Password = password, SystemType = system, Key = CheckKey(form.Key?.Trim(), faults) };
     }
 
     /// <summary>The key as 32 hexadecimal digits.</summary>

@@ -18,18 +18,18 @@ namespace Qingjian.Registry.Sources.Checks;
 /// <param name="Version">The version shown; 0 for a new one.</param>
 [StableSchema("OutletRequest")]
 internal sealed record OutletForm(
-    [Asks("排放口编号")] string Code,
-    [Asks("名称", Most = 100)] string Name,
-    [Asks("介质")] Medium Medium,
-    [Asks("基准氧含量（%）", Optional = true, Hint = "需要折算的排气筒填写，如垃圾焚烧 11。")] decimal? ReferenceOxygen,
-    [Asks("建成日期", Optional = true, Hint = "有的限值按建设时间区分。")] DateOnly? BuiltOn,
-    [Asks("工艺特征", Optional = true, Hint = "部分限值只对这些工艺适用。")] IReadOnlyList<string>? Traits,
+    [FormField("排放口编号")] string Code,
+    [FormField("名称", MaxLength = 100)] string Name,
+    [FormField("介质")] Medium Medium,
+    [FormField("基准氧含量（%）", Optional = true, Hint = "需要折算的排气筒填写，如垃圾焚烧 11。")] decimal? ReferenceOxygen,
+    [FormField("建成日期", Optional = true, Hint = "有的限值按建设时间区分。")] DateOnly? BuiltOn,
+    [FormField("工艺特征", Optional = true, Hint = "部分限值只对这些工艺适用。")] IReadOnlyList<string>? Traits,
     double? Longitude,
     double? Latitude,
     Datum Datum,
     bool CoordinateConfirmed,
     bool Closed,
-    [Asks("备注", Most = 1000, Optional = true)] string? Note,
+    [FormField("备注", MaxLength = 1000, Optional = true)] string? Note,
     long Version
 );
 
@@ -38,7 +38,7 @@ internal sealed partial class OutletCheck(PlaceCheck places)
 {
     public OutletForm Check(OutletForm form, string division, DateOnly today, List<Refusal> faults, List<FormNote> notes)
     {
-        form = AskedFields.ReadRequest(form, faults);
+        form = FormFields.ReadRequest(form, faults);
         var code = CodeText.Normalise(form.Code, out _);
         if (code.Length == 0)
             faults.Add("code", "请填写排放口编号。");

@@ -3,7 +3,7 @@ namespace Qingjian.Staff.Agencies.ModelUnits;
 /// <summary>申报, for the organisation of one's post, with its own score.</summary>
 internal static class ApplyAsModelUnit
 {
-    internal sealed record Request([Asks<ModelUnitReview>] string Statement, IReadOnlyList<ModelUnitMark> Marks);
+    internal sealed record Request([FormField<ModelUnitReview>] string Statement, IReadOnlyList<ModelUnitMark> Marks);
 
     internal sealed record Applied(string Id);
 
@@ -29,7 +29,7 @@ internal static class ApplyAsModelUnit
     )
     {
         var sheet = law.On(db.Today);
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (!(await Applicant(db, personnel, ct)).Try(out var unit, out var why))
             return why.ToProblem();

@@ -36,7 +36,7 @@ internal sealed class ModelUnitReview : ILiving<ModelUnitState>
     public required string ReviewedIn { get; init; }
     public required string ApplicantId { get; init; }
 
-    [Asks("建设情况", Most = 2000)]
+    [FormField("建设情况", MaxLength = 2000)]
     public required string Statement { get; init; }
 
     /// <summary>The sheet as it was on the day of the application, with what was made of each item.</summary>

@@ -4,16 +4,16 @@ namespace Qingjian.Staff.Careers.Exemptions;
 internal static class ApplyForExemption
 {
     internal sealed record Request(
-        [Asks("被追责或者调查的事项", Most = 500)] string Matter,
-        [Asks("履职情况", Most = 2000, Hint = "何时做了什么，有哪些记录可以证明。")] string Diligence,
-        [Asks("相关任务或者案件编号", Optional = true)] string? Reference = null
+        [FormField("被追责或者调查的事项", MaxLength = 500)] string Matter,
+        [FormField("履职情况", MaxLength = 2000, Hint = "何时做了什么，有哪些记录可以证明。")] string Diligence,
+        [FormField("相关任务或者案件编号", Optional = true)] string? Reference = null
     );
 
     internal sealed record Applied(string Id);
 
     public static async Task<Results<Ok<Applied>, ProblemHttpResult>> Handle(Request request, StaffDb db, Desk<Exemption> desk, CancellationToken ct)
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         var (caller, year) = (db.Caller, db.Today.Year);
         var exemption = new Exemption

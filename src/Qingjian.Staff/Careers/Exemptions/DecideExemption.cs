@@ -3,7 +3,7 @@ namespace Qingjian.Staff.Careers.Exemptions;
 /// <summary>认定.</summary>
 internal sealed class DecideExemption : ActOn<Exemption, DecideExemption.Request>
 {
-    internal sealed record Request(long Version, [Asks("结论")] ExemptionResult Result, [Asks("依据和理由", Most = 2000)] string Grounds) : IRequest;
+    internal sealed record Request(long Version, [FormField("结论")] ExemptionResult Result, [FormField("依据和理由", MaxLength = 2000)] string Grounds) : IRequest;
 
     public override Task<Refusal?> Not(Exemption entity, Work work) => Task.FromResult(entity.Involved(work.Caller));
 

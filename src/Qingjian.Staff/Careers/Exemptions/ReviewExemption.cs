@@ -3,7 +3,7 @@ namespace Qingjian.Staff.Careers.Exemptions;
 /// <summary>核查.</summary>
 internal sealed class ReviewExemption : ActOn<Exemption, ReviewExemption.Request>
 {
-    internal sealed record Request(long Version, [Asks("核查情况", Most = 2000)] string Findings, [Asks("建议")] ExemptionResult Advice) : IRequest;
+    internal sealed record Request(long Version, [FormField("核查情况", MaxLength = 2000)] string Findings, [FormField("建议")] ExemptionResult Advice) : IRequest;
 
     public override Task<Refusal?> Not(Exemption entity, Work work) => Task.FromResult(entity.Involved(work.Caller));
 

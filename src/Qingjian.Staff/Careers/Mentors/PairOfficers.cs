@@ -4,10 +4,10 @@ namespace Qingjian.Staff.Careers.Mentors;
 internal static class PairOfficers
 {
     internal sealed record Request(
-        [Asks("师傅", Hint = "持有效执法证的人员。")] string MentorId,
-        [Asks("徒弟")] string LearnerId,
-        [Asks("带教目标", Most = 1000, Hint = "每行一个目标。", Example = "例如：独立制作现场检查笔录")] string Goals,
-        [Asks("带教至")] DateOnly Until
+        [FormField("师傅", Hint = "持有效执法证的人员。")] string MentorId,
+        [FormField("徒弟")] string LearnerId,
+        [FormField("带教目标", MaxLength = 1000, Hint = "每行一个目标。", Example = "例如：独立制作现场检查笔录")] string Goals,
+        [FormField("带教至")] DateOnly Until
     );
 
     internal sealed record Paired(string Id);
@@ -21,7 +21,7 @@ internal static class PairOfficers
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (await personnel.Find(request.MentorId, ct) is not { Certified: true, Left: false } mentor)
             return Refusal.OfField("mentor-unfit", "mentorId", "师傅须是没有离岗、执法证有效的人员，请重新选择。").ToProblem();

@@ -3,7 +3,7 @@ namespace Qingjian.Staff.Careers.Mentors;
 /// <summary>考核合格.</summary>
 internal sealed class PassMentoring : ActOn<Mentoring, PassMentoring.Request>
 {
-    internal sealed record Request(long Version, [Asks("考核意见", Most = 1000)] string Review) : IRequest;
+    internal sealed record Request(long Version, [FormField("考核意见", MaxLength = 1000)] string Review) : IRequest;
 
     public override Task<Refusal?> Not(Mentoring entity, Work work) =>
         Task.FromResult(

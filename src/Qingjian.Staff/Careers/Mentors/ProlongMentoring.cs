@@ -3,7 +3,7 @@ namespace Qingjian.Staff.Careers.Mentors;
 /// <summary>延长带教.</summary>
 internal sealed class ProlongMentoring : ActOn<Mentoring, ProlongMentoring.Request>
 {
-    internal sealed record Request(long Version, [Asks("带教至")] DateOnly Until, [Asks("理由", Most = 500)] string Reason) : IRequest, IHasReason;
+    internal sealed record Request(long Version, [FormField("带教至")] DateOnly Until, [FormField("理由", MaxLength = 500)] string Reason) : IRequest, IHasReason;
 
     public override Task<Refusal?> Not(Mentoring entity, Work work) => Task.FromResult(entity.OwnPair(work.Caller));
 

@@ -5,8 +5,8 @@ internal sealed class ReachGoal : ActOn<Mentoring, ReachGoal.Request>
 {
     internal sealed record Request(
         long Version,
-        [Asks("目标", Most = 1000)] string Goal,
-        [Asks("达成情况", Most = 300, Example = "例如：在哪次任务中独立完成")] string Shown
+        [FormField("目标", MaxLength = 1000)] string Goal,
+        [FormField("达成情况", MaxLength = 300, Example = "例如：在哪次任务中独立完成")] string Shown
     ) : IRequest;
 
     public override Task<bool> Useful(Mentoring entity, Work work) => Task.FromResult(entity.Goals.Any(goal => goal.ReachedOn is null));

@@ -3,7 +3,7 @@ namespace Qingjian.Staff.Careers.Mentors;
 /// <summary>提交总结, whether all goals were reached or not.</summary>
 internal sealed class SumUpMentoring : ActOn<Mentoring, SumUpMentoring.Request>
 {
-    internal sealed record Request(long Version, [Asks("带教总结", Most = 2000)] string Summary) : IRequest;
+    internal sealed record Request(long Version, [FormField("带教总结", MaxLength = 2000)] string Summary) : IRequest;
 
     public override Task<Refusal?> Not(Mentoring entity, Work work) => Task.FromResult(entity.NotMentor(work.Caller));
 

@@ -4,12 +4,12 @@ namespace Qingjian.Staff.Careers.Uniforms;
 internal static class IssueUniform
 {
     internal sealed record Request(
-        [Asks("人员")] string PersonId,
-        [Asks("气候区")] ClimateZone Zone,
-        [Asks("配发日期", Past = true, Code = "uniform-day")] DateOnly IssuedOn,
-        [Asks("品种", Optional = true, Hint = "不选则配发全部未配发和到期的品种。数量和使用年限按气候区计算。")] string? Garment = null,
-        [Asks("号型", Optional = true, Most = 30, Example = "例如：175/96")] string? Size = null,
-        [Asks("提前换发的理由", Optional = true, Hint = "使用年限未满而换发的填写。")] string? Reason = null
+        [FormField("人员")] string PersonId,
+        [FormField("气候区")] ClimateZone Zone,
+        [FormField("配发日期", NotFuture = true, Code = "uniform-day")] DateOnly IssuedOn,
+        [FormField("品种", Optional = true, Hint = "不选则配发全部未配发和到期的品种。数量和使用年限按气候区计算。")] string? Garment = null,
+        [FormField("号型", Optional = true, MaxLength = 30, Example = "例如：175/96")] string? Size = null,
+        [FormField("提前换发的理由", Optional = true, Hint = "使用年限未满而换发的填写。")] string? Reason = null
     );
 
     public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
@@ -21,7 +21,7 @@ internal static class IssueUniform
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request, db.Today) is { } fault)
+        if (FormFields.Validate(request, db.Today) is { } fault)
             return fault.ToProblem();
         if (await personnel.Find(request.PersonId, ct) is not { Left: false } person)
             return Refusal.OfField("uniform-person", "personId", "请选择管辖范围内没有离岗的人员。").ToProblem();

@@ -6,11 +6,11 @@ internal static class DescribeModel
 {
     internal sealed record Request(
         long Version,
-        [Asks("生产厂家", Optional = true, Most = 100)] string? Maker = null,
-        [Asks("技术参数", Optional = true, Most = 3000, Hint = "每行一项，写成“量程：0～2000 ppm”。")] string? Parameters = null,
-        [Asks("故障排除", Optional = true, Most = 5000, Hint = "每行一条，写成“现象：怎么办”。")] string? Troubleshooting = null,
-        [Asks("操作视频", Optional = true, Hint = "MP4格式在各种手机上都能播放。")] IReadOnlyList<string>? VideoIds = null,
-        [Asks("说明书", Optional = true)] IReadOnlyList<string>? ManualIds = null
+        [FormField("生产厂家", Optional = true, MaxLength = 100)] string? Maker = null,
+        [FormField("技术参数", Optional = true, MaxLength = 3000, Hint = "每行一项，写成“量程：0～2000 ppm”。")] string? Parameters = null,
+        [FormField("故障排除", Optional = true, MaxLength = 5000, Hint = "每行一条，写成“现象：怎么办”。")] string? Troubleshooting = null,
+        [FormField("操作视频", Optional = true, Hint = "MP4格式在各种手机上都能播放。")] IReadOnlyList<string>? VideoIds = null,
+        [FormField("说明书", Optional = true)] IReadOnlyList<string>? ManualIds = null
     );
 
     public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
@@ -25,7 +25,7 @@ internal static class DescribeModel
             return Problems.NotFound();
         if (!model.IsKeptBy(db.Caller))
             return Refusal.Of("model-of-others", "这个型号的资料由其他单位维护，请联系该单位或者上级修改。").ToProblem();
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (!(await guideFiles.Take(request.VideoIds, model.Videos, "videoIds", ct)).Try(out var videos, out var why))
             return why.ToProblem();

@@ -25,7 +25,7 @@ internal sealed class ExamQuestion : IScoped, IVersioned
     public required string CourseId { get; init; }
     public ExamQuestionKind Kind { get; init; }
 
-    [Asks("题干", Most = 4000)]
+    [FormField("题干", MaxLength = 4000)]
     public string Stem { get; set; } = "";
 
     /// <summary>A, B and on; 正确 and 错误 for a judgement, none for a case analysis.</summary>
@@ -34,7 +34,7 @@ internal sealed class ExamQuestion : IScoped, IVersioned
     /// <summary>The letters of the right options in their order; for a case analysis what the marker looks for.</summary>
     public string Solution { get; set; } = "";
 
-    [Asks("解析", Most = 2000, Optional = true)]
+    [FormField("解析", MaxLength = 2000, Optional = true)]
     public string Explanation { get; set; } = "";
     public DateTimeOffset EnteredAt { get; init; }
     public long Version { get; set; }

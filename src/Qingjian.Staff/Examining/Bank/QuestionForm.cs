@@ -5,17 +5,17 @@ internal static class QuestionForm
 {
     public const int MostOptions = 8;
 
-    private static readonly AsksAttribute Option = new("选项") { Most = 500, Optional = true };
-    private static readonly AsksAttribute ModelAnswer = new("参考答案") { Most = 4000 };
+    private static readonly FormFieldAttribute Option = new("选项") { MaxLength = 500, Optional = true };
+    private static readonly FormFieldAttribute ModelAnswer = new("参考答案") { MaxLength = 4000 };
 
     public static void Fill(ExamQuestion question, string stem, IReadOnlyList<string> options, string solution, string? explanation, List<Refusal> faults)
     {
-        question.Stem = AskedFields.ReadText<ExamQuestion>(nameof(question.Stem), stem, faults);
-        question.Explanation = AskedFields.ReadText<ExamQuestion>(nameof(question.Explanation), explanation, faults);
+        question.Stem = FormFields.ReadText<ExamQuestion>(nameof(question.Stem), stem, faults);
+        question.Explanation = FormFields.ReadText<ExamQuestion>(nameof(question.Explanation), explanation, faults);
         List<string> given =
         [
             .. options.Select(
-                (option, at) => AskedFields.ReadText(Option, "options", UserInput.Line(WrittenAnswers.Unlettered(UserInput.Text(Untabbed(option)), at)), faults)
+                (option, at) => FormFields.ReadText(Option, "options", UserInput.Line(WrittenAnswers.Unlettered(UserInput.Text(Untabbed(option)), at)), faults)
             ),
         ];
         given = given[..(given.FindLastIndex(option => option.Length > 0) + 1)];
@@ -26,7 +26,7 @@ internal static class QuestionForm
         }
         (question.Options, question.Solution) = question.Kind switch
         {
-            ExamQuestionKind.CaseAnalysis => ([], AskedFields.ReadText(ModelAnswer, "solution", solution, faults)),
+            ExamQuestionKind.CaseAnalysis => ([], FormFields.ReadText(ModelAnswer, "solution", solution, faults)),
             ExamQuestionKind.Judgement => (WrittenAnswers.TrueOrFalse, Judged(given, solution, faults)),
             _ => (given, Chosen(question.Kind, given, solution, faults)),
         };

@@ -30,7 +30,7 @@ internal sealed class Exam : ILiving<ExamState>, IShared
     public required string Division { get; init; }
     public required string Guests { get; init; }
 
-    [Asks("考试名称", Most = 80)]
+    [FormField("考试名称", MaxLength = 80)]
     public required string Title { get; init; }
     public required string CourseId { get; init; }
     public required ExamAward Award { get; init; }

@@ -13,7 +13,7 @@ internal static class SetExam
 
     internal sealed record Request(
         string CourseId,
-        [Asks<Exam>] string Title,
+        [FormField<Exam>] string Title,
         IReadOnlyList<ExamPart> Parts,
         double PassScore,
         int Minutes,
@@ -42,7 +42,7 @@ internal static class SetExam
         List<ExamPart> parts = [.. request.Parts.Where(part => part is { Count: not 0 }).OrderBy(part => part.Kind)];
         if (
             (
-                AskedFields.Fault(request)
+                FormFields.Validate(request)
                 ?? Unfit(request, parts)
                 ?? Exam.UnfitTimes(request.OpensAt, request.ClosesAt, request.Minutes, db.Now)
                 ?? await banks.Short(course.Id, parts, ct)

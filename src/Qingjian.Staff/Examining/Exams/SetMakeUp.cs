@@ -6,7 +6,7 @@ namespace Qingjian.Staff.Examining.Exams;
 /// <summary>安排补考: the same rule and new papers, for those who failed or stayed away.</summary>
 internal sealed class SetMakeUp(StaffDb db, Banks banks) : ActOn<Exam, SetMakeUp.Request>
 {
-    internal sealed record Request(long Version, [Asks("开考时间")] DateTimeOffset OpensAt, [Asks("截止时间")] DateTimeOffset ClosesAt) : IRequest;
+    internal sealed record Request(long Version, [FormField("开考时间")] DateTimeOffset OpensAt, [FormField("截止时间")] DateTimeOffset ClosesAt) : IRequest;
 
     public override Task<bool> Useful(Exam entity, Work work) => Task.FromResult(entity.MakeUpId is null);
 

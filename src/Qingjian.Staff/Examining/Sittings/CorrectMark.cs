@@ -5,9 +5,9 @@ internal sealed class CorrectMark(Grading grading, Markers markers) : ActOn<Sitt
 {
     internal sealed record Request(
         long Version,
-        [Asks("第几题")] int Question,
-        [Asks("应得的分数", Hint = "以0.5分为单位。")] double Points,
-        [Asks("更正的理由", Most = 300, Hint = "考生看得到。由合格改为不合格的，证书随即作废，资格随即撤销。")] string Reason
+        [FormField("第几题")] int Question,
+        [FormField("应得的分数", Hint = "以0.5分为单位。")] double Points,
+        [FormField("更正的理由", MaxLength = 300, Hint = "考生看得到。由合格改为不合格的，证书随即作废，资格随即撤销。")] string Reason
     ) : IRequest, IHasReason;
 
     public override Task<Refusal?> Not(Sitting entity, Work work) => markers.Not(entity, work);

@@ -5,7 +5,7 @@ internal sealed class AcceptInvitation : ActOn<ExpertInvitation, AcceptInvitatio
 {
     internal sealed record Request(
         long Version,
-        [Asks("声明没有利害关系", Hint = "专家与当事人没有亲属、任职、投资关系，也没有为其提供过与此事有关的咨询、评价、运维或者代理服务。")] bool Impartial
+        [FormField("声明没有利害关系", Hint = "专家与当事人没有亲属、任职、投资关系，也没有为其提供过与此事有关的咨询、评价、运维或者代理服务。")] bool Impartial
     ) : IRequest;
 
     public override Task<Refusal?> Not(ExpertInvitation entity, Work work) => Task.FromResult(entity.NotAnswering(work.Caller));

@@ -50,7 +50,7 @@ internal sealed class ExpertInvitation : ILiving<InvitationState>, IShared, IHol
     public DateTimeOffset InvitedAt { get; init; }
     public DateTimeOffset DueAt { get; init; }
 
-    [Asks("意见", Most = 5000)]
+    [FormField("意见", MaxLength = 5000)]
     public string? Opinion { get; set; }
     public List<GuideFile> Enclosures { get; set; } = [];
     public DateTimeOffset? GivenAt { get; set; }

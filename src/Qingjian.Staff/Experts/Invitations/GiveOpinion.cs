@@ -9,8 +9,8 @@ internal sealed class GiveOpinion(GuideFiles guideFiles, IEnumerable<IAdvisable>
 {
     internal sealed record Request(
         long Version,
-        [Asks<ExpertInvitation>(Hint = "写明结论和依据。提交后不能修改。")] string Opinion,
-        [Asks("附件", Optional = true, Hint = "外聘专家的意见须附本人签名的原件扫描件。")] IReadOnlyList<string>? FileIds = null
+        [FormField<ExpertInvitation>(Hint = "写明结论和依据。提交后不能修改。")] string Opinion,
+        [FormField("附件", Optional = true, Hint = "外聘专家的意见须附本人签名的原件扫描件。")] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
     public override async Task<Refusal?> Not(ExpertInvitation entity, Work work)

@@ -8,10 +8,10 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
 {
     internal sealed record Request(
         string MatterId,
-        [Asks("专家")] string ExpertId,
-        [Asks("咨询的问题", Most = 2000, Hint = "专家看得到案由、这里的问题和材料；邀请不会让他多看到案卷。")] string Question,
-        [Asks("希望答复的日期", DaysAhead = 365, Code = "invitation-until")] DateOnly Until,
-        [Asks("给专家的材料", Optional = true)] IReadOnlyList<string>? FileIds = null
+        [FormField("专家")] string ExpertId,
+        [FormField("咨询的问题", MaxLength = 2000, Hint = "专家看得到案由、这里的问题和材料；邀请不会让他多看到案卷。")] string Question,
+        [FormField("希望答复的日期", DaysAhead = 365, Code = "invitation-until")] DateOnly Until,
+        [FormField("给专家的材料", Optional = true)] IReadOnlyList<string>? FileIds = null
     );
 
     internal sealed record Invited(string Id);
@@ -42,7 +42,7 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
     {
         if (await Matter(request.MatterId, ct) is not { } matter)
             return Problems.NotFound();
-        if ((Not(matter) ?? AskedFields.Fault(request, db.Today)) is { } fault)
+        if ((Not(matter) ?? FormFields.Validate(request, db.Today)) is { } fault)
             return fault.ToProblem();
         var today = db.Today;
         if (await db.Set<Expert>().AsNoTracking().FirstOrDefaultAsync(e => e.Id == request.ExpertId && e.State == ExpertState.Listed, ct) is not { } expert)

@@ -4,9 +4,9 @@ internal sealed class AmendBase(StaffDb db) : ActOn<TrainingBase, AmendBase.Requ
 {
     internal sealed record Request(
         long Version,
-        [Asks("地址", Most = 100)] string Address,
-        [Asks("容量（人）")] int Seats,
-        [Asks("可以练什么", Optional = true, Most = 500)] string? About = null
+        [FormField("地址", MaxLength = 100)] string Address,
+        [FormField("容量（人）")] int Seats,
+        [FormField("可以练什么", Optional = true, MaxLength = 500)] string? About = null
     ) : IRequest;
 
     public override async Task<Refusal?> Do(TrainingBase entity, Request request, Work work)

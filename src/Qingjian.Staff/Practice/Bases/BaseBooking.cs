@@ -37,10 +37,10 @@ internal sealed class BaseBooking : ILiving<BaseBookingState>
     public DateTimeOffset StartsAt { get; init; }
     public DateTimeOffset EndsAt { get; init; }
 
-    [Asks("人数")]
+    [FormField("人数")]
     public int People { get; init; }
 
-    [Asks("实训内容", Most = 100)]
+    [FormField("实训内容", MaxLength = 100)]
     public required string Purpose { get; init; }
     public required string BookedByName { get; init; }
     public BaseBookingState State { get; set; }

@@ -7,10 +7,10 @@ internal static class BookBase
 {
     internal sealed record Request(
         string BaseId,
-        [Asks("日期", DaysAhead = 365, Code = "booking-day")] DateOnly Day,
-        [Asks("时段")] BookedPart Part,
-        [Asks<BaseBooking>] int People,
-        [Asks<BaseBooking>(Example = "例如：污水处理厂现场检查")] string Purpose
+        [FormField("日期", DaysAhead = 365, Code = "booking-day")] DateOnly Day,
+        [FormField("时段")] BookedPart Part,
+        [FormField<BaseBooking>] int People,
+        [FormField<BaseBooking>(Example = "例如：污水处理厂现场检查")] string Purpose
     );
 
     internal sealed record Booked(string Id);
@@ -24,7 +24,7 @@ internal static class BookBase
     )
     {
         var today = db.Today;
-        if (AskedFields.Fault(request, db.Today) is { } fault)
+        if (FormFields.Validate(request, db.Today) is { } fault)
             return fault.ToProblem();
         if (request.People < 1)
             return Refusal.OfField("booking-people", "people", "人数至少为1。").ToProblem();

@@ -6,11 +6,11 @@ namespace Qingjian.Staff.Practice.Bases;
 internal static class OpenBase
 {
     internal sealed record Request(
-        [Asks("类别")] TrainingBaseKind Kind,
-        [Asks("名称", Most = 60)] string Name,
-        [Asks("地址", Most = 100)] string Address,
-        [Asks("容量（人）", Hint = "同一个半天最多接待的人数。")] int Seats,
-        [Asks("可以练什么", Optional = true, Most = 500)] string? About = null
+        [FormField("类别")] TrainingBaseKind Kind,
+        [FormField("名称", MaxLength = 60)] string Name,
+        [FormField("地址", MaxLength = 100)] string Address,
+        [FormField("容量（人）", Hint = "同一个半天最多接待的人数。")] int Seats,
+        [FormField("可以练什么", Optional = true, MaxLength = 500)] string? About = null
     );
 
     internal sealed record Opened(string Id);
@@ -23,7 +23,7 @@ internal static class OpenBase
         CancellationToken ct
     )
     {
-        if ((AskedFields.Fault(request) ?? TrainingBase.Unfit(request.Seats)) is { } fault)
+        if ((FormFields.Validate(request) ?? TrainingBase.Unfit(request.Seats)) is { } fault)
             return fault.ToProblem();
         var name = UserInput.Line(request.Name);
         if (await db.Set<TrainingBase>().AnyAsync(each => each.Name == name, ct))

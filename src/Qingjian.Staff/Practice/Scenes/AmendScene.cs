@@ -4,10 +4,10 @@ internal sealed class AmendScene(ScenePictures pictures) : ActOn<Scene, AmendSce
 {
     internal sealed record Request(
         long Version,
-        [Asks("名称", Most = 40)] string Title,
-        [Asks("情景", Most = 500)] string Brief,
-        [Asks("限时（分钟）")] int Minutes,
-        [Asks("添加照片", Optional = true)] IReadOnlyList<string>? FileIds = null
+        [FormField("名称", MaxLength = 40)] string Title,
+        [FormField("情景", MaxLength = 500)] string Brief,
+        [FormField("限时（分钟）")] int Minutes,
+        [FormField("添加照片", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
     public override async Task<Refusal?> Do(Scene entity, Request request, Work work)

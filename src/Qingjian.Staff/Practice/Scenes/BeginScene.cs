@@ -6,10 +6,10 @@ namespace Qingjian.Staff.Practice.Scenes;
 internal static class BeginScene
 {
     internal sealed record Request(
-        [Asks("名称", Most = 40, Example = "例如：砖瓦厂")] string Title,
-        [Asks("情景", Most = 500, Hint = "告诉学员到了什么地方、为什么来；不要透露问题在哪里。")] string Brief,
-        [Asks("限时（分钟）")] int Minutes,
-        [Asks("照片", Hint = "全景或者流程图，最多8张。辖区内的执法人员都能看到，请先遮去人脸和企业名称。")] IReadOnlyList<string> FileIds
+        [FormField("名称", MaxLength = 40, Example = "例如：砖瓦厂")] string Title,
+        [FormField("情景", MaxLength = 500, Hint = "告诉学员到了什么地方、为什么来；不要透露问题在哪里。")] string Brief,
+        [FormField("限时（分钟）")] int Minutes,
+        [FormField("照片", Hint = "全景或者流程图，最多8张。辖区内的执法人员都能看到，请先遮去人脸和企业名称。")] IReadOnlyList<string> FileIds
     );
 
     internal sealed record Begun(string Id);
@@ -34,7 +34,7 @@ internal static class BeginScene
             Brief = UserInput.Text(request.Brief),
             Minutes = request.Minutes,
         };
-        if ((AskedFields.Fault(request) ?? Scene.Unfit(request.Minutes) ?? await pictures.Add(scene, request.FileIds, ct)) is { } fault)
+        if ((FormFields.Validate(request) ?? Scene.Unfit(request.Minutes) ?? await pictures.Add(scene, request.FileIds, ct)) is { } fault)
             return fault.ToProblem();
         await desk.Commit(scene, desk.Begin(scene, "begin", "新建场景", ct));
         return TypedResults.Ok(new Begun(scene.Id));

@@ -6,14 +6,14 @@ namespace Qingjian.Staff.Training.Courses;
 internal static class OfferCourse
 {
     internal sealed record Request(
-        [Asks("课程名称", Most = 60)] string Title,
-        [Asks("类别")] QualificationKind Kind,
-        [Asks("等级")] Tier Tier,
-        [Asks("学时")] int Hours,
-        [Asks("装备种类", Optional = true, Hint = CourseForm.DeviceHint)] string? DeviceKind = null,
-        [Asks("资格有效期（月）", Optional = true, Hint = CourseForm.MonthsHint)] int? ValidMonths = null,
-        [Asks("课程简介", Optional = true, Most = 2000)] string? About = null,
-        [Asks("资料和视频", Optional = true, Hint = CourseForm.FilesHint)] IReadOnlyList<string>? FileIds = null
+        [FormField("课程名称", MaxLength = 60)] string Title,
+        [FormField("类别")] QualificationKind Kind,
+        [FormField("等级")] Tier Tier,
+        [FormField("学时")] int Hours,
+        [FormField("装备种类", Optional = true, Hint = CourseForm.DeviceHint)] string? DeviceKind = null,
+        [FormField("资格有效期（月）", Optional = true, Hint = CourseForm.MonthsHint)] int? ValidMonths = null,
+        [FormField("课程简介", Optional = true, MaxLength = 2000)] string? About = null,
+        [FormField("资料和视频", Optional = true, Hint = CourseForm.FilesHint)] IReadOnlyList<string>? FileIds = null
     ) : ICourseFacts;
 
     internal sealed record Offered(string Id);
@@ -37,7 +37,7 @@ internal static class OfferCourse
             Provider = await units.Own(ct),
             OfferedAt = db.Now,
         };
-        if ((AskedFields.Fault(request) ?? await form.Fill(course, request, ct)) is { } fault)
+        if ((FormFields.Validate(request) ?? await form.Fill(course, request, ct)) is { } fault)
             return fault.ToProblem();
         await desk.Commit(course, desk.Begin(course, "offer", "开设课程", ct));
         return TypedResults.Ok(new Offered(course.Id));

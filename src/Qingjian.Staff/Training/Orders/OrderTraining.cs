@@ -6,11 +6,11 @@ namespace Qingjian.Staff.Training.Orders;
 internal static class OrderTraining
 {
     internal sealed record Request(
-        [Asks("课程")] string CourseId,
-        [Asks<TrainingOrder>(Code = "training-people")] int People,
-        [Asks<TrainingOrder>] TrainingManner Manner,
-        [Asks<TrainingOrder>] DateOnly WishedBy,
-        [Asks<TrainingOrder>(Optional = true)] string? Note = null
+        [FormField("课程")] string CourseId,
+        [FormField<TrainingOrder>(Code = "training-people")] int People,
+        [FormField<TrainingOrder>] TrainingManner Manner,
+        [FormField<TrainingOrder>] DateOnly WishedBy,
+        [FormField<TrainingOrder>(Optional = true)] string? Note = null
     );
 
     internal sealed record Ordered(string Id);
@@ -23,7 +23,7 @@ internal static class OrderTraining
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         var course = await db.Courses.AsNoTracking().FirstOrDefaultAsync(c => c.Id == request.CourseId && c.State == CourseState.Offered, ct);
         if (course is null || !Centre.Serves(course.Division, db.Caller))

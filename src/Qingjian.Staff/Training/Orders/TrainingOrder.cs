@@ -40,16 +40,16 @@ internal sealed class TrainingOrder : ILiving<TrainingOrderState>
     public required string CourseId { get; init; }
     public required string CourseTitle { get; init; }
 
-    [Asks("人数", From = 1, To = 2000)]
+    [FormField("人数", Min = 1, Max = 2000)]
     public int People { get; init; }
 
-    [Asks("希望的方式")]
+    [FormField("希望的方式")]
     public TrainingManner Manner { get; init; }
 
-    [Asks("希望在哪天之前")]
+    [FormField("希望在哪天之前")]
     public DateOnly WishedBy { get; init; }
 
-    [Asks("具体需求", Most = 500, Optional = true)]
+    [FormField("具体需求", MaxLength = 500, Optional = true)]
     public required string Note { get; init; }
     public required string OrderedByName { get; init; }
     public DateTimeOffset OrderedAt { get; init; }

@@ -5,8 +5,8 @@ internal sealed class InviteTrainer(Trainers trainers) : ActOn<TrainingSession, 
 {
     internal sealed record Request(
         long Version,
-        [Asks("讲师", Optional = true)] string? TrainerId = null,
-        [Asks("外请讲师", Optional = true, Most = 60, Hint = Trainers.OutsideHint)] string? Outsider = null
+        [FormField("讲师", Optional = true)] string? TrainerId = null,
+        [FormField("外请讲师", Optional = true, MaxLength = 60, Hint = Trainers.OutsideHint)] string? Outsider = null
     ) : IRequest;
 
     public override async Task<Refusal?> Do(TrainingSession entity, Request request, Work work)

@@ -7,14 +7,14 @@ namespace Qingjian.Staff.Training.Sessions;
 internal static class PlanSession
 {
     internal sealed record Request(
-        [Asks("课程")] string CourseId,
-        [Asks<TrainingSession>] TrainingManner Manner,
-        [Asks<TrainingSession>] string Place,
-        [Asks<TrainingSession>] DateTimeOffset StartsAt,
-        [Asks<TrainingSession>] DateTimeOffset EndsAt,
-        [Asks<TrainingSession>(Code = "training-seats")] int Seats,
-        [Asks("讲师", Optional = true)] string? TrainerId = null,
-        [Asks("外请讲师", Optional = true, Most = 60, Hint = Trainers.OutsideHint)] string? Outsider = null,
+        [FormField("课程")] string CourseId,
+        [FormField<TrainingSession>] TrainingManner Manner,
+        [FormField<TrainingSession>] string Place,
+        [FormField<TrainingSession>] DateTimeOffset StartsAt,
+        [FormField<TrainingSession>] DateTimeOffset EndsAt,
+        [FormField<TrainingSession>(Code = "training-seats")] int Seats,
+        [FormField("讲师", Optional = true)] string? TrainerId = null,
+        [FormField("外请讲师", Optional = true, MaxLength = 60, Hint = Trainers.OutsideHint)] string? Outsider = null,
         IReadOnlyList<string>? OrderIds = null
     );
 
@@ -28,7 +28,7 @@ internal static class PlanSession
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         var course = await db.Courses.AsNoTracking().FirstOrDefaultAsync(c => c.Id == request.CourseId && c.State == CourseState.Offered, ct);
         if (course is null || !Centre.IsOf(course.Division, db.Caller))

@@ -31,19 +31,19 @@ internal sealed class TrainingSession : ILiving<TrainingSessionState>, IShared
     public required string CourseId { get; init; }
     public required string Title { get; init; }
 
-    [Asks("方式")]
+    [FormField("方式")]
     public TrainingManner Manner { get; init; }
 
-    [Asks("地点或会议号", Most = 100)]
+    [FormField("地点或会议号", MaxLength = 100)]
     public required string Place { get; init; }
 
-    [Asks("开始时间")]
+    [FormField("开始时间")]
     public DateTimeOffset StartsAt { get; init; }
 
-    [Asks("结束时间")]
+    [FormField("结束时间")]
     public DateTimeOffset EndsAt { get; init; }
 
-    [Asks("名额", From = 1, To = 2000)]
+    [FormField("名额", Min = 1, Max = 2000)]
     public int Seats { get; init; }
 
     /// <summary>Counted in the row, so that its version keeps two from taking the last seat.</summary>

@@ -184,12 +184,12 @@ public sealed class EveryWayInTests(SqliteHost host) : IClassFixture<SqliteHost>
         foreach (var kind in host.Services.GetServices<ICorrectionKind>())
             kind.GetType().GetProperty("Rules")!.GetValue(kind).ShouldNotBeNull();
         var entities = host.Services.GetServices<ILife>().Select(life => life.GetType().GetGenericArguments()[0]).ToList();
-        entities.SelectMany(AskedFields.Of).ShouldBeEmpty();
+        entities.SelectMany(FormFields.Of).ShouldBeEmpty();
         entities
             .Select(type => type.Assembly)
             .Distinct()
             .SelectMany(each => each.GetTypes())
-            .SelectMany(AskedFields.Of)
+            .SelectMany(FormFields.Of)
             .ShouldAllBe(field => field.Asks.Label != "");
     }
 

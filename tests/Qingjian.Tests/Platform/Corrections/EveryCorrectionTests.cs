@@ -90,7 +90,7 @@ public sealed class EveryCorrectionTests(SqliteHost host) : IClassFixture<Sqlite
             return [];
         var role = Enum.GetValues<Role>().First(each => Permissions.Of(each).Contains(permission));
         var who = people.GetValueOrDefault(role) ?? (people[role] = await host.As(role, BareThings.Place));
-        var texts = rules.Fields.FindAll(field => field is { Input: "text" or "long", Property: not null, Asks.Picks: Picker.None });
+        var texts = rules.Fields.FindAll(field => field is { Input: "text" or "long", Property: not null, Asks.Picker: Picker.None });
         texts.RemoveAll(field => Formed.Contains(field.Key));
         var entity = await host.Bear(life, Enum.GetValues<TState>()[0], bare => Fill(bare, texts));
         var offer = await who.Read($"/api/corrections/of/{entity.Id}?fields=true");

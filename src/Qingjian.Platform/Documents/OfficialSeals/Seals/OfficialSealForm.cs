@@ -14,15 +14,15 @@ namespace Qingjian.Platform.OfficialSeals;
 /// <param name="PdfKeyId">The key for the PDF. If it is left out, the present one stays; a seal without one signs both files with its first key.</param>
 /// <param name="IssuedFile">The seal as its maker issued it, which gives name, picture and size. A new picture without it makes the seal a self-made one.</param>
 internal sealed record OfficialSealFields(
-    [Asks("印章名称", Most = 60)] string Name,
-    [Asks("签名密钥")] string KeyId,
-    [Asks("保管人")] IReadOnlyList<string> KeeperIds,
-    [Asks("用印审批人")] IReadOnlyList<string> ApproverIds,
-    [Asks("直径（毫米）", From = 30, To = 50)] int Millimetres = 42,
+    [FormField("印章名称", MaxLength = 60)] string Name,
+    [FormField("签名密钥")] string KeyId,
+    [FormField("保管人")] IReadOnlyList<string> KeeperIds,
+    [FormField("用印审批人")] IReadOnlyList<string> ApproverIds,
+    [FormField("直径（毫米）", Min = 30, Max = 50)] int Millimetres = 42,
     string? PictureFileId = null,
     bool Draw = false,
-    [Asks("下排文字", Optional = true, Most = 12)] string? LowerLine = null,
-    [Asks("备案情况", Optional = true)] string? Registration = null,
+    [FormField("下排文字", Optional = true, MaxLength = 12)] string? LowerLine = null,
+    [FormField("备案情况", Optional = true)] string? Registration = null,
     string? PdfKeyId = null,
     byte[]? IssuedFile = null
 );
@@ -50,7 +50,7 @@ internal sealed class OfficialSealForm(PlatformDb db, PaperReaders readers, Sign
 
     public async Task<Refusal?> Fill(OfficialSeal seal, OfficialSealFields fields, CancellationToken ct)
     {
-        if (AskedFields.Fault(fields) is { } unfit)
+        if (FormFields.Validate(fields) is { } unfit)
             return unfit;
         var staff = await readers.In(seal.Division, ct);
         foreach (var (field, ids) in new[] { ("keeperIds", fields.KeeperIds), ("approverIds", fields.ApproverIds) })

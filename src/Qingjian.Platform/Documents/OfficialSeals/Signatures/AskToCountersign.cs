@@ -16,7 +16,7 @@ internal sealed record SignatureDue(string PaperId, string Capacity, string? Sig
 [StoredName("AskToCountersign")]
 internal sealed class AskToCountersign(PlatformDb db, Desk<Countersignature> desk, PaperReaders readers, IArchivedPapers archive) : IHear<SignatureDue>
 {
-    internal sealed record Request(string PaperId, string PersonId, [Asks("签名身份", Most = 20)] string Capacity);
+    internal sealed record Request(string PaperId, string PersonId, [FormField("签名身份", MaxLength = 20)] string Capacity);
 
     internal sealed record Asked(string Id);
 
@@ -36,7 +36,7 @@ internal sealed class AskToCountersign(PlatformDb db, Desk<Countersignature> des
     {
         if (await db.PaperOf(request.PaperId, ct) is not { } paper)
             return Problems.NotFound();
-        if ((PaperReaders.WorksOn(paper, db.Caller) ? AskedFields.Fault(request) : AskForStamp.OnlyReads) is { } unfit)
+        if ((PaperReaders.WorksOn(paper, db.Caller) ? FormFields.Validate(request) : AskForStamp.OnlyReads) is { } unfit)
             return unfit.ToProblem();
         var made = await Begin(paper, new(paper.Id, UserInput.Line(request.Capacity), request.PersonId, Own: false), new(db.Caller.PersonId, db.Caller.Name), ct);
         return made.Try(out var asked, out var why) ? TypedResults.Ok(asked) : why.ToProblem();

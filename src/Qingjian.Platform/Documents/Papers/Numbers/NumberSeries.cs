@@ -16,8 +16,8 @@ internal static class NumberSeries
 
     internal sealed record Request(
         string Kind,
-        [Asks("代字", Most = 20, Hint = "年份之前的全部文字", Example = "例如：豫0185环罚决字")] string Lead,
-        [Asks("序号补足三位（019号）")] bool Padded
+        [FormField("代字", MaxLength = 20, Hint = "年份之前的全部文字", Example = "例如：豫0185环罚决字")] string Lead,
+        [FormField("序号补足三位（019号）")] bool Padded
     );
 
     public static void Map(RouteGroupBuilder numbers)
@@ -56,7 +56,7 @@ internal static class NumberSeries
     {
         if (await own.Find(ct) is not { } agency)
             return OwnAgency.None.ToProblem();
-        if ((own.Beyond(agency) ?? AskedFields.Fault(request)) is { } fault)
+        if ((own.Beyond(agency) ?? FormFields.Validate(request)) is { } fault)
             return fault.ToProblem();
         var all = await book.Of(db, agency, ct);
         if (!all.Exists(each => each.Kind == request.Kind))

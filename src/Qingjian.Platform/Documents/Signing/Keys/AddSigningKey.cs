@@ -9,9 +9,9 @@ internal static class AddSigningKey
 {
     /// <param name="Name">Also the name in the certificate request.</param>
     /// <param name="Trial">It gets a self-signed certificate at once.</param>
-    internal sealed record ToMake([Asks("名称", Most = 50)] string Name, KeyAlgorithm Algorithm, bool Trial);
+    internal sealed record ToMake([FormField("名称", MaxLength = 50)] string Name, KeyAlgorithm Algorithm, bool Trial);
 
-    internal sealed record ToImport([Asks("名称", Most = 50)] string Name, IReadOnlyList<byte[]> Files, string? Password = null);
+    internal sealed record ToImport([FormField("名称", MaxLength = 50)] string Name, IReadOnlyList<byte[]> Files, string? Password = null);
 
     public static void Map(RouteGroupBuilder keys)
     {
@@ -27,7 +27,7 @@ internal static class AddSigningKey
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (!Enum.IsDefined(request.Algorithm))
             return Refusal.OfField("field-unfit", "algorithm", "请选择算法。").ToProblem();
@@ -39,7 +39,7 @@ internal static class AddSigningKey
 
     private static async Task<Results<Ok<SigningKeyView>, ProblemHttpResult>> Import(ToImport request, PlatformDb db, KeySigners signers, CancellationToken ct)
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (!CertificateFiles.Read(request.Files, request.Password).Try(out var files, out var why))
             return why.ToProblem();

@@ -9,7 +9,7 @@ internal static class ChangeSigningKey
 {
     internal sealed record Issued(long Version, IReadOnlyList<byte[]> Files, string? Password = null);
 
-    internal sealed record Request(long Version, [Asks("名称", Most = 50)] string Name, bool Retired);
+    internal sealed record Request(long Version, [FormField("名称", MaxLength = 50)] string Name, bool Retired);
 
     public static void Map(RouteGroupBuilder keys)
     {
@@ -46,7 +46,7 @@ internal static class ChangeSigningKey
     {
         if (await Find(id, db, ct) is not { } row)
             return Problems.NotFound();
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         db.Expect(row, request.Version);
         var title =

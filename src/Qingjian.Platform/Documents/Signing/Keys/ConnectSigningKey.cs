@@ -12,13 +12,13 @@ internal static class ConnectSigningKey
     /// <param name="Files">Certificates; those on a device are found without.</param>
     /// <param name="Version">Of the key that is connected anew.</param>
     internal sealed record Request(
-        [Asks("名称", Most = 50)] string Name,
+        [FormField("名称", MaxLength = 50)] string Name,
         SigningKeyKind Kind,
-        [Asks("PIN 或者访问令牌", Most = 4000)] string Secret,
+        [FormField("PIN 或者访问令牌", MaxLength = 4000)] string Secret,
         string? Device = null,
-        [Asks("服务地址", Optional = true)] string? Address = null,
-        [Asks("令牌名称", Optional = true)] string? TokenLabel = null,
-        [Asks("密钥名称", Optional = true)] string? KeyName = null,
+        [FormField("服务地址", Optional = true)] string? Address = null,
+        [FormField("令牌名称", Optional = true)] string? TokenLabel = null,
+        [FormField("密钥名称", Optional = true)] string? KeyName = null,
         IReadOnlyList<byte[]>? Files = null,
         long Version = 0
     );
@@ -75,7 +75,7 @@ internal static class ConnectSigningKey
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault;
         if (request.Kind != row.Kind || request.Kind is not (SigningKeyKind.Device or SigningKeyKind.Service))
             return Refusal.Of("key-kind", "只有签名设备和签章服务需要连接，保管方式也不能更改。请另外添加一把密钥。");

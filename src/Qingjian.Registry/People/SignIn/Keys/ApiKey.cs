@@ -26,7 +26,7 @@ internal sealed class ApiKey : ILiving<ApiKeyState>
     /// <summary>Of the system that holds it.</summary>
     public required string Name { get; init; }
 
-    [Asks("联系人", Most = 100)]
+    [FormField("联系人", MaxLength = 100)]
     public required string Contact { get; init; }
     public required IReadOnlyList<Permission> Duties { get; init; }
 

@@ -3,7 +3,7 @@ namespace Qingjian.Registry.People.SignIn;
 /// <summary>领取密钥, once for each issue or rotation. One administrator grants the rights and another draws the secret: neither gets a key by himself.</summary>
 internal sealed class DrawApiKey : ActOn<ApiKey, DrawApiKey.Request>
 {
-    internal sealed record Request(long Version, [Asks("交给谁", Most = 100, Hint = "密钥只显示一次，请准备好再领取")] string Receiver) : IRequest;
+    internal sealed record Request(long Version, [FormField("交给谁", MaxLength = 100, Hint = "密钥只显示一次，请准备好再领取")] string Receiver) : IRequest;
 
     /// <param name="Secret">Shown this once.</param>
     internal sealed record Drawn(string Id, string Secret);

@@ -8,11 +8,11 @@ internal static class IssueApiKey
     /// <param name="Division">Code of its area.</param>
     /// <param name="Networks">From where it may be used, with commas between; null for anywhere.</param>
     internal sealed record Request(
-        [Asks("对方系统", Most = 50)] string Name,
-        [Asks<ApiKey>] string Contact,
-        [Asks("权限")] IReadOnlyList<Permission> Duties,
-        [Asks("数据范围")] string Division,
-        [Asks("有效期至")] DateOnly LastDay,
+        [FormField("对方系统", MaxLength = 50)] string Name,
+        [FormField<ApiKey>] string Contact,
+        [FormField("权限")] IReadOnlyList<Permission> Duties,
+        [FormField("数据范围")] string Division,
+        [FormField("有效期至")] DateOnly LastDay,
         string? Networks = null,
         int PerMinute = 600,
         int PerDay = 100_000
@@ -28,7 +28,7 @@ internal static class IssueApiKey
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         if (!request.Duties.All(KeyRights.Offered.Contains))
             return Refusal.OfField("key-duty", "duties", "检查、审核、审批、决定和系统管理须由人办理，不能授给接口密钥。请只选列出的权限。").ToProblem();

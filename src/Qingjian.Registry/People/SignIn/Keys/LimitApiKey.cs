@@ -8,9 +8,9 @@ internal sealed class LimitApiKey : ActOn<ApiKey, LimitApiKey.Request>
 
     internal sealed record Request(
         long Version,
-        [Asks("每分钟最多调用")] int PerMinute,
-        [Asks("每天最多调用")] int PerDay,
-        [Asks("允许的来源地址", Optional = true, Most = 2000, Hint = "地址或网段，用逗号分开；留空则不限", Example = "例如：10.20.0.15, 10.30.0.0/24")]
+        [FormField("每分钟最多调用")] int PerMinute,
+        [FormField("每天最多调用")] int PerDay,
+        [FormField("允许的来源地址", Optional = true, MaxLength = 2000, Hint = "地址或网段，用逗号分开；留空则不限", Example = "例如：10.20.0.15, 10.30.0.0/24")]
             string? Networks
     ) : IRequest;
 

@@ -5,7 +5,7 @@ internal sealed class RenewApiKey : ActOn<ApiKey, RenewApiKey.Request>
 {
     private const int MostYears = 2;
 
-    internal sealed record Request(long Version, [Asks("有效期至", Hint = "最长两年")] DateOnly LastDay) : IRequest;
+    internal sealed record Request(long Version, [FormField("有效期至", Hint = "最长两年")] DateOnly LastDay) : IRequest;
 
     public override Task<Refusal?> Do(ApiKey entity, Request request, Work work)
     {

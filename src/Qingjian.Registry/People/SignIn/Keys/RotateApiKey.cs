@@ -7,7 +7,7 @@ internal sealed class RotateApiKey : ActOn<ApiKey, RotateApiKey.Request>
 
     internal sealed record Request(
         long Version,
-        [Asks("旧密钥再用几小时", Hint = "从现在算起，留给系统管理员领取、对方更换，最多168；已经泄露的填0")] int Hours
+        [FormField("旧密钥再用几小时", Hint = "从现在算起，留给系统管理员领取、对方更换，最多168；已经泄露的填0")] int Hours
     ) : IRequest;
 
     public override Task<Refusal?> Do(ApiKey entity, Request request, Work work)

@@ -202,7 +202,7 @@ internal static class SmallOffice
         var (held, account) = (await HeldByAdministrators(db, ct), await db.Accounts.FirstOrDefaultAsync(each => each.Id == id && !each.Disabled, ct));
         if (account is null || !held.Contains(account.PersonId) || !await db.IsSmallOffice(ct))
             return Problems.NotFound();
-        if ((await area.NotCovered("管理员的账号", "局领导办理", ct) ?? AskedFields.Fault(request)) is { } why)
+        if ((await area.NotCovered("管理员的账号", "局领导办理", ct) ?? FormFields.Validate(request)) is { } why)
             return why.ToProblem();
         await RestoreAccess.ForgetFactor(account, db, factors, ct);
         var slip = await passwords.Draw(account, [.. held[account.PersonId]], ct);

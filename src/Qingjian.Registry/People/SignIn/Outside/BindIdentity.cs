@@ -4,10 +4,10 @@ namespace Qingjian.Registry.People.SignIn;
 internal static class BindIdentity
 {
     internal sealed record Request(
-        [Asks(
+        [FormField(
             "统一身份的标识",
             Optional = true,
-            Most = 200,
+            MaxLength = 200,
             Hint = "认证服务给此人的唯一标识，不是姓名；留空则解除绑定。改动后，此人经统一身份认证的登录立即结束"
         )]
             string? Subject
@@ -57,7 +57,7 @@ internal static class BindIdentity
             return Refusal.Of("own-account", "自己的账号请由另一位安全管理员办理。").ToProblem();
         if (options.Value.Service is not { } service)
             return Refusal.Of("outside-missing", "本系统没有接入统一身份认证，请先在“统一身份认证”页设置。").ToProblem();
-        return AskedFields.Fault(request) is { } fault ? fault.ToProblem() : await Keep(account, service.Key, UserInput.Line(request.Subject), db, ct);
+        return FormFields.Validate(request) is { } fault ? fault.ToProblem() : await Keep(account, service.Key, UserInput.Line(request.Subject), db, ct);
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Keep(Account account, string provider, string subject, SignInDb db, CancellationToken ct)

@@ -6,7 +6,7 @@ internal static class AccessReview
     private const int MostAtOnce = 200;
 
     /// <param name="Ids">Rows of the list.</param>
-    internal sealed record Request(IReadOnlyList<string> Ids, [Asks("理由", Example = "例如：季度账号清理，已向各单位核实")] string Reason);
+    internal sealed record Request(IReadOnlyList<string> Ids, [FormField("理由", Example = "例如：季度账号清理，已向各单位核实")] string Reason);
 
     /// <param name="Done">How many were taken away.</param>
     /// <param name="Kept">Each that stays, with the reason.</param>
@@ -46,7 +46,7 @@ internal static class AccessReview
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         var ids = request.Ids.ToHashSet();
         if (ids.Count is 0 or > MostAtOnce)

@@ -6,12 +6,12 @@ using Xunit;
 namespace Qingjian.Tests.Platform.Edge;
 
 /// <summary>A request is read by what its fields declare.</summary>
-public sealed class AskedFieldsTests
+public sealed class FormFieldsTests
 {
     private sealed record Visit(
-        [Asks("姓名", Most = 5)] string Name,
-        [Asks("电话", Phone = true, Optional = true)] string? Phone = null,
-        [Asks("备注", Most = 500, Optional = true)] string? Note = null
+        [FormField("姓名", MaxLength = 5)] string Name,
+        [FormField("电话", Phone = true, Optional = true)] string? Phone = null,
+        [FormField("备注", MaxLength = 500, Optional = true)] string? Note = null
     );
 
     [Fact]
@@ -19,8 +19,8 @@ public sealed class AskedFieldsTests
     {
         List<Refusal> faults = [];
         var sent = new Visit(" 王\n五\u200B", "１３９１２３４５６７８", "甲\t乙\v丙");
-        AskedFields.ReadRequest(sent, faults).ShouldBe(new("王五", "13912345678", "甲 乙\n丙"));
-        AskedFields.ReadRequest(new Visit("王五", "无"), faults).ShouldBe(new("王五", ""));
+        FormFields.ReadRequest(sent, faults).ShouldBe(new("王五", "13912345678", "甲 乙\n丙"));
+        FormFields.ReadRequest(new Visit("王五", "无"), faults).ShouldBe(new("王五", ""));
         sent.Name.ShouldStartWith(" ");
         faults.Join().ShouldBeNull();
     }
@@ -29,7 +29,7 @@ public sealed class AskedFieldsTests
     public void All_faults_are_refused_together_and_each_once_beside_its_field()
     {
         List<Refusal> faults = [];
-        AskedFields.ReadRequest(new Visit("", "139****5678", "甲\u0001"), faults, "visit.");
+        FormFields.ReadRequest(new Visit("", "139****5678", "甲\u0001"), faults, "visit.");
         faults.Add("visit.name", "请填写姓名。");
         var refusal = faults.Join().ShouldNotBeNull();
         (refusal.Code, refusal.Message).ShouldBe(("field-unfit", "请填写姓名。"));

@@ -4,7 +4,7 @@ namespace Qingjian.Platform.Edge;
 /// words.</summary>
 /// <param name="label">Chinese label, e.g. 情况说明.</param>
 [AttributeUsage(AttributeTargets.Parameter)]
-public sealed class CalledAttribute(string label) : Attribute
+public sealed class SignerLabelAttribute(string label) : Attribute
 {
     /// <summary>Chinese label.</summary>
     public string Label => label;
