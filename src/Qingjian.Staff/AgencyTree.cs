@@ -2,16 +2,16 @@ namespace Qingjian.Staff;
 
 internal enum AgencyLevel
 {
-    [Says("省级")]
+    [Label("省级")]
     Province,
 
-    [Says("市级")]
+    [Label("市级")]
     City,
 
-    [Says("县级")]
+    [Label("县级")]
     County,
 
-    [Says("乡镇")]
+    [Label("乡镇")]
     Township,
 }
 

@@ -31,35 +31,35 @@ public interface ISites
 public enum SiteKind
 {
     /// <summary>环境空气, with its weather.</summary>
-    [Says("空气")]
+    [Label("空气")]
     Air,
 
     /// <summary>A section of a river, or a point in a lake.</summary>
-    [Says("地表水")]
+    [Label("地表水")]
     Water,
 
     /// <summary>声环境.</summary>
-    [Says("声环境")]
+    [Label("声环境")]
     Noise,
 
     /// <summary>土壤.</summary>
-    [Says("土壤")]
+    [Label("土壤")]
     Soil,
 
     /// <summary>地下水.</summary>
-    [Says("地下水")]
+    [Label("地下水")]
     Groundwater,
 
     /// <summary>生态质量.</summary>
-    [Says("生态质量")]
+    [Label("生态质量")]
     Ecology,
 
     /// <summary>温室气体.</summary>
-    [Says("温室气体")]
+    [Label("温室气体")]
     Greenhouse,
 
     /// <summary>非甲烷总烃.</summary>
-    [Says("非甲烷总烃")]
+    [Label("非甲烷总烃")]
     Hydrocarbons,
 }
 
@@ -67,19 +67,19 @@ public enum SiteKind
 public enum SiteLevel
 {
     /// <summary>国控.</summary>
-    [Says("国控")]
+    [Label("国控")]
     Nation,
 
     /// <summary>省控.</summary>
-    [Says("省控")]
+    [Label("省控")]
     Province,
 
     /// <summary>市控.</summary>
-    [Says("市控")]
+    [Label("市控")]
     City,
 
     /// <summary>县控.</summary>
-    [Says("县控")]
+    [Label("县控")]
     County,
 }
 
@@ -87,47 +87,47 @@ public enum SiteLevel
 public enum SiteZone
 {
     /// <summary>康复疗养区.</summary>
-    [Says("0类区")]
+    [Label("0类区")]
     Convalescent,
 
     /// <summary>居住、文教、机关.</summary>
-    [Says("1类区")]
+    [Label("1类区")]
     Residential,
 
     /// <summary>商住混杂.</summary>
-    [Says("2类区")]
+    [Label("2类区")]
     Commercial,
 
     /// <summary>工业、仓储.</summary>
-    [Says("3类区")]
+    [Label("3类区")]
     Industrial,
 
     /// <summary>Beside main roads.</summary>
-    [Says("4a类区")]
+    [Label("4a类区")]
     Roadside,
 
     /// <summary>Beside main railways.</summary>
-    [Says("4b类区")]
+    [Label("4b类区")]
     Railside,
 
     /// <summary>Farmland under water.</summary>
-    [Says("水田")]
+    [Label("水田")]
     Paddy,
 
     /// <summary>Orchards.</summary>
-    [Says("果园")]
+    [Label("果园")]
     Orchard,
 
     /// <summary>All other farmland.</summary>
-    [Says("其他农用地")]
+    [Label("其他农用地")]
     Field,
 
     /// <summary>Homes, schools, hospitals.</summary>
-    [Says("第一类建设用地")]
+    [Label("第一类建设用地")]
     SensitiveLand,
 
     /// <summary>Industry, trade, roads.</summary>
-    [Says("第二类建设用地")]
+    [Label("第二类建设用地")]
     OtherLand,
 }
 
@@ -135,11 +135,11 @@ public enum SiteZone
 public enum SitePeriod
 {
     /// <summary>The hour that begins at its time; of water, the analysis of that hour.</summary>
-    [Says("小时值")]
+    [Label("小时值")]
     Hour,
 
     /// <summary>A sample taken by hand at its time.</summary>
-    [Says("手工采样")]
+    [Label("手工采样")]
     Sample,
 }
 

@@ -4,31 +4,31 @@ namespace Qingjian.Ambient.Contract;
 public enum SitePurpose
 {
     /// <summary>For its city and for the county in which it lies.</summary>
-    [Says("城市和区县评价")]
+    [Label("城市和区县评价")]
     City,
 
     /// <summary>For its county alone.</summary>
-    [Says("仅区县评价")]
+    [Label("仅区县评价")]
     County,
 
     /// <summary>Shows the background, and counts for no area.</summary>
-    [Says("对照点")]
+    [Label("对照点")]
     Control,
 
     /// <summary>Stands beside a road, and counts for no area.</summary>
-    [Says("交通站")]
+    [Label("交通站")]
     Traffic,
 
     /// <summary>Watches an industrial park, and counts for no area.</summary>
-    [Says("园区站")]
+    [Label("园区站")]
     Park,
 
     /// <summary>Measures with sensors, and counts for no area.</summary>
-    [Says("微型站")]
+    [Label("微型站")]
     Micro,
 
     /// <summary>Counts for no area for another reason, such as a trial run.</summary>
-    [Says("不参与评价")]
+    [Label("不参与评价")]
     None,
 }
 

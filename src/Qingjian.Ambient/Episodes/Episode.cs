@@ -5,16 +5,16 @@ namespace Qingjian.Ambient.Episodes;
 
 internal enum EpisodeState
 {
-    [Says("待批准", Tone.Near)]
+    [Label("待批准", Tone.Near)]
     Proposed,
 
-    [Says("已启动", Tone.Accent)]
+    [Label("已启动", Tone.Accent)]
     Running,
 
-    [Says("已解除", Tone.Good)]
+    [Label("已解除", Tone.Good)]
     Ended,
 
-    [Says("未启动", Tone.Paused)]
+    [Label("未启动", Tone.Paused)]
     Dropped,
 }
 

@@ -5,16 +5,16 @@ namespace Qingjian.Ambient.Forecasts;
 /// <summary>The four levels of forecasting.</summary>
 internal enum ForecastScale
 {
-    [Says("站点")]
+    [Label("站点")]
     Site,
 
-    [Says("区县")]
+    [Label("区县")]
     County,
 
-    [Says("市")]
+    [Label("市")]
     City,
 
-    [Says("省")]
+    [Label("省")]
     Province,
 }
 

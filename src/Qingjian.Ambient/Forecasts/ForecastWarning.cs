@@ -4,13 +4,13 @@ namespace Qingjian.Ambient.Forecasts;
 
 internal enum ForecastWarningState
 {
-    [Says("待研判", Tone.Near)]
+    [Label("待研判", Tone.Near)]
     Open,
 
-    [Says("已研判", Tone.Good)]
+    [Label("已研判", Tone.Good)]
     Weighed,
 
-    [Says("已失效", Tone.Paused)]
+    [Label("已失效", Tone.Paused)]
     Lapsed,
 }
 

@@ -2,10 +2,10 @@ namespace Qingjian.Ambient.Forecasts;
 
 internal enum OfficialForecastState
 {
-    [Says("已发布", Tone.Good)]
+    [Label("已发布", Tone.Good)]
     Published,
 
-    [Says("已撤回", Tone.Paused)]
+    [Label("已撤回", Tone.Paused)]
     Withdrawn,
 }
 

@@ -2,10 +2,10 @@ namespace Qingjian.Ambient.Quality;
 
 internal enum DustPeriodState
 {
-    [Says("已扣除", Tone.Good)]
+    [Label("已扣除", Tone.Good)]
     Deducted,
 
-    [Says("已撤销", Tone.Paused)]
+    [Label("已撤销", Tone.Paused)]
     Cancelled,
 }
 

@@ -2,13 +2,13 @@ namespace Qingjian.Ambient.Quality;
 
 internal enum SuspectCause
 {
-    [Says("PM2.5高于PM10")]
+    [Label("PM2.5高于PM10")]
     Inverted,
 
-    [Says("数值长时间不变")]
+    [Label("数值长时间不变")]
     Constant,
 
-    [Says("与周边站点相差悬殊")]
+    [Label("与周边站点相差悬殊")]
     Outlying,
 }
 

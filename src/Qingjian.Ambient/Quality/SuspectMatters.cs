@@ -4,13 +4,13 @@ namespace Qingjian.Ambient.Quality;
 
 internal enum SuspectState
 {
-    [Says("待核实", Tone.Near)]
+    [Label("待核实", Tone.Near)]
     Waiting,
 
-    [Says("不影响排名", Tone.Paused)]
+    [Label("不影响排名", Tone.Paused)]
     Uncounted,
 
-    [Says("已核实", Tone.Good)]
+    [Label("已核实", Tone.Good)]
     Decided,
 }
 

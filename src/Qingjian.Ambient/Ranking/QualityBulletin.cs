@@ -3,19 +3,19 @@ namespace Qingjian.Ambient.Ranking;
 /// <summary>Where a bulletin stands.</summary>
 internal enum QualityBulletinState
 {
-    [Says("草稿")]
+    [Label("草稿")]
     Draft,
 
-    [Says("待签发", Tone.Near)]
+    [Label("待签发", Tone.Near)]
     Submitted,
 
-    [Says("已发布", Tone.Good)]
+    [Label("已发布", Tone.Good)]
     Issued,
 
-    [Says("已撤回", Tone.Paused)]
+    [Label("已撤回", Tone.Paused)]
     Withdrawn,
 
-    [Says("已作废", Tone.Paused)]
+    [Label("已作废", Tone.Paused)]
     Dropped,
 }
 

@@ -3,23 +3,23 @@ namespace Qingjian.Ambient.Ranking;
 /// <summary>How a target stands.</summary>
 internal enum TargetStanding
 {
-    [Says("未设目标")]
+    [Label("未设目标")]
     NoTarget,
 
-    [Says("数据不足", Tone.Paused)]
+    [Label("数据不足", Tone.Paused)]
     TooFew,
 
-    [Says("达到进度", Tone.Accent)]
+    [Label("达到进度", Tone.Accent)]
     OnTrack,
 
-    [Says("落后预警", Tone.Orange)]
+    [Label("落后预警", Tone.Orange)]
     Behind,
 
-    [Says("已完成", Tone.Good)]
+    [Label("已完成", Tone.Good)]
     Met,
 
     /// <summary>Also before the year ends, once the rest of it cannot mend it.</summary>
-    [Says("不能完成", Tone.Bad)]
+    [Label("不能完成", Tone.Bad)]
     Missed,
 }
 

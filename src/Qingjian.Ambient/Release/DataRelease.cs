@@ -4,16 +4,16 @@ namespace Qingjian.Ambient.Release;
 
 internal enum DataReleaseState
 {
-    [Says("核对中", Tone.Near)]
+    [Label("核对中", Tone.Near)]
     Drafted,
 
-    [Says("待批准", Tone.Blue)]
+    [Label("待批准", Tone.Blue)]
     Submitted,
 
-    [Says("已发布", Tone.Good)]
+    [Label("已发布", Tone.Good)]
     Released,
 
-    [Says("已撤销", Tone.Paused)]
+    [Label("已撤销", Tone.Paused)]
     Withdrawn,
 }
 

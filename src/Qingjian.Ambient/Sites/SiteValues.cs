@@ -80,33 +80,33 @@ internal sealed record SiteValue(
 
 internal enum ValueWay
 {
-    [Says("接口")]
+    [Label("接口")]
     Interface,
 
-    [Says("文件")]
+    [Label("文件")]
     File,
 
-    [Says("数采仪")]
+    [Label("数采仪")]
     Logger,
 
-    [Says("审核")]
+    [Label("审核")]
     Review,
 
-    [Says("实验室")]
+    [Label("实验室")]
     Laboratory,
 }
 
 internal enum ValueFlaw
 {
-    [Says("带标记", Tone.Paused)]
+    [Label("带标记", Tone.Paused)]
     Flagged,
 
-    [Says("不合理", Tone.Bad)]
+    [Label("不合理", Tone.Bad)]
     Impossible,
 
-    [Says("未检出")]
+    [Label("未检出")]
     Undetected,
 
-    [Says("审核无效", Tone.Near)]
+    [Label("审核无效", Tone.Near)]
     Void,
 }

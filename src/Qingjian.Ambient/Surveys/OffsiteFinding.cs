@@ -2,53 +2,53 @@ namespace Qingjian.Ambient.Surveys;
 
 internal enum OffsiteState
 {
-    [Says("待研判", Tone.Near)]
+    [Label("待研判", Tone.Near)]
     Open,
 
-    [Says("核查中", Tone.Blue)]
+    [Label("核查中", Tone.Blue)]
     Checking,
 
-    [Says("查实", Tone.Bad)]
+    [Label("查实", Tone.Bad)]
     Confirmed,
 
-    [Says("查无", Tone.Good)]
+    [Label("查无", Tone.Good)]
     Unfounded,
 
-    [Says("已排除", Tone.Paused)]
+    [Label("已排除", Tone.Paused)]
     Dismissed,
 }
 
 /// <summary>By what means it was seen.</summary>
 internal enum OffsiteKind
 {
-    [Says("用电")]
+    [Label("用电")]
     Electricity,
 
-    [Says("用水")]
+    [Label("用水")]
     WaterUse,
 
-    [Says("无人机")]
+    [Label("无人机")]
     Drone,
 
-    [Says("卫星遥感")]
+    [Label("卫星遥感")]
     Satellite,
 
-    [Says("走航")]
+    [Label("走航")]
     MobileLab,
 }
 
 internal enum OffsiteElement
 {
-    [Says("大气")]
+    [Label("大气")]
     Air,
 
-    [Says("水")]
+    [Label("水")]
     Water,
 
-    [Says("固体废物")]
+    [Label("固体废物")]
     Solid,
 
-    [Says("其他")]
+    [Label("其他")]
     Other,
 }
 

@@ -2,23 +2,23 @@ namespace Qingjian.Ambient.Surveys;
 
 internal enum SurveyState
 {
-    [Says("有效", Tone.Accent)]
+    [Label("有效", Tone.Accent)]
     Kept,
 
-    [Says("已作废", Tone.Paused)]
+    [Label("已作废", Tone.Paused)]
     Withdrawn,
 }
 
 /// <summary>What carried the instrument. A boat measures water, the others air.</summary>
 internal enum SurveyCraft
 {
-    [Says("走航车")]
+    [Label("走航车")]
     Vehicle,
 
-    [Says("无人机")]
+    [Label("无人机")]
     Drone,
 
-    [Says("走航船")]
+    [Label("走航船")]
     Boat,
 }
 

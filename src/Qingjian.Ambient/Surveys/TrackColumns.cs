@@ -3,28 +3,28 @@ namespace Qingjian.Ambient.Surveys;
 /// <summary>What a column of an instrument's file is taken for.</summary>
 internal enum TrackUse
 {
-    [Says("不读")]
+    [Label("不读")]
     Unread,
 
-    [Says("浓度")]
+    [Label("浓度")]
     Factor,
 
-    [Says("时间")]
+    [Label("时间")]
     Time,
 
-    [Says("日期")]
+    [Label("日期")]
     Day,
 
-    [Says("经度")]
+    [Label("经度")]
     Longitude,
 
-    [Says("纬度")]
+    [Label("纬度")]
     Latitude,
 
-    [Says("风向")]
+    [Label("风向")]
     WindFrom,
 
-    [Says("风速")]
+    [Label("风速")]
     WindSpeed,
 }
 

@@ -2,21 +2,21 @@ namespace Qingjian.Ambient.Tracing;
 
 internal enum TraceState
 {
-    [Says("待研判", Tone.Near)]
+    [Label("待研判", Tone.Near)]
     Open,
 
     /// <summary>The whole region rose, so nobody is asked to act.</summary>
-    [Says("区域性")]
+    [Label("区域性")]
     Regional,
 
-    [Says("核查中", Tone.Blue)]
+    [Label("核查中", Tone.Blue)]
     Checking,
 
     /// <summary>Officers are back, or their task was called off.</summary>
-    [Says("待结论", Tone.Near)]
+    [Label("待结论", Tone.Near)]
     Answered,
 
-    [Says("已办结", Tone.Good)]
+    [Label("已办结", Tone.Good)]
     Closed,
 }
 

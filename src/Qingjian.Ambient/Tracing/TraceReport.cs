@@ -34,19 +34,19 @@ internal sealed record TraceRise(RiseExtent Extent, double Peak, double? Usual, 
 
 internal enum RiseExtent
 {
-    [Says("局地升高", Tone.Orange)]
+    [Label("局地升高", Tone.Orange)]
     Local,
 
-    [Says("区域性升高", Tone.Blue)]
+    [Label("区域性升高", Tone.Blue)]
     Regional,
 
-    [Says("升高，无站可比", Tone.Near)]
+    [Label("升高，无站可比", Tone.Near)]
     Uncompared,
 
-    [Says("未见明显升高")]
+    [Label("未见明显升高")]
     Flat,
 
-    [Says("历史数据不足")]
+    [Label("历史数据不足")]
     Unknown,
 }
 
@@ -77,16 +77,16 @@ internal sealed record TraceSuspect(
 
 internal enum SuspectLevel
 {
-    [Says("嫌疑大", Tone.Bad)]
+    [Label("嫌疑大", Tone.Bad)]
     Strong,
 
-    [Says("有嫌疑", Tone.Orange)]
+    [Label("有嫌疑", Tone.Orange)]
     Possible,
 
-    [Says("嫌疑小")]
+    [Label("嫌疑小")]
     Weak,
 
-    [Says("已排除", Tone.Paused)]
+    [Label("已排除", Tone.Paused)]
     Cleared,
 }
 

@@ -2,13 +2,13 @@ namespace Qingjian.Cases.Archiving;
 
 internal enum ArchiveTransferState
 {
-    [Says("待签收", Tone.Near)]
+    [Label("待签收", Tone.Near)]
     Open,
 
-    [Says("已签收", Tone.Good)]
+    [Label("已签收", Tone.Good)]
     Received,
 
-    [Says("已撤销", Tone.Paused)]
+    [Label("已撤销", Tone.Paused)]
     Cancelled,
 }
 

@@ -5,31 +5,31 @@ namespace Qingjian.Cases.Archiving;
 
 internal enum VolumeState
 {
-    [Says("待归档", Tone.Near)]
+    [Label("待归档", Tone.Near)]
     Waiting,
 
-    [Says("未打包")]
+    [Label("未打包")]
     Archived,
 
-    [Says("打包中", Tone.Blue)]
+    [Label("打包中", Tone.Blue)]
     Packing,
 
-    [Says("打包失败", Tone.Bad)]
+    [Label("打包失败", Tone.Bad)]
     Failed,
 
-    [Says("待移交", Tone.Accent)]
+    [Label("待移交", Tone.Accent)]
     Packed,
 
-    [Says("待签收", Tone.Blue)]
+    [Label("待签收", Tone.Blue)]
     Sent,
 
-    [Says("已移交", Tone.Good)]
+    [Label("已移交", Tone.Good)]
     Received,
 
-    [Says("被退回", Tone.Bad)]
+    [Label("被退回", Tone.Bad)]
     Returned,
 
-    [Says("需重新打包", Tone.Near)]
+    [Label("需重新打包", Tone.Near)]
     Outdated,
 }
 

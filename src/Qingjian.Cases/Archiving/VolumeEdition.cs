@@ -36,12 +36,12 @@ internal sealed record PackageCheck(string Quality, string Name, PackageFinding 
 /// <summary>A check that fails leaves no package, so there is no word for that here.</summary>
 internal enum PackageFinding
 {
-    [Says("通过", Tone.Good)]
+    [Label("通过", Tone.Good)]
     Passed,
 
-    [Says("请留意", Tone.Near)]
+    [Label("请留意", Tone.Near)]
     Noted,
 
-    [Says("未检测", Tone.Paused)]
+    [Label("未检测", Tone.Paused)]
     Unchecked,
 }

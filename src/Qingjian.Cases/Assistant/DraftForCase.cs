@@ -9,13 +9,13 @@ namespace Qingjian.Cases.Assistant;
 /// <summary>The field of a form that a draft is for.</summary>
 internal enum DraftedField
 {
-    [Says("违法事实")]
+    [Label("违法事实")]
     Facts,
 
-    [Says("调查经过")]
+    [Label("调查经过")]
     Course,
 
-    [Says("陈述申辩的复核理由")]
+    [Label("陈述申辩的复核理由")]
     Finding,
 }
 

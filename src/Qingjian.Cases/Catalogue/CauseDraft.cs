@@ -5,16 +5,16 @@ namespace Qingjian.Cases.Catalogue;
 /// <summary>Where a version of a cause stands.</summary>
 internal enum CauseDraftState
 {
-    [Says("起草中", Tone.Near)]
+    [Label("起草中", Tone.Near)]
     Drafting,
 
-    [Says("待确认", Tone.Blue)]
+    [Label("待确认", Tone.Blue)]
     Waiting,
 
-    [Says("已启用", Tone.Good)]
+    [Label("已启用", Tone.Good)]
     Confirmed,
 
-    [Says("已放弃", Tone.Paused)]
+    [Label("已放弃", Tone.Paused)]
     Withdrawn,
 }
 

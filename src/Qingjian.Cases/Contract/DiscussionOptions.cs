@@ -4,15 +4,15 @@ namespace Qingjian.Cases.Contract;
 public enum DiscussionFrom
 {
     /// <summary>Only where the law demands it.</summary>
-    [Says("只按法定标准")]
+    [Label("只按法定标准")]
     Law,
 
     /// <summary>Wherever a hearing has to be offered.</summary>
-    [Says("达到听证标准的都讨论")]
+    [Label("达到听证标准的都讨论")]
     Hearing,
 
     /// <summary>From amounts of its own.</summary>
-    [Says("按本局自定的数额")]
+    [Label("按本局自定的数额")]
     Amounts,
 }
 

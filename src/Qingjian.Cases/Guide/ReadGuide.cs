@@ -4,38 +4,38 @@ namespace Qingjian.Cases.Guide;
 
 internal enum OpeningState
 {
-    [Says("已完成", Tone.Good)]
+    [Label("已完成", Tone.Good)]
     Done,
 
-    [Says("无法办案", Tone.Bad)]
+    [Label("无法办案", Tone.Bad)]
     Blocks,
 
-    [Says("有缺项", Tone.Near)]
+    [Label("有缺项", Tone.Near)]
     Incomplete,
 
-    [Says("可以后补")]
+    [Label("可以后补")]
     Optional,
 
-    [Says("未开始")]
+    [Label("未开始")]
     NotBegun,
 }
 
 internal enum TrialState
 {
-    [Says("可以办理", Tone.Good)]
+    [Label("可以办理", Tone.Good)]
     Passes,
 
-    [Says("在此受阻", Tone.Bad)]
+    [Label("在此受阻", Tone.Bad)]
     Stops,
 
-    [Says("同样受阻", Tone.Bad)]
+    [Label("同样受阻", Tone.Bad)]
     StopsToo,
 
     /// <summary>Nothing is missing here, but the case would not come so far.</summary>
-    [Says("已具备")]
+    [Label("已具备")]
     Ready,
 
-    [Says("较大案件缺人", Tone.Near)]
+    [Label("较大案件缺人", Tone.Near)]
     StopsLarge,
 }
 

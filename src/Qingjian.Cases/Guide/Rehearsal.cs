@@ -5,40 +5,40 @@ namespace Qingjian.Cases.Guide;
 /// <summary>The stage that a rehearsal waits at, or its end.</summary>
 internal enum RehearsalState
 {
-    [Says("受理派发", Tone.Near)]
+    [Label("受理派发", Tone.Near)]
     Clue,
 
-    [Says("现场检查", Tone.Near)]
+    [Label("现场检查", Tone.Near)]
     Inspection,
 
-    [Says("机构意见", Tone.Near)]
+    [Label("机构意见", Tone.Near)]
     Endorsement,
 
-    [Says("立案审批", Tone.Near)]
+    [Label("立案审批", Tone.Near)]
     Filing,
 
-    [Says("调查取证", Tone.Near)]
+    [Label("调查取证", Tone.Near)]
     Investigation,
 
-    [Says("案件审查", Tone.Near)]
+    [Label("案件审查", Tone.Near)]
     Review,
 
-    [Says("事先告知", Tone.Near)]
+    [Label("事先告知", Tone.Near)]
     Notice,
 
-    [Says("法制审核", Tone.Near)]
+    [Label("法制审核", Tone.Near)]
     LegalReview,
 
-    [Says("作出决定", Tone.Near)]
+    [Label("作出决定", Tone.Near)]
     Decision,
 
-    [Says("送达公开", Tone.Near)]
+    [Label("送达公开", Tone.Near)]
     Service,
 
-    [Says("已走完", Tone.Good)]
+    [Label("已走完", Tone.Good)]
     Finished,
 
-    [Says("已中止", Tone.Paused)]
+    [Label("已中止", Tone.Paused)]
     Abandoned,
 }
 

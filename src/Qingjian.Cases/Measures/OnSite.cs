@@ -5,13 +5,13 @@ namespace Qingjian.Cases.Measures;
 /// <summary>Whether the party signed for a measure on the spot.</summary>
 internal enum PartyPresence
 {
-    [Says("当事人到场并签名")]
+    [Label("当事人到场并签名")]
     Signed,
 
-    [Says("当事人到场，拒绝签名")]
+    [Label("当事人到场，拒绝签名")]
     Refused,
 
-    [Says("当事人未到场")]
+    [Label("当事人未到场")]
     Absent,
 }
 

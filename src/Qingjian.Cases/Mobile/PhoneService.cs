@@ -2,13 +2,13 @@ namespace Qingjian.Cases.Mobile;
 
 internal enum PhoneServiceState
 {
-    [Says("待处理", Tone.Near)]
+    [Label("待处理", Tone.Near)]
     Waiting,
 
-    [Says("已入卷", Tone.Good)]
+    [Label("已入卷", Tone.Good)]
     Filed,
 
-    [Says("留存未采用", Tone.Paused)]
+    [Label("留存未采用", Tone.Paused)]
     SetAside,
 }
 

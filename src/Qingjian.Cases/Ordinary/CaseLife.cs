@@ -12,71 +12,71 @@ namespace Qingjian.Cases.Ordinary;
 internal enum CaseState
 {
     /// <summary>The filing is proposed, the agency head has not decided.</summary>
-    [Says("立案审批", Tone.Near)]
+    [Label("立案审批", Tone.Near)]
     Filing,
 
-    [Says("不予立案")]
+    [Label("不予立案")]
     NotFiled,
 
-    [Says("已立案", Tone.Accent)]
+    [Label("已立案", Tone.Accent)]
     Filed,
 
-    [Says("撤销立案")]
+    [Label("撤销立案")]
     FilingRevoked,
 
-    [Says("调查取证", Tone.Accent)]
+    [Label("调查取证", Tone.Accent)]
     Investigating,
 
     /// <summary>The decision clock stands still.</summary>
-    [Says("中止调查", Tone.Paused)]
+    [Label("中止调查", Tone.Paused)]
     Suspended,
 
-    [Says("终止调查")]
+    [Label("终止调查")]
     Terminated,
 
-    [Says("案件审查", Tone.Blue)]
+    [Label("案件审查", Tone.Blue)]
     UnderReview,
 
     /// <summary>The prior notice is served.</summary>
-    [Says("事先告知", Tone.Near)]
+    [Label("事先告知", Tone.Near)]
     Notified,
 
-    [Says("听证", Tone.Near)]
+    [Label("听证", Tone.Near)]
     Hearing,
 
-    [Says("法制审核", Tone.Blue)]
+    [Label("法制审核", Tone.Blue)]
     LegalReview,
 
-    [Says("集体讨论", Tone.Blue)]
+    [Label("集体讨论", Tone.Blue)]
     Collective,
 
-    [Says("已作决定", Tone.Accent)]
+    [Label("已作决定", Tone.Accent)]
     Decided,
 
-    [Says("已送达", Tone.Accent)]
+    [Label("已送达", Tone.Accent)]
     Served,
 
-    [Says("执行中", Tone.Accent)]
+    [Label("执行中", Tone.Accent)]
     InExecution,
 
-    [Says("已催告", Tone.Bad)]
+    [Label("已催告", Tone.Bad)]
     Demanded,
 
-    [Says("申请强制执行", Tone.Bad)]
+    [Label("申请强制执行", Tone.Bad)]
     Court,
 
-    [Says("不予处罚")]
+    [Label("不予处罚")]
     NoPenalty,
 
-    [Says("已结案", Tone.Good)]
+    [Label("已结案", Tone.Good)]
     Closed,
 
     /// <summary>Police or another authority took it over, and the agency has nothing left to decide.</summary>
-    [Says("已移送", Tone.Blue)]
+    [Label("已移送", Tone.Blue)]
     Transferred,
 
     /// <summary>Its decision was revoked or is void; it is closed or investigated again.</summary>
-    [Says("决定已撤销", Tone.Bad)]
+    [Label("决定已撤销", Tone.Bad)]
     Revoked,
 }
 

@@ -11,49 +11,49 @@ internal sealed record FirstStep(string Kind, string Word, Type Class, CaseStage
 /// <summary>The sections of the page 办案条件, in their order.</summary>
 internal enum CaseStage
 {
-    [Says("立案")]
+    [Label("立案")]
     Filing,
 
-    [Says("调查")]
+    [Label("调查")]
     Investigation,
 
-    [Says("当事人、回避和承办人")]
+    [Label("当事人、回避和承办人")]
     People,
 
-    [Says("责令改正")]
+    [Label("责令改正")]
     Rectification,
 
-    [Says("审查和告知")]
+    [Label("审查和告知")]
     Review,
 
-    [Says("听证")]
+    [Label("听证")]
     Hearing,
 
-    [Says("法制审核和集体讨论")]
+    [Label("法制审核和集体讨论")]
     LegalReview,
 
-    [Says("决定")]
+    [Label("决定")]
     Decision,
 
-    [Says("办案期限")]
+    [Label("办案期限")]
     Limits,
 
-    [Says("文书和送达")]
+    [Label("文书和送达")]
     Service,
 
-    [Says("执行和结案")]
+    [Label("执行和结案")]
     Execution,
 
-    [Says("强制措施和配套措施")]
+    [Label("强制措施和配套措施")]
     Measures,
 
-    [Says("移送")]
+    [Label("移送")]
     Transfers,
 
-    [Says("复议诉讼和纠错")]
+    [Label("复议诉讼和纠错")]
     Redress,
 
-    [Says("当场处罚")]
+    [Label("当场处罚")]
     OnTheSpot,
 }
 

@@ -2,49 +2,49 @@ namespace Qingjian.Cases.Oversight;
 
 internal enum OversightFault
 {
-    [Says("执法主体和资格")]
+    [Label("执法主体和资格")]
     Standing,
 
-    [Says("执法程序")]
+    [Label("执法程序")]
     Procedure,
 
-    [Says("事实和证据")]
+    [Label("事实和证据")]
     Evidence,
 
-    [Says("法律适用")]
+    [Label("法律适用")]
     Law,
 
-    [Says("自由裁量")]
+    [Label("自由裁量")]
     Discretion,
 
-    [Says("文书和记录")]
+    [Label("文书和记录")]
     Papers,
 
-    [Says("不履行职责")]
+    [Label("不履行职责")]
     Omission,
 
-    [Says("作风和纪律")]
+    [Label("作风和纪律")]
     Conduct,
 }
 
 internal enum OversightFindingState
 {
-    [Says("待认定")]
+    [Label("待认定")]
     Noted,
 
-    [Says("待分工", Tone.Near)]
+    [Label("待分工", Tone.Near)]
     Open,
 
-    [Says("整改中", Tone.Accent)]
+    [Label("整改中", Tone.Accent)]
     Mending,
 
-    [Says("待验收", Tone.Blue)]
+    [Label("待验收", Tone.Blue)]
     Reported,
 
-    [Says("已销号", Tone.Good)]
+    [Label("已销号", Tone.Good)]
     Accepted,
 
-    [Says("已撤销", Tone.Paused)]
+    [Label("已撤销", Tone.Paused)]
     Dropped,
 }
 

@@ -2,34 +2,34 @@ namespace Qingjian.Cases.Oversight;
 
 internal enum OversightKind
 {
-    [Says("全面稽查")]
+    [Label("全面稽查")]
     Full,
 
-    [Says("专项稽查")]
+    [Label("专项稽查")]
     Special,
 
-    [Says("定向稽查")]
+    [Label("定向稽查")]
     Directed,
 }
 
 internal enum OversightState
 {
-    [Says("待抽取", Tone.Near)]
+    [Label("待抽取", Tone.Near)]
     Planned,
 
-    [Says("稽查中", Tone.Accent)]
+    [Label("稽查中", Tone.Accent)]
     Examining,
 
-    [Says("待签发", Tone.Near)]
+    [Label("待签发", Tone.Near)]
     Concluded,
 
-    [Says("整改中", Tone.Blue)]
+    [Label("整改中", Tone.Blue)]
     Mending,
 
-    [Says("已办结", Tone.Good)]
+    [Label("已办结", Tone.Good)]
     Closed,
 
-    [Says("已撤销", Tone.Paused)]
+    [Label("已撤销", Tone.Paused)]
     Void,
 }
 

@@ -2,10 +2,10 @@ namespace Qingjian.Cases.Oversight;
 
 internal enum OversightSampleKind
 {
-    [Says("案件")]
+    [Label("案件")]
     Case,
 
-    [Says("现场检查")]
+    [Label("现场检查")]
     Inspection,
 }
 

@@ -99,49 +99,49 @@ internal sealed class Remedy : SideTrack, ILiving<RemedyState>
 
 internal enum RemedyState
 {
-    [Says("待答复", Tone.Near)]
+    [Label("待答复", Tone.Near)]
     Answering,
 
-    [Says("审理中", Tone.Blue)]
+    [Label("审理中", Tone.Blue)]
     Pending,
 
-    [Says("已审结")]
+    [Label("已审结")]
     Ended,
 }
 
 internal enum RemedyKind
 {
-    [Says("行政复议")]
+    [Label("行政复议")]
     Review,
 
-    [Says("行政诉讼")]
+    [Label("行政诉讼")]
     Suit,
 }
 
 internal enum RemedyOutcome
 {
-    [Says("维持（驳回请求）", Tone.Good)]
+    [Label("维持（驳回请求）", Tone.Good)]
     Upheld,
 
-    [Says("变更", Tone.Bad)]
+    [Label("变更", Tone.Bad)]
     Changed,
 
-    [Says("撤销", Tone.Bad)]
+    [Label("撤销", Tone.Bad)]
     Revoked,
 
-    [Says("撤销并责令重作", Tone.Bad)]
+    [Label("撤销并责令重作", Tone.Bad)]
     Remanded,
 
-    [Says("确认违法", Tone.Bad)]
+    [Label("确认违法", Tone.Bad)]
     HeldUnlawful,
 
-    [Says("确认无效", Tone.Bad)]
+    [Label("确认无效", Tone.Bad)]
     Void,
 
-    [Says("撤回申请（撤诉）")]
+    [Label("撤回申请（撤诉）")]
     Withdrawn,
 
     /// <summary>Thrown out without a look at the decision.</summary>
-    [Says("驳回申请（驳回起诉）")]
+    [Label("驳回申请（驳回起诉）")]
     Inadmissible,
 }

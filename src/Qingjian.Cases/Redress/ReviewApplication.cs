@@ -42,15 +42,15 @@ internal sealed class ReviewApplication : SideTrack, ILiving<ReviewApplicationSt
 
 internal enum ReviewApplicationState
 {
-    [Says("待处理", Tone.Near)]
+    [Label("待处理", Tone.Near)]
     Received,
 
-    [Says("已转送", Tone.Good)]
+    [Label("已转送", Tone.Good)]
     PassedOn,
 
-    [Says("已自行纠正")]
+    [Label("已自行纠正")]
     Corrected,
 
-    [Says("已撤回")]
+    [Label("已撤回")]
     Withdrawn,
 }

@@ -4,10 +4,10 @@ namespace Qingjian.Cases.Special;
 
 internal enum SpecialState
 {
-    [Says("查办中", Tone.Accent)]
+    [Label("查办中", Tone.Accent)]
     Working,
 
-    [Says("已总结", Tone.Good)]
+    [Label("已总结", Tone.Good)]
     Ended,
 }
 

@@ -173,22 +173,22 @@ internal sealed class SpotPenalty : ILiving<SpotState>, INumbered, IOfEnterprise
 
 internal enum SpotState
 {
-    [Says("待备案", Tone.Near)]
+    [Label("待备案", Tone.Near)]
     Issued,
 
-    [Says("已备案", Tone.Accent)]
+    [Label("已备案", Tone.Accent)]
     Filed,
 
-    [Says("已结案", Tone.Good)]
+    [Label("已结案", Tone.Good)]
     Closed,
 
-    [Says("已撤销", Tone.Paused)]
+    [Label("已撤销", Tone.Paused)]
     Revoked,
 
-    [Says("已催告", Tone.Bad)]
+    [Label("已催告", Tone.Bad)]
     Demanded,
 
-    [Says("申请强制执行", Tone.Bad)]
+    [Label("申请强制执行", Tone.Bad)]
     Court,
 }
 
@@ -206,12 +206,12 @@ internal sealed record SpotCash(CashGround Ground, string Note, string ReceiptNo
 
 internal enum CashGround
 {
-    [Says("小额罚款")]
+    [Label("小额罚款")]
     Small,
 
-    [Says("不当场收缴事后难以执行")]
+    [Label("不当场收缴事后难以执行")]
     HardToCollect,
 
-    [Says("边远、水上、交通不便地区，经当事人提出")]
+    [Label("边远、水上、交通不便地区，经当事人提出")]
     Remote,
 }

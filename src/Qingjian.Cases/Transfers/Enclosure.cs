@@ -3,37 +3,37 @@ namespace Qingjian.Cases.Transfers;
 /// <summary>What goes with a transfer.</summary>
 internal enum TransferMaterial
 {
-    [Says("案件调查报告")]
+    [Label("案件调查报告")]
     Report,
 
-    [Says("现场检查（勘察）笔录")]
+    [Label("现场检查（勘察）笔录")]
     Record,
 
-    [Says("调查询问笔录")]
+    [Label("调查询问笔录")]
     Interview,
 
-    [Says("现场勘验图")]
+    [Label("现场勘验图")]
     Sketch,
 
-    [Says("采样记录单")]
+    [Label("采样记录单")]
     Sampling,
 
-    [Says("涉案物品清单")]
+    [Label("涉案物品清单")]
     Goods,
 
-    [Says("现场照片、录音录像")]
+    [Label("现场照片、录音录像")]
     Pictures,
 
-    [Says("监测、检验报告和认定意见")]
+    [Label("监测、检验报告和认定意见")]
     Findings,
 
-    [Says("行政处罚决定书")]
+    [Label("行政处罚决定书")]
     Decision,
 
-    [Says("涉案证据材料")]
+    [Label("涉案证据材料")]
     Evidence,
 
-    [Says("移送文书和其他材料")]
+    [Label("移送文书和其他材料")]
     Other,
 }
 

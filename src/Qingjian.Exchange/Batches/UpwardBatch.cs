@@ -6,16 +6,16 @@ namespace Qingjian.Exchange.Batches;
 
 internal enum UpwardBatchState
 {
-    [Says("待定稿", Tone.Near)]
+    [Label("待定稿", Tone.Near)]
     Draft,
 
-    [Says("待上报", Tone.Near)]
+    [Label("待上报", Tone.Near)]
     Sealed,
 
-    [Says("已上报", Tone.Good)]
+    [Label("已上报", Tone.Good)]
     Sent,
 
-    [Says("已作废", Tone.Paused)]
+    [Label("已作废", Tone.Paused)]
     Dropped,
 }
 

@@ -6,32 +6,32 @@ namespace Qingjian.Exchange.Batches;
 
 internal enum UpwardRowState
 {
-    [Says("有缺项", Tone.Near)]
+    [Label("有缺项", Tone.Near)]
     Held,
 
-    [Says("可上报", Tone.Accent)]
+    [Label("可上报", Tone.Accent)]
     Ready,
 
-    [Says("已上报", Tone.Blue)]
+    [Label("已上报", Tone.Blue)]
     Sent,
 
-    [Says("已接收", Tone.Good)]
+    [Label("已接收", Tone.Good)]
     Accepted,
 
-    [Says("被退回", Tone.Bad)]
+    [Label("被退回", Tone.Bad)]
     Refused,
 }
 
 /// <summary>Why a matter is in a batch.</summary>
 internal enum UpwardCause
 {
-    [Says("新增")]
+    [Label("新增")]
     New,
 
-    [Says("变更")]
+    [Label("变更")]
     Changed,
 
-    [Says("退回后再报")]
+    [Label("退回后再报")]
     Again,
 }
 

@@ -8,21 +8,21 @@ namespace Qingjian.Exchange.Entering;
 
 internal enum OutsideEntryState
 {
-    [Says("待录入", Tone.Near)]
+    [Label("待录入", Tone.Near)]
     Waiting,
 
     /// <summary>The matter says something else than what was entered.</summary>
-    [Says("待更正", Tone.Orange)]
+    [Label("待更正", Tone.Orange)]
     Changed,
 
-    [Says("已录入", Tone.Good)]
+    [Label("已录入", Tone.Good)]
     Entered,
 
-    [Says("不录入", Tone.Paused)]
+    [Label("不录入", Tone.Paused)]
     Waived,
 
     /// <summary>The matter was withdrawn or sealed, or the system is no longer used.</summary>
-    [Says("不再需要", Tone.Paused)]
+    [Label("不再需要", Tone.Paused)]
     Lapsed,
 }
 

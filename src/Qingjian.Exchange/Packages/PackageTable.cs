@@ -3,22 +3,22 @@ namespace Qingjian.Exchange.Packages;
 /// <summary>The types of Table Schema that occur.</summary>
 internal enum ColumnType
 {
-    [Says("文字")]
+    [Label("文字")]
     String,
 
-    [Says("数值")]
+    [Label("数值")]
     Number,
 
-    [Says("整数")]
+    [Label("整数")]
     Integer,
 
-    [Says("是否")]
+    [Label("是否")]
     Boolean,
 
-    [Says("日期")]
+    [Label("日期")]
     Date,
 
-    [Says("时间")]
+    [Label("时间")]
     Datetime,
 }
 

@@ -4,10 +4,10 @@ namespace Qingjian.Exchange.Parcels;
 
 internal enum ParcelState
 {
-    [Says("待处理", Tone.Near)]
+    [Label("待处理", Tone.Near)]
     Arrived,
 
-    [Says("已办结", Tone.Good)]
+    [Label("已办结", Tone.Good)]
     Finished,
 }
 

@@ -6,13 +6,13 @@ namespace Qingjian.Exchange.Parcels;
 
 internal enum ParcelRowState
 {
-    [Says("待导入", Tone.Near)]
+    [Label("待导入", Tone.Near)]
     Waiting,
 
-    [Says("已接收", Tone.Good)]
+    [Label("已接收", Tone.Good)]
     Accepted,
 
-    [Says("不能导入", Tone.Bad)]
+    [Label("不能导入", Tone.Bad)]
     Refused,
 }
 

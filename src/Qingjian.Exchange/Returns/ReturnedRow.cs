@@ -6,16 +6,16 @@ namespace Qingjian.Exchange.Returns;
 
 internal enum ReturnedRowState
 {
-    [Says("待更正", Tone.Near)]
+    [Label("待更正", Tone.Near)]
     Open,
 
-    [Says("待再报", Tone.Blue)]
+    [Label("待再报", Tone.Blue)]
     Mended,
 
-    [Says("已转再报", Tone.Good)]
+    [Label("已转再报", Tone.Good)]
     Resent,
 
-    [Says("不再上报", Tone.Paused)]
+    [Label("不再上报", Tone.Paused)]
     Waived,
 }
 

@@ -5,16 +5,16 @@ namespace Qingjian.Exchange.Series;
 /// <summary>What one value of a series stands for.</summary>
 internal enum Cadence
 {
-    [Says("分钟值")]
+    [Label("分钟值")]
     Minute,
 
-    [Says("小时值")]
+    [Label("小时值")]
     Hour,
 
-    [Says("日值")]
+    [Label("日值")]
     Day,
 
-    [Says("手工采样")]
+    [Label("手工采样")]
     Sample,
 }
 

@@ -6,16 +6,16 @@ namespace Qingjian.Host.Backup;
 
 internal enum BackupState
 {
-    [Says("核验相符", Tone.Good)]
+    [Label("核验相符", Tone.Good)]
     Checked,
 
-    [Says("未核验", Tone.Blue)]
+    [Label("未核验", Tone.Blue)]
     Made,
 
-    [Says("核验不符", Tone.Bad)]
+    [Label("核验不符", Tone.Bad)]
     Damaged,
 
-    [Says("失败", Tone.Bad)]
+    [Label("失败", Tone.Bad)]
     Failed,
 }
 

@@ -60,7 +60,7 @@ internal static class InterfaceDescription
         options.AddSchemaTransformer(
             (schema, context, _) =>
             {
-                var words = Says.Of(Nullable.GetUnderlyingType(context.JsonTypeInfo.Type) ?? context.JsonTypeInfo.Type);
+                var words = EnumLabels.Of(Nullable.GetUnderlyingType(context.JsonTypeInfo.Type) ?? context.JsonTypeInfo.Type);
                 if (words.Count > 0)
                     Add(
                         schema.Extensions ??= new Dictionary<string, IOpenApiExtension>(),

@@ -3,34 +3,34 @@ namespace Qingjian.Insight.Analysis;
 /// <summary>Which days are asked about.</summary>
 internal enum AnalysisPeriod
 {
-    [Says("本周")]
+    [Label("本周")]
     ThisWeek,
 
-    [Says("上周")]
+    [Label("上周")]
     LastWeek,
 
-    [Says("本月")]
+    [Label("本月")]
     ThisMonth,
 
-    [Says("上月")]
+    [Label("上月")]
     LastMonth,
 
-    [Says("本季度")]
+    [Label("本季度")]
     ThisQuarter,
 
-    [Says("上季度")]
+    [Label("上季度")]
     LastQuarter,
 
-    [Says("本年")]
+    [Label("本年")]
     ThisYear,
 
-    [Says("去年")]
+    [Label("去年")]
     LastYear,
 
-    [Says("近一年")]
+    [Label("近一年")]
     TwelveMonths,
 
-    [Says("指定日期")]
+    [Label("指定日期")]
     Days,
 }
 

@@ -5,38 +5,38 @@ namespace Qingjian.Insight.Analysis;
 /// <summary>What a period is held against.</summary>
 internal enum AnalysisCompare
 {
-    [Says("不比较")]
+    [Label("不比较")]
     None,
 
-    [Says("上期")]
+    [Label("上期")]
     Before,
 
-    [Says("去年同期")]
+    [Label("去年同期")]
     YearBefore,
 }
 
 /// <summary>How an answer is shown.</summary>
 internal enum AnalysisShape
 {
-    [Says("数字")]
+    [Label("数字")]
     Figure,
 
-    [Says("表格")]
+    [Label("表格")]
     Table,
 
-    [Says("柱状图")]
+    [Label("柱状图")]
     Bar,
 
-    [Says("折线图")]
+    [Label("折线图")]
     Line,
 
-    [Says("饼图")]
+    [Label("饼图")]
     Pie,
 
-    [Says("交叉表")]
+    [Label("交叉表")]
     Pivot,
 
-    [Says("地图")]
+    [Label("地图")]
     Map,
 }
 

@@ -3,16 +3,16 @@ namespace Qingjian.Insight.Analysis;
 /// <summary>The stretches by which work is reported.</summary>
 internal enum Rhythm
 {
-    [Says("每周")]
+    [Label("每周")]
     Week,
 
-    [Says("每月")]
+    [Label("每月")]
     Month,
 
-    [Says("每季度")]
+    [Label("每季度")]
     Quarter,
 
-    [Says("每年")]
+    [Label("每年")]
     Year,
 }
 

@@ -5,26 +5,26 @@ namespace Qingjian.Insight.Announcements;
 
 internal enum AnnouncementKind
 {
-    [Says("听证公告")]
+    [Label("听证公告")]
     Hearing,
 
-    [Says("送达公告")]
+    [Label("送达公告")]
     Service,
 }
 
 internal enum AnnouncementState
 {
-    [Says("公告中", Tone.Accent)]
+    [Label("公告中", Tone.Accent)]
     Shown,
 
     /// <summary>The paper counts as served; the case has yet to record it.</summary>
-    [Says("期满待登记送达", Tone.Near)]
+    [Label("期满待登记送达", Tone.Near)]
     Ran,
 
-    [Says("已结束", Tone.Good)]
+    [Label("已结束", Tone.Good)]
     Ended,
 
-    [Says("已撤下", Tone.Paused)]
+    [Label("已撤下", Tone.Paused)]
     TakenDown,
 }
 

@@ -5,27 +5,27 @@ namespace Qingjian.Insight.Credit;
 
 internal enum CreditBatchState
 {
-    [Says("待定稿", Tone.Near)]
+    [Label("待定稿", Tone.Near)]
     Collecting,
 
-    [Says("待报送", Tone.Near)]
+    [Label("待报送", Tone.Near)]
     Sealed,
 
-    [Says("已报送", Tone.Good)]
+    [Label("已报送", Tone.Good)]
     Sent,
 
     /// <summary>All its decisions were withdrawn before anybody sent it.</summary>
-    [Says("无须报送", Tone.Paused)]
+    [Label("无须报送", Tone.Paused)]
     Emptied,
 }
 
 /// <summary>What a platform is asked to do with the decisions of a batch.</summary>
 internal enum CreditPurpose
 {
-    [Says("公示")]
+    [Label("公示")]
     Show,
 
-    [Says("撤下")]
+    [Label("撤下")]
     TakeDown,
 }
 

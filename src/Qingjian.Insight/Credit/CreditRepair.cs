@@ -2,13 +2,13 @@ namespace Qingjian.Insight.Credit;
 
 internal enum CreditRepairState
 {
-    [Says("待审核", Tone.Near)]
+    [Label("待审核", Tone.Near)]
     Asked,
 
-    [Says("准予修复", Tone.Good)]
+    [Label("准予修复", Tone.Good)]
     Granted,
 
-    [Says("不予修复", Tone.Bad)]
+    [Label("不予修复", Tone.Bad)]
     Refused,
 }
 

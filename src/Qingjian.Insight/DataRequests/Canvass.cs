@@ -39,13 +39,13 @@ internal sealed class Canvass : ILiving<CanvassState>, IShared
 internal enum CanvassKind
 {
     /// <summary>A measure of the data model, filled in beforehand.</summary>
-    [Says("系统预填")]
+    [Label("系统预填")]
     Counted,
 
-    [Says("填数字")]
+    [Label("填数字")]
     Number,
 
-    [Says("填文字")]
+    [Label("填文字")]
     Text,
 }
 

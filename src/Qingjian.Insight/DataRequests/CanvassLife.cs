@@ -5,25 +5,25 @@ namespace Qingjian.Insight.DataRequests;
 
 internal enum CanvassState
 {
-    [Says("填报中", Tone.Accent)]
+    [Label("填报中", Tone.Accent)]
     Open,
 
-    [Says("已汇总", Tone.Good)]
+    [Label("已汇总", Tone.Good)]
     Closed,
 }
 
 internal enum CanvassReplyState
 {
-    [Says("待填报", Tone.Near)]
+    [Label("待填报", Tone.Near)]
     Waiting,
 
-    [Says("已填报", Tone.Blue)]
+    [Label("已填报", Tone.Blue)]
     Answered,
 
-    [Says("已汇总", Tone.Good)]
+    [Label("已汇总", Tone.Good)]
     Merged,
 
-    [Says("未填报", Tone.Bad)]
+    [Label("未填报", Tone.Bad)]
     Missed,
 }
 

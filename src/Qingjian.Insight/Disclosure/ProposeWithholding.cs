@@ -3,22 +3,22 @@ namespace Qingjian.Insight.Disclosure;
 /// <summary>The grounds of 办法30 art 63, and no others.</summary>
 internal enum WithholdingGround
 {
-    [Says("涉及国家秘密")]
+    [Label("涉及国家秘密")]
     StateSecret,
 
-    [Says("法律、行政法规禁止公开")]
+    [Label("法律、行政法规禁止公开")]
     Forbidden,
 
-    [Says("可能危及国家安全")]
+    [Label("可能危及国家安全")]
     NationalSecurity,
 
-    [Says("可能危及公共安全")]
+    [Label("可能危及公共安全")]
     PublicSecurity,
 
-    [Says("可能危及经济安全")]
+    [Label("可能危及经济安全")]
     EconomicSecurity,
 
-    [Says("可能危及社会稳定")]
+    [Label("可能危及社会稳定")]
     SocialStability,
 }
 

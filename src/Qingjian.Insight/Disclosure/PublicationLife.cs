@@ -8,36 +8,36 @@ namespace Qingjian.Insight.Disclosure;
 internal enum PublicationState
 {
     /// <summary>Masked, a person is to compare.</summary>
-    [Says("待公开", Tone.Near)]
+    [Label("待公开", Tone.Near)]
     Prepared,
 
-    [Says("已公开", Tone.Good)]
+    [Label("已公开", Tone.Good)]
     Published,
 
     /// <summary>Number, day and reason stay public, until a corrected text is published.</summary>
-    [Says("已撤回", Tone.Bad)]
+    [Label("已撤回", Tone.Bad)]
     Withdrawn,
 
     /// <summary>A decision without penalty, or one that fell before it went out.</summary>
-    [Says("不公开")]
+    [Label("不公开")]
     NotPublished,
 
     /// <summary>A head is to say whether it is held back.</summary>
-    [Says("不予公开待批", Tone.Near)]
+    [Label("不予公开待批", Tone.Near)]
     Withholding,
 
     /// <summary>Held back by 办法30 art 63.</summary>
-    [Says("不予公开", Tone.Paused)]
+    [Label("不予公开", Tone.Paused)]
     Withheld,
 
     /// <summary>Still public, though the decision no longer stands.</summary>
-    [Says("待撤回", Tone.Near)]
+    [Label("待撤回", Tone.Near)]
     Fallen,
 
-    [Says("公示期满", Tone.Paused)]
+    [Label("公示期满", Tone.Paused)]
     Expired,
 
-    [Says("已修复", Tone.Good)]
+    [Label("已修复", Tone.Good)]
     Repaired,
 }
 

@@ -2,13 +2,13 @@ namespace Qingjian.Insight.Drills;
 
 internal enum DrillState
 {
-    [Says("进行中", Tone.Accent)]
+    [Label("进行中", Tone.Accent)]
     Running,
 
-    [Says("已公布名次", Tone.Good)]
+    [Label("已公布名次", Tone.Good)]
     Closed,
 
-    [Says("已取消", Tone.Paused)]
+    [Label("已取消", Tone.Paused)]
     Cancelled,
 }
 

@@ -35,16 +35,16 @@ internal sealed record IndicatorPlan(int FirstYear, int PlanYears, IReadOnlyList
 /// <summary>Which days an indicator counts.</summary>
 internal enum IndicatorSpan
 {
-    [Says("现状")]
+    [Label("现状")]
     Standing,
 
-    [Says("本季度")]
+    [Label("本季度")]
     Quarter,
 
-    [Says("当年")]
+    [Label("当年")]
     Year,
 
-    [Says("规划期累计")]
+    [Label("规划期累计")]
     Plan,
 }
 

@@ -4,25 +4,25 @@ namespace Qingjian.Insight.Indicators;
 
 internal enum IndicatorStanding
 {
-    [Says("已达标", Tone.Good)]
+    [Label("已达标", Tone.Good)]
     Met,
 
     /// <summary>A sum that is short of its target, and will reach it at the present pace.</summary>
-    [Says("进度正常", Tone.Blue)]
+    [Label("进度正常", Tone.Blue)]
     OnCourse,
 
     /// <summary>Met today, and not at the end of the year unless somebody acts.</summary>
-    [Says("年底有风险", Tone.Near)]
+    [Label("年底有风险", Tone.Near)]
     AtRisk,
 
-    [Says("未达标", Tone.Bad)]
+    [Label("未达标", Tone.Bad)]
     Short,
 
-    [Says("无数据", Tone.Paused)]
+    [Label("无数据", Tone.Paused)]
     Unknown,
 
     /// <summary>A count that is short of its target, and whose days are not all on record.</summary>
-    [Says("数据不全", Tone.Paused)]
+    [Label("数据不全", Tone.Paused)]
     Incomplete,
 }
 

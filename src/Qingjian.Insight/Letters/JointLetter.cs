@@ -5,23 +5,23 @@ namespace Qingjian.Insight.Letters;
 
 internal enum JointLetterState
 {
-    [Says("待签发", Tone.Near)]
+    [Label("待签发", Tone.Near)]
     Drafted,
 
-    [Says("待回复", Tone.Blue)]
+    [Label("待回复", Tone.Blue)]
     Sent,
 
-    [Says("已回复", Tone.Good)]
+    [Label("已回复", Tone.Good)]
     Answered,
 
     /// <summary>Its decision fell, or credit was repaired: the other authority has to be told.</summary>
-    [Says("待通知停止", Tone.Near)]
+    [Label("待通知停止", Tone.Near)]
     Recalling,
 
-    [Says("已通知停止", Tone.Paused)]
+    [Label("已通知停止", Tone.Paused)]
     Recalled,
 
-    [Says("不发", Tone.Paused)]
+    [Label("不发", Tone.Paused)]
     Dropped,
 }
 

@@ -8,16 +8,16 @@ namespace Qingjian.Insight.Models;
 /// <summary>Whether the clues of a model are worth their visits. Only a whole band above or below the bar decides.</summary>
 internal enum ModelWorth
 {
-    [Says("还没有结论")]
+    [Label("还没有结论")]
     Unknown,
 
-    [Says("尚难判断", Tone.Blue)]
+    [Label("尚难判断", Tone.Blue)]
     Unsure,
 
-    [Says("见效", Tone.Good)]
+    [Label("见效", Tone.Good)]
     Pays,
 
-    [Says("不见效", Tone.Bad)]
+    [Label("不见效", Tone.Bad)]
     Fails,
 }
 

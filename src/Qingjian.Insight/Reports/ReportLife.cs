@@ -6,17 +6,17 @@ namespace Qingjian.Insight.Reports;
 /// <summary>Where a report stands.</summary>
 internal enum ReportState
 {
-    [Says("草稿")]
+    [Label("草稿")]
     Draft,
 
-    [Says("待审批", Tone.Near)]
+    [Label("待审批", Tone.Near)]
     Submitted,
 
     /// <summary>Archived with its digest.</summary>
-    [Says("已审批", Tone.Blue)]
+    [Label("已审批", Tone.Blue)]
     Approved,
 
-    [Says("已发送", Tone.Good)]
+    [Label("已发送", Tone.Good)]
     Sent,
 }
 

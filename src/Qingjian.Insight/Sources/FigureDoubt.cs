@@ -2,13 +2,13 @@ namespace Qingjian.Insight.Sources;
 
 internal enum DoubtState
 {
-    [Says("待答复", Tone.Near)]
+    [Label("待答复", Tone.Near)]
     Raised,
 
-    [Says("已答复", Tone.Good)]
+    [Label("已答复", Tone.Good)]
     Answered,
 
-    [Says("不予答复", Tone.Paused)]
+    [Label("不予答复", Tone.Paused)]
     Dismissed,
 }
 

@@ -8,16 +8,16 @@ namespace Qingjian.Insight.Typical;
 
 internal enum TypicalCaseState
 {
-    [Says("编写中", Tone.Near)]
+    [Label("编写中", Tone.Near)]
     Drafted,
 
-    [Says("待审定", Tone.Near)]
+    [Label("待审定", Tone.Near)]
     Submitted,
 
-    [Says("已发布", Tone.Good)]
+    [Label("已发布", Tone.Good)]
     Published,
 
-    [Says("已撤下", Tone.Paused)]
+    [Label("已撤下", Tone.Paused)]
     Withdrawn,
 }
 

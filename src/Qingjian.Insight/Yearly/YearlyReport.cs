@@ -2,13 +2,13 @@ namespace Qingjian.Insight.Yearly;
 
 internal enum YearlyState
 {
-    [Says("草稿", Tone.Near)]
+    [Label("草稿", Tone.Near)]
     Draft,
 
-    [Says("待批准", Tone.Near)]
+    [Label("待批准", Tone.Near)]
     Submitted,
 
-    [Says("已公开", Tone.Good)]
+    [Label("已公开", Tone.Good)]
     Published,
 }
 

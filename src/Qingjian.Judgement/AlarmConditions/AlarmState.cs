@@ -41,19 +41,19 @@ public sealed record AlarmState(DateTime At, int Level)
 public enum AlarmEventKind
 {
     /// <summary>触发或者升级: a step up.</summary>
-    [Says("触发", Tone.Bad)]
+    [Label("触发", Tone.Bad)]
     Raised = 1,
 
     /// <summary>再次报警: still raised.</summary>
-    [Says("重复", Tone.Near)]
+    [Label("重复", Tone.Near)]
     Again = 2,
 
     /// <summary>降级: a step down to a lower level.</summary>
-    [Says("降级", Tone.Blue)]
+    [Label("降级", Tone.Blue)]
     Lowered = 3,
 
     /// <summary>解除: no level is raised any more.</summary>
-    [Says("解除", Tone.Good)]
+    [Label("解除", Tone.Good)]
     Cleared = 4,
 }
 

@@ -6,11 +6,11 @@ namespace Qingjian.Judgement;
 public enum CardColour
 {
     /// <summary>Warned.</summary>
-    [Says("黄牌", Tone.Near)]
+    [Label("黄牌", Tone.Near)]
     Yellow = 1,
 
     /// <summary>Was yellow, was ordered to correct in time, did not.</summary>
-    [Says("红牌", Tone.Bad)]
+    [Label("红牌", Tone.Bad)]
     Red = 2,
 }
 

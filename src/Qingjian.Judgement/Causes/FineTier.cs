@@ -223,11 +223,11 @@ public sealed record FurtherPenalty(IReadOnlyList<string> Kinds, Ordered Order)
 public enum Ordered
 {
     /// <summary>It leaves none.</summary>
-    [Says("应当")]
+    [Label("应当")]
     Shall,
 
     /// <summary>It leaves one.</summary>
-    [Says("可以")]
+    [Label("可以")]
     May,
 }
 
@@ -235,19 +235,19 @@ public enum Ordered
 public enum Aggravation
 {
     /// <summary>The circumstances are serious.</summary>
-    [Says("情节严重")]
+    [Label("情节严重")]
     Serious,
 
     /// <summary>An order was not obeyed.</summary>
-    [Says("拒不改正")]
+    [Label("拒不改正")]
     Defied,
 
     /// <summary>The act did harm.</summary>
-    [Says("造成后果")]
+    [Label("造成后果")]
     Harm,
 
     /// <summary>Any other.</summary>
-    [Says("其他情形")]
+    [Label("其他情形")]
     Other,
 }
 
@@ -255,15 +255,15 @@ public enum Aggravation
 public enum ImposedBy
 {
     /// <summary>The government approves it.</summary>
-    [Says("报政府批准")]
+    [Label("报政府批准")]
     Government,
 
     /// <summary>Whoever issued the licence.</summary>
-    [Says("由发证机关决定")]
+    [Label("由发证机关决定")]
     Issuer,
 
     /// <summary>Another body.</summary>
-    [Says("由其他机关决定")]
+    [Label("由其他机关决定")]
     Other,
 }
 
@@ -271,18 +271,18 @@ public enum ImposedBy
 public enum PartyForm
 {
     /// <summary>A company or an institution.</summary>
-    [Says("法人")]
+    [Label("法人")]
     LegalPerson,
 
     /// <summary>A partnership, a sole proprietorship, a branch.</summary>
-    [Says("其他组织")]
+    [Label("其他组织")]
     OtherOrganisation,
 
     /// <summary>A person who trades under a licence.</summary>
-    [Says("个体工商户")]
+    [Label("个体工商户")]
     IndividualBusiness,
 
     /// <summary>A citizen.</summary>
-    [Says("自然人")]
+    [Label("自然人")]
     NaturalPerson,
 }

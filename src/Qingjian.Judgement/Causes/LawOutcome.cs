@@ -4,23 +4,23 @@ namespace Qingjian.Judgement;
 public enum LawApplied
 {
     /// <summary>That of the day of the act, because the new one is not lighter.</summary>
-    [Says("适用行为时的法律")]
+    [Label("适用行为时的法律")]
     Old,
 
     /// <summary>The new one, because it is lighter.</summary>
-    [Says("适用新法")]
+    [Label("适用新法")]
     New,
 
     /// <summary>One of the two does not punish the act, so there is no penalty.</summary>
-    [Says("不得处罚")]
+    [Label("不得处罚")]
     Neither,
 
     /// <summary>It is known once the fine is.</summary>
-    [Says("算出罚款后再比较")]
+    [Label("算出罚款后再比较")]
     ByAmount,
 
     /// <summary>No rule tells, as when the fine is lower under one law and the other penalties are lighter under the other.</summary>
-    [Says("由法制审核确定")]
+    [Label("由法制审核确定")]
     ByReview,
 }
 
@@ -28,15 +28,15 @@ public enum LawApplied
 public enum Lighter
 {
     /// <summary>They are equal.</summary>
-    [Says("相同")]
+    [Label("相同")]
     Neither,
 
     /// <summary>The law of the day of the act.</summary>
-    [Says("旧法较轻")]
+    [Label("旧法较轻")]
     Old,
 
     /// <summary>The law of the day of the decision.</summary>
-    [Says("新法较轻")]
+    [Label("新法较轻")]
     New,
 }
 

@@ -37,11 +37,11 @@ public sealed record TrendRule(
 public enum TrendKind
 {
     /// <summary>连续上升: the hour limit is about to be reached.</summary>
-    [Says("连续上升")]
+    [Label("连续上升")]
     Rising = 1,
 
     /// <summary>日均值预计: the day mean is about to come near its limit.</summary>
-    [Says("日均值预计")]
+    [Label("日均值预计")]
     Forecast = 2,
 }
 

@@ -6,43 +6,43 @@ namespace Qingjian.Judgement;
 public enum KnownFact
 {
     /// <summary>(value − limit) ÷ limit.</summary>
-    [Says("超标倍数")]
+    [Label("超标倍数")]
     Multiple,
 
     /// <summary>Days of the act, the first and the last counted.</summary>
-    [Says("持续天数")]
+    [Label("持续天数")]
     Days,
 
     /// <summary>Violations within two years, this one counted.</summary>
-    [Says("两年内违法次数")]
+    [Label("两年内违法次数")]
     Repeats,
 
     /// <summary>Complaints within one year that were found true.</summary>
-    [Says("一年内查实的投诉")]
+    [Label("一年内查实的投诉")]
     Complaints,
 
     /// <summary>Flue gas of the greatest hour, m³.</summary>
-    [Says("小时烟气流量")]
+    [Label("小时烟气流量")]
     GasFlow,
 
     /// <summary>Waste water of the greatest day, tonnes; not of a sewage plant.</summary>
-    [Says("日排水量")]
+    [Label("日排水量")]
     WaterFlow,
 
     /// <summary>The same of a sewage plant.</summary>
-    [Says("污水厂日排水量")]
+    [Label("污水厂日排水量")]
     PlantFlow,
 
     /// <summary>0 put right on the spot, 1 by the re-inspection, 2 not.</summary>
-    [Says("改正情况")]
+    [Label("改正情况")]
     Correction,
 
     /// <summary>1 登记管理, 2 简化管理, 3 重点管理.</summary>
-    [Says("排污许可管理类别")]
+    [Label("排污许可管理类别")]
     Permit,
 
     /// <summary>1 pollution or ecological harm, 2 harm to life or health. That there was none is never known by itself.</summary>
-    [Says("危害后果")]
+    [Label("危害后果")]
     Harm,
 }
 

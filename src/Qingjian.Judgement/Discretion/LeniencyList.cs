@@ -4,23 +4,23 @@ namespace Qingjian.Judgement;
 public enum LeniencyKind
 {
     /// <summary>No penalty may be given.</summary>
-    [Says("不予处罚")]
+    [Label("不予处罚")]
     Shall,
 
     /// <summary>The agency may give none, e.g. 首违不罚.</summary>
-    [Says("可以不予处罚")]
+    [Label("可以不予处罚")]
     May,
 
     /// <summary>Lower within the statutory range.</summary>
-    [Says("从轻处罚")]
+    [Label("从轻处罚")]
     Lighter,
 
     /// <summary>Below the statutory minimum.</summary>
-    [Says("减轻处罚")]
+    [Label("减轻处罚")]
     Mitigated,
 
     /// <summary>No seizure or other coercive measure.</summary>
-    [Says("不予行政强制")]
+    [Label("不予行政强制")]
     NoCoercion,
 }
 

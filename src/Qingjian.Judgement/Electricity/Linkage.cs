@@ -14,15 +14,15 @@ public enum LinkageRelation
 public enum LinkageFault
 {
     /// <summary>治污设施未同步运行: production ran and treatment did not.</summary>
-    [Says("生产时治理设施未运行", Tone.Bad)]
+    [Label("生产时治理设施未运行", Tone.Bad)]
     During = 1,
 
     /// <summary>未先于生产设施启动.</summary>
-    [Says("治理设施启动晚", Tone.Near)]
+    [Label("治理设施启动晚", Tone.Near)]
     Lead = 2,
 
     /// <summary>先于生产设施停止.</summary>
-    [Says("治理设施停止早", Tone.Near)]
+    [Label("治理设施停止早", Tone.Near)]
     Lag = 3,
 }
 

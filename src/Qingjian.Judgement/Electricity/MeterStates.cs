@@ -4,19 +4,19 @@ namespace Qingjian.Judgement;
 public enum MeterState
 {
     /// <summary>运行.</summary>
-    [Says("运行", Tone.Good)]
+    [Label("运行", Tone.Good)]
     Running = 3,
 
     /// <summary>待机: under power, not at work.</summary>
-    [Says("待机", Tone.Near)]
+    [Label("待机", Tone.Near)]
     Idle = 2,
 
     /// <summary>停机.</summary>
-    [Says("停机", Tone.Paused)]
+    [Label("停机", Tone.Paused)]
     Off = 1,
 
     /// <summary>无数据: no reading speaks for the time.</summary>
-    [Says("无数据")]
+    [Label("无数据")]
     Unknown = 0,
 }
 

@@ -4,19 +4,19 @@ namespace Qingjian.Judgement;
 public enum VerdictOutcome
 {
     /// <summary>超标.</summary>
-    [Says("超标", Tone.Bad)]
+    [Label("超标", Tone.Bad)]
     Exceeded = 3,
 
     /// <summary>预警: passes a value that calls for action but is no violation by itself.</summary>
-    [Says("预警", Tone.Near)]
+    [Label("预警", Tone.Near)]
     Warning = 2,
 
     /// <summary>不作判定.</summary>
-    [Says("不作判定", Tone.Paused)]
+    [Label("不作判定", Tone.Paused)]
     NotJudged = 4,
 
     /// <summary>达标.</summary>
-    [Says("达标", Tone.Good)]
+    [Label("达标", Tone.Good)]
     Compliant = 1,
 }
 

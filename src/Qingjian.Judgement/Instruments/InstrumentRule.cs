@@ -16,15 +16,15 @@ public enum InstrumentCheckKind
 public enum InstrumentCheckResult
 {
     /// <summary>合格.</summary>
-    [Says("合格", Tone.Good)]
+    [Label("合格", Tone.Good)]
     Passed = 1,
 
     /// <summary>超过技术指标，未失控: to be adjusted; the data count.</summary>
-    [Says("超指标未失控", Tone.Near)]
+    [Label("超指标未失控", Tone.Near)]
     Beyond = 2,
 
     /// <summary>失控.</summary>
-    [Says("失控", Tone.Bad)]
+    [Label("失控", Tone.Bad)]
     Out = 3,
 }
 

@@ -4,15 +4,15 @@ namespace Qingjian.Judgement;
 public enum ClueFate
 {
     /// <summary>It was raised, and would have been.</summary>
-    [Says("保留")]
+    [Label("保留")]
     Kept,
 
     /// <summary>It was raised, and would not have been.</summary>
-    [Says("不再提示", Tone.Paused)]
+    [Label("不再提示", Tone.Paused)]
     Lost,
 
     /// <summary>It was not raised, and would have been.</summary>
-    [Says("新增", Tone.Blue)]
+    [Label("新增", Tone.Blue)]
     Added,
 }
 

@@ -6,19 +6,19 @@ namespace Qingjian.Judgement;
 public enum Severity
 {
     /// <summary>致命: the data cannot be used.</summary>
-    [Says("致命", Tone.Bad)]
+    [Label("致命", Tone.Bad)]
     Fatal = 4,
 
     /// <summary>违规: against a rule if it is as it seems.</summary>
-    [Says("违规", Tone.Orange)]
+    [Label("违规", Tone.Orange)]
     Breach = 3,
 
     /// <summary>存疑: a person should look.</summary>
-    [Says("存疑", Tone.Near)]
+    [Label("存疑", Tone.Near)]
     Doubtful = 2,
 
     /// <summary>提示.</summary>
-    [Says("提示")]
+    [Label("提示")]
     Note = 1,
 }
 

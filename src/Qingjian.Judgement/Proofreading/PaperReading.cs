@@ -4,11 +4,11 @@ namespace Qingjian.Judgement.Proofreading;
 public enum CheckedKind
 {
     /// <summary>It imposes a penalty.</summary>
-    [Says("处罚决定书")]
+    [Label("处罚决定书")]
     Decision,
 
     /// <summary>It tells the party of a penalty beforehand.</summary>
-    [Says("事先告知书")]
+    [Label("事先告知书")]
     Notice,
 }
 
@@ -16,15 +16,15 @@ public enum CheckedKind
 public enum AnswerToNotice
 {
     /// <summary>Nothing, or the paper does not say.</summary>
-    [Says("没有提出，或者文中未写")]
+    [Label("没有提出，或者文中未写")]
     Silent,
 
     /// <summary>It stated its case, or was heard.</summary>
-    [Says("已经陈述申辩或者听证")]
+    [Label("已经陈述申辩或者听证")]
     Stated,
 
     /// <summary>It gave up its rights in so many words.</summary>
-    [Says("明确放弃")]
+    [Label("明确放弃")]
     Waived,
 }
 

@@ -4,15 +4,15 @@ namespace Qingjian.Judgement.Proofreading;
 public enum FindingGrade
 {
     /// <summary>A court or a review may cancel or change the decision for it.</summary>
-    [Says("可能导致撤销或变更", Tone.Bad)]
+    [Label("可能导致撤销或变更", Tone.Bad)]
     Grave,
 
     /// <summary>The paper is wrong and can be corrected.</summary>
-    [Says("应当补正", Tone.Near)]
+    [Label("应当补正", Tone.Near)]
     Defect,
 
     /// <summary>The case file may explain it, so it is not called a fault.</summary>
-    [Says("须查案卷", Tone.Paused)]
+    [Label("须查案卷", Tone.Paused)]
     Doubt,
 }
 

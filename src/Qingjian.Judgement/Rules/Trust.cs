@@ -19,23 +19,23 @@ public enum Trust
 public enum Provenance
 {
     /// <summary>As <see cref="Trust.Text"/>.</summary>
-    [Says("已核对原文", Tone.Good)]
+    [Label("已核对原文", Tone.Good)]
     Text,
 
     /// <summary>As <see cref="Trust.SecondHand"/>.</summary>
-    [Says("据转述", Tone.Near)]
+    [Label("据转述", Tone.Near)]
     SecondHand,
 
     /// <summary>As <see cref="Trust.Memory"/>.</summary>
-    [Says("待核对原文", Tone.Bad)]
+    [Label("待核对原文", Tone.Bad)]
     Memory,
 
     /// <summary>A default or an example of this project.</summary>
-    [Says("项目默认设定")]
+    [Label("项目默认设定")]
     Setting,
 
     /// <summary>A setting that the bureau made.</summary>
-    [Says("本单位设定")]
+    [Label("本单位设定")]
     OwnSetting,
 }
 

@@ -2,22 +2,22 @@ namespace Qingjian.Matters.Assistance;
 
 internal enum AssistState
 {
-    [Says("待签收", Tone.Blue)]
+    [Label("待签收", Tone.Blue)]
     Asked,
 
-    [Says("协查中", Tone.Accent)]
+    [Label("协查中", Tone.Accent)]
     Taken,
 
-    [Says("待接收", Tone.Near)]
+    [Label("待接收", Tone.Near)]
     Answered,
 
-    [Says("已接收", Tone.Good)]
+    [Label("已接收", Tone.Good)]
     Received,
 
-    [Says("未能协助", Tone.Paused)]
+    [Label("未能协助", Tone.Paused)]
     Declined,
 
-    [Says("已撤回", Tone.Paused)]
+    [Label("已撤回", Tone.Paused)]
     Withdrawn,
 }
 

@@ -2,42 +2,42 @@ namespace Qingjian.Matters.Campaigns;
 
 internal enum CampaignState
 {
-    [Says("筹备中", Tone.Near)]
+    [Label("筹备中", Tone.Near)]
     Preparing,
 
-    [Says("进行中", Tone.Accent)]
+    [Label("进行中", Tone.Accent)]
     Running,
 
-    [Says("已结束", Tone.Good)]
+    [Label("已结束", Tone.Good)]
     Ended,
 }
 
 internal enum CampaignKind
 {
-    [Says("专项行动")]
+    [Label("专项行动")]
     Special,
 
-    [Says("监督帮扶")]
+    [Label("监督帮扶")]
     Assistance,
 
-    [Says("联合执法")]
+    [Label("联合执法")]
     Joint,
 
     /// <summary>Noise around schools before examinations.</summary>
-    [Says("绿色护考")]
+    [Label("绿色护考")]
     Exams,
 
     /// <summary>Whatever is found becomes a source.</summary>
-    [Says("排查")]
+    [Label("排查")]
     Survey,
 }
 
 internal enum Presence
 {
-    [Says("线下")]
+    [Label("线下")]
     OnSite,
 
-    [Says("线上")]
+    [Label("线上")]
     Online,
 }
 

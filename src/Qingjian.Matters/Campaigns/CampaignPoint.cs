@@ -2,28 +2,28 @@ namespace Qingjian.Matters.Campaigns;
 
 internal enum PointState
 {
-    [Says("待查", Tone.Near)]
+    [Label("待查", Tone.Near)]
     Waiting,
 
     /// <summary>Officers inspect it; the result comes with their record.</summary>
-    [Says("检查中", Tone.Blue)]
+    [Label("检查中", Tone.Blue)]
     Inspecting,
 
-    [Says("未发现问题", Tone.Good)]
+    [Label("未发现问题", Tone.Good)]
     Clean,
 
-    [Says("发现问题", Tone.Bad)]
+    [Label("发现问题", Tone.Bad)]
     Found,
 
-    [Says("未能检查", Tone.Paused)]
+    [Label("未能检查", Tone.Paused)]
     Missed,
 
     /// <summary>Does not belong here.</summary>
-    [Says("已移除", Tone.Paused)]
+    [Label("已移除", Tone.Paused)]
     Removed,
 
     /// <summary>A source that a survey found; it has a file now.</summary>
-    [Says("新发现", Tone.Orange)]
+    [Label("新发现", Tone.Orange)]
     Discovered,
 }
 

@@ -3,16 +3,16 @@ namespace Qingjian.Matters.Campaigns;
 /// <summary>What a survey can come upon.</summary>
 internal enum FoundKind
 {
-    [Says("入河排污口")]
+    [Label("入河排污口")]
     Outfall,
 
-    [Says("工厂、作坊")]
+    [Label("工厂、作坊")]
     Plant,
 
-    [Says("畜禽养殖场")]
+    [Label("畜禽养殖场")]
     Farm,
 
-    [Says("施工工地")]
+    [Label("施工工地")]
     Site,
 }
 

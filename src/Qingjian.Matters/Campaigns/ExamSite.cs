@@ -2,10 +2,10 @@ namespace Qingjian.Matters.Campaigns;
 
 internal enum ExamSiteState
 {
-    [Says("在用", Tone.Good)]
+    [Label("在用", Tone.Good)]
     InUse,
 
-    [Says("已撤回", Tone.Paused)]
+    [Label("已撤回", Tone.Paused)]
     Withdrawn,
 }
 

@@ -4,13 +4,13 @@ namespace Qingjian.Matters.Campaigns;
 
 internal enum PointResult
 {
-    [Says("没有问题")]
+    [Label("没有问题")]
     Clean,
 
-    [Says("有问题")]
+    [Label("有问题")]
     Found,
 
-    [Says("未能检查")]
+    [Label("未能检查")]
     Missed,
 }
 

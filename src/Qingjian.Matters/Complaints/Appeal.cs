@@ -3,23 +3,23 @@ namespace Qingjian.Matters.Complaints;
 internal enum AppealStage
 {
     /// <summary>信访工作条例 art 35, by the body above the one that replied.</summary>
-    [Says("复查")]
+    [Label("复查")]
     Review,
 
     /// <summary>Art 36, by the body above that; it is the last word.</summary>
-    [Says("复核")]
+    [Label("复核")]
     Recheck,
 }
 
 internal enum AppealResult
 {
-    [Says("维持")]
+    [Label("维持")]
     Upheld,
 
-    [Says("变更")]
+    [Label("变更")]
     Changed,
 
-    [Says("撤销")]
+    [Label("撤销")]
     Quashed,
 }
 

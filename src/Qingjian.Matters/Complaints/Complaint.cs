@@ -4,112 +4,112 @@ namespace Qingjian.Matters.Complaints;
 
 internal enum ComplaintState
 {
-    [Says("待受理", Tone.Near)]
+    [Label("待受理", Tone.Near)]
     Received,
 
-    [Says("办理中", Tone.Blue)]
+    [Label("办理中", Tone.Blue)]
     Accepted,
 
-    [Says("已答复", Tone.Good)]
+    [Label("已答复", Tone.Good)]
     Replied,
 
-    [Says("未受理", Tone.Paused)]
+    [Label("未受理", Tone.Paused)]
     Declined,
 
     /// <summary>Another authority answers it.</summary>
-    [Says("已转其他部门", Tone.Paused)]
+    [Label("已转其他部门", Tone.Paused)]
     Forwarded,
 }
 
 /// <summary>What somebody sees, hears or smells.</summary>
 internal enum Nuisance
 {
-    [Says("气味")]
+    [Label("气味")]
     Smell,
 
-    [Says("黑烟")]
+    [Label("黑烟")]
     Smoke,
 
-    [Says("扬尘")]
+    [Label("扬尘")]
     Dust,
 
-    [Says("油烟")]
+    [Label("油烟")]
     Fumes,
 
-    [Says("废气")]
+    [Label("废气")]
     Exhaust,
 
-    [Says("污水")]
+    [Label("污水")]
     Sewage,
 
-    [Says("噪声")]
+    [Label("噪声")]
     Noise,
 
-    [Says("垃圾")]
+    [Label("垃圾")]
     Waste,
 
-    [Says("土壤")]
+    [Label("土壤")]
     Soil,
 
-    [Says("辐射")]
+    [Label("辐射")]
     Radiation,
 
-    [Says("生态破坏")]
+    [Label("生态破坏")]
     Ecology,
 
-    [Says("其他")]
+    [Label("其他")]
     Other,
 }
 
 internal enum Lasting
 {
-    [Says("现在还有")]
+    [Label("现在还有")]
     Now,
 
-    [Says("经常有")]
+    [Label("经常有")]
     Often,
 
-    [Says("已经没有")]
+    [Label("已经没有")]
     Over,
 
-    [Says("没有说明")]
+    [Label("没有说明")]
     Unsaid,
 }
 
 /// <summary>The way it came.</summary>
 internal enum Channel
 {
-    [Says("网上")]
+    [Label("网上")]
     Web,
 
-    [Says("12369热线")]
+    [Label("12369热线")]
     Hotline,
 
-    [Says("12345热线")]
+    [Label("12345热线")]
     CityLine,
 
-    [Says("来信")]
+    [Label("来信")]
     Letter,
 
-    [Says("来访")]
+    [Label("来访")]
     Visit,
 
-    [Says("媒体")]
+    [Label("媒体")]
     Media,
 
-    [Says("上级交办")]
+    [Label("上级交办")]
     Superior,
 }
 
 internal enum Satisfaction
 {
-    [Says("满意", Tone.Good)]
+    [Label("满意", Tone.Good)]
     Content,
 
-    [Says("基本满意", Tone.Accent)]
+    [Label("基本满意", Tone.Accent)]
     Partly,
 
-    [Says("不满意", Tone.Bad)]
+    [Label("不满意", Tone.Bad)]
     Discontent,
 }
 

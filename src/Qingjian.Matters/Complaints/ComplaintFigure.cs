@@ -5,24 +5,24 @@ namespace Qingjian.Matters.Complaints;
 /// <summary>What complaints are counted by. The monthly table, the rates and the list's filter ask the same condition.</summary>
 internal enum ComplaintFigure
 {
-    [Says("已受理")]
+    [Label("已受理")]
     Accepted,
 
     /// <summary>With the answer that it is declined, or another authority's.</summary>
-    [Says("已办结")]
+    [Label("已办结")]
     Replied,
 
-    [Says("按期办结")]
+    [Label("按期办结")]
     InTime,
 
     /// <summary>Answered late, or not yet although the day has passed.</summary>
-    [Says("逾期")]
+    [Label("逾期")]
     Overdue,
 
-    [Says("已核查")]
+    [Label("已核查")]
     Looked,
 
-    [Says("属实")]
+    [Label("属实")]
     Proved,
 }
 

@@ -14,27 +14,27 @@ public interface IModelClues
 public enum ModelVerdict
 {
     /// <summary>Nobody knows yet.</summary>
-    [Says("待核查", Tone.Near)]
+    [Label("待核查", Tone.Near)]
     Pending,
 
     /// <summary>The visit found a violation.</summary>
-    [Says("查实", Tone.Bad)]
+    [Label("查实", Tone.Bad)]
     Found,
 
     /// <summary>A case was filed, or a penalty given on the spot.</summary>
-    [Says("已立案或处罚", Tone.Bad)]
+    [Label("已立案或处罚", Tone.Bad)]
     Filed,
 
     /// <summary>The visit found none.</summary>
-    [Says("查无")]
+    [Label("查无")]
     Unfounded,
 
     /// <summary>Ended without a visit.</summary>
-    [Says("未检查即排除", Tone.Paused)]
+    [Label("未检查即排除", Tone.Paused)]
     Dismissed,
 
     /// <summary>Handed to another authority before any visit.</summary>
-    [Says("已移送", Tone.Paused)]
+    [Label("已移送", Tone.Paused)]
     Transferred,
 }
 

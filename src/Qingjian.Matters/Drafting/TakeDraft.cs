@@ -5,16 +5,16 @@ namespace Qingjian.Matters.Drafting;
 /// <summary>What a person does with a marked piece of a draft.</summary>
 internal enum MarkChoice
 {
-    [Says("删去")]
+    [Label("删去")]
     Strike,
 
-    [Says("删去整句")]
+    [Label("删去整句")]
     StrikeSentence,
 
-    [Says("改正")]
+    [Label("改正")]
     Correct,
 
-    [Says("确认无误")]
+    [Label("确认无误")]
     Confirm,
 }
 

@@ -5,21 +5,21 @@ namespace Qingjian.Matters.Draws;
 internal enum DrawState
 {
     /// <summary>Lists and secret are fixed, their digests public.</summary>
-    [Says("已封存", Tone.Blue)]
+    [Label("已封存", Tone.Blue)]
     Sealed,
 
     /// <summary>One person has entered the public value.</summary>
-    [Says("待复核", Tone.Near)]
+    [Label("待复核", Tone.Near)]
     Entered,
 
-    [Says("检查中", Tone.Accent)]
+    [Label("检查中", Tone.Accent)]
     Drawn,
 
     /// <summary>Every visit is over; anybody can draw again.</summary>
-    [Says("已公开", Tone.Good)]
+    [Label("已公开", Tone.Good)]
     Published,
 
-    [Says("已作废", Tone.Paused)]
+    [Label("已作废", Tone.Paused)]
     Voided,
 }
 

@@ -5,20 +5,20 @@ namespace Qingjian.Matters.Draws;
 /// <summary>What is done about visits of a draw that are held up.</summary>
 internal enum DrawRemedy
 {
-    [Says("递补人员")]
+    [Label("递补人员")]
     Inspector,
 
-    [Says("递补对象")]
+    [Label("递补对象")]
     Firm,
 
-    [Says("重新排期")]
+    [Label("重新排期")]
     Replan,
 
-    [Says("按抽取派发")]
+    [Label("按抽取派发")]
     Send,
 
     /// <summary>Task by task: the draw has no part in it.</summary>
-    [Says("逐项办理")]
+    [Label("逐项办理")]
     ByHand,
 }
 

@@ -5,13 +5,13 @@ internal static class BeginDuties
 {
     internal enum Template
     {
-        [Says("生态环境监测改革重点任务")]
+        [Label("生态环境监测改革重点任务")]
         Monitoring,
 
-        [Says("生态环境综合执法重点任务")]
+        [Label("生态环境综合执法重点任务")]
         Enforcement,
 
-        [Says("粘贴自己的清单")]
+        [Label("粘贴自己的清单")]
         Own,
     }
 

@@ -2,16 +2,16 @@ namespace Qingjian.Matters.Duties;
 
 internal enum DutyState
 {
-    [Says("推进中", Tone.Blue)]
+    [Label("推进中", Tone.Blue)]
     Running,
 
-    [Says("待确认", Tone.Near)]
+    [Label("待确认", Tone.Near)]
     Reported,
 
-    [Says("已完成", Tone.Good)]
+    [Label("已完成", Tone.Good)]
     Done,
 
-    [Says("已终止", Tone.Paused)]
+    [Label("已终止", Tone.Paused)]
     Dropped,
 }
 

@@ -3,19 +3,19 @@ namespace Qingjian.Matters.Duties;
 /// <summary>What the house can count of a task by itself, in its area and the year of its last day.</summary>
 internal enum DutyMeasure
 {
-    [Says("年度检查计划的完成数")]
+    [Label("年度检查计划的完成数")]
     Plan,
 
-    [Says("开展双随机抽查的季度数")]
+    [Label("开展双随机抽查的季度数")]
     Draws,
 
-    [Says("开展应急演练")]
+    [Label("开展应急演练")]
     Drill,
 
-    [Says("问题销号率")]
+    [Label("问题销号率")]
     Problems,
 
-    [Says("举报按期答复率")]
+    [Label("举报按期答复率")]
     Complaints,
 }
 

@@ -2,29 +2,29 @@ namespace Qingjian.Matters.Emergencies;
 
 internal enum EmergencyState
 {
-    [Says("响应中", Tone.Bad)]
+    [Label("响应中", Tone.Bad)]
     Responding,
 
-    [Says("响应终止", Tone.Near)]
+    [Label("响应终止", Tone.Near)]
     Over,
 
-    [Says("已总结", Tone.Good)]
+    [Label("已总结", Tone.Good)]
     Reviewed,
 }
 
 /// <summary>突发环境事件分级 (国家突发环境事件应急预案, annex 1).</summary>
 internal enum EmergencyLevel
 {
-    [Says("一般", Tone.Blue)]
+    [Label("一般", Tone.Blue)]
     General,
 
-    [Says("较大", Tone.Near)]
+    [Label("较大", Tone.Near)]
     Larger,
 
-    [Says("重大", Tone.Orange)]
+    [Label("重大", Tone.Orange)]
     Major,
 
-    [Says("特别重大", Tone.Bad)]
+    [Label("特别重大", Tone.Bad)]
     Extreme,
 }
 

@@ -2,13 +2,13 @@ namespace Qingjian.Matters.Emergencies;
 
 internal enum ReportKind
 {
-    [Says("初报")]
+    [Label("初报")]
     First,
 
-    [Says("续报")]
+    [Label("续报")]
     Further,
 
-    [Says("处理结果报告")]
+    [Label("处理结果报告")]
     Final,
 }
 

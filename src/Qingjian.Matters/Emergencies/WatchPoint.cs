@@ -3,31 +3,31 @@ namespace Qingjian.Matters.Emergencies;
 /// <summary>What the values of a point are held against.</summary>
 internal enum WatchStandard
 {
-    [Says("地表水Ⅰ类")]
+    [Label("地表水Ⅰ类")]
     Water1,
 
-    [Says("地表水Ⅱ类")]
+    [Label("地表水Ⅱ类")]
     Water2,
 
-    [Says("地表水Ⅲ类")]
+    [Label("地表水Ⅲ类")]
     Water3,
 
-    [Says("地表水Ⅳ类")]
+    [Label("地表水Ⅳ类")]
     Water4,
 
-    [Says("地表水Ⅴ类")]
+    [Label("地表水Ⅴ类")]
     Water5,
 
-    [Says("地下水Ⅲ类")]
+    [Label("地下水Ⅲ类")]
     Groundwater3,
 
-    [Says("环境空气一级")]
+    [Label("环境空气一级")]
     Air1,
 
-    [Says("环境空气二级")]
+    [Label("环境空气二级")]
     Air2,
 
-    [Says("其他（自行设定限值）")]
+    [Label("其他（自行设定限值）")]
     Other,
 }
 
@@ -85,10 +85,10 @@ internal sealed record UsedSupply(string Name, decimal Amount, string Unit, stri
 
 internal enum DrillWay
 {
-    [Says("实战演练")]
+    [Label("实战演练")]
     InField,
 
-    [Says("桌面推演")]
+    [Label("桌面推演")]
     OnTable,
 }
 

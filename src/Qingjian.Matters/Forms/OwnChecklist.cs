@@ -2,25 +2,25 @@ namespace Qingjian.Matters.Forms;
 
 internal enum ChecklistState
 {
-    [Says("待启用", Tone.Near)]
+    [Label("待启用", Tone.Near)]
     Drafted,
 
-    [Says("待生效", Tone.Blue)]
+    [Label("待生效", Tone.Blue)]
     Scheduled,
 
-    [Says("使用中", Tone.Good)]
+    [Label("使用中", Tone.Good)]
     InForce,
 
-    [Says("已替换", Tone.Paused)]
+    [Label("已替换", Tone.Paused)]
     Replaced,
 
-    [Says("已停用", Tone.Paused)]
+    [Label("已停用", Tone.Paused)]
     Retired,
 
-    [Says("未采用", Tone.Paused)]
+    [Label("未采用", Tone.Paused)]
     Dropped,
 
-    [Says("起草中", Tone.Accent)]
+    [Label("起草中", Tone.Accent)]
     Editing,
 }
 

@@ -3,14 +3,14 @@ namespace Qingjian.Matters.Handbook;
 /// <summary>How something that a cause says stands against the text.</summary>
 internal enum TextAgreement
 {
-    [Says("与原文一致", Tone.Good)]
+    [Label("与原文一致", Tone.Good)]
     Agrees,
 
     /// <summary>Nobody can tell.</summary>
-    [Says("原文未导入，未核对", Tone.Near)]
+    [Label("原文未导入，未核对", Tone.Near)]
     NotLoaded,
 
-    [Says("与原文不一致", Tone.Bad)]
+    [Label("与原文不一致", Tone.Bad)]
     Differs,
 }
 

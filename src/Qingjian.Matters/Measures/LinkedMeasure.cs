@@ -2,34 +2,34 @@ namespace Qingjian.Matters.Measures;
 
 internal enum MeasureState
 {
-    [Says("已提请", Tone.Near)]
+    [Label("已提请", Tone.Near)]
     Asked,
 
-    [Says("执行中", Tone.Bad)]
+    [Label("执行中", Tone.Bad)]
     InForce,
 
-    [Says("已解除", Tone.Good)]
+    [Label("已解除", Tone.Good)]
     Lifted,
 
-    [Says("未同意", Tone.Paused)]
+    [Label("未同意", Tone.Paused)]
     Declined,
 }
 
 internal enum MeasureKind
 {
-    [Says("停电")]
+    [Label("停电")]
     Power,
 
-    [Says("停水")]
+    [Label("停水")]
     Water,
 
-    [Says("停气")]
+    [Label("停气")]
     Gas,
 
-    [Says("限制贷款")]
+    [Label("限制贷款")]
     Credit,
 
-    [Says("其他")]
+    [Label("其他")]
     Other,
 }
 

@@ -4,19 +4,19 @@ namespace Qingjian.Matters.Past;
 
 internal enum PastKind
 {
-    [Says("处罚决定")]
+    [Label("处罚决定")]
     Decision,
 
-    [Says("在办案件")]
+    [Label("在办案件")]
     OpenCase,
 
-    [Says("检查记录")]
+    [Label("检查记录")]
     Inspection,
 
-    [Says("信访举报")]
+    [Label("信访举报")]
     Complaint,
 
-    [Says("问题整改")]
+    [Label("问题整改")]
     Problem,
 }
 

@@ -2,13 +2,13 @@ namespace Qingjian.Matters.Permits;
 
 internal enum PermitDueAnswer
 {
-    [Says("已完成")]
+    [Label("已完成")]
     Done,
 
-    [Says("逾期未完成")]
+    [Label("逾期未完成")]
     Missed,
 
-    [Says("本期不需要")]
+    [Label("本期不需要")]
     Waived,
 }
 

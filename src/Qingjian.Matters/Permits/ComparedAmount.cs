@@ -2,33 +2,33 @@ namespace Qingjian.Matters.Permits;
 
 internal enum AmountMatch
 {
-    [Says("低于实测", Tone.Near)]
+    [Label("低于实测", Tone.Near)]
     Understated,
 
-    [Says("报告未填", Tone.Blue)]
+    [Label("报告未填", Tone.Blue)]
     Blank,
 
-    [Says("高于实测", Tone.Blue)]
+    [Label("高于实测", Tone.Blue)]
     Higher,
 
-    [Says("相符", Tone.Good)]
+    [Label("相符", Tone.Good)]
     Agrees,
 
     /// <summary>The total of a plant includes outlets without a logger, so it may well be higher.</summary>
-    [Says("不低于实测")]
+    [Label("不低于实测")]
     NotBelow,
 
     /// <summary>Too little to be listed as a gap, but a large share of a small amount, as with metals.</summary>
-    [Says("量小，偏低", Tone.Blue)]
+    [Label("量小，偏低", Tone.Blue)]
     SlightlyLower,
 
-    [Says("数据不足", Tone.Paused)]
+    [Label("数据不足", Tone.Paused)]
     TooFewData,
 
-    [Says("未录入", Tone.Paused)]
+    [Label("未录入", Tone.Paused)]
     NotEntered,
 
-    [Says("没有实测", Tone.Paused)]
+    [Label("没有实测", Tone.Paused)]
     Unmeasured,
 }
 

@@ -2,16 +2,16 @@ namespace Qingjian.Matters.Permits;
 
 internal enum PermitLack
 {
-    [Says("许可证已到期")]
+    [Label("许可证已到期")]
     Expired,
 
-    [Says("全行业应持证")]
+    [Label("全行业应持证")]
     Needed,
 
-    [Says("视规模和工艺")]
+    [Label("视规模和工艺")]
     Depends,
 
-    [Says("许可信息待补全")]
+    [Label("许可信息待补全")]
     Incomplete,
 }
 

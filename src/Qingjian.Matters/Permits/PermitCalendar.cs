@@ -4,29 +4,29 @@ namespace Qingjian.Matters.Permits;
 internal enum PermitDueState
 {
     /// <summary>Only an officer who has looked says so.</summary>
-    [Says("逾期未完成", Tone.Bad)]
+    [Label("逾期未完成", Tone.Bad)]
     Missed,
 
-    [Says("将到期", Tone.Near)]
+    [Label("将到期", Tone.Near)]
     Soon,
 
-    [Says("企业称已完成", Tone.Blue)]
+    [Label("企业称已完成", Tone.Blue)]
     Claimed,
 
     /// <summary>The day has passed and nothing is on file. Enterprises report to the national platform, so that proves nothing.</summary>
-    [Says("未核对", Tone.Paused)]
+    [Label("未核对", Tone.Paused)]
     Unknown,
 
-    [Says("未到期")]
+    [Label("未到期")]
     Later,
 
-    [Says("迟交", Tone.Near)]
+    [Label("迟交", Tone.Near)]
     Late,
 
-    [Says("已完成", Tone.Good)]
+    [Label("已完成", Tone.Good)]
     Done,
 
-    [Says("本期不需要", Tone.Paused)]
+    [Label("本期不需要", Tone.Paused)]
     Waived,
 }
 

@@ -4,22 +4,22 @@ namespace Qingjian.Matters.Permits;
 
 internal enum PermitQuestionState
 {
-    [Says("待核实", Tone.Near)]
+    [Label("待核实", Tone.Near)]
     Open,
 
-    [Says("等企业说明", Tone.Blue)]
+    [Label("等企业说明", Tone.Blue)]
     Asked,
 
-    [Says("逾期未说明", Tone.Bad)]
+    [Label("逾期未说明", Tone.Bad)]
     Unanswered,
 
-    [Says("企业已说明", Tone.Accent)]
+    [Label("企业已说明", Tone.Accent)]
     Answered,
 
-    [Says("已登记线索")]
+    [Label("已登记线索")]
     Clue,
 
-    [Says("已核实", Tone.Good)]
+    [Label("已核实", Tone.Good)]
     Settled,
 }
 

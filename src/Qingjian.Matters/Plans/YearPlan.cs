@@ -4,13 +4,13 @@ namespace Qingjian.Matters.Plans;
 
 internal enum PlanState
 {
-    [Says("编制中", Tone.Near)]
+    [Label("编制中", Tone.Near)]
     Drafted,
 
-    [Says("已批准", Tone.Good)]
+    [Label("已批准", Tone.Good)]
     Approved,
 
-    [Says("已废止", Tone.Paused)]
+    [Label("已废止", Tone.Paused)]
     Dropped,
 }
 

@@ -4,28 +4,28 @@ namespace Qingjian.Matters.Recordings;
 
 internal enum MismatchKind
 {
-    [Says("开始晚", Tone.Near)]
+    [Label("开始晚", Tone.Near)]
     LateStart,
 
-    [Says("中断", Tone.Near)]
+    [Label("中断", Tone.Near)]
     Gap,
 
-    [Says("结束早", Tone.Near)]
+    [Label("结束早", Tone.Near)]
     EarlyEnd,
 
-    [Says("不在检查时间内", Tone.Bad)]
+    [Label("不在检查时间内", Tone.Bad)]
     Outside,
 
-    [Says("缺开始时间", Tone.Near)]
+    [Label("缺开始时间", Tone.Near)]
     NoStart,
 
-    [Says("时间不一致", Tone.Near)]
+    [Label("时间不一致", Tone.Near)]
     ClocksDiffer,
 
-    [Says("逾期存储", Tone.Bad)]
+    [Label("逾期存储", Tone.Bad)]
     StoredLate,
 
-    [Says("远离现场", Tone.Bad)]
+    [Label("远离现场", Tone.Bad)]
     FarAway,
 }
 

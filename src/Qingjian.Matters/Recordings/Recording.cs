@@ -2,39 +2,39 @@ namespace Qingjian.Matters.Recordings;
 
 internal enum RecorderKind
 {
-    [Says("执法记录仪")]
+    [Label("执法记录仪")]
     BodyCamera,
 
-    [Says("无人机")]
+    [Label("无人机")]
     Drone,
 }
 
 internal enum RecordingForm
 {
-    [Says("录像")]
+    [Label("录像")]
     Film,
 
-    [Says("录音")]
+    [Label("录音")]
     Sound,
 
-    [Says("照片")]
+    [Label("照片")]
     Still,
 }
 
 /// <summary>Where a fact of a recording comes from.</summary>
 internal enum RecordingSource
 {
-    [Says("文件记载")]
+    [Label("文件记载")]
     Metadata,
 
     /// <summary>The recorder wrote its own clock where UTC belongs.</summary>
-    [Says("文件记载，按北京时间读")]
+    [Label("文件记载，按北京时间读")]
     MetadataAsBeijing,
 
-    [Says("文件名")]
+    [Label("文件名")]
     FileName,
 
-    [Says("人工填写", Tone.Near)]
+    [Label("人工填写", Tone.Near)]
     Typed,
 }
 

@@ -6,13 +6,13 @@ namespace Qingjian.Matters.Recordings;
 
 internal enum FilmingState
 {
-    [Says("有记录仪录像", Tone.Good)]
+    [Label("有记录仪录像", Tone.Good)]
     Filmed,
 
-    [Says("没有录像，已说明", Tone.Paused)]
+    [Label("没有录像，已说明", Tone.Paused)]
     Explained,
 
-    [Says("没有录像，未说明", Tone.Near)]
+    [Label("没有录像，未说明", Tone.Near)]
     Missing,
 }
 

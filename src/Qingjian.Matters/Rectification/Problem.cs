@@ -2,57 +2,57 @@ namespace Qingjian.Matters.Rectification;
 
 internal enum ProblemState
 {
-    [Says("待交办", Tone.Near)]
+    [Label("待交办", Tone.Near)]
     Listed,
 
     /// <summary>Somebody mends it.</summary>
-    [Says("整改中", Tone.Blue)]
+    [Label("整改中", Tone.Blue)]
     Assigned,
 
-    [Says("督办", Tone.Orange)]
+    [Label("督办", Tone.Orange)]
     Urged,
 
-    [Says("约谈", Tone.Orange)]
+    [Label("约谈", Tone.Orange)]
     Summoned,
 
-    [Says("已移交", Tone.Bad)]
+    [Label("已移交", Tone.Bad)]
     HandedOver,
 
-    [Says("待验收", Tone.Near)]
+    [Label("待验收", Tone.Near)]
     Mended,
 
-    [Says("已销号", Tone.Good)]
+    [Label("已销号", Tone.Good)]
     Closed,
 
-    [Says("已撤销", Tone.Paused)]
+    [Label("已撤销", Tone.Paused)]
     Withdrawn,
 }
 
 /// <summary>Who found it (五位一体, and what the bureau's own work finds).</summary>
 internal enum ProblemSource
 {
-    [Says("驻点监督")]
+    [Label("驻点监督")]
     Stationed,
 
-    [Says("入户排查")]
+    [Label("入户排查")]
     DoorToDoor,
 
-    [Says("机构暗访")]
+    [Label("机构暗访")]
     Covert,
 
-    [Says("公众举报")]
+    [Label("公众举报")]
     Public,
 
-    [Says("媒体监督")]
+    [Label("媒体监督")]
     Media,
 
-    [Says("执法检查")]
+    [Label("执法检查")]
     Inspection,
 
-    [Says("专项行动")]
+    [Label("专项行动")]
     Campaign,
 
-    [Says("上级督察")]
+    [Label("上级督察")]
     Superior,
 }
 

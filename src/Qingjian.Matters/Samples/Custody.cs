@@ -8,10 +8,10 @@ internal sealed record SampleHandover(string? Key, string To, DateTimeOffset At,
 
 internal enum SealFound
 {
-    [Says("完好", Tone.Good)]
+    [Label("完好", Tone.Good)]
     Whole,
 
-    [Says("破损或不符", Tone.Bad)]
+    [Label("破损或不符", Tone.Bad)]
     Broken,
 }
 

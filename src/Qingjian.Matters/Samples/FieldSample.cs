@@ -2,22 +2,22 @@ namespace Qingjian.Matters.Samples;
 
 internal enum FieldSampleState
 {
-    [Says("执法人员保管", Tone.Near)]
+    [Label("执法人员保管", Tone.Near)]
     Taken,
 
-    [Says("已交接", Tone.Accent)]
+    [Label("已交接", Tone.Accent)]
     HandedOver,
 
-    [Says("实验室已接收", Tone.Blue)]
+    [Label("实验室已接收", Tone.Blue)]
     Received,
 
-    [Says("结果待告知", Tone.Near)]
+    [Label("结果待告知", Tone.Near)]
     Reported,
 
-    [Says("已告知", Tone.Good)]
+    [Label("已告知", Tone.Good)]
     Told,
 
-    [Says("已作废", Tone.Paused)]
+    [Label("已作废", Tone.Paused)]
     Void,
 }
 

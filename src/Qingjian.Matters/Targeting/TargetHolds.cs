@@ -6,19 +6,19 @@ namespace Qingjian.Matters.Targeting;
 /// <summary>Why an enterprise is put on no list.</summary>
 internal enum TargetHold
 {
-    [Says("已有任务", Tone.Blue)]
+    [Label("已有任务", Tone.Blue)]
     Sent,
 
-    [Says("有线索待核查", Tone.Near)]
+    [Label("有线索待核查", Tone.Near)]
     Clued,
 
-    [Says("免于现场检查", Tone.Good)]
+    [Label("免于现场检查", Tone.Good)]
     Exempt,
 
-    [Says("已达频次上限", Tone.Paused)]
+    [Label("已达频次上限", Tone.Paused)]
     Capped,
 
-    [Says("近期已检查", Tone.Paused)]
+    [Label("近期已检查", Tone.Paused)]
     Visited,
 }
 

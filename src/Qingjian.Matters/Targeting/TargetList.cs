@@ -5,13 +5,13 @@ namespace Qingjian.Matters.Targeting;
 
 internal enum TargetListState
 {
-    [Says("待下达", Tone.Near)]
+    [Label("待下达", Tone.Near)]
     Made,
 
-    [Says("已下达", Tone.Good)]
+    [Label("已下达", Tone.Good)]
     Started,
 
-    [Says("已作废", Tone.Paused)]
+    [Label("已作废", Tone.Paused)]
     Voided,
 }
 

@@ -3,16 +3,16 @@ namespace Qingjian.Matters.Tracks;
 /// <summary>What passes between a crew and its office.</summary>
 internal enum CrewMessageKind
 {
-    [Says("消息")]
+    [Label("消息")]
     Text,
 
-    [Says("电话")]
+    [Label("电话")]
     Call,
 
-    [Says("离开现场")]
+    [Label("离开现场")]
     Leaving,
 
-    [Says("顺路申请")]
+    [Label("顺路申请")]
     Along,
 }
 

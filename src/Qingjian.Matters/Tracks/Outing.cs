@@ -6,10 +6,10 @@ namespace Qingjian.Matters.Tracks;
 /// <summary>The two ends of the line between a crew and its office.</summary>
 internal enum OutingSide
 {
-    [Says("现场")]
+    [Label("现场")]
     Crew,
 
-    [Says("指挥")]
+    [Label("指挥")]
     Headquarters,
 }
 

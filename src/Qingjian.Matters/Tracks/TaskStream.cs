@@ -4,13 +4,13 @@ namespace Qingjian.Matters.Tracks;
 internal enum StreamState
 {
     /// <summary>Its address lies outside the networks that the house may call.</summary>
-    [Says("未探测", Tone.Paused)]
+    [Label("未探测", Tone.Paused)]
     Unprobed,
 
-    [Says("有应答", Tone.Good)]
+    [Label("有应答", Tone.Good)]
     Answering,
 
-    [Says("无应答", Tone.Bad)]
+    [Label("无应答", Tone.Bad)]
     Silent,
 }
 

@@ -5,10 +5,10 @@ namespace Qingjian.Matters.Tracks;
 /// <summary>Why a point is not trusted.</summary>
 internal enum PointDoubt
 {
-    [Says("定位不准", Tone.Near)]
+    [Label("定位不准", Tone.Near)]
     Vague,
 
-    [Says("位置跳变", Tone.Bad)]
+    [Label("位置跳变", Tone.Bad)]
     Jump,
 }
 

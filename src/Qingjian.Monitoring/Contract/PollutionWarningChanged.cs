@@ -4,15 +4,15 @@ namespace Qingjian.Monitoring.Contract;
 public enum ControlLevel
 {
     /// <summary>黄色.</summary>
-    [Says("黄色", Tone.Near)]
+    [Label("黄色", Tone.Near)]
     Yellow = 1,
 
     /// <summary>橙色.</summary>
-    [Says("橙色", Tone.Orange)]
+    [Label("橙色", Tone.Orange)]
     Orange = 2,
 
     /// <summary>红色.</summary>
-    [Says("红色", Tone.Bad)]
+    [Label("红色", Tone.Bad)]
     Red = 3,
 }
 

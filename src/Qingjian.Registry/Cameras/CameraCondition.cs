@@ -4,22 +4,22 @@ namespace Qingjian.Registry.Cameras;
 
 internal enum CameraCondition
 {
-    [Says("未接入", Tone.Paused)]
+    [Label("未接入", Tone.Paused)]
     Unconnected,
 
-    [Says("待检查", Tone.Blue)]
+    [Label("待检查", Tone.Blue)]
     Unchecked,
 
-    [Says("有应答", Tone.Good)]
+    [Label("有应答", Tone.Good)]
     Answering,
 
-    [Says("需要账号", Tone.Near)]
+    [Label("需要账号", Tone.Near)]
     NeedsAccount,
 
-    [Says("无应答", Tone.Bad)]
+    [Label("无应答", Tone.Bad)]
     Silent,
 
-    [Says("画面异常", Tone.Bad)]
+    [Label("画面异常", Tone.Bad)]
     BadPicture,
 }
 

@@ -2,16 +2,16 @@ namespace Qingjian.Registry.Cameras;
 
 internal enum PictureKind
 {
-    [Says("正常")]
+    [Label("正常")]
     Normal,
 
-    [Says("画面全黑")]
+    [Label("画面全黑")]
     Dark,
 
-    [Says("画面遮挡")]
+    [Label("画面遮挡")]
     Blank,
 
-    [Says("画面静止")]
+    [Label("画面静止")]
     Frozen,
 }
 

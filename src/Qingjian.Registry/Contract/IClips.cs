@@ -24,15 +24,15 @@ public interface IClips
 public enum ClipCause
 {
     /// <summary>A value exceeded its limit.</summary>
-    [Says("超标")]
+    [Label("超标")]
     Exceedance,
 
     /// <summary>A mark of the enterprise began or ended.</summary>
-    [Says("数据标记")]
+    [Label("数据标记")]
     Mark,
 
     /// <summary>An officer chose it.</summary>
-    [Says("人工留存")]
+    [Label("人工留存")]
     Chosen,
 }
 

@@ -17,18 +17,18 @@ public sealed record Hindrance(HindranceKind Kind, string Words);
 public enum HindranceKind
 {
     /// <summary>He has no certificate that holds there and then.</summary>
-    [Says("执法证失效")]
+    [Label("执法证失效")]
     Certificate,
 
     /// <summary>He is on leave or away.</summary>
-    [Says("请假或外出")]
+    [Label("请假或外出")]
     Leave,
 
     /// <summary>He has left the unit, or cannot sign in any more.</summary>
-    [Says("调离")]
+    [Label("调离")]
     Left,
 
     /// <summary>He is lent out, or his training has lapsed.</summary>
-    [Says("借调或培训过期")]
+    [Label("借调或培训过期")]
     Barred,
 }

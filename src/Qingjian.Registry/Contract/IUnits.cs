@@ -11,31 +11,31 @@ public interface IUnits
 public enum DepartmentKind
 {
     /// <summary>Any department of a government that has no kind of its own here.</summary>
-    [Says("其他部门")]
+    [Label("其他部门")]
     Other,
 
     /// <summary>公安.</summary>
-    [Says("公安机关")]
+    [Label("公安机关")]
     Police,
 
     /// <summary>检察院.</summary>
-    [Says("检察院")]
+    [Label("检察院")]
     Procuratorate,
 
     /// <summary>法院.</summary>
-    [Says("法院")]
+    [Label("法院")]
     Court,
 
     /// <summary>Of a province, a city or a county.</summary>
-    [Says("人民政府")]
+    [Label("人民政府")]
     Government,
 
     /// <summary>Government of a town, or office of a subdistrict.</summary>
-    [Says("乡镇街道")]
+    [Label("乡镇街道")]
     Township,
 
     /// <summary>生态环境部门, this one or another.</summary>
-    [Says("生态环境部门")]
+    [Label("生态环境部门")]
     Environment,
 }
 

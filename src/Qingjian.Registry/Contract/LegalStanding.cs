@@ -4,14 +4,14 @@ namespace Qingjian.Registry.Contract;
 public enum LegalStanding
 {
     /// <summary>Passed the national examination.</summary>
-    [Says("已取得法律职业资格")]
+    [Label("已取得法律职业资格")]
     Certified,
 
     /// <summary>Did this work before the law asked for the qualification.</summary>
-    [Says("法律要求该资格以前已从事法制审核")]
+    [Label("法律要求该资格以前已从事法制审核")]
     Experienced,
 
     /// <summary>Neither: may not review.</summary>
-    [Says("未取得法律职业资格")]
+    [Label("未取得法律职业资格")]
     Unqualified,
 }

@@ -3,34 +3,34 @@ namespace Qingjian.Registry.Credit;
 /// <summary>Level of environmental credit, 环发〔2013〕150号.</summary>
 internal enum CreditLevel
 {
-    [Says("环保诚信（绿牌）", Tone.Good)]
+    [Label("环保诚信（绿牌）", Tone.Good)]
     Green,
 
-    [Says("环保良好（蓝牌）", Tone.Blue)]
+    [Label("环保良好（蓝牌）", Tone.Blue)]
     Blue,
 
-    [Says("环保警示（黄牌）", Tone.Near)]
+    [Label("环保警示（黄牌）", Tone.Near)]
     Yellow,
 
-    [Says("环保不良（红牌）", Tone.Bad)]
+    [Label("环保不良（红牌）", Tone.Bad)]
     Red,
 }
 
 internal enum RatingState
 {
-    [Says("已初评", Tone.Near)]
+    [Label("已初评", Tone.Near)]
     Told,
 
-    [Says("有异议", Tone.Near)]
+    [Label("有异议", Tone.Near)]
     Disputed,
 
-    [Says("已复核", Tone.Accent)]
+    [Label("已复核", Tone.Accent)]
     Reviewed,
 
-    [Says("已公布", Tone.Good)]
+    [Label("已公布", Tone.Good)]
     Published,
 
-    [Says("申请修复", Tone.Near)]
+    [Label("申请修复", Tone.Near)]
     Repairing,
 }
 

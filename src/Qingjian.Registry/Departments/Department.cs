@@ -4,14 +4,14 @@ namespace Qingjian.Registry.Departments;
 
 internal enum DepartmentState
 {
-    [Says("在用", Tone.Good)]
+    [Label("在用", Tone.Good)]
     InUse,
 
-    [Says("已停用", Tone.Paused)]
+    [Label("已停用", Tone.Paused)]
     Retired,
 
     /// <summary>It was a double; its names mean the other now.</summary>
-    [Says("已合并", Tone.Paused)]
+    [Label("已合并", Tone.Paused)]
     Merged,
 }
 

@@ -2,16 +2,16 @@ namespace Qingjian.Registry.Listings;
 
 internal enum ListingState
 {
-    [Says("待审核", Tone.Near)]
+    [Label("待审核", Tone.Near)]
     Proposed,
 
-    [Says("在列", Tone.Accent)]
+    [Label("在列", Tone.Accent)]
     Listed,
 
-    [Says("不予列入", Tone.Paused)]
+    [Label("不予列入", Tone.Paused)]
     Refused,
 
-    [Says("已移出", Tone.Paused)]
+    [Label("已移出", Tone.Paused)]
     Removed,
 }
 

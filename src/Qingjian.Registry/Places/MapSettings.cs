@@ -5,13 +5,13 @@ namespace Qingjian.Registry.Places;
 
 internal enum BaseMapKind
 {
-    [Says("不用底图")]
+    [Label("不用底图")]
     None,
 
-    [Says("天地图")]
+    [Label("天地图")]
     Tianditu,
 
-    [Says("本单位的地图服务")]
+    [Label("本单位的地图服务")]
     Own,
 }
 

@@ -3,16 +3,16 @@ namespace Qingjian.Registry.Risk;
 /// <summary>风险等级, with the colours of the four-level control of risks.</summary>
 internal enum RiskLevel
 {
-    [Says("高风险（红）", Tone.Bad)]
+    [Label("高风险（红）", Tone.Bad)]
     High,
 
-    [Says("较高风险（橙）", Tone.Orange)]
+    [Label("较高风险（橙）", Tone.Orange)]
     Raised,
 
-    [Says("一般风险（黄）", Tone.Near)]
+    [Label("一般风险（黄）", Tone.Near)]
     Moderate,
 
-    [Says("低风险（蓝）", Tone.Blue)]
+    [Label("低风险（蓝）", Tone.Blue)]
     Low,
 }
 

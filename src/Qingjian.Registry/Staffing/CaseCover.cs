@@ -6,25 +6,25 @@ namespace Qingjian.Registry.Staffing;
 /// <summary>The parts of a case that need people of their own.</summary>
 internal enum CasePart
 {
-    [Says("派发检查")]
+    [Label("派发检查")]
     Dispatch,
 
-    [Says("调查取证")]
+    [Label("调查取证")]
     Investigation,
 
-    [Says("案件审查")]
+    [Label("案件审查")]
     Review,
 
-    [Says("法制审核")]
+    [Label("法制审核")]
     LegalReview,
 
-    [Says("审批和决定")]
+    [Label("审批和决定")]
     Decision,
 
-    [Says("听证")]
+    [Label("听证")]
     Hearing,
 
-    [Says("集体讨论")]
+    [Label("集体讨论")]
     Discussion,
 }
 

@@ -7,13 +7,13 @@ namespace Qingjian.Registry.Staffing;
 /// <summary>How far an enterprise is with its account.</summary>
 internal enum EnterpriseAccountState
 {
-    [Says("没有账号", Tone.Near)]
+    [Label("没有账号", Tone.Near)]
     None,
 
-    [Says("还没有登录", Tone.Blue)]
+    [Label("还没有登录", Tone.Blue)]
     Invited,
 
-    [Says("已在使用", Tone.Good)]
+    [Label("已在使用", Tone.Good)]
     InUse,
 }
 

@@ -2,10 +2,10 @@ namespace Qingjian.Registry.ThirdParties;
 
 internal enum ThirdPartyState
 {
-    [Says("在册", Tone.Good)]
+    [Label("在册", Tone.Good)]
     Registered,
 
-    [Says("禁入", Tone.Bad)]
+    [Label("禁入", Tone.Bad)]
     Barred,
 }
 

@@ -5,16 +5,16 @@ namespace Qingjian.Registry.Webhooks;
 
 internal enum WebhookState
 {
-    [Says("推送中", Tone.Accent)]
+    [Label("推送中", Tone.Accent)]
     Active,
 
-    [Says("已暂停", Tone.Paused)]
+    [Label("已暂停", Tone.Paused)]
     Paused,
 
-    [Says("送不到，已停", Tone.Near)]
+    [Label("送不到，已停", Tone.Near)]
     Off,
 
-    [Says("已终止", Tone.Paused)]
+    [Label("已终止", Tone.Paused)]
     Ended,
 }
 

@@ -4,13 +4,13 @@ namespace Qingjian.Registry.Webhooks;
 
 internal enum WebhookDeliveryState
 {
-    [Says("待发送", Tone.Blue)]
+    [Label("待发送", Tone.Blue)]
     Waiting,
 
-    [Says("已送达", Tone.Good)]
+    [Label("已送达", Tone.Good)]
     Delivered,
 
-    [Says("未送达", Tone.Bad)]
+    [Label("未送达", Tone.Bad)]
     Failed,
 }
 

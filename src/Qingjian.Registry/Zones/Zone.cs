@@ -3,34 +3,34 @@ namespace Qingjian.Registry.Zones;
 /// <summary>Classes of 声环境功能区 (GB 3096-2008) and of 饮用水水源保护区 (水污染防治法 art 63), and 园区.</summary>
 internal enum ZoneClass
 {
-    [Says("0类声环境功能区")]
+    [Label("0类声环境功能区")]
     Noise0,
 
-    [Says("1类声环境功能区")]
+    [Label("1类声环境功能区")]
     Noise1,
 
-    [Says("2类声环境功能区")]
+    [Label("2类声环境功能区")]
     Noise2,
 
-    [Says("3类声环境功能区")]
+    [Label("3类声环境功能区")]
     Noise3,
 
-    [Says("4a类声环境功能区")]
+    [Label("4a类声环境功能区")]
     Noise4A,
 
-    [Says("4b类声环境功能区")]
+    [Label("4b类声环境功能区")]
     Noise4B,
 
-    [Says("一级保护区")]
+    [Label("一级保护区")]
     WaterFirst,
 
-    [Says("二级保护区")]
+    [Label("二级保护区")]
     WaterSecond,
 
-    [Says("准保护区")]
+    [Label("准保护区")]
     WaterOuter,
 
-    [Says("园区")]
+    [Label("园区")]
     Park,
 }
 

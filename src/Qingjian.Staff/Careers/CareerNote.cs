@@ -2,22 +2,22 @@ namespace Qingjian.Staff.Careers;
 
 internal enum CareerNoteKind
 {
-    [Says("履历")]
+    [Label("履历")]
     Position,
 
-    [Says("借出", Tone.Near)]
+    [Label("借出", Tone.Near)]
     Lent,
 
-    [Says("借入", Tone.Blue)]
+    [Label("借入", Tone.Blue)]
     Borrowed,
 
-    [Says("荣誉", Tone.Good)]
+    [Label("荣誉", Tone.Good)]
     Honour,
 
-    [Says("保险", Tone.Accent)]
+    [Label("保险", Tone.Accent)]
     Insurance,
 
-    [Says("体检", Tone.Accent)]
+    [Label("体检", Tone.Accent)]
     Checkup,
 }
 

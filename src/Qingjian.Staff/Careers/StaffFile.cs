@@ -2,50 +2,50 @@ namespace Qingjian.Staff.Careers;
 
 internal enum StaffTenure
 {
-    [Says("在编")]
+    [Label("在编")]
     Established,
 
-    [Says("编外")]
+    [Label("编外")]
     Contracted,
 }
 
 /// <summary>The three duties that a county unit of 局队站合一 holds in one hand.</summary>
 internal enum StaffWork
 {
-    [Says("行政管理")]
+    [Label("行政管理")]
     Administration,
 
-    [Says("综合执法")]
+    [Label("综合执法")]
     Enforcement,
 
-    [Says("环境监测")]
+    [Label("环境监测")]
     Monitoring,
 }
 
 internal enum Schooling
 {
-    [Says("高中及以下")]
+    [Label("高中及以下")]
     School,
 
-    [Says("大专")]
+    [Label("大专")]
     College,
 
-    [Says("本科")]
+    [Label("本科")]
     Bachelor,
 
-    [Says("研究生")]
+    [Label("研究生")]
     Graduate,
 }
 
 internal enum MajorField
 {
-    [Says("法律类")]
+    [Label("法律类")]
     Law,
 
-    [Says("环境类")]
+    [Label("环境类")]
     Environment,
 
-    [Says("其他")]
+    [Label("其他")]
     Other,
 }
 

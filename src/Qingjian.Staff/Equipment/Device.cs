@@ -4,19 +4,19 @@ namespace Qingjian.Staff.Equipment;
 
 internal enum EquipmentState
 {
-    [Says("在库", Tone.Accent)]
+    [Label("在库", Tone.Accent)]
     InStore,
 
-    [Says("借出", Tone.Blue)]
+    [Label("借出", Tone.Blue)]
     Lent,
 
-    [Says("送修送检", Tone.Near)]
+    [Label("送修送检", Tone.Near)]
     Repairing,
 
-    [Says("丢失", Tone.Bad)]
+    [Label("丢失", Tone.Bad)]
     Lost,
 
-    [Says("已报废", Tone.Paused)]
+    [Label("已报废", Tone.Paused)]
     Scrapped,
 }
 

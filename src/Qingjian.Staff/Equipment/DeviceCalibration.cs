@@ -4,19 +4,19 @@ namespace Qingjian.Staff.Equipment;
 
 internal enum CalibrationStanding
 {
-    [Says("检定有效", Tone.Good)]
+    [Label("检定有效", Tone.Good)]
     Holds,
 
-    [Says("即将到期", Tone.Near)]
+    [Label("即将到期", Tone.Near)]
     Lapsing,
 
-    [Says("检定过期", Tone.Bad)]
+    [Label("检定过期", Tone.Bad)]
     Lapsed,
 
-    [Says("未检定", Tone.Bad)]
+    [Label("未检定", Tone.Bad)]
     Missing,
 
-    [Says("无需检定")]
+    [Label("无需检定")]
     Exempt,
 }
 

@@ -2,61 +2,61 @@ namespace Qingjian.Staff.Experts;
 
 internal enum ExpertState
 {
-    [Says("在库", Tone.Accent)]
+    [Label("在库", Tone.Accent)]
     Listed,
 
-    [Says("已出库", Tone.Paused)]
+    [Label("已出库", Tone.Paused)]
     Retired,
 }
 
 internal enum ExpertRole
 {
-    [Says("专家")]
+    [Label("专家")]
     Adviser,
 
-    [Says("讲师")]
+    [Label("讲师")]
     Trainer,
 
-    [Says("律师")]
+    [Label("律师")]
     Lawyer,
 }
 
 internal enum ExpertField
 {
-    [Says("水")]
+    [Label("水")]
     Water,
 
-    [Says("大气")]
+    [Label("大气")]
     Air,
 
-    [Says("土壤和地下水")]
+    [Label("土壤和地下水")]
     Soil,
 
-    [Says("固废和危废")]
+    [Label("固废和危废")]
     Waste,
 
-    [Says("噪声")]
+    [Label("噪声")]
     Noise,
 
-    [Says("核与辐射")]
+    [Label("核与辐射")]
     Radiation,
 
-    [Says("自然生态")]
+    [Label("自然生态")]
     Ecology,
 
-    [Says("监测和自动监控")]
+    [Label("监测和自动监控")]
     Monitoring,
 
-    [Says("环评和排污许可")]
+    [Label("环评和排污许可")]
     Permits,
 
-    [Says("应急和损害鉴定")]
+    [Label("应急和损害鉴定")]
     Damage,
 
-    [Says("调查取证")]
+    [Label("调查取证")]
     Investigation,
 
-    [Says("法律")]
+    [Label("法律")]
     Law,
 }
 

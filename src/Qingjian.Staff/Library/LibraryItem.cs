@@ -2,13 +2,13 @@ namespace Qingjian.Staff.Library;
 
 internal enum LibraryShelf
 {
-    [Says("微讲堂", Tone.Accent)]
+    [Label("微讲堂", Tone.Accent)]
     Talk,
 
-    [Says("使用案例", Tone.Blue)]
+    [Label("使用案例", Tone.Blue)]
     Use,
 
-    [Says("检测教材")]
+    [Label("检测教材")]
     Textbook,
 }
 

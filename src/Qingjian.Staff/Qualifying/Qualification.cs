@@ -3,25 +3,25 @@ namespace Qingjian.Staff.Qualifying;
 /// <summary>What a qualification is for.</summary>
 internal enum QualificationKind
 {
-    [Says("岗位培训")]
+    [Label("岗位培训")]
     PostTraining,
 
-    [Says("装备操作")]
+    [Label("装备操作")]
     Device,
 
-    [Says("业务技能")]
+    [Label("业务技能")]
     Skill,
 }
 
 internal enum Tier
 {
-    [Says("初级")]
+    [Label("初级")]
     Basic,
 
-    [Says("中级")]
+    [Label("中级")]
     Middle,
 
-    [Says("高级")]
+    [Label("高级")]
     High,
 }
 

@@ -4,20 +4,20 @@ namespace Qingjian.Staff.Qualifying;
 
 internal enum QualificationStanding
 {
-    [Says("有效", Tone.Good)]
+    [Label("有效", Tone.Good)]
     Valid,
 
-    [Says("即将到期", Tone.Near)]
+    [Label("即将到期", Tone.Near)]
     Expiring,
 
-    [Says("已过期", Tone.Bad)]
+    [Label("已过期", Tone.Bad)]
     Expired,
 
     /// <summary>At or near its end, and another for the same thing holds longer.</summary>
-    [Says("已接续", Tone.Paused)]
+    [Label("已接续", Tone.Paused)]
     Renewed,
 
-    [Says("已撤销", Tone.Paused)]
+    [Label("已撤销", Tone.Paused)]
     Withdrawn,
 }
 

@@ -3,13 +3,13 @@ namespace Qingjian.Staff.Standard;
 /// <summary>The columns of the standard.</summary>
 internal enum StandardLevel
 {
-    [Says("省级")]
+    [Label("省级")]
     Province,
 
-    [Says("市级")]
+    [Label("市级")]
     City,
 
-    [Says("县级")]
+    [Label("县级")]
     County,
 }
 

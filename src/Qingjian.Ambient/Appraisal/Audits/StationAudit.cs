@@ -4,28 +4,28 @@ namespace Qingjian.Ambient.Appraisal.Audits;
 
 internal enum StationAuditState
 {
-    [Says("核查中", Tone.Accent)]
+    [Label("核查中", Tone.Accent)]
     Auditing,
 
-    [Says("整改中", Tone.Near)]
+    [Label("整改中", Tone.Near)]
     Mending,
 
-    [Says("待复核", Tone.Blue)]
+    [Label("待复核", Tone.Blue)]
     Mended,
 
-    [Says("已结束", Tone.Good)]
+    [Label("已结束", Tone.Good)]
     Closed,
 
-    [Says("已撤销", Tone.Paused)]
+    [Label("已撤销", Tone.Paused)]
     Cancelled,
 }
 
 internal enum StationFault
 {
-    [Says("一般", Tone.Near)]
+    [Label("一般", Tone.Near)]
     Ordinary,
 
-    [Says("严重", Tone.Bad)]
+    [Label("严重", Tone.Bad)]
     Serious,
 }
 

@@ -2,34 +2,34 @@ namespace Qingjian.Ambient.Appraisal.Plans;
 
 internal enum MonitoringPlanState
 {
-    [Says("编制中", Tone.Accent)]
+    [Label("编制中", Tone.Accent)]
     Draft,
 
-    [Says("待批准", Tone.Near)]
+    [Label("待批准", Tone.Near)]
     Submitted,
 
-    [Says("已批准", Tone.Good)]
+    [Label("已批准", Tone.Good)]
     Approved,
 }
 
 internal enum MonitoringPace
 {
-    [Says("手工，每月")]
+    [Label("手工，每月")]
     Monthly,
 
-    [Says("手工，每季度")]
+    [Label("手工，每季度")]
     Quarterly,
 
-    [Says("手工，每半年")]
+    [Label("手工，每半年")]
     HalfYearly,
 
-    [Says("手工，每年")]
+    [Label("手工，每年")]
     Yearly,
 
-    [Says("自动，每小时")]
+    [Label("自动，每小时")]
     Hourly,
 
-    [Says("自动，每4小时")]
+    [Label("自动，每4小时")]
     FourHourly,
 }
 

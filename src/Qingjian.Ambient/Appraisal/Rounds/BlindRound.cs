@@ -2,28 +2,28 @@ namespace Qingjian.Ambient.Appraisal.Rounds;
 
 internal enum BlindRoundState
 {
-    [Says("考核中", Tone.Accent)]
+    [Label("考核中", Tone.Accent)]
     Open,
 
-    [Says("已揭晓", Tone.Good)]
+    [Label("已揭晓", Tone.Good)]
     Closed,
 
-    [Says("已作废", Tone.Paused)]
+    [Label("已作废", Tone.Paused)]
     Void,
 }
 
 internal enum BlindVerdict
 {
-    [Says("满意", Tone.Good)]
+    [Label("满意", Tone.Good)]
     Satisfactory,
 
-    [Says("有问题", Tone.Near)]
+    [Label("有问题", Tone.Near)]
     Questionable,
 
-    [Says("不满意", Tone.Bad)]
+    [Label("不满意", Tone.Bad)]
     Unsatisfactory,
 
-    [Says("未报", Tone.Bad)]
+    [Label("未报", Tone.Bad)]
     Unanswered,
 }
 

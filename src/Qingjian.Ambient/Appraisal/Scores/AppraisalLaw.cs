@@ -13,16 +13,16 @@ internal sealed class AppraisalLaw(IOptions<HouseOptions> house)
 
 internal enum AppraisalMeasure
 {
-    [Says("方案完成率")]
+    [Label("方案完成率")]
     Plan,
 
-    [Says("数据捕集率")]
+    [Label("数据捕集率")]
     Capture,
 
-    [Says("盲样满意率")]
+    [Label("盲样满意率")]
     Control,
 
-    [Says("质量核查得分率")]
+    [Label("质量核查得分率")]
     Audit,
 }
 

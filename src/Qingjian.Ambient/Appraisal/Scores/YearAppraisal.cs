@@ -2,13 +2,13 @@ namespace Qingjian.Ambient.Appraisal.Scores;
 
 internal enum YearAppraisalState
 {
-    [Says("待审定", Tone.Near)]
+    [Label("待审定", Tone.Near)]
     Submitted,
 
-    [Says("已审定", Tone.Good)]
+    [Label("已审定", Tone.Good)]
     Concluded,
 
-    [Says("已撤回", Tone.Paused)]
+    [Label("已撤回", Tone.Paused)]
     Withdrawn,
 }
 

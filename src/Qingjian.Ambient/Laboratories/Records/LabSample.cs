@@ -4,19 +4,19 @@ namespace Qingjian.Ambient.Laboratories.Records;
 
 internal enum LabSampleState
 {
-    [Says("分析中", Tone.Accent)]
+    [Label("分析中", Tone.Accent)]
     Received,
 
-    [Says("待审核", Tone.Near)]
+    [Label("待审核", Tone.Near)]
     Analysed,
 
-    [Says("待签发", Tone.Blue)]
+    [Label("待签发", Tone.Blue)]
     Reviewed,
 
-    [Says("已签发", Tone.Good)]
+    [Label("已签发", Tone.Good)]
     Issued,
 
-    [Says("已作废", Tone.Paused)]
+    [Label("已作废", Tone.Paused)]
     Void,
 }
 

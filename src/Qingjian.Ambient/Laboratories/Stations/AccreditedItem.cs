@@ -2,16 +2,16 @@ namespace Qingjian.Ambient.Laboratories.Stations;
 
 internal enum SampleMatrix
 {
-    [Says("水和废水")]
+    [Label("水和废水")]
     Water,
 
-    [Says("空气和废气")]
+    [Label("空气和废气")]
     Air,
 
-    [Says("土壤和沉积物")]
+    [Label("土壤和沉积物")]
     Soil,
 
-    [Says("噪声")]
+    [Label("噪声")]
     Noise,
 }
 

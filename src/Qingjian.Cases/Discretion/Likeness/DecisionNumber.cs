@@ -2,22 +2,22 @@ namespace Qingjian.Cases.Discretion.Likeness;
 
 internal enum NumberedKind
 {
-    [Says("行政处罚决定书")]
+    [Label("行政处罚决定书")]
     Penalty,
 
-    [Says("不予行政处罚决定书")]
+    [Label("不予行政处罚决定书")]
     NoPenalty,
 
-    [Says("责令改正决定书")]
+    [Label("责令改正决定书")]
     Rectification,
 
-    [Says("告知书或者催告书")]
+    [Label("告知书或者催告书")]
     Notice,
 
-    [Says("查封扣押、限产停产的文书")]
+    [Label("查封扣押、限产停产的文书")]
     Measure,
 
-    [Says("其他文书")]
+    [Label("其他文书")]
     Other,
 }
 

@@ -5,13 +5,13 @@ namespace Qingjian.Cases.Discretion.Likeness;
 
 internal enum LikeOrigin
 {
-    [Says("本系统")]
+    [Label("本系统")]
     House,
 
-    [Says("历史决定")]
+    [Label("历史决定")]
     Imported,
 
-    [Says("外地公开")]
+    [Label("外地公开")]
     Published,
 }
 

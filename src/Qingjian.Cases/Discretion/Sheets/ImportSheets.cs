@@ -42,16 +42,16 @@ internal static class ImportSheets
     /// <summary>What became of a sheet.</summary>
     internal enum SheetFate
     {
-        [Says("已对应案由", Tone.Good)]
+        [Label("已对应案由", Tone.Good)]
         Matched,
 
-        [Says("没有对应案由", Tone.Near)]
+        [Label("没有对应案由", Tone.Near)]
         Unmatched,
 
-        [Says("读不出", Tone.Bad)]
+        [Label("读不出", Tone.Bad)]
         Unread,
 
-        [Says("以前已导入", Tone.Paused)]
+        [Label("以前已导入", Tone.Paused)]
         Known,
     }
 

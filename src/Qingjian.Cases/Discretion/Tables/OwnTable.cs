@@ -2,16 +2,16 @@ namespace Qingjian.Cases.Discretion.Tables;
 
 internal enum OwnTableState
 {
-    [Says("待法制确认", Tone.Near)]
+    [Label("待法制确认", Tone.Near)]
     Drafted,
 
-    [Says("已确认", Tone.Good)]
+    [Label("已确认", Tone.Good)]
     Confirmed,
 
-    [Says("已停用", Tone.Paused)]
+    [Label("已停用", Tone.Paused)]
     Retired,
 
-    [Says("未采用", Tone.Paused)]
+    [Label("未采用", Tone.Paused)]
     Dropped,
 }
 

@@ -5,38 +5,38 @@ namespace Qingjian.Cases.Measures.Curbs;
 
 internal enum CurbState
 {
-    [Says("待送达", Tone.Near)]
+    [Label("待送达", Tone.Near)]
     Ordered,
 
-    [Says("整治中", Tone.Accent)]
+    [Label("整治中", Tone.Accent)]
     InForce,
 
-    [Says("待跟踪检查", Tone.Near)]
+    [Label("待跟踪检查", Tone.Near)]
     Lifted,
 
     /// <summary>After a stop was lifted the same act was found again.</summary>
-    [Says("再次违法", Tone.Near)]
+    [Label("再次违法", Tone.Near)]
     Relapsed,
 
-    [Says("报请政府", Tone.Blue)]
+    [Label("报请政府", Tone.Blue)]
     Referred,
 
-    [Says("已跟踪检查", Tone.Good)]
+    [Label("已跟踪检查", Tone.Good)]
     FollowedUp,
 
-    [Says("停业关闭", Tone.Good)]
+    [Label("停业关闭", Tone.Good)]
     ShutDown,
 
-    [Says("已终止", Tone.Paused)]
+    [Label("已终止", Tone.Paused)]
     Ended,
 }
 
 internal enum CurbKind
 {
-    [Says("限制生产")]
+    [Label("限制生产")]
     Limit,
 
-    [Says("停产整治")]
+    [Label("停产整治")]
     Stop,
 }
 

@@ -5,42 +5,42 @@ namespace Qingjian.Cases.Measures.Preservations;
 
 internal enum PreservationState
 {
-    [Says("待审批", Tone.Near)]
+    [Label("待审批", Tone.Near)]
     Proposed,
 
-    [Says("已批准", Tone.Accent)]
+    [Label("已批准", Tone.Accent)]
     Approved,
 
     /// <summary>Carried out in an emergency; the head has not approved on paper yet.</summary>
-    [Says("待补办审批", Tone.Near)]
+    [Label("待补办审批", Tone.Near)]
     Unapproved,
 
-    [Says("保存中", Tone.Accent)]
+    [Label("保存中", Tone.Accent)]
     Kept,
 
-    [Says("已处理", Tone.Good)]
+    [Label("已处理", Tone.Good)]
     Disposed,
 
-    [Says("自动解除", Tone.Paused)]
+    [Label("自动解除", Tone.Paused)]
     Lapsed,
 
-    [Says("未实施", Tone.Paused)]
+    [Label("未实施", Tone.Paused)]
     Dropped,
 }
 
 /// <summary>What becomes of registered evidence (办法30 art 33).</summary>
 internal enum PreservationDisposal
 {
-    [Says("记录、复制、拍照、录像保全")]
+    [Label("记录、复制、拍照、录像保全")]
     Secured,
 
-    [Says("送交鉴定")]
+    [Label("送交鉴定")]
     Appraised,
 
-    [Says("查封、扣押")]
+    [Label("查封、扣押")]
     Seized,
 
-    [Says("解除")]
+    [Label("解除")]
     Released,
 }
 

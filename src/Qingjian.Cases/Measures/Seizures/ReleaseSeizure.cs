@@ -6,22 +6,22 @@ namespace Qingjian.Cases.Measures.Seizures;
 /// <summary>Why a seizure is lifted (强制法 art 28, 查封办法 art 19).</summary>
 internal enum ReleaseGround
 {
-    [Says("违法排放污染物行为已经改正")]
+    [Label("违法排放污染物行为已经改正")]
     Corrected,
 
-    [Says("当事人没有违法行为")]
+    [Label("当事人没有违法行为")]
     NoViolation,
 
-    [Says("查封、扣押的对象与违法行为无关")]
+    [Label("查封、扣押的对象与违法行为无关")]
     Unrelated,
 
-    [Says("已经作出处理决定，不再需要查封、扣押")]
+    [Label("已经作出处理决定，不再需要查封、扣押")]
     Decided,
 
-    [Says("查封、扣押期限已经届满")]
+    [Label("查封、扣押期限已经届满")]
     Expired,
 
-    [Says("有其他不再需要查封、扣押的情形")]
+    [Label("有其他不再需要查封、扣押的情形")]
     Other,
 }
 

@@ -6,51 +6,51 @@ namespace Qingjian.Cases.Measures.Seizures;
 
 internal enum SeizureState
 {
-    [Says("待审批", Tone.Near)]
+    [Label("待审批", Tone.Near)]
     Proposed,
 
-    [Says("已批准", Tone.Accent)]
+    [Label("已批准", Tone.Accent)]
     Approved,
 
     /// <summary>Carried out in an emergency; the head has not approved yet.</summary>
-    [Says("待补办审批", Tone.Near)]
+    [Label("待补办审批", Tone.Near)]
     Unapproved,
 
-    [Says("查扣中", Tone.Accent)]
+    [Label("查扣中", Tone.Accent)]
     Seized,
 
     /// <summary>Its term is over and it was not lifted.</summary>
-    [Says("超期应解除", Tone.Near)]
+    [Label("超期应解除", Tone.Near)]
     Overdue,
 
     /// <summary>The release is decided and not served.</summary>
-    [Says("解除待送达", Tone.Near)]
+    [Label("解除待送达", Tone.Near)]
     Released,
 
-    [Says("待领回", Tone.Blue)]
+    [Label("待领回", Tone.Blue)]
     ToReturn,
 
-    [Says("公告领回", Tone.Blue)]
+    [Label("公告领回", Tone.Blue)]
     Announced,
 
-    [Says("逾期未领", Tone.Paused)]
+    [Label("逾期未领", Tone.Paused)]
     Unclaimed,
 
-    [Says("已解除", Tone.Good)]
+    [Label("已解除", Tone.Good)]
     Ended,
 
-    [Says("未实施", Tone.Paused)]
+    [Label("未实施", Tone.Paused)]
     Dropped,
 }
 
 internal enum SeizureKind
 {
     /// <summary>Sealed where it stands.</summary>
-    [Says("查封")]
+    [Label("查封")]
     Sealing,
 
     /// <summary>Taken away.</summary>
-    [Says("扣押")]
+    [Label("扣押")]
     Impounding,
 }
 

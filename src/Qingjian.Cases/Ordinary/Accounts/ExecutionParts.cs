@@ -55,20 +55,20 @@ internal sealed record CourtRuling(DateOnly On, RulingResult Result, string Numb
 
 internal enum RulingResult
 {
-    [Says("准予执行")]
+    [Label("准予执行")]
     Granted,
 
-    [Says("准予执行，加处罚款除外")]
+    [Label("准予执行，加处罚款除外")]
     WithoutLateFee,
 
-    [Says("不予执行")]
+    [Label("不予执行")]
     Refused,
 
     /// <summary>Nothing can be found for now; the debt stays.</summary>
-    [Says("终结本次执行程序")]
+    [Label("终结本次执行程序")]
     Resting,
 
-    [Says("终结执行")]
+    [Label("终结执行")]
     Ended,
 }
 
@@ -133,53 +133,53 @@ internal sealed record CaseBeforeOutcome(
 
 internal enum UndoneHow
 {
-    [Says("变更")]
+    [Label("变更")]
     Changed,
 
-    [Says("撤销")]
+    [Label("撤销")]
     Revoked,
 
     /// <summary>It stays in force.</summary>
-    [Says("确认违法")]
+    [Label("确认违法")]
     HeldUnlawful,
 
-    [Says("确认无效")]
+    [Label("确认无效")]
     Void,
 }
 
 internal enum UndoneBy
 {
-    [Says("本机关")]
+    [Label("本机关")]
     Agency,
 
-    [Says("复议机关")]
+    [Label("复议机关")]
     ReviewBody,
 
-    [Says("人民法院")]
+    [Label("人民法院")]
     Court,
 }
 
 /// <summary>The faults that 行政诉讼法 arts 70, 75 and 77 name.</summary>
 internal enum UndoneGround
 {
-    [Says("主要事实不清、证据不足")]
+    [Label("主要事实不清、证据不足")]
     Evidence,
 
-    [Says("适用法律、法规错误")]
+    [Label("适用法律、法规错误")]
     Law,
 
-    [Says("违反法定程序")]
+    [Label("违反法定程序")]
     Procedure,
 
-    [Says("超越职权")]
+    [Label("超越职权")]
     BeyondPower,
 
-    [Says("滥用职权")]
+    [Label("滥用职权")]
     AbuseOfPower,
 
-    [Says("明显不当")]
+    [Label("明显不当")]
     Improper,
 
-    [Says("主体不具有资格或者没有依据")]
+    [Label("主体不具有资格或者没有依据")]
     NoAuthority,
 }

@@ -19,12 +19,12 @@ internal sealed record Archived(DateOnly On, string Number, ArchiveTerm Term, st
 
 internal enum ArchiveTerm
 {
-    [Says("永久")]
+    [Label("永久")]
     Permanent,
 
-    [Says("30年")]
+    [Label("30年")]
     ThirtyYears,
 
-    [Says("10年")]
+    [Label("10年")]
     TenYears,
 }

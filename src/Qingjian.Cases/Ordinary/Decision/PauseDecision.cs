@@ -3,22 +3,22 @@ namespace Qingjian.Cases.Ordinary;
 /// <summary>Time that the limit to decide does not count, beside suspension, hearing and transfer, which stop it by themselves (办法30 art 57).</summary>
 internal enum TimeNotCounted
 {
-    [Says("监测（检测）")]
+    [Label("监测（检测）")]
     Monitoring,
 
-    [Says("评估")]
+    [Label("评估")]
     Assessment,
 
-    [Says("鉴定")]
+    [Label("鉴定")]
     Appraisal,
 
-    [Says("认定")]
+    [Label("认定")]
     Determination,
 
-    [Says("公告")]
+    [Label("公告")]
     PublicNotice,
 
-    [Says("送达")]
+    [Label("送达")]
     Service,
 }
 

@@ -62,25 +62,25 @@ internal sealed record InterviewText
 
 internal enum InterviewState
 {
-    [Says("记录中", Tone.Accent)]
+    [Label("记录中", Tone.Accent)]
     Draft,
 
-    [Says("待签名", Tone.Near)]
+    [Label("待签名", Tone.Near)]
     Signing,
 
-    [Says("已入卷", Tone.Good)]
+    [Label("已入卷", Tone.Good)]
     Filed,
 
-    [Says("已作废")]
+    [Label("已作废")]
     Dropped,
 }
 
 /// <summary>Decides which kind of evidence his words are (办法30 art 26).</summary>
 internal enum InterviewedAs
 {
-    [Says("当事人，或者其法定代表人、负责人、受委托人")]
+    [Label("当事人，或者其法定代表人、负责人、受委托人")]
     Party,
 
-    [Says("证人")]
+    [Label("证人")]
     Witness,
 }

@@ -93,50 +93,50 @@ internal sealed class CaseEvidence : IScoped, IHoldsFiles
 
 internal enum EvidenceKind
 {
-    [Says("书证")]
+    [Label("书证")]
     Documentary,
 
-    [Says("物证")]
+    [Label("物证")]
     Physical,
 
-    [Says("视听资料")]
+    [Label("视听资料")]
     AudioVisual,
 
-    [Says("电子数据")]
+    [Label("电子数据")]
     Electronic,
 
-    [Says("证人证言")]
+    [Label("证人证言")]
     Testimony,
 
-    [Says("当事人的陈述")]
+    [Label("当事人的陈述")]
     PartyStatement,
 
-    [Says("鉴定意见（监测报告）")]
+    [Label("鉴定意见（监测报告）")]
     Appraisal,
 
-    [Says("勘验笔录、现场笔录")]
+    [Label("勘验笔录、现场笔录")]
     SiteRecord,
 }
 
 /// <summary>What the file of a penalty case must prove.</summary>
 internal enum ProofPoint
 {
-    [Says("当事人是谁")]
+    [Label("当事人是谁")]
     Party,
 
-    [Says("违法行为")]
+    [Label("违法行为")]
     Violation,
 
     /// <summary>The monitoring data count: checks and calibrations of the instrument.</summary>
-    [Says("数据有效")]
+    [Label("数据有效")]
     Data,
 
-    [Says("现场情况")]
+    [Label("现场情况")]
     Site,
 
-    [Says("申辩是否成立")]
+    [Label("申辩是否成立")]
     Defence,
 
-    [Says("是否改正")]
+    [Label("是否改正")]
     Correction,
 }

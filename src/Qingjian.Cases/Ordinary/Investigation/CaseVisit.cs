@@ -17,9 +17,9 @@ internal sealed record CaseVisit(string TaskId, string TaskNumber, VisitPurpose 
 
 internal enum VisitPurpose
 {
-    [Says("补充调查")]
+    [Label("补充调查")]
     Supplement,
 
-    [Says("复查改正情况")]
+    [Label("复查改正情况")]
     Reinspection,
 }

@@ -3,16 +3,16 @@ namespace Qingjian.Cases.Ordinary;
 /// <summary>Why a piece may not be relied on.</summary>
 internal enum Exclusion
 {
-    [Says("以非法手段取得（行政处罚法第四十六条）")]
+    [Label("以非法手段取得（行政处罚法第四十六条）")]
     Unlawful,
 
-    [Says("与同一时段的现场监测数据不一致，以现场数据为准（生态环境行政处罚办法第三十条）")]
+    [Label("与同一时段的现场监测数据不一致，以现场数据为准（生态环境行政处罚办法第三十条）")]
     SiteDataPrevail,
 
-    [Says("监控记录未经审核或者审核不符合要求（行政处罚法第四十一条）")]
+    [Label("监控记录未经审核或者审核不符合要求（行政处罚法第四十一条）")]
     Unreviewed,
 
-    [Says("不能查证属实或者与本案无关（行政处罚法第四十六条）")]
+    [Label("不能查证属实或者与本案无关（行政处罚法第四十六条）")]
     Unproven,
 }
 

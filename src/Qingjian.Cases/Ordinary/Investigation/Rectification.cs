@@ -21,15 +21,15 @@ internal sealed record Rectification(string PaperId, string Content, DateOnly Du
 
 internal enum ReinspectionFinding
 {
-    [Says("已改正")]
+    [Label("已改正")]
     Corrected,
 
-    [Says("违法行为仍在继续")]
+    [Label("违法行为仍在继续")]
     Continuing,
 
-    [Says("已停止排放、停产或者关闭")]
+    [Label("已停止排放、停产或者关闭")]
     Stopped,
 
-    [Says("拒绝、阻挠复查")]
+    [Label("拒绝、阻挠复查")]
     Refused,
 }

@@ -46,13 +46,13 @@ internal sealed record Assessor(string PersonId, string Name, string Post);
 /// <summary>The only grounds on which a hearing is not public (处罚法 art 64 item 3).</summary>
 internal enum HearingSecret
 {
-    [Says("国家秘密")]
+    [Label("国家秘密")]
     State,
 
-    [Says("商业秘密")]
+    [Label("商业秘密")]
     Trade,
 
-    [Says("个人隐私")]
+    [Label("个人隐私")]
     Privacy,
 }
 

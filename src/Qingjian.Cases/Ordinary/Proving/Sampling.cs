@@ -57,13 +57,13 @@ internal sealed record Sampling(
 /// <summary>Who saw the sampling for the party.</summary>
 internal enum Attendance
 {
-    [Says("当事人或者其工作人员在场")]
+    [Label("当事人或者其工作人员在场")]
     Party,
 
-    [Says("当事人拒绝或者无法到场，有见证人或者全程录像")]
+    [Label("当事人拒绝或者无法到场，有见证人或者全程录像")]
     Witness,
 
-    [Says("都没有")]
+    [Label("都没有")]
     Nobody,
 }
 

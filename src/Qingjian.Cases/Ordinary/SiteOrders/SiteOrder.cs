@@ -2,20 +2,20 @@ namespace Qingjian.Cases.Ordinary.SiteOrders;
 
 internal enum SiteOrderState
 {
-    [Says("待复查", Tone.Near)]
+    [Label("待复查", Tone.Near)]
     Open,
 
-    [Says("拒不改正", Tone.Bad)]
+    [Label("拒不改正", Tone.Bad)]
     Defied,
 
     /// <summary>Its case follows it up.</summary>
-    [Says("已并入案件", Tone.Blue)]
+    [Label("已并入案件", Tone.Blue)]
     InCase,
 
-    [Says("已办结", Tone.Good)]
+    [Label("已办结", Tone.Good)]
     Closed,
 
-    [Says("已撤销", Tone.Paused)]
+    [Label("已撤销", Tone.Paused)]
     Revoked,
 }
 

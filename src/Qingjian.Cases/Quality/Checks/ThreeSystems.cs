@@ -8,16 +8,16 @@ namespace Qingjian.Cases.Quality.Checks;
 /// <summary>How far one demand of the three systems is met, from best to worst.</summary>
 internal enum SystemStanding
 {
-    [Says("不涉及", Tone.Paused)]
+    [Label("不涉及", Tone.Paused)]
     NotNeeded,
 
-    [Says("已落实", Tone.Good)]
+    [Label("已落实", Tone.Good)]
     Met,
 
-    [Says("未到该环节", Tone.Blue)]
+    [Label("未到该环节", Tone.Blue)]
     Ahead,
 
-    [Says("有缺失", Tone.Near)]
+    [Label("有缺失", Tone.Near)]
     Lacking,
 }
 

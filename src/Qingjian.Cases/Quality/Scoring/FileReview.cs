@@ -2,16 +2,16 @@ namespace Qingjian.Cases.Quality.Scoring;
 
 internal enum FileReviewState
 {
-    [Says("待评查", Tone.Near)]
+    [Label("待评查", Tone.Near)]
     Waiting,
 
-    [Says("异议期", Tone.Blue)]
+    [Label("异议期", Tone.Blue)]
     Scored,
 
-    [Says("异议待答复", Tone.Near)]
+    [Label("异议待答复", Tone.Near)]
     Objected,
 
-    [Says("已评定", Tone.Good)]
+    [Label("已评定", Tone.Good)]
     Settled,
 }
 

@@ -5,13 +5,13 @@ namespace Qingjian.Cases.Quality.Scoring;
 
 internal enum ReviewRoundState
 {
-    [Says("待抽取", Tone.Near)]
+    [Label("待抽取", Tone.Near)]
     Sealed,
 
-    [Says("已抽取", Tone.Good)]
+    [Label("已抽取", Tone.Good)]
     Drawn,
 
-    [Says("已作废", Tone.Paused)]
+    [Label("已作废", Tone.Paused)]
     Void,
 }
 

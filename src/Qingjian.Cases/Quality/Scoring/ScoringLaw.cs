@@ -14,22 +14,22 @@ internal sealed class ScoringLaw(IOptions<HouseOptions> house)
 /// <summary>案卷类型.</summary>
 internal enum DossierKind
 {
-    [Says("一般行政处罚")]
+    [Label("一般行政处罚")]
     Penalty,
 
-    [Says("不予行政处罚")]
+    [Label("不予行政处罚")]
     NoPenalty,
 
-    [Says("按日连续处罚")]
+    [Label("按日连续处罚")]
     Daily,
 
-    [Says("查封、扣押")]
+    [Label("查封、扣押")]
     Seizure,
 
-    [Says("移送行政拘留")]
+    [Label("移送行政拘留")]
     Detention,
 
-    [Says("移送涉嫌犯罪")]
+    [Label("移送涉嫌犯罪")]
     Crime,
 }
 

@@ -6,47 +6,47 @@ namespace Qingjian.Cases.Quality.Tallies;
 /// <summary>A stretch of the procedure whose calendar days are counted.</summary>
 internal enum TimedStep
 {
-    [Says("发现至立案")]
+    [Label("发现至立案")]
     Filing,
 
-    [Says("立案至调查终结")]
+    [Label("立案至调查终结")]
     Investigation,
 
-    [Says("调查终结至审查通过")]
+    [Label("调查终结至审查通过")]
     Review,
 
-    [Says("审查通过至告知送达")]
+    [Label("审查通过至告知送达")]
     Notice,
 
-    [Says("告知送达至决定")]
+    [Label("告知送达至决定")]
     Decision,
 
-    [Says("决定至送达")]
+    [Label("决定至送达")]
     Service,
 
-    [Says("送达至结案")]
+    [Label("送达至结案")]
     Execution,
 
-    [Says("立案至决定（扣除不计入的期间）")]
+    [Label("立案至决定（扣除不计入的期间）")]
     Whole,
 }
 
 /// <summary>How the fine that was decided lies to the one that the table of discretion suggested.</summary>
 internal enum FineDeviation
 {
-    [Says("低一成以上")]
+    [Label("低一成以上")]
     FarBelow,
 
-    [Says("低一成以内")]
+    [Label("低一成以内")]
     Below,
 
-    [Says("与建议一致")]
+    [Label("与建议一致")]
     Same,
 
-    [Says("高一成以内")]
+    [Label("高一成以内")]
     Above,
 
-    [Says("高一成以上")]
+    [Label("高一成以上")]
     FarAbove,
 }
 

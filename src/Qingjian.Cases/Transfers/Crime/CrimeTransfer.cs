@@ -9,70 +9,70 @@ namespace Qingjian.Cases.Transfers.Crime;
 
 internal enum CrimeState
 {
-    [Says("待批准", Tone.Near)]
+    [Label("待批准", Tone.Near)]
     Proposed,
 
-    [Says("不批准移送", Tone.Paused)]
+    [Label("不批准移送", Tone.Paused)]
     Refused,
 
-    [Says("待移送", Tone.Near)]
+    [Label("待移送", Tone.Near)]
     Approved,
 
-    [Says("待公安签收", Tone.Blue)]
+    [Label("待公安签收", Tone.Blue)]
     Delivered,
 
-    [Says("公安审查", Tone.Blue)]
+    [Label("公安审查", Tone.Blue)]
     Received,
 
-    [Says("待补正", Tone.Near)]
+    [Label("待补正", Tone.Near)]
     Supplementing,
 
-    [Says("不予立案", Tone.Near)]
+    [Label("不予立案", Tone.Near)]
     Declined,
 
-    [Says("复议中", Tone.Blue)]
+    [Label("复议中", Tone.Blue)]
     Reconsidering,
 
-    [Says("复议维持", Tone.Near)]
+    [Label("复议维持", Tone.Near)]
     Upheld,
 
-    [Says("立案监督", Tone.Blue)]
+    [Label("立案监督", Tone.Blue)]
     Supervised,
 
-    [Says("通知立案", Tone.Blue)]
+    [Label("通知立案", Tone.Blue)]
     Ordered,
 
-    [Says("已立案，待移交", Tone.Near)]
+    [Label("已立案，待移交", Tone.Near)]
     Filed,
 
-    [Says("刑事办理", Tone.Blue)]
+    [Label("刑事办理", Tone.Blue)]
     Prosecuting,
 
-    [Says("撤销案件", Tone.Near)]
+    [Label("撤销案件", Tone.Near)]
     Dropped,
 
-    [Says("已退回", Tone.Paused)]
+    [Label("已退回", Tone.Paused)]
     Returned,
 
-    [Says("已判决", Tone.Good)]
+    [Label("已判决", Tone.Good)]
     Convicted,
 }
 
 internal enum CriminalResult
 {
-    [Says("有罪，判处罚金")]
+    [Label("有罪，判处罚金")]
     Fined,
 
-    [Says("有罪，未判处罚金")]
+    [Label("有罪，未判处罚金")]
     Guilty,
 
-    [Says("不起诉")]
+    [Label("不起诉")]
     NotProsecuted,
 
-    [Says("无罪")]
+    [Label("无罪")]
     Acquitted,
 
-    [Says("免予刑事处罚")]
+    [Label("免予刑事处罚")]
     Exempted,
 }
 

@@ -6,10 +6,10 @@ namespace Qingjian.Cases.Transfers.Crime;
 /// <summary>The steps of <c>crime_filing</c> in the table of deadlines.</summary>
 internal enum LongerReview
 {
-    [Says("线索需要查证")]
+    [Label("线索需要查证")]
     Verify = 1,
 
-    [Says("重大疑难复杂，经公安机关负责人批准")]
+    [Label("重大疑难复杂，经公安机关负责人批准")]
     Major = 2,
 }
 

@@ -6,68 +6,68 @@ namespace Qingjian.Cases.Transfers.Damage;
 
 internal enum DamageState
 {
-    [Says("待初步核查", Tone.Near)]
+    [Label("待初步核查", Tone.Near)]
     Raised,
 
-    [Says("待审批", Tone.Near)]
+    [Label("待审批", Tone.Near)]
     Screened,
 
-    [Says("不启动", Tone.Paused)]
+    [Label("不启动", Tone.Paused)]
     NotStarted,
 
-    [Says("鉴定评估", Tone.Accent)]
+    [Label("鉴定评估", Tone.Accent)]
     Appraising,
 
-    [Says("磋商", Tone.Accent)]
+    [Label("磋商", Tone.Accent)]
     Negotiating,
 
-    [Says("诉讼", Tone.Blue)]
+    [Label("诉讼", Tone.Blue)]
     Suing,
 
-    [Says("诉请被驳回", Tone.Paused)]
+    [Label("诉请被驳回", Tone.Paused)]
     Lost,
 
-    [Says("履行中", Tone.Accent)]
+    [Label("履行中", Tone.Accent)]
     Performing,
 
-    [Says("待验收", Tone.Near)]
+    [Label("待验收", Tone.Near)]
     Performed,
 
-    [Says("已验收", Tone.Good)]
+    [Label("已验收", Tone.Good)]
     Accepted,
 }
 
 /// <summary>What an entry of a claim records.</summary>
 internal enum DamageStep
 {
-    [Says("初步核查")]
+    [Label("初步核查")]
     Screening,
 
-    [Says("鉴定评估")]
+    [Label("鉴定评估")]
     Appraisal,
 
-    [Says("磋商")]
+    [Label("磋商")]
     Talks,
 
-    [Says("赔偿协议")]
+    [Label("赔偿协议")]
     Agreement,
 
-    [Says("司法确认")]
+    [Label("司法确认")]
     Confirmation,
 
-    [Says("起诉")]
+    [Label("起诉")]
     Suit,
 
-    [Says("生效裁判")]
+    [Label("生效裁判")]
     Judgment,
 
-    [Says("缴纳赔偿金")]
+    [Label("缴纳赔偿金")]
     Payment,
 
-    [Says("履行完毕")]
+    [Label("履行完毕")]
     Performance,
 
-    [Says("验收")]
+    [Label("验收")]
     Acceptance,
 }
 

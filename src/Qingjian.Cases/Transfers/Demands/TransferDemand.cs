@@ -4,16 +4,16 @@ namespace Qingjian.Cases.Transfers.Demands;
 
 internal enum DemandState
 {
-    [Says("待移送", Tone.Near)]
+    [Label("待移送", Tone.Near)]
     Open,
 
-    [Says("已移送，待回复", Tone.Near)]
+    [Label("已移送，待回复", Tone.Near)]
     Met,
 
-    [Says("已回复", Tone.Good)]
+    [Label("已回复", Tone.Good)]
     Answered,
 
-    [Says("已撤回", Tone.Paused)]
+    [Label("已撤回", Tone.Paused)]
     Withdrawn,
 }
 

@@ -5,46 +5,46 @@ namespace Qingjian.Cases.Transfers.Detention;
 
 internal enum DetentionState
 {
-    [Says("待法制审核", Tone.Near)]
+    [Label("待法制审核", Tone.Near)]
     Proposed,
 
-    [Says("待批准", Tone.Near)]
+    [Label("待批准", Tone.Near)]
     Checked,
 
-    [Says("不批准移送", Tone.Paused)]
+    [Label("不批准移送", Tone.Paused)]
     Refused,
 
-    [Says("待移送", Tone.Near)]
+    [Label("待移送", Tone.Near)]
     Approved,
 
-    [Says("待公安受理", Tone.Blue)]
+    [Label("待公安受理", Tone.Blue)]
     Delivered,
 
-    [Says("公安审查", Tone.Blue)]
+    [Label("公安审查", Tone.Blue)]
     Received,
 
-    [Says("待补证", Tone.Near)]
+    [Label("待补证", Tone.Near)]
     Supplementing,
 
-    [Says("已决定拘留", Tone.Good)]
+    [Label("已决定拘留", Tone.Good)]
     Detained,
 
-    [Says("已退回", Tone.Paused)]
+    [Label("已退回", Tone.Paused)]
     Returned,
 
-    [Says("退回补正", Tone.Near)]
+    [Label("退回补正", Tone.Near)]
     SentBack,
 }
 
 internal enum DetentionFinding
 {
-    [Says("同意移送")]
+    [Label("同意移送")]
     Agreed,
 
-    [Says("不同意移送")]
+    [Label("不同意移送")]
     Opposed,
 
-    [Says("退回补正")]
+    [Label("退回补正")]
     SentBack,
 }
 

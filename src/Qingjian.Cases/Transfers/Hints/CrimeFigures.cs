@@ -2,46 +2,46 @@ namespace Qingjian.Cases.Transfers.Hints;
 
 internal enum HeavyMetal
 {
-    [Says("铅")]
+    [Label("铅")]
     Lead,
 
-    [Says("汞")]
+    [Label("汞")]
     Mercury,
 
-    [Says("镉")]
+    [Label("镉")]
     Cadmium,
 
-    [Says("铬")]
+    [Label("铬")]
     Chromium,
 
-    [Says("砷")]
+    [Label("砷")]
     Arsenic,
 
-    [Says("铊")]
+    [Label("铊")]
     Thallium,
 
-    [Says("锑")]
+    [Label("锑")]
     Antimony,
 
-    [Says("镍")]
+    [Label("镍")]
     Nickel,
 
-    [Says("铜")]
+    [Label("铜")]
     Copper,
 
-    [Says("锌")]
+    [Label("锌")]
     Zinc,
 
-    [Says("银")]
+    [Label("银")]
     Silver,
 
-    [Says("钒")]
+    [Label("钒")]
     Vanadium,
 
-    [Says("锰")]
+    [Label("锰")]
     Manganese,
 
-    [Says("钴")]
+    [Label("钴")]
     Cobalt,
 }
 

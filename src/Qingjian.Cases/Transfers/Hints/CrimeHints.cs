@@ -20,17 +20,17 @@ internal sealed record CrimeFacts(
 
 internal enum HintStanding
 {
-    [Says("达到", Tone.Bad)]
+    [Label("达到", Tone.Bad)]
     Reached,
 
-    [Says("达到“情节严重”", Tone.Bad)]
+    [Label("达到“情节严重”", Tone.Bad)]
     Serious,
 
     /// <summary>The cause points to it, and what would tell is not known.</summary>
-    [Says("须查明", Tone.Near)]
+    [Label("须查明", Tone.Near)]
     Unknown,
 
-    [Says("未达到", Tone.Good)]
+    [Label("未达到", Tone.Good)]
     Below,
 }
 

@@ -5,22 +5,22 @@ namespace Qingjian.Cases.Transfers.Referrals;
 
 internal enum ReferralState
 {
-    [Says("待批准", Tone.Near)]
+    [Label("待批准", Tone.Near)]
     Proposed,
 
-    [Says("不批准移送", Tone.Paused)]
+    [Label("不批准移送", Tone.Paused)]
     Refused,
 
-    [Says("待移送", Tone.Near)]
+    [Label("待移送", Tone.Near)]
     Approved,
 
-    [Says("待回执", Tone.Blue)]
+    [Label("待回执", Tone.Blue)]
     Delivered,
 
-    [Says("已接收", Tone.Good)]
+    [Label("已接收", Tone.Good)]
     Received,
 
-    [Says("未接收", Tone.Paused)]
+    [Label("未接收", Tone.Paused)]
     Returned,
 }
 

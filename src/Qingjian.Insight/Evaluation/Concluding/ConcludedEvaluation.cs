@@ -2,13 +2,13 @@ namespace Qingjian.Insight.Evaluation.Concluding;
 
 internal enum EvaluationState
 {
-    [Says("待交办改进", Tone.Near)]
+    [Label("待交办改进", Tone.Near)]
     Concluded,
 
-    [Says("已交办改进", Tone.Good)]
+    [Label("已交办改进", Tone.Good)]
     Assigned,
 
-    [Says("已作废", Tone.Paused)]
+    [Label("已作废", Tone.Paused)]
     Withdrawn,
 }
 

@@ -4,16 +4,16 @@ namespace Qingjian.Insight.Evaluation.Improving;
 
 internal enum ImprovementState
 {
-    [Says("改进中", Tone.Accent)]
+    [Label("改进中", Tone.Accent)]
     Assigned,
 
-    [Says("待验收", Tone.Near)]
+    [Label("待验收", Tone.Near)]
     Reported,
 
-    [Says("已验收", Tone.Good)]
+    [Label("已验收", Tone.Good)]
     Accepted,
 
-    [Says("已撤销", Tone.Paused)]
+    [Label("已撤销", Tone.Paused)]
     Cancelled,
 }
 

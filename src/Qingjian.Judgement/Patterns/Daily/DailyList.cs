@@ -4,35 +4,35 @@ namespace Qingjian.Judgement;
 public enum MorningStage
 {
     /// <summary>The data speak against the enterprise's answer.</summary>
-    [Says("答复与数据不符", Tone.Bad)]
+    [Label("答复与数据不符", Tone.Bad)]
     Contradicted,
 
     /// <summary>The time for an answer is over.</summary>
-    [Says("逾期未答", Tone.Bad)]
+    [Label("逾期未答", Tone.Bad)]
     Unanswered,
 
     /// <summary>The answer waits for a decision.</summary>
-    [Says("已答复", Tone.Blue)]
+    [Label("已答复", Tone.Blue)]
     Answered,
 
     /// <summary>Nobody has done anything yet.</summary>
-    [Says("未询问")]
+    [Label("未询问")]
     Unasked,
 
     /// <summary>The enterprise still has time to answer.</summary>
-    [Says("等答复", Tone.Near)]
+    [Label("等答复", Tone.Near)]
     Asked,
 
     /// <summary>Enforcement has it.</summary>
-    [Says("已转线索", Tone.Accent)]
+    [Label("已转线索", Tone.Accent)]
     Clue,
 
     /// <summary>It was declared usual until a day.</summary>
-    [Says("属正常", Tone.Good)]
+    [Label("属正常", Tone.Good)]
     Normal,
 
     /// <summary>A question of maintenance whose supervision order is closed.</summary>
-    [Says("督办已办结", Tone.Good)]
+    [Label("督办已办结", Tone.Good)]
     Settled,
 }
 

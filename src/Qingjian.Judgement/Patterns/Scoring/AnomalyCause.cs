@@ -4,11 +4,11 @@ namespace Qingjian.Judgement;
 public enum AnomalyKind
 {
     /// <summary>Somebody may have interfered with the sample, the analyser, the data or the treatment.</summary>
-    [Says("疑似人为干预", Tone.Orange)]
+    [Label("疑似人为干预", Tone.Orange)]
     Tampering = 1,
 
     /// <summary>Something is broken or badly kept, which the plant is asked about.</summary>
-    [Says("运维问题")]
+    [Label("运维问题")]
     Maintenance = 2,
 }
 

@@ -4,11 +4,11 @@ namespace Qingjian.Judgement;
 public enum HitDoubt
 {
     /// <summary>Most of its hours lie in a standstill that nobody marked.</summary>
-    [Says("像是没有标记的停产")]
+    [Label("像是没有标记的停产")]
     Standstill = 1,
 
     /// <summary>Its factor often falls by itself, and nothing else speaks against this fall.</summary>
-    [Says("该因子常会自行下降，负荷、氧含量、用电和其他因子都没有旁证")]
+    [Label("该因子常会自行下降，负荷、氧含量、用电和其他因子都没有旁证")]
     NoWitness = 2,
 }
 

@@ -7,13 +7,13 @@ namespace Qingjian.Matters.Command.Screen;
 /// <summary>Whether somebody is on a matter, the worst first.</summary>
 internal enum Attention
 {
-    [Says("无人处置或已超期", Tone.Bad)]
+    [Label("无人处置或已超期", Tone.Bad)]
     Nobody,
 
-    [Says("已派人", Tone.Near)]
+    [Label("已派人", Tone.Near)]
     Coming,
 
-    [Says("已到场", Tone.Good)]
+    [Label("已到场", Tone.Good)]
     There,
 }
 

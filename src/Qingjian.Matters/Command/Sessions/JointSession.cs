@@ -2,13 +2,13 @@ namespace Qingjian.Matters.Command.Sessions;
 
 internal enum JointSessionState
 {
-    [Says("记录中", Tone.Near)]
+    [Label("记录中", Tone.Near)]
     Open,
 
-    [Says("已形成记录", Tone.Good)]
+    [Label("已形成记录", Tone.Good)]
     Concluded,
 
-    [Says("已取消", Tone.Paused)]
+    [Label("已取消", Tone.Paused)]
     Cancelled,
 }
 

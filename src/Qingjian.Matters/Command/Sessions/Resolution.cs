@@ -2,13 +2,13 @@ namespace Qingjian.Matters.Command.Sessions;
 
 internal enum ResolutionState
 {
-    [Says("办理中", Tone.Blue)]
+    [Label("办理中", Tone.Blue)]
     Open,
 
-    [Says("已完成", Tone.Good)]
+    [Label("已完成", Tone.Good)]
     Done,
 
-    [Says("不再办理", Tone.Paused)]
+    [Label("不再办理", Tone.Paused)]
     Dropped,
 }
 

@@ -2,32 +2,32 @@ namespace Qingjian.Matters.Complaints.Rewards;
 
 internal enum RewardState
 {
-    [Says("待审批", Tone.Near)]
+    [Label("待审批", Tone.Near)]
     Proposed,
 
-    [Says("待领取", Tone.Blue)]
+    [Label("待领取", Tone.Blue)]
     Approved,
 
-    [Says("已发放", Tone.Good)]
+    [Label("已发放", Tone.Good)]
     Paid,
 
-    [Says("未批准", Tone.Paused)]
+    [Label("未批准", Tone.Paused)]
     Refused,
 
-    [Says("逾期未领", Tone.Paused)]
+    [Label("逾期未领", Tone.Paused)]
     Lapsed,
 }
 
 /// <summary>How much the complaint helped (举报等级).</summary>
 internal enum HelpGrade
 {
-    [Says("一级：有确切证据，协助查处")]
+    [Label("一级：有确切证据，协助查处")]
     First,
 
-    [Says("二级：有事实和部分证据")]
+    [Label("二级：有事实和部分证据")]
     Second,
 
-    [Says("三级：有线索，经查属实")]
+    [Label("三级：有线索，经查属实")]
     Third,
 }
 

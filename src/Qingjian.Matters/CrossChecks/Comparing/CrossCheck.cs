@@ -2,25 +2,25 @@ namespace Qingjian.Matters.CrossChecks.Comparing;
 
 internal enum CrossShape
 {
-    [Says("另一张表里没有")]
+    [Label("另一张表里没有")]
     Missing,
 
-    [Says("合计对不上")]
+    [Label("合计对不上")]
     Sums,
 
-    [Says("前后两条记录相冲突")]
+    [Label("前后两条记录相冲突")]
     Places,
 
-    [Says("同一个值重复出现")]
+    [Label("同一个值重复出现")]
     Repeats,
 
-    [Says("日期或者数值不合")]
+    [Label("日期或者数值不合")]
     Period,
 
-    [Says("与同类相差很大")]
+    [Label("与同类相差很大")]
     Peers,
 
-    [Says("在某个地点附近")]
+    [Label("在某个地点附近")]
     Near,
 }
 

@@ -6,17 +6,17 @@ namespace Qingjian.Matters.CrossChecks.Hits;
 
 internal enum CrossHitState
 {
-    [Says("待核实", Tone.Near)]
+    [Label("待核实", Tone.Near)]
     Open,
 
-    [Says("已转线索", Tone.Accent)]
+    [Label("已转线索", Tone.Accent)]
     Raised,
 
-    [Says("属正常", Tone.Good)]
+    [Label("属正常", Tone.Good)]
     Usual,
 
     /// <summary>The tables no longer give it: an import was corrected or taken back, or a tolerance was changed.</summary>
-    [Says("已撤回", Tone.Paused)]
+    [Label("已撤回", Tone.Paused)]
     Lapsed,
 }
 

@@ -7,22 +7,22 @@ namespace Qingjian.Matters.CrossChecks.Hits;
 
 internal enum CrossRunState
 {
-    [Says("已比对", Tone.Good)]
+    [Label("已比对", Tone.Good)]
     Ran,
 
-    [Says("正在比对", Tone.Blue)]
+    [Label("正在比对", Tone.Blue)]
     Running,
 
-    [Says("没有比对成", Tone.Bad)]
+    [Label("没有比对成", Tone.Bad)]
     Failed,
 
-    [Says("数据过旧，暂停", Tone.Near)]
+    [Label("数据过旧，暂停", Tone.Near)]
     Stale,
 
-    [Says("缺表，未比对", Tone.Paused)]
+    [Label("缺表，未比对", Tone.Paused)]
     Missing,
 
-    [Says("已停用", Tone.Paused)]
+    [Label("已停用", Tone.Paused)]
     Paused,
 }
 

@@ -5,28 +5,28 @@ namespace Qingjian.Matters.CrossChecks.Settings;
 
 internal enum CrossSign
 {
-    [Says("等于")]
+    [Label("等于")]
     Is,
 
-    [Says("不等于")]
+    [Label("不等于")]
     IsNot,
 
-    [Says("大于或者晚于")]
+    [Label("大于或者晚于")]
     Above,
 
-    [Says("小于或者早于")]
+    [Label("小于或者早于")]
     Below,
 
-    [Says("包含")]
+    [Label("包含")]
     Holds,
 
-    [Says("不包含")]
+    [Label("不包含")]
     Lacks,
 
-    [Says("没有填")]
+    [Label("没有填")]
     Empty,
 
-    [Says("填了")]
+    [Label("填了")]
     Filled,
 }
 

@@ -2,22 +2,22 @@ namespace Qingjian.Matters.Drafting.Checking;
 
 internal enum MentionKind
 {
-    [Says("条文")]
+    [Label("条文")]
     Article,
 
-    [Says("引文")]
+    [Label("引文")]
     Quotation,
 
-    [Says("数字")]
+    [Label("数字")]
     Amount,
 
-    [Says("时间")]
+    [Label("时间")]
     Time,
 
-    [Says("名称")]
+    [Label("名称")]
     Name,
 
-    [Says("编号")]
+    [Label("编号")]
     Number,
 }
 

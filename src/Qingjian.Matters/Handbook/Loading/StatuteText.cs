@@ -2,16 +2,16 @@ namespace Qingjian.Matters.Handbook.Loading;
 
 internal enum StatuteTextState
 {
-    [Says("待核对", Tone.Near)]
+    [Label("待核对", Tone.Near)]
     Drafted,
 
-    [Says("已启用", Tone.Good)]
+    [Label("已启用", Tone.Good)]
     InUse,
 
-    [Says("已替换", Tone.Paused)]
+    [Label("已替换", Tone.Paused)]
     Replaced,
 
-    [Says("已撤回", Tone.Paused)]
+    [Label("已撤回", Tone.Paused)]
     Withdrawn,
 }
 

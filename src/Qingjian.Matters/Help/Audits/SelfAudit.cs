@@ -2,13 +2,13 @@ namespace Qingjian.Matters.Help.Audits;
 
 internal enum AuditState
 {
-    [Says("没有问题", Tone.Good)]
+    [Label("没有问题", Tone.Good)]
     Clean,
 
-    [Says("待整改", Tone.Near)]
+    [Label("待整改", Tone.Near)]
     Open,
 
-    [Says("已整改", Tone.Good)]
+    [Label("已整改", Tone.Good)]
     Mended,
 }
 

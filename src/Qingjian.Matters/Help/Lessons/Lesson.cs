@@ -2,13 +2,13 @@ namespace Qingjian.Matters.Help.Lessons;
 
 internal enum LessonState
 {
-    [Says("待学习", Tone.Near)]
+    [Label("待学习", Tone.Near)]
     Waiting,
 
-    [Says("已学习", Tone.Good)]
+    [Label("已学习", Tone.Good)]
     Read,
 
-    [Says("已撤回", Tone.Paused)]
+    [Label("已撤回", Tone.Paused)]
     Withdrawn,
 }
 

@@ -2,22 +2,22 @@ namespace Qingjian.Matters.Help.Requests;
 
 internal enum HelpState
 {
-    [Says("待答复", Tone.Near)]
+    [Label("待答复", Tone.Near)]
     Waiting,
 
-    [Says("已约定", Tone.Accent)]
+    [Label("已约定", Tone.Accent)]
     Agreed,
 
-    [Says("已答复", Tone.Good)]
+    [Label("已答复", Tone.Good)]
     Answered,
 
-    [Says("已帮扶", Tone.Good)]
+    [Label("已帮扶", Tone.Good)]
     Held,
 
-    [Says("未受理", Tone.Paused)]
+    [Label("未受理", Tone.Paused)]
     Declined,
 
-    [Says("已撤回", Tone.Paused)]
+    [Label("已撤回", Tone.Paused)]
     Withdrawn,
 }
 

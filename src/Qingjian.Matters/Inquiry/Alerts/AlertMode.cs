@@ -2,19 +2,19 @@ namespace Qingjian.Matters.Inquiry.Alerts;
 
 internal enum AlertState
 {
-    [Says("战时", Tone.Bad)]
+    [Label("战时", Tone.Bad)]
     On,
 
-    [Says("已解除", Tone.Paused)]
+    [Label("已解除", Tone.Paused)]
     Lifted,
 }
 
 internal enum AlertElement
 {
-    [Says("大气")]
+    [Label("大气")]
     Air,
 
-    [Says("水")]
+    [Label("水")]
     Water,
 }
 

@@ -7,41 +7,41 @@ namespace Qingjian.Matters.Inquiry.Clues;
 internal enum ClueState
 {
     /// <summary>Registered, nobody has looked.</summary>
-    [Says("待初核", Tone.Near)]
+    [Label("待初核", Tone.Near)]
     Registered,
 
     /// <summary>Worth an inspection or a filing.</summary>
-    [Says("已核实", Tone.Accent)]
+    [Label("已核实", Tone.Accent)]
     Verified,
 
     /// <summary>A task is out.</summary>
-    [Says("检查中", Tone.Blue)]
+    [Label("检查中", Tone.Blue)]
     Inspecting,
 
     /// <summary>The inspection found a violation.</summary>
-    [Says("查实", Tone.Bad)]
+    [Label("查实", Tone.Bad)]
     Confirmed,
 
     /// <summary>The inspection found none.</summary>
-    [Says("查无")]
+    [Label("查无")]
     Unfounded,
 
     /// <summary>Dismissed at the initial review.</summary>
-    [Says("已排除", Tone.Paused)]
+    [Label("已排除", Tone.Paused)]
     Dismissed,
 
     /// <summary>Belongs to another authority.</summary>
-    [Says("已移送", Tone.Paused)]
+    [Label("已移送", Tone.Paused)]
     Transferred,
 
-    [Says("已立案", Tone.Good)]
+    [Label("已立案", Tone.Good)]
     Filed,
 
-    [Says("不予立案", Tone.Paused)]
+    [Label("不予立案", Tone.Paused)]
     NotFiled,
 
     /// <summary>Settled by a penalty on the spot; no case is filed.</summary>
-    [Says("已当场处罚", Tone.Good)]
+    [Label("已当场处罚", Tone.Good)]
     Punished,
 }
 

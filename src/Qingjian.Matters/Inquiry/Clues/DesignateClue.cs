@@ -2,10 +2,10 @@ namespace Qingjian.Matters.Inquiry.Clues;
 
 internal enum Designation
 {
-    [Says("登记线索的单位")]
+    [Label("登记线索的单位")]
     Ours,
 
-    [Says("对方单位")]
+    [Label("对方单位")]
     Theirs,
 }
 

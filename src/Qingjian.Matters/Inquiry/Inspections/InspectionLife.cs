@@ -6,14 +6,14 @@ namespace Qingjian.Matters.Inquiry.Inspections;
 /// <summary>Where a record stands.</summary>
 internal enum InspectionState
 {
-    [Says("制作中", Tone.Near)]
+    [Label("制作中", Tone.Near)]
     Draft,
 
     /// <summary>Only amendments from now on.</summary>
-    [Says("已封存", Tone.Good)]
+    [Label("已封存", Tone.Good)]
     Sealed,
 
-    [Says("已作废", Tone.Paused)]
+    [Label("已作废", Tone.Paused)]
     Discarded,
 }
 

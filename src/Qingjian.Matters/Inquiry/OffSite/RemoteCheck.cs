@@ -2,13 +2,13 @@ namespace Qingjian.Matters.Inquiry.OffSite;
 
 internal enum RemoteState
 {
-    [Says("核查中", Tone.Accent)]
+    [Label("核查中", Tone.Accent)]
     Looking,
 
-    [Says("未发现问题", Tone.Good)]
+    [Label("未发现问题", Tone.Good)]
     Clean,
 
-    [Says("建议现场检查", Tone.Bad)]
+    [Label("建议现场检查", Tone.Bad)]
     Suspect,
 }
 
@@ -52,13 +52,13 @@ internal sealed class RemoteCheck : ILiving<RemoteState>, IWithdrawable
 
 internal enum MaterialState
 {
-    [Says("待提交", Tone.Near)]
+    [Label("待提交", Tone.Near)]
     Asked,
 
-    [Says("已提交", Tone.Good)]
+    [Label("已提交", Tone.Good)]
     Given,
 
-    [Says("已撤回", Tone.Paused)]
+    [Label("已撤回", Tone.Paused)]
     Withdrawn,
 }
 

@@ -2,28 +2,28 @@ namespace Qingjian.Matters.Inquiry.Outreach;
 
 internal enum OutreachMaterialState
 {
-    [Says("在用", Tone.Good)]
+    [Label("在用", Tone.Good)]
     InUse,
 
-    [Says("已停用", Tone.Paused)]
+    [Label("已停用", Tone.Paused)]
     Retired,
 }
 
 internal enum OutreachMaterialKind
 {
-    [Says("宣传册")]
+    [Label("宣传册")]
     Leaflet,
 
-    [Says("法规文本")]
+    [Label("法规文本")]
     Statute,
 
-    [Says("典型案例")]
+    [Label("典型案例")]
     Example,
 
-    [Says("课件或视频")]
+    [Label("课件或视频")]
     Slides,
 
-    [Says("其他")]
+    [Label("其他")]
     Other,
 }
 

@@ -3,13 +3,13 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>The three classes of 国办发〔2024〕54号.</summary>
 internal enum CheckClass
 {
-    [Says("日常检查")]
+    [Label("日常检查")]
     Routine,
 
-    [Says("专项检查")]
+    [Label("专项检查")]
     Campaign,
 
-    [Says("个案检查")]
+    [Label("个案检查")]
     Single,
 }
 

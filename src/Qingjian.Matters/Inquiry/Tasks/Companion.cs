@@ -2,13 +2,13 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 
 internal enum Joining
 {
-    [Says("协同检查")]
+    [Label("协同检查")]
     Partner,
 
-    [Says("采样")]
+    [Label("采样")]
     Sampler,
 
-    [Says("抄送")]
+    [Label("抄送")]
     Informed,
 }
 

@@ -328,12 +328,12 @@ internal sealed record CrewMember(string PersonId, string Name, string Certifica
 
 internal enum TaskPriority
 {
-    [Says("一般")]
+    [Label("一般")]
     Normal,
 
-    [Says("紧急", Tone.Orange)]
+    [Label("紧急", Tone.Orange)]
     Urgent,
 
-    [Says("特急", Tone.Bad)]
+    [Label("特急", Tone.Bad)]
     Critical,
 }

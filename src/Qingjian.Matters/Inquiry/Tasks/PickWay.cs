@@ -3,9 +3,9 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>How an enterprise came onto a list to inspect (检查名单).</summary>
 internal enum PickWay
 {
-    [Says("按排序", Tone.Accent)]
+    [Label("按排序", Tone.Accent)]
     Ranked,
 
-    [Says("随机抽取", Tone.Blue)]
+    [Label("随机抽取", Tone.Blue)]
     Lot,
 }

@@ -9,45 +9,45 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>Where a task stands.</summary>
 internal enum TaskState
 {
-    [Says("待研判", Tone.Near)]
+    [Label("待研判", Tone.Near)]
     Initiated,
 
     /// <summary>Merged, priority and limit set.</summary>
-    [Says("待派发", Tone.Near)]
+    [Label("待派发", Tone.Near)]
     Triaged,
 
-    [Says("已排除", Tone.Paused)]
+    [Label("已排除", Tone.Paused)]
     Dismissed,
 
     /// <summary>Two officers named.</summary>
-    [Says("待接受", Tone.Blue)]
+    [Label("待接受", Tone.Blue)]
     Dispatched,
 
     /// <summary>The officers gave it back with a reason.</summary>
-    [Says("已退回", Tone.Bad)]
+    [Label("已退回", Tone.Bad)]
     Returned,
 
-    [Says("已接受", Tone.Blue)]
+    [Label("已接受", Tone.Blue)]
     Accepted,
 
-    [Says("现场检查", Tone.Accent)]
+    [Label("现场检查", Tone.Accent)]
     OnSite,
 
     /// <summary>Judged without going there.</summary>
-    [Says("非现场检查", Tone.Accent)]
+    [Label("非现场检查", Tone.Accent)]
     Remote,
 
-    [Says("待核验", Tone.Near)]
+    [Label("待核验", Tone.Near)]
     Feedback,
 
     /// <summary>By the initiator.</summary>
-    [Says("已核验", Tone.Good)]
+    [Label("已核验", Tone.Good)]
     Verified,
 
-    [Says("返工", Tone.Orange)]
+    [Label("返工", Tone.Orange)]
     Rework,
 
-    [Says("已办结", Tone.Good)]
+    [Label("已办结", Tone.Good)]
     Closed,
 }
 

@@ -63,28 +63,28 @@ internal static class TaskStages
 /// <summary>What a task came from.</summary>
 internal enum TaskSource
 {
-    [Says("双随机抽查")]
+    [Label("双随机抽查")]
     Draw,
 
-    [Says("专项行动")]
+    [Label("专项行动")]
     Campaign,
 
-    [Says("线索、举报")]
+    [Label("线索、举报")]
     Clue,
 
-    [Says("整改回头看")]
+    [Label("整改回头看")]
     Problem,
 
-    [Says("其他")]
+    [Label("其他")]
     Other,
 }
 
 /// <summary>What its visit came to.</summary>
 internal enum TaskResult
 {
-    [Says("未发现问题")]
+    [Label("未发现问题")]
     Clean,
 
-    [Says("发现问题")]
+    [Label("发现问题")]
     Found,
 }

@@ -2,13 +2,13 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 
 internal enum VisitRating
 {
-    [Says("规范", Tone.Good)]
+    [Label("规范", Tone.Good)]
     Proper,
 
-    [Says("一般", Tone.Near)]
+    [Label("一般", Tone.Near)]
     Middling,
 
-    [Says("不规范", Tone.Bad)]
+    [Label("不规范", Tone.Bad)]
     Improper,
 }
 

@@ -2,28 +2,28 @@ namespace Qingjian.Matters.Inquiry.ThirdParties;
 
 internal enum ThirdPartyFindingState
 {
-    [Says("已上报", Tone.Accent)]
+    [Label("已上报", Tone.Accent)]
     Reported,
 
-    [Says("已撤回", Tone.Paused)]
+    [Label("已撤回", Tone.Paused)]
     Withdrawn,
 }
 
 internal enum FindingElement
 {
-    [Says("水")]
+    [Label("水")]
     Water,
 
-    [Says("大气")]
+    [Label("大气")]
     Air,
 
-    [Says("固体废物")]
+    [Label("固体废物")]
     Solid,
 
-    [Says("噪声")]
+    [Label("噪声")]
     Noise,
 
-    [Says("其他")]
+    [Label("其他")]
     Other,
 }
 

@@ -5,25 +5,25 @@ namespace Qingjian.Matters.Inquiry.ThirdParties;
 /// <summary>What became of a finding, as far as a third party is told. That officers are about to go is not among it.</summary>
 internal enum FindingFate
 {
-    [Says("办理中", Tone.Accent)]
+    [Label("办理中", Tone.Accent)]
     InHand,
 
-    [Says("已查实", Tone.Good)]
+    [Label("已查实", Tone.Good)]
     Confirmed,
 
-    [Says("未发现问题")]
+    [Label("未发现问题")]
     Unfounded,
 
-    [Says("不予受理", Tone.Paused)]
+    [Label("不予受理", Tone.Paused)]
     Dismissed,
 
-    [Says("已移送其他部门", Tone.Blue)]
+    [Label("已移送其他部门", Tone.Blue)]
     Transferred,
 
-    [Says("已办结，未立案")]
+    [Label("已办结，未立案")]
     NotFiled,
 
-    [Says("已撤回", Tone.Paused)]
+    [Label("已撤回", Tone.Paused)]
     Withdrawn,
 }
 

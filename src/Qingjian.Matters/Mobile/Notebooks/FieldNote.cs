@@ -108,18 +108,18 @@ internal sealed record FieldNote(int N, string Prev, DateTimeOffset At, FieldNot
 
 internal enum Carrier
 {
-    [Says("照片")]
+    [Label("照片")]
     Photo,
 
-    [Says("录像")]
+    [Label("录像")]
     Film,
 
-    [Says("录音")]
+    [Label("录音")]
     Sound,
 
-    [Says("书证")]
+    [Label("书证")]
     Paper,
 
-    [Says("签名")]
+    [Label("签名")]
     Signature,
 }

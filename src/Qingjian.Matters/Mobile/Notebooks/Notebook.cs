@@ -6,32 +6,32 @@ namespace Qingjian.Matters.Mobile.Notebooks;
 
 internal enum NotebookState
 {
-    [Says("现场记录中", Tone.Accent)]
+    [Label("现场记录中", Tone.Accent)]
     Recording,
 
     /// <summary>Closed on the phone; files are still on their way.</summary>
-    [Says("等证据传完", Tone.Blue)]
+    [Label("等证据传完", Tone.Blue)]
     Submitted,
 
-    [Says("已入卷", Tone.Good)]
+    [Label("已入卷", Tone.Good)]
     Filed,
 
     /// <summary>All of it is here, and it does not fit the task as that stands now.</summary>
-    [Says("待处理", Tone.Near)]
+    [Label("待处理", Tone.Near)]
     Parked,
 
-    [Says("留存未入卷", Tone.Paused)]
+    [Label("留存未入卷", Tone.Paused)]
     SetAside,
 
-    [Says("已转电脑续写", Tone.Paused)]
+    [Label("已转电脑续写", Tone.Paused)]
     TakenOver,
 
     /// <summary>All of it is here, and no head has approved the inspection, which was made without a task.</summary>
-    [Says("留存，检查未经批准", Tone.Blue)]
+    [Label("留存，检查未经批准", Tone.Blue)]
     Unapproved,
 
     /// <summary>It was begun without a task, and holds a clue and no record.</summary>
-    [Says("已登记线索", Tone.Good)]
+    [Label("已登记线索", Tone.Good)]
     Reported,
 }
 

@@ -2,10 +2,10 @@ namespace Qingjian.Matters.Mobile.Phones;
 
 internal enum PhoneState
 {
-    [Says("在用", Tone.Good)]
+    [Label("在用", Tone.Good)]
     InUse,
 
-    [Says("已报失", Tone.Bad)]
+    [Label("已报失", Tone.Bad)]
     Lost,
 }
 

@@ -4,16 +4,16 @@ namespace Qingjian.Matters.Mobile.Sightings;
 
 internal enum SightingState
 {
-    [Says("待补办审批", Tone.Near)]
+    [Label("待补办审批", Tone.Near)]
     Unapproved,
 
-    [Says("已登记线索", Tone.Blue)]
+    [Label("已登记线索", Tone.Blue)]
     Reported,
 
-    [Says("已补办审批", Tone.Good)]
+    [Label("已补办审批", Tone.Good)]
     Approved,
 
-    [Says("未批准，转为线索", Tone.Paused)]
+    [Label("未批准，转为线索", Tone.Paused)]
     Refused,
 }
 

@@ -10,27 +10,27 @@ namespace Qingjian.Monitoring.Checking.Checks;
 internal enum CheckGroup
 {
     /// <summary>异常模式.</summary>
-    [Says("异常模式")]
+    [Label("异常模式")]
     Pattern = 1,
 
     /// <summary>数据.</summary>
-    [Says("数据")]
+    [Label("数据")]
     Data = 2,
 
     /// <summary>联网.</summary>
-    [Says("联网")]
+    [Label("联网")]
     Line = 3,
 
     /// <summary>标记.</summary>
-    [Says("标记")]
+    [Label("标记")]
     Mark = 4,
 
     /// <summary>报文.</summary>
-    [Says("报文")]
+    [Label("报文")]
     Packet = 5,
 
     /// <summary>判定.</summary>
-    [Says("判定")]
+    [Label("判定")]
     Verdict = 6,
 }
 

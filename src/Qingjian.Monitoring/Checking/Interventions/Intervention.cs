@@ -4,51 +4,51 @@ namespace Qingjian.Monitoring.Checking.Interventions;
 internal enum InterventionKind
 {
     /// <summary>人工审核: a value was said to count, or not to.</summary>
-    [Says("人工审核")]
+    [Label("人工审核")]
     Review = 1,
 
     /// <summary>标记: made, accepted, refused, changed, taken back.</summary>
-    [Says("标记")]
+    [Label("标记")]
     Mark = 2,
 
     /// <summary>数据改动: the logger sent another value for the same hour.</summary>
-    [Says("数据改动")]
+    [Label("数据改动")]
     Revision = 3,
 
     /// <summary>数据标记改动: the logger sent another flag for the same hour.</summary>
-    [Says("数据标记改动")]
+    [Label("数据标记改动")]
     Flag = 4,
 
     /// <summary>隔离区: quarantined bytes were released or dismissed.</summary>
-    [Says("隔离区处理")]
+    [Label("隔离区处理")]
     Quarantine = 5,
 
     /// <summary>规则: confirmed, put in force, a calendar year loaded.</summary>
-    [Says("规则与日历")]
+    [Label("规则与日历")]
     Rule = 6,
 
     /// <summary>档案: limits, factors, bindings or settings of a logger were changed.</summary>
-    [Says("档案变更")]
+    [Label("档案变更")]
     Register = 7,
 
     /// <summary>来源地址: an address was confirmed or withdrawn.</summary>
-    [Says("来源地址")]
+    [Label("来源地址")]
     Address = 8,
 
     /// <summary>反控: a command went to a logger.</summary>
-    [Says("反控命令")]
+    [Label("反控命令")]
     Command = 9,
 
     /// <summary>异常发现: set aside or taken up.</summary>
-    [Says("异常发现搁置")]
+    [Label("异常发现搁置")]
     Finding = 10,
 
     /// <summary>督办: an order was withdrawn.</summary>
-    [Says("督办撤销")]
+    [Label("督办撤销")]
     Order = 11,
 
     /// <summary>台账: figures of a day were corrected by the enterprise.</summary>
-    [Says("台账更正")]
+    [Label("台账更正")]
     Ledger = 12,
 }
 
@@ -56,15 +56,15 @@ internal enum InterventionKind
 internal enum InterventionRisk
 {
     /// <summary>低.</summary>
-    [Says("低")]
+    [Label("低")]
     Low = 1,
 
     /// <summary>中.</summary>
-    [Says("中", Tone.Near)]
+    [Label("中", Tone.Near)]
     Medium = 2,
 
     /// <summary>高: may make an exceedance vanish.</summary>
-    [Says("高", Tone.Bad)]
+    [Label("高", Tone.Bad)]
     High = 3,
 }
 

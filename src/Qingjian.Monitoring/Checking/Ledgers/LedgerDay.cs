@@ -85,15 +85,15 @@ internal sealed class Inlet : IScoped, IOfEnterprise
 internal enum BalanceState
 {
     /// <summary>不符: a finding (P19) says so.</summary>
-    [Says("不符", Tone.Bad)]
+    [Label("不符", Tone.Bad)]
     Differs = 2,
 
     /// <summary>相符.</summary>
-    [Says("相符", Tone.Good)]
+    [Label("相符", Tone.Good)]
     Agrees = 1,
 
     /// <summary>未能衡算: something is missing.</summary>
-    [Says("未能衡算", Tone.Paused)]
+    [Label("未能衡算", Tone.Paused)]
     Unknown = 3,
 }
 

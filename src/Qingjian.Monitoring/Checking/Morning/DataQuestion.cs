@@ -2,32 +2,32 @@ namespace Qingjian.Monitoring.Checking.Morning;
 
 internal enum DataQuestionState
 {
-    [Says("等答复", Tone.Near)]
+    [Label("等答复", Tone.Near)]
     Asked,
 
-    [Says("已答复", Tone.Blue)]
+    [Label("已答复", Tone.Blue)]
     Answered,
 
-    [Says("已撤回", Tone.Paused)]
+    [Label("已撤回", Tone.Paused)]
     Withdrawn,
 }
 
 /// <summary>What an enterprise gives as the cause. The first three have to be marked in its data too.</summary>
 internal enum StatedCause
 {
-    [Says("停产或者减产")]
+    [Label("停产或者减产")]
     Stopped,
 
-    [Says("设备故障")]
+    [Label("设备故障")]
     Fault,
 
-    [Says("维护或者校准")]
+    [Label("维护或者校准")]
     Maintenance,
 
-    [Says("工艺或者原料变化")]
+    [Label("工艺或者原料变化")]
     Process,
 
-    [Says("其他")]
+    [Label("其他")]
     Other,
 }
 

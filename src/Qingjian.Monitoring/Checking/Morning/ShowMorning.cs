@@ -5,19 +5,19 @@ namespace Qingjian.Monitoring.Checking.Morning;
 /// <summary>The parts of the morning list. A matter of today that was dealt with is also in the part of its stage.</summary>
 internal enum MorningPart
 {
-    [Says("今天的")]
+    [Label("今天的")]
     Today,
 
-    [Says("其余待核实的")]
+    [Label("其余待核实的")]
     Rest,
 
-    [Says("等答复的")]
+    [Label("等答复的")]
     Waiting,
 
-    [Says("已定为正常的")]
+    [Label("已定为正常的")]
     Normal,
 
-    [Says("已转线索的")]
+    [Label("已转线索的")]
     Clue,
 }
 

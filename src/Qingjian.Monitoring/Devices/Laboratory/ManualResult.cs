@@ -4,15 +4,15 @@ namespace Qingjian.Monitoring.Devices.Laboratory;
 internal enum ManualPurpose
 {
     /// <summary>By the agency, on its yearly plan.</summary>
-    [Says("监督性监测", Tone.Blue)]
+    [Label("监督性监测", Tone.Blue)]
     Supervisory = 1,
 
     /// <summary>By the agency, on an inspection.</summary>
-    [Says("执法监测", Tone.Blue)]
+    [Label("执法监测", Tone.Blue)]
     Enforcement = 2,
 
     /// <summary>By the enterprise, as its permit wants it.</summary>
-    [Says("自行监测", Tone.Blue)]
+    [Label("自行监测", Tone.Blue)]
     Own = 3,
 }
 

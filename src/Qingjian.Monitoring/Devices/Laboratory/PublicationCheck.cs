@@ -27,16 +27,16 @@ internal sealed record PublishedValue(string Outlet, string Factor, string Facto
 /// <summary>How plan, results and publication can part.</summary>
 internal enum MonitoringGap
 {
-    [Says("公开值不符", Tone.Bad)]
+    [Label("公开值不符", Tone.Bad)]
     Differs,
 
-    [Says("公开了却没有监测结果", Tone.Bad)]
+    [Label("公开了却没有监测结果", Tone.Bad)]
     Unfounded,
 
-    [Says("已监测未公开", Tone.Orange)]
+    [Label("已监测未公开", Tone.Orange)]
     Unpublished,
 
-    [Says("未按方案监测", Tone.Near)]
+    [Label("未按方案监测", Tone.Near)]
     Unmeasured,
 }
 

@@ -6,15 +6,15 @@ namespace Qingjian.Monitoring.Devices.Meters;
 internal enum MeterKind
 {
     /// <summary>生产设施.</summary>
-    [Says("生产设施", Tone.Accent)]
+    [Label("生产设施", Tone.Accent)]
     Production = 1,
 
     /// <summary>治理设施.</summary>
-    [Says("治理设施", Tone.Blue)]
+    [Label("治理设施", Tone.Blue)]
     Treatment = 2,
 
     /// <summary>总用电.</summary>
-    [Says("总用电")]
+    [Label("总用电")]
     Total = 3,
 }
 

@@ -7,28 +7,28 @@ namespace Qingjian.Monitoring.Devices.Samplers;
 internal enum SampleState
 {
     /// <summary>In the sampler.</summary>
-    [Says("在瓶", Tone.Accent)]
+    [Label("在瓶", Tone.Accent)]
     Full = 1,
 
     /// <summary>Still in the sampler.</summary>
-    [Says("超过保存期", Tone.Bad)]
+    [Label("超过保存期", Tone.Bad)]
     Expired = 2,
 
     /// <summary>Sealed.</summary>
-    [Says("已取走", Tone.Near)]
+    [Label("已取走", Tone.Near)]
     Taken = 3,
 
-    [Says("实验室已接收", Tone.Near)]
+    [Label("实验室已接收", Tone.Near)]
     Received = 4,
 
-    [Says("已出结果", Tone.Good)]
+    [Label("已出结果", Tone.Good)]
     Analysed = 5,
 
-    [Says("已弃样", Tone.Paused)]
+    [Label("已弃样", Tone.Paused)]
     Discarded = 6,
 
     /// <summary>The sampler filled the same bottle again.</summary>
-    [Says("被覆盖", Tone.Paused)]
+    [Label("被覆盖", Tone.Paused)]
     Overwritten = 7,
 }
 

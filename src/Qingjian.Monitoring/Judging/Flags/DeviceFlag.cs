@@ -5,13 +5,13 @@ namespace Qingjian.Monitoring.Judging.Flags;
 
 internal enum DeviceFlagState
 {
-    [Says("待登记", Tone.Near)]
+    [Label("待登记", Tone.Near)]
     Unknown,
 
-    [Says("已登记", Tone.Good)]
+    [Label("已登记", Tone.Good)]
     Registered,
 
-    [Says("不予登记", Tone.Paused)]
+    [Label("不予登记", Tone.Paused)]
     SetAside,
 }
 

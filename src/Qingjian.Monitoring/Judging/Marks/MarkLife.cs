@@ -8,22 +8,22 @@ namespace Qingjian.Monitoring.Judging.Marks;
 internal enum MarkState
 {
     /// <summary>Takes effect in judging.</summary>
-    [Says("有效", Tone.Good)]
+    [Label("有效", Tone.Good)]
     Standing,
 
     /// <summary>Late, contradicted by the data, or of a kind that needs an officer; has no effect yet.</summary>
-    [Says("待审核", Tone.Near)]
+    [Label("待审核", Tone.Near)]
     Waiting,
 
-    [Says("不予采纳", Tone.Bad)]
+    [Label("不予采纳", Tone.Bad)]
     Refused,
 
     /// <summary>By the enterprise.</summary>
-    [Says("已撤回", Tone.Paused)]
+    [Label("已撤回", Tone.Paused)]
     Withdrawn,
 
     /// <summary>A later edit stands in its place.</summary>
-    [Says("已被修改", Tone.Paused)]
+    [Label("已被修改", Tone.Paused)]
     Replaced,
 }
 

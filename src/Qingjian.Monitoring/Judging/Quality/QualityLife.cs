@@ -6,14 +6,14 @@ namespace Qingjian.Monitoring.Judging.Quality;
 internal enum QualityState
 {
     /// <summary>What follows from it takes effect.</summary>
-    [Says("有效", Tone.Accent)]
+    [Label("有效", Tone.Accent)]
     Standing = 1,
 
     /// <summary>Entered by the enterprise; has no effect yet, so that nobody talks his own data away.</summary>
-    [Says("待审核", Tone.Near)]
+    [Label("待审核", Tone.Near)]
     Waiting = 2,
 
-    [Says("不予采纳", Tone.Paused)]
+    [Label("不予采纳", Tone.Paused)]
     Refused = 3,
 }
 

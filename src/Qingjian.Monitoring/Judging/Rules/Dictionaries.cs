@@ -7,10 +7,10 @@ namespace Qingjian.Monitoring.Judging.Rules;
 /// <summary>Who may change a code list.</summary>
 internal enum CodeKeeper
 {
-    [Says("国家规定", Tone.Blue)]
+    [Label("国家规定", Tone.Blue)]
     Nation,
 
-    [Says("本单位可改", Tone.Accent)]
+    [Label("本单位可改", Tone.Accent)]
     Bureau,
 }
 

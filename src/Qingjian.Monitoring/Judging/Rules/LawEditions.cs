@@ -7,21 +7,21 @@ namespace Qingjian.Monitoring.Judging.Rules;
 /// <summary>How a law file stands on a day.</summary>
 internal enum LawStanding
 {
-    [Says("现行", Tone.Good)]
+    [Label("现行", Tone.Good)]
     InForce,
 
-    [Says("未施行", Tone.Blue)]
+    [Label("未施行", Tone.Blue)]
     Coming,
 
     /// <summary>It still holds for what happened in its days.</summary>
-    [Says("已有新版", Tone.Paused)]
+    [Label("已有新版", Tone.Paused)]
     Replaced,
 
-    [Says("已失效", Tone.Paused)]
+    [Label("已失效", Tone.Paused)]
     Lapsed,
 
     /// <summary>Another file takes its place for every day.</summary>
-    [Says("已更正", Tone.Paused)]
+    [Label("已更正", Tone.Paused)]
     Corrected,
 }
 

@@ -5,19 +5,19 @@ namespace Qingjian.Monitoring.Judging.Rules;
 
 internal enum LimitOwner
 {
-    [Says("机关办理")]
+    [Label("机关办理")]
     Agency,
 
-    [Says("当事人")]
+    [Label("当事人")]
     Party,
 
-    [Says("权力行使")]
+    [Label("权力行使")]
     Power,
 
-    [Says("其他机关")]
+    [Label("其他机关")]
     Outside,
 
-    [Says("工作时限")]
+    [Label("工作时限")]
     Work,
 }
 

@@ -6,23 +6,23 @@ namespace Qingjian.Monitoring.Judging.Unjudged;
 /// <summary>Why hour values are not judged; what is easiest to mend comes first.</summary>
 internal enum UnjudgedReason
 {
-    [Says("因子没有登记", Tone.Near)]
+    [Label("因子没有登记", Tone.Near)]
     NoFactor,
 
-    [Says("没有执行标准", Tone.Near)]
+    [Label("没有执行标准", Tone.Near)]
     NoStandard,
 
-    [Says("标准起始日期晚于数据", Tone.Near)]
+    [Label("标准起始日期晚于数据", Tone.Near)]
     StartsLater,
 
-    [Says("没有限值", Tone.Near)]
+    [Label("没有限值", Tone.Near)]
     NoLimit,
 
-    [Says("没有绑定排放口", Tone.Near)]
+    [Label("没有绑定排放口", Tone.Near)]
     NoOutlet,
 
     /// <summary>Factor and limit are known by now.</summary>
-    [Says("正在补判", Tone.Blue)]
+    [Label("正在补判", Tone.Blue)]
     Waiting,
 }
 

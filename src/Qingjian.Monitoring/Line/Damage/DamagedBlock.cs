@@ -2,22 +2,22 @@ namespace Qingjian.Monitoring.Line.Damage;
 
 internal enum DamagedBlockState
 {
-    [Says("待处理", Tone.Bad)]
+    [Label("待处理", Tone.Bad)]
     Found,
 
-    [Says("已确认", Tone.Paused)]
+    [Label("已确认", Tone.Paused)]
     Acknowledged,
 
-    [Says("已恢复", Tone.Good)]
+    [Label("已恢复", Tone.Good)]
     Readable,
 }
 
 internal enum DamagedBlockKind
 {
-    [Says("原始报文")]
+    [Label("原始报文")]
     Packets,
 
-    [Says("归档小时数据")]
+    [Label("归档小时数据")]
     Hours,
 }
 

@@ -2,16 +2,16 @@ namespace Qingjian.Monitoring.Line.Enrolling;
 
 internal enum LoggerEnrolmentState
 {
-    [Says("待审核", Tone.Near)]
+    [Label("待审核", Tone.Near)]
     Waiting,
 
-    [Says("待数采仪确认", Tone.Blue)]
+    [Label("待数采仪确认", Tone.Blue)]
     Assigned,
 
-    [Says("已入网", Tone.Good)]
+    [Label("已入网", Tone.Good)]
     Enrolled,
 
-    [Says("不予入网", Tone.Paused)]
+    [Label("不予入网", Tone.Paused)]
     Refused,
 }
 

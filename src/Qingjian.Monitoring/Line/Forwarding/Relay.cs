@@ -4,13 +4,13 @@ namespace Qingjian.Monitoring.Line.Forwarding;
 
 internal enum RelayState
 {
-    [Says("转发中", Tone.Accent)]
+    [Label("转发中", Tone.Accent)]
     Running,
 
-    [Says("已暂停", Tone.Paused)]
+    [Label("已暂停", Tone.Paused)]
     Paused,
 
-    [Says("已停用")]
+    [Label("已停用")]
     Ended,
 }
 

@@ -3,19 +3,19 @@ namespace Qingjian.Monitoring.Line.Forwarding;
 /// <summary>How the last try to reach a platform went.</summary>
 internal enum RelayLine
 {
-    [Says("尚未发送")]
+    [Label("尚未发送")]
     Untried,
 
-    [Says("畅通", Tone.Good)]
+    [Label("畅通", Tone.Good)]
     Flowing,
 
-    [Says("连不上", Tone.Bad)]
+    [Label("连不上", Tone.Bad)]
     Unreachable,
 
-    [Says("没有应答", Tone.Bad)]
+    [Label("没有应答", Tone.Bad)]
     Silent,
 
-    [Says("地址未获允许", Tone.Bad)]
+    [Label("地址未获允许", Tone.Bad)]
     Barred,
 }
 

@@ -6,25 +6,25 @@ namespace Qingjian.Monitoring.Line.Keys;
 
 internal enum LoggerKeyState
 {
-    [Says("正常", Tone.Good)]
+    [Label("正常", Tone.Good)]
     Current,
 
-    [Says("等待更换", Tone.Blue)]
+    [Label("等待更换", Tone.Blue)]
     Waiting,
 
-    [Says("下发未确认", Tone.Near)]
+    [Label("下发未确认", Tone.Near)]
     Unconfirmed,
 
-    [Says("需人工处理", Tone.Bad)]
+    [Label("需人工处理", Tone.Bad)]
     Blocked,
 
-    [Says("收到明文", Tone.Bad)]
+    [Label("收到明文", Tone.Bad)]
     Unencrypted,
 
-    [Says("启用时间不详", Tone.Paused)]
+    [Label("启用时间不详", Tone.Paused)]
     AgeUnknown,
 
-    [Says("待确认是否共用", Tone.Near)]
+    [Label("待确认是否共用", Tone.Near)]
     Unstated,
 }
 

@@ -2,28 +2,28 @@ namespace Qingjian.Monitoring.Line.Outages;
 
 internal enum OutageState
 {
-    [Says("平台原因", Tone.Blue)]
+    [Label("平台原因", Tone.Blue)]
     Ours,
 
-    [Says("非平台原因", Tone.Paused)]
+    [Label("非平台原因", Tone.Paused)]
     NotOurs,
 
-    [Says("已撤回", Tone.Paused)]
+    [Label("已撤回", Tone.Paused)]
     Withdrawn,
 }
 
 internal enum OutageCause
 {
     /// <summary>A gateway listened, and no logger was heard.</summary>
-    [Says("没有收到任何报文")]
+    [Label("没有收到任何报文")]
     NoPackets,
 
     /// <summary>None ran, or none could store.</summary>
-    [Says("网关没有工作")]
+    [Label("网关没有工作")]
     NoGateway,
 
     /// <summary>The bureau knows of it, and the program could not notice it.</summary>
-    [Says("人工登记")]
+    [Label("人工登记")]
     Entered,
 }
 

@@ -5,40 +5,40 @@ namespace Qingjian.Monitoring.Line.Readings;
 /// <summary>The flags of the standard that a logger's own flag can be registered as.</summary>
 internal enum StandardFlag
 {
-    [Says("正常（照常判定）")]
+    [Label("正常（照常判定）")]
     Normal,
 
-    [Says("超测量上限（照常判定）")]
+    [Label("超测量上限（照常判定）")]
     OverRange,
 
-    [Says("维护（数据无效）")]
+    [Label("维护（数据无效）")]
     Maintenance,
 
-    [Says("校准（数据无效）")]
+    [Label("校准（数据无效）")]
     Calibration,
 
-    [Says("仪器故障（数据无效）")]
+    [Label("仪器故障（数据无效）")]
     Fault,
 
-    [Says("通讯异常（数据无效）")]
+    [Label("通讯异常（数据无效）")]
     LinkFault,
 
-    [Says("手工输入（数据无效）")]
+    [Label("手工输入（数据无效）")]
     Typed,
 
-    [Says("停运（不作判定）")]
+    [Label("停运（不作判定）")]
     Stopped,
 
-    [Says("关键工况参数故障（数据无效）")]
+    [Label("关键工况参数故障（数据无效）")]
     ParameterFault,
 
-    [Says("启动（按标记规则）")]
+    [Label("启动（按标记规则）")]
     StartUp,
 
-    [Says("停炉、停机（按标记规则）")]
+    [Label("停炉、停机（按标记规则）")]
     ShutDown,
 
-    [Says("生产故障、事故（按标记规则）")]
+    [Label("生产故障、事故（按标记规则）")]
     Accident,
 }
 

@@ -8,23 +8,23 @@ namespace Qingjian.Monitoring.Supervision.Cards;
 internal enum CardState
 {
     /// <summary>Comes from a run; nobody has decided.</summary>
-    [Says("候选")]
+    [Label("候选")]
     Candidate = 1,
 
     /// <summary>The leader agreed.</summary>
-    [Says("已审定", Tone.Near)]
+    [Label("已审定", Tone.Near)]
     Approved = 2,
 
     /// <summary>On the public list.</summary>
-    [Says("已公布", Tone.Bad)]
+    [Label("已公布", Tone.Bad)]
     Published = 3,
 
     /// <summary>Correction verified: off the list.</summary>
-    [Says("已解除", Tone.Good)]
+    [Label("已解除", Tone.Good)]
     Released = 4,
 
     /// <summary>Not listed, with the reason.</summary>
-    [Says("不列入")]
+    [Label("不列入")]
     Dropped = 5,
 }
 

@@ -6,33 +6,33 @@ namespace Qingjian.Monitoring.Supervision.Latest;
 internal enum LatestState
 {
     /// <summary>A value lies above its limit. Whether that is a violation is for the verdict: of waste water and incinerators only the day counts.</summary>
-    [Says("超限", Tone.Bad)]
+    [Label("超限", Tone.Bad)]
     Over,
 
     /// <summary>A value has come to four fifths of its limit.</summary>
-    [Says("接近", Tone.Near)]
+    [Label("接近", Tone.Near)]
     Near,
 
     /// <summary>What was due has not come.</summary>
-    [Says("缺失", Tone.Paused)]
+    [Label("缺失", Tone.Paused)]
     Missing,
 
     /// <summary>Values came that do not count: marked by the enterprise, flagged by the logger, or invalid. Other factors may count.</summary>
-    [Says("标记或无效", Tone.Blue)]
+    [Label("标记或无效", Tone.Blue)]
     Marked,
 
-    [Says("正常", Tone.Good)]
+    [Label("正常", Tone.Good)]
     Normal,
 
     /// <summary>Values came, and no limit of this kind of period is known that they could be held against.</summary>
-    [Says("无限值")]
+    [Label("无限值")]
     NoLimit,
 
-    [Says("停产")]
+    [Label("停产")]
     Stopped,
 
     /// <summary>A pollutant came that nobody judges, so nobody can say that the outlet is within its limits.</summary>
-    [Says("未判定", Tone.Near)]
+    [Label("未判定", Tone.Near)]
     Unjudged,
 }
 

@@ -7,35 +7,35 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 internal enum OrderState
 {
     /// <summary>An early warning; nobody has to answer, it closes by itself.</summary>
-    [Says("已提醒", Tone.Blue)]
+    [Label("已提醒", Tone.Blue)]
     Reminded,
 
     /// <summary>Issued, the enterprise is to answer.</summary>
-    [Says("待反馈", Tone.Near)]
+    [Label("待反馈", Tone.Near)]
     Issued,
 
     /// <summary>Answered, an officer is to check.</summary>
-    [Says("待核查", Tone.Blue)]
+    [Label("待核查", Tone.Blue)]
     Answered,
 
     /// <summary>The answer was sent back, the enterprise is to answer again.</summary>
-    [Says("已退回", Tone.Orange)]
+    [Label("已退回", Tone.Orange)]
     SentBack,
 
     /// <summary>The explanation was accepted; closed.</summary>
-    [Says("已采纳", Tone.Good)]
+    [Label("已采纳", Tone.Good)]
     Accepted,
 
     /// <summary>The exceedance was upheld and became a clue.</summary>
-    [Says("已核实", Tone.Bad)]
+    [Label("已核实", Tone.Bad)]
     Upheld,
 
     /// <summary>What came of the clue was fed back.</summary>
-    [Says("已办结", Tone.Good)]
+    [Label("已办结", Tone.Good)]
     Closed,
 
     /// <summary>Withdrawn with reason.</summary>
-    [Says("已撤销", Tone.Paused)]
+    [Label("已撤销", Tone.Paused)]
     Withdrawn,
 }
 

@@ -2,14 +2,14 @@ namespace Qingjian.Monitoring.Supervision.Rereading;
 
 internal enum VerdictChangeState
 {
-    [Says("待复核", Tone.Near)]
+    [Label("待复核", Tone.Near)]
     Open,
 
-    [Says("已复核", Tone.Good)]
+    [Label("已复核", Tone.Good)]
     Reviewed,
 
     /// <summary>No exceedance, warning or order is touched.</summary>
-    [Says("无需复核", Tone.Paused)]
+    [Label("无需复核", Tone.Paused)]
     Minor,
 }
 

@@ -61,7 +61,7 @@ internal sealed class CorrectedField<T>(string name, PropertyInfo? property, For
             return [.. await Options(services, entity, ct)];
         if (!Type.IsEnum)
             return Part?.Choices;
-        return [.. Says.Of(Type).Select(each => new CorrectionChoice(JsonNamingPolicy.CamelCase.ConvertName(each.Key), each.Value.Word))];
+        return [.. EnumLabels.Of(Type).Select(each => new CorrectionChoice(JsonNamingPolicy.CamelCase.ConvertName(each.Key), each.Value.Word))];
     }
 
     /// <summary>The value as people read it.</summary>

@@ -6,58 +6,58 @@ namespace Qingjian.Platform.Corrections;
 
 internal enum CorrectionState
 {
-    [Says("待批准", Tone.Near)]
+    [Label("待批准", Tone.Near)]
     Waiting,
 
-    [Says("已生效", Tone.Good)]
+    [Label("已生效", Tone.Good)]
     Done,
 
-    [Says("未批准", Tone.Bad)]
+    [Label("未批准", Tone.Bad)]
     Refused,
 
-    [Says("已取消", Tone.Paused)]
+    [Label("已取消", Tone.Paused)]
     TakenBack,
 }
 
 internal enum CorrectionPurpose
 {
-    [Says("更正")]
+    [Label("更正")]
     Correct,
 
-    [Says("撤回")]
+    [Label("撤回")]
     Withdraw,
 }
 
 internal enum CorrectionCause
 {
-    [Says("选错对象")]
+    [Label("选错对象")]
     WrongObject,
 
-    [Says("录入笔误")]
+    [Label("录入笔误")]
     Typo,
 
-    [Says("来件有误")]
+    [Label("来件有误")]
     WrongSource,
 
-    [Says("重复登记")]
+    [Label("重复登记")]
     EnteredTwice,
 
-    [Says("其他")]
+    [Label("其他")]
     Other,
 }
 
 internal enum ConsequenceKind
 {
-    [Says("随之更正", Tone.Good)]
+    [Label("随之更正", Tone.Good)]
     Follows,
 
-    [Says("请您决定", Tone.Near)]
+    [Label("请您决定", Tone.Near)]
     ToDecide,
 
-    [Says("不变")]
+    [Label("不变")]
     Unchanged,
 
-    [Says("程序问题", Tone.Bad)]
+    [Label("程序问题", Tone.Bad)]
     Unlawful,
 }
 

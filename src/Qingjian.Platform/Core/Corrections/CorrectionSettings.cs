@@ -9,19 +9,19 @@ namespace Qingjian.Platform.Corrections;
 public enum CorrectionApprover
 {
     /// <summary>The head of the team, or a leader of the bureau.</summary>
-    [Says("执法负责人或局领导")]
+    [Label("执法负责人或局领导")]
     Head,
 
     /// <summary>A leader of the bureau.</summary>
-    [Says("局领导")]
+    [Label("局领导")]
     Leader,
 
     /// <summary>Any other officer, or a leader.</summary>
-    [Says("另一名执法人员或领导")]
+    [Label("另一名执法人员或领导")]
     Colleague,
 
     /// <summary>It takes effect at once, with its record.</summary>
-    [Says("不需批准，只留记录")]
+    [Label("不需批准，只留记录")]
     Nobody,
 }
 

@@ -59,7 +59,7 @@ public sealed class Tabs<T, TState>(Expression<Func<T, TState>> state) : Tabs<T>
     internal override IEnumerable<ShownTab> Shown() =>
         [
             .. base.Shown().Select(tab => tab with { Across = true }),
-            .. Says.Of(typeof(TState)).Select(each => new ShownTab(JsonNamingPolicy.CamelCase.ConvertName(each.Key), each.Value.Word, false)),
+            .. EnumLabels.Of(typeof(TState)).Select(each => new ShownTab(JsonNamingPolicy.CamelCase.ConvertName(each.Key), each.Value.Word, false)),
         ];
 
     internal override Dictionary<string, int> CountsOf(IReadOnlyList<T> rows)

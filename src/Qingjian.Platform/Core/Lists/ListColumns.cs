@@ -97,7 +97,7 @@ internal sealed class ListColumns<TRow> : OrderedDictionary<string, ListColumn<T
 
     private static Type Readable(PropertyInfo field) =>
         (Nullable.GetUnderlyingType(field.PropertyType) ?? field.PropertyType) is var type
-        && (type.IsEnum ? Says.Of(type).Count > 0 : type.IsValueType || type == typeof(string))
+        && (type.IsEnum ? EnumLabels.Of(type).Count > 0 : type.IsValueType || type == typeof(string))
             ? type
             : throw new ArgumentException($"People cannot read {field.Name} of {typeof(TRow).FullName} as it is. Give the column a value.");
 
@@ -107,7 +107,7 @@ internal sealed class ListColumns<TRow> : OrderedDictionary<string, ListColumn<T
 
     private static Toned WordOf(Enum value)
     {
-        var said = Says.Of(value.GetType())[value.ToString()];
+        var said = EnumLabels.Of(value.GetType())[value.ToString()];
         return new(said.Word, said.Tone);
     }
 

@@ -123,7 +123,7 @@ public sealed partial class Register<T, TRow>
             JsonNamingPolicy.CamelCase.ConvertName(field.Name!),
             field.GetCustomAttribute<OfferedAttribute>()!.Label,
             (Nullable.GetUnderlyingType(field.ParameterType) ?? field.ParameterType).GenericTypeArguments is [var words]
-                ? Says.Of(words).ToDictionary(each => JsonNamingPolicy.CamelCase.ConvertName(each.Key), each => each.Value.Word)
+                ? EnumLabels.Of(words).ToDictionary(each => JsonNamingPolicy.CamelCase.ConvertName(each.Key), each => each.Value.Word)
                 : null
         );
 }

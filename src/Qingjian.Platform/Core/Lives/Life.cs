@@ -118,7 +118,7 @@ public abstract class Life<T> : ILife
         );
 }
 
-/// <summary>A state machine together with the enumeration of its states, each of which has its label from <see cref="SaysAttribute"/>.</summary>
+/// <summary>A state machine together with the enumeration of its states, each of which has its label from <see cref="LabelAttribute"/>.</summary>
 /// <typeparam name="T">The thing.</typeparam>
 /// <typeparam name="TState">Its states.</typeparam>
 public sealed class Life<T, TState> : Life<T>

@@ -10,19 +10,19 @@ namespace Qingjian.Platform.Lives;
 public enum StepProof
 {
     /// <summary>It says what was entered, and the entry leads to the root of the signed checkpoint.</summary>
-    [Says("与存证一致", Tone.Good)]
+    [Label("与存证一致", Tone.Good)]
     Proved,
 
     /// <summary>It says what stands in the log; the next checkpoint will cover it.</summary>
-    [Says("一致，待签检查点", Tone.Blue)]
+    [Label("一致，待签检查点", Tone.Blue)]
     Entered,
 
     /// <summary>Its entry has not reached the log, or another process holds the log.</summary>
-    [Says("暂未核对", Tone.Near)]
+    [Label("暂未核对", Tone.Near)]
     Waiting,
 
     /// <summary>The line, its record or its entry was changed.</summary>
-    [Says("与存证不符", Tone.Bad)]
+    [Label("与存证不符", Tone.Bad)]
     Differs,
 }
 

@@ -13,15 +13,15 @@ namespace Qingjian.Platform.Signing;
 public enum KeyAlgorithm
 {
     /// <summary>PKCS#1 v1.5 with SHA-256, 2,048 to 4,096 bits.</summary>
-    [Says("RSA")]
+    [Label("RSA")]
     Rsa,
 
     /// <summary>With SHA-256.</summary>
-    [Says("ECDSA P-256")]
+    [Label("ECDSA P-256")]
     EcdsaP256,
 
     /// <summary>With SM3 and the default user id.</summary>
-    [Says("国密 SM2")]
+    [Label("国密 SM2")]
     Sm2,
 }
 

@@ -33,7 +33,7 @@ internal sealed record FilledIn(string Label, string Value, IReadOnlyList<string
             bool yes => yes ? "是" : "否",
             DateTimeOffset at => $"{BeijingTime.ClockOf(at):yyyy-MM-dd HH:mm}",
             DateOnly day => $"{day:yyyy-MM-dd}",
-            Enum word => names.GetValueOrDefault(word.ToString()) ?? Says.Of(word.GetType()).GetValueOrDefault(word.ToString())?.Word ?? "",
+            Enum word => names.GetValueOrDefault(word.ToString()) ?? EnumLabels.Of(word.GetType()).GetValueOrDefault(word.ToString())?.Word ?? "",
             IEnumerable several => string.Join('\n', several.Cast<object>().Select(each => Say(each, names)).Where(said => said.Length > 0)),
             _ when Of(value, names) is { Count: > 0 } parts => string.Join("，", parts.Select(part => $"{part.Label}{part.Value}")),
             _ => $"{value}",

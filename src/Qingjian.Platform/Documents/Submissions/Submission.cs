@@ -6,16 +6,16 @@ namespace Qingjian.Platform.Submissions;
 
 internal enum SubmissionState
 {
-    [Says("待签署", Tone.Near)]
+    [Label("待签署", Tone.Near)]
     Waiting,
 
-    [Says("已签署", Tone.Good)]
+    [Label("已签署", Tone.Good)]
     Signed,
 
-    [Says("已退回", Tone.Orange)]
+    [Label("已退回", Tone.Orange)]
     SentBack,
 
-    [Says("已撤回", Tone.Paused)]
+    [Label("已撤回", Tone.Paused)]
     Withdrawn,
 }
 

@@ -64,13 +64,13 @@ internal sealed class KeptExport
 
 internal enum ExportState
 {
-    [Says("正在导出", Tone.Blue)]
+    [Label("正在导出", Tone.Blue)]
     Running,
 
-    [Says("可以下载", Tone.Good)]
+    [Label("可以下载", Tone.Good)]
     Ready,
 
-    [Says("需重新导出", Tone.Bad)]
+    [Label("需重新导出", Tone.Bad)]
     Failed,
 }
 

@@ -6,19 +6,19 @@ namespace Qingjian.Platform.Assistant;
 internal enum ModelCallResult
 {
     /// <summary>It is running, or the program ended before it did.</summary>
-    [Says("暂无结果", Tone.Blue)]
+    [Label("暂无结果", Tone.Blue)]
     Sent,
 
-    [Says("已回答", Tone.Good)]
+    [Label("已回答", Tone.Good)]
     Answered,
 
-    [Says("失败", Tone.Bad)]
+    [Label("失败", Tone.Bad)]
     Failed,
 
-    [Says("已取消", Tone.Paused)]
+    [Label("已取消", Tone.Paused)]
     Cancelled,
 
-    [Says("未发出", Tone.Near)]
+    [Label("未发出", Tone.Near)]
     Withheld,
 }
 

@@ -6,31 +6,31 @@ namespace Qingjian.Platform.Messages;
 internal enum MessageState
 {
     /// <summary>待发送.</summary>
-    [Says("待发送", Tone.Blue)]
+    [Label("待发送", Tone.Blue)]
     Waiting,
 
     /// <summary>静默暂缓: waits for the end of the quiet hours.</summary>
-    [Says("静默暂缓", Tone.Paused)]
+    [Label("静默暂缓", Tone.Paused)]
     Held,
 
     /// <summary>重试中: the receiver did not take it; tried again later.</summary>
-    [Says("重试中", Tone.Near)]
+    [Label("重试中", Tone.Near)]
     Retrying,
 
     /// <summary>已发送: the receiver took it.</summary>
-    [Says("已发送", Tone.Good)]
+    [Label("已发送", Tone.Good)]
     Sent,
 
     /// <summary>已送达: the gateway reports that the telephone got it.</summary>
-    [Says("已送达", Tone.Good)]
+    [Label("已送达", Tone.Good)]
     Delivered,
 
     /// <summary>未送达: the gateway took it, and reports that the telephone did not get it.</summary>
-    [Says("未送达", Tone.Bad)]
+    [Label("未送达", Tone.Bad)]
     Undelivered,
 
     /// <summary>发送失败: not tried again until somebody says so.</summary>
-    [Says("发送失败", Tone.Bad)]
+    [Label("发送失败", Tone.Bad)]
     Dead,
 }
 

@@ -5,62 +5,62 @@ namespace Qingjian.Platform.Guide;
 /// <summary>The steps of 开通向导, in the order in which the page shows them.</summary>
 public enum OpeningStep
 {
-    [Says("行政区划")]
+    [Label("行政区划")]
     Place,
 
-    [Says("机关信息和文号")]
+    [Label("机关信息和文号")]
     Agency,
 
-    [Says("人员和账号")]
+    [Label("人员和账号")]
     People,
 
-    [Says("服务器和备份")]
+    [Label("服务器和备份")]
     Server,
 
-    [Says("污染源")]
+    [Label("污染源")]
     Sources,
 
-    [Says("排放口和数采仪")]
+    [Label("排放口和数采仪")]
     Outlets,
 
-    [Says("本地法规和标准")]
+    [Label("本地法规和标准")]
     Law,
 
-    [Says("历史数据")]
+    [Label("历史数据")]
     Past,
 
-    [Says("演练一个案件")]
+    [Label("演练一个案件")]
     Rehearsal,
 }
 
 /// <summary>The stages of a penalty case through which the trial case of the opening guide goes.</summary>
 public enum TrialStage
 {
-    [Says("受理派发")]
+    [Label("受理派发")]
     Clue,
 
-    [Says("现场检查")]
+    [Label("现场检查")]
     Inspection,
 
-    [Says("立案审批")]
+    [Label("立案审批")]
     Filing,
 
-    [Says("调查取证")]
+    [Label("调查取证")]
     Investigation,
 
-    [Says("案件审查")]
+    [Label("案件审查")]
     Review,
 
-    [Says("事先告知")]
+    [Label("事先告知")]
     Notice,
 
-    [Says("法制审核")]
+    [Label("法制审核")]
     LegalReview,
 
-    [Says("作出决定")]
+    [Label("作出决定")]
     Decision,
 
-    [Says("送达公开")]
+    [Label("送达公开")]
     Service,
 }
 

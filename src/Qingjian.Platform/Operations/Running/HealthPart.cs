@@ -4,15 +4,15 @@ namespace Qingjian.Platform.Running;
 public enum Soundness
 {
     /// <summary>Nothing to do.</summary>
-    [Says("正常", Tone.Good)]
+    [Label("正常", Tone.Good)]
     Sound,
 
     /// <summary>It works, and somebody should look.</summary>
-    [Says("需留意", Tone.Near)]
+    [Label("需留意", Tone.Near)]
     Doubtful,
 
     /// <summary>Somebody has to act: when it lasts for a minute it becomes an alarm, known by the name of its part.</summary>
-    [Says("需处理", Tone.Bad)]
+    [Label("需处理", Tone.Bad)]
     Faulty,
 }
 

@@ -8,16 +8,16 @@ namespace Qingjian.Platform.Running;
 
 internal enum JobState
 {
-    [Says("失败", Tone.Bad)]
+    [Label("失败", Tone.Bad)]
     Failed,
 
-    [Says("运行中", Tone.Blue)]
+    [Label("运行中", Tone.Blue)]
     Running,
 
-    [Says("正常", Tone.Good)]
+    [Label("正常", Tone.Good)]
     Done,
 
-    [Says("尚未运行", Tone.Paused)]
+    [Label("尚未运行", Tone.Paused)]
     Idle,
 }
 

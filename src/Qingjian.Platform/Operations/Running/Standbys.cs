@@ -6,20 +6,20 @@ namespace Qingjian.Platform.Running;
 internal enum StandbyState
 {
     /// <summary>Commits may wait for it.</summary>
-    [Says("同步", Tone.Good)]
+    [Label("同步", Tone.Good)]
     Synchronous,
 
-    [Says("异步", Tone.Accent)]
+    [Label("异步", Tone.Accent)]
     Asynchronous,
 
-    [Says("追赶中", Tone.Near)]
+    [Label("追赶中", Tone.Near)]
     CatchingUp,
 
-    [Says("未连接", Tone.Bad)]
+    [Label("未连接", Tone.Bad)]
     Missing,
 
     /// <summary>The account of the house is not in <c>pg_read_all_stats</c>.</summary>
-    [Says("无权查看", Tone.Paused)]
+    [Label("无权查看", Tone.Paused)]
     Hidden,
 }
 

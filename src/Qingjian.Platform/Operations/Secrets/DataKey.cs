@@ -10,11 +10,11 @@ namespace Qingjian.Platform.Secrets;
 public enum CipherSuite
 {
     /// <summary>AES-256-GCM.</summary>
-    [Says("国际算法 AES-256", Tone.Blue)]
+    [Label("国际算法 AES-256", Tone.Blue)]
     Aes,
 
     /// <summary>SM4-GCM, in software.</summary>
-    [Says("国密算法 SM4", Tone.Accent)]
+    [Label("国密算法 SM4", Tone.Accent)]
     Sm4,
 }
 

@@ -2,22 +2,22 @@ namespace Qingjian.Staff.Agencies.ModelUnits;
 
 internal enum ModelUnitState
 {
-    [Says("待评审", Tone.Near)]
+    [Label("待评审", Tone.Near)]
     Applied,
 
-    [Says("待认定", Tone.Blue)]
+    [Label("待认定", Tone.Blue)]
     Scored,
 
-    [Says("示范单位", Tone.Good)]
+    [Label("示范单位", Tone.Good)]
     Accepted,
 
-    [Says("未通过", Tone.Bad)]
+    [Label("未通过", Tone.Bad)]
     Refused,
 
-    [Says("已撤回", Tone.Paused)]
+    [Label("已撤回", Tone.Paused)]
     TakenBack,
 
-    [Says("已撤销称号", Tone.Bad)]
+    [Label("已撤销称号", Tone.Bad)]
     Withdrawn,
 }
 

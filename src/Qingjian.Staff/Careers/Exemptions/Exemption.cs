@@ -2,34 +2,34 @@ namespace Qingjian.Staff.Careers.Exemptions;
 
 internal enum ExemptionState
 {
-    [Says("待核查", Tone.Near)]
+    [Label("待核查", Tone.Near)]
     Applied,
 
-    [Says("待认定", Tone.Blue)]
+    [Label("待认定", Tone.Blue)]
     Reviewed,
 
-    [Says("予以免责", Tone.Good)]
+    [Label("予以免责", Tone.Good)]
     Exempted,
 
-    [Says("减轻责任", Tone.Good)]
+    [Label("减轻责任", Tone.Good)]
     Lessened,
 
-    [Says("不予免责", Tone.Bad)]
+    [Label("不予免责", Tone.Bad)]
     Denied,
 
-    [Says("已撤回", Tone.Paused)]
+    [Label("已撤回", Tone.Paused)]
     Withdrawn,
 }
 
 internal enum ExemptionResult
 {
-    [Says("予以免责")]
+    [Label("予以免责")]
     Exempt,
 
-    [Says("减轻责任")]
+    [Label("减轻责任")]
     Lessen,
 
-    [Says("不予免责")]
+    [Label("不予免责")]
     Deny,
 }
 

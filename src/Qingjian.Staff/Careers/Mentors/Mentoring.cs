@@ -2,16 +2,16 @@ namespace Qingjian.Staff.Careers.Mentors;
 
 internal enum MentoringState
 {
-    [Says("带教中", Tone.Accent)]
+    [Label("带教中", Tone.Accent)]
     Running,
 
-    [Says("待考核", Tone.Near)]
+    [Label("待考核", Tone.Near)]
     Summed,
 
-    [Says("已出师", Tone.Good)]
+    [Label("已出师", Tone.Good)]
     Passed,
 
-    [Says("已解除", Tone.Paused)]
+    [Label("已解除", Tone.Paused)]
     Dissolved,
 }
 

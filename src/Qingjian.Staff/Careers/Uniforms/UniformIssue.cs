@@ -2,16 +2,16 @@ namespace Qingjian.Staff.Careers.Uniforms;
 
 internal enum UniformState
 {
-    [Says("应换发", Tone.Orange)]
+    [Label("应换发", Tone.Orange)]
     Due,
 
-    [Says("即将到期", Tone.Near)]
+    [Label("即将到期", Tone.Near)]
     Soon,
 
-    [Says("在用", Tone.Good)]
+    [Label("在用", Tone.Good)]
     Worn,
 
-    [Says("已换发", Tone.Paused)]
+    [Label("已换发", Tone.Paused)]
     Replaced,
 }
 

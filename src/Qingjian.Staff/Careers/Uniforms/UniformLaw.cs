@@ -22,21 +22,21 @@ internal sealed record GarmentAllowance(IReadOnlyList<string> ClimateZones, int 
 
 internal enum ClimateZone
 {
-    [Says("热区")]
+    [Label("热区")]
     Hot,
 
-    [Says("亚热区")]
+    [Label("亚热区")]
     Subtropical,
 
-    [Says("南温区")]
+    [Label("南温区")]
     SouthTemperate,
 
-    [Says("北温区")]
+    [Label("北温区")]
     NorthTemperate,
 
-    [Says("寒区")]
+    [Label("寒区")]
     Cold,
 
-    [Says("高寒区")]
+    [Label("高寒区")]
     SevereCold,
 }

@@ -2,16 +2,16 @@ namespace Qingjian.Staff.Equipment.Gaps;
 
 internal enum GapStanding
 {
-    [Says("有缺口", Tone.Near)]
+    [Label("有缺口", Tone.Near)]
     Lacking,
 
-    [Says("已达标", Tone.Good)]
+    [Label("已达标", Tone.Good)]
     Met,
 
-    [Says("应配数未知", Tone.Paused)]
+    [Label("应配数未知", Tone.Paused)]
     Unknown,
 
-    [Says("选配")]
+    [Label("选配")]
     Optional,
 }
 

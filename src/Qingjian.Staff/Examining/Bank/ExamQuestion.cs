@@ -4,16 +4,16 @@ namespace Qingjian.Staff.Examining.Bank;
 
 internal enum ExamQuestionKind
 {
-    [Says("单选题")]
+    [Label("单选题")]
     SingleChoice,
 
-    [Says("多选题")]
+    [Label("多选题")]
     MultipleChoice,
 
-    [Says("判断题")]
+    [Label("判断题")]
     Judgement,
 
-    [Says("案例分析题")]
+    [Label("案例分析题")]
     CaseAnalysis,
 }
 

@@ -5,10 +5,10 @@ namespace Qingjian.Staff.Examining.Exams;
 
 internal enum ExamState
 {
-    [Says("已发布", Tone.Accent)]
+    [Label("已发布", Tone.Accent)]
     Open,
 
-    [Says("已结束", Tone.Good)]
+    [Label("已结束", Tone.Good)]
     Closed,
 }
 

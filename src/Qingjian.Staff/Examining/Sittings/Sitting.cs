@@ -4,16 +4,16 @@ namespace Qingjian.Staff.Examining.Sittings;
 
 internal enum SittingState
 {
-    [Says("答题中", Tone.Blue)]
+    [Label("答题中", Tone.Blue)]
     Writing,
 
-    [Says("待阅卷", Tone.Near)]
+    [Label("待阅卷", Tone.Near)]
     Marking,
 
-    [Says("合格", Tone.Good)]
+    [Label("合格", Tone.Good)]
     Passed,
 
-    [Says("不合格", Tone.Bad)]
+    [Label("不合格", Tone.Bad)]
     Failed,
 }
 

@@ -4,22 +4,22 @@ namespace Qingjian.Staff.Experts.Invitations;
 
 internal enum InvitationState
 {
-    [Says("待答复", Tone.Blue)]
+    [Label("待答复", Tone.Blue)]
     Invited,
 
-    [Says("待出意见", Tone.Near)]
+    [Label("待出意见", Tone.Near)]
     Accepted,
 
-    [Says("已出意见", Tone.Good)]
+    [Label("已出意见", Tone.Good)]
     Given,
 
-    [Says("已谢绝", Tone.Paused)]
+    [Label("已谢绝", Tone.Paused)]
     Declined,
 
-    [Says("已回避", Tone.Paused)]
+    [Label("已回避", Tone.Paused)]
     Recused,
 
-    [Says("已撤回", Tone.Paused)]
+    [Label("已撤回", Tone.Paused)]
     Withdrawn,
 }
 

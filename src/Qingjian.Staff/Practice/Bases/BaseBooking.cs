@@ -2,22 +2,22 @@ namespace Qingjian.Staff.Practice.Bases;
 
 internal enum BaseBookingState
 {
-    [Says("已预约", Tone.Accent)]
+    [Label("已预约", Tone.Accent)]
     Booked,
 
-    [Says("已取消", Tone.Paused)]
+    [Label("已取消", Tone.Paused)]
     Cancelled,
 }
 
 internal enum BookedPart
 {
-    [Says("上午")]
+    [Label("上午")]
     Morning,
 
-    [Says("下午")]
+    [Label("下午")]
     Afternoon,
 
-    [Says("全天")]
+    [Label("全天")]
     WholeDay,
 }
 

@@ -4,23 +4,23 @@ namespace Qingjian.Staff.Practice.Bases;
 
 internal enum TrainingBaseState
 {
-    [Says("开放", Tone.Accent)]
+    [Label("开放", Tone.Accent)]
     Open,
 
-    [Says("已停用", Tone.Paused)]
+    [Label("已停用", Tone.Paused)]
     Closed,
 }
 
 /// <summary>The three terms of 1+1+n.</summary>
 internal enum TrainingBaseKind
 {
-    [Says("综合实训基地")]
+    [Label("综合实训基地")]
     General,
 
-    [Says("自动监控实训基地")]
+    [Label("自动监控实训基地")]
     Monitoring,
 
-    [Says("企业实训基地")]
+    [Label("企业实训基地")]
     Plant,
 }
 

@@ -4,10 +4,10 @@ namespace Qingjian.Staff.Practice.Runs;
 
 internal enum SceneRunState
 {
-    [Says("进行中", Tone.Blue)]
+    [Label("进行中", Tone.Blue)]
     Playing,
 
-    [Says("已完成", Tone.Good)]
+    [Label("已完成", Tone.Good)]
     Finished,
 }
 

@@ -2,17 +2,17 @@ namespace Qingjian.Staff.Practice.Scenes;
 
 internal enum HotSpotKind
 {
-    [Says("生产工序", Tone.Blue)]
+    [Label("生产工序", Tone.Blue)]
     Process,
 
-    [Says("排放口", Tone.Orange)]
+    [Label("排放口", Tone.Orange)]
     Outfall,
 
-    [Says("治理设施", Tone.Accent)]
+    [Label("治理设施", Tone.Accent)]
     Facility,
 
     /// <summary>Not marked on the picture: the player has to find it.</summary>
-    [Says("隐藏问题", Tone.Bad)]
+    [Label("隐藏问题", Tone.Bad)]
     Fault,
 }
 

@@ -2,10 +2,10 @@ namespace Qingjian.Staff.Practice.Scenes;
 
 internal enum SceneState
 {
-    [Says("草稿", Tone.Near)]
+    [Label("草稿", Tone.Near)]
     Draft,
 
-    [Says("已发布", Tone.Accent)]
+    [Label("已发布", Tone.Accent)]
     Published,
 }
 

@@ -4,10 +4,10 @@ namespace Qingjian.Staff.Training.Courses;
 
 internal enum CourseState
 {
-    [Says("开设中", Tone.Accent)]
+    [Label("开设中", Tone.Accent)]
     Offered,
 
-    [Says("已停开", Tone.Paused)]
+    [Label("已停开", Tone.Paused)]
     Retired,
 }
 

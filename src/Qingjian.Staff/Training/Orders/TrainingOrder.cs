@@ -2,31 +2,31 @@ namespace Qingjian.Staff.Training.Orders;
 
 internal enum TrainingManner
 {
-    [Says("集中面授")]
+    [Label("集中面授")]
     InPerson,
 
-    [Says("线上授课")]
+    [Label("线上授课")]
     Online,
 
-    [Says("跟班实训")]
+    [Label("跟班实训")]
     OnTheJob,
 }
 
 internal enum TrainingOrderState
 {
-    [Says("待安排", Tone.Near)]
+    [Label("待安排", Tone.Near)]
     Ordered,
 
-    [Says("已安排", Tone.Blue)]
+    [Label("已安排", Tone.Blue)]
     Planned,
 
-    [Says("已完成", Tone.Good)]
+    [Label("已完成", Tone.Good)]
     Fulfilled,
 
-    [Says("不予安排", Tone.Bad)]
+    [Label("不予安排", Tone.Bad)]
     Declined,
 
-    [Says("已撤回", Tone.Paused)]
+    [Label("已撤回", Tone.Paused)]
     Withdrawn,
 }
 

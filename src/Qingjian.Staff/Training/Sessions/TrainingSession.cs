@@ -4,19 +4,19 @@ namespace Qingjian.Staff.Training.Sessions;
 
 internal enum TrainingSessionState
 {
-    [Says("待讲师确认", Tone.Blue)]
+    [Label("待讲师确认", Tone.Blue)]
     Proposed,
 
-    [Says("讲师已谢绝", Tone.Near)]
+    [Label("讲师已谢绝", Tone.Near)]
     Declined,
 
-    [Says("报名中", Tone.Accent)]
+    [Label("报名中", Tone.Accent)]
     Enrolling,
 
-    [Says("已举办", Tone.Good)]
+    [Label("已举办", Tone.Good)]
     Held,
 
-    [Says("已取消", Tone.Paused)]
+    [Label("已取消", Tone.Paused)]
     Cancelled,
 }
 

@@ -12,7 +12,7 @@ public sealed class RegisterTests
 {
     private enum PassState
     {
-        [Says("在用")]
+        [Label("在用")]
         Issued,
     }
 

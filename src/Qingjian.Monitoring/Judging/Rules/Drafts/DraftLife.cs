@@ -7,15 +7,15 @@ namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 internal enum DraftState
 {
     /// <summary>Written, not in force.</summary>
-    [Says("草案", Tone.Near)]
+    [Label("草案", Tone.Near)]
     Draft = 1,
 
     /// <summary>In force from its day on.</summary>
-    [Says("已施行", Tone.Good)]
+    [Label("已施行", Tone.Good)]
     Enacted = 2,
 
     /// <summary>Given up.</summary>
-    [Says("已撤回")]
+    [Label("已撤回")]
     Withdrawn = 3,
 }
 

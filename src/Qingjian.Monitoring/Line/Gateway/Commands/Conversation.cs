@@ -4,35 +4,35 @@ namespace Qingjian.Monitoring.Line.Gateway.Commands;
 internal enum ConversationState
 {
     /// <summary>等待应答: sent, nothing heard yet.</summary>
-    [Says("等待应答", Tone.Near)]
+    [Label("等待应答", Tone.Near)]
     Asking,
 
     /// <summary>执行中: the logger has said that it executes.</summary>
-    [Says("执行中", Tone.Near)]
+    [Label("执行中", Tone.Near)]
     Executing,
 
     /// <summary>已完成.</summary>
-    [Says("已完成", Tone.Good)]
+    [Label("已完成", Tone.Good)]
     Done,
 
     /// <summary>被拒绝 by the logger's 9011.</summary>
-    [Says("被拒绝", Tone.Bad)]
+    [Label("被拒绝", Tone.Bad)]
     Refused,
 
     /// <summary>执行失败 by the logger's 9012.</summary>
-    [Says("执行失败", Tone.Bad)]
+    [Label("执行失败", Tone.Bad)]
     Failed,
 
     /// <summary>无应答: not one answer after the last re-send.</summary>
-    [Says("无应答", Tone.Bad)]
+    [Label("无应答", Tone.Bad)]
     NoAnswer,
 
     /// <summary>执行超时: said it executes, then silence; not re-sent.</summary>
-    [Says("执行超时", Tone.Bad)]
+    [Label("执行超时", Tone.Bad)]
     TimedOut,
 
     /// <summary>已中断: its gateway ended meanwhile.</summary>
-    [Says("已中断", Tone.Paused)]
+    [Label("已中断", Tone.Paused)]
     Interrupted,
 }
 

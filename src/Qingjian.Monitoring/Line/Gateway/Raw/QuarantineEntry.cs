@@ -2,15 +2,15 @@ namespace Qingjian.Monitoring.Line.Gateway.Raw;
 
 internal enum QuarantineState
 {
-    [Says("待处理", Tone.Near)]
+    [Label("待处理", Tone.Near)]
     Held = 0,
 
     /// <summary>Admitted later by a person and stored as a packet.</summary>
-    [Says("已释放", Tone.Good)]
+    [Label("已释放", Tone.Good)]
     Released = 1,
 
     /// <summary>Looked at and put aside.</summary>
-    [Says("已忽略", Tone.Paused)]
+    [Label("已忽略", Tone.Paused)]
     Dismissed = 2,
 }
 

@@ -6,22 +6,22 @@ namespace Qingjian.Platform.OfficialSeals;
 
 internal enum StampRequestState
 {
-    [Says("待批准", Tone.Near)]
+    [Label("待批准", Tone.Near)]
     Asked,
 
-    [Says("待盖章", Tone.Near)]
+    [Label("待盖章", Tone.Near)]
     Approved,
 
-    [Says("已盖章", Tone.Good)]
+    [Label("已盖章", Tone.Good)]
     Stamped,
 
-    [Says("已退回", Tone.Bad)]
+    [Label("已退回", Tone.Bad)]
     Refused,
 
-    [Says("不再用印", Tone.Paused)]
+    [Label("不再用印", Tone.Paused)]
     Dropped,
 
-    [Says("盖章已作废", Tone.Paused)]
+    [Label("盖章已作废", Tone.Paused)]
     Annulled,
 }
 

@@ -7,16 +7,16 @@ namespace Qingjian.Platform.OfficialSeals;
 
 internal enum OfficialSealState
 {
-    [Says("待启用", Tone.Near)]
+    [Label("待启用", Tone.Near)]
     Draft,
 
-    [Says("在用", Tone.Good)]
+    [Label("在用", Tone.Good)]
     InUse,
 
-    [Says("已停用", Tone.Paused)]
+    [Label("已停用", Tone.Paused)]
     Suspended,
 
-    [Says("已注销")]
+    [Label("已注销")]
     Retired,
 }
 

@@ -7,16 +7,16 @@ namespace Qingjian.Platform.OfficialSeals;
 
 internal enum CountersignatureState
 {
-    [Says("待签名", Tone.Near)]
+    [Label("待签名", Tone.Near)]
     Waiting,
 
-    [Says("已签名", Tone.Good)]
+    [Label("已签名", Tone.Good)]
     Signed,
 
-    [Says("不同意签名", Tone.Bad)]
+    [Label("不同意签名", Tone.Bad)]
     Declined,
 
-    [Says("不在系统内签名", Tone.Paused)]
+    [Label("不在系统内签名", Tone.Paused)]
     Dropped,
 }
 

@@ -7,25 +7,25 @@ public sealed record SealMark(string SealId, string Name, byte[] Png, int Page, 
 /// <summary>What the check of a PDF or OFD found.</summary>
 public enum SignatureVerdict
 {
-    [Says("文件完整", Tone.Good)]
+    [Label("文件完整", Tone.Good)]
     Whole,
 
-    [Says("盖章后被改动", Tone.Bad)]
+    [Label("盖章后被改动", Tone.Bad)]
     Changed,
 
-    [Says("盖章后被追加内容", Tone.Bad)]
+    [Label("盖章后被追加内容", Tone.Bad)]
     Appended,
 
-    [Says("没有电子印章", Tone.Near)]
+    [Label("没有电子印章", Tone.Near)]
     NoSignature,
 
-    [Says("不能确认是本机关盖章的文书", Tone.Bad)]
+    [Label("不能确认是本机关盖章的文书", Tone.Bad)]
     Foreign,
 
-    [Says("盖章时证书不在有效期内", Tone.Bad)]
+    [Label("盖章时证书不在有效期内", Tone.Bad)]
     OutOfValidity,
 
-    [Says("不是可以核验的文件", Tone.Near)]
+    [Label("不是可以核验的文件", Tone.Near)]
     Unreadable,
 }
 

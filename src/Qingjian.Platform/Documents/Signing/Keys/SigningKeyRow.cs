@@ -6,13 +6,13 @@ namespace Qingjian.Platform.Signing;
 /// <summary>Where a private key lies.</summary>
 public enum SigningKeyKind
 {
-    [Says("本系统保管")]
+    [Label("本系统保管")]
     Stored,
 
-    [Says("签名设备")]
+    [Label("签名设备")]
     Device,
 
-    [Says("签章服务")]
+    [Label("签章服务")]
     Service,
 }
 

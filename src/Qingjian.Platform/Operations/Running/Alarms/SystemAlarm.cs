@@ -6,13 +6,13 @@ namespace Qingjian.Platform.Running.Alarms;
 
 internal enum SystemAlarmState
 {
-    [Says("告警中", Tone.Bad)]
+    [Label("告警中", Tone.Bad)]
     Raised,
 
-    [Says("处理中", Tone.Near)]
+    [Label("处理中", Tone.Near)]
     Taken,
 
-    [Says("已解除", Tone.Good)]
+    [Label("已解除", Tone.Good)]
     Over,
 }
 

@@ -8,13 +8,13 @@ namespace Qingjian.Registry.People.SignIn;
 /// <summary>The hash under the HMAC of a code.</summary>
 internal enum CodeHash
 {
-    [Says("通用算法")]
+    [Label("通用算法")]
     Sha1,
 
-    [Says("加强算法")]
+    [Label("加强算法")]
     Sha256,
 
-    [Says("国密算法")]
+    [Label("国密算法")]
     Sm3,
 }
 

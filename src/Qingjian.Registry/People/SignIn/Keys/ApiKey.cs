@@ -4,13 +4,13 @@ namespace Qingjian.Registry.People.SignIn;
 
 internal enum ApiKeyState
 {
-    [Says("有效", Tone.Accent)]
+    [Label("有效", Tone.Accent)]
     InUse,
 
-    [Says("已到期", Tone.Paused)]
+    [Label("已到期", Tone.Paused)]
     Expired,
 
-    [Says("已吊销", Tone.Bad)]
+    [Label("已吊销", Tone.Bad)]
     Revoked,
 }
 

@@ -2,48 +2,48 @@ namespace Qingjian.Registry.People.SignIn;
 
 internal enum IdentityProtocol
 {
-    [Says("OpenID Connect")]
+    [Label("OpenID Connect")]
     Oidc,
 
-    [Says("OAuth 2.0")]
+    [Label("OAuth 2.0")]
     Oauth,
 
-    [Says("CAS 3.0")]
+    [Label("CAS 3.0")]
     Cas3,
 
-    [Says("CAS 2.0")]
+    [Label("CAS 2.0")]
     Cas2,
 }
 
 /// <summary>How a code is exchanged for a token. RFC 6749 knows the first two.</summary>
 internal enum TokenExchange
 {
-    [Says("POST 表单")]
+    [Label("POST 表单")]
     Form,
 
-    [Says("POST 表单，密钥在 Basic 请求头")]
+    [Label("POST 表单，密钥在 Basic 请求头")]
     Basic,
 
-    [Says("POST JSON")]
+    [Label("POST JSON")]
     Json,
 
-    [Says("POST，参数在地址里")]
+    [Label("POST，参数在地址里")]
     Query,
 
-    [Says("GET，参数在地址里")]
+    [Label("GET，参数在地址里")]
     Get,
 }
 
 /// <summary>Where the token stands when the user is asked for (RFC 6750, 2).</summary>
 internal enum TokenPlace
 {
-    [Says("GET，令牌在 Bearer 请求头")]
+    [Label("GET，令牌在 Bearer 请求头")]
     Header,
 
-    [Says("GET，令牌在地址里")]
+    [Label("GET，令牌在地址里")]
     Query,
 
-    [Says("POST 表单")]
+    [Label("POST 表单")]
     Form,
 }
 

@@ -4,11 +4,11 @@ namespace Qingjian.Registry.People.SignIn;
 internal enum PasswordProfile
 {
     /// <summary>GB/T 22239 level 3: three of four kinds of characters, and a change now and then.</summary>
-    [Says("等级保护三级")]
+    [Label("等级保护三级")]
     Djcp3,
 
     /// <summary>OWASP ASVS: long and not weak, of any kind of characters, without ageing.</summary>
-    [Says("OWASP ASVS")]
+    [Label("OWASP ASVS")]
     Asvs,
 }
 

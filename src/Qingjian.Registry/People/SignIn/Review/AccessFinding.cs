@@ -3,44 +3,44 @@ namespace Qingjian.Registry.People.SignIn;
 /// <summary>Why some access is in doubt; the gravest stands first.</summary>
 internal enum AccessDoubt
 {
-    [Says("已离岗", Tone.Bad)]
+    [Label("已离岗", Tone.Bad)]
     Left,
 
-    [Says("企业已关闭", Tone.Bad)]
+    [Label("企业已关闭", Tone.Bad)]
     FirmClosed,
 
-    [Says("合同已到期", Tone.Bad)]
+    [Label("合同已到期", Tone.Bad)]
     ContractEnded,
 
-    [Says("已调单位", Tone.Near)]
+    [Label("已调单位", Tone.Near)]
     Moved,
 
-    [Says("旧密钥和令牌", Tone.Near)]
+    [Label("旧密钥和令牌", Tone.Near)]
     OldKey,
 
-    [Says("长期未用", Tone.Near)]
+    [Label("长期未用", Tone.Near)]
     LongUnused,
 
-    [Says("从未登录", Tone.Near)]
+    [Label("从未登录", Tone.Near)]
     NeverUsed,
 
-    [Says("代理和临时岗位", Tone.Blue)]
+    [Label("代理和临时岗位", Tone.Blue)]
     Temporary,
 }
 
 /// <summary>What takes the access away.</summary>
 internal enum AccessRemedy
 {
-    [Says("停用账号", Tone.Plain)]
+    [Label("停用账号", Tone.Plain)]
     Disable,
 
-    [Says("结束岗位", Tone.Plain)]
+    [Label("结束岗位", Tone.Plain)]
     EndPost,
 
-    [Says("收回令牌", Tone.Plain)]
+    [Label("收回令牌", Tone.Plain)]
     EndToken,
 
-    [Says("吊销密钥", Tone.Plain)]
+    [Label("吊销密钥", Tone.Plain)]
     RevokeKey,
 }
 

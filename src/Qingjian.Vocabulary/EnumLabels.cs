@@ -35,7 +35,7 @@ public enum Tone
 /// <param name="word">Chinese word.</param>
 /// <param name="tone">Its colour in a page.</param>
 [AttributeUsage(AttributeTargets.Field)]
-public sealed class SaysAttribute(string word, Tone tone = Tone.Plain) : Attribute
+public sealed class LabelAttribute(string word, Tone tone = Tone.Plain) : Attribute
 {
     /// <summary>Chinese word.</summary>
     public string Word => word;
@@ -44,29 +44,29 @@ public sealed class SaysAttribute(string word, Tone tone = Tone.Plain) : Attribu
     public Tone Tone => tone;
 }
 
-/// <summary>Reads <see cref="SaysAttribute"/>.</summary>
-public static class Says
+/// <summary>Reads <see cref="LabelAttribute"/>.</summary>
+public static class EnumLabels
 {
     /// <summary>The Chinese word of a value.</summary>
-    /// <exception cref="KeyNotFoundException">The value has no <see cref="SaysAttribute"/>.</exception>
+    /// <exception cref="KeyNotFoundException">The value has no <see cref="LabelAttribute"/>.</exception>
     public static string InChinese<T>(this T value)
         where T : struct, Enum => Words<T>.All[value].Word;
 
     /// <summary>The colour that goes with the word of a value.</summary>
-    /// <exception cref="KeyNotFoundException">The value has no <see cref="SaysAttribute"/>.</exception>
+    /// <exception cref="KeyNotFoundException">The value has no <see cref="LabelAttribute"/>.</exception>
     public static Tone ToneOf<T>(this T value)
         where T : struct, Enum => Words<T>.All[value].Tone;
 
     /// <summary>All values of an enumeration that have a word, with it; empty when none has.</summary>
-    public static IReadOnlyDictionary<string, SaysAttribute> Of(Type enumeration) =>
+    public static IReadOnlyDictionary<string, LabelAttribute> Of(Type enumeration) =>
         enumeration
             .GetFields(BindingFlags.Public | BindingFlags.Static)
-            .Where(field => field.IsDefined(typeof(SaysAttribute)))
-            .ToDictionary(field => field.Name, field => field.GetCustomAttribute<SaysAttribute>()!);
+            .Where(field => field.IsDefined(typeof(LabelAttribute)))
+            .ToDictionary(field => field.Name, field => field.GetCustomAttribute<LabelAttribute>()!);
 
     private static class Words<T>
         where T : struct, Enum
     {
-        public static readonly FrozenDictionary<T, SaysAttribute> All = Of(typeof(T)).ToFrozenDictionary(pair => Enum.Parse<T>(pair.Key), pair => pair.Value);
+        public static readonly FrozenDictionary<T, LabelAttribute> All = Of(typeof(T)).ToFrozenDictionary(pair => Enum.Parse<T>(pair.Key), pair => pair.Value);
     }
 }
