@@ -64,10 +64,10 @@ internal static class DeskBench
         await using var scope = house.Services.CreateAsyncScope();
         scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
         var db = scope.ServiceProvider.GetRequiredService<MonitoringDb>();
-        var desk = scope.ServiceProvider.GetRequiredService<Desk<Mark>>();
+        var workflow = scope.ServiceProvider.GetRequiredService<Workflow<Mark>>();
         foreach (var outlet in house.OutletIds)
             for (var day = today.AddDays(-Days); day <= today; day = day.AddDays(2))
-                desk.AddNew(
+                workflow.AddNew(
                     new Mark
                     {
                         Id = NewId.Make(),

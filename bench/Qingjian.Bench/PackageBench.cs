@@ -47,7 +47,7 @@ internal static class PackageBench
             db.ChangeTracker.Clear();
             var volume = await db.Set<CaseVolume>().SingleAsync();
             volume.Number = "G258-SA151-0001";
-            await all.GetRequiredService<Desk<CaseVolume>>().Take<MoveVolume, MoveVolume.To>(volume, new(VolumeState.Packing, "制作档案包"), default);
+            await all.GetRequiredService<Workflow<CaseVolume>>().Run<MoveVolume, MoveVolume.To>(volume, new(VolumeState.Packing, "制作档案包"), default);
             await using var own = house.Services.AsHouse();
             var watch = Stopwatch.StartNew();
             if (await own.ServiceProvider.GetRequiredService<Packer>().Pack(volume.Id, further, default) is { } why)

@@ -25,7 +25,7 @@ internal static class ProposeEpisode
         Staging staging,
         OfficialOutlook outlook,
         Grading grading,
-        Desk<Episode> desk,
+        Workflow<Episode> workflow,
         CancellationToken ct
     )
     {
@@ -67,7 +67,7 @@ internal static class ProposeEpisode
             await db.Forget();
             return unfit.ToProblem();
         }
-        await desk.Commit(episode, desk.Begin(episode, "propose", $"{(episode.Recorded ? "补录" : "提请启动")}{level.InChinese()}预警", ct));
+        await workflow.Commit(episode, workflow.BeginCreate(episode, "propose", $"{(episode.Recorded ? "补录" : "提请启动")}{level.InChinese()}预警", ct));
         return TypedResults.Ok(new Proposed(episode.Id));
     }
 

@@ -1,7 +1,7 @@
 namespace Qingjian.Ambient.Episodes;
 
 [Job("重污染天气预警到期解除")]
-internal sealed class WatchEpisodes(AmbientDb db, Desk<Episode> desk) : IRecurring
+internal sealed class WatchEpisodes(AmbientDb db, Workflow<Episode> workflow) : IRecurring
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(5);
 
@@ -9,6 +9,6 @@ internal sealed class WatchEpisodes(AmbientDb db, Desk<Episode> desk) : IRecurri
     {
         var now = db.Now;
         var over = await db.Episodes.Where(each => each.State == EpisodeState.Running && each.UntilAt <= now).Select(each => each.Id).ToListAsync(ct);
-        await desk.Each<EndEpisode, ReasonRequest>(over, episode => episode.UntilAt <= now ? new(episode.Version, "已到预计解除时间，没有延长。") : null, ct);
+        await workflow.RunOnEach<EndEpisode, ReasonRequest>(over, episode => episode.UntilAt <= now ? new(episode.Version, "已到预计解除时间，没有延长。") : null, ct);
     }
 }

@@ -9,7 +9,7 @@ internal sealed partial class ImportOfficialForecasts(
     IDivisions divisions,
     ForecastReader reader,
     LawTable<ForecastRules> rules,
-    Desk<OfficialForecast> desk,
+    Workflow<OfficialForecast> workflow,
     LiveSignals live
 ) : IImportKind
 {
@@ -112,9 +112,9 @@ internal sealed partial class ImportOfficialForecasts(
     {
         var said = forecast.Wordings[0];
         if (known is null)
-            desk.AddNew(forecast, "enter", $"导入：{said.InWords()}", said);
+            workflow.AddNew(forecast, "enter", $"导入：{said.InWords()}", said);
         else
-            desk.AddNew(db.Attach(known).Entity, "revise", known.Revise(said), said, "按导入的表格");
+            workflow.AddNew(db.Attach(known).Entity, "revise", known.Revise(said), said, "按导入的表格");
         return Task.FromResult<Act?>(null);
     }
 

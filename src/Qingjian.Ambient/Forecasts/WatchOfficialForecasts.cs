@@ -4,7 +4,7 @@ namespace Qingjian.Ambient.Forecasts;
 
 /// <summary>Keeps the reminders of heavy pollution in step with the official forecasts, however these were entered, revised or taken back.</summary>
 [Job("按正式预报提醒重污染天气")]
-internal sealed class WatchOfficialForecasts(AmbientDb db, OfficialOutlook outlook, Grading grading, Desk<ForecastWarning> desk) : IRecurring
+internal sealed class WatchOfficialForecasts(AmbientDb db, OfficialOutlook outlook, Grading grading, Workflow<ForecastWarning> workflow) : IRecurring
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(1);
 
@@ -17,7 +17,7 @@ internal sealed class WatchOfficialForecasts(AmbientDb db, OfficialOutlook outlo
             .ToListAsync(ct);
         var areas = await outlook.From(running.Select(each => BeijingTime.DayOf(each.RaisedAt)).Append(today).Min(), now, ct);
         var outdated = running.FindAll(each => IsOutdated(each, areas[each.SubjectId]));
-        await desk.Each<LapseWarning, EmptyRequest>(
+        await workflow.RunOnEach<LapseWarning, EmptyRequest>(
             outdated.Where(each => each.State == ForecastWarningState.Open).Select(each => each.Id),
             each => new(each.Version),
             ct
@@ -45,7 +45,7 @@ internal sealed class WatchOfficialForecasts(AmbientDb db, OfficialOutlook outlo
                 RaisedAt = now,
                 UntilAt = BeijingTime.StartOf(last.Day.AddDays(1)),
             };
-            await desk.Commit(warning, desk.Begin(warning, "raise", "发出提醒", ct));
+            await workflow.Commit(warning, workflow.BeginCreate(warning, "raise", "发出提醒", ct));
         }
     }
 

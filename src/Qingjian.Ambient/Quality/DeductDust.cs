@@ -22,7 +22,7 @@ internal static class DeductDust
     public static async Task<Results<Ok<Entered>, ProblemHttpResult>> Handle(
         Request request,
         AmbientDb db,
-        Desk<DustPeriod> desk,
+        Workflow<DustPeriod> workflow,
         IDivisions divisions,
         CancellationToken ct
     )
@@ -61,7 +61,7 @@ internal static class DeductDust
             Basis = UserInput.Line(request.Basis),
             EnteredAt = db.Now,
         };
-        await desk.Commit(period, desk.Begin(period, "deduct", "登记并扣除", ct));
+        await workflow.Commit(period, workflow.BeginCreate(period, "deduct", "登记并扣除", ct));
         return TypedResults.Ok(new Entered(period.Id));
     }
 }

@@ -13,7 +13,7 @@ internal static class DraftBulletin
     public static async Task<Results<Ok<Drafted>, ProblemHttpResult>> Handle(
         Request request,
         AmbientDb db,
-        Desk<QualityBulletin> desk,
+        Workflow<QualityBulletin> workflow,
         RankCounties ranks,
         CancellationToken ct
     )
@@ -45,7 +45,7 @@ internal static class DraftBulletin
             StandsSince = db.Now,
         };
         bulletin.WorkedOnBy(db.Caller);
-        await desk.Commit(bulletin, desk.Begin(bulletin, "draft", "起草通报", ct));
+        await workflow.Commit(bulletin, workflow.BeginCreate(bulletin, "draft", "起草通报", ct));
         return TypedResults.Ok(new Drafted(bulletin.Id));
     }
 }

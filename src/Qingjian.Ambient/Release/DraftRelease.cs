@@ -14,7 +14,7 @@ internal static class DraftRelease
         Request request,
         AmbientDb db,
         IDivisions divisions,
-        Desk<DataRelease> desk,
+        Workflow<DataRelease> workflow,
         CancellationToken ct
     )
     {
@@ -37,7 +37,7 @@ internal static class DraftRelease
             DraftedBy = db.Caller.Name,
             DraftedAt = db.Now,
         };
-        await desk.Commit(release, desk.Begin(release, "draft", "开始核对", ct));
+        await workflow.Commit(release, workflow.BeginCreate(release, "draft", "开始核对", ct));
         return TypedResults.Ok(new Drafted(release.Id));
     }
 }

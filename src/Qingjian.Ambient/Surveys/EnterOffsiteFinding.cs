@@ -19,7 +19,7 @@ internal static class EnterOffsiteFinding
     public static async Task<Results<Ok<Entered>, ProblemHttpResult>> Handle(
         Request request,
         AmbientDb db,
-        Desk<OffsiteFinding> desk,
+        Workflow<OffsiteFinding> workflow,
         ISources sources,
         FileStore files,
         CancellationToken ct
@@ -37,10 +37,10 @@ internal static class EnterOffsiteFinding
             return Refusal.OfField("file-unknown", "fileIds", "有附件没有找到，请重新上传。").ToProblem();
         var finding = OffsiteFinding.At(source, request.Kind, request.Element, request.FoundAt, UserInput.Text(request.Text), db);
         finding.FileIds = ids;
-        var work = desk.Begin(finding, "enter", "登记", ct).Because(finding.Text);
+        var work = workflow.BeginCreate(finding, "enter", "登记", ct).Because(finding.Text);
         foreach (var picture in pictures)
             work.Act.Enter("evidence.add", picture.Sha256, picture.Size);
-        await desk.Commit(finding, work);
+        await workflow.Commit(finding, work);
         return TypedResults.Ok(new Entered(finding.Id));
     }
 }

@@ -27,7 +27,7 @@ internal static class EnterSurvey
     public static async Task<Results<Ok<Entered>, ProblemHttpResult>> Handle(
         Request request,
         AmbientDb db,
-        Desk<Survey> desk,
+        Workflow<Survey> workflow,
         FileStore files,
         IDivisions divisions,
         IServiceScopeFactory scopes,
@@ -58,7 +58,7 @@ internal static class EnterSurvey
             SpotCount = spots.Count,
             FileId = file?.Id,
         };
-        var work = desk.Begin(survey, "enter", $"登记走航：{survey.Points}个点，{spots.Count}处高值区", ct);
+        var work = workflow.BeginCreate(survey, "enter", $"登记走航：{survey.Points}个点，{spots.Count}处高值区", ct);
         db.Add(
             new SurveyTrack
             {
@@ -73,7 +73,7 @@ internal static class EnterSurvey
         );
         if (file is not null)
             work.Act.Enter("evidence.add", file.Sha256, file.Size);
-        await desk.Commit(survey, work);
+        await workflow.Commit(survey, work);
         return TypedResults.Ok(new Entered(survey.Id));
     }
 

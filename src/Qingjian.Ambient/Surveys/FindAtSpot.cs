@@ -12,7 +12,7 @@ internal static class FindAtSpot
         string id,
         Request request,
         AmbientDb db,
-        Desk<OffsiteFinding> desk,
+        Workflow<OffsiteFinding> workflow,
         ISources sources,
         CancellationToken ct
     )
@@ -42,7 +42,7 @@ internal static class FindAtSpot
             db
         );
         (finding.SurveyId, finding.Spot) = (id, spot.Number);
-        await desk.Commit(finding, desk.Begin(finding, "enter", "由高值区登记", ct).Because(finding.Text));
+        await workflow.Commit(finding, workflow.BeginCreate(finding, "enter", "由高值区登记", ct).Because(finding.Text));
         return TypedResults.Ok(new EnterOffsiteFinding.Entered(finding.Id));
     }
 }

@@ -3,7 +3,7 @@ using Qingjian.Registry.Contract.Imports;
 namespace Qingjian.Ambient.Surveys;
 
 /// <summary>The lists that a water works, a power company or a satellite centre sends.</summary>
-internal sealed class ImportOffsiteFindings(AmbientDb db, ISources sources, IElectricity meters, Desk<OffsiteFinding> desk, LiveSignals live) : IImportKind
+internal sealed class ImportOffsiteFindings(AmbientDb db, ISources sources, IElectricity meters, Workflow<OffsiteFinding> workflow, LiveSignals live) : IImportKind
 {
     private const string Kind = "手段",
         Element = "环境要素",
@@ -56,7 +56,7 @@ internal sealed class ImportOffsiteFindings(AmbientDb db, ISources sources, IEle
             cells.Fills(Element, element.InChinese(), "没有填写，按手段。");
             return ValueTask.FromResult(cells.Close(new Dictionary<string, string>(), () =>
                 {
-                    desk.AddNew(OffsiteFinding.At(source!, kind, element, at, text, db), "enter", "导入", reason: text);
+                    workflow.AddNew(OffsiteFinding.At(source!, kind, element, at, text, db), "enter", "导入", reason: text);
                     return Task.FromResult<Act?>(null);
                 }));
         };

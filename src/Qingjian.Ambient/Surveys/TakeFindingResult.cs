@@ -15,18 +15,18 @@ internal sealed class TakeFindingResult : ActOn<OffsiteFinding, ResponseAnswered
 
 /// <summary>Brings what came of a task to the finding that it came from.</summary>
 [StoredName("ambient.offsite-finding-answered", Title = "把核查结果带回非现场发现")]
-internal sealed class HearFindingResult(AmbientDb db, Desk<OffsiteFinding> desk) : IHear<ResponseAnswered>, IHear<ResponseCalledOff>
+internal sealed class HearFindingResult(AmbientDb db, Workflow<OffsiteFinding> workflow) : IHear<ResponseAnswered>, IHear<ResponseCalledOff>
 {
     public async Task Hear(ResponseAnswered fact, CancellationToken ct)
     {
         if (await FindingOf(fact.Origin, ct) is { } finding)
-            await desk.Take<TakeFindingResult, ResponseAnswered>(finding, fact, ct);
+            await workflow.Run<TakeFindingResult, ResponseAnswered>(finding, fact, ct);
     }
 
     public async Task Hear(ResponseCalledOff fact, CancellationToken ct)
     {
         if (await FindingOf(fact.Origin, ct) is { } finding)
-            await desk.Take<Moves<OffsiteFinding, ResponseCalledOff>, ResponseCalledOff>(finding, fact, ct);
+            await workflow.Run<Moves<OffsiteFinding, ResponseCalledOff>, ResponseCalledOff>(finding, fact, ct);
     }
 
     private async Task<OffsiteFinding?> FindingOf(string origin, CancellationToken ct)

@@ -3,7 +3,7 @@ using Qingjian.Ambient.Contract;
 namespace Qingjian.Ambient.Tracing;
 
 /// <summary>发起溯源: by a person who chooses site, factor and hours, or by the house that saw a rise.</summary>
-internal sealed class BeginTrace(AmbientDb db, Desk<SourceTrace> desk, IServiceScopeFactory scopes)
+internal sealed class BeginTrace(AmbientDb db, Workflow<SourceTrace> workflow, IServiceScopeFactory scopes)
 {
     private const double Slowest = 0.01,
         Fastest = 10;
@@ -67,7 +67,7 @@ internal sealed class BeginTrace(AmbientDb db, Desk<SourceTrace> desk, IServiceS
             Report = report,
         };
         trace.Take(report, db.Now);
-        await desk.Commit(trace, desk.Begin(trace, "begin", $"{line}：{report.Rise.Extent.InChinese()}", ct));
+        await workflow.Commit(trace, workflow.BeginCreate(trace, "begin", $"{line}：{report.Rise.Extent.InChinese()}", ct));
         return trace;
     }
 

@@ -26,18 +26,18 @@ internal sealed class TakeTraceBack : ActOn<SourceTrace, ResponseCalledOff>
 
 /// <summary>Brings what came of a task to the tracing that it came from, unless that is closed.</summary>
 [StoredName("ambient.tracing-answered", Title = "把核查结果带回溯源")]
-internal sealed class HearTraceResult(AmbientDb db, Desk<SourceTrace> desk) : IHear<ResponseAnswered>, IHear<ResponseCalledOff>
+internal sealed class HearTraceResult(AmbientDb db, Workflow<SourceTrace> workflow) : IHear<ResponseAnswered>, IHear<ResponseCalledOff>
 {
     public async Task Hear(ResponseAnswered fact, CancellationToken ct)
     {
         if (await TraceOf(fact.Origin, ct) is { } trace)
-            await desk.Take<TakeTraceResult, ResponseAnswered>(trace, fact, ct);
+            await workflow.Run<TakeTraceResult, ResponseAnswered>(trace, fact, ct);
     }
 
     public async Task Hear(ResponseCalledOff fact, CancellationToken ct)
     {
         if (await TraceOf(fact.Origin, ct) is { } trace)
-            await desk.Take<TakeTraceBack, ResponseCalledOff>(trace, fact, ct);
+            await workflow.Run<TakeTraceBack, ResponseCalledOff>(trace, fact, ct);
     }
 
     private async Task<SourceTrace?> TraceOf(string origin, CancellationToken ct)

@@ -6,7 +6,7 @@ using Qingjian.Platform.OfficialSeals;
 namespace Qingjian.Cases.Archiving;
 
 /// <summary>归档 (办法30 arts 78, 80). Nothing is added afterwards, so it waits for all that may still come: money, a suit, a side track.</summary>
-internal sealed class ArchiveCase(CaseOffice office, MattersDb db, SideTracks tracks, Debts debts, Volumes volumes) : ActOnCase<ArchiveCase.Request>(office)
+internal sealed class ArchiveCase(CaseServices services, MattersDb db, SideTracks tracks, Debts debts, Volumes volumes) : ActOnCase<ArchiveCase.Request>(services)
 {
     public const string SuitOpen = "suit-open";
 

@@ -9,7 +9,7 @@ internal static class BeginArchiveTransfer
 
     internal sealed record Begun(string Id);
 
-    public static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(Request request, MattersDb db, Desk<ArchiveTransfer> desk, CancellationToken ct)
+    public static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(Request request, MattersDb db, Workflow<ArchiveTransfer> workflow, CancellationToken ct)
     {
         if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
@@ -39,7 +39,7 @@ internal static class BeginArchiveTransfer
             MadeAt = db.Now,
             PackedOn = BeijingTime.DayOf(editions.Select(each => each.MadeAt).DefaultIfEmpty(db.Now).Max()),
         };
-        var work = desk.Begin(transfer, "begin", $"向{transfer.Archive}移交{ids.Count}卷", ct)
+        var work = workflow.BeginCreate(transfer, "begin", $"向{transfer.Archive}移交{ids.Count}卷", ct)
             .Keep(new { packages = editions.ConvertAll(each => each.Sha256) });
         foreach (var edition in editions)
         {
@@ -57,7 +57,7 @@ internal static class BeginArchiveTransfer
             if (await work.Along<CaseVolume, MoveVolume, MoveVolume.To>(volume, to) is { } why)
                 return why.ToProblem();
         }
-        await desk.Commit(transfer, work);
+        await workflow.Commit(transfer, work);
         return TypedResults.Ok(new Begun(transfer.Id));
     }
 }

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Archiving;
 /// <summary>Gives each closed case and penalty on the spot its volume, also those that an earlier release closed or archived. A case that was imported as
 /// closed has no papers here, and gets none.</summary>
 [Job("列出待归档的案卷")]
-internal sealed class OpenVolumes(MattersDb db, Volumes volumes, ArchiveCase archive, Desk<CaseVolume> desk) : QueuedJob("closed")
+internal sealed class OpenVolumes(MattersDb db, Volumes volumes, ArchiveCase archive, Workflow<CaseVolume> workflow) : QueuedJob("closed")
 {
     protected override ModuleDb Db => db;
 
@@ -50,6 +50,6 @@ internal sealed class OpenVolumes(MattersDb db, Volumes volumes, ArchiveCase arc
         }
         else
             volume.Obstacle = (await volumes.Held(file, ct) ?? await archive.Awaits(file, ct))?.Message;
-        await desk.Commit(volume, desk.Begin(volume, "open", volume.ArchivedOn is null ? "案件已办结，等待归档" : $"此前已经{volume.Line()}", ct));
+        await workflow.Commit(volume, workflow.BeginCreate(volume, "open", volume.ArchivedOn is null ? "案件已办结，等待归档" : $"此前已经{volume.Line()}", ct));
     }
 }

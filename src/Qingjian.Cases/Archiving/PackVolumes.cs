@@ -3,7 +3,7 @@ namespace Qingjian.Cases.Archiving;
 /// <summary>Makes the packages that were asked for, one after the other. The queue is the state of the volumes, so a restart loses nothing, and the
 /// volume's version lets only one process finish a package.</summary>
 [Job("制作档案包")]
-internal sealed class PackVolumes(MattersDb db, Desk<CaseVolume> desk, IServiceScopeFactory scopes, ILogger<PackVolumes> log) : IRecurring
+internal sealed class PackVolumes(MattersDb db, Workflow<CaseVolume> workflow, IServiceScopeFactory scopes, ILogger<PackVolumes> log) : IRecurring
 {
     // A package that ends the process each time must not hold up the others for ever.
     private const int MostTries = 5;
@@ -22,7 +22,7 @@ internal sealed class PackVolumes(MattersDb db, Desk<CaseVolume> desk, IServiceS
                 .ExecuteUpdateAsync(set => set.SetProperty(each => each.Tries, volume.Tries + 1), ct);
             var why = volume.Tries < MostTries ? await Pack(volume.Id, ct) : "制作多次中断。请系统管理员查看服务器的内存和日志，然后重新制作。";
             if (why is not null)
-                await desk.Each<MoveVolume, MoveVolume.To>(
+                await workflow.RunOnEach<MoveVolume, MoveVolume.To>(
                     [volume.Id],
                     now => now.Version == volume.Version ? new(VolumeState.Failed, "档案包没有制成", why) : null,
                     ct

@@ -12,7 +12,7 @@ namespace Qingjian.Cases.Archiving;
 /// read back by the code of the verifier, and only then kept.</summary>
 internal sealed class Packer(
     MattersDb db,
-    Desk<CaseVolume> desk,
+    Workflow<CaseVolume> workflow,
     Volumes volumes,
     Dossier dossier,
     Bindery bindery,
@@ -84,7 +84,7 @@ internal sealed class Packer(
                 Checks = checks,
             }
         );
-        return await desk.Take<MoveVolume, MoveVolume.To>(volume, new(VolumeState.Packed, $"制成档案包第{volume.Edition}版", Sha256: stored.Sha256), ct);
+        return await workflow.Run<MoveVolume, MoveVolume.To>(volume, new(VolumeState.Packed, $"制成档案包第{volume.Edition}版", Sha256: stored.Sha256), ct);
     }
 
     // An archive describes each piece by itself, so a receipt says what it is for.

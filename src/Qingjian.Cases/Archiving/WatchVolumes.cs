@@ -8,7 +8,7 @@ namespace Qingjian.Cases.Archiving;
 /// <summary>Marks the volumes whose case has changed since their package was made, and notes why others cannot be archived yet.
 /// The page of a volume and a hand-over look for themselves.</summary>
 [Job("核对档案包是否过时")]
-internal sealed class WatchVolumes(MattersDb db, Volumes volumes, ArchiveCase archive, SideTracks tracks, Debts debts, Desk<CaseVolume> desk)
+internal sealed class WatchVolumes(MattersDb db, Volumes volumes, ArchiveCase archive, SideTracks tracks, Debts debts, Workflow<CaseVolume> workflow)
     : QueuedJob("volume")
 {
     protected override ModuleDb Db => db;
@@ -36,7 +36,7 @@ internal sealed class WatchVolumes(MattersDb db, Volumes volumes, ArchiveCase ar
     {
         var found = await db.Set<CaseVolume>().AsNoTracking().Where(each => ids.Contains(each.CaseId)).ToListAsync(ct);
         string[] packed = [.. found.Where(volume => volume.HasPackage()).Select(volume => volume.Id)];
-        await desk.Each<MoveVolume, MoveVolume.To>(
+        await workflow.RunOnEach<MoveVolume, MoveVolume.To>(
             (await Among(VolumeSource.Outdated(db), packed, ct)).Distinct(),
             volume => volume.HasPackage() ? new(VolumeState.Outdated, "档案包需要重新制作", VolumeSource.Changed) : null,
             ct

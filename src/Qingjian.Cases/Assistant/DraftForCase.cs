@@ -20,7 +20,7 @@ internal enum DraftedField
 }
 
 /// <summary>Drafts a field of a case from the sealed records among its evidence. A record that was excluded is not used.</summary>
-internal sealed class DraftForCase(MattersDb db, Desk<Case> desk, Statutes statutes, LanguageModel model, Drafter drafter)
+internal sealed class DraftForCase(MattersDb db, Workflow<Case> workflow, Statutes statutes, LanguageModel model, Drafter drafter)
 {
     private const int LongestArgument = 4000;
 
@@ -46,7 +46,7 @@ internal sealed class DraftForCase(MattersDb db, Desk<Case> desk, Statutes statu
         if (file?.Violations().FirstOrDefault(each => each.Number == (request.Violation ?? 1)) is not { } violation)
             return Problems.NotFound();
         var (act, instruction) = TaskOf(request);
-        if (await desk.NotOpen(file, act, ct) is { } closed)
+        if (await workflow.NotOpen(file, act, ct) is { } closed)
             return closed.ToProblem();
         var (argument, answers) = (UserInput.Text(request.Argument), request.Field == DraftedField.Finding);
         if (answers && argument.Length is 0 or > LongestArgument)

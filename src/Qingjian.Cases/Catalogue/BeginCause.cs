@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Choosing;
 namespace Qingjian.Cases.Catalogue;
 
 /// <summary>起草: a new cause, or the next version of one.</summary>
-internal sealed class BeginCause(MattersDb db, Rulebook book, Desk<CauseDraft> desk, IHome home)
+internal sealed class BeginCause(MattersDb db, Rulebook book, Workflow<CauseDraft> workflow, IHome home)
 {
     internal sealed record Request
     {
@@ -72,7 +72,7 @@ internal sealed class BeginCause(MattersDb db, Rulebook book, Desk<CauseDraft> d
             request.Code is null || request.From is null ? ""
             : request.From == 0 ? "，恢复随附版本"
             : $"，恢复第{request.From}版";
-        await desk.Commit(draft, desk.Begin(draft, "begin", $"起草本局第{draft.Number}版{back}", ct));
+        await workflow.Commit(draft, workflow.BeginCreate(draft, "begin", $"起草本局第{draft.Number}版{back}", ct));
         return draft;
     }
 

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Catalogue;
 
 /// <summary>The page of one cause: one of its versions, held against the texts.</summary>
-internal sealed class ReadCause(MattersDb db, Rulebook book, CauseReader reader, Desk<CauseDraft> desk, IInstallationArea area)
+internal sealed class ReadCause(MattersDb db, Rulebook book, CauseReader reader, Workflow<CauseDraft> workflow, IInstallationArea area)
 {
     /// <param name="Shown">Number of the version that is shown, nought for the shipped one; null for the cause as it holds now.</param>
     /// <param name="Edition">What the version in force is called.</param>
@@ -97,7 +97,7 @@ internal sealed class ReadCause(MattersDb db, Rulebook book, CauseReader reader,
             lawyer && beyond is null,
             lawyer ? beyond?.Message : null,
             await db.Steps.AsNoTracking().Of(all.ConvertAll(each => each.Id)).ToListAsync(ct),
-            shown is null ? [] : await desk.Next(shown, ct),
+            shown is null ? [] : await workflow.NextActions(shown, ct),
             new(CauseChanges.Elements, CauseChanges.Regimes, FurtherPenalty.Known)
         );
     }

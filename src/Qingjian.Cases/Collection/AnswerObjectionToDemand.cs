@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Collection;
 
 /// <summary>复核催告后的陈述申辩 (强制法 art 36). It changes no amount: what is accepted is put right by a payment or a head's correction.</summary>
-internal sealed class AnswerObjectionToDemand(CaseOffice office) : ActOnCase<AnswerObjectionToDemand.Request>(office)
+internal sealed class AnswerObjectionToDemand(CaseServices services) : ActOnCase<AnswerObjectionToDemand.Request>(services)
 {
     internal sealed record Request(
         long Version,

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Collection;
 
 /// <summary>申请延期（分期）缴纳 (办法30 art 74): by the party in its own account, or entered by an officer from its written application.</summary>
-internal sealed class ApplyForDeferral(CaseOffice office, Debts debts, FileStore files) : ActOnCase<ApplyForDeferral.Request>(office)
+internal sealed class ApplyForDeferral(CaseServices services, Debts debts, FileStore files) : ActOnCase<ApplyForDeferral.Request>(services)
 {
     internal sealed record Request(
         long Version,

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Collection;
 
 /// <summary>同意延期（分期）缴纳 (DOC38, 处罚法 art 66): each instalment gets a clock, and a late fee, of its own. A deferral is a single instalment.</summary>
 [Issues("DOC38")]
-internal sealed class ApproveDeferral(CaseOffice office, Debts debts, CourtWindow window) : ActOnCase<ApproveDeferral.Request>(office)
+internal sealed class ApproveDeferral(CaseServices services, Debts debts, CourtWindow window) : ActOnCase<ApproveDeferral.Request>(services)
 {
     /// <summary>Most instalments of one plan; the house's own limit.</summary>
     public const int Most = 60;

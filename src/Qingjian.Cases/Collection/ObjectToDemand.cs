@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Collection;
 
 /// <summary>催告后陈述申辩 (强制法 art 36): by the party in its own account, or entered by an officer who received it.</summary>
-internal sealed class ObjectToDemand(CaseOffice office, Debts debts, FileStore files) : ActOnCase<ObjectToDemand.Request>(office)
+internal sealed class ObjectToDemand(CaseServices services, Debts debts, FileStore files) : ActOnCase<ObjectToDemand.Request>(services)
 {
     internal sealed record Request(
         long Version,

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Collection;
 
 /// <summary>Gives a case that was served without it the clock of the time to ask the court.</summary>
-internal sealed class OpenCourtWindow(CaseOffice office, Debts debts) : ActOnCase<EmptyRequest>(office)
+internal sealed class OpenCourtWindow(CaseServices services, Debts debts) : ActOnCase<EmptyRequest>(services)
 {
     protected override async Task<Refusal?> Do(CaseWork work, EmptyRequest request)
     {

@@ -44,7 +44,7 @@ internal static class ReadAccount
         DateOnly? on,
         MattersDb db,
         Debts debts,
-        Desk<Case> desk,
+        Workflow<Case> workflow,
         CancellationToken ct
     )
     {
@@ -53,7 +53,7 @@ internal static class ReadAccount
             return Problems.NotFound();
         if (!ReadFines.DayOf(on, db).Try(out var day, out var why))
             return why.ToProblem();
-        var open = (await desk.Next(file, ct)).Where(next => next.Blocked is null).Select(next => next.Act).ToHashSet();
+        var open = (await workflow.NextActions(file, ct)).Where(next => next.Blocked is null).Select(next => next.Act).ToHashSet();
         return TypedResults.Ok(await Of(file, day, open.Contains("applyForDeferral"), debts, ct) with { MayObject = open.Contains("objectToDemand") });
     }
 

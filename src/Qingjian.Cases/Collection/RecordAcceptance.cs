@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Accounts;
 namespace Qingjian.Cases.Collection;
 
 /// <summary>登记法院受理 (强制法 arts 56-58): the court's time to rule begins.</summary>
-internal sealed class RecordAcceptance(CaseOffice office, Debts debts) : ActOnCase<RecordAcceptance.Request>(office)
+internal sealed class RecordAcceptance(CaseServices services, Debts debts) : ActOnCase<RecordAcceptance.Request>(services)
 {
     internal sealed record Request(
         long Version,

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Accounts;
 namespace Qingjian.Cases.Collection;
 
 /// <summary>登记退款: all that was paid and is owed no more has gone back to the party.</summary>
-internal sealed class RecordRefund(CaseOffice office, Debts debts) : ActOnCase<RecordRefund.Request>(office)
+internal sealed class RecordRefund(CaseServices services, Debts debts) : ActOnCase<RecordRefund.Request>(services)
 {
     internal sealed record Request(
         long Version,

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Collection;
 
 /// <summary>登记不予受理 (强制法 art 56): the time to apply runs again as it did, so that a mended application can follow.</summary>
-internal sealed class RecordRejection(CaseOffice office, Debts debts) : ActOnCase<RecordRejection.Request>(office)
+internal sealed class RecordRejection(CaseServices services, Debts debts) : ActOnCase<RecordRejection.Request>(services)
 {
     internal sealed record Request(
         long Version,

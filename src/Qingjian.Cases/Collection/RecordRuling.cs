@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Accounts;
 namespace Qingjian.Cases.Collection;
 
 /// <summary>登记法院裁定 (强制法 arts 57, 58). Only a ruling writes a debt off.</summary>
-internal sealed class RecordRuling(CaseOffice office, Debts debts, FileStore files) : ActOnCase<RecordRuling.Request>(office)
+internal sealed class RecordRuling(CaseServices services, Debts debts, FileStore files) : ActOnCase<RecordRuling.Request>(services)
 {
     internal sealed record Request(
         long Version,

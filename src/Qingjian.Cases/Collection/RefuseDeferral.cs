@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Collection;
 
 /// <summary>不同意延期（分期）缴纳 (DOC38): the time of the decision stands.</summary>
 [Issues("DOC38")]
-internal sealed class RefuseDeferral(CaseOffice office, Debts debts) : ActOnCase<Ticked>(office)
+internal sealed class RefuseDeferral(CaseServices services, Debts debts) : ActOnCase<Ticked>(services)
 {
     public static readonly Rule<CaseWork> Asked = new(
         "deferral-not-asked",

@@ -5,14 +5,14 @@ using Qingjian.Cases.Summary;
 namespace Qingjian.Cases.Corrections;
 
 /// <summary>Slips in the services and payments of a case, or of a penalty on the spot. Late fee, ledger and the state of execution follow.</summary>
-internal sealed class CorrectCase(CaseOffice office, Debts debts)
+internal sealed class CorrectCase(CaseServices services, Debts debts)
 {
     public async Task<IEnumerable<CorrectedPart>> Parts(Case file, CancellationToken ct) =>
-        [.. await CorrectService.Parts(office.Db, file, ct), .. CorrectPayment.Parts(file)];
+        [.. await CorrectService.Parts(services.Db, file, ct), .. CorrectPayment.Parts(file)];
 
     // Cash that was taken on the spot is printed on the decision.
     public async Task<IEnumerable<CorrectedPart>> Parts(SpotPenalty spot, CancellationToken ct) =>
-        spot.Cash is null && await office.StandIns.Find(spot.Id, ct) is { } file ? await Parts(file, ct) : [];
+        spot.Cash is null && await services.StandIns.Find(spot.Id, ct) is { } file ? await Parts(file, ct) : [];
 
     public Task<Refusal?> Correct(Correcting<Case> slip) => Correct(slip, slip.Entity, owed =>
         {
@@ -29,7 +29,7 @@ internal sealed class CorrectCase(CaseOffice office, Debts debts)
 
     public async Task<Refusal?> Correct(Correcting<SpotPenalty> slip)
     {
-        if (await office.StandIns.Find(slip.Entity.Id, slip.Work.Cancellation) is not { } file)
+        if (await services.StandIns.Find(slip.Entity.Id, slip.Work.Cancellation) is not { } file)
             return SpotCases.NoAgency;
         var why = await Correct(slip, file, owed =>
         {
@@ -38,7 +38,7 @@ internal sealed class CorrectCase(CaseOffice office, Debts debts)
             return Task.FromResult<Refusal?>(null);
         });
         if (why is null)
-            await office.StandIns.Keep(file, slip.Work.Cancellation);
+            await services.StandIns.Keep(file, slip.Work.Cancellation);
         return why;
     }
 
@@ -46,7 +46,7 @@ internal sealed class CorrectCase(CaseOffice office, Debts debts)
     private async Task<Refusal?> Correct<T>(Correcting<T> slip, Case file, Func<bool, Task<Refusal?>> move)
         where T : class, ILiving
     {
-        var (work, ct) = (new CaseWork(office, file, slip.Work), slip.Work.Cancellation);
+        var (work, ct) = (new CaseWork(services, file, slip.Work), slip.Work.Cancellation);
         var (before, payments) = ((await debts.Book(file, ct)).On(work.Today), file.Execution?.Payments);
         var received = file.Decision?.ReceivedOn;
         slip.ReliedOn("送达和缴款决定当事人的期限和应缴的数额");
@@ -64,7 +64,7 @@ internal sealed class CorrectCase(CaseOffice office, Debts debts)
                 (clock.DoneOn, clock.Result) = (null, null);
             await debts.Settle(work);
             if (file.State == CaseState.Closed)
-                await office.Clocks.Close(file.Id, file.Closing?.On ?? work.Today, "已结案", ct);
+                await services.Clocks.Close(file.Id, file.Closing?.On ?? work.Today, "已结案", ct);
             (string Name, Money Was, Money Now)[] sums =
             [
                 ("已缴", before.Paid, after.Paid),
@@ -80,7 +80,7 @@ internal sealed class CorrectCase(CaseOffice office, Debts debts)
                 slip.Stays("已登记的退款", "不变，请核对是否多退");
             slip.Follows("罚没台账和统计", "按更正后的日期和数额重算");
         }
-        file.Watch(await office.Clocks.Running(file.Id, ct));
+        file.Watch(await services.Clocks.Running(file.Id, ct));
         return null;
     }
 }

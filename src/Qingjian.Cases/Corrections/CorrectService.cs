@@ -11,7 +11,7 @@ namespace Qingjian.Cases.Corrections;
 
 /// <summary>What was recorded of a service. Every time that runs from it is counted anew, and a new 送达回证 corrects the first.</summary>
 [Issues("DOC36")]
-internal sealed class CorrectService(CaseOffice office, Debts debts, Rulebook book, MeasureLaw law)
+internal sealed class CorrectService(CaseServices services, Debts debts, Rulebook book, MeasureLaw law)
 {
     private const string OnPaperOnly = "请在案件里用“补正文书”补正送达回证，写明实际的日期。";
 
@@ -208,7 +208,7 @@ internal sealed class CorrectService(CaseOffice office, Debts debts, Rulebook bo
     private async Task<Refusal?> OnTrack<T>(Correcting<T> slip, CaseWork work, Paper paper, DateOnly was, List<DeadlineInstance> clocks, Redating days)
         where T : class, ILiving
     {
-        var (track, now) = (await office.Tracks.Find(new(paper.OwnerType, paper.OwnerId), work.Cancellation), paper.Service!.ReceivedOn);
+        var (track, now) = (await services.Tracks.Find(new(paper.OwnerType, paper.OwnerId), work.Cancellation), paper.Service!.ReceivedOn);
         var (label, old, told) = ($"《{paper.Title}》的收到日期", BeijingTime.InChinese(was), BeijingTime.InChinese(now));
         if (track is Curb curb && curb.Number == paper.Number && curb.InEffectAt is not null)
         {

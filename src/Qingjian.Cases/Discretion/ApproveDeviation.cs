@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Discretion;
 
 /// <summary>批准偏离: a head lets the confirmed fine stand although the table gives another. Several are answered in their order.</summary>
-internal sealed class ApproveDeviation(CaseOffice office) : ActOnCase<ReasonRequest>(office)
+internal sealed class ApproveDeviation(CaseServices services) : ActOnCase<ReasonRequest>(services)
 {
     protected override Rule<CaseWork>[] Rules => [.. Answerable];
 

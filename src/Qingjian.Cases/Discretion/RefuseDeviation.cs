@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Discretion;
 
 /// <summary>不批准偏离: the fine is weighed anew. What was refused stays in the time line.</summary>
-internal sealed class RefuseDeviation(CaseOffice office) : ActOnCase<ReasonRequest>(office)
+internal sealed class RefuseDeviation(CaseServices services) : ActOnCase<ReasonRequest>(services)
 {
     protected override Rule<CaseWork>[] Rules => [.. ApproveDeviation.Answerable];
 

@@ -12,7 +12,7 @@ internal static class BeginRehearsal
         MattersDb db,
         IDivisions divisions,
         IAgencies agencies,
-        Desk<Rehearsal> desk,
+        Workflow<Rehearsal> workflow,
         CancellationToken ct
     )
     {
@@ -41,7 +41,7 @@ internal static class BeginRehearsal
             BegunAt = db.Now,
             ActedAt = db.Now,
         };
-        await desk.Commit(rehearsal, desk.Begin(rehearsal, "begin", "开始演练", ct));
+        await workflow.Commit(rehearsal, workflow.BeginCreate(rehearsal, "begin", "开始演练", ct));
         return TypedResults.Ok(new Begun(rehearsal.Id));
     }
 }

@@ -64,16 +64,16 @@ internal sealed class Rehearsal : ILiving<RehearsalState>
     public List<string> Officers() => [.. Roles.Where(each => each.Role == CaseRoleKind.Investigator).Select(each => each.PersonId)];
 
     public Standing Standing() =>
-        new("rehearsal", "演练", Title, BegunBy, State.InChinese(), $"/rehearsals/{Id}", RehearsalLife.DeskOf(State) is { } desk ? [TurnAt(desk)] : []);
+        new("rehearsal", "演练", Title, BegunBy, State.InChinese(), $"/rehearsals/{Id}", RehearsalLife.DeskOf(State) is { } stage ? [TurnAt(stage)] : []);
 
-    private Turn TurnAt(RehearsalDesk desk) =>
-        new(desk.Word, ActedAt)
+    private Turn TurnAt(RehearsalStage stage) =>
+        new(stage.Word, ActedAt)
         {
-            Permission = desk.Duty,
+            Permission = stage.Duty,
             People = State == RehearsalState.Notice ? Officers() : [],
             Except =
                 State == RehearsalState.Investigation ? [.. Roles.Select(each => each.PersonId)]
-                : desk.Role is { } role ? CaseSeparation.Barred(Roles, role)
+                : stage.Role is { } role ? CaseSeparation.Barred(Roles, role)
                 : [],
         };
 }

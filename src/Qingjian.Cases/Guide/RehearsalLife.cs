@@ -6,12 +6,12 @@ namespace Qingjian.Cases.Guide;
 
 /// <summary>One stage of a rehearsal, with the duty and the role that its act has in a real case.</summary>
 /// <param name="Act">Name of its act.</param>
-internal sealed record RehearsalDesk(RehearsalState State, TrialStage Stage, string Act, string Word, Permission Duty, CaseRoleKind? Role = null);
+internal sealed record RehearsalStage(RehearsalState State, TrialStage Stage, string Act, string Word, Permission Duty, CaseRoleKind? Role = null);
 
 internal static class RehearsalLife
 {
     /// <summary>In the order of a case.</summary>
-    public static readonly RehearsalDesk[] Desks =
+    public static readonly RehearsalStage[] Desks =
     [
         new(RehearsalState.Clue, TrialStage.Clue, "dispatch", "受理工单并派发", Permission.DispatchTasks),
         new(RehearsalState.Inspection, TrialStage.Inspection, "inspect", "现场检查", Permission.Inspect, CaseRoleKind.Investigator),
@@ -26,11 +26,11 @@ internal static class RehearsalLife
     ];
 
     public static readonly Life<Rehearsal, RehearsalState> Table = Desks
-        .Aggregate(new Life<Rehearsal, RehearsalState>("rehearsal", "演练"), (life, desk) =>
-            life.Act<PassDesk, EmptyRequest>(desk.Act, desk.Word, desk.Duty, From(desk.State).To(desk.State + 1))
+        .Aggregate(new Life<Rehearsal, RehearsalState>("rehearsal", "演练"), (life, stage) =>
+            life.Act<PassRehearsalStage, EmptyRequest>(stage.Act, stage.Word, stage.Duty, From(stage.State).To(stage.State + 1))
         )
-        .Act<ReasonRequest>("abandon", "中止演练", Permission.ManagePeople, From([.. Desks.Select(desk => desk.State)]).To(RehearsalState.Abandoned));
+        .Act<ReasonRequest>("abandon", "中止演练", Permission.ManagePeople, From([.. Desks.Select(stage => stage.State)]).To(RehearsalState.Abandoned));
 
     /// <summary>Null at its end.</summary>
-    public static RehearsalDesk? DeskOf(RehearsalState state) => Array.Find(Desks, desk => desk.State == state);
+    public static RehearsalStage? DeskOf(RehearsalState state) => Array.Find(Desks, stage => stage.State == state);
 }

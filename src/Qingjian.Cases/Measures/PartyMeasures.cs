@@ -34,8 +34,8 @@ internal static class PartyMeasures
     public static async Task<Results<Ok<List<Held>>, ProblemHttpResult>> Read(
         string id,
         MattersDb db,
-        Desk<Seizure> seizures,
-        Desk<Curb> curbs,
+        Workflow<Seizure> seizures,
+        Workflow<Curb> curbs,
         CancellationToken ct
     )
     {
@@ -46,7 +46,7 @@ internal static class PartyMeasures
         await Add(curbs, "curbs", one => one.Manner);
         return TypedResults.Ok(held);
 
-        async Task Add<T>(Desk<T> desk, string path, Func<T, string> demands)
+        async Task Add<T>(Workflow<T> workflow, string path, Func<T, string> demands)
             where T : Restraint
         {
             foreach (var one in await db.Set<T>().AsNoTracking().Where(each => each.CaseId == id && each.InEffectAt != null).ToListAsync(ct))
@@ -65,7 +65,7 @@ internal static class PartyMeasures
                         one.Version,
                         demands(one),
                         clocks.ConvertAll(View),
-                        await desk.Next(one, ct)
+                        await workflow.NextActions(one, ct)
                     )
                 );
             }

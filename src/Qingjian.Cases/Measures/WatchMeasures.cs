@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Measures;
 
 /// <summary>Ends what ends by itself: a registration lapses, a seizure is overdue, a claim notice and a limit on production run out.</summary>
 [Job("查封扣押等措施到期")]
-internal sealed class WatchMeasures(MattersDb db, Desk<Preservation> preservations, Desk<Seizure> seizures, Desk<Curb> curbs) : IRecurring
+internal sealed class WatchMeasures(MattersDb db, Workflow<Preservation> preservations, Workflow<Seizure> seizures, Workflow<Curb> curbs) : IRecurring
 {
     public async Task Run(CancellationToken ct)
     {
@@ -18,7 +18,7 @@ internal sealed class WatchMeasures(MattersDb db, Desk<Preservation> preservatio
     }
 
     // By the clocks, whose last day moves when a year's calendar is loaded. The desk leaves out what is in another state by now.
-    private async Task Sweep<T, TAct>(Desk<T> desk, string key, CancellationToken ct)
+    private async Task Sweep<T, TAct>(Workflow<T> workflow, string key, CancellationToken ct)
         where T : Measure
         where TAct : ActOn<T, TimeUp>
     {
@@ -27,6 +27,6 @@ internal sealed class WatchMeasures(MattersDb db, Desk<Preservation> preservatio
             .Where(clock => clock.Key == key && clock.DoneOn == null && clock.DueOn < today)
             .Select(clock => new { clock.OwnerId, clock.DueOn })
             .ToDictionaryAsync(clock => clock.OwnerId, clock => clock.DueOn!.Value, ct);
-        await desk.Each<TAct, TimeUp>(over.Keys, measure => new(over[measure.Id]), ct);
+        await workflow.RunOnEach<TAct, TimeUp>(over.Keys, measure => new(over[measure.Id]), ct);
     }
 }

@@ -8,7 +8,7 @@ namespace Qingjian.Cases.Mobile;
 
 /// <summary>建立污染源档案 for the party of a case or of an order that is outside the register. The complaint, the clue and all that came of them move
 /// into that file; no signed word changes.</summary>
-internal sealed class OfferSourceFile(MattersDb db, ISources sources, CaseOrigin origin, FollowSighting following, Desk<Clue> clues, LiveSignals live)
+internal sealed class OfferSourceFile(MattersDb db, ISources sources, CaseOrigin origin, FollowSighting following, Workflow<Clue> clues, LiveSignals live)
 {
     /// <param name="Offer">Null where there is nothing to offer the caller.</param>
     internal sealed record Answer(Offered? Offer);
@@ -69,7 +69,7 @@ internal sealed class OfferSourceFile(MattersDb db, ISources sources, CaseOrigin
         if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         var sourceId = request.KnownId ?? NewId.Make();
-        if (await clues.Take<NameSource, NameSource.As>(it.Clue, new(work => Open(it, sourceId, request, work)), ct) is { } why)
+        if (await clues.Run<NameSource, NameSource.As>(it.Clue, new(work => Open(it, sourceId, request, work)), ct) is { } why)
             return why.ToProblem();
         live.Raise("sources");
         return TypedResults.Ok(new Filed(sourceId));

@@ -14,7 +14,7 @@ namespace Qingjian.Cases.Mobile;
 internal sealed record PaperOwner(string Type, string Id, string Matter, string Party, PartyForm? Form, string? Representative, string Address, bool Mine);
 
 /// <summary>The issued papers that wait for their service.</summary>
-internal sealed class PapersToServe(MattersDb db, SideTracks tracks, IStandIns standIns, Desk<Case> cases, Desk<SpotPenalty> spots)
+internal sealed class PapersToServe(MattersDb db, SideTracks tracks, IStandIns standIns, Workflow<Case> cases, Workflow<SpotPenalty> spots)
 {
     private const int Most = 300,
         MostVisits = 30;
@@ -103,8 +103,8 @@ internal sealed class PapersToServe(MattersDb db, SideTracks tracks, IStandIns s
     {
         var next = owner.Type switch
         {
-            "case" => await cases.Next((await db.Set<Case>().FindAsync([owner.Id], ct))!, paper, ct),
-            "spot-penalty" => await spots.Next((await db.Set<SpotPenalty>().FindAsync([owner.Id], ct))!, paper, ct),
+            "case" => await cases.NextActions((await db.Set<Case>().FindAsync([owner.Id], ct))!, paper, ct),
+            "spot-penalty" => await spots.NextActions((await db.Set<SpotPenalty>().FindAsync([owner.Id], ct))!, paper, ct),
             _ => null,
         };
         return next?.Any(act => act.Blocked is null && act.Act.StartsWith("serve", StringComparison.Ordinal)) ?? true;

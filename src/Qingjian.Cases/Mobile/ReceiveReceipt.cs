@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Serving;
 namespace Qingjian.Cases.Mobile;
 
 /// <summary>Takes in a receipt from a phone. One that does not fit its paper as that stands now waits for a person. Sending twice is harmless.</summary>
-internal sealed class ReceiveReceipt(MattersDb db, Desk<PhoneService> desk, PapersToServe papers, FileReceipt filing, FileStore files)
+internal sealed class ReceiveReceipt(MattersDb db, Workflow<PhoneService> workflow, PapersToServe papers, FileReceipt filing, FileStore files)
 {
     /// <param name="Id">The same for each try.</param>
     internal sealed record Request(string Id, string PaperId, SignedReceipt Receipt);
@@ -46,17 +46,17 @@ internal sealed class ReceiveReceipt(MattersDb db, Desk<PhoneService> desk, Pape
             ArrivedAt = db.Now,
         };
         var line = $"手机传来《{paper.Title}》的送达回证，{BeijingTime.InChinese(service.ReceivedOn)}{ServiceProof.WordOf(service.AsService().Method)}";
-        var work = desk.Begin(service, "receive", line, ct);
+        var work = workflow.BeginCreate(service, "receive", line, ct);
         if (await filing.Do(service, new(0), work) is { } why)
         {
             await db.Forget();
             (service.State, service.Obstacle, service.Differs) = (PhoneServiceState.Waiting, why.Message, why.Code == FileReceipt.Differs);
-            work = desk.Begin(service, "receive", line, ct).Because(why.Message);
+            work = workflow.BeginCreate(service, "receive", line, ct).Because(why.Message);
             // An archived file takes nothing more; the receipt then lies here alone.
             _ = await filing.Keep(service, $"{line}，有待核对：{why.Message}", work);
         }
         work.Act.TakeIn(sheet.Id, sheet.Sha256, sheet.Size);
-        await desk.Commit(service, work);
+        await workflow.Commit(service, work);
         return TypedResults.Ok(new Taken(id, service.Obstacle));
     }
 }

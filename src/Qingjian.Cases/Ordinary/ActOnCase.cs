@@ -21,7 +21,7 @@ internal sealed record CaseRequest<TRequest>(CaseWork Work, TRequest Request)
 }
 
 /// <summary>One act on a case. What it is given and what it leaves behind is the same for all: rules, papers, clocks, roles, evidence.</summary>
-internal abstract class ActOnCase<TRequest>(CaseOffice office) : ActOn<Case, TRequest>, ICaseStep
+internal abstract class ActOnCase<TRequest>(CaseServices services) : ActOn<Case, TRequest>, ICaseStep
 {
     /// <summary>The role in which the caller stands on the case from now on; somebody in a role that excludes it may not (办法30 arts 38, 47).</summary>
     protected virtual CaseRoleKind? Role => null;
@@ -66,22 +66,22 @@ internal abstract class ActOnCase<TRequest>(CaseOffice office) : ActOn<Case, TRe
 
     public sealed override async Task<bool> Useful(Case entity, Work work)
     {
-        var onCase = new CaseWork(office, entity, work);
+        var onCase = new CaseWork(services, entity, work);
         return await onCase.Check(AllRules.Where(rule => rule.Hides)) is null && await Useful(onCase);
     }
 
-    public sealed override Task<Refusal?> Not(Case entity, Work work) => new CaseWork(office, entity, work).Check(AllRules);
+    public sealed override Task<Refusal?> Not(Case entity, Work work) => new CaseWork(services, entity, work).Check(AllRules);
 
     public sealed override async Task<Refusal?> Do(Case entity, TRequest request, Work work)
     {
-        var onCase = new CaseWork(office, entity, work);
+        var onCase = new CaseWork(services, entity, work);
         if (RoleIn(entity) is { } role && onCase.Enter(role) is { } same)
             return same;
-        office.Name(entity);
+        services.Name(entity);
         if ((await onCase.Tick(request) ?? await work.Check(RequestRules, new(onCase, request)) ?? await Do(onCase, request)) is { } why)
             return why;
-        await office.UnitHeads.AskForNew(work);
-        if (office.Clocks.LateNow(entity.Id) is { } late)
+        await services.UnitHeads.AskForNew(work);
+        if (services.Clocks.LateNow(entity.Id) is { } late)
             work.Say($"{work.Act.Title}（{late}）");
         work.Keep(
             new
@@ -91,7 +91,7 @@ internal abstract class ActOnCase<TRequest>(CaseOffice office) : ActOn<Case, TRe
                 ticks = onCase.Approval?.Items,
             }
         );
-        entity.Acted(work.Now, await office.Clocks.Running(entity.Id, work.Cancellation));
+        entity.Acted(work.Now, await services.Clocks.Running(entity.Id, work.Cancellation));
         return null;
     }
 }

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>An act on a paper of a case, offered beside the paper where the paper itself allows it.</summary>
-internal abstract class ActOnPaper<TRequest>(CaseOffice office) : ActOnCase<TRequest>(office)
+internal abstract class ActOnPaper<TRequest>(CaseServices services) : ActOnCase<TRequest>(services)
 {
     /// <summary>Whether it is the act for this kind of paper.</summary>
     protected virtual bool Fits(Paper paper) => true;

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Serving;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>作废 an order or notice that was not served. The step that made it is open again.</summary>
-internal sealed class CancelPaper(CaseOffice office) : ActOnPaper<ReasonRequest>(office)
+internal sealed class CancelPaper(CaseServices services) : ActOnPaper<ReasonRequest>(services)
 {
     protected override Rule<CaseWork>[] PaperRules =>
         [

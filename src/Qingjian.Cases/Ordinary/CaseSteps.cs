@@ -58,7 +58,7 @@ internal enum CaseStage
 }
 
 /// <summary>The steps of a case with their rules, for the page 办案条件 and for the check of the file.</summary>
-internal sealed class CaseSteps(Life<Case> life, IEnumerable<FirstStep> openings, Desk<Case> desk, CaseOffice office, IServiceProvider services)
+internal sealed class CaseSteps(Life<Case> life, IEnumerable<FirstStep> openings, Workflow<Case> workflow, CaseServices caseServices, IServiceProvider services)
 {
     /// <summary>The steps at which the stage changes in the declaration of the state machine. Every other has that of the step before it.</summary>
     internal static readonly Dictionary<string, CaseStage> StageFrom = new()
@@ -130,7 +130,7 @@ internal sealed class CaseSteps(Life<Case> life, IEnumerable<FirstStep> openings
     /// <summary>The lasting rules of the steps taken that the case breaks now, and the others that were skipped when a step was last taken.</summary>
     public async Task<List<BrokenRule>> Broken(Case file, IEnumerable<Step> history, CancellationToken ct)
     {
-        var work = new CaseWork(office, file, desk.BeginChange(file, "check", "案卷核查", ct));
+        var work = new CaseWork(caseServices, file, workflow.BeginChange(file, "check", "案卷核查", ct));
         var taken = history.Where(step => step.ObjectId == file.Id).OrderByDescending(step => step.Position).DistinctBy(step => step.Kind).ToList();
         var ids = taken.ConvertAll(step => step.Id);
         var skipped = (await work.Db.Set<SkippedRule>().Where(each => ids.Contains(each.StepId)).ToListAsync(ct)).ToLookup(

@@ -9,25 +9,25 @@ using Qingjian.Platform.OfficialSeals;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>One act on a case or its side track, while it is asked about or done: the work with the papers, clocks, roles and evidence of the case.</summary>
-internal sealed class CaseWork(CaseOffice office, Case file, Work work, SideTrack? actedOn = null)
+internal sealed class CaseWork(CaseServices services, Case file, Work work, SideTrack? actedOn = null)
 {
     // The papers that impose something on the party, or say what will be imposed.
     private static readonly string[] Titled = ["DOC15", "DOC16", "DOC18", "DOC18H", "DOC25", "DOC26", "DOC28"];
 
     private readonly Dictionary<Type, object?> read = [];
 
-    public MattersDb Db => office.Db;
+    public MattersDb Db => services.Db;
     public Case Case => file;
     public Caller Caller => work.Caller;
-    public CaseLaw Law => office.Law;
-    public CaseOffice Office => office;
+    public CaseLaw Law => services.Law;
+    public CaseServices Office => services;
     public DateTimeOffset Now => work.Now;
     public DateOnly Today => work.Today;
-    public Clocks Clocks => office.Clocks;
-    public IExpertAdvice Advice => office.Advice;
-    public ILaboratoryRecords Laboratory => office.Laboratory;
-    public FileStore Files => office.Files;
-    public IOfficials Officials => office.Officials;
+    public Clocks Clocks => services.Clocks;
+    public IExpertAdvice Advice => services.Advice;
+    public ILaboratoryRecords Laboratory => services.Laboratory;
+    public FileStore Files => services.Files;
+    public IOfficials Officials => services.Officials;
 
     /// <summary>The statutory limits of today, as a paper made now tells them.</summary>
     public DeadlineTable Limits => Clocks.Limits(Today);
@@ -106,7 +106,7 @@ internal sealed class CaseWork(CaseOffice office, Case file, Work work, SideTrac
     {
         if (request is not ITicked ticked)
             return null;
-        if (!(await office.Approvals.Tick(ticked, file.Id, file.Division, work)).Try(out var approval, out var why))
+        if (!(await services.Approvals.Tick(ticked, file.Id, file.Division, work)).Try(out var approval, out var why))
             return why;
         Approval = approval;
         return null;
@@ -115,17 +115,17 @@ internal sealed class CaseWork(CaseOffice office, Case file, Work work, SideTrac
     /// <summary>Issues a paper of this case, in the name of its agency; under a title of its own where the name of its kind says either-or.</summary>
     public async Task<Paper> Issue(string code, Func<PaperHead, IReadOnlyList<Block>> words, string? correctsId = null, string? title = null)
     {
-        await office.Refresh(file, Cancellation);
+        await services.Refresh(file, Cancellation);
         foreach (var (name, word) in CaseOutlines.Words)
             work.Names[name] = word(file);
-        var ticks = await office.Approvals.Printed(code, file.Id, work);
+        var ticks = await services.Approvals.Printed(code, file.Id, work);
         return Paper = await work.Issue(
             code,
             head =>
             {
                 var written = correctsId is null ? file.Party.Addressed(words(head)) : words(head);
-                var blocks = office.Quotation.Into([.. written, .. ticks], file, Titled.Contains(code));
-                return Titled.Contains(code) ? office.Quotation.Titled(blocks, file) : blocks;
+                var blocks = services.Quotation.Into([.. written, .. ticks], file, Titled.Contains(code));
+                return Titled.Contains(code) ? services.Quotation.Titled(blocks, file) : blocks;
             },
             file.Agency,
             correctsId: correctsId,
@@ -155,7 +155,7 @@ internal sealed class CaseWork(CaseOffice office, Case file, Work work, SideTrac
         track.Join(file, Now);
         track.Acted(Now, []);
         Approval?.OwnerId = track.Id;
-        file.Tracks = [.. file.Tracks, new(office.Tracks.TypeOf(track), track.Id)];
+        file.Tracks = [.. file.Tracks, new(services.Tracks.TypeOf(track), track.Id)];
         work.Begins(track, name, title, new { track.CaseId }).At(track.Standing().Path);
     }
 
@@ -163,7 +163,7 @@ internal sealed class CaseWork(CaseOffice office, Case file, Work work, SideTrac
     public void Opens(Case other, string title) => work.Begins(other, "propose-filing", title, new { from = file.Id }).At($"/cases/{other.Id}");
 
     /// <summary>The side tracks of the case, in the order in which they began.</summary>
-    public Task<IReadOnlyList<SideTrack>> Tracks() => office.Tracks.Of(file, Cancellation);
+    public Task<IReadOnlyList<SideTrack>> Tracks() => services.Tracks.Of(file, Cancellation);
 
     /// <summary>Why a side track stands in the way of deciding on this penalty, or on none.</summary>
     public async Task<Refusal?> HeldBack(Penalty? penalty) =>
@@ -173,7 +173,7 @@ internal sealed class CaseWork(CaseOffice office, Case file, Work work, SideTrac
     public async Task<Refusal?> FineBarred() => (await Tracks()).Select(track => track.BarsFine()).OfType<Refusal>().FirstOrDefault();
 
     /// <summary>Tells the side track whose paper it is that it was received on a Beijing day.</summary>
-    public Task<Refusal?> Served(Paper paper, DateOnly on) => office.Tracks.Served(this, paper, on);
+    public Task<Refusal?> Served(Paper paper, DateOnly on) => services.Tracks.Served(this, paper, on);
 
     private ClockOwner Owner => new(Act.ObjectType, Act.ObjectId, file.Division);
 
@@ -204,7 +204,7 @@ internal sealed class CaseWork(CaseOffice office, Case file, Work work, SideTrac
     public async Task<Refusal?> UnfitOfficer()
     {
         foreach (var officer in file.Investigators)
-            if (await office.Uncertified(officer.PersonId, file.Division, Cancellation) is { } why)
+            if (await services.Uncertified(officer.PersonId, file.Division, Cancellation) is { } why)
                 return why with { Message = why.Message.Replace("请另选人员", "请局领导“更换承办人”", StringComparison.Ordinal) };
         return null;
     }

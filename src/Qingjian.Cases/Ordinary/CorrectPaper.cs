@@ -3,7 +3,7 @@ namespace Qingjian.Cases.Ordinary;
 /// <summary>补正: an officer of the case corrects a slip of the pen in an issued paper by a new paper that names it. What changes the outcome is no slip: that
 /// takes a new decision.</summary>
 [Issues("COR", "COR-IN")]
-internal class CorrectPaper(CaseOffice office) : ActOnPaper<CorrectPaper.Request>(office)
+internal class CorrectPaper(CaseServices services) : ActOnPaper<CorrectPaper.Request>(services)
 {
     /// <param name="Wrong">原文: the words as they stand in the paper.</param>
     /// <param name="Reason">Why.</param>

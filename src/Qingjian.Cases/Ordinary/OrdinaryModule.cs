@@ -34,7 +34,7 @@ internal static class OrdinaryModule
         services.AddRows(CaseTables.Map).AddScoped<SideTracks>().AddSingleton<ElementTables>().AddScoped<ElementLaw>();
         services.AddScoped<IOverviewSource, CasesOverview>().AddScoped<IStageSource, FilingStage>();
         services.AddScoped<ISourceHappenings, CaseHappenings>().AddScoped<IConduct, CaseConduct>().AddScoped<CourtWindow>();
-        services.AddScoped<CaseOffice>().AddScoped<CaseLaw>().AddScoped<Debts>().AddScoped<PaperTrust>().AddScoped<CaseOrigin>().AddScoped<ProposeFiling>();
+        services.AddScoped<CaseServices>().AddScoped<CaseLaw>().AddScoped<Debts>().AddScoped<PaperTrust>().AddScoped<CaseOrigin>().AddScoped<ProposeFiling>();
         services.AddScoped<IInboxSource, AwaitedRuleInbox>().AddScoped<IInboxSource, TypedBasisInbox>();
         services.AddScoped<IInboxSource, ChangedLawInbox>().AddScoped<ChangedGoal>();
         services.AddScoped<IInboxSource, PortalInbox>().AddScoped<IArchivedPapers, ArchivedPapers>();

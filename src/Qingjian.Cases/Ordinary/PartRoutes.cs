@@ -32,16 +32,16 @@ internal static class PartRoutes
     private static async Task<Results<Ok<CaseDone>, ProblemHttpResult>> Confirm(
         string id,
         ConfirmOnline.Request request,
-        Desk<Case> desk,
+        Workflow<Case> workflow,
         CancellationToken ct
-    ) => Done(await desk.Ask<ConfirmOnline, ConfirmOnline.Request>(id, request, ct));
+    ) => Done(await workflow.RunForUser<ConfirmOnline, ConfirmOnline.Request>(id, request, ct));
 
     private static Task<Results<Ok<CaseDone>, ProblemHttpResult>> Deliver(
         string id,
         string paper,
         EmptyRequest request,
         MattersDb db,
-        Desk<Case> desk,
+        Workflow<Case> workflow,
         CancellationToken ct
     ) =>
         Serve(
@@ -49,7 +49,7 @@ internal static class PartRoutes
             paper,
             new(ServiceMethod.Electronic, "当事人", null, "企业端", db.Today, null, null, null, request.Version) { ByPortal = true },
             db,
-            desk,
+            workflow,
             ct
         );
 
@@ -58,16 +58,16 @@ internal static class PartRoutes
         string paper,
         ServePaper.Request request,
         MattersDb db,
-        Desk<Case> desk,
+        Workflow<Case> workflow,
         CancellationToken ct
     )
     {
         if (await Find(db, id, paper, ct) is not { } served)
             return Problems.NotFound();
         return Done(
-            served.IsNotice() ? await desk.Ask<ServeNotice, ServePaper.Request>(id, served, request, ct)
-            : served.IsDecision() ? await desk.Ask<ServeDecision, ServePaper.Request>(id, served, request, ct)
-            : await desk.Ask<ServePaper, ServePaper.Request>(id, served, request, ct)
+            served.IsNotice() ? await workflow.RunForUser<ServeNotice, ServePaper.Request>(id, served, request, ct)
+            : served.IsDecision() ? await workflow.RunForUser<ServeDecision, ServePaper.Request>(id, served, request, ct)
+            : await workflow.RunForUser<ServePaper, ServePaper.Request>(id, served, request, ct)
         );
     }
 
@@ -76,21 +76,21 @@ internal static class PartRoutes
         string paper,
         TRequest request,
         MattersDb db,
-        Desk<Case> desk,
+        Workflow<Case> workflow,
         CancellationToken ct
     )
         where TAct : ActOnPaper<TRequest>
-        where TRequest : IRequest => Done(await desk.Ask<TAct, TRequest>(id, await Find(db, id, paper, ct), request, ct));
+        where TRequest : IRequest => Done(await workflow.RunForUser<TAct, TRequest>(id, await Find(db, id, paper, ct), request, ct));
 
     private static async Task<Results<Ok<CaseDone>, ProblemHttpResult>> Tell(
         string id,
         TellResult.Request request,
         MattersDb db,
-        Desk<Case> desk,
+        Workflow<Case> workflow,
         CancellationToken ct
     ) =>
         Done(
-            await desk.Ask<TellResult, TellResult.Request>(
+            await workflow.RunForUser<TellResult, TellResult.Request>(
                 id,
                 await db.Set<CaseEvidence>().SingleOrDefaultAsync(e => e.Id == request.EvidenceId && e.CaseId == id, ct),
                 request,
@@ -105,6 +105,6 @@ internal static class PartRoutes
             ? found
             : null;
 
-    private static Results<Ok<CaseDone>, ProblemHttpResult> Done(Desk<Case>.Answer answer) =>
+    private static Results<Ok<CaseDone>, ProblemHttpResult> Done(Workflow<Case>.Answer answer) =>
         answer.Try(out var done, out var problem) ? TypedResults.Ok(CaseDone.Of(done.Thing, done.Work)) : problem;
 }

@@ -3,11 +3,11 @@ using Qingjian.Matters.Deadlines;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>Earlier builds kept the party's last day as that of the case, and gave open cases other inbox items.</summary>
-internal sealed class RewriteCaseDeadlines(MattersDb db, Desk<Case> desk) : IDataMigration
+internal sealed class RewriteCaseDeadlines(MattersDb db, Workflow<Case> workflow) : IDataMigration
 {
     public async Task<bool> Run(CancellationToken ct)
     {
-        var finished = await desk.RecountDue(
+        var finished = await workflow.RecountDue(
             "待办的期限",
             file => file.HeardUntil != null && file.Decision == null,
             file => file.DueOn is { } day ? BeijingTime.EndOf(day) : null,

@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Ordinary;
 /// <summary>送达 (DOC36): records method, receiver and the day of receipt, which starts the clocks of the paper. Notice and decision lead the case on
 /// besides.</summary>
 [Issues("DOC36")]
-internal class ServePaper(CaseOffice office, Rulebook book, FileStore files) : ActOnPaper<ServePaper.Request>(office)
+internal class ServePaper(CaseServices services, Rulebook book, FileStore files) : ActOnPaper<ServePaper.Request>(services)
 {
     /// <param name="Receiver">Who took it.</param>
     /// <param name="ReceiverRelation">Relation of a substitute receiver to the party.</param>

@@ -30,7 +30,7 @@ internal static class PlanOversight
     public static async Task<Results<Ok<Planned>, ProblemHttpResult>> Handle(
         Request request,
         MattersDb db,
-        Desk<OversightRound> desk,
+        Workflow<OversightRound> workflow,
         IPersonnel personnel,
         IPostHolders holders,
         JoinOversight joining,
@@ -73,12 +73,12 @@ internal static class PlanOversight
             return refused.ToProblem();
         // Last: whoever else wants a number waits from here on.
         round.Number = $"稽查〔{today.Year}〕{await db.NextNumber("oversight", caller.DivisionCode, today.Year, ct)}号";
-        var work = desk.Begin(round, "plan", $"制定计划：{round.Kind.InChinese()}", ct);
+        var work = workflow.BeginCreate(round, "plan", $"制定计划：{round.Kind.InChinese()}", ct);
         if (round.Draw is { } draw)
             work.Say($"{work.Act.Title}，封存名单：{draw.Cases + draw.Inspections}件中抽取{draw.Picked}件")
                 .Fixed(draw.PoolDigest)
                 .Keep(new { draw.SecretDigest });
-        await desk.Commit(round, work);
+        await workflow.Commit(round, work);
         return TypedResults.Ok(new Planned(round.Id));
     }
 

@@ -4,12 +4,12 @@ namespace Qingjian.Cases.Oversight;
 
 /// <summary>Reminds once of each day that a finding has missed.</summary>
 [Job("稽查整改逾期催办")]
-internal sealed class WatchFindings(MattersDb db, Desk<OversightFinding> desk) : IRecurring
+internal sealed class WatchFindings(MattersDb db, Workflow<OversightFinding> workflow) : IRecurring
 {
     public async Task Run(CancellationToken ct)
     {
         var late = await db.Set<OversightFinding>().Where(ListFindings.Late(db.Now)).Where(each => !each.Reminded).Select(each => each.Id).ToListAsync(ct);
-        await desk.Each<RemindOfFinding, EmptyRequest>(late, each => each.Reminded || each.DueAt >= db.Now ? null : new(each.Version), ct);
+        await workflow.RunOnEach<RemindOfFinding, EmptyRequest>(late, each => each.Reminded || each.DueAt >= db.Now ? null : new(each.Version), ct);
     }
 }
 

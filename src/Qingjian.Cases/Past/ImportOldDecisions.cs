@@ -10,12 +10,12 @@ namespace Qingjian.Cases.Past;
 /// case without papers, clocks or debt.</summary>
 internal sealed class ImportOldDecisions(
     PastOffice office,
-    Desk<Case> desk,
+    Workflow<Case> workflow,
     Rulebook book,
     InquiryLaw origins,
     IAgencies agencies,
     ILogger<ImportOldDecisions> log
-) : PastCases(office, desk, book, origins, agencies), IDataMigration
+) : PastCases(office, workflow, book, origins, agencies), IDataMigration
 {
     public const string Basis = "处罚依据",
         Imposed = "处罚内容";

@@ -10,13 +10,13 @@ namespace Qingjian.Cases.Past;
 /// <summary>在办案件: cases that were filed before this program and go on in it. This half reads who and what; the other how far it has come.</summary>
 internal sealed partial class ImportOpenCases(
     PastOffice office,
-    Desk<Case> cases,
-    Desk<Clue> clues,
+    Workflow<Case> cases,
+    Workflow<Clue> clues,
     Rulebook book,
     InquiryLaw origins,
     IAgencies agencies,
     IOfficers people,
-    CaseOffice caseOffice,
+    CaseServices caseOffice,
     CaseLaw law,
     DiscussionLaw discussion,
     Debts debts
@@ -28,7 +28,7 @@ internal sealed partial class ImportOpenCases(
         ActFrom = "行为开始日期",
         ActTo = "行为终了日期";
 
-    private readonly Desk<Case> desk = cases;
+    private readonly Workflow<Case> workflow = cases;
 
     public override PastKind Kind => PastKind.OpenCase;
     public override string Key => "open-cases";
@@ -124,7 +124,7 @@ internal sealed partial class ImportOpenCases(
             file.Name(law, Db.Today);
             file.Retitle();
             clues.AddNew(ClueOf(file), "bring-in", $"随在办案件{number}导入");
-            await Resume(new CaseWork(caseOffice, file, desk.BeginChange(file, "bring-in", "", ct)), course);
+            await Resume(new CaseWork(caseOffice, file, workflow.BeginChange(file, "bring-in", "", ct)), course);
             return (file, number);
         }) { Papers = [.. papers.Where(paper => paper.Number.Length > 0)] };
     }

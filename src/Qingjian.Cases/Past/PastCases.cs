@@ -11,8 +11,8 @@ using Qingjian.Registry.Contract.Imports;
 namespace Qingjian.Cases.Past;
 
 /// <summary>What the two tables of cases share: cause, origin, fine and agency, and what lies beside a case.</summary>
-internal abstract partial class PastCases(PastOffice office, Desk<Case> desk, Rulebook book, InquiryLaw origins, IAgencies agencies)
-    : PastImport<Case>(office, desk)
+internal abstract partial class PastCases(PastOffice office, Workflow<Case> workflow, Rulebook book, InquiryLaw origins, IAgencies agencies)
+    : PastImport<Case>(office, workflow)
 {
     protected const string Party = "当事人",
         PartyType = "当事人类别",

@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Redress;
 
 /// <summary>提交答复: the agency's written answer with its evidence. Without it the decision counts as unproven (行政复议法 art 70).</summary>
 [Issues("ANSWER", "DEFENCE")]
-internal sealed class AnswerRemedy(CaseOffice office) : ActOnTrack<Remedy, AnswerRemedy.Request>(office)
+internal sealed class AnswerRemedy(CaseServices services) : ActOnTrack<Remedy, AnswerRemedy.Request>(services)
 {
     internal sealed record Request(
         long Version,

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Redress;
 
 /// <summary>The agency's time to answer begins (行政复议法 arts 48, 54; 行政诉讼法 art 67).</summary>
-internal sealed class AwaitAnswer(CaseOffice office) : ActOnTrack<Remedy, EmptyRequest>(office)
+internal sealed class AwaitAnswer(CaseServices services) : ActOnTrack<Remedy, EmptyRequest>(services)
 {
     protected override async Task<Refusal?> Do(Remedy track, EmptyRequest request, CaseWork work)
     {

@@ -18,7 +18,7 @@ internal interface IRemedyNotice : IRequest
 }
 
 /// <summary>A review or suit begins: the late fee stands still from the day of the application, and the time to answer runs.</summary>
-internal abstract class BeginRemedy<TRequest>(CaseOffice office, Debts debts, FileStore files) : ActOnCase<TRequest>(office)
+internal abstract class BeginRemedy<TRequest>(CaseServices services, Debts debts, FileStore files) : ActOnCase<TRequest>(services)
     where TRequest : IRemedyNotice
 {
     protected abstract RemedyKind Kind { get; }

@@ -4,7 +4,7 @@ using Qingjian.Matters.Deadlines;
 namespace Qingjian.Cases.Redress;
 
 /// <summary>登记行政复议 (行政复议法 art 20).</summary>
-internal sealed class BeginReview(CaseOffice office, Debts debts, FileStore files) : BeginRemedy<BeginReview.Request>(office, debts, files)
+internal sealed class BeginReview(CaseServices services, Debts debts, FileStore files) : BeginRemedy<BeginReview.Request>(services, debts, files)
 {
     internal sealed record Request(
         long Version,

@@ -4,7 +4,7 @@ using Qingjian.Matters.Deadlines;
 namespace Qingjian.Cases.Redress;
 
 /// <summary>登记行政诉讼, straight against the decision or after a review (行政诉讼法 arts 45, 46).</summary>
-internal sealed class BeginSuit(CaseOffice office, Debts debts, FileStore files) : BeginRemedy<BeginSuit.Request>(office, debts, files)
+internal sealed class BeginSuit(CaseServices services, Debts debts, FileStore files) : BeginRemedy<BeginSuit.Request>(services, debts, files)
 {
     internal sealed record Request(
         long Version,

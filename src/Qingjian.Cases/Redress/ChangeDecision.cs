@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Redress;
 
 /// <summary>变更决定: the agency lowers what its own decision imposes (处罚法 art 75, 办法30 art 84). The change is served and published as a decision.</summary>
 [Issues("AMEND")]
-internal sealed class ChangeDecision(CaseOffice office, Undoing undoing) : ActOnCase<ChangeDecision.Request>(office)
+internal sealed class ChangeDecision(CaseServices services, Undoing undoing) : ActOnCase<ChangeDecision.Request>(services)
 {
     internal sealed record Request(
         long Version,

@@ -7,8 +7,8 @@ using Qingjian.Matters.Deadlines;
 namespace Qingjian.Cases.Redress;
 
 /// <summary>登记结果 once it is in effect: the late fee runs again from the next day, and the case follows what was decided.</summary>
-internal sealed class ConcludeRemedy(CaseOffice office, Debts debts, FileStore files, IFollowsOnTheSpot onTheSpot)
-    : ActOnTrack<Remedy, ConcludeRemedy.Request>(office)
+internal sealed class ConcludeRemedy(CaseServices services, Debts debts, FileStore files, IFollowsOnTheSpot onTheSpot)
+    : ActOnTrack<Remedy, ConcludeRemedy.Request>(services)
 {
     internal sealed record Request(
         long Version,

@@ -4,7 +4,7 @@ using Qingjian.Matters.Deadlines;
 namespace Qingjian.Cases.Redress;
 
 /// <summary>Slips in a review or suit. The time to answer, the days without a late fee and the times to sue and to ask the court follow its days.</summary>
-internal sealed class CorrectRemedy(CaseOffice office, Debts debts, Rulebook book)
+internal sealed class CorrectRemedy(CaseServices services, Debts debts, Rulebook book)
 {
     private const string Withdrawn = "outcome.withdrawn";
 
@@ -23,17 +23,17 @@ internal sealed class CorrectRemedy(CaseOffice office, Debts debts, Rulebook boo
         var (track, ct) = (slip.Entity, slip.Work.Cancellation);
         if (slip.Part(Withdrawn, false))
             return await Reopen(slip);
-        var file = await office.Db.Set<Case>().IgnoreQueryFilters().SingleOrDefaultAsync(each => each.Id == track.CaseId, ct)
-            ?? (await office.StandIns.Find(track.CaseId, ct))!;
+        var file = await services.Db.Set<Case>().IgnoreQueryFilters().SingleOrDefaultAsync(each => each.Id == track.CaseId, ct)
+            ?? (await services.StandIns.Find(track.CaseId, ct))!;
         if (Unfit(slip, file) is { } why)
             return why;
-        if (slip.Changed(nameof(track.CopyReceivedOn)) && await office.Clocks.Latest(track.Id, track.AnswerKey(), ct) is { } answer)
+        if (slip.Changed(nameof(track.CopyReceivedOn)) && await services.Clocks.Latest(track.Id, track.AnswerKey(), ct) is { } answer)
         {
-            if (office.Clocks.Limits(track.CopyReceivedOn).Find(track.AnswerKey()) is null)
+            if (services.Clocks.Limits(track.CopyReceivedOn).Find(track.AnswerKey()) is null)
                 return Refusal.OfField("remedy-day", "copyReceivedOn", "期限表中没有这一天适用的答复期限，请核对日期。");
             if (Restart(slip, answer, track.CopyReceivedOn) is { } refused)
                 return refused;
-            track.Acted(track.ActedAt, await office.Clocks.Running(track.Id, ct));
+            track.Acted(track.ActedAt, await services.Clocks.Running(track.Id, ct));
         }
         var moved = slip.Changed(nameof(track.AppliedOn), nameof(track.EndedOn));
         if (!moved && (track.EndedOn is null || !slip.Changed(nameof(track.Outcome), nameof(track.Body), nameof(track.OutcomeNumber))))
@@ -43,12 +43,12 @@ internal sealed class CorrectRemedy(CaseOffice office, Debts debts, Rulebook boo
         {
             if (await Follow(slip, file) is { } failed)
                 return failed;
-            await debts.Settle(new CaseWork(office, file, slip.Work, track));
+            await debts.Settle(new CaseWork(services, file, slip.Work, track));
             slip.Follows("加处罚款和申请强制执行的期限", "按更正后的日期重新计算");
             slip.ReliedOn("这个日期决定加处罚款和案件的期限");
         }
         if (file.OnTheSpot)
-            await office.StandIns.Keep(file, ct);
+            await services.StandIns.Keep(file, ct);
         return null;
     }
 
@@ -119,7 +119,7 @@ internal sealed class CorrectRemedy(CaseOffice office, Debts debts, Rulebook boo
 
     private Refusal? Restart(Correcting<Remedy> slip, DeadlineInstance clock, DateOnly from)
     {
-        office.Db.Entry(clock).Property(each => each.StartOn).CurrentValue = from;
+        services.Db.Entry(clock).Property(each => each.StartOn).CurrentValue = from;
         if (Clocks.Recount(clock, book, slip.Work.Today, "更正起算的日期") is { } why)
             return why;
         // Whether it was done late is said anew.

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Redress;
 
 /// <summary>The application no longer waits for the bureau, and its times end.</summary>
-internal abstract class EndReviewApplication<TRequest>(CaseOffice office) : ActOnTrack<ReviewApplication, TRequest>(office)
+internal abstract class EndReviewApplication<TRequest>(CaseServices services) : ActOnTrack<ReviewApplication, TRequest>(services)
 {
     protected static async Task<Refusal?> End(ReviewApplication track, CaseWork work, string result, DateOnly on)
     {
@@ -17,7 +17,7 @@ internal abstract class EndReviewApplication<TRequest>(CaseOffice office) : ActO
 
 /// <summary>转送复议机关 (行政复议法 art 32): the bureau holds to its decision.</summary>
 [Issues("REVIEW-FORWARD")]
-internal sealed class PassReviewOn(CaseOffice office) : EndReviewApplication<PassReviewOn.Request>(office)
+internal sealed class PassReviewOn(CaseServices services) : EndReviewApplication<PassReviewOn.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -36,7 +36,7 @@ internal sealed class PassReviewOn(CaseOffice office) : EndReviewApplication<Pas
 }
 
 /// <summary>登记自行纠正 (实施条例 art 38): the decision was revoked or changed, and applicant and review body were told.</summary>
-internal sealed class RecordOwnCorrection(CaseOffice office) : EndReviewApplication<RecordOwnCorrection.Request>(office)
+internal sealed class RecordOwnCorrection(CaseServices services) : EndReviewApplication<RecordOwnCorrection.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -64,7 +64,7 @@ internal sealed class RecordOwnCorrection(CaseOffice office) : EndReviewApplicat
 }
 
 /// <summary>登记撤回: the party took it back, or it was entered by mistake.</summary>
-internal sealed class WithdrawReviewApplication(CaseOffice office) : EndReviewApplication<ReasonRequest>(office)
+internal sealed class WithdrawReviewApplication(CaseServices services) : EndReviewApplication<ReasonRequest>(services)
 {
     protected override Task<Refusal?> Do(ReviewApplication track, ReasonRequest request, CaseWork work) => End(track, work, "申请已撤回", work.Today);
 }

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Redress;
 
 /// <summary>登记上诉 (行政诉讼法 art 85): the first judgment does not take effect, and the suit goes on in the higher court.</summary>
-internal sealed class RecordAppeal(CaseOffice office) : ActOnTrack<Remedy, RecordAppeal.Request>(office)
+internal sealed class RecordAppeal(CaseServices services) : ActOnTrack<Remedy, RecordAppeal.Request>(services)
 {
     internal sealed record Request(
         long Version,

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Redress;
 
 /// <summary>重新调查 after a revocation: report, review, notice and hearing are gone through anew. Their earlier papers stay on the file.</summary>
-internal sealed class Reinvestigate(CaseOffice office) : ActOnCase<ReasonRequest>(office)
+internal sealed class Reinvestigate(CaseServices services) : ActOnCase<ReasonRequest>(services)
 {
     /// <summary>Begins it, with a new time to decide from a Beijing day.</summary>
     public static Task Begin(CaseWork work, DateOnly from)

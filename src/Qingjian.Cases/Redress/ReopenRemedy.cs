@@ -5,7 +5,7 @@ using Qingjian.Matters.Deadlines;
 namespace Qingjian.Cases.Redress;
 
 /// <summary>A result that was entered wrongly is taken back. All is as before it, and the right one can be entered.</summary>
-internal sealed class ReopenRemedy(CaseOffice office, Debts debts) : ActOnTrack<Remedy, EmptyRequest>(office)
+internal sealed class ReopenRemedy(CaseServices services, Debts debts) : ActOnTrack<Remedy, EmptyRequest>(services)
 {
     protected override async Task<Refusal?> Do(Remedy track, EmptyRequest request, CaseWork work)
     {

@@ -6,7 +6,7 @@ using Qingjian.Matters.Contract;
 namespace Qingjian.Cases.Redress;
 
 /// <summary>The result that the case followed last was entered wrongly: its decision, money, clocks and state are as before it.</summary>
-internal sealed class RestoreDecision(CaseOffice office, Debts debts) : ActOnCase<EmptyRequest>(office)
+internal sealed class RestoreDecision(CaseServices services, Debts debts) : ActOnCase<EmptyRequest>(services)
 {
     private const string Slip = "复议、诉讼的结果登记有误";
 

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Redress;
 
 /// <summary>撤销决定: the agency takes its own decision back (处罚法 art 75, 办法30 art 84).</summary>
 [Issues("REVOKE")]
-internal sealed class RevokeDecision(CaseOffice office, Undoing undoing) : ActOnCase<RevokeDecision.Request>(office)
+internal sealed class RevokeDecision(CaseServices services, Undoing undoing) : ActOnCase<RevokeDecision.Request>(services)
 {
     internal sealed record Request(
         long Version,

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Redress;
 
 /// <summary>登记停止执行 (行政复议法 art 42, 行政诉讼法 art 56): no demand goes out until the review or suit is over.</summary>
-internal sealed class StayExecution(CaseOffice office) : ActOnTrack<Remedy, StayExecution.Request>(office)
+internal sealed class StayExecution(CaseServices services) : ActOnTrack<Remedy, StayExecution.Request>(services)
 {
     internal sealed record Request(
         long Version,

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Special;
 
 /// <summary>增加成员: also whoever has to review or approve while the case is sealed.</summary>
-internal sealed class AddSpecialMember(CaseOffice office, IOfficers officers) : ActOnTrack<SpecialCase, AddSpecialMember.Request>(office)
+internal sealed class AddSpecialMember(CaseServices services, IOfficers officers) : ActOnTrack<SpecialCase, AddSpecialMember.Request>(services)
 {
     internal sealed record Request(long Version, [FormField("人员")] string PersonId, [FormField("分工", MaxLength = 60)] string Part) : IRequest;
 

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Special;
 
 /// <summary>成立专案组: the head leads it, the officers of the case belong to it.</summary>
-internal sealed class BeginSpecialCase(CaseOffice office) : ActOnCase<BeginSpecialCase.Request>(office)
+internal sealed class BeginSpecialCase(CaseServices services) : ActOnCase<BeginSpecialCase.Request>(services)
 {
     internal sealed record Request(
         long Version,

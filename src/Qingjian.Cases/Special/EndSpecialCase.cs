@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Special;
 
 /// <summary>专案总结: once every task has its result and the seal is lifted.</summary>
-internal sealed class EndSpecialCase(CaseOffice office) : ActOnTrack<SpecialCase, EndSpecialCase.Request>(office)
+internal sealed class EndSpecialCase(CaseServices services) : ActOnTrack<SpecialCase, EndSpecialCase.Request>(services)
 {
     internal sealed record Request(long Version, [FormField<SpecialCase>("查办结果")] string Result) : IRequest;
 

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Special;
 
 /// <summary>登记任务结果: by whom it was given to, or by a head.</summary>
-internal sealed class FinishSpecialTask(CaseOffice office) : ActOnTrack<SpecialCase, FinishSpecialTask.Request>(office)
+internal sealed class FinishSpecialTask(CaseServices services) : ActOnTrack<SpecialCase, FinishSpecialTask.Request>(services)
 {
     internal sealed record Request(long Version, [FormField("任务序号")] int Number, [FormField("结果", MaxLength = 2000)] string Result) : IRequest;
 

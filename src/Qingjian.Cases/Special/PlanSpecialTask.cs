@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Special;
 
 /// <summary>安排任务: a member gives a member something to do by a day.</summary>
-internal sealed class PlanSpecialTask(CaseOffice office) : ActOnTrack<SpecialCase, PlanSpecialTask.Request>(office)
+internal sealed class PlanSpecialTask(CaseServices services) : ActOnTrack<SpecialCase, PlanSpecialTask.Request>(services)
 {
     internal sealed record Request(
         long Version,

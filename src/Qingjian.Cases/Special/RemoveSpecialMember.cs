@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Special;
 
 /// <summary>调出成员. Nobody takes himself out, so that a head is always left who can lift the seal.</summary>
-internal sealed class RemoveSpecialMember(CaseOffice office) : ActOnTrack<SpecialCase, RemoveSpecialMember.Request>(office)
+internal sealed class RemoveSpecialMember(CaseServices services) : ActOnTrack<SpecialCase, RemoveSpecialMember.Request>(services)
 {
     internal sealed record Request(long Version, [FormField("人员")] string PersonId, [FormField("理由")] string Reason) : IRequest, IHasReason;
 

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Special;
 
 /// <summary>设为保密. The head who seals it, and whoever handles the case now, stay able to see it.</summary>
-internal sealed class SealCase(CaseOffice office) : ActOnTrack<SpecialCase, ReasonRequest>(office)
+internal sealed class SealCase(CaseServices services) : ActOnTrack<SpecialCase, ReasonRequest>(services)
 {
     protected override Task<bool> Useful(SpecialCase track, CaseWork work) => Task.FromResult(!track.IsSealed);
 

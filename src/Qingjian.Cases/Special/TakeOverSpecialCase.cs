@@ -35,7 +35,7 @@ internal static class TakeOverSpecialCase
         Request request,
         LeaderlessCases leaderless,
         MattersDb db,
-        Desk<SpecialCase> desk,
+        Workflow<SpecialCase> workflow,
         CancellationToken ct
     )
     {
@@ -52,7 +52,7 @@ internal static class TakeOverSpecialCase
         // Whoever adds to the case at the same moment is told to look again, as when the seal is laid.
         var file = await db.Set<Case>().IgnoreQueryFilters().SingleAsync(each => each.Id == team.CaseId, ct);
         db.Entry(file).Property(each => each.ActedAt).IsModified = true;
-        await desk.Commit(team, desk.BeginChange(team, "take-over", $"专案组没有在任的负责人，{db.Caller.Name}接任", ct).Because(request.Reason));
+        await workflow.Commit(team, workflow.BeginChange(team, "take-over", $"专案组没有在任的负责人，{db.Caller.Name}接任", ct).Because(request.Reason));
         return TypedResults.NoContent();
     }
 }

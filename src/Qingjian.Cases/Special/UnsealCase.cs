@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Special;
 
 /// <summary>解除保密: everybody of the area finds the case again, with all that happened meanwhile.</summary>
-internal sealed class UnsealCase(CaseOffice office) : ActOnTrack<SpecialCase, ReasonRequest>(office)
+internal sealed class UnsealCase(CaseServices services) : ActOnTrack<SpecialCase, ReasonRequest>(services)
 {
     protected override Task<bool> Useful(SpecialCase track, CaseWork work) => Task.FromResult(track.IsSealed);
 

@@ -19,7 +19,7 @@ internal sealed class DecideOnSpot(
     IOfficers officers,
     Clocks clocks,
     TakeEffect effect,
-    CaseOffice office,
+    CaseServices services,
     Rulebook book,
     Statutes statutes,
     OneFine once,
@@ -104,7 +104,7 @@ internal sealed class DecideOnSpot(
             new("spot-late", "在检查的当天作出", "行政处罚法第五十一条、第五十二条", it => VisitOver(it.Draft, it.Stop)),
             .. SpotRules.OfRequest,
             new("party-incomplete", PaperHeading.PartyNamed, PaperHeading.Article, it => Nameless(it.Party, it.SourceId, it.Stop)),
-            new("agency-incomplete", PaperHeading.AgencyNamed, PaperHeading.Article, it => office.Unfit(it.Draft.Agency!, it.Stop)),
+            new("agency-incomplete", PaperHeading.AgencyNamed, PaperHeading.Article, it => services.Unfit(it.Draft.Agency!, it.Stop)),
             new("limitation", "违法行为在追责期限内被发现", "行政处罚法第三十六条", it => law.Lapsed(it.Draft.ActTo, it.Draft.FoundOn, HarmDone.None)
                     is not { } lapsed
                     ? null
@@ -142,7 +142,7 @@ internal sealed class DecideOnSpot(
         Request request,
         MattersDb db,
         DecideOnSpot act,
-        Desk<SpotPenalty> desk,
+        Workflow<SpotPenalty> workflow,
         CancellationToken ct
     )
     {
@@ -150,13 +150,13 @@ internal sealed class DecideOnSpot(
             return Problems.NotFound();
         if (!(await act.Make(found, request, ct)).Try(out var spot, out var why))
             return why.ToProblem();
-        var work = desk.Begin(spot, "decide", "当场处罚", ct);
+        var work = workflow.BeginCreate(spot, "decide", "当场处罚", ct);
         if (await act.HandOver(spot, found, request, work) is { } refused)
         {
             await db.Forget();
             return refused.ToProblem();
         }
-        await desk.Commit(spot, work);
+        await workflow.Commit(spot, work);
         return TypedResults.Created($"/api/spot-penalties/{spot.Id}", new Decided(spot.Id, spot.Number));
     }
 
@@ -286,7 +286,7 @@ internal sealed class DecideOnSpot(
         var draft = await origin.Draft(clue, await db.VisitedWith(clue, work.Cancellation), request.ActTo, work.Cancellation);
         var choice = request.BasisKey is null ? null : Choice(Bases(draft).First(each => each.Key == request.BasisKey), draft, clue.Division);
         var decision = await work.Issue("DOC27", head =>
-            office.Quotation.Into(
+            services.Quotation.Into(
                 spot.Party.Addressed(SpotPapers.Decision(spot, choice, head, request.RefusedToSign, clocks.Limits(work.Today))),
                 spot.Violated,
                 spot.Basis,
@@ -338,10 +338,10 @@ internal sealed class DecideOnSpot(
 
     private async Task<Refusal?> Nameless(Party party, string? enterpriseId, CancellationToken ct) =>
         party.Form is not null
-            ? PaperHeading.Of(party, "请在本页填全。", null) ?? await office.OnlyPlant(party, enterpriseId, "", $"/sources/{enterpriseId}?edit=basic", ct)
+            ? PaperHeading.Of(party, "请在本页填全。", null) ?? await services.OnlyPlant(party, enterpriseId, "", $"/sources/{enterpriseId}?edit=basic", ct)
         : enterpriseId is null ? PaperHeading.Of(party, "当事人是公民的请在本页填全；是单位的，请按普通程序立案后补正当事人信息。", null)
         : PaperHeading.Of(party, "请监控中心或者监管科室先在企业档案中补全。", $"/sources/{enterpriseId}?edit=basic")
-            ?? await office.OnlyPlant(party, enterpriseId, "", $"/sources/{enterpriseId}?edit=basic", ct);
+            ?? await services.OnlyPlant(party, enterpriseId, "", $"/sources/{enterpriseId}?edit=basic", ct);
 
     private Outcome<(string Violated, string Basis)> Articles(Request request, CaseDraft draft, Party party, string division)
     {

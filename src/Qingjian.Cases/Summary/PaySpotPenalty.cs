@@ -24,7 +24,7 @@ internal sealed class PaySpotPenalty(SpotCases cases, RecordPayment act) : AsOnC
 }
 
 /// <summary>Penalties on the spot as they take the payments of a list.</summary>
-internal sealed class PayableSpotPenalties(MattersDb db, SpotCases cases, Debts debts, Desk<SpotPenalty> desk) : IPayable
+internal sealed class PayableSpotPenalties(MattersDb db, SpotCases cases, Debts debts, Workflow<SpotPenalty> workflow) : IPayable
 {
     public bool OnTheSpot => true;
 
@@ -33,7 +33,7 @@ internal sealed class PayableSpotPenalties(MattersDb db, SpotCases cases, Debts 
     public async Task<Refusal?> Pay(string id, Payment payment, CancellationToken ct)
     {
         var spot = await db.Set<SpotPenalty>().SingleAsync(each => each.Id == id, ct);
-        return await desk.Take<PaySpotPenalty, PaySpotPenalty.Request>(
+        return await workflow.Run<PaySpotPenalty, PaySpotPenalty.Request>(
             spot,
             new(spot.Version, payment.On, payment.Principal, payment.ReceiptNo, payment.LateFee, payment.Channel),
             ct

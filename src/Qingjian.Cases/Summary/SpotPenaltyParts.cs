@@ -47,7 +47,7 @@ internal static class SpotPenaltyParts
         SpotCases cases,
         Debts debts,
         SideTracks tracks,
-        Desk<SpotPenalty> desk,
+        Workflow<SpotPenalty> workflow,
         CancellationToken ct
     )
     {
@@ -58,7 +58,7 @@ internal static class SpotPenaltyParts
         var account = await ReadAccount.Of(file, db.Today, mayDefer: false, debts, ct);
         var papers = new List<ReadCase.PaperView>();
         foreach (var paper in await db.Set<Paper>().AsNoTracking().Where(each => each.OwnerId == id).OldestFirst().ToListAsync(ct))
-            papers.Add(ReadCase.View(paper) with { Next = await desk.Next(spot, paper, ct) });
+            papers.Add(ReadCase.View(paper) with { Next = await workflow.NextActions(spot, paper, ct) });
         return TypedResults.Ok(
             new Standing(
                 account.Balance,
@@ -79,13 +79,13 @@ internal static class SpotPenaltyParts
         string paper,
         ProveService.Request request,
         MattersDb db,
-        Desk<SpotPenalty> desk,
+        Workflow<SpotPenalty> workflow,
         CancellationToken ct
     )
     {
         if (await db.Set<Paper>().SingleOrDefaultAsync(each => each.Id == paper && each.OwnerId == id, ct) is not { } served)
             return Problems.NotFound();
-        var answer = await desk.Ask<ProveSpotService, ProveService.Request>(id, served, request, ct);
+        var answer = await workflow.RunForUser<ProveSpotService, ProveService.Request>(id, served, request, ct);
         return answer.Try(out var done, out var problem) ? TypedResults.Ok(new Served(done.Thing.Version)) : problem;
     }
 
@@ -94,15 +94,15 @@ internal static class SpotPenaltyParts
         string paper,
         ServePaper.Request request,
         MattersDb db,
-        Desk<SpotPenalty> desk,
+        Workflow<SpotPenalty> workflow,
         CancellationToken ct
     )
     {
         if (await db.Set<Paper>().SingleOrDefaultAsync(each => each.Id == paper && each.OwnerId == id, ct) is not { } served)
             return Problems.NotFound();
         var answer = served.IsDecision()
-            ? await desk.Ask<ServeSpotChange, ServePaper.Request>(id, served, request, ct)
-            : await desk.Ask<ServeSpotPaper, ServePaper.Request>(id, served, request, ct);
+            ? await workflow.RunForUser<ServeSpotChange, ServePaper.Request>(id, served, request, ct)
+            : await workflow.RunForUser<ServeSpotPaper, ServePaper.Request>(id, served, request, ct);
         return answer.Try(out var done, out var problem) ? TypedResults.Ok(new Served(done.Thing.Version)) : problem;
     }
 }

@@ -5,15 +5,15 @@ using Qingjian.Matters.Deadlines;
 namespace Qingjian.Cases.Summary;
 
 /// <summary>What the handing over begins, as the service of any decision does: the times of review, suit and court, the ledger, the publication.</summary>
-internal sealed class TakeEffect(SpotCases cases, CaseOffice office, Debts debts) : ActOn<SpotPenalty, EmptyRequest>
+internal sealed class TakeEffect(SpotCases cases, CaseServices services, Debts debts) : ActOn<SpotPenalty, EmptyRequest>
 {
     public override async Task<Refusal?> Do(SpotPenalty entity, EmptyRequest request, Work work)
     {
         if (await cases.Of(entity, work.Cancellation) is not { Decision: { } decision } file)
             return SpotCases.NoAgency;
         foreach (var key in new[] { "review_apply", "litigation" })
-            await office.Clocks.Start(file.ClockOwner(), key, decision.On, decision.PaperId, null, work.Cancellation);
-        await debts.Settle(new CaseWork(office, file, work));
+            await services.Clocks.Start(file.ClockOwner(), key, decision.On, decision.PaperId, null, work.Cancellation);
+        await debts.Settle(new CaseWork(services, file, work));
         await cases.Keep(file, work.Cancellation);
         if (entity.State != SpotState.Closed)
             work.Tell(new CaseDecided(file.Id, decision.PaperId, decision.Number, file.Division, file.EnterpriseId, decision.On, NoPenalty: false));
@@ -22,7 +22,7 @@ internal sealed class TakeEffect(SpotCases cases, CaseOffice office, Debts debts
 }
 
 /// <summary>Does that for the penalties that an older build stored without.</summary>
-internal sealed class CatchUpSpotPenalties(MattersDb db, Desk<SpotPenalty> desk) : IDataMigration
+internal sealed class CatchUpSpotPenalties(MattersDb db, Workflow<SpotPenalty> workflow) : IDataMigration
 {
     public async Task<bool> Run(CancellationToken ct)
     {
@@ -30,6 +30,6 @@ internal sealed class CatchUpSpotPenalties(MattersDb db, Desk<SpotPenalty> desk)
             .Where(spot => spot.State != SpotState.Revoked && !db.Set<DeadlineInstance>().Any(clock => clock.OwnerId == spot.Id && clock.Key == "litigation"))
             .Select(spot => spot.Id)
             .ToListAsync(ct);
-        return await desk.Each<TakeEffect, EmptyRequest>(behind, spot => new(spot.Version), ct) == behind.Count;
+        return await workflow.RunOnEach<TakeEffect, EmptyRequest>(behind, spot => new(spot.Version), ct) == behind.Count;
     }
 }

@@ -46,7 +46,7 @@ internal static class ReplyHints
 }
 
 /// <summary>What the other authority writes: it does so here, or an officer of the case enters it from its paper.</summary>
-internal abstract class ActOnReply<T, TRequest>(CaseOffice office, FileStore files) : ActOnTrack<T, TRequest>(office)
+internal abstract class ActOnReply<T, TRequest>(CaseServices services, FileStore files) : ActOnTrack<T, TRequest>(services)
     where T : Correspondence
     where TRequest : IReplying
 {

@@ -4,14 +4,14 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Transfers;
 
 /// <summary>An act on a side track that the officers of the case take.</summary>
-internal abstract class ByHandler<T, TRequest>(CaseOffice office) : ActOnTrack<T, TRequest>(office)
+internal abstract class ByHandler<T, TRequest>(CaseServices services) : ActOnTrack<T, TRequest>(services)
     where T : SideTrack
 {
     protected override Task<Refusal?> Not(T track, CaseWork work) => Task.FromResult(work.NotHandler());
 }
 
 /// <summary>An act on a side track that anybody with its duty takes but they.</summary>
-internal abstract class ByApprover<T, TRequest>(CaseOffice office) : ActOnTrack<T, TRequest>(office)
+internal abstract class ByApprover<T, TRequest>(CaseServices services) : ActOnTrack<T, TRequest>(services)
     where T : SideTrack
 {
     protected override Task<Refusal?> Not(T track, CaseWork work) => Task.FromResult(work.OwnCase());

@@ -5,7 +5,7 @@ using Qingjian.Cases.Ordinary.Papers;
 namespace Qingjian.Cases.Transfers;
 
 /// <summary>A transfer goes out: with every material that the law wants, and the letter that lists them.</summary>
-internal abstract class Deliver<T, TRequest>(CaseOffice office, Materials materials) : ActOnTrack<T, TRequest>(office)
+internal abstract class Deliver<T, TRequest>(CaseServices services, Materials materials) : ActOnTrack<T, TRequest>(services)
     where T : Transfer
 {
     /// <summary>Addresses it and issues the letter.</summary>

@@ -12,7 +12,7 @@ internal sealed record Enclosing(
 ) : IRequest;
 
 /// <summary>补充材料 before the delivery: what the file lacks, or why there is none.</summary>
-internal sealed class Enclose<T>(CaseOffice office, FileStore files, Materials materials) : ByHandler<T, Enclosing>(office)
+internal sealed class Enclose<T>(CaseServices services, FileStore files, Materials materials) : ByHandler<T, Enclosing>(services)
     where T : Transfer
 {
     protected override async Task<Refusal?> Do(T track, Enclosing request, CaseWork work)

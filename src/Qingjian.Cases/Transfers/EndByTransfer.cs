@@ -5,7 +5,7 @@ using Qingjian.Cases.Transfers.Crime;
 namespace Qingjian.Cases.Transfers;
 
 /// <summary>移送后不再处罚 (办法30 arts 53, 77): another authority has the case, and the head finds nothing left to decide. Closing comes next.</summary>
-internal sealed class EndByTransfer(CaseOffice office, ICrimeHints hints) : ActOnCase<Ticked>(office)
+internal sealed class EndByTransfer(CaseServices services, ICrimeHints hints) : ActOnCase<Ticked>(services)
 {
     public const string Name = "end-by-transfer";
 

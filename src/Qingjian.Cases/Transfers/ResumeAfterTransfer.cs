@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers;
 
 /// <summary>恢复办理 (衔接办法 arts 16, 17): the case came back before it was closed, and goes on where it stood.</summary>
-internal sealed class ResumeAfterTransfer(CaseOffice office) : ActOnCase<ReasonRequest>(office)
+internal sealed class ResumeAfterTransfer(CaseServices services) : ActOnCase<ReasonRequest>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 

@@ -11,7 +11,7 @@ internal sealed record Completion(
 ) : IRequest;
 
 /// <summary>补正 what the police asked for, or say in writing why it cannot be done (衔接办法 art 8, 拘留办法 art 13).</summary>
-internal sealed class Supplement<T>(CaseOffice office, FileStore files) : ByHandler<T, Completion>(office)
+internal sealed class Supplement<T>(CaseServices services, FileStore files) : ByHandler<T, Completion>(services)
     where T : Transfer
 {
     protected override async Task<Refusal?> Do(T track, Completion request, CaseWork work)

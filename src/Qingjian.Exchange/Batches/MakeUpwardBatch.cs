@@ -14,7 +14,7 @@ internal static class MakeUpwardBatch
         ExchangeDb db,
         UpwardForms forms,
         GatherRows gather,
-        Desk<UpwardBatch> desk,
+        Workflow<UpwardBatch> workflow,
         CancellationToken ct
     )
     {
@@ -32,7 +32,7 @@ internal static class MakeUpwardBatch
         // Only now: others wait for a number until the commit.
         var year = db.Today.Year;
         batch.Number = $"上报〔{year}〕{await db.NextNumber(UpwardBatchLife.Type, "", year, ct)}号";
-        await desk.Commit(batch, desk.Begin(batch, "make", $"生成批次：可上报{batch.Count}条，有缺项{batch.Held}条", ct));
+        await workflow.Commit(batch, workflow.BeginCreate(batch, "make", $"生成批次：可上报{batch.Count}条，有缺项{batch.Held}条", ct));
         return TypedResults.Ok(new Made(batch.Id));
     }
 

@@ -7,7 +7,7 @@ namespace Qingjian.Exchange.Entering;
 /// <summary>Lists each matter that a system from above wants, and opens its entry again when it changes. A step on a matter queues it. What changes it
 /// without a step of its own, such as the file of its source, is found by the daily pass.</summary>
 [Job("列出要录入外部系统的事项")]
-internal sealed class KeepEntries(ExchangeDb db, UpwardForms forms, IWorkingDays calendar, IOfficers officers, Desk<OutsideEntry> desk, LiveSignals live)
+internal sealed class KeepEntries(ExchangeDb db, UpwardForms forms, IWorkingDays calendar, IOfficers officers, Workflow<OutsideEntry> workflow, LiveSignals live)
     : QueuedJob("outside")
 {
     // A case may be closed long after it was filed, and a pass chooses cases by their filing.
@@ -66,7 +66,7 @@ internal sealed class KeepEntries(ExchangeDb db, UpwardForms forms, IWorkingDays
                 live.Raise("inbox");
             }
             // One that a person has entered meanwhile was queued again by that.
-            await desk.Each<FollowMatter, FollowMatter.Found>(
+            await workflow.RunOnEach<FollowMatter, FollowMatter.Found>(
                 moves.Keys,
                 entry => entry.Version == entries[entry.MatterId].Version ? moves[entry.Id] : null,
                 ct
@@ -129,7 +129,7 @@ internal sealed class KeepEntries(ExchangeDb db, UpwardForms forms, IWorkingDays
             ListedAt = db.Now,
         };
         found.Onto(entry);
-        desk.AddNew(entry, "list", $"要录入{form.Name}");
+        workflow.AddNew(entry, "list", $"要录入{form.Name}");
         return 1;
     }
 

@@ -18,7 +18,7 @@ internal static class ReceiveParcel
         Request request,
         ExchangeDb db,
         FileStore files,
-        Desk<Parcel> desk,
+        Workflow<Parcel> workflow,
         AuditTrail trail,
         CancellationToken ct
     )
@@ -30,9 +30,9 @@ internal static class ReceiveParcel
             await trail.Refused(new Act("parcel.receive", "file", file.Id, $"接收交换包 {file.Name}"), why.Message, ct);
             return why.ToProblem();
         }
-        var (parcel, work) = (came.Parcel, desk.Begin(came.Parcel, "receive", $"核验通过，收到{came.Parcel.Count}条", ct).Fixed(file.Sha256));
+        var (parcel, work) = (came.Parcel, workflow.BeginCreate(came.Parcel, "receive", $"核验通过，收到{came.Parcel.Count}条", ct).Fixed(file.Sha256));
         rows.ForEach(row => work.Tell(row));
-        await desk.Commit(parcel, work);
+        await workflow.Commit(parcel, work);
         return TypedResults.Ok(new Received(parcel.Id));
     }
 

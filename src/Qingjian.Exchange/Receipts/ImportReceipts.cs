@@ -6,7 +6,7 @@ using Qingjian.Registry.Contract.Imports;
 namespace Qingjian.Exchange.Receipts;
 
 /// <summary>上报回执: what a platform says of the rows that it was sent. Each refused one returns to its matter; read again, a receipt changes nothing.</summary>
-internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRows> senders, Desk<ReturnedRow> desk, LiveSignals live) : IImportKind
+internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRows> senders, Workflow<ReturnedRow> workflow, LiveSignals live) : IImportKind
 {
     public const string Form = "报表",
         Batch = "上报批次",
@@ -151,7 +151,7 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
         if (known is not null)
             known.Reasons = [.. known.Reasons.Union([reason])];
         else
-            desk.AddNew(
+            workflow.AddNew(
                 new ReturnedRow
                 {
                     Id = NewId.Make(),

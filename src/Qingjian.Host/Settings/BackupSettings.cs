@@ -47,9 +47,9 @@ internal static class BackupSettings
         backup.MapPut("/key", UseKey).Requires(Permission.ManageSettings).WithMetadata(Reauthentication.ByPolicy).WithSummary("启用已经保管好的备份密钥");
     }
 
-    private static async Task<Ok<View>> Show(SettingsDesk desk, FolderTrial trial, IOptions<BackupOptions> options, CancellationToken ct)
+    private static async Task<Ok<View>> Show(SettingsStore settingsStore, FolderTrial trial, IOptions<BackupOptions> options, CancellationToken ct)
     {
-        var (folders, key) = (await desk.StateOf(Folders, ct), await desk.StateOf(Key, ct));
+        var (folders, key) = (await settingsStore.StateOf(Folders, ct), await settingsStore.StateOf(Key, ct));
         var now = options.Value;
         string[] places = [now.Folder ?? "", now.SecondFolder ?? ""];
         var beside = places[0].Length > 0 && places.Where(place => place.Length > 0).All(trial.IsBesideData);
@@ -71,13 +71,13 @@ internal static class BackupSettings
 
     private static async Task<Results<NoContent, ProblemHttpResult>> SetFolders(
         NewFolders request,
-        SettingsDesk desk,
+        SettingsStore settingsStore,
         FolderTrial trial,
         IOptions<BackupOptions> options,
         CancellationToken ct
     )
     {
-        if (await desk.Barred(Folders, request.Version, ct) is { } barred)
+        if (await settingsStore.Barred(Folders, request.Version, ct) is { } barred)
             return barred;
         if (options.Value.Cipher() is null)
             return Refusal.OfField("backup-key-unset", "key", "请先生成并保管好备份密钥。").ToProblem();
@@ -85,7 +85,7 @@ internal static class BackupSettings
         if (!trial.Try(request.Folder, "folder", request.Folder == options.Value.Folder ? 0 : room).Try(out var first, out var why))
             return why.ToProblem();
         if (UserInput.Text(request.SecondFolder).Length == 0)
-            return await desk.Save(Folders, new(request.Version, first.Folder) { Values = { ["Backup:Folder"] = first.Folder } }, ct);
+            return await settingsStore.Save(Folders, new(request.Version, first.Folder) { Values = { ["Backup:Folder"] = first.Folder } }, ct);
         if (!trial.Try(request.SecondFolder, "secondFolder", request.SecondFolder == options.Value.SecondFolder ? 0 : room).Try(out var second, out why))
             return why.ToProblem();
         if (FolderTrial.Overlap(first.Folder, second.Folder))
@@ -94,7 +94,7 @@ internal static class BackupSettings
         {
             Values = { ["Backup:Folder"] = first.Folder, ["Backup:SecondFolder"] = second.Folder },
         };
-        return await desk.Save(Folders, change, ct);
+        return await settingsStore.Save(Folders, change, ct);
     }
 
     private static async Task<Ok<MadeKey>> MakeKey(AuditTrail trail, CancellationToken ct)
@@ -104,7 +104,7 @@ internal static class BackupSettings
         return TypedResults.Ok(new MadeKey(key, NumberOf(key)));
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> UseKey(KeptKey request, SettingsDesk desk, CancellationToken ct)
+    private static async Task<Results<NoContent, ProblemHttpResult>> UseKey(KeptKey request, SettingsStore settingsStore, CancellationToken ct)
     {
         if (BackupKey.Parse(request.Key) is null)
             return Refusal.OfField("backup-key-unfit", "key", "备份密钥应当是 44 个字符。请重新生成。").ToProblem();
@@ -113,7 +113,7 @@ internal static class BackupSettings
             Values = { ["Backup:KeyNumber"] = NumberOf(request.Key) },
             Secrets = { ["Backup:Secret"] = request.Key },
         };
-        return await desk.Save(Key, change, ct);
+        return await settingsStore.Save(Key, change, ct);
     }
 
     private static string NumberOf(string key) => BackupOptions.NumberOf(Envelope.Of(BackupKey.Written("备份密钥", key)).Fingerprint!);

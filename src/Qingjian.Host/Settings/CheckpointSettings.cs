@@ -37,9 +37,9 @@ internal sealed class CheckpointSettings(IOptions<LogOptions> options, HouseStor
                 : []
         );
 
-    private static async Task<Ok<View>> Show(SettingsDesk desk, IOptions<LogOptions> options, HouseStore house, CancellationToken ct)
+    private static async Task<Ok<View>> Show(SettingsStore settingsStore, IOptions<LogOptions> options, HouseStore house, CancellationToken ct)
     {
-        var state = await desk.StateOf(Group, ct);
+        var state = await settingsStore.StateOf(Group, ct);
         var chosen = options.Value.ChosenPlaceOf(house);
         return TypedResults.Ok(
             new View(
@@ -55,19 +55,19 @@ internal sealed class CheckpointSettings(IOptions<LogOptions> options, HouseStor
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Set(
         NewPlace request,
-        SettingsDesk desk,
+        SettingsStore settingsStore,
         FolderTrial trial,
         IOptions<LogOptions> options,
         HouseStore house,
         CancellationToken ct
     )
     {
-        if (await desk.Barred(Group, request.Version, ct) is { } barred)
+        if (await settingsStore.Barred(Group, request.Version, ct) is { } barred)
             return barred;
         if (house.Shared)
             return Refusal.Of("checkpoint-cluster", "集群的每台机器各有自己的第二存放处。请在各台机器的配置文件里设置。").ToProblem();
         if (UserInput.Text(request.Folder).Length == 0)
-            return await desk.Save(Group, new(request.Version, "不另存"), ct);
+            return await settingsStore.Save(Group, new(request.Version, "不另存"), ct);
         if (!trial.Try(request.Folder, "folder", 0).Try(out var place, out var why))
             return why.ToProblem();
         // The checkpoint of another log would stop this one.
@@ -77,6 +77,6 @@ internal sealed class CheckpointSettings(IOptions<LogOptions> options, HouseStor
         {
             Values = { ["Evidence:ChosenPlace"] = place.Folder, ["Evidence:ChosenFor"] = trial.Data },
         };
-        return await desk.Save(Group, change, ct);
+        return await settingsStore.Save(Group, change, ct);
     }
 }

@@ -18,13 +18,13 @@ internal sealed class EndAnnouncement : ActOn<Announcement, EndAnnouncement.Why>
 
 /// <summary>Holds each running notice against its case and the calendar.</summary>
 [Job("公告到期检查")]
-internal sealed class WatchAnnouncements(InsightDb db, Desk<Announcement> desk, ICasePublicity cases) : IRecurring
+internal sealed class WatchAnnouncements(InsightDb db, Workflow<Announcement> workflow, ICasePublicity cases) : IRecurring
 {
     public async Task Run(CancellationToken ct)
     {
         foreach (var notice in await db.Set<Announcement>().AsNoTracking().Running().ToListAsync(ct))
             if (await Why(notice, ct) is { } why)
-                await desk.Each<EndAnnouncement, EndAnnouncement.Why>([notice.Id], now => now.State == notice.State ? why : null, ct);
+                await workflow.RunOnEach<EndAnnouncement, EndAnnouncement.Why>([notice.Id], now => now.State == notice.State ? why : null, ct);
     }
 
     private async Task<EndAnnouncement.Why?> Why(Announcement notice, CancellationToken ct)

@@ -4,7 +4,7 @@ using Qingjian.Matters.Contract;
 namespace Qingjian.Insight.Announcements;
 
 /// <summary>发布公告: of a public hearing (处罚法 art 64), or to serve a paper that cannot be served otherwise (民事诉讼法 art 95).</summary>
-internal sealed class PostAnnouncement(InsightDb db, Desk<Announcement> desk, ICasePublicity cases, Rulebook book)
+internal sealed class PostAnnouncement(InsightDb db, Workflow<Announcement> workflow, ICasePublicity cases, Rulebook book)
 {
     internal sealed record OfHearing([FormField("本案不涉及国家秘密、商业秘密或者个人隐私", Hint = "涉及的，听证不公开举行，不发公告。")] bool Open);
 
@@ -85,9 +85,9 @@ internal sealed class PostAnnouncement(InsightDb db, Desk<Announcement> desk, IC
             PostedAt = db.Now,
             LastDay = words.LastDay,
         };
-        var work = desk.Begin(notice, "post", "发布", ct).Because(reason).Fixed(notice.Sha256);
+        var work = workflow.BeginCreate(notice, "post", "发布", ct).Because(reason).Fixed(notice.Sha256);
         work.Act.Enter("publish", notice.Sha256, bytes.Length);
-        await desk.Commit(notice, work);
+        await workflow.Commit(notice, work);
         return TypedResults.Ok(new Posted(notice.Id));
     }
 }

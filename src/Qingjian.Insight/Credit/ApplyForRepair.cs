@@ -3,7 +3,7 @@ using Qingjian.Insight.Disclosure;
 namespace Qingjian.Insight.Credit;
 
 /// <summary>申请信用修复: by the enterprise in its own account, or entered by the bureau from an application on paper.</summary>
-internal sealed class ApplyForRepair(InsightDb db, Desk<CreditRepair> desk, RepairConditions conditions, ShowingTerms terms, Rulebook book, FileStore files)
+internal sealed class ApplyForRepair(InsightDb db, Workflow<CreditRepair> workflow, RepairConditions conditions, ShowingTerms terms, Rulebook book, FileStore files)
 {
     internal sealed record Request(
         [FormField("履行和改正情况", MaxLength = 1000)] string Statement,
@@ -51,7 +51,7 @@ internal sealed class ApplyForRepair(InsightDb db, Desk<CreditRepair> desk, Repa
         SetDue(repair);
         // Of two applications at once, one finds the publication changed.
         publication.RepairId = repair.Id;
-        await desk.Commit(repair, desk.Begin(repair, "apply", db.Caller.EnterpriseId is null ? "登记书面申请" : "申请信用修复", ct));
+        await workflow.Commit(repair, workflow.BeginCreate(repair, "apply", db.Caller.EnterpriseId is null ? "登记书面申请" : "申请信用修复", ct));
         return TypedResults.Ok(new Applied(repair.Id));
     }
 }

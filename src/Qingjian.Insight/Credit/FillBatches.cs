@@ -7,7 +7,7 @@ namespace Qingjian.Insight.Credit;
 /// <summary>Holds what each credit platform was told against how the publication stands now, and puts the difference into a batch. Told again or late, it comes
 /// to the same; so each of its commits tells the fact anew, and what a crash left undone is done then.</summary>
 [StoredName("Qingjian.Insight.Credit.FillBatches", Title = "把公开的决定列入信用报送")]
-internal sealed class FillBatches(InsightDb db, Desk<CreditBatch> desk, IDecisions decisions, CreditFormats formats, Rulebook book)
+internal sealed class FillBatches(InsightDb db, Workflow<CreditBatch> workflow, IDecisions decisions, CreditFormats formats, Rulebook book)
     : IHear<PublicationMoved>,
         IHear<RowMended>
 {
@@ -133,8 +133,8 @@ internal sealed class FillBatches(InsightDb db, Desk<CreditBatch> desk, IDecisio
         db.Add(entry);
         (batch.Count, batch.DueOn) = (batch.Count + 1, batch.DueOn < due ? batch.DueOn : due);
         var line = $"列入{facts.Number}";
-        var work = batch.Count == 1 ? desk.Begin(batch, "open", line, ct) : desk.BeginChange(batch, "enter", line, ct);
-        await desk.Commit(batch, work.Tell(new PublicationMoved(publication.Id)));
+        var work = batch.Count == 1 ? workflow.BeginCreate(batch, "open", line, ct) : workflow.BeginChange(batch, "enter", line, ct);
+        await workflow.Commit(batch, work.Tell(new PublicationMoved(publication.Id)));
         return entry;
     }
 
@@ -142,7 +142,7 @@ internal sealed class FillBatches(InsightDb db, Desk<CreditBatch> desk, IDecisio
     {
         if (await db.Set<CreditBatch>().SingleAsync(b => b.Id == entry.BatchId, ct) is not { State: CreditBatchState.Collecting } batch)
             return false;
-        await desk.Take<TakeOutOfBatch, CreditEntry>(batch, entry, ct);
+        await workflow.Run<TakeOutOfBatch, CreditEntry>(batch, entry, ct);
         return true;
     }
 }

@@ -5,7 +5,7 @@ using Qingjian.Platform.Datasets;
 namespace Qingjian.Insight.DataRequests;
 
 /// <summary>下发调度表.</summary>
-internal sealed class AskCounties(InsightDb db, Counter counter, IDivisions divisions, IOfficers officers, IPostHolders holders, Desk<Canvass> desk)
+internal sealed class AskCounties(InsightDb db, Counter counter, IDivisions divisions, IOfficers officers, IPostHolders holders, Workflow<Canvass> workflow)
 {
     private const int MostColumns = 20,
         LongestHead = 40;
@@ -72,10 +72,10 @@ internal sealed class AskCounties(InsightDb db, Counter counter, IDivisions divi
             AskedAt = db.Now,
             DueAt = BeijingTime.EndOf(request.DueOn),
         };
-        var work = desk.Begin(canvass, "ask", $"下发给{areas.Count}个地区", ct);
+        var work = workflow.BeginCreate(canvass, "ask", $"下发给{areas.Count}个地区", ct);
         foreach (var reply in areas.Select(area => ReplyOf(canvass, area, offices[area.Code])))
             work.Begins(reply, "ask", "收到调度表").Tell(reply.Notice(CanvassLife.Asked));
-        await desk.Commit(canvass, work);
+        await workflow.Commit(canvass, work);
         return new Asked(canvass.Id);
     }
 

@@ -33,7 +33,7 @@ internal sealed class UrgeReply : ActOn<CanvassReply, EmptyRequest>
 
 /// <summary>Urges each reply once when it has become late.</summary>
 [Job("催报逾期的调度表")]
-internal sealed class UrgeLateReplies(InsightDb db, Desk<CanvassReply> desk) : IRecurring
+internal sealed class UrgeLateReplies(InsightDb db, Workflow<CanvassReply> workflow) : IRecurring
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(10);
 
@@ -44,6 +44,6 @@ internal sealed class UrgeLateReplies(InsightDb db, Desk<CanvassReply> desk) : I
             .Where(reply => reply.State == CanvassReplyState.Waiting && reply.DueAt < now && (reply.UrgedAt == null || reply.UrgedAt <= reply.DueAt))
             .Select(reply => reply.Id)
             .ToListAsync(ct);
-        await desk.Each<UrgeReply, EmptyRequest>(late, reply => reply.UrgedAt > reply.DueAt ? null : new(reply.Version), ct);
+        await workflow.RunOnEach<UrgeReply, EmptyRequest>(late, reply => reply.UrgedAt > reply.DueAt ? null : new(reply.Version), ct);
     }
 }

@@ -34,7 +34,7 @@ internal sealed class NoteFall(Rulebook book) : ActOn<Publication, CaseDecisionU
 
 /// <summary>Hears that a decision fell and tells its publication.</summary>
 [StoredName("Qingjian.Insight.Disclosure.HearFall", Title = "决定被变更、撤销后撤回公开")]
-internal sealed class HearFall(InsightDb db, Desk<Publication> desk) : IHear<CaseDecisionUndone>, IHear<CaseDecisionRestored>
+internal sealed class HearFall(InsightDb db, Workflow<Publication> workflow) : IHear<CaseDecisionUndone>, IHear<CaseDecisionRestored>
 {
     /// <summary>A change that was entered wrongly falls when the first decision is restored.</summary>
     public async Task Hear(CaseDecisionRestored fact, CancellationToken ct)
@@ -46,6 +46,6 @@ internal sealed class HearFall(InsightDb db, Desk<Publication> desk) : IHear<Cas
     public async Task Hear(CaseDecisionUndone fact, CancellationToken ct)
     {
         if (await db.Publications.SingleOrDefaultAsync(p => p.PaperId == fact.PaperId && p.FellOn == null, ct) is { } publication)
-            await desk.Take<NoteFall, CaseDecisionUndone>(publication, fact, ct);
+            await workflow.Run<NoteFall, CaseDecisionUndone>(publication, fact, ct);
     }
 }

@@ -5,7 +5,7 @@ namespace Qingjian.Insight.Disclosure;
 /// <summary>Hears a decision and prepares its public text: an explicit list of fields, each masked. A no-penalty decision is not
 /// published unless ruling U19 is set to <c>published</c>.</summary>
 [StoredName("Qingjian.Insight.Disclosure.PreparePublication", Title = "准备处罚决定公开")]
-internal sealed class PreparePublication(InsightDb db, IDecisions decisions, Rulebook book, ShowingTerms terms, Desk<Publication> desk) : IHear<CaseDecided>
+internal sealed class PreparePublication(InsightDb db, IDecisions decisions, Rulebook book, ShowingTerms terms, Workflow<Publication> workflow) : IHear<CaseDecided>
 {
     public async Task Hear(CaseDecided fact, CancellationToken ct)
     {
@@ -34,9 +34,9 @@ internal sealed class PreparePublication(InsightDb db, IDecisions decisions, Rul
         Clock(publication, book);
         terms.Set(publication, text);
         db.Add(publication);
-        await desk.Commit(
+        await workflow.Commit(
             publication,
-            desk.Begin(publication, "prepare", shown ? "准备公开" : "不予处罚，不公开", ct).Tell(new PublicationMoved(publication.Id))
+            workflow.BeginCreate(publication, "prepare", shown ? "准备公开" : "不予处罚，不公开", ct).Tell(new PublicationMoved(publication.Id))
         );
     }
 

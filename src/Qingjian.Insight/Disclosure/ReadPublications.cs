@@ -72,7 +72,7 @@ internal static class ReadPublications
         publications.MapGet("/{id}", Read).Requires(Permission.ReadPublicity).WithSummary("决定公开的详情");
     }
 
-    private static async Task<Results<Ok<PublicationFile>, ProblemHttpResult>> Read(string id, InsightDb db, Desk<Publication> desk, CancellationToken ct)
+    private static async Task<Results<Ok<PublicationFile>, ProblemHttpResult>> Read(string id, InsightDb db, Workflow<Publication> workflow, CancellationToken ct)
     {
         if (await db.Publications.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, ct) is not { } p)
             return Problems.NotFound();
@@ -87,7 +87,7 @@ internal static class ReadPublications
                 p.WithdrawnByName,
                 p.WithdrawnReason,
                 await db.Steps.AsNoTracking().Of([id]).ToListAsync(ct),
-                await desk.Next(p, ct)
+                await workflow.NextActions(p, ct)
             )
             {
                 NoPenalty = p.NoPenalty,

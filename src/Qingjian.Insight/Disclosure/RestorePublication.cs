@@ -22,7 +22,7 @@ internal sealed class RestorePublication : ActOn<Publication, EmptyRequest>
 
 /// <summary>Hears that a decision stands again and tells its publication.</summary>
 [StoredName("Qingjian.Insight.Disclosure.HearRestoration", Title = "决定恢复后恢复公开")]
-internal sealed class HearRestoration(InsightDb db, IDecisions decisions, Desk<Publication> desk) : IHear<CaseDecisionRestored>
+internal sealed class HearRestoration(InsightDb db, IDecisions decisions, Workflow<Publication> workflow) : IHear<CaseDecisionRestored>
 {
     public async Task Hear(CaseDecisionRestored fact, CancellationToken ct)
     {
@@ -33,6 +33,6 @@ internal sealed class HearRestoration(InsightDb db, IDecisions decisions, Desk<P
             return;
         if (publication.FellOn is null)
             throw new InvalidOperationException("“决定被变更、撤销后撤回公开”还没有处理，等它完成后再恢复。");
-        await desk.Take<RestorePublication, EmptyRequest>(publication, new(publication.Version), ct);
+        await workflow.Run<RestorePublication, EmptyRequest>(publication, new(publication.Version), ct);
     }
 }

@@ -2,7 +2,7 @@ namespace Qingjian.Insight.Disclosure;
 
 /// <summary>Ends what has been shown for its term, and withdraws a fallen decision that nobody has withdrawn before its last day ends.</summary>
 [Job("处罚公示到期撤下")]
-internal sealed class TakeDownInTime(InsightDb db, Desk<Publication> desk) : IRecurring
+internal sealed class TakeDownInTime(InsightDb db, Workflow<Publication> workflow) : IRecurring
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(10);
 
@@ -10,8 +10,8 @@ internal sealed class TakeDownInTime(InsightDb db, Desk<Publication> desk) : IRe
     {
         var (today, soon) = (db.Today, BeijingTime.DayOf(db.Now.AddHours(1)));
         var fallen = await db.Publications.Where(p => p.State == PublicationState.Fallen && p.WithdrawBy < soon).Select(p => p.Id).ToListAsync(ct);
-        await desk.Each<WithdrawDecision, ReasonRequest>(fallen, p => new(p.Version, p.FallReason!), ct);
+        await workflow.RunOnEach<WithdrawDecision, ReasonRequest>(fallen, p => new(p.Version, p.FallReason!), ct);
         var over = await db.Publications.Where(p => p.State == PublicationState.Published && p.ShownUntil < today).Select(p => p.Id).ToListAsync(ct);
-        await desk.Each<EndShowing, EndShowing.Why>(over, _ => new(Repaired: false), ct);
+        await workflow.RunOnEach<EndShowing, EndShowing.Why>(over, _ => new(Repaired: false), ct);
     }
 }

@@ -9,7 +9,7 @@ internal static class BeginDrill
         DrillPlan plan,
         InsightDb db,
         DrillForm form,
-        Desk<Drill> desk,
+        Workflow<Drill> workflow,
         CancellationToken ct
     )
     {
@@ -22,7 +22,7 @@ internal static class BeginDrill
         };
         if (await form.Fill(drill, plan, ct) is { } why)
             return why.ToProblem();
-        await desk.Commit(drill, desk.Begin(drill, "begin", $"发起，{drill.Participants.Count}人参加", ct).Keep(drill.Items));
+        await workflow.Commit(drill, workflow.BeginCreate(drill, "begin", $"发起，{drill.Participants.Count}人参加", ct).Keep(drill.Items));
         return TypedResults.Ok(new Begun(drill.Id));
     }
 }

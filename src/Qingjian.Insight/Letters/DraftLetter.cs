@@ -27,7 +27,7 @@ internal static class DraftLetter
         string id,
         Request request,
         InsightDb db,
-        Desk<JointLetter> desk,
+        Workflow<JointLetter> workflow,
         CancellationToken ct
     )
     {
@@ -51,7 +51,7 @@ internal static class DraftLetter
             DraftedBy = db.Caller.PersonId,
             DraftedAt = db.Now,
         };
-        await desk.Commit(letter, desk.Begin(letter, "draft", "起草", ct));
+        await workflow.Commit(letter, workflow.BeginCreate(letter, "draft", "起草", ct));
         return TypedResults.Ok(new Drafted(letter.Id));
     }
 }

@@ -23,7 +23,7 @@ internal sealed class LoseGround : ActOn<JointLetter, LoseGround.Why>
 
 /// <summary>Hears how a publication stands and tells its letters.</summary>
 [StoredName("Qingjian.Insight.Letters.WatchLetters", Title = "决定不再公示时停止联合惩戒")]
-internal sealed class WatchLetters(InsightDb db, Desk<JointLetter> desk, Rulebook book) : IHear<PublicationMoved>
+internal sealed class WatchLetters(InsightDb db, Workflow<JointLetter> workflow, Rulebook book) : IHear<PublicationMoved>
 {
     public async Task Hear(PublicationMoved fact, CancellationToken ct)
     {
@@ -41,6 +41,6 @@ internal sealed class WatchLetters(InsightDb db, Desk<JointLetter> desk, Ruleboo
             .Where(l => l.PublicationId == publication.Id && l.RecallReason == null && l.State != JointLetterState.Dropped)
             .ToListAsync(ct);
         foreach (var letter in standing)
-            await desk.Take<LoseGround, LoseGround.Why>(letter, new(reason, publication.UndoBy(book, db.Today)), ct);
+            await workflow.Run<LoseGround, LoseGround.Why>(letter, new(reason, publication.UndoBy(book, db.Today)), ct);
     }
 }

@@ -55,7 +55,7 @@ public sealed class ReportOptions
 
 /// <summary>Drafts yesterday, last week and last month for the areas of the settings, once each. A person reads, edits and submits.</summary>
 [Job("起草日报、周报和月报")]
-internal sealed class DraftDueReports(InsightDb db, DraftReport draft, IOptions<ReportOptions> options, Desk<Report> desk) : IRecurring
+internal sealed class DraftDueReports(InsightDb db, DraftReport draft, IOptions<ReportOptions> options, Workflow<Report> workflow) : IRecurring
 {
     public async Task Run(CancellationToken ct)
     {
@@ -72,7 +72,7 @@ internal sealed class DraftDueReports(InsightDb db, DraftReport draft, IOptions<
             }
             var report = await draft.Of(kind, division, last, ct);
             db.Reports.Add(report);
-            await desk.Commit(report, desk.Begin(report, "make", "到期自动编制草稿", ct));
+            await workflow.Commit(report, workflow.BeginCreate(report, "make", "到期自动编制草稿", ct));
         }
     }
 
@@ -83,6 +83,6 @@ internal sealed class DraftDueReports(InsightDb db, DraftReport draft, IOptions<
     {
         var (counted, sections) = await draft.Count(report.Kind, report.Division, report.FromDay, report.ToDay, ct);
         if (!sections.SequenceEqual(report.Sections))
-            await desk.Take<FollowData, FollowData.Counted>(report, new(counted, sections), ct);
+            await workflow.Run<FollowData, FollowData.Counted>(report, new(counted, sections), ct);
     }
 }

@@ -17,7 +17,7 @@ internal static class MakeReport
         InsightDb db,
         DraftReport draft,
         IDivisions divisions,
-        Desk<Report> desk,
+        Workflow<Report> workflow,
         CancellationToken ct
     )
     {
@@ -33,14 +33,14 @@ internal static class MakeReport
                 .ToProblem();
         var there = await db.Reports.FirstOrDefaultAsync(r => r.Kind == request.Kind && r.Division == division && r.FromDay == from, ct);
         if (there is { State: ReportState.Approved or ReportState.Sent } && there.IsPartial())
-            return await desk.Take<RedoReport, EmptyRequest>(there, new(there.Version), ct) is { } why
+            return await workflow.Run<RedoReport, EmptyRequest>(there, new(there.Version), ct) is { } why
                 ? why.ToProblem()
                 : TypedResults.Ok(new Changed(there.Id, there.Version));
         if (there is not null)
             return Refusal.OfField("report-exists", "day", $"这一期已有{there.Number}（{there.State.InChinese()}），请打开它修改或者重新统计。").ToProblem();
         var report = await draft.Of(request.Kind, division, from, ct);
         db.Reports.Add(report);
-        await desk.Commit(report, desk.Begin(report, "make", "编制草稿", ct));
+        await workflow.Commit(report, workflow.BeginCreate(report, "make", "编制草稿", ct));
         return TypedResults.Ok(new Changed(report.Id, report.Version));
     }
 }

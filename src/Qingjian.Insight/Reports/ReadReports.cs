@@ -72,7 +72,7 @@ internal static class ReadReports
         string id,
         InsightDb db,
         ISupervisionFigures figures,
-        Desk<Report> desk,
+        Workflow<Report> workflow,
         CancellationToken ct
     )
     {
@@ -84,7 +84,7 @@ internal static class ReadReports
             .OrderBy(step => step.Position)
             .Select(step => new StepView(step.At, step.PersonName, step.Post, step.Title, step.Reason))
             .ToListAsync(ct);
-        var next = await desk.Next(r, ct);
+        var next = await workflow.NextActions(r, ct);
         return TypedResults.Ok(
             new ReportView(
                 Show(r),

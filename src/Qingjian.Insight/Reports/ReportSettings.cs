@@ -22,10 +22,10 @@ internal static class ReportSettings
         settings.MapPut("/reports", Set).Requires(Permission.ManageSettings).WithSummary("设置自动起草报告的区域");
     }
 
-    private static async Task<Ok<View>> Show(SettingsDesk desk, IOptions<ReportOptions> options, IDivisions divisions, CancellationToken ct) =>
-        TypedResults.Ok(new View(await desk.StateOf(Group, ct), [.. options.Value.Divisions.Select(code => new Area(code, divisions.NameOf(code)))]));
+    private static async Task<Ok<View>> Show(SettingsStore settingsStore, IOptions<ReportOptions> options, IDivisions divisions, CancellationToken ct) =>
+        TypedResults.Ok(new View(await settingsStore.StateOf(Group, ct), [.. options.Value.Divisions.Select(code => new Area(code, divisions.NameOf(code)))]));
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Set(Choice choice, SettingsDesk desk, IDivisions divisions, CancellationToken ct)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Set(Choice choice, SettingsStore settingsStore, IDivisions divisions, CancellationToken ct)
     {
         var codes = choice.Divisions.Distinct().Order(StringComparer.Ordinal).ToList();
         if (codes.Count > MostAreas || codes.Exists(code => code is null || divisions.Find(code) is null))
@@ -33,6 +33,6 @@ internal static class ReportSettings
         var change = new SettingChange(choice.Version, codes.Count == 0 ? "不自动起草" : string.Join("、", codes.Select(divisions.NameOf)));
         foreach (var (at, code) in codes.Index())
             change.Values[$"Reports:Divisions:{at}"] = code;
-        return await desk.Save(Group, change, ct);
+        return await settingsStore.Save(Group, change, ct);
     }
 }

@@ -74,8 +74,8 @@ internal static class RaiseDoubt
             RaisedAt = db.Now,
         };
         SetDue(doubt, input.GetRequiredService<Rulebook>());
-        var desk = input.GetRequiredService<Desk<FigureDoubt>>();
-        await desk.Commit(doubt, desk.Begin(doubt, "raise", $"公众质疑“{doubt.Figure}”", ct));
+        var workflow = input.GetRequiredService<Workflow<FigureDoubt>>();
+        await workflow.Commit(doubt, workflow.BeginCreate(doubt, "raise", $"公众质疑“{doubt.Figure}”", ct));
         return TypedResults.Ok(new Raised(doubt.Code, doubt.DueAt));
     }
 

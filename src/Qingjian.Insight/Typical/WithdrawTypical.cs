@@ -16,7 +16,7 @@ internal sealed class WithdrawTypical(InsightDb db) : ActOn<TypicalCase, ReasonR
 
 /// <summary>Takes a typical case down at once when its decision falls or is held back.</summary>
 [StoredName("Qingjian.Insight.Typical.WatchTypical", Title = "决定被撤销时撤下典型案例")]
-internal sealed class WatchTypical(InsightDb db, Desk<TypicalCase> desk) : IHear<PublicationMoved>
+internal sealed class WatchTypical(InsightDb db, Workflow<TypicalCase> workflow) : IHear<PublicationMoved>
 {
     public async Task Hear(PublicationMoved fact, CancellationToken ct)
     {
@@ -26,6 +26,6 @@ internal sealed class WatchTypical(InsightDb db, Desk<TypicalCase> desk) : IHear
             && await db.Set<TypicalCase>().SingleOrDefaultAsync(t => t.PublicationId == publication.Id && t.State != TypicalCaseState.Withdrawn, ct)
                 is { } typical
         )
-            await desk.Take<WithdrawTypical, ReasonRequest>(typical, new(typical.Version, reason), ct);
+            await workflow.Run<WithdrawTypical, ReasonRequest>(typical, new(typical.Version, reason), ct);
     }
 }

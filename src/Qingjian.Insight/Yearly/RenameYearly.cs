@@ -18,7 +18,7 @@ internal sealed class RenameYearly(InsightDb db) : ActOn<YearlyReport, string>
 
 /// <summary>Finds the stored reports of a county that bear the name of the bureau above it.</summary>
 [Job("核对年报的编制机关")]
-internal sealed class RenameCountyReports(InsightDb db, IAgencies agencies, AreaOffices offices, Desk<YearlyReport> desk) : IRecurring
+internal sealed class RenameCountyReports(InsightDb db, IAgencies agencies, AreaOffices offices, Workflow<YearlyReport> workflow) : IRecurring
 {
     public async Task Run(CancellationToken ct)
     {
@@ -36,7 +36,7 @@ internal sealed class RenameCountyReports(InsightDb db, IAgencies agencies, Area
             if (await agencies.For(report.Division, ct) is not { } above || above.Division == report.Division || above.Name != report.Agency)
                 continue;
             var own = await offices.NameOf(report.Division, ct);
-            await desk.Each<RenameYearly, string>([report.Id], one => one.Agency == own ? null : own, ct);
+            await workflow.RunOnEach<RenameYearly, string>([report.Id], one => one.Agency == own ? null : own, ct);
         }
     }
 }

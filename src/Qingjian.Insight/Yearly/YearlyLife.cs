@@ -36,7 +36,7 @@ internal static class MakeYearly
         AreaOffices offices,
         YearlyLaw law,
         CountYear count,
-        Desk<YearlyReport> desk,
+        Workflow<YearlyReport> workflow,
         CancellationToken ct
     )
     {
@@ -59,7 +59,7 @@ internal static class MakeYearly
         };
         if (await count.Into(report, ct) is { } why)
             return why.ToProblem();
-        await desk.Commit(report, desk.Begin(report, "make", "编制草稿", ct));
+        await workflow.Commit(report, workflow.BeginCreate(report, "make", "编制草稿", ct));
         return TypedResults.Ok(new Made(report.Id));
     }
 }

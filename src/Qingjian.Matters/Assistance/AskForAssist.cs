@@ -20,7 +20,7 @@ internal static class AskForAssist
         Request request,
         MattersDb db,
         IOfficers officers,
-        Desk<AssistRequest> desk,
+        Workflow<AssistRequest> workflow,
         CancellationToken ct
     )
     {
@@ -65,7 +65,7 @@ internal static class AskForAssist
             Contact = request.Contact.Trim(),
             DueOn = request.DueOn,
         };
-        var work = desk.Begin(assist, "ask", $"请{assist.Helper}协助调查", ct);
+        var work = workflow.BeginCreate(assist, "ask", $"请{assist.Helper}协助调查", ct);
         if (
             await work.Issue(
                 "DOC11",
@@ -83,7 +83,7 @@ internal static class AskForAssist
         )
             return why.ToProblem();
         db.Note(new Act("clue.assist", "clue", clue.Id, $"请{assist.Helper}协助调查：{assist.Number}"), path: $"/assist-requests/{assist.Id}");
-        await desk.Commit(assist, work);
+        await workflow.Commit(assist, work);
         return TypedResults.Ok(new Sent(assist.Id, assist.Number));
     }
 }

@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Calls;
 /// <summary>Copies the recording around each mark into the file store and the evidence log. While the media server is away a mark waits, for as long as
 /// the recording is kept there.</summary>
 [Job("留存视频连线的片段")]
-internal sealed class KeepCallClips(MattersDb db, Desk<FieldTask> desk, VideoCalls calls, MediaServer media, FileStore files) : IRecurring
+internal sealed class KeepCallClips(MattersDb db, Workflow<FieldTask> workflow, VideoCalls calls, MediaServer media, FileStore files) : IRecurring
 {
     // The media server writes its recording once a second.
     private static readonly TimeSpan Written = TimeSpan.FromSeconds(3),
@@ -69,7 +69,7 @@ internal sealed class KeepCallClips(MattersDb db, Desk<FieldTask> desk, VideoCal
     private async Task Keep(FieldTask task, CallMark mark, List<Piece> pieces, string? fault, CancellationToken ct)
     {
         (mark.CutAt, mark.Fault) = (db.Now, fault);
-        var work = desk.BeginChange(task, "video-clip", pieces.Count > 0 ? "留存视频连线的片段" : "视频连线的片段没能留存", ct).Because(fault);
+        var work = workflow.BeginChange(task, "video-clip", pieces.Count > 0 ? "留存视频连线的片段" : "视频连线的片段没能留存", ct).Because(fault);
         foreach (var (file, span, _) in pieces)
         {
             var clip = new CallClip

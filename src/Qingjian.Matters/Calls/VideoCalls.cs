@@ -5,7 +5,7 @@ using Qingjian.Platform.Media;
 namespace Qingjian.Matters.Calls;
 
 /// <summary>Finds a call for those who may reach its crew, and saves a change of it with a line in the history of its task.</summary>
-internal sealed class VideoCalls(MattersDb db, Outing outing, Desk<FieldTask> desk, MediaRelay relay, LiveSignals live)
+internal sealed class VideoCalls(MattersDb db, Outing outing, Workflow<FieldTask> workflow, MediaRelay relay, LiveSignals live)
 {
     public async Task<(FieldTask Task, VideoCall Call, ProblemHttpResult? Problem)> Enter(string taskId, string callId, CancellationToken ct)
     {
@@ -14,11 +14,11 @@ internal sealed class VideoCalls(MattersDb db, Outing outing, Desk<FieldTask> de
         return (task, call!, call is null ? problem ?? Problems.NotFound() : null);
     }
 
-    public Task Keep(FieldTask task, string name, string line, CancellationToken ct) => Keep(task, desk.BeginChange(task, name, line, ct));
+    public Task Keep(FieldTask task, string name, string line, CancellationToken ct) => Keep(task, workflow.BeginChange(task, name, line, ct));
 
     public async Task Keep(FieldTask task, Work work)
     {
-        await desk.Commit(task, work);
+        await workflow.Commit(task, work);
         live.Raise(CallsModule.Topic);
     }
 

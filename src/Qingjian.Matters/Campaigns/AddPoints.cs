@@ -34,8 +34,8 @@ internal static partial class AddPoints
         MattersDb db,
         ISources sources,
         IDivisions divisions,
-        Desk<Campaign> desk,
-        Desk<CampaignPoint> points,
+        Workflow<Campaign> workflow,
+        Workflow<CampaignPoint> points,
         CancellationToken ct
     )
     {
@@ -97,7 +97,7 @@ internal static partial class AddPoints
         foreach (var point in fresh)
             points.AddNew(point, "add", $"列入{campaign.Title}");
         campaign.Guests = NameList.Of([.. NameList.In(campaign.Guests), .. fresh.Select(point => point.Division[..6])]);
-        await desk.Commit(campaign, desk.BeginChange(campaign, "add-points", $"添加{fresh.Count}个点位", ct));
+        await workflow.Commit(campaign, workflow.BeginChange(campaign, "add-points", $"添加{fresh.Count}个点位", ct));
         return TypedResults.Ok(new Answer(fresh.Count, found.Count - fresh.Count));
 
         CampaignPoint Of(SourceEnterprise firm, string? near) => PointOf(firm, id, near, group);

@@ -39,7 +39,7 @@ internal static class BeginCampaign
         Request request,
         MattersDb db,
         InquiryLaw law,
-        Desk<Campaign> desk,
+        Workflow<Campaign> workflow,
         CancellationToken ct
     )
     {
@@ -75,7 +75,7 @@ internal static class BeginCampaign
             BegunBy = db.Caller.Name,
             BegunAt = db.Now,
         };
-        await desk.Commit(campaign, desk.Begin(campaign, "begin", $"新建{request.Kind.InChinese()}", ct));
+        await workflow.Commit(campaign, workflow.BeginCreate(campaign, "begin", $"新建{request.Kind.InChinese()}", ct));
         return TypedResults.Ok(new Begun(campaign.Id));
     }
 }

@@ -2,7 +2,7 @@ namespace Qingjian.Matters.Campaigns;
 
 /// <summary>An enterprise whose two files stood in one campaign is visited once: a point that was worked on stays, else the first.</summary>
 [StoredName("DropDoubledPoints", Title = "移除档案合并后重复的点位")]
-internal sealed class DropDoubledPoints(MattersDb db, Desk<CampaignPoint> desk) : IHear<SourcesMerged>
+internal sealed class DropDoubledPoints(MattersDb db, Workflow<CampaignPoint> workflow) : IHear<SourcesMerged>
 {
     public async Task Hear(SourcesMerged fact, CancellationToken ct)
     {
@@ -15,7 +15,7 @@ internal sealed class DropDoubledPoints(MattersDb db, Desk<CampaignPoint> desk) 
             .GroupBy(each => each.CampaignId)
             .SelectMany(same => same.OrderBy(each => each.State == PointState.Waiting).Skip(1))
             .Where(each => each.State == PointState.Waiting);
-        await desk.Each<DropPoint, DropPoint.Why>(doubled.Select(each => each.Id), _ => new("档案合并后重复列入"), ct);
+        await workflow.RunOnEach<DropPoint, DropPoint.Why>(doubled.Select(each => each.Id), _ => new("档案合并后重复列入"), ct);
     }
 }
 

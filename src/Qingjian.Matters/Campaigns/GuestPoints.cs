@@ -40,9 +40,9 @@ internal static class GuestPoints
     private static async Task<Results<NoContent, ProblemHttpResult>> Accompany(
         string id,
         NoteOnTask.Request request,
-        Desk<CampaignPoint> desk,
+        Workflow<CampaignPoint> workflow,
         CancellationToken ct
-    ) => (await desk.Ask<AccompanyVisit, NoteOnTask.Request>(id, request, ct)).Try(out _, out var problem) ? TypedResults.NoContent() : problem;
+    ) => (await workflow.RunForUser<AccompanyVisit, NoteOnTask.Request>(id, request, ct)).Try(out _, out var problem) ? TypedResults.NoContent() : problem;
 
     private static async Task<Ok<List<Joined>>> Read(MattersDb db, ISources sources, CancellationToken ct)
     {

@@ -20,7 +20,7 @@ internal static class RecheckProblem
         MattersDb db,
         ISources sources,
         MakeTask maker,
-        Desk<FieldTask> desk,
+        Workflow<FieldTask> workflow,
         CancellationToken ct
     )
     {
@@ -37,7 +37,7 @@ internal static class RecheckProblem
             problem.EnterpriseId is { } firm && await sources.Enterprise(firm, ct) is { } source
                 ? await maker.For(source, purpose, ct)
                 : await maker.For(problem.EnterpriseId, problem.Target, problem.Division, problem.Place, purpose, ct);
-        await desk.Commit(task, desk.Begin(task, "plan", $"发起复查，来自问题 {problem.Number}", ct));
+        await workflow.Commit(task, workflow.BeginCreate(task, "plan", $"发起复查，来自问题 {problem.Number}", ct));
         return TypedResults.Ok(new Begun(task.Id));
     }
 

@@ -15,7 +15,7 @@ internal sealed class ComplaintProgress(
     ReceiveComplaint receive,
     SealInformant seal,
     Timetable timetable,
-    Desk<FieldTask> tasks,
+    Workflow<FieldTask> tasks,
     VisitApproval approval
 )
 {
@@ -182,7 +182,7 @@ internal sealed class ComplaintProgress(
 
     private async Task<Sent> SentOn(FieldTask task, CancellationToken ct)
     {
-        var may = (await tasks.Next(task, ct)).Where(next => next.Blocked is null).Select(next => next.Act).ToList();
+        var may = (await tasks.NextActions(task, ct)).Where(next => next.Blocked is null).Select(next => next.Act).ToList();
         return new(
             task.Id,
             task.Number,

@@ -110,8 +110,8 @@ internal static class FollowComplaint
         if (found.FileIds.Count >= MostFiles)
             return Refusal.Of("complaint-files", $"一件投诉最多附{MostFiles}个文件。").ToProblem();
         // All that can refuse is asked before.
-        var desk = house.GetRequiredService<Desk<Complaint>>();
-        if ((Unwanted(file.ContentType) ?? await desk.StateRefusal<AddToComplaint>(found, ct)) is { } said)
+        var workflow = house.GetRequiredService<Workflow<Complaint>>();
+        if ((Unwanted(file.ContentType) ?? await workflow.StateRefusal<AddToComplaint>(found, ct)) is { } said)
             return said.ToProblem();
         await using var content = file.OpenReadStream();
         var name = InformantFiles.PlainName(file.FileName, found.FileIds.Count);
@@ -124,7 +124,7 @@ internal static class FollowComplaint
         {
             // It is finished also for a sender who has hung up.
             await house.GetRequiredService<InformantFiles>().Seal(kept, found.FileIds.Count, CancellationToken.None);
-            if (await desk.Take<AddToComplaint, AddToComplaint.Further>(found, new(kept.Id, file.FileName), CancellationToken.None) is { } refused)
+            if (await workflow.Run<AddToComplaint, AddToComplaint.Further>(found, new(kept.Id, file.FileName), CancellationToken.None) is { } refused)
                 return refused.ToProblem();
             added = true;
             return TypedResults.Ok(found.FileIds.Count);
@@ -149,7 +149,7 @@ internal static class FollowComplaint
         await using var scope = scopes.AsHouse();
         if (await Find(scope.ServiceProvider, code, ct) is not { } found)
             return Problems.NotFound();
-        return await scope.ServiceProvider.GetRequiredService<Desk<Complaint>>().Take<RateReply, RateReply.Request>(found, request, ct) is { } refused
+        return await scope.ServiceProvider.GetRequiredService<Workflow<Complaint>>().Run<RateReply, RateReply.Request>(found, request, ct) is { } refused
             ? refused.ToProblem()
             : TypedResults.NoContent();
     }

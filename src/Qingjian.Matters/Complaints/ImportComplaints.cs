@@ -11,7 +11,7 @@ internal sealed class ImportComplaints(
     ReceiveComplaint receive,
     ComplaintRules rules,
     InformantMasks masks,
-    Desk<Complaint> desk,
+    Workflow<Complaint> workflow,
     LiveSignals live
 ) : IImportKind
 {
@@ -127,7 +127,7 @@ internal sealed class ImportComplaints(
             };
             return cells.Close(new Dictionary<string, string>(), async () =>
             {
-                desk.AddNew(await receive.Make(what, ct), "receive", $"收到举报：{what.Kind.InChinese()}");
+                workflow.AddNew(await receive.Make(what, ct), "receive", $"收到举报：{what.Kind.InChinese()}");
                 return null;
             });
         };

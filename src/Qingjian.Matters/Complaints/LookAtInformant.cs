@@ -15,8 +15,8 @@ internal sealed class LookAtInformant(MattersDb db, SecretBox secrets) : ActOn<C
         complaints.MapGet("/{id}/originals/{fileId}", Original).Requires(Permission.TriageClues).WithSummary("下载举报附件的原件，留下记录");
     }
 
-    private static async Task<Results<Ok<Person>, ProblemHttpResult>> Handle(string id, ReasonRequest request, Desk<Complaint> desk, CancellationToken ct) =>
-        (await desk.Ask<LookAtInformant, ReasonRequest>(id, request, ct)).Try(out var done, out var problem)
+    private static async Task<Results<Ok<Person>, ProblemHttpResult>> Handle(string id, ReasonRequest request, Workflow<Complaint> workflow, CancellationToken ct) =>
+        (await workflow.RunForUser<LookAtInformant, ReasonRequest>(id, request, ct)).Try(out var done, out var problem)
             ? TypedResults.Ok(done.Work.Born.OfType<Person>().Single())
             : problem;
 

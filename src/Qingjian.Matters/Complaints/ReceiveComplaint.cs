@@ -11,7 +11,7 @@ internal sealed class ReceiveComplaint(
     Rulebook book,
     SecretBox secrets,
     InformantMasks masks,
-    Desk<Complaint> desk
+    Workflow<Complaint> workflow
 )
 {
     /// <param name="Place">As the informant names it.</param>
@@ -52,7 +52,7 @@ internal sealed class ReceiveComplaint(
     public async Task<Complaint> Enter(What what, CancellationToken ct)
     {
         var complaint = await Make(what, ct);
-        await desk.Commit(complaint, desk.Begin(complaint, "receive", $"收到举报：{what.Kind.InChinese()}", ct));
+        await workflow.Commit(complaint, workflow.BeginCreate(complaint, "receive", $"收到举报：{what.Kind.InChinese()}", ct));
         return complaint;
     }
 

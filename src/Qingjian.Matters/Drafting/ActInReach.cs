@@ -3,10 +3,10 @@ namespace Qingjian.Matters.Drafting;
 internal static class ActInReach
 {
     /// <summary>A draft is written only for somebody who could now take the act whose form it fills. Null when he could.</summary>
-    public static async Task<Refusal?> NotOpen<T>(this Desk<T> desk, T entity, string act, CancellationToken ct)
+    public static async Task<Refusal?> NotOpen<T>(this Workflow<T> workflow, T entity, string act, CancellationToken ct)
         where T : class, ILiving
     {
-        var offered = (await desk.Next(entity, ct)).FirstOrDefault(next => next.Act == act);
+        var offered = (await workflow.NextActions(entity, ct)).FirstOrDefault(next => next.Act == act);
         return offered is { Blocked: null }
             ? null
             : Refusal.Of("draft-not-open", offered?.Blocked ?? "这一步现在不由您办理，不能起草。请刷新页面，查看办到了哪一步。");

@@ -14,7 +14,7 @@ internal static class DraftReply
     public static async Task<Results<Assisted<CheckedDraft>, ProblemHttpResult>> Handle(
         string id,
         MattersDb db,
-        Desk<Complaint> desk,
+        Workflow<Complaint> workflow,
         IOfficers officers,
         LanguageModel model,
         Drafter drafter,
@@ -23,7 +23,7 @@ internal static class DraftReply
     {
         if (await db.Set<Complaint>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } one)
             return Problems.NotFound();
-        if (await desk.NotOpen(one, "reply", ct) is { } closed)
+        if (await workflow.NotOpen(one, "reply", ct) is { } closed)
             return closed.ToProblem();
         var sent = db.Clues.Where(clue => clue.Id == one.ClueId).Select(clue => clue.TaskId);
         var ids = await db.Tasks.Where(task => sent.Contains(task.Id) && task.InspectionId != null).Select(task => task.InspectionId!).ToListAsync(ct);

@@ -48,7 +48,7 @@ internal static class TakeDraft
         Request request,
         DraftTickets tickets,
         MattersDb db,
-        Desk<T> desk,
+        Workflow<T> workflow,
         CancellationToken ct
     )
         where T : class, ILiving
@@ -57,9 +57,9 @@ internal static class TakeDraft
             return Problems.NotFound();
         if (!Settle(tickets.Open(request.Ticket, id), request.Decisions).Try(out var settled, out var why))
             return why.ToProblem();
-        var work = desk.BeginChange(entity, "take-draft", settled.Title, ct).Because(settled.Decisions);
+        var work = workflow.BeginChange(entity, "take-draft", settled.Title, ct).Because(settled.Decisions);
         work.Keep(new { settled.CallId });
-        await desk.Commit(entity, work);
+        await workflow.Commit(entity, work);
         return TypedResults.Ok(new Taken(settled.Text));
     }
 

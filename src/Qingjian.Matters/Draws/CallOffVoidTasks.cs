@@ -3,7 +3,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 namespace Qingjian.Matters.Draws;
 
 /// <summary>Earlier builds left the tasks of a void draw open.</summary>
-internal sealed class CallOffVoidTasks(MattersDb db, Desk<FieldTask> desk) : IDataMigration
+internal sealed class CallOffVoidTasks(MattersDb db, Workflow<FieldTask> workflow) : IDataMigration
 {
     public async Task<bool> Run(CancellationToken ct)
     {
@@ -13,6 +13,6 @@ internal sealed class CallOffVoidTasks(MattersDb db, Desk<FieldTask> desk) : IDa
             where draw.State == DrawState.Voided && CallOffDrawnTask.Coming.Contains(task.State)
             select task.Id
         ).ToListAsync(ct);
-        return await desk.Each<CallOffDrawnTask, ReasonRequest>(open, task => new(task.Version, "抽查已经作废"), ct) == open.Count;
+        return await workflow.RunOnEach<CallOffDrawnTask, ReasonRequest>(open, task => new(task.Version, "抽查已经作废"), ct) == open.Count;
     }
 }

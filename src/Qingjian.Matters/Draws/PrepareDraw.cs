@@ -155,7 +155,7 @@ internal static class PrepareDraw
         IDivisions divisions,
         JointPartners partners,
         SecretBox secrets,
-        Desk<Draw> desk,
+        Workflow<Draw> workflow,
         CancellationToken ct
     )
     {
@@ -252,8 +252,8 @@ internal static class PrepareDraw
             }
         );
         // The log of evidence bears the digests from this moment on.
-        var work = desk.Begin(draw, "seal", $"封存{quotas.Sum(quota => quota.Objects)}家对象和{inspectors.Count}名检查人员的名单", ct);
-        await desk.Commit(draw, work.Keep(new { draw.PoolDigest, draw.SecretDigest }));
+        var work = workflow.BeginCreate(draw, "seal", $"封存{quotas.Sum(quota => quota.Objects)}家对象和{inspectors.Count}名检查人员的名单", ct);
+        await workflow.Commit(draw, work.Keep(new { draw.PoolDigest, draw.SecretDigest }));
         return TypedResults.Ok(new Prepared(id));
     }
 

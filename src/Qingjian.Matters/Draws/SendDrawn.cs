@@ -31,7 +31,7 @@ internal static class SendDrawn
         string id,
         Request request,
         MattersDb db,
-        Desk<FieldTask> desk,
+        Workflow<FieldTask> workflow,
         DrawSchedules schedules,
         CancellationToken ct
     )
@@ -53,7 +53,7 @@ internal static class SendDrawn
             .Values.ExceptBy(placed.Select(each => each.Id), task => task.Id)
             .Select(task => new LeftOut(task.Target, $"{schedule.Unplaced(task).Words}。"))
             .ToList();
-        var remote = await desk.Each<CheckRemotely, EmptyRequest>(waiting.Where(schedule.IsOffSite).Select(task => task.Id), task => new(task.Version), ct);
+        var remote = await workflow.RunOnEach<CheckRemotely, EmptyRequest>(waiting.Where(schedule.IsOffSite).Select(task => task.Id), task => new(task.Version), ct);
         var (sent, tried) = (0, 0);
         foreach (var (each, day) in placed.TakeWhile(_ => !(sent >= request.Most)))
         {
@@ -62,7 +62,7 @@ internal static class SendDrawn
             if (await db.Tasks.SingleOrDefaultAsync(row => row.Id == each && row.Version == version, ct) is not { } task)
                 continue;
             var input = new DispatchTask.Request(version, task.DrawnCrew[0], task.DrawnCrew[1], day, null, task.Partners);
-            if (await desk.Take<DispatchTask, DispatchTask.Request>(task, input, ct) is { } why)
+            if (await workflow.Run<DispatchTask, DispatchTask.Request>(task, input, ct) is { } why)
                 left.Add(new(task.Target, why.Fields is { Count: > 0 } fields ? string.Join("；", fields.Values.SelectMany(texts => texts)) : why.Message));
             else
                 sent++;

@@ -2,21 +2,21 @@ namespace Qingjian.Matters.Draws;
 
 /// <summary>Publishes a draw whose visits are over. Of one that is not finished on its last day, the finished visits are published.</summary>
 [Job("双随机结果公开")]
-internal sealed class WatchDraws(MattersDb db, Desk<Draw> desk) : IRecurring
+internal sealed class WatchDraws(MattersDb db, Workflow<Draw> workflow) : IRecurring
 {
     public async Task Run(CancellationToken ct)
     {
         foreach (var draw in await db.Set<Draw>().AsNoTracking().Where(draw => draw.State == DrawState.Drawn).ToListAsync(ct))
             if (await PublishDraw.OpenVisits(db, draw.Id, ct) == 0)
-                await desk.Each<PublishDraw, EmptyRequest>([draw.Id], each => new(each.Version), ct);
+                await workflow.RunOnEach<PublishDraw, EmptyRequest>([draw.Id], each => new(each.Version), ct);
             else if (draw.PartlyAt is null && db.Today >= draw.PublishBy)
-                await desk.Each<PublishFinished, EmptyRequest>([draw.Id], each => new(each.Version), ct);
+                await workflow.RunOnEach<PublishFinished, EmptyRequest>([draw.Id], each => new(each.Version), ct);
     }
 }
 
 /// <summary>Tells whoever dispatches when visits that were sent out can no longer take place: an inspector has left, a firm has closed.</summary>
 [Job("双随机排期核对")]
-internal sealed class CheckDrawnVisits(MattersDb db, DrawSchedules schedules, Desk<Draw> desk) : IRecurring
+internal sealed class CheckDrawnVisits(MattersDb db, DrawSchedules schedules, Workflow<Draw> workflow) : IRecurring
 {
     public async Task Run(CancellationToken ct)
     {
@@ -24,7 +24,7 @@ internal sealed class CheckDrawnVisits(MattersDb db, DrawSchedules schedules, De
         {
             var blocked = (await schedules.Of(draw, null, ct)).Causes().SelectMany(cause => cause.Tasks).Count(DrawSchedule.IsSent);
             if ((blocked > 0) != draw.BlockedSince.HasValue)
-                await desk.Each<NoteBlocked, NoteBlocked.Found>([draw.Id], _ => new(blocked), ct);
+                await workflow.RunOnEach<NoteBlocked, NoteBlocked.Found>([draw.Id], _ => new(blocked), ct);
         }
     }
 }

@@ -39,7 +39,7 @@ internal static class BeginDuties
         MattersDb db,
         DutyLists lists,
         IOfficers officers,
-        Desk<DutyItem> desk,
+        Workflow<DutyItem> workflow,
         CancellationToken ct
     )
     {
@@ -73,7 +73,7 @@ internal static class BeginDuties
             .ToLookup(unit => unit.Item1, unit => unit.Id);
         var before = await db.Set<DutyItem>().MaxAsync(item => (int?)item.Place, ct) ?? 0;
         foreach (var (line, at) in lines.Select((line, at) => (line, at)))
-            desk.AddNew(
+            workflow.AddNew(
                 new DutyItem
                 {
                     Id = NewId.Make(),

@@ -76,12 +76,12 @@ internal sealed class CountDuty(MattersDb db)
 
 /// <summary>Keeps the tasks that have a measure up to date.</summary>
 [Job("更新责任清单进度")]
-internal sealed class WatchDuties(MattersDb db, CountDuty count, Desk<DutyItem> desk) : IRecurring
+internal sealed class WatchDuties(MattersDb db, CountDuty count, Workflow<DutyItem> workflow) : IRecurring
 {
     public async Task Run(CancellationToken ct)
     {
         foreach (var item in await db.Set<DutyItem>().AsNoTracking().Where(each => each.Measure != null && each.State == DutyState.Running).ToListAsync(ct))
             if (await count.Of(item, ct) is { } now && (now.Words != item.Progress || (now.Reached && item.ReportedBy is null)))
-                await desk.Each<RecountDuty, CountDuty.Counted>([item.Id], _ => now, ct);
+                await workflow.RunOnEach<RecountDuty, CountDuty.Counted>([item.Id], _ => now, ct);
     }
 }

@@ -27,7 +27,7 @@ internal static class BeginEmergency
         ISources sources,
         IDivisions divisions,
         EmergencyLaw law,
-        Desk<Emergency> desk,
+        Workflow<Emergency> workflow,
         CancellationToken ct
     )
     {
@@ -61,7 +61,7 @@ internal static class BeginEmergency
             ReportedBy = db.Caller.Name,
             Steps = law.For(request.Level, reported, BeijingTime.DayOf(reported)),
         };
-        await desk.Commit(emergency, desk.Begin(emergency, "begin", request.Drill ? "开始演练" : "接报，启动响应", ct));
+        await workflow.Commit(emergency, workflow.BeginCreate(emergency, "begin", request.Drill ? "开始演练" : "接报，启动响应", ct));
         return TypedResults.Ok(new Begun(emergency.Id));
     }
 }

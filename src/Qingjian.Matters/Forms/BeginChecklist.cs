@@ -13,7 +13,7 @@ internal static class BeginChecklist
         Request request,
         [AsParameters] ShowChecklists.Shelf shelf,
         ChecklistDrafts drafts,
-        Desk<OwnChecklist> desk,
+        Workflow<OwnChecklist> workflow,
         CancellationToken ct
     )
     {
@@ -22,7 +22,7 @@ internal static class BeginChecklist
             return Problems.NotFound();
         var checklist = drafts.New(source with { Id = request.Revises ? source.Id : "", Version = "" }, "", []);
         var line = request.CopyOf is null ? "新建清单" : $"{(request.Revises ? "修订" : "复制")}{checklist.Title}";
-        await desk.Commit(checklist, desk.Begin(checklist, "begin", line, ct));
+        await workflow.Commit(checklist, workflow.BeginCreate(checklist, "begin", line, ct));
         return TypedResults.Ok(new Begun(checklist.Id));
     }
 }

@@ -15,7 +15,7 @@ internal static class ImportChecklist
         Request request,
         FileStore files,
         ChecklistDrafts drafts,
-        Desk<OwnChecklist> desk,
+        Workflow<OwnChecklist> workflow,
         MattersDb db,
         CancellationToken ct
     )
@@ -31,7 +31,7 @@ internal static class ImportChecklist
             return Refusal.Of("checklist-edition", $"{checklist.Code}已经有第{checklist.Edition}版。请在settings表的version列填写新的版本号。").ToProblem();
         if (request.Edit != true && await drafts.Flaws(checklist, ct) is [])
             checklist.State = ChecklistState.Drafted;
-        await desk.Commit(checklist, desk.Begin(checklist, "import", $"导入{file.Name}，共{checklist.Questions}项", ct).Fixed(file.Sha256));
+        await workflow.Commit(checklist, workflow.BeginCreate(checklist, "import", $"导入{file.Name}，共{checklist.Questions}项", ct).Fixed(file.Sha256));
         return TypedResults.Ok(new Imported(checklist.Id));
     }
 }

@@ -29,7 +29,7 @@ internal static class AskForMeasure
         Request request,
         MattersDb db,
         ISources sources,
-        Desk<LinkedMeasure> desk,
+        Workflow<LinkedMeasure> workflow,
         FileStore files,
         CancellationToken ct
     )
@@ -53,7 +53,7 @@ internal static class AskForMeasure
             AskedAt = db.Now,
             FileIds = request.FileIds,
         };
-        await desk.Commit(measure, desk.Begin(measure, "ask", $"提请{measure.By}{measure.Kind.InChinese()}", ct));
+        await workflow.Commit(measure, workflow.BeginCreate(measure, "ask", $"提请{measure.By}{measure.Kind.InChinese()}", ct));
         return TypedResults.Ok(new Asked(measure.Id));
     }
 }

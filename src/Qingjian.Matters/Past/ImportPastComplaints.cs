@@ -6,7 +6,7 @@ using Qingjian.Registry.Contract.Imports;
 namespace Qingjian.Matters.Past;
 
 /// <summary>信访台账: complaints that were dealt with. Who complained is no column of it.</summary>
-internal sealed class ImportPastComplaints(PastOffice office, Desk<Complaint> desk) : PastImport<Complaint>(office, desk)
+internal sealed class ImportPastComplaints(PastOffice office, Workflow<Complaint> workflow) : PastImport<Complaint>(office, workflow)
 {
     private const string Number = "举报编号",
         From = "渠道",

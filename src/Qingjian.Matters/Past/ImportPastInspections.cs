@@ -6,7 +6,7 @@ using Qingjian.Registry.Contract.Imports;
 namespace Qingjian.Matters.Past;
 
 /// <summary>检查台账: a row for each visit. It becomes a closed task, for tasks are what caps, plans and statistics count; its record stays on paper.</summary>
-internal sealed partial class ImportPastInspections(PastOffice office, Desk<FieldTask> desk, InquiryLaw law) : PastImport<FieldTask>(office, desk)
+internal sealed partial class ImportPastInspections(PastOffice office, Workflow<FieldTask> workflow, InquiryLaw law) : PastImport<FieldTask>(office, workflow)
 {
     private const string Number = "检查编号",
         Target = "检查对象",

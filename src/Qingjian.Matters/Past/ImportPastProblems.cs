@@ -4,7 +4,7 @@ using Qingjian.Registry.Contract.Imports;
 namespace Qingjian.Matters.Past;
 
 /// <summary>整改台账: problems that were closed, and those that are still being mended, each as far as it has come.</summary>
-internal sealed class ImportPastProblems(PastOffice office, Desk<Problem> desk) : PastImport<Problem>(office, desk)
+internal sealed class ImportPastProblems(PastOffice office, Workflow<Problem> workflow) : PastImport<Problem>(office, workflow)
 {
     private const string Number = "问题编号",
         Target = "对象",

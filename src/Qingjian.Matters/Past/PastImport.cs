@@ -8,7 +8,7 @@ internal sealed record PastOffice(MattersDb Db, PastReader Reader, PastNumbers N
 
 /// <summary>The same for every table of the past: a row becomes an ordinary thing in the state that it had, is known again in the next table, and can be
 /// corrected or taken back until somebody works on it. No fact is told, so nothing is published, sent or begun because of it.</summary>
-internal abstract class PastImport<T>(PastOffice office, Desk<T> desk) : IPastImport
+internal abstract class PastImport<T>(PastOffice office, Workflow<T> workflow) : IPastImport
     where T : class, ILiving
 {
     private const string Brings = "bring-in";
@@ -285,7 +285,7 @@ internal abstract class PastImport<T>(PastOffice office, Desk<T> desk) : IPastIm
                 Db.Entry(was).CurrentValues.SetValues(entity);
             }
             var line = $"{(was is null ? "导入" : change)}{BeijingTime.InChinese(past.Day)}的{Kind.InChinese()}";
-            desk.AddNew(was ?? entity, Brings, line, reason: reason);
+            workflow.AddNew(was ?? entity, Brings, line, reason: reason);
             return number;
         });
         (kept.RowKey, kept.Division, kept.EnterpriseId, kept.Day) = (past.Key!, past.Party.Division, past.Party.Source?.Id, past.Day);

@@ -62,7 +62,7 @@ internal static class PermitVisits
         Request request,
         MattersDb db,
         ISources sources,
-        Desk<FieldTask> desk,
+        Workflow<FieldTask> workflow,
         CancellationToken ct
     )
     {
@@ -78,7 +78,7 @@ internal static class PermitVisits
             return Refusal.Of("permit-visit-drawn", "双随机抽查的事项在抽取时已经确定；请另行发起任务。").ToProblem();
         db.Expect(task, request.Version);
         task.Matters = [.. request.Included ? task.Matters.Union([IPermitChecklist.Matter]) : task.Matters.Except([IPermitChecklist.Matter])];
-        await desk.Commit(task, desk.BeginChange(task, "permit-checklist", request.Included ? "并入按证检查清单" : "取消按证检查清单", ct));
+        await workflow.Commit(task, workflow.BeginChange(task, "permit-checklist", request.Included ? "并入按证检查清单" : "取消按证检查清单", ct));
         return TypedResults.NoContent();
     }
 }

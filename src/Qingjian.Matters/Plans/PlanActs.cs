@@ -47,7 +47,7 @@ internal static class DraftPlan
         IDivisions divisions,
         DrawLaw law,
         InquiryLaw inquiry,
-        Desk<YearPlan> desk,
+        Workflow<YearPlan> workflow,
         CancellationToken ct
     )
     {
@@ -113,7 +113,7 @@ internal static class DraftPlan
             MadeByName = db.Caller.Name,
             MadeAt = db.Now,
         };
-        await desk.Commit(plan, desk.Begin(plan, "draft", $"编制{request.Year}年现场检查计划", ct));
+        await workflow.Commit(plan, workflow.BeginCreate(plan, "draft", $"编制{request.Year}年现场检查计划", ct));
         return TypedResults.Ok(new Drafted(plan.Id));
     }
 

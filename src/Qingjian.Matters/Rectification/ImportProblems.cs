@@ -3,7 +3,7 @@ using Qingjian.Registry.Contract.Imports;
 namespace Qingjian.Matters.Rectification;
 
 /// <summary>问题清单 as inspectorates, media offices and towns send it: a row for each problem.</summary>
-internal sealed class ImportProblems(MattersDb db, ISources sources, IDivisions divisions, IUnits units, ListProblem list, Desk<Problem> desk) : IImportKind
+internal sealed class ImportProblems(MattersDb db, ISources sources, IDivisions divisions, IUnits units, ListProblem list, Workflow<Problem> workflow) : IImportKind
 {
     private const string Matter = "问题",
         Source = "来源",
@@ -121,7 +121,7 @@ internal sealed class ImportProblems(MattersDb db, ISources sources, IDivisions 
                         (problem.Demand, problem.MendBy, problem.State) = (cells.Optional(Demand), due, ProblemState.Assigned);
                         problem.AssignedIn = db.Caller.DivisionCode;
                     }
-                    desk.AddNew(problem, "list", owner is null ? "列入问题清单" : $"列入问题清单，交办{owner}");
+                    workflow.AddNew(problem, "list", owner is null ? "列入问题清单" : $"列入问题清单，交办{owner}");
                     return null;
                 }));
         };

@@ -59,7 +59,7 @@ internal sealed class ListProblem(MattersDb db, IOfficers officers)
         IDivisions divisions,
         ListProblem list,
         ProblemRules rules,
-        Desk<Problem> desk,
+        Workflow<Problem> workflow,
         CancellationToken ct
     )
     {
@@ -79,7 +79,7 @@ internal sealed class ListProblem(MattersDb db, IOfficers officers)
             },
             ct
         );
-        await desk.Commit(problem, desk.Begin(problem, "list", "列入问题清单", ct));
+        await workflow.Commit(problem, workflow.BeginCreate(problem, "list", "列入问题清单", ct));
         return TypedResults.Ok(new Listed(problem.Id, problem.Number));
     }
 }

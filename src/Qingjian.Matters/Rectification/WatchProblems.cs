@@ -2,15 +2,15 @@ namespace Qingjian.Matters.Rectification;
 
 /// <summary>Proposes the next step for overdue problems, and begins the 回头看 that are due. It issues no paper.</summary>
 [Job("问题清单逾期督促")]
-internal sealed class WatchProblems(MattersDb db, Desk<Problem> desk, ProblemLaw law, IUnits units, Rulebook rules) : IRecurring
+internal sealed class WatchProblems(MattersDb db, Workflow<Problem> workflow, ProblemLaw law, IUnits units, Rulebook rules) : IRecurring
 {
     public async Task Run(CancellationToken ct)
     {
         var (today, book) = (db.Today, await units.Book(ct));
         var open = await db.Set<Problem>().AsNoTracking().Where(each => ProblemLife.Open.Contains(each.State)).OrderBy(each => each.Id).ToListAsync(ct);
-        await desk.Each<RouteProblem, NamedUnit>(open.Where(each => Unrouted(each) is not null).Select(each => each.Id), Unrouted, ct);
+        await workflow.RunOnEach<RouteProblem, NamedUnit>(open.Where(each => Unrouted(each) is not null).Select(each => each.Id), Unrouted, ct);
         var steps = law.On(today);
-        await desk.Each<ProposeStep, ProposeStep.Due>(
+        await workflow.RunOnEach<ProposeStep, ProposeStep.Due>(
             open.Where(each => IsDue(each, steps, today)).Select(each => each.Id),
             each => IsDue(each, steps, today) ? new() : null,
             ct
@@ -22,7 +22,7 @@ internal sealed class WatchProblems(MattersDb db, Desk<Problem> desk, ProblemLaw
             .Where(each => each.State == ProblemState.Closed && each.RecheckOn <= today && each.RecheckTaskId == null)
             .Select(each => each.Id)
             .ToListAsync(ct);
-        await desk.Each<LookBack, LookBack.Due>(due, _ => new(), ct);
+        await workflow.RunOnEach<LookBack, LookBack.Due>(due, _ => new(), ct);
 
         NamedUnit? Unrouted(Problem problem) =>
             book.Find(problem.Owner, problem.Division) is { } unit && problem.FollowerOf(unit) != problem.FollowedIn ? unit : null;

@@ -17,7 +17,7 @@ internal sealed class HandOverFromPhone : ActOn<FieldSample, SampleHandover>
 
     public override Task<Refusal?> Do(FieldSample entity, SampleHandover request, Work work) => Task.FromResult(HandOverSample.Enter(entity, request, work));
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, MattersDb db, Desk<FieldSample> desk, CancellationToken ct)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, MattersDb db, Workflow<FieldSample> workflow, CancellationToken ct)
     {
         if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
@@ -40,6 +40,6 @@ internal sealed class HandOverFromPhone : ActOn<FieldSample, SampleHandover>
                     : Refusal.OfField("sample-unknown", "bottle", "管辖范围内还没有这个瓶号的样品。笔录封存后会再试；已经封存的，请核对瓶号。")
             ).ToProblem();
         var handover = new SampleHandover(request.Key, UserInput.Line(request.To), request.At, UserInput.Text(request.Note), db.Caller.Name, db.Now);
-        return await desk.Take<HandOverFromPhone, SampleHandover>(meant, handover, ct) is { } why ? why.ToProblem() : TypedResults.NoContent();
+        return await workflow.Run<HandOverFromPhone, SampleHandover>(meant, handover, ct) is { } why ? why.ToProblem() : TypedResults.NoContent();
     }
 }

@@ -20,7 +20,7 @@ internal static class MakeTargetList
         TargetingLaw law,
         IOfficers officers,
         IDivisions divisions,
-        Desk<TargetList> desk,
+        Workflow<TargetList> workflow,
         CancellationToken ct
     )
     {
@@ -74,7 +74,7 @@ internal static class MakeTargetList
                 })
         );
         var title = $"从{free.Count}家中随机抽取{list.ByLot}家，按排序选取{size - list.ByLot}家";
-        await desk.Commit(list, desk.Begin(list, "make", title, ct).Keep(new { list.Seed, drawn }));
+        await workflow.Commit(list, workflow.BeginCreate(list, "make", title, ct).Keep(new { list.Seed, drawn }));
         return TypedResults.Ok(new Made(list.Id));
     }
 }

@@ -3,7 +3,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 namespace Qingjian.Matters.Tracks;
 
 /// <summary>Keeps a message once, with its line on the time line of the task. The task itself does not change: a message never makes a page stale.</summary>
-internal sealed class CrewLine(MattersDb db, Desk<FieldTask> desk, TrackLaw law, LiveSignals live)
+internal sealed class CrewLine(MattersDb db, Workflow<FieldTask> workflow, TrackLaw law, LiveSignals live)
 {
     /// <param name="task">Entered through <see cref="Outing"/>.</param>
     /// <param name="written">Its id and times.</param>
@@ -51,9 +51,9 @@ internal sealed class CrewLine(MattersDb db, Desk<FieldTask> desk, TrackLaw law,
         };
         try
         {
-            await desk.Commit(
+            await workflow.Commit(
                 task,
-                desk.BeginChange(task, name, line + late, ct).Because(kind == CrewMessageKind.Text ? text : null).Keep(new { writtenAt = at })
+                workflow.BeginChange(task, name, line + late, ct).Because(kind == CrewMessageKind.Text ? text : null).Keep(new { writtenAt = at })
             );
         }
         catch (DbUpdateException)

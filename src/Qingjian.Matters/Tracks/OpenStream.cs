@@ -14,7 +14,7 @@ internal static class OpenStream
         string id,
         MattersDb db,
         Outing outing,
-        Desk<FieldTask> desk,
+        Workflow<FieldTask> workflow,
         CancellationToken ct
     )
     {
@@ -24,7 +24,7 @@ internal static class OpenStream
         // Afterwards the same recorder shows another task.
         if (!TaskTime.Out.Contains(task.State) || await db.Set<TaskStream>().FirstOrDefaultAsync(each => each.TaskId == id, ct) is not { } stream)
             return Refusal.Of("stream-none", "这项任务现在没有现场视频：检查期间由负责派发的人员登记地址。").ToProblem();
-        await desk.Commit(task, desk.BeginChange(task, "open-stream", "打开现场视频", ct));
+        await workflow.Commit(task, workflow.BeginChange(task, "open-stream", "打开现场视频", ct));
         return TypedResults.Ok(new Answer(stream.Address));
     }
 }

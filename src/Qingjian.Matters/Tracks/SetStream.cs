@@ -19,7 +19,7 @@ internal static class SetStream
         Request request,
         MattersDb db,
         Outing outing,
-        Desk<FieldTask> desk,
+        Workflow<FieldTask> workflow,
         IStreams streams,
         LiveSignals live,
         CancellationToken ct
@@ -50,7 +50,7 @@ internal static class SetStream
 
         async Task<NoContent> Keep(string line)
         {
-            await desk.Commit(task, desk.BeginChange(task, "stream", line, ct));
+            await workflow.Commit(task, workflow.BeginChange(task, "stream", line, ct));
             live.Raise(TracksModule.Topic);
             return TypedResults.NoContent();
         }

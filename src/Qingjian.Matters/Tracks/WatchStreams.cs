@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Tracks;
 
 /// <summary>Probes the streams of crews that are out. A change of state is a line of the task.</summary>
 [Job("现场视频连线检查")]
-internal sealed class WatchStreams(MattersDb db, Desk<FieldTask> desk, IStreams streams, LiveSignals live) : IRecurring
+internal sealed class WatchStreams(MattersDb db, Workflow<FieldTask> workflow, IStreams streams, LiveSignals live) : IRecurring
 {
     private const int AtOnce = 16;
 
@@ -35,7 +35,7 @@ internal sealed class WatchStreams(MattersDb db, Desk<FieldTask> desk, IStreams 
         db.Update(stream);
         try
         {
-            await desk.Commit(task, desk.BeginChange(task, "stream-state", $"现场视频{stream.Says()}", ct));
+            await workflow.Commit(task, workflow.BeginChange(task, "stream-state", $"现场视频{stream.Says()}", ct));
             live.Raise(TracksModule.Topic);
         }
         catch (DbUpdateConcurrencyException)

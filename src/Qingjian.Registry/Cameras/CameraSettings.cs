@@ -32,14 +32,14 @@ internal static class CameraSettings
         settings.MapPut("/cameras", Set).Requires(Permission.ManageSettings).WithSummary("设置摄像机网段和录像空间");
     }
 
-    private static async Task<Ok<View>> Show(SettingsDesk desk, IOptions<CameraOptions> options, CancellationToken ct)
+    private static async Task<Ok<View>> Show(SettingsStore settingsStore, IOptions<CameraOptions> options, CancellationToken ct)
     {
-        var state = await desk.StateOf(Group, ct);
+        var state = await settingsStore.StateOf(Group, ct);
         var now = options.Value;
         return TypedResults.Ok(new View(state, now.Networks, now.BufferHours, now.BufferGigabytes, now.ClipGigabytes));
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Set(Choice choice, SettingsDesk desk, HttpContext http, CancellationToken ct)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Set(Choice choice, SettingsStore settingsStore, HttpContext http, CancellationToken ct)
     {
         if (FormFields.Validate(choice) is { } fault)
             return fault.ToProblem();
@@ -59,6 +59,6 @@ internal static class CameraSettings
         change.Values["Cameras:BufferHours"] = $"{choice.BufferHours}";
         change.Values["Cameras:BufferGigabytes"] = $"{choice.BufferGigabytes}";
         change.Values["Cameras:ClipGigabytes"] = $"{choice.ClipGigabytes}";
-        return await desk.Save(Group, change, ct);
+        return await settingsStore.Save(Group, change, ct);
     }
 }

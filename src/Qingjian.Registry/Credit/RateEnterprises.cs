@@ -25,7 +25,7 @@ internal static class RateEnterprises
         SignInDb signIn,
         CreditLaw law,
         Rate rate,
-        Desk<CreditRating> desk,
+        Workflow<CreditRating> workflow,
         CancellationToken ct
     )
     {
@@ -58,10 +58,10 @@ internal static class RateEnterprises
         CreditRating? first = null;
         foreach (var rating in firms.Select(Result))
             if (work is null)
-                work = desk.Begin(first = rating, "rate", Title(rating), ct);
+                work = workflow.BeginCreate(first = rating, "rate", Title(rating), ct);
             else
                 work.Begins(rating, "rate", Title(rating));
-        await desk.Commit(first!, work!);
+        await workflow.Commit(first!, work!);
         return TypedResults.Ok(new Made(firms.Count, all - firms.Count, [.. firms.Where(e => !reached.Contains(e.Id)).Select(e => e.Name)]));
 
         string Title(CreditRating rating) =>

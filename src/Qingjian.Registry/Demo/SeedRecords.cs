@@ -16,8 +16,8 @@ internal sealed class SeedRecords(
     DisclosureLaw disclosure,
     Borders borders,
     Divisions divisions,
-    Desk<ThirdParty> bodies,
-    Desk<CreditRating> ratings,
+    Workflow<ThirdParty> bodies,
+    Workflow<CreditRating> ratings,
     DateTimeOffset now
 )
 {
@@ -50,7 +50,7 @@ internal sealed class SeedRecords(
                 Person = same.First().Answers.GetValueOrDefault("person", ""),
                 RegisteredAt = db.Now,
             };
-            await bodies.Commit(body, bodies.Begin(body, "register", "登记第三方机构", ct));
+            await bodies.Commit(body, bodies.BeginCreate(body, "register", "登记第三方机构", ct));
         }
     }
 
@@ -79,7 +79,7 @@ internal sealed class SeedRecords(
             };
             var title = $"公布{year}年度信用等级：{level.InChinese()}";
             if (work is null)
-                work = ratings.Begin(first = rating, "publish", title, ct);
+                work = ratings.BeginCreate(first = rating, "publish", title, ct);
             else
                 work.Begins(rating, "publish", title);
         }

@@ -98,7 +98,7 @@ internal sealed class NameDepartment : ActOn<Department, NameDepartment.Names>
 }
 
 /// <summary>Gives a unit other names. An organisation of the bureau gets its row in the register when it first needs one.</summary>
-internal sealed class OtherNames(RegistryDb db, IDivisions divisions, Desk<Department> desk)
+internal sealed class OtherNames(RegistryDb db, IDivisions divisions, Workflow<Department> workflow)
 {
     public static Task<Department?> RowOf(RegistryDb db, NamedUnit unit, CancellationToken ct) =>
         db.Set<Department>()
@@ -121,11 +121,11 @@ internal sealed class OtherNames(RegistryDb db, IDivisions divisions, Desk<Depar
     public async Task<Refusal?> Keep(NamedUnit unit, IReadOnlyList<string> names, CancellationToken ct)
     {
         if (await RowOf(db, unit, ct) is { } row)
-            return await desk.Take<NameDepartment, NameDepartment.Names>(row, new(names, []), ct);
+            return await workflow.Run<NameDepartment, NameDepartment.Names>(row, new(names, []), ct);
         var first = First(unit, names);
         if (first.Foreign(db.Caller) is { } foreign)
             return foreign;
-        await desk.Commit(first, desk.Begin(first, "register", $"登记别名：{first.OtherNames}", ct));
+        await workflow.Commit(first, workflow.BeginCreate(first, "register", $"登记别名：{first.OtherNames}", ct));
         return null;
     }
 

@@ -4,7 +4,7 @@ using Qingjian.Registry.Contract.Imports;
 namespace Qingjian.Registry.Departments;
 
 /// <summary>部门名录 as an office keeps it: a row for each department.</summary>
-internal sealed class DepartmentImport(RegistryDb db, IUnits units, IDivisions divisions, Desk<Department> desk) : IImportKind
+internal sealed class DepartmentImport(RegistryDb db, IUnits units, IDivisions divisions, Workflow<Department> workflow) : IImportKind
 {
     private const string Title = "部门全称",
         Others = "别名",
@@ -62,7 +62,7 @@ internal sealed class DepartmentImport(RegistryDb db, IUnits units, IDivisions d
             cells.Fills(Kind, department.Kind.InChinese(), "没有填写，按名称判断。");
             return ValueTask.FromResult(cells.Close(new Dictionary<string, string>(), () =>
                 {
-                    desk.AddNew(department, "register", "加入部门名录");
+                    workflow.AddNew(department, "register", "加入部门名录");
                     return Task.FromResult<Act?>(null);
                 }));
         };

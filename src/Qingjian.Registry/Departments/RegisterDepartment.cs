@@ -23,7 +23,7 @@ internal static class RegisterDepartment
         RegistryDb db,
         IUnits units,
         IDivisions divisions,
-        Desk<Department> desk,
+        Workflow<Department> workflow,
         CancellationToken ct
     )
     {
@@ -48,7 +48,7 @@ internal static class RegisterDepartment
         if (Taken(await units.Book(ct), name, area, null) is { } taken)
             return taken.ToProblem();
         department.AlsoCalled(Department.Split(request.OtherNames ?? usual?.OtherNames));
-        await desk.Commit(department, desk.Begin(department, "register", "加入部门名录", ct));
+        await workflow.Commit(department, workflow.BeginCreate(department, "register", "加入部门名录", ct));
         return TypedResults.Ok(new Registered(department.Id, name));
     }
 

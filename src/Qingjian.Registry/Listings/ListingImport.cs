@@ -6,7 +6,7 @@ namespace Qingjian.Registry.Listings;
 
 /// <summary>A list that a document has decided: key units for a year, the positive list for a term. Who is on it is listed at once; a source that has no
 /// file yet is a fault. Whoever may only propose a list for a term imports proposals, which the head of enforcement decides in one act.</summary>
-internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law, Grounds grounds, Desk<Listing> desk, LiveSignals live) : IImportKind
+internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law, Grounds grounds, Workflow<Listing> workflow, LiveSignals live) : IImportKind
 {
     private const string Firm = "企业名称",
         Code = "统一社会信用代码",
@@ -214,7 +214,7 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
     {
         var over = term?.Until < db.Today;
         foreach (var category in categories)
-            desk.AddNew(
+            workflow.AddNew(
                 new Listing
                 {
                     Id = NewId.Make(),

@@ -18,7 +18,7 @@ internal static class ProposeListing
         RegistryDb db,
         ListLaw law,
         Grounds grounds,
-        Desk<Listing> desk,
+        Workflow<Listing> workflow,
         CancellationToken ct
     )
     {
@@ -60,7 +60,7 @@ internal static class ProposeListing
             ProposedAt = db.Now,
             ProposedBy = db.Caller.PersonId,
         };
-        await desk.Commit(listing, desk.Begin(listing, "propose", $"提出列入{listing.ListName}", ct));
+        await workflow.Commit(listing, workflow.BeginCreate(listing, "propose", $"提出列入{listing.ListName}", ct));
         return TypedResults.Ok(new Made(listing.Id));
     }
 }

@@ -20,9 +20,9 @@ internal static class BaseMaps
             .WithSummary("取一块底图瓦片");
     }
 
-    private static async Task<Ok<List<View>>> List(SettingsDesk desk, IOptions<MapOptions> options, CancellationToken ct)
+    private static async Task<Ok<List<View>>> List(SettingsStore settingsStore, IOptions<MapOptions> options, CancellationToken ct)
     {
-        var edition = (await desk.StateOf(MapOptions.Setting, ct)).Version;
+        var edition = (await settingsStore.StateOf(MapOptions.Setting, ct)).Version;
         return TypedResults.Ok(
             options
                 .Value.Base.Select(

@@ -59,9 +59,9 @@ internal static class MapSettings
         settings.MapPost("/map/try", Try).Requires(Permission.ManageSettings).WithSummary("试取一张底图");
     }
 
-    private static async Task<Ok<View>> Show(SettingsDesk desk, IOptions<MapOptions> options, FetchTiles tiles, CancellationToken ct)
+    private static async Task<Ok<View>> Show(SettingsStore settingsStore, IOptions<MapOptions> options, FetchTiles tiles, CancellationToken ct)
     {
-        var state = await desk.StateOf(MapOptions.Setting, ct);
+        var state = await settingsStore.StateOf(MapOptions.Setting, ct);
         var maps = options.Value.Base;
         if (maps is not [var map, ..])
             return TypedResults.Ok(new View(state, BaseMapKind.None, [], false, "", null, []));
@@ -73,14 +73,14 @@ internal static class MapSettings
 
     private static async Task<Results<Ok<Tried>, ProblemHttpResult>> Try(
         Choice choice,
-        SettingsDesk desk,
+        SettingsStore settingsStore,
         IOptions<MapOptions> options,
         FetchTiles tiles,
         Platform.Audit.AuditTrail trail,
         CancellationToken ct
     )
     {
-        if (await desk.Barred(MapOptions.Setting, choice.Version, ct) is { } barred)
+        if (await settingsStore.Barred(MapOptions.Setting, choice.Version, ct) is { } barred)
             return barred;
         if (!MapsOf(choice, options.Value).Try(out var maps, out var why))
             return why.ToProblem();
@@ -92,13 +92,13 @@ internal static class MapSettings
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Set(
         Choice choice,
-        SettingsDesk desk,
+        SettingsStore settingsStore,
         IOptions<MapOptions> options,
         FetchTiles tiles,
         CancellationToken ct
     )
     {
-        if (await desk.Barred(MapOptions.Setting, choice.Version, ct) is { } barred)
+        if (await settingsStore.Barred(MapOptions.Setting, choice.Version, ct) is { } barred)
             return barred;
         if (!MapsOf(choice, options.Value).Try(out var maps, out var why))
             return why.ToProblem();
@@ -109,7 +109,7 @@ internal static class MapSettings
         foreach (var (at, map) in maps.Index())
         foreach (var property in typeof(BaseMapOptions).GetProperties())
             change.Secrets[$"Map:Base:{at}:{property.Name}"] = FormattableString.Invariant($"{property.GetValue(map)}");
-        return await desk.Save(MapOptions.Setting, change, ct);
+        return await settingsStore.Save(MapOptions.Setting, change, ct);
     }
 
     private static string Said(List<BaseMapOptions> maps) => maps is [var map, ..] ? $"{map.Name}（{new Uri(map.Address).Authority}）" : "不用底图";

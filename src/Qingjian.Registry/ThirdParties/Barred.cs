@@ -4,7 +4,7 @@ namespace Qingjian.Registry.ThirdParties;
 
 /// <summary>Who can be named today and who is barred; ends a bar whose time is over.</summary>
 [Job("第三方机构禁用期满解除")]
-internal sealed class Barred(RegistryDb db, Desk<ThirdParty> desk) : IThirdParties, IRecurring
+internal sealed class Barred(RegistryDb db, Workflow<ThirdParty> workflow) : IThirdParties, IRecurring
 {
     public async Task<Bars> Now(CancellationToken ct)
     {
@@ -38,7 +38,7 @@ internal sealed class Barred(RegistryDb db, Desk<ThirdParty> desk) : IThirdParti
     {
         var today = db.Today;
         var over = await db.ThirdParties.Where(p => p.State == ThirdPartyState.Barred && p.BarredUntil < today).Select(p => p.Id).ToListAsync(ct);
-        await desk.Each<Moves<ThirdParty, EndOfBar>, EndOfBar>(over, _ => new(), ct);
+        await workflow.RunOnEach<Moves<ThirdParty, EndOfBar>, EndOfBar>(over, _ => new(), ct);
     }
 }
 

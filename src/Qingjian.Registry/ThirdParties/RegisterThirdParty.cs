@@ -16,7 +16,7 @@ internal static class RegisterThirdParty
 
     internal sealed record Made(string Id);
 
-    public static async Task<Results<Ok<Made>, ProblemHttpResult>> Handle(Request request, RegistryDb db, Desk<ThirdParty> desk, CancellationToken ct)
+    public static async Task<Results<Ok<Made>, ProblemHttpResult>> Handle(Request request, RegistryDb db, Workflow<ThirdParty> workflow, CancellationToken ct)
     {
         if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
@@ -29,7 +29,7 @@ internal static class RegisterThirdParty
         };
         if (await Put(body, request, db, ct) is { } why)
             return why.ToProblem();
-        await desk.Commit(body, desk.Begin(body, "register", "登记第三方机构", ct));
+        await workflow.Commit(body, workflow.BeginCreate(body, "register", "登记第三方机构", ct));
         return TypedResults.Ok(new Made(body.Id));
     }
 

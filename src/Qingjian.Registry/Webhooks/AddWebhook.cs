@@ -20,7 +20,7 @@ internal static class AddWebhook
     public static async Task<Results<Ok<Added>, ProblemHttpResult>> Handle(
         Request request,
         RegistryDb db,
-        Desk<Webhook> desk,
+        Workflow<Webhook> workflow,
         ChangeWebhook change,
         IDivisions divisions,
         StepFeed steps,
@@ -47,7 +47,7 @@ internal static class AddWebhook
         if (change.Set(hook, key, request.Url, request.Kinds) is { } why)
             return why.ToProblem();
         hook.MakeSecret(box);
-        await desk.Commit(hook, desk.Begin(hook, "add", "新建推送", ct).Because($"{divisions.NameOf(hook.Division)}；{change.Words(hook)}"));
+        await workflow.Commit(hook, workflow.BeginCreate(hook, "add", "新建推送", ct).Because($"{divisions.NameOf(hook.Division)}；{change.Words(hook)}"));
         return TypedResults.Ok(new Added(hook.Id, hook.Secret!));
     }
 }

@@ -2,7 +2,7 @@ namespace Qingjian.Registry.Webhooks;
 
 /// <summary>One attempt for one subscription. Its events leave in their order, so while one waits to be tried again the others wait behind it, and a
 /// receiver that is down is asked ten times in a day, however much happens.</summary>
-internal sealed class SendNext(RegistryDb db, WebhookLine line, Desk<Webhook> desk, LiveSignals live)
+internal sealed class SendNext(RegistryDb db, WebhookLine line, Workflow<Webhook> workflow, LiveSignals live)
 {
     /// <summary>Seconds after each failed attempt but the last: together 24 hours.</summary>
     private static readonly int[] Waits = [10, 50, 240, 1_500, 5_400, 10_800, 18_000, 21_600, 28_800];
@@ -68,6 +68,6 @@ internal sealed class SendNext(RegistryDb db, WebhookLine line, Desk<Webhook> de
         var hook = await db.Webhooks.SingleAsync(each => each.Id == id, ct);
         hook.OffAt = db.Now;
         db.Entry(delivery).Property(d => d.NextAt).IsModified = true;
-        await desk.Take<Moves<Webhook, WebhookLife.GivenUp>, WebhookLife.GivenUp>(hook, new(why), ct);
+        await workflow.Run<Moves<Webhook, WebhookLife.GivenUp>, WebhookLife.GivenUp>(hook, new(why), ct);
     }
 }

@@ -5,7 +5,7 @@ using Qingjian.Staff.Standard;
 namespace Qingjian.Staff.Equipment;
 
 /// <summary>A list of assets, one piece a row. The number is required, so that the same list sent twice doubles nothing.</summary>
-internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holders holders, Desk<Device> desk, LiveSignals live) : IImportKind
+internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holders holders, Workflow<Device> workflow, LiveSignals live) : IImportKind
 {
     private const string Number = "装备编号",
         Kind = "种类",
@@ -127,7 +127,7 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
                 var device = RegisterDevice.Make(request, number, owner!, await DeviceModel.Named(db, kind!, request.Model, ct), db.Now);
                 device.State = state;
                 device.Keep(calibration is null ? [] : [calibration]);
-                desk.AddNew(device, "register", "导入台账", calibration);
+                workflow.AddNew(device, "register", "导入台账", calibration);
                 return null;
             }
         };

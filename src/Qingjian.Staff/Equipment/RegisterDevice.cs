@@ -25,7 +25,7 @@ internal static class RegisterDevice
         StaffDb db,
         EquipmentLaw law,
         Holders holders,
-        Desk<Device> desk,
+        Workflow<Device> workflow,
         CancellationToken ct
     )
     {
@@ -44,7 +44,7 @@ internal static class RegisterDevice
         else if (await IsTaken())
             return Refusal.OfField("equipment-number-taken", "number", $"编号{number}已经有装备在用，请核对，或者加上单位简称。").ToProblem();
         var device = Make(request, number, owner, await DeviceModel.Named(db, kind, request.Model, ct), db.Now);
-        await desk.Commit(device, desk.Begin(device, "register", "登记入库", ct));
+        await workflow.Commit(device, workflow.BeginCreate(device, "register", "登记入库", ct));
         return TypedResults.Ok(new Registered(device.Id, number));
 
         Task<bool> IsTaken() => db.Set<Device>().IgnoreQueryFilters().AnyAsync(each => each.Number == number, ct);

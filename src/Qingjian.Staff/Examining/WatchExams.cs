@@ -6,14 +6,14 @@ namespace Qingjian.Staff.Examining;
 /// <summary>Hands in the papers whose time is up, whether their page is open or not, and then closes the examinations that are over. One at a time, so that a
 /// thousand certificates in the same minute leave room for everybody else.</summary>
 [Job("考试到时收卷")]
-internal sealed class WatchExams(StaffDb db, Desk<Sitting> sittings, Desk<Exam> exams) : IRecurring
+internal sealed class WatchExams(StaffDb db, Workflow<Sitting> sittings, Workflow<Exam> exams) : IRecurring
 {
     public async Task Run(CancellationToken ct)
     {
         var now = db.Now;
         var due = await db.Sittings.Where(s => s.State == SittingState.Writing && s.EndsAt <= now).OrderBy(s => s.EndsAt).Select(s => s.Id).ToListAsync(ct);
-        await sittings.Each<CollectSitting, EmptyRequest>(due, sitting => new(sitting.Version), ct);
+        await sittings.RunOnEach<CollectSitting, EmptyRequest>(due, sitting => new(sitting.Version), ct);
         var over = await db.Exams.Where(e => e.State == ExamState.Open && e.ClosesAt <= now).Select(e => e.Id).ToListAsync(ct);
-        await exams.Each<EndExam, EmptyRequest>(over, exam => new(exam.Version), ct);
+        await exams.RunOnEach<EndExam, EmptyRequest>(over, exam => new(exam.Version), ct);
     }
 }

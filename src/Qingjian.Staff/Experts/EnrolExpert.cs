@@ -15,7 +15,7 @@ internal static class EnrolExpert
         Colleagues colleagues,
         ExpertForm form,
         IDivisions divisions,
-        Desk<Expert> desk,
+        Workflow<Expert> workflow,
         CancellationToken ct
     )
     {
@@ -31,7 +31,7 @@ internal static class EnrolExpert
         };
         if (await form.Fill(expert, request.Facts, ct) is { } fault)
             return fault.ToProblem();
-        await desk.Commit(expert, desk.Begin(expert, "enrol", "入库", ct));
+        await workflow.Commit(expert, workflow.BeginCreate(expert, "enrol", "入库", ct));
         return TypedResults.Ok(new Enrolled(expert.Id));
     }
 }

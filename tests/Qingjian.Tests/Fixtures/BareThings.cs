@@ -49,8 +49,8 @@ internal static class BareThings
                 scope.GetRequiredService<ExchangeDb>(),
             ];
             rooms.First(room => room.Model.FindEntityType(typeof(T)) is not null).Add(entity);
-            var desk = scope.GetRequiredService<Desk<T>>();
-            await desk.Commit(entity, desk.Begin(entity, "test", "测试", default));
+            var workflow = scope.GetRequiredService<Workflow<T>>();
+            await workflow.Commit(entity, workflow.BeginCreate(entity, "test", "测试", default));
             return 0;
         });
         return entity;

@@ -17,7 +17,7 @@ internal static class BeginStationAudit
         Request request,
         AmbientDb db,
         StationCapability capability,
-        Desk<StationAudit> desk,
+        Workflow<StationAudit> workflow,
         CancellationToken ct
     )
     {
@@ -43,7 +43,7 @@ internal static class BeginStationAudit
             Capability = (await capability.Of(station, ct)).Checks,
             BegunAt = db.Now,
         };
-        await desk.Commit(audit, desk.Begin(audit, "begin", "登记核查", ct));
+        await workflow.Commit(audit, workflow.BeginCreate(audit, "begin", "登记核查", ct));
         return TypedResults.Ok(new Begun(audit.Id));
     }
 }

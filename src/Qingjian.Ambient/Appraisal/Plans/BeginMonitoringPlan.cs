@@ -11,7 +11,7 @@ internal static class BeginMonitoringPlan
         Request request,
         AmbientDb db,
         IDivisions divisions,
-        Desk<MonitoringPlan> desk,
+        Workflow<MonitoringPlan> workflow,
         CancellationToken ct
     )
     {
@@ -31,7 +31,7 @@ internal static class BeginMonitoringPlan
             Lines = others.Find(each => each.Year == request.Year - 1)?.Lines ?? [],
             BegunAt = db.Now,
         };
-        await desk.Commit(plan, desk.Begin(plan, "begin", "开始编制", ct));
+        await workflow.Commit(plan, workflow.BeginCreate(plan, "begin", "开始编制", ct));
         return TypedResults.Ok(new Begun(plan.Id));
     }
 }

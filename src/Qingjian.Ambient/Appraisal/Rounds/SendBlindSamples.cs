@@ -20,7 +20,7 @@ internal static class SendBlindSamples
 
     internal sealed record Sent(string Id);
 
-    public static async Task<Results<Ok<Sent>, ProblemHttpResult>> Handle(Request request, AmbientDb db, Desk<BlindRound> desk, CancellationToken ct)
+    public static async Task<Results<Ok<Sent>, ProblemHttpResult>> Handle(Request request, AmbientDb db, Workflow<BlindRound> workflow, CancellationToken ct)
     {
         var today = db.Today;
         if ((FormFields.Validate(request) ?? Fault(request, today)) is { } fault)
@@ -51,7 +51,7 @@ internal static class SendBlindSamples
             DueAt = BeijingTime.EndOf(request.Due),
             Answers = [.. stations.Select(each => new BlindAnswer(each.Id, each.Name, each.Division))],
         };
-        await desk.Commit(round, desk.Begin(round, "send", $"向{stations.Count}个监测站发放盲样", ct));
+        await workflow.Commit(round, workflow.BeginCreate(round, "send", $"向{stations.Count}个监测站发放盲样", ct));
         return TypedResults.Ok(new Sent(round.Id));
     }
 

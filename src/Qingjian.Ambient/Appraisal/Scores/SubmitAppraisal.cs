@@ -11,7 +11,7 @@ internal static class SubmitAppraisal
         Request request,
         AmbientDb db,
         ScoreCounties scores,
-        Desk<YearAppraisal> desk,
+        Workflow<YearAppraisal> workflow,
         CancellationToken ct
     )
     {
@@ -34,7 +34,7 @@ internal static class SubmitAppraisal
             Submitter = db.Caller.Name,
             SubmittedAt = db.Now,
         };
-        await desk.Commit(appraisal, desk.Begin(appraisal, "submit", "提交审定", ct));
+        await workflow.Commit(appraisal, workflow.BeginCreate(appraisal, "submit", "提交审定", ct));
         return TypedResults.Ok(new Submitted(appraisal.Id));
     }
 }

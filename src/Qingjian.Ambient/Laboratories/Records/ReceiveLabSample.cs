@@ -43,7 +43,7 @@ internal static class ReceiveLabSample
         FromSite request,
         AmbientDb db,
         ISites sites,
-        Desk<LabSample> desk,
+        Workflow<LabSample> workflow,
         CancellationToken ct
     )
     {
@@ -61,14 +61,14 @@ internal static class ReceiveLabSample
             UserInput.Line(request.Wanted),
             UserInput.Line(request.Condition)
         );
-        return await Begin(request.LaboratoryId, request.ReceivedAt, source with { SiteId = site.Id }, db, desk, ct);
+        return await Begin(request.LaboratoryId, request.ReceivedAt, source with { SiteId = site.Id }, db, workflow, ct);
     }
 
     public static async Task<Results<Ok<Received>, ProblemHttpResult>> OfBottle(
         FromBottle request,
         AmbientDb db,
         IBottles bottles,
-        Desk<LabSample> desk,
+        Workflow<LabSample> workflow,
         CancellationToken ct
     )
     {
@@ -78,7 +78,7 @@ internal static class ReceiveLabSample
             return Refusal.OfField("lab-bottle", "bottleId", "这个样品瓶已经接收、已有结果或者已经作废，请重新选择。").ToProblem();
         var origin = $"执法样品{bottle.Code}（封条{bottle.Seal}）";
         var source = new Source(origin, request.Matrix, bottle.TakenAt, bottle.TakenBy, bottle.Factors, UserInput.Line(request.Condition)) { Bottle = bottle };
-        return await Begin(request.LaboratoryId, request.ReceivedAt, source, db, desk, ct);
+        return await Begin(request.LaboratoryId, request.ReceivedAt, source, db, workflow, ct);
     }
 
     private static async Task<Results<Ok<Received>, ProblemHttpResult>> Begin(
@@ -86,7 +86,7 @@ internal static class ReceiveLabSample
         DateTimeOffset at,
         Source source,
         AmbientDb db,
-        Desk<LabSample> desk,
+        Workflow<LabSample> workflow,
         CancellationToken ct
     )
     {
@@ -114,7 +114,7 @@ internal static class ReceiveLabSample
             ReceivedAt = at,
             ReceivedBy = db.Caller.Name,
         };
-        await desk.Commit(sample, desk.Begin(sample, "receive", "接收样品", ct));
+        await workflow.Commit(sample, workflow.BeginCreate(sample, "receive", "接收样品", ct));
         return TypedResults.Ok(new Received(sample.Id, sample.Number));
     }
 

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Collection.Ledger;
 
 /// <summary>Posts the cases that changed without an act on their money: those of older builds, and those whose last day moved with a calendar.</summary>
 [Job("补记罚款台账")]
-internal sealed class CatchUpLedger(MattersDb db, Debts debts, FineLedger ledger, Desk<Case> desk, LiveSignals live) : QueuedJob("ledger")
+internal sealed class CatchUpLedger(MattersDb db, Debts debts, FineLedger ledger, Workflow<Case> workflow, LiveSignals live) : QueuedJob("ledger")
 {
     private static readonly CaseState[] Owing = [CaseState.Served, CaseState.InExecution, CaseState.Demanded];
     private static readonly CaseState[] Served = [.. Owing, CaseState.Court, CaseState.Closed];
@@ -33,7 +33,7 @@ internal sealed class CatchUpLedger(MattersDb db, Debts debts, FineLedger ledger
     {
         if (await Among(Behind, [.. ids], ct) is { Count: > 0 } behind)
             await Post(behind, ct);
-        await desk.Each<OpenCourtWindow, EmptyRequest>(await Among(Unwatched, [.. ids], ct), file => new(file.Version), ct);
+        await workflow.RunOnEach<OpenCourtWindow, EmptyRequest>(await Among(Unwatched, [.. ids], ct), file => new(file.Version), ct);
     }
 
     private async Task Post(List<string> ids, CancellationToken ct)

@@ -18,7 +18,7 @@ internal interface IPayable
 }
 
 /// <summary>Cases as they take payments.</summary>
-internal sealed class PayableCases(MattersDb db, Debts debts, Desk<Case> desk) : IPayable
+internal sealed class PayableCases(MattersDb db, Debts debts, Workflow<Case> workflow) : IPayable
 {
     public bool OnTheSpot => false;
 
@@ -31,7 +31,7 @@ internal sealed class PayableCases(MattersDb db, Debts debts, Desk<Case> desk) :
     public async Task<Refusal?> Pay(string id, Payment payment, CancellationToken ct)
     {
         var file = await db.Set<Case>().SingleAsync(each => each.Id == id, ct);
-        return await desk.Take<RecordPayment, RecordPayment.Request>(
+        return await workflow.Run<RecordPayment, RecordPayment.Request>(
             file,
             new(payment.On, payment.Principal, payment.LateFee, payment.ReceiptNo, payment.Channel, file.Version, payment.Confiscated),
             ct

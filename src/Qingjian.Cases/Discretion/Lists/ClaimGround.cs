@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Discretion.Lists;
 
 /// <summary>适用清单事项: the officers show, condition by condition, that an item of a list of leniency is met.</summary>
-internal sealed class ClaimGround(CaseOffice office, Rulebook book, IWeighing weighing) : ActOnCase<ClaimGround.Request>(office)
+internal sealed class ClaimGround(CaseServices services, Rulebook book, IWeighing weighing) : ActOnCase<ClaimGround.Request>(services)
 {
     private const int LongestNote = 500;
 

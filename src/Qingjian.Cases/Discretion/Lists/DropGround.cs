@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Discretion.Lists;
 
 /// <summary>撤回清单事项: its conditions are not met after all. A fine that was lowered for it is weighed anew.</summary>
-internal sealed class DropGround(CaseOffice office) : ActOnCase<DropGround.Request>(office)
+internal sealed class DropGround(CaseServices services) : ActOnCase<DropGround.Request>(services)
 {
     internal sealed record Request(string ItemId, string Reason, long Version) : IRequest, IHasReason
     {

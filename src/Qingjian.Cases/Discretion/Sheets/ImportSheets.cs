@@ -70,7 +70,7 @@ internal static class ImportSheets
         FileStore files,
         Rulebook book,
         IDivisions divisions,
-        Desk<OwnTable> desk,
+        Workflow<OwnTable> workflow,
         CancellationToken ct
     )
     {
@@ -136,8 +136,8 @@ internal static class ImportSheets
             string[] several = own.TierKeys().Length > 1 ? ["对应了不止一个档次。有不适用的，请在“更正适用范围”中去掉。"] : [];
             if (!head.Preview)
             {
-                var work = desk.Begin(own, "import", file is null ? "粘贴导入" : $"导入{file.Name}", ct);
-                await desk.Commit(own, file is null ? work : work.Fixed(file.Sha256));
+                var work = workflow.BeginCreate(own, "import", file is null ? "粘贴导入" : $"导入{file.Name}", ct);
+                await workflow.Commit(own, file is null ? work : work.Fixed(file.Sha256));
                 db.ChangeTracker.Clear();
             }
             return line with

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.Curbs;
 
 /// <summary>The order holds from its receipt: the party's plan is due, and a limit has its term (限停办法 arts 15, 16).</summary>
-internal sealed class CurbServed(CaseOffice office) : ActOnTrack<Curb, PaperServed>(office)
+internal sealed class CurbServed(CaseServices services) : ActOnTrack<Curb, PaperServed>(services)
 {
     protected override async Task<Refusal?> Do(Curb track, PaperServed request, CaseWork work)
     {

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.Curbs;
 
 /// <summary>终止: the order has lost its object, because the decision fell or the party has ceased to exist.</summary>
-internal sealed class EndCurb(CaseOffice office) : ActOnTrack<Curb, ReasonRequest>(office)
+internal sealed class EndCurb(CaseServices services) : ActOnTrack<Curb, ReasonRequest>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.Curbs;
 
 /// <summary>The term of a limit on production is over (限停办法 art 15).</summary>
-internal sealed class ExpireCurb(CaseOffice office) : ActOnTrack<Curb, TimeUp>(office)
+internal sealed class ExpireCurb(CaseServices services) : ActOnTrack<Curb, TimeUp>(services)
 {
     protected override async Task<Refusal?> Do(Curb track, TimeUp request, CaseWork work)
     {

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Measures.Curbs;
 
 /// <summary>延长限制生产 (DOC34E, 限停办法 art 15): by the head, in time, once.</summary>
 [Issues("DOC34E")]
-internal sealed class ExtendCurb(CaseOffice office, CurbTrust trust) : ActOnTrack<Curb, Ticked>(office)
+internal sealed class ExtendCurb(CaseServices services, CurbTrust trust) : ActOnTrack<Curb, Ticked>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 

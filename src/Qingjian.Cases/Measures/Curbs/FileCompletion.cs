@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.Curbs;
 
 /// <summary>备案整改完成情况 (限停办法 art 17): with the monitoring report and the comparison. The order is lifted on the day of filing.</summary>
-internal sealed class FileCompletion(CaseOffice office, FileStore files) : ActOnTrack<Curb, FileCompletion.Request>(office)
+internal sealed class FileCompletion(CaseServices services, FileStore files) : ActOnTrack<Curb, FileCompletion.Request>(services)
 {
     internal sealed record Request(
         [FormField("整改完成日期")] DateOnly DoneOn,

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.Curbs;
 
 /// <summary>备案整改方案 (限停办法 art 16): filed with the agency and made public.</summary>
-internal sealed class FileCurbPlan(CaseOffice office, FileStore files) : ActOnTrack<Curb, FileCurbPlan.Request>(office)
+internal sealed class FileCurbPlan(CaseServices services, FileStore files) : ActOnTrack<Curb, FileCurbPlan.Request>(services)
 {
     internal sealed record Request(
         [FormField("整改方案", MaxLength = 4000, Hint = "改正措施、工程进度、资金保障和责任人员")] string Plan,

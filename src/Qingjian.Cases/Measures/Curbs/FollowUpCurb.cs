@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.Curbs;
 
 /// <summary>跟踪检查 (限停办法 art 20). The same act again after a stop goes to the government (art 8).</summary>
-internal sealed class FollowUpCurb(CaseOffice office, FileStore files) : ActOnTrack<Curb, FollowUpCurb.Request>(office)
+internal sealed class FollowUpCurb(CaseServices services, FileStore files) : ActOnTrack<Curb, FollowUpCurb.Request>(services)
 {
     internal sealed record Request(
         [FormField("检查日期", NotFuture = true, Code = "measure-time")] DateOnly On,

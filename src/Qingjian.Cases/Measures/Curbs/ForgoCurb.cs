@@ -3,4 +3,4 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Measures.Curbs;
 
 /// <summary>An article that says 责令限制生产、停产整治 without 可以 wants one of the two in the penalty, or a reason.</summary>
-internal sealed class ForgoCurb(CaseOffice office, Mandates mandates) : Forgo(office, mandates, OrderedPenalties.Curb);
+internal sealed class ForgoCurb(CaseServices services, Mandates mandates) : Forgo(services, mandates, OrderedPenalties.Curb);

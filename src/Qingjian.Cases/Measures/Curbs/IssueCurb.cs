@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Measures.Curbs;
 
 /// <summary>The order itself (DOC34 or DOC35), whose service is due from now on (限停办法 arts 13, 14).</summary>
 [Issues("DOC34", "DOC35")]
-internal sealed class IssueCurb(CaseOffice office) : ActOnTrack<Curb, Case>(office)
+internal sealed class IssueCurb(CaseServices services) : ActOnTrack<Curb, Case>(services)
 {
     protected override async Task<Refusal?> Do(Curb track, Case request, CaseWork work)
     {

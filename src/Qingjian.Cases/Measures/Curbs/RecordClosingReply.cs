@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.Curbs;
 
 /// <summary>登记政府批复: the plant is closed, or the order goes on where it stood.</summary>
-internal sealed class RecordClosingReply(CaseOffice office, FileStore files) : ActOnTrack<Curb, RecordClosingReply.Request>(office)
+internal sealed class RecordClosingReply(CaseServices services, FileStore files) : ActOnTrack<Curb, RecordClosingReply.Request>(services)
 {
     internal sealed record Request(
         [FormField("批准停业、关闭", Optional = true)] bool Approved,

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.Curbs;
 
 /// <summary>登记停止排污: the officers saw that the order put an end to the discharge, which ends a daily fine (按日办法 art 20).</summary>
-internal sealed class RecordHalt(CaseOffice office) : ActOnTrack<Curb, RecordHalt.Request>(office)
+internal sealed class RecordHalt(CaseServices services) : ActOnTrack<Curb, RecordHalt.Request>(services)
 {
     internal sealed record Request(
         [FormField("停止违法排污的日期", Hint = "自这一天起不再按日计罚", NotFuture = true, Code = "measure-time")] DateOnly On,

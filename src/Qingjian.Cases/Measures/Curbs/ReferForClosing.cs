@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Measures.Curbs;
 
 /// <summary>报请停业关闭 (DOC35G, 限停办法 art 8): only a government closes a plant.</summary>
 [Issues("DOC35G")]
-internal sealed class ReferForClosing(CaseOffice office, MeasureLaw law, CurbTrust trust) : ActOnTrack<Curb, ReferForClosing.Request>(office)
+internal sealed class ReferForClosing(CaseServices services, MeasureLaw law, CurbTrust trust) : ActOnTrack<Curb, ReferForClosing.Request>(services)
 {
     /// <param name="GroundId">A ground of <c>law/measures</c>.</param>
     /// <param name="Government">The government that may approve.</param>

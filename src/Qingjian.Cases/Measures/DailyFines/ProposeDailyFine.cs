@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Measures.DailyFines;
 
 /// <summary>提请按日连续处罚 (按日办法 arts 5, 7, 15): a case of its own, which goes the whole ordinary way with an amount that the rounds fix.</summary>
-internal sealed class ProposeDailyFine(CaseOffice office, DailyReckoning reckoning) : ActOnCase<ProposeDailyFine.Request>(office)
+internal sealed class ProposeDailyFine(CaseServices services, DailyReckoning reckoning) : ActOnCase<ProposeDailyFine.Request>(services)
 {
     internal sealed record Request([FormField("立案理由", MaxLength = 2000)] string Reason, long Version) : IRequest, IHasReason
     {

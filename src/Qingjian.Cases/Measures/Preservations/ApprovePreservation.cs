@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Measures.Preservations;
 
 /// <summary>批准 (DOC09A, 办法30 art 32): beforehand, or within the hours after an emergency.</summary>
 [Issues("DOC09A")]
-internal sealed class ApprovePreservation(CaseOffice office) : ActOnTrack<Preservation, Ticked>(office)
+internal sealed class ApprovePreservation(CaseServices services) : ActOnTrack<Preservation, Ticked>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 

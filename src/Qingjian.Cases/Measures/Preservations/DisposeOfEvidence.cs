@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Measures.Preservations;
 
 /// <summary>作出处理 (DOC10, 办法30 art 33): one of four ways, each of which ends the registration. Copies go into the evidence of the case.</summary>
 [Issues("DOC10")]
-internal sealed class DisposeOfEvidence(CaseOffice office, FileStore files) : ActOnTrack<Preservation, DisposeOfEvidence.Request>(office)
+internal sealed class DisposeOfEvidence(CaseServices services, FileStore files) : ActOnTrack<Preservation, DisposeOfEvidence.Request>(services)
 {
     internal sealed record Request(
         [FormField("处理方式")] PreservationDisposal Disposal,

@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Measures.Preservations;
 
 /// <summary>实施登记保存 (DOC09, 办法30 art 32): counted on the spot and signed; without approval only in an emergency to which a head agreed.</summary>
 [Issues("DOC09")]
-internal sealed class KeepEvidence(CaseOffice office) : ActOnTrack<Preservation, KeepEvidence.Request>(office)
+internal sealed class KeepEvidence(CaseServices services) : ActOnTrack<Preservation, KeepEvidence.Request>(services)
 {
     internal sealed record Request(
         [FormField("实施时间")] DateTimeOffset At,

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.Preservations;
 
 /// <summary>自动解除 (办法30 art 33): nothing was decided in time.</summary>
-internal sealed class LapsePreservation(CaseOffice office) : ActOnTrack<Preservation, TimeUp>(office)
+internal sealed class LapsePreservation(CaseServices services) : ActOnTrack<Preservation, TimeUp>(services)
 {
     protected override async Task<Refusal?> Do(Preservation track, TimeUp request, CaseWork work)
     {

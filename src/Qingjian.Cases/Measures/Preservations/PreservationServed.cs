@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.Preservations;
 
 /// <summary>A paper of a registration reached the party.</summary>
-internal sealed class PreservationServed(CaseOffice office) : ActOnTrack<Preservation, PaperServed>(office)
+internal sealed class PreservationServed(CaseServices services) : ActOnTrack<Preservation, PaperServed>(services)
 {
     protected override Task<Refusal?> Do(Preservation track, PaperServed request, CaseWork work)
     {

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Measures.Preservations;
 
 /// <summary>提请先行登记保存 (办法30 art 32): which evidence, and why it may be lost.</summary>
-internal sealed class ProposePreservation(CaseOffice office) : ActOnCase<ProposePreservation.Request>(office)
+internal sealed class ProposePreservation(CaseServices services) : ActOnCase<ProposePreservation.Request>(services)
 {
     /// <param name="Reason">Why it may be lost or hard to get later.</param>
     /// <param name="Things">The list.</param>

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Measures.Preservations;
 
 /// <summary>不予批准 (DOC09A): what was registered in an emergency is released with it (DOC10).</summary>
 [Issues("DOC09A", "DOC10")]
-internal sealed class RefusePreservation(CaseOffice office) : ActOnTrack<Preservation, Ticked>(office)
+internal sealed class RefusePreservation(CaseServices services) : ActOnTrack<Preservation, Ticked>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 

@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>公告领回 (DOC33N, 查封办法 art 21): where the party cannot be told to fetch what was taken away.</summary>
 [Issues("DOC33N")]
-internal sealed class AnnounceClaim(CaseOffice office) : ActOnTrack<Seizure, AnnounceClaim.Request>(office)
+internal sealed class AnnounceClaim(CaseServices services) : ActOnTrack<Seizure, AnnounceClaim.Request>(services)
 {
     internal sealed record Request([FormField("无法通知的情况", MaxLength = 500)] string Reason, [FormField("公告的场所或者媒体")] string Medium, long Version)
         : IRequest,

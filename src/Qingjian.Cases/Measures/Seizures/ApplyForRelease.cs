@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>申请解除 (查封办法 art 19): by the party in its own account, or by an officer who received it on paper.</summary>
-internal sealed class ApplyForRelease(CaseOffice office, FileStore files) : ActOnTrack<Seizure, ApplyForRelease.Request>(office)
+internal sealed class ApplyForRelease(CaseServices services, FileStore files) : ActOnTrack<Seizure, ApplyForRelease.Request>(services)
 {
     internal sealed record Request(
         [FormField("申请理由", MaxLength = 2000)] string Reason,

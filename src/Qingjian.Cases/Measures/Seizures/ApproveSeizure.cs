@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>批准 (DOC29): beforehand, or within the hours after an emergency (查封办法 art 13).</summary>
 [Issues("DOC29")]
-internal sealed class ApproveSeizure(CaseOffice office) : ActOnTrack<Seizure, Ticked>(office)
+internal sealed class ApproveSeizure(CaseServices services) : ActOnTrack<Seizure, Ticked>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>公告期满 (查封办法 art 21): nobody came; losses fall on the party.</summary>
-internal sealed class EndClaimNotice(CaseOffice office) : ActOnTrack<Seizure, TimeUp>(office)
+internal sealed class EndClaimNotice(CaseServices services) : ActOnTrack<Seizure, TimeUp>(services)
 {
     protected override async Task<Refusal?> Do(Seizure track, TimeUp request, CaseWork work)
     {

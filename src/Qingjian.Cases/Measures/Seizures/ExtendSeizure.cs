@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>延长期限 (DOC32, 强制法 art 25): by the head, before the term is over, once.</summary>
 [Issues("DOC32")]
-internal sealed class ExtendSeizure(CaseOffice office, MeasureLaw law) : ActOnTrack<Seizure, Ticked>(office)
+internal sealed class ExtendSeizure(CaseServices services, MeasureLaw law) : ActOnTrack<Seizure, Ticked>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 

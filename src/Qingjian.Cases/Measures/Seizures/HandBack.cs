@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>登记领回 (强制法 art 28): who fetched the things, and when.</summary>
-internal sealed class HandBack(CaseOffice office) : ActOnTrack<Seizure, HandBack.Request>(office)
+internal sealed class HandBack(CaseServices services) : ActOnTrack<Seizure, HandBack.Request>(services)
 {
     internal sealed record Request([FormField("领回日期")] DateOnly On, [FormField("领取人", MaxLength = 50)] string Receiver, long Version) : IRequest;
 

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>登记部分领回 (强制法 art 28): what was released in part and served goes back, while the rest is held.</summary>
-internal sealed class HandBackPart(CaseOffice office) : ActOnTrack<Seizure, HandBack.Request>(office)
+internal sealed class HandBackPart(CaseServices services) : ActOnTrack<Seizure, HandBack.Request>(services)
 {
     protected override Task<bool> Useful(Seizure track, CaseWork work) => Task.FromResult(track.Unreturned().Count > 0);
 

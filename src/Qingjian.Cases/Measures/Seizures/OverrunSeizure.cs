@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>期限届满 (强制法 art 28): nothing is left but the release. The clock runs on, and so tells how late that came.</summary>
-internal sealed class OverrunSeizure(CaseOffice office) : ActOnTrack<Seizure, TimeUp>(office)
+internal sealed class OverrunSeizure(CaseServices services) : ActOnTrack<Seizure, TimeUp>(services)
 {
     protected override Task<Refusal?> Do(Seizure track, TimeUp request, CaseWork work)
     {

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Papers;
 namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>提请查封扣押 (查封办法 art 4, 强制法 art 23): on a ground of today's law, only what belongs to the act, and nothing twice.</summary>
-internal sealed class ProposeSeizure(CaseOffice office, MeasureLaw law) : ActOnCase<ProposeSeizure.Request>(office)
+internal sealed class ProposeSeizure(CaseServices services, MeasureLaw law) : ActOnCase<ProposeSeizure.Request>(services)
 {
     /// <param name="Kind">查封 or 扣押.</param>
     /// <param name="GroundId">A ground of <c>law/measures</c>.</param>

@@ -10,7 +10,7 @@ namespace Qingjian.Cases.Measures.Seizures;
 /// it would be a second one. What was seized in an emergency is released at once (art 13).
 /// </summary>
 [Issues("DOC29", "DOC33")]
-internal sealed class RefuseSeizure(CaseOffice office, MeasureLaw law) : ActOnTrack<Seizure, RefuseSeizure.Request>(office)
+internal sealed class RefuseSeizure(CaseServices services, MeasureLaw law) : ActOnTrack<Seizure, RefuseSeizure.Request>(services)
 {
     /// <param name="Reason">Why.</param>
     /// <param name="Version">Version shown.</param>

@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>部分解除 (DOC33R, 强制法 art 28): the head sets some things free; the rest stays held for the term that runs.</summary>
 [Issues("DOC33R")]
-internal sealed class ReleasePart(CaseOffice office) : ActOnTrack<Seizure, ReleasePart.Request>(office)
+internal sealed class ReleasePart(CaseServices services) : ActOnTrack<Seizure, ReleasePart.Request>(services)
 {
     /// <param name="Line">Place in the list of what is held, from 1.</param>
     /// <param name="Amount">How much of it, in the unit of its quantity; null for all.</param>

@@ -27,7 +27,7 @@ internal enum ReleaseGround
 
 /// <summary>解除 (DOC33): by the head, at any time.</summary>
 [Issues("DOC33")]
-internal sealed class ReleaseSeizure(CaseOffice office) : ActOnTrack<Seizure, ReleaseSeizure.Request>(office)
+internal sealed class ReleaseSeizure(CaseServices services) : ActOnTrack<Seizure, ReleaseSeizure.Request>(services)
 {
     internal sealed record Request([FormField("解除情形")] ReleaseGround Ground, [FormField("理由", MaxLength = 1000)] string Reason, long Version) : IRequest, IHasReason;
 

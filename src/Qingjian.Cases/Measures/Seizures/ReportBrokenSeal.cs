@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>封条损毁 (DOC33P, 查封办法 art 23): the police are asked to deal with it; the seizure goes on.</summary>
 [Issues("DOC33P")]
-internal sealed class ReportBrokenSeal(CaseOffice office, FileStore files) : ActOnTrack<Seizure, ReportBrokenSeal.Request>(office)
+internal sealed class ReportBrokenSeal(CaseServices services, FileStore files) : ActOnTrack<Seizure, ReportBrokenSeal.Request>(services)
 {
     internal sealed record Request(
         [FormField("发现日期", NotFuture = true, Code = "measure-time")] DateOnly On,

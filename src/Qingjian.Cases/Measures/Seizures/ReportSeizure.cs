@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>报请决定: the officers say what they found, also on an application, and lay it before the head.</summary>
-internal sealed class ReportSeizure(CaseOffice office) : ActOnTrack<Seizure, ReasonRequest>(office)
+internal sealed class ReportSeizure(CaseServices services) : ActOnTrack<Seizure, ReasonRequest>(services)
 {
     protected override Task<bool> Useful(Seizure track, CaseWork work) => Task.FromResult(track.Report is null);
 

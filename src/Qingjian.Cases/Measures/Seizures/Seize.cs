@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>实施 (DOC30, DOC31; 强制法 arts 18, 19, 24): by two officers, with a seal on each thing, before the party or a witness.</summary>
 [Issues("DOC30", "DOC31")]
-internal sealed class Seize(CaseOffice office, MeasureLaw law) : ActOnTrack<Seizure, Seize.Request>(office)
+internal sealed class Seize(CaseServices services, MeasureLaw law) : ActOnTrack<Seizure, Seize.Request>(services)
 {
     private const int MostWords = 4000;
 

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>A paper of a seizure reached the party: told days of testing leave the term, a release takes its course.</summary>
-internal sealed class SeizureServed(CaseOffice office, MeasureLaw law) : ActOnTrack<Seizure, PaperServed>(office)
+internal sealed class SeizureServed(CaseServices services, MeasureLaw law) : ActOnTrack<Seizure, PaperServed>(services)
 {
     protected override async Task<Refusal?> Do(Seizure track, PaperServed request, CaseWork work)
     {

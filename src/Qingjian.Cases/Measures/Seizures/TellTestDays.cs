@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>告知检测期间 (DOC32T, 强制法 art 25): definite days, which leave the term once the party has them in writing.</summary>
 [Issues("DOC32T")]
-internal sealed class TellTestDays(CaseOffice office) : ActOnTrack<Seizure, TellTestDays.Request>(office)
+internal sealed class TellTestDays(CaseServices services) : ActOnTrack<Seizure, TellTestDays.Request>(services)
 {
     private const int MostDays = 180;
 

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>维持 (查封办法 art 19): after the officers' check. A party that applied is answered in writing (DOC33K).</summary>
 [Issues("DOC33K")]
-internal sealed class UpholdSeizure(CaseOffice office) : ActOnTrack<Seizure, Ticked>(office)
+internal sealed class UpholdSeizure(CaseServices services) : ActOnTrack<Seizure, Ticked>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 

@@ -9,7 +9,7 @@ using static Qingjian.Vocabulary.BeijingTime;
 namespace Qingjian.Cases.Ordinary.Approving;
 
 /// <summary>Finds in a case, and in the side track that is acted on, what stands beside an item.</summary>
-internal sealed class FileMaterials(MattersDb db, CaseOffice office, Debts debts, ElementLaw elements)
+internal sealed class FileMaterials(MattersDb db, CaseServices services, Debts debts, ElementLaw elements)
 {
     public async Task<IReadOnlyList<ItemMaterial>> Of(FileMaterial material, Case file, SideTrack? track, CancellationToken ct) =>
         [.. await OfCase(material, file, track?.Id ?? file.Id, ct), .. track?.Shows(material) ?? []];
@@ -67,7 +67,7 @@ internal sealed class FileMaterials(MattersDb db, CaseOffice office, Debts debts
         var officers = new List<ItemMaterial>();
         foreach (var officer in file.Investigators)
         {
-            var lacking = await office.Uncertified(officer.PersonId, file.Division, ct);
+            var lacking = await services.Uncertified(officer.PersonId, file.Division, ct);
             officers.Add(new(officer.Name, Text: $"执法证号{officer.Certificate ?? "未登记"}，{lacking?.Message ?? "今日有效"}"));
         }
         return officers;
@@ -81,7 +81,7 @@ internal sealed class FileMaterials(MattersDb db, CaseOffice office, Debts debts
         ]);
 
     private async Task<IEnumerable<ItemMaterial>> Tracks(Case file, string owner, CancellationToken ct) =>
-        (await office.Tracks.Of(file, ct))
+        (await services.Tracks.Of(file, ct))
             .Where(track => track.Id != owner)
             .Select(TrackLine.Of)
             .Select(line => new ItemMaterial(line.Kind, Path: line.Path, Text: line.State))

@@ -28,11 +28,11 @@ internal static class ReadApprovals
         approvals.MapGet("/{id}/{act}", ReadSheet).Requires(Permission.ReadCases).WithSummary("一个审核审批步骤须勾选的事项");
     }
 
-    private static async Task<Results<Ok<List<Taken>>, ProblemHttpResult>> ReadTaken(string id, CaseOffice office, CancellationToken ct)
+    private static async Task<Results<Ok<List<Taken>>, ProblemHttpResult>> ReadTaken(string id, CaseServices services, CancellationToken ct)
     {
-        if (await Find(id, office, ct) is not var (file, _))
+        if (await Find(id, services, ct) is not var (file, _))
             return Problems.NotFound();
-        var own = office.Db.Set<Approval>().AsNoTracking().Where(each => each.CaseId == file.Id && each.OwnerId == id).OrderBy(each => each.Ordinal);
+        var own = services.Db.Set<Approval>().AsNoTracking().Where(each => each.CaseId == file.Id && each.OwnerId == id).OrderBy(each => each.Ordinal);
         return TypedResults.Ok(
             (await own.ToListAsync(ct)).Where(each => each.Items.Count > 0).Select(each => new Taken(each.Word, each.ByName, each.At, each.Items)).ToList()
         );
@@ -41,16 +41,16 @@ internal static class ReadApprovals
     private static async Task<Results<Ok<Sheet>, ProblemHttpResult>> ReadSheet(
         string id,
         string act,
-        CaseOffice office,
+        CaseServices services,
         ApprovalLaw law,
         FileMaterials materials,
         CancellationToken ct
     )
     {
-        if (await Find(id, office, ct) is not var (file, track))
+        if (await Find(id, services, ct) is not var (file, track))
             return Problems.NotFound();
-        var kind = $"{(track is null ? file.ClockOwner().Type : office.Tracks.TypeOf(track))}.{act}";
-        var (step, items) = (law.Of(kind, BeijingTime.DayOf(office.Db.Now)), new List<Item>());
+        var kind = $"{(track is null ? file.ClockOwner().Type : services.Tracks.TypeOf(track))}.{act}";
+        var (step, items) = (law.Of(kind, BeijingTime.DayOf(services.Db.Now)), new List<Item>());
         foreach (var item in step.Items)
         {
             var beside = new List<ItemMaterial>();
@@ -61,11 +61,11 @@ internal static class ReadApprovals
         return TypedResults.Ok(new Sheet(step.Refusals.Contains(kind), items));
     }
 
-    private static async Task<(Case File, SideTrack? Track)?> Find(string id, CaseOffice office, CancellationToken ct) =>
-        await CaseOf(id, office, ct) is { } file ? (file, null)
-        : await office.Tracks.WithId(id, ct) is { } track && await CaseOf(track.CaseId, office, ct) is { } its ? (its, track)
+    private static async Task<(Case File, SideTrack? Track)?> Find(string id, CaseServices services, CancellationToken ct) =>
+        await CaseOf(id, services, ct) is { } file ? (file, null)
+        : await services.Tracks.WithId(id, ct) is { } track && await CaseOf(track.CaseId, services, ct) is { } its ? (its, track)
         : null;
 
-    private static async Task<Case?> CaseOf(string id, CaseOffice office, CancellationToken ct) =>
-        await office.Db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) ?? await office.StandIns.Find(id, ct);
+    private static async Task<Case?> CaseOf(string id, CaseServices services, CancellationToken ct) =>
+        await services.Db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) ?? await services.StandIns.Find(id, ct);
 }

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary.Beside;
 
 /// <summary>One act on a side track. It works with the papers, roles and evidence of the case; the papers and clocks that it makes are the track's.</summary>
-internal abstract class ActOnTrack<T, TRequest>(CaseOffice office) : ActOn<T, TRequest>
+internal abstract class ActOnTrack<T, TRequest>(CaseServices services) : ActOn<T, TRequest>
     where T : SideTrack
 {
     /// <summary>The role in which the caller stands on the case from now on; somebody in a role that excludes it may not.</summary>
@@ -33,7 +33,7 @@ internal abstract class ActOnTrack<T, TRequest>(CaseOffice office) : ActOn<T, TR
             return same;
         if ((await onCase.Tick(request) ?? await Do(entity, request, onCase)) is { } why)
             return why;
-        if (office.Clocks.LateNow(entity.Id) is { } late)
+        if (services.Clocks.LateNow(entity.Id) is { } late)
             work.Say($"{work.Act.Title}（{late}）");
         work.Keep(
             new
@@ -43,19 +43,19 @@ internal abstract class ActOnTrack<T, TRequest>(CaseOffice office) : ActOn<T, TR
                 ticks = onCase.Approval?.Items,
             }
         );
-        entity.Acted(work.Now, await office.Clocks.Running(entity.Id, work.Cancellation));
+        entity.Acted(work.Now, await services.Clocks.Running(entity.Id, work.Cancellation));
         if (onCase.Case.OnTheSpot)
-            await office.StandIns.Keep(onCase.Case, work.Cancellation);
+            await services.StandIns.Keep(onCase.Case, work.Cancellation);
         return null;
     }
 
     // Whoever sees the track acts on it, though he may not see the case: the police do not.
     private async Task<CaseWork> OnCase(T track, Work work) =>
         new(
-            office,
-            office.Db.Set<Case>().Local.FindEntry(track.CaseId)?.Entity
-                ?? await office.Db.Set<Case>().IgnoreQueryFilters().SingleOrDefaultAsync(file => file.Id == track.CaseId, work.Cancellation)
-                ?? (await office.StandIns.Find(track.CaseId, work.Cancellation))!,
+            services,
+            services.Db.Set<Case>().Local.FindEntry(track.CaseId)?.Entity
+                ?? await services.Db.Set<Case>().IgnoreQueryFilters().SingleOrDefaultAsync(file => file.Id == track.CaseId, work.Cancellation)
+                ?? (await services.StandIns.Find(track.CaseId, work.Cancellation))!,
             work,
             track
         );

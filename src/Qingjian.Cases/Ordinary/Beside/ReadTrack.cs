@@ -19,14 +19,14 @@ internal static class ReadTrack
     public static void Map(RouteGroupBuilder cases) =>
         cases.MapGet("/{id}/tracks/{track}", Handle).Requires(Permission.ReadCases).WithSummary("案件的一项并行程序的详情");
 
-    private static async Task<Results<Ok<TrackFile>, ProblemHttpResult>> Handle(string id, string track, MattersDb db, Desk<Case> desk, CancellationToken ct)
+    private static async Task<Results<Ok<TrackFile>, ProblemHttpResult>> Handle(string id, string track, MattersDb db, Workflow<Case> workflow, CancellationToken ct)
     {
         if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } file || file.Tracks.All(each => each.Id != track))
             return Problems.NotFound();
         var online = await PortalService.Consent(db, file, ct) is not null;
         var papers = new List<ReadCase.PaperView>();
         foreach (var paper in await db.Set<Paper>().AsNoTracking().Where(p => p.OwnerId == track).OldestFirst().ToListAsync(ct))
-            papers.Add(ReadCase.View(paper) with { Next = await desk.Next(file, paper, ct), ByPortal = online && paper.GoesToParty() });
+            papers.Add(ReadCase.View(paper) with { Next = await workflow.NextActions(file, paper, ct), ByPortal = online && paper.GoesToParty() });
         var clocks = await db.Set<DeadlineInstance>()
             .AsNoTracking()
             .Where(d => d.OwnerId == track)

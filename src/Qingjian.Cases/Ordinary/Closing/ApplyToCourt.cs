@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>申请强制执行 (DOC40): after the demand, and once neither review nor suit can be sought any more.</summary>
 [Issues("DOC40")]
-internal sealed class ApplyToCourt(CaseOffice office, Debts debts, Rulebook book) : ActOnCase<ApplyToCourt.Request>(office)
+internal sealed class ApplyToCourt(CaseServices services, Debts debts, Rulebook book) : ActOnCase<ApplyToCourt.Request>(services)
 {
     internal sealed record Request([FormField("受理法院", Picker = Picker.Court)] string Court, long Version) : IRequest;
 

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>批准结案 (DOC41): by a head who did not propose it.</summary>
 [Issues("DOC41")]
-internal sealed class CloseCase(CaseOffice office, Debts debts, ICrimeHints hints) : ActOnCase<EmptyRequest>(office)
+internal sealed class CloseCase(CaseServices services, Debts debts, ICrimeHints hints) : ActOnCase<EmptyRequest>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.CloseApprover;
 

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>催告 (DOC39): once the time to pay is over and something is still owed.</summary>
 [Issues("DOC39")]
-internal sealed class DemandPayment(CaseOffice office, Debts debts) : ActOnCase<EmptyRequest>(office)
+internal sealed class DemandPayment(CaseServices services, Debts debts) : ActOnCase<EmptyRequest>(services)
 {
     protected override Rule<CaseWork>[] Rules =>
         [

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>提请结案: by an officer, once everything owed is done, on a ground that fits the file.</summary>
-internal sealed class ProposeClosing(CaseOffice office, Debts debts, Mandates mandates, ICrimeHints hints) : ActOnCase<ProposeClosing.Request>(office)
+internal sealed class ProposeClosing(CaseServices services, Debts debts, Mandates mandates, ICrimeHints hints) : ActOnCase<ProposeClosing.Request>(services)
 {
     /// <param name="Ground">One of <see cref="Grounds"/>.</param>
     internal sealed record Request(

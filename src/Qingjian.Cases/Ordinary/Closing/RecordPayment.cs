@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Accounts;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>登记缴款 with the late fee of 处罚法 art 72; also after a closing that left the debt to the court.</summary>
-internal sealed class RecordPayment(CaseOffice office, Debts debts, IReceipts receipts) : ActOnCase<RecordPayment.Request>(office)
+internal sealed class RecordPayment(CaseServices services, Debts debts, IReceipts receipts) : ActOnCase<RecordPayment.Request>(services)
 {
     /// <param name="On">Beijing day of the payment.</param>
     /// <param name="Principal">Of the fine, in yuan.</param>

@@ -7,14 +7,14 @@ using Qingjian.Matters.Deadlines;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>Answers those who post notices, repair credit and report to the credit platforms.</summary>
-internal sealed class CasePublicity(MattersDb db, Desk<Case> desk, Debts debts, SideTracks tracks, Clocks clocks, IStandIns standIns) : ICasePublicity
+internal sealed class CasePublicity(MattersDb db, Workflow<Case> workflow, Debts debts, SideTracks tracks, Clocks clocks, IStandIns standIns) : ICasePublicity
 {
     public async Task NoteUnpublished(string caseId, string? why, CancellationToken ct)
     {
         if (await db.Set<Case>().SingleOrDefaultAsync(c => c.Id == caseId, ct) is not { } file || file.Unpublished == why)
             return;
         file.Unpublished = why;
-        await desk.Commit(file, desk.BeginChange(file, "unpublished", why is null ? "不予公开的情形已消除，决定书应当公开" : $"决定书不公开：{why}", ct));
+        await workflow.Commit(file, workflow.BeginChange(file, "unpublished", why is null ? "不予公开的情形已消除，决定书应当公开" : $"决定书不公开：{why}", ct));
     }
 
     // The row of the case is left alone: whoever has its page open is not made to look again.

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>补正 of a decision, by whoever may decide.</summary>
-internal sealed class CorrectDecision(CaseOffice office) : CorrectPaper(office)
+internal sealed class CorrectDecision(CaseServices services) : CorrectPaper(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 

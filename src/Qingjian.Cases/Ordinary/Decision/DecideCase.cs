@@ -6,14 +6,14 @@ namespace Qingjian.Cases.Ordinary;
 /// <summary>作出处罚决定 (DOC25), after every wait and review the case needs.</summary>
 [Issues("DOC25", "DOC28")]
 internal sealed class DecideCase(
-    CaseOffice office,
+    CaseServices services,
     CaseLaw law,
     PaperTrust trust,
     PenaltyRules penalties,
     UnitHeads heads,
     DiscussionLaw discussion,
     ICrimeHints hints
-) : ActOnCase<DecideCase.Request>(office)
+) : ActOnCase<DecideCase.Request>(services)
 {
     /// <param name="Fine">A lower fine than told, in yuan; null keeps the notice's amount.</param>
     /// <param name="Reason">Required when the penalty differs from the notice, and printed only then.</param>

@@ -5,7 +5,7 @@ using Qingjian.Matters.Contract;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>Answers the publication desk.</summary>
-internal sealed class Decisions(MattersDb db, Desk<Case> desk, Rulebook book, IStandIns standIns) : IDecisions
+internal sealed class Decisions(MattersDb db, Workflow<Case> workflow, Rulebook book, IStandIns standIns) : IDecisions
 {
     public async Task<DecisionText?> Find(string caseId, CancellationToken ct)
     {
@@ -76,9 +76,9 @@ internal sealed class Decisions(MattersDb db, Desk<Case> desk, Rulebook book, IS
         if (await db.Set<Case>().SingleOrDefaultAsync(c => c.Id == caseId, ct) is not { } file || file.PublishedOn == publishedOn)
             return;
         file.PublishedOn = publishedOn;
-        var work = desk.BeginChange(file, "published", $"{(publishedOn is null ? "决定书撤回公开" : "决定书已公开")}（{byName}{Late(file)}）", ct);
+        var work = workflow.BeginChange(file, "published", $"{(publishedOn is null ? "决定书撤回公开" : "决定书已公开")}（{byName}{Late(file)}）", ct);
         work.Act.Enter("publish", new { caseId, publishedOn });
-        await desk.Commit(file, work);
+        await workflow.Commit(file, work);
     }
 
     private string Late(Case file) =>

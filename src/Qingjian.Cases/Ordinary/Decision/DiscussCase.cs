@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>集体讨论 (DOC24, 办法30 art 52): the heads vote, the investigators attend without a vote (评查细则 item 18).</summary>
 [Issues("DOC24")]
-internal sealed class DiscussCase(CaseOffice office, HeadsMeeting meeting) : ActOnCase<DiscussCase.Request>(office)
+internal sealed class DiscussCase(CaseServices services, HeadsMeeting meeting) : ActOnCase<DiscussCase.Request>(services)
 {
     /// <param name="On">Day of the meeting.</param>
     /// <param name="Votes">Those who voted, by person id.</param>

@@ -22,13 +22,13 @@ internal static class DiscussionSettings
         settings.MapPut("/discussion", Set).Requires(Permission.ManageSettings).WithSummary("设置本局自定的集体讨论标准");
     }
 
-    private static async Task<Ok<View>> Show(SettingsDesk desk, IOptions<DiscussionOptions> options, Heads heads, MattersDb db, CancellationToken ct)
+    private static async Task<Ok<View>> Show(SettingsStore settingsStore, IOptions<DiscussionOptions> options, Heads heads, MattersDb db, CancellationToken ct)
     {
-        var (state, own) = (await desk.StateOf(Group, ct), options.Value);
+        var (state, own) = (await settingsStore.StateOf(Group, ct), options.Value);
         return TypedResults.Ok(new View(state, own.From, Money.Of(own.Person), Money.Of(own.Organisation), new(heads.On(db.Today).DiscussedFrom)));
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Set(Choice choice, SettingsDesk desk, Heads heads, MattersDb db, CancellationToken ct)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Set(Choice choice, SettingsStore settingsStore, Heads heads, MattersDb db, CancellationToken ct)
     {
         if (!Enum.IsDefined(choice.From))
             return Refusal.OfField("discussion-from", "from", "请从列表中选择。").ToProblem();
@@ -43,6 +43,6 @@ internal static class DiscussionSettings
         change.Values[$"{Section}:From"] = $"{choice.From}";
         foreach (var (field, _, yuan) in amounts)
             change.Values[$"{Section}:{field}"] = yuan!.Value.ToString(CultureInfo.InvariantCulture);
-        return await desk.Save(Group, change, ct);
+        return await settingsStore.Save(Group, change, ct);
     }
 }

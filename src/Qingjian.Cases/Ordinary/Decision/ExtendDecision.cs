@@ -3,7 +3,7 @@ using Qingjian.Matters.Deadlines;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>延长办案期限 (办法30 art 57): the head grants it once, the heads together a second time.</summary>
-internal sealed class ExtendDecision(CaseOffice office, HeadsMeeting meeting) : ActOnCase<ExtendDecision.Request>(office)
+internal sealed class ExtendDecision(CaseServices services, HeadsMeeting meeting) : ActOnCase<ExtendDecision.Request>(services)
 {
     /// <param name="On">Day of the collective discussion; it and the following only for the second extension.</param>
     /// <param name="Votes">Those who voted.</param>

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>法制审核 (DOC23, 办法30 arts 49-50): by a qualified legal reviewer who neither investigated nor reviewed.</summary>
 [Issues("DOC23")]
-internal sealed class PassLegalReview(CaseOffice office, IOfficers people) : ActOnCase<PassLegalReview.Request>(office)
+internal sealed class PassLegalReview(CaseServices services, IOfficers people) : ActOnCase<PassLegalReview.Request>(services)
 {
     /// <param name="Items">The seven items, each passed or not, with a note.</param>
     internal sealed record Request(

@@ -23,7 +23,7 @@ internal enum TimeNotCounted
 }
 
 /// <summary>扣除办案时间: from a day on, or for days that are over. Days that two grounds share count once (ruling U5).</summary>
-internal sealed class PauseDecision(CaseOffice office) : ActOnCase<PauseDecision.Request>(office)
+internal sealed class PauseDecision(CaseServices services) : ActOnCase<PauseDecision.Request>(services)
 {
     internal sealed record Request(
         long Version,

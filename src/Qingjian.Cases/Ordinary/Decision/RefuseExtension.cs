@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>不同意延期: the time to decide stays as it is.</summary>
-internal sealed class RefuseExtension(CaseOffice office) : ActOnCase<ReasonRequest>(office)
+internal sealed class RefuseExtension(CaseServices services) : ActOnCase<ReasonRequest>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 

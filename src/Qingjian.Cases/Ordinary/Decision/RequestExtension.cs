@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>申请延期 (办法30 art 57): an officer of the case asks for more time to decide, before it is over.</summary>
-internal sealed class RequestExtension(CaseOffice office) : ActOnCase<ReasonRequest>(office)
+internal sealed class RequestExtension(CaseServices services) : ActOnCase<ReasonRequest>(services)
 {
     protected override Rule<CaseWork>[] Rules =>
         [

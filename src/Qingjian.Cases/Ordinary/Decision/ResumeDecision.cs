@@ -3,7 +3,7 @@ using Qingjian.Matters.Deadlines;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>扣除事由结束: the limit to decide runs on from the next day.</summary>
-internal sealed class ResumeDecision(CaseOffice office) : ActOnCase<ResumeDecision.Request>(office)
+internal sealed class ResumeDecision(CaseServices services) : ActOnCase<ResumeDecision.Request>(services)
 {
     internal sealed record Request(
         long Version,

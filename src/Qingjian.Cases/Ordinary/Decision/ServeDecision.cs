@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>送达决定书: the fine falls due, and review or suit may be sought, from the day of receipt.</summary>
-internal sealed class ServeDecision(CaseOffice office, Rulebook book, FileStore files, Debts debts) : ServePaper(office, book, files)
+internal sealed class ServeDecision(CaseServices services, Rulebook book, FileStore files, Debts debts) : ServePaper(services, book, files)
 {
     protected override bool Fits(Paper paper) => paper.IsDecision();
 

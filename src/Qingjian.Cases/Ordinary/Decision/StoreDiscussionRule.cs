@@ -5,7 +5,7 @@ using Qingjian.Platform.Settings;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>An installation that was used without the setting has discussed every penalty that opens a hearing, and goes on doing so.</summary>
-internal sealed class StoreDiscussionRule(MattersDb db, SettingsDesk settings) : IDataMigration
+internal sealed class StoreDiscussionRule(MattersDb db, SettingsStore settings) : IDataMigration
 {
     public async Task<bool> Run(CancellationToken ct)
     {

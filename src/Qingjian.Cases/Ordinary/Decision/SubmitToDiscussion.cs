@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>提请集体讨论 (办法30 art 52).</summary>
-internal sealed class SubmitToDiscussion(CaseOffice office) : ActOnCase<EmptyRequest>(office)
+internal sealed class SubmitToDiscussion(CaseServices services) : ActOnCase<EmptyRequest>(services)
 {
     protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.ToDiscuss());
 

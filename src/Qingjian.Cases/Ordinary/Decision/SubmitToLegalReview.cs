@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>提请法制审核 (办法30 art 49).</summary>
-internal sealed class SubmitToLegalReview(CaseOffice office) : ActOnCase<EmptyRequest>(office)
+internal sealed class SubmitToLegalReview(CaseServices services) : ActOnCase<EmptyRequest>(services)
 {
     // After the discussion only where a review is still owed.
     protected override async Task<bool> Useful(CaseWork work) =>

@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>批准立案 (DOC12, 办法30 arts 18, 19): the agency head files the case, and the time to decide starts.</summary>
 [Issues("DOC12")]
-internal sealed class ApproveFiling(CaseOffice office, UnitHeads heads) : ActOnCase<ApproveFiling.Request>(office)
+internal sealed class ApproveFiling(CaseServices services, UnitHeads heads) : ActOnCase<ApproveFiling.Request>(services)
 {
     /// <param name="Linked">The filings against the responsible persons are approved too.</param>
     internal sealed record Request(

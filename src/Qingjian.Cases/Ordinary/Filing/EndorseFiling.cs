@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Responsible;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>签署机构意见: the head of the unit says what he thinks of a proposed filing, and it goes on to the agency head.</summary>
-internal sealed class EndorseFiling(CaseOffice office) : ActOnCase<EndorseFiling.Request>(office)
+internal sealed class EndorseFiling(CaseServices services) : ActOnCase<EndorseFiling.Request>(services)
 {
     internal sealed record Request(
         [FormField("机构意见", MaxLength = 500)] string Opinion,

@@ -97,12 +97,12 @@ internal sealed class ProposeFiling(
         string clue,
         Request request,
         ProposeFiling filing,
-        Desk<Clue> desk,
+        Workflow<Clue> workflow,
         CancellationToken ct
     )
     {
         var into = new OpenCase.Into((from, work) => filing.Begin(from, request, work));
-        if (!(await desk.Ask<OpenCase, OpenCase.Into>(clue, into, ct)).Try(out var done, out var problem))
+        if (!(await workflow.RunForUser<OpenCase, OpenCase.Into>(clue, into, ct)).Try(out var done, out var problem))
             return problem;
         var file = done.Work.Born.OfType<Case>().Single(each => each.ClueId == clue);
         return TypedResults.Created($"/api/cases/{file.Id}", CaseDone.Of(file, done.Work));

@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>不予立案 (DOC13, 办法30 art 19): the case ends before it began, and the clue with it.</summary>
 [Issues("DOC13")]
-internal sealed class RefuseFiling(CaseOffice office, ICrimeHints hints) : ActOnCase<ReasonRequest>(office)
+internal sealed class RefuseFiling(CaseServices services, ICrimeHints hints) : ActOnCase<ReasonRequest>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.FilingApprover;
 

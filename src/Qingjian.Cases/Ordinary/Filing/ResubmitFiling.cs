@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Choosing;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>重新提请立案: an officer mends a proposal that the head of the unit sent back.</summary>
-internal sealed class ResubmitFiling(CaseOffice office, CausePicks picks, CaseLaw law, UnitHeads heads) : ActOnCase<ResubmitFiling.Request>(office)
+internal sealed class ResubmitFiling(CaseServices services, CausePicks picks, CaseLaw law, UnitHeads heads) : ActOnCase<ResubmitFiling.Request>(services)
 {
     /// <summary>What is left out stays as it is.</summary>
     internal sealed record Request([FormField("立案理由", MaxLength = FormFieldAttribute.Paragraphs)] string Reason, long Version) : IRequest, IHasReason, IPicksCause

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>退回承办人: the head of the unit sends a proposed filing back. The time to decide on the filing keeps running.</summary>
-internal sealed class ReturnFiling(CaseOffice office) : ActOnCase<ReasonRequest>(office)
+internal sealed class ReturnFiling(CaseServices services) : ActOnCase<ReasonRequest>(services)
 {
     protected override Rule<CaseWork>[] Rules => [EndorseFiling.Awaited];
 

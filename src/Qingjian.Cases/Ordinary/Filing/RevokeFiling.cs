@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>撤销立案 (DOC14, 办法30 art 20): new facts show that the conditions of filing are not met.</summary>
 [Issues("DOC14")]
-internal sealed class RevokeFiling(CaseOffice office, ICrimeHints hints) : ActOnCase<ReasonRequest>(office)
+internal sealed class RevokeFiling(CaseServices services, ICrimeHints hints) : ActOnCase<ReasonRequest>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.FilingApprover;
 

@@ -4,7 +4,7 @@ using Qingjian.Matters.Inquiry.Inspections;
 namespace Qingjian.Cases.Ordinary.Interviews;
 
 /// <summary>制作询问笔录: the two officers of the case begin one, with the questions that open every interview and no answer.</summary>
-internal sealed class BeginInterview(CaseOffice office, QuestionBanks banks) : ActOnCase<BeginInterview.Request>(office)
+internal sealed class BeginInterview(CaseServices services, QuestionBanks banks) : ActOnCase<BeginInterview.Request>(services)
 {
     // Certificates, rights and duties, and who he is.
     private const int OpeningQuestions = 3;

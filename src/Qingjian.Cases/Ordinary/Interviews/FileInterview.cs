@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Ordinary.Interviews;
 
 /// <summary>上传签名的笔录: the scan enters the evidence log and the evidence of the case, and the text can be changed no more.</summary>
-internal sealed class FileInterview(CaseOffice office) : ActOnTrack<CaseInterview, FileInterview.Request>(office)
+internal sealed class FileInterview(CaseServices services) : ActOnTrack<CaseInterview, FileInterview.Request>(services)
 {
     internal sealed record Request(
         long Version,

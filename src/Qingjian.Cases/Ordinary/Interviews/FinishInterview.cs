@@ -7,7 +7,7 @@ using static Qingjian.Platform.Papers.Passages;
 namespace Qingjian.Cases.Ordinary.Interviews;
 
 /// <summary>定稿: the text is whole and stays as it is printed. Its check code tells a signed sheet from an earlier print.</summary>
-internal sealed class FinishInterview(CaseOffice office) : ActOnTrack<CaseInterview, EmptyRequest>(office)
+internal sealed class FinishInterview(CaseServices services) : ActOnTrack<CaseInterview, EmptyRequest>(services)
 {
     private const int CodeLength = 12;
 

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Ordinary.Interviews;
 
 /// <summary>退回修改, where the person wants something put right before he signs, or 作废: the printed sheet no longer counts.</summary>
-internal sealed class UnfixInterview(CaseOffice office) : ActOnTrack<CaseInterview, ReasonRequest>(office)
+internal sealed class UnfixInterview(CaseServices services) : ActOnTrack<CaseInterview, ReasonRequest>(services)
 {
     protected override Task<Refusal?> Not(CaseInterview track, CaseWork work) => work.Check([CaseRules.Handler]);
 

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>登记证据 (办法30 art 26): a file with its kind, its origin and what it proves. New evidence reopens a review.</summary>
-internal sealed class AddEvidence(CaseOffice office) : ActOnCase<AddEvidence.Request>(office)
+internal sealed class AddEvidence(CaseServices services) : ActOnCase<AddEvidence.Request>(services)
 {
     /// <param name="Kind">One of the eight kinds.</param>
     /// <param name="FileId">Stored file.</param>

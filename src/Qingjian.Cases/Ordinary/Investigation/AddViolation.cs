@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Choosing;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>增列违法行为 (办法30 art 55): a further violation of the same party, to be told and decided together with the others.</summary>
-internal sealed class AddViolation(CaseOffice office, CaseLaw law, CausePicks picks) : ActOnCase<AddViolation.Request>(office)
+internal sealed class AddViolation(CaseServices services, CaseLaw law, CausePicks picks) : ActOnCase<AddViolation.Request>(services)
 {
     private const int Most = 10;
 

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>裁量 (办法30 art 41): the table suggests, a person confirms an amount and says why. Each calculation is frozen with its inputs.</summary>
-internal sealed class AssessFine(CaseOffice office, IWeighing weighing) : ActOnCase<AssessFine.Request>(office)
+internal sealed class AssessFine(CaseServices services, IWeighing weighing) : ActOnCase<AssessFine.Request>(services)
 {
     /// <param name="TableId">Discretion table; null when none is loaded for the violation.</param>
     /// <param name="Choices">Factor id to option and the evidence that proves it.</param>

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Proving;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>撤回违法行为: an added one is not proven, or gets a case of its own. Those behind it move up; the time line keeps what it was.</summary>
-internal sealed class DropViolation(CaseOffice office) : ActOnCase<DropViolation.Request>(office)
+internal sealed class DropViolation(CaseServices services) : ActOnCase<DropViolation.Request>(services)
 {
     /// <param name="Violation">Its number, from 2.</param>
     internal sealed record Request(int Violation, [FormField("撤回的理由", MaxLength = FormFieldAttribute.Paragraphs)] string Reason, long Version) : IRequest, IHasReason;

@@ -17,7 +17,7 @@ internal enum Exclusion
 }
 
 /// <summary>排除证据: the piece stays in the file with the reason, and no further paper rests on it.</summary>
-internal sealed class ExcludeEvidence(CaseOffice office) : ActOnCase<ExcludeEvidence.Request>(office)
+internal sealed class ExcludeEvidence(CaseServices services) : ActOnCase<ExcludeEvidence.Request>(services)
 {
     /// <param name="EvidenceId">The piece.</param>
     /// <param name="Ground">The ground of the law.</param>

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>An officer records why a step that the law orders is not taken. The heads read it in the report and in the form of closing.</summary>
-internal abstract class Forgo(CaseOffice office, Mandates mandates, string step) : ActOnCase<ReasonRequest>(office)
+internal abstract class Forgo(CaseServices services, Mandates mandates, string step) : ActOnCase<ReasonRequest>(services)
 {
     protected override Rule<CaseWork>[] Rules =>
         [

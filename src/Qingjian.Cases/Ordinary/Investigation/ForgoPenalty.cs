@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>An officer records why a penalty that the article orders is neither imposed nor referred. Before the report he says so in the report.</summary>
-internal sealed class ForgoPenalty(CaseOffice office, Mandates mandates) : ActOnCase<ForgoPenalty.Request>(office)
+internal sealed class ForgoPenalty(CaseServices services, Mandates mandates) : ActOnCase<ForgoPenalty.Request>(services)
 {
     /// <param name="Step">As the file of the case names it among what is ordered.</param>
     /// <param name="Reason">Goes into the form of closing.</param>

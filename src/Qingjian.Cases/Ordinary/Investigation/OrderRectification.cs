@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>责令改正 (DOC15, 办法30 art 9): item, time and consequence. Not a penalty; may go out before the decision.</summary>
 [Issues("DOC15")]
-internal sealed class OrderRectification(CaseOffice office, CaseLaw law, Quotation quotation) : ActOnCase<OrderRectification.Request>(office)
+internal sealed class OrderRectification(CaseServices services, CaseLaw law, Quotation quotation) : ActOnCase<OrderRectification.Request>(services)
 {
     /// <param name="Due">改正期限, a Beijing day.</param>
     internal sealed record Request([FormField("改正内容", MaxLength = FormFieldAttribute.Paragraphs)] string Content, [FormField("改正期限")] DateOnly Due, long Version) : IRequest

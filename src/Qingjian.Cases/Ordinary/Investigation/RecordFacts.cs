@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Choosing;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>认定违法事实: time, place, act, circumstances. Taken over from the record at filing; changed here when the investigation shows more.</summary>
-internal sealed class RecordFacts(CaseOffice office, CausePicks picks) : ActOnCase<RecordFacts.Request>(office)
+internal sealed class RecordFacts(CaseServices services, CausePicks picks) : ActOnCase<RecordFacts.Request>(services)
 {
     /// <param name="ActFrom">First Beijing day of the act.</param>
     /// <param name="ActTo">Last Beijing day of the act; the law is chosen by it.</param>

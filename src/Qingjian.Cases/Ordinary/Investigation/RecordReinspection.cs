@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.SiteOrders;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>登记复查: what the re-inspection of an order to rectify found, within 30 days of its service (按日办法 art 10).</summary>
-internal sealed class RecordReinspection(CaseOffice office, FileStore files) : ActOnCase<RecordReinspection.Request>(office)
+internal sealed class RecordReinspection(CaseServices services, FileStore files) : ActOnCase<RecordReinspection.Request>(services)
 {
     /// <param name="On">Beijing day of the re-inspection.</param>
     internal sealed record Request(

@@ -3,7 +3,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>申请再次检查: the handler has a task sent out for the case. It counts as no visit of the year; its record comes back by itself.</summary>
-internal sealed class RequestVisit(CaseOffice office, MakeTask maker) : ActOnCase<RequestVisit.Request>(office)
+internal sealed class RequestVisit(CaseServices services, MakeTask maker) : ActOnCase<RequestVisit.Request>(services)
 {
     internal sealed record Request(long Version, [FormField("目的")] VisitPurpose Purpose, [FormField("待查事项", MaxLength = 1000)] string Matter) : IRequest;
 

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>恢复调查: the time to decide runs on from the day on which the ground of the suspension fell away.</summary>
-internal sealed class ResumeInvestigation(CaseOffice office) : ActOnCase<ResumeInvestigation.Request>(office)
+internal sealed class ResumeInvestigation(CaseServices services) : ActOnCase<ResumeInvestigation.Request>(services)
 {
     internal sealed record Request(
         long Version,

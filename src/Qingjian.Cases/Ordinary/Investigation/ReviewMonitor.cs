@@ -9,7 +9,7 @@ internal sealed record MonitorReview(string Document, IReadOnlyList<string> Faul
 
 /// <summary>审核监控设备和记录 (处罚法 art 41): data of a monitor that fails it are excluded. Such a review can be made again, and then
 /// they count again unless it fails too.</summary>
-internal sealed class ReviewMonitor(CaseOffice office) : ActOnCase<ReviewMonitor.Request>(office)
+internal sealed class ReviewMonitor(CaseServices services) : ActOnCase<ReviewMonitor.Request>(services)
 {
     internal sealed record Request(
         long Version,

@@ -5,8 +5,8 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>提交调查报告 (DOC16, 办法30 art 38): facts, evidence, basis and the confirmed amount go to review together.</summary>
 [Issues("DOC16")]
-internal sealed class SubmitReport(CaseOffice office, CaseLaw law, Mandates mandates, PenaltyRules penalties, OneFine once, ICrimeHints hints)
-    : ActOnCase<SubmitReport.Request>(office)
+internal sealed class SubmitReport(CaseServices services, CaseLaw law, Mandates mandates, PenaltyRules penalties, OneFine once, ICrimeHints hints)
+    : ActOnCase<SubmitReport.Request>(services)
 {
     /// <param name="Warning">Whether a warning is proposed.</param>
     /// <param name="WithFine">Whether what was weighed is proposed as a fine; of several violations, the sum.</param>

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>中止调查 (办法30 art 35): the head decides; meanwhile the time to decide stands still.</summary>
-internal sealed class SuspendInvestigation(CaseOffice office) : ActOnCase<ReasonRequest>(office)
+internal sealed class SuspendInvestigation(CaseServices services) : ActOnCase<ReasonRequest>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 

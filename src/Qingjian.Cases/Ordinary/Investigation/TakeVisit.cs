@@ -5,7 +5,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>The officers are back from a further visit: record and photos enter the file. Before the decision that reopens every review.</summary>
-internal sealed class TakeVisit(CaseOffice office, CaseOrigin origin) : ActOnCase<TakeVisit.Back>(office)
+internal sealed class TakeVisit(CaseServices services, CaseOrigin origin) : ActOnCase<TakeVisit.Back>(services)
 {
     /// <param name="TaskId">The task that the case asked for.</param>
     /// <param name="Record">The record that is being sealed.</param>

@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>告知监测结果 (办法30 art 29): makes the notice (DOC08) of what a monitoring report found. The party is told on the day it is served.</summary>
 [Issues("DOC08")]
-internal sealed class TellResult(CaseOffice office) : ActOnCase<TellResult.Request>(office)
+internal sealed class TellResult(CaseServices services) : ActOnCase<TellResult.Request>(services)
 {
     /// <param name="EvidenceId">The monitoring report among the evidence.</param>
     internal sealed record Request(

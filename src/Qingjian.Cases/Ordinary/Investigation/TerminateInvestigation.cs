@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>终止调查 (办法30 art 36): there is nothing left to decide; the case is closed next.</summary>
-internal sealed class TerminateInvestigation(CaseOffice office, ICrimeHints hints) : ActOnCase<ReasonRequest>(office)
+internal sealed class TerminateInvestigation(CaseServices services, ICrimeHints hints) : ActOnCase<ReasonRequest>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 

@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>复核陈述申辩 (DOC19, 办法30 art 45): each argument accepted, accepted in part or rejected, with the reason.</summary>
 [Issues("DOC19")]
-internal sealed class AnswerStatement(CaseOffice office) : ActOnCase<AnswerStatement.Request>(office)
+internal sealed class AnswerStatement(CaseServices services) : ActOnCase<AnswerStatement.Request>(services)
 {
     /// <param name="Findings">Each argument with the finding on it.</param>
     internal sealed record Request([FormField("逐条复核")] IReadOnlyList<ArgumentFinding> Findings, long Version) : IRequest;

@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>制作事先告知书 (DOC18): the proposed penalty of the reviewed report; offers the hearing at and above the threshold of the area.</summary>
 [Issues("DOC18", "DOC18H")]
-internal sealed class IssueNotice(CaseOffice office, CaseLaw law, PaperTrust trust, DiscussionLaw discussion) : ActOnCase<EmptyRequest>(office)
+internal sealed class IssueNotice(CaseServices services, CaseLaw law, PaperTrust trust, DiscussionLaw discussion) : ActOnCase<EmptyRequest>(services)
 {
     protected override async Task<bool> Useful(CaseWork work) =>
         work.Case.Notice is null && (work.Case.Report?.Proposed.Fine is null || await work.FineBarred() is null);

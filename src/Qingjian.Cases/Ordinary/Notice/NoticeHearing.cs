@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>通知听证 (DOC20, 处罚法 art 64): in time, before people who did not investigate. The time to decide stands still until the hearing is recorded.</summary>
 [Issues("DOC20")]
-internal sealed class NoticeHearing(CaseOffice office, Rulebook book, IOfficers people) : ActOnCase<NoticeHearing.Request>(office)
+internal sealed class NoticeHearing(CaseServices services, Rulebook book, IOfficers people) : ActOnCase<NoticeHearing.Request>(services)
 {
     // The house's own limit.
     private const int MostAssessors = 4;

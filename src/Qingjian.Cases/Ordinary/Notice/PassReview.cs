@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>案件审查 (DOC17, 办法30 arts 38-40): six items, by somebody who did not investigate.</summary>
 [Issues("DOC17")]
-internal sealed class PassReview(CaseOffice office, PaperTrust trust) : ActOnCase<PassReview.Request>(office)
+internal sealed class PassReview(CaseServices services, PaperTrust trust) : ActOnCase<PassReview.Request>(services)
 {
     /// <param name="Items">The six items of art 39, each passed or not, with a note.</param>
     internal sealed record Request(

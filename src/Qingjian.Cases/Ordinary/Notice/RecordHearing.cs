@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>登记听证笔录 (DOC21, 处罚法 art 64): by the chair, once the hearing was held.</summary>
 [Issues("DOC21")]
-internal sealed class RecordHearing(CaseOffice office) : ActOnCase<RecordHearing.Request>(office)
+internal sealed class RecordHearing(CaseServices services) : ActOnCase<RecordHearing.Request>(services)
 {
     /// <param name="PartyAbsent">The party stayed away without good reason.</param>
     internal sealed record Request(

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>陈述申辩 (办法30 arts 44, 45): by the party in its own account, or by an officer who received it on paper.</summary>
-internal sealed class RecordStatement(CaseOffice office, FileStore files) : ActOnCase<RecordStatement.Request>(office)
+internal sealed class RecordStatement(CaseServices services, FileStore files) : ActOnCase<RecordStatement.Request>(services)
 {
     /// <param name="Text">What the party says.</param>
     /// <param name="FileIds">What it hands in.</param>

@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>听证报告 (DOC22): the chair tells the heads what was disputed and what he proposes. It lies in the 副卷.</summary>
 [Issues("DOC22")]
-internal sealed class ReportHearing(CaseOffice office) : ActOnCase<ReportHearing.Request>(office)
+internal sealed class ReportHearing(CaseServices services) : ActOnCase<ReportHearing.Request>(services)
 {
     internal sealed record Request(long Version, [FormField("争议焦点", MaxLength = 4000)] string Disputes, [FormField("处理意见", MaxLength = 4000)] string Opinion) : IRequest;
 

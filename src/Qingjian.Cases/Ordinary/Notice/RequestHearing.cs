@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>申请听证 (办法30 art 46): by the party in its own account, or by an officer who received it on paper.</summary>
-internal sealed class RequestHearing(CaseOffice office, FileStore files) : ActOnCase<RequestHearing.Request>(office)
+internal sealed class RequestHearing(CaseServices services, FileStore files) : ActOnCase<RequestHearing.Request>(services)
 {
     /// <param name="Reason">Why; may be empty, the party need not say.</param>
     /// <param name="On">Beijing day on which the paper was handed in or posted; null for today.</param>

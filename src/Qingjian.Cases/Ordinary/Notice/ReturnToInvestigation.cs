@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Ordinary;
 /// 退回补充调查 (办法30 art 40): by the reviewer, the legal reviewer or the head, whose stage it is. Later stages begin anew; their papers stay on the
 /// file, and so does what the party said and nobody answered. Notices that were not served are void.
 /// </summary>
-internal sealed class ReturnToInvestigation(CaseOffice office) : ActOnCase<ReasonRequest>(office)
+internal sealed class ReturnToInvestigation(CaseServices services) : ActOnCase<ReasonRequest>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Reviewer;
 

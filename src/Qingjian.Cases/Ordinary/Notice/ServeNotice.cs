@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>送达事先告知书: from the day of receipt the party may state its case and, where it was offered, ask for a hearing.</summary>
-internal sealed class ServeNotice(CaseOffice office, Rulebook book, FileStore files) : ServePaper(office, book, files)
+internal sealed class ServeNotice(CaseServices services, Rulebook book, FileStore files) : ServePaper(services, book, files)
 {
     protected override bool Fits(Paper paper) => paper.IsNotice();
 

@@ -2,7 +2,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>放弃陈述申辩 (办法30 art 44): signed by the party in its own account, or on paper that an officer enters. Who has stated his case or waived that
 /// may still waive the hearing.</summary>
-internal sealed class WaiveStatement(CaseOffice office, FileStore files) : ActOnCase<WaiveStatement.Request>(office)
+internal sealed class WaiveStatement(CaseServices services, FileStore files) : ActOnCase<WaiveStatement.Request>(services)
 {
     /// <param name="Confirmed">The party has read what it gives up and agrees.</param>
     /// <param name="Hearing">The hearing is given up as well.</param>

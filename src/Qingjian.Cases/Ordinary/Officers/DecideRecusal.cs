@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>决定回避 (办法30 art 6): a head answers in writing. An officer who withdraws is replaced at once; a hearing is noticed anew without him.</summary>
 [Issues("RECUSAL")]
-internal sealed class DecideRecusal(CaseOffice office, Successor successor) : ActOnCase<DecideRecusal.Request>(office)
+internal sealed class DecideRecusal(CaseServices services, Successor successor) : ActOnCase<DecideRecusal.Request>(services)
 {
     /// <param name="Granted">He withdraws.</param>
     /// <param name="Reason">Why, or why not.</param>

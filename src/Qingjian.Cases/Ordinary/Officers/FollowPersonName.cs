@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>Open tasks and cases take a corrected name, and say so in their time lines. Records, papers, evidence and ended matters keep the old one.</summary>
 [StoredName("FollowPersonName", Title = "在办任务和案件的人员姓名随之更正")]
-internal sealed class FollowPersonName(MattersDb db, Desk<FieldTask> tasks, Desk<Case> cases) : IHear<PersonRenamed>
+internal sealed class FollowPersonName(MattersDb db, Workflow<FieldTask> tasks, Workflow<Case> cases) : IHear<PersonRenamed>
 {
     public async Task Hear(PersonRenamed fact, CancellationToken ct)
     {

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>更换承办人: by a head, when an officer leaves, falls ill or loses his certificate.</summary>
-internal sealed class ReplaceOfficer(CaseOffice office, Successor successor) : ActOnCase<ReplaceOfficer.Request>(office)
+internal sealed class ReplaceOfficer(CaseServices services, Successor successor) : ActOnCase<ReplaceOfficer.Request>(services)
 {
     /// <param name="PersonId">Who leaves the case.</param>
     /// <param name="SuccessorId">Who takes over.</param>

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>申请回避 (处罚法 art 43): by the party, or entered by an officer for it or for himself. The investigation goes on; the decision waits.</summary>
-internal sealed class RequestRecusal(CaseOffice office) : ActOnCase<RequestRecusal.Request>(office)
+internal sealed class RequestRecusal(CaseServices services) : ActOnCase<RequestRecusal.Request>(services)
 {
     /// <param name="Name">An officer of the case or somebody who is to sit in its hearing, as the papers name him.</param>
     /// <param name="Reason">Why.</param>

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary.Pages;
 
 /// <summary>Adds to the goal of a case what has changed without an act on it: the law, the table, its officers and the time to ask the court.</summary>
-internal sealed class ChangedGoal(MattersDb db, CaseLaw law, IWeighing weighing, CaseOffice office)
+internal sealed class ChangedGoal(MattersDb db, CaseLaw law, IWeighing weighing, CaseServices services)
 {
     /// <summary>The goal as it stands today.</summary>
     public async Task<CaseGoal?> Of(Case file, CaseGoal? goal, CancellationToken ct)
@@ -65,7 +65,7 @@ internal sealed class ChangedGoal(MattersDb db, CaseLaw law, IWeighing weighing,
     {
         var lacks = new List<Lack>();
         foreach (var officer in file.Investigators)
-            if (CaseLife.Underway.Contains(file.State) && await office.Leaves(officer.PersonId, file.Division, ct))
+            if (CaseLife.Underway.Contains(file.State) && await services.Leaves(officer.PersonId, file.Division, ct))
                 lacks.Add(new($"更换承办人{officer.Name}", "replaceOfficer", "局领导") { Why = "已经或者即将离岗。", PersonId = officer.PersonId });
         return lacks;
     }

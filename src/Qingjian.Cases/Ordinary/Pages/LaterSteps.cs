@@ -15,7 +15,7 @@ internal sealed record LaterStep(string Stage, string Title, string Says, string
 }
 
 /// <summary>后续程序的要求: from the filing on, what the steps up to the decision will demand, so that nobody learns it from a refusal.</summary>
-internal sealed class LaterSteps(MattersDb db, CaseLaw law, DiscussionLaw discussion, CaseOffice office)
+internal sealed class LaterSteps(MattersDb db, CaseLaw law, DiscussionLaw discussion, CaseServices services)
 {
     private const string Rules = "生态环境行政处罚办法",
         People = "/opening/people";
@@ -39,7 +39,7 @@ internal sealed class LaterSteps(MattersDb db, CaseLaw law, DiscussionLaw discus
     {
         if (!(file.State is CaseState.Filing or CaseState.Suspended || CaseLife.Undecided.Contains(file.State)) || file.LatestPenalty()?.IsNone() == true)
             return [];
-        var unfit = await office.Unfit(file.Agency, ct);
+        var unfit = await services.Unfit(file.Agency, ct);
         LaterStep?[] all =
         [
             file.Review is null && staff.Names[CaseDesks.Reviewer] is []
@@ -64,7 +64,7 @@ internal sealed class LaterSteps(MattersDb db, CaseLaw law, DiscussionLaw discus
 
     private LaterStep Hearing(Case file)
     {
-        var (threshold, limit) = (law.Threshold(file.Division, db.Today), office.Clocks.Limits(db.Today)["statement"].LimitOnPaper);
+        var (threshold, limit) = (law.Threshold(file.Division, db.Today), services.Clocks.Limits(db.Today)["statement"].LimitOnPaper);
         var whose = file.Party.Form == PartyForm.IndividualBusiness ? "个体工商户按公民的标准，" : "";
         var from = $"{whose}罚款 {Yuan(threshold.For(file.Party.CountsAs()))}以上的可以要求听证。送达后{limit}内不作决定。";
         var heavy = Expected(file) is { } penalty && threshold.Heavy(file.Party.CountsAs(), penalty) is not null;

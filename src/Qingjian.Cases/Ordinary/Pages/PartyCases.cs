@@ -94,7 +94,7 @@ internal static class PartyCases
         MattersDb db,
         Debts debts,
         CaseLaw law,
-        Desk<Case> desk,
+        Workflow<Case> workflow,
         CancellationToken ct
     )
     {
@@ -115,7 +115,7 @@ internal static class PartyCases
             file.ImportedOn is null
             && papers.TrueForAll(p => p.Service is null)
             && await db.Set<Step>().AnyAsync(step => step.ObjectId == id && step.Kind == "case.invite-to-confirm", ct);
-        var next = (await desk.Next(file, ct)).Where(each => each.Blocked is null).Select(each => each.Act).ToHashSet();
+        var next = (await workflow.NextActions(file, ct)).Where(each => each.Blocked is null).Select(each => each.Act).ToHashSet();
         return TypedResults.Ok(
             new PartyCase(
                 file.Id,

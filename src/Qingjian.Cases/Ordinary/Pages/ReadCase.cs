@@ -226,7 +226,7 @@ internal static class ReadCase
     private static async Task<Results<Ok<CaseFile>, ProblemHttpResult>> Handle(
         string id,
         MattersDb db,
-        Desk<Case> desk,
+        Workflow<Case> workflow,
         CaseLaw law,
         Debts debts,
         PaperTrust trust,
@@ -236,7 +236,7 @@ internal static class ReadCase
         ElementLaw elementLaw,
         Rulebook book,
         IExpertAdvice advice,
-        CaseOffice office,
+        CaseServices services,
         ISources sources,
         ChangedGoal changed,
         OneFine once,
@@ -260,7 +260,7 @@ internal static class ReadCase
         timing.BringUpToToday(clocks);
         var shown = new List<EvidenceView>();
         foreach (var one in evidence)
-            shown.Add(new(one, one.Kind.InChinese(), await desk.Next(file, one, ct)));
+            shown.Add(new(one, one.Kind.InChinese(), await workflow.NextActions(file, one, ct)));
         evidence.RemoveAll(one => one.Excluded is not null);
         var papers = new List<PaperView>();
         var owners = file.Owners();
@@ -270,7 +270,7 @@ internal static class ReadCase
             papers.Add(
                 View(paper) with
                 {
-                    Next = await desk.Next(file, paper, ct),
+                    Next = await workflow.NextActions(file, paper, ct),
                     Undone = file.UndoingOf(paper.Id)?.Mark(),
                     ByPortal = online && paper.GoesToParty(),
                     PortalWarning = online ? await PortalService.Warning(db, paper, ct) : null,
@@ -309,7 +309,7 @@ internal static class ReadCase
                 db.Caller.PersonId,
                 today
             )
-            ?.After(await office.Incomplete(file, ct))
+            ?.After(await services.Incomplete(file, ct))
             .Unsampled(elementLaw.Measured(file, elements, evidence, samplings))
             .Unproven(gaps)
             .Hinted(CaseLife.Undecided.Contains(file.State) ? await hints.Open(file, ct) : null, file, db.Caller.PersonId)
@@ -324,7 +324,7 @@ internal static class ReadCase
                 clock?.Name,
                 clock?.DueOn ?? clock?.NotBefore,
                 clock is { DueOn: null } or { Provisional: true },
-                await desk.Next(file, ct),
+                await workflow.NextActions(file, ct),
                 shown,
                 papers,
                 clocks,

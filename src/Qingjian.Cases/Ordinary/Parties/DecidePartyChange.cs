@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Serving;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>A head answers the proposal of another party.</summary>
-internal abstract class DecidePartyChange(CaseOffice office) : ActOnCase<ReasonRequest>(office)
+internal abstract class DecidePartyChange(CaseServices services) : ActOnCase<ReasonRequest>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.FilingApprover;
 
@@ -13,7 +13,7 @@ internal abstract class DecidePartyChange(CaseOffice office) : ActOnCase<ReasonR
 
 /// <summary>批准更正当事人. Report, review and notice were about the former party, so the case goes back to investigation (办法30 art 40), and the new
 /// notice offers the hearing by the new kind.</summary>
-internal sealed class ApprovePartyChange(CaseOffice office) : DecidePartyChange(office)
+internal sealed class ApprovePartyChange(CaseServices services) : DecidePartyChange(services)
 {
     protected override async Task<Refusal?> Do(CaseWork work, ReasonRequest request)
     {
@@ -32,7 +32,7 @@ internal sealed class ApprovePartyChange(CaseOffice office) : DecidePartyChange(
 }
 
 /// <summary>不同意更正当事人: the case goes on as it was.</summary>
-internal sealed class RefusePartyChange(CaseOffice office) : DecidePartyChange(office)
+internal sealed class RefusePartyChange(CaseServices services) : DecidePartyChange(services)
 {
     protected override Task<Refusal?> Do(CaseWork work, ReasonRequest request)
     {

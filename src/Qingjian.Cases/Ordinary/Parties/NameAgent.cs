@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>委托听证代理人 (处罚法 art 64 item 5): one or two, each with a power of attorney; by the party in its own account, or entered by an officer.</summary>
-internal sealed class NameAgent(CaseOffice office, FileStore files) : ActOnCase<NameAgent.Request>(office)
+internal sealed class NameAgent(CaseServices services, FileStore files) : ActOnCase<NameAgent.Request>(services)
 {
     private const int Most = 2;
 

@@ -2,7 +2,7 @@ namespace Qingjian.Cases.Ordinary.Proving;
 
 /// <summary>登记采样情况: what the sampling record and the laboratory's certificate say of a monitoring report. A fault is kept as it is, and keeps a penalty
 /// from resting on the report.</summary>
-internal sealed partial class RecordSampling(CaseOffice office, ElementLaw law) : ActOnCase<RecordSampling.Request>(office)
+internal sealed partial class RecordSampling(CaseServices services, ElementLaw law) : ActOnCase<RecordSampling.Request>(services)
 {
     /// <param name="EvidenceId">The report.</param>
     /// <param name="FileId">The sampling record; null keeps the one that was entered before.</param>

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Ordinary.Responsible;
 
 /// <summary>对责任人员立案: proposes a case against each, also when that of the firm is long closed. A head approves each, or all with the firm's.</summary>
-internal sealed class FileResponsible(CaseOffice office, LinkedCases linked) : ActOnCase<FileResponsible.Request>(office)
+internal sealed class FileResponsible(CaseServices services, LinkedCases linked) : ActOnCase<FileResponsible.Request>(services)
 {
     /// <param name="Reason">立案理由.</param>
     /// <param name="Version">Version of the case shown.</param>
@@ -59,4 +59,4 @@ internal sealed class ResponsibleMandate(CaseLaw law) : IMandate
     }
 }
 
-internal sealed class ForgoResponsible(CaseOffice office, Mandates mandates) : Forgo(office, mandates, LinkedCases.Step);
+internal sealed class ForgoResponsible(CaseServices services, Mandates mandates) : Forgo(services, mandates, LinkedCases.Step);

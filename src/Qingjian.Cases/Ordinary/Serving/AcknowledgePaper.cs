@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary.Serving;
 
 /// <summary>确认收到: further proof of a service through the party's pages. The day of service stays that of the arrival.</summary>
-internal sealed class AcknowledgePaper(CaseOffice office) : ActOnPaper<EmptyRequest>(office)
+internal sealed class AcknowledgePaper(CaseServices services) : ActOnPaper<EmptyRequest>(services)
 {
     protected override Rule<CaseWork>[] PaperRules =>
         [

@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Ordinary.Serving;
 
 /// <summary>制作送达地址确认书 (DOC37), for the party to sign.</summary>
 [Issues("DOC37")]
-internal sealed class ConfirmAddress(CaseOffice office) : ActOnCase<ConfirmAddress.Request>(office)
+internal sealed class ConfirmAddress(CaseServices services) : ActOnCase<ConfirmAddress.Request>(services)
 {
     internal sealed record Request(
         long Version,

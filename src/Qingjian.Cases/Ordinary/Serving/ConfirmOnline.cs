@@ -2,7 +2,7 @@ namespace Qingjian.Cases.Ordinary.Serving;
 
 /// <summary>The party makes its 送达地址确认书 (DOC37) itself. A later one changes the address or takes the consent back.</summary>
 [Issues("DOC37")]
-internal sealed class ConfirmOnline(CaseOffice office) : ActOnCase<ConfirmOnline.Request>(office)
+internal sealed class ConfirmOnline(CaseServices services) : ActOnCase<ConfirmOnline.Request>(services)
 {
     internal sealed record Request(
         long Version,

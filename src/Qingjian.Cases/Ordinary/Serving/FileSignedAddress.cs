@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary.Serving;
 
 /// <summary>The confirmation comes back with the party's signature; from that day electronic service may rest on it (处罚法 art 61).</summary>
-internal sealed class FileSignedAddress(CaseOffice office, FileStore files) : ActOnCase<FileSignedAddress.Request>(office)
+internal sealed class FileSignedAddress(CaseServices services, FileStore files) : ActOnCase<FileSignedAddress.Request>(services)
 {
     internal sealed record Request(
         long Version,

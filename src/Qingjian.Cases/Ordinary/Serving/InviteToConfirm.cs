@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary.Serving;
 
 /// <summary>请当事人网上确认送达方式. From then on the party finds the case in its own pages.</summary>
-internal sealed class InviteToConfirm(CaseOffice office) : ActOnCase<EmptyRequest>(office)
+internal sealed class InviteToConfirm(CaseServices services) : ActOnCase<EmptyRequest>(services)
 {
     protected override async Task<bool> Useful(CaseWork work) =>
         await PortalService.Offered(work) && await PortalService.Consent(work.Db, work.Case, work.Cancellation) is null;

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary.Serving;
 
 /// <summary>A receipt from a phone that does not become the proof of service lies in the file all the same, and the time line says why.</summary>
-internal sealed class KeepReceipt(CaseOffice office) : ActOnCase<KeepReceipt.Further>(office)
+internal sealed class KeepReceipt(CaseServices services) : ActOnCase<KeepReceipt.Further>(services)
 {
     internal sealed record Further(StoredFile Sheet, string Line);
 

@@ -78,7 +78,7 @@ internal static class OrdersOfCase
 }
 
 /// <summary>The order reaches a case that is already filed.</summary>
-internal sealed class TakeSiteOrder(CaseOffice office) : ActOnCase<SiteOrder>(office)
+internal sealed class TakeSiteOrder(CaseServices services) : ActOnCase<SiteOrder>(services)
 {
     protected override async Task<Refusal?> Do(CaseWork work, SiteOrder request)
     {

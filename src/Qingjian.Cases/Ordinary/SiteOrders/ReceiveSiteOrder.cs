@@ -10,7 +10,7 @@ namespace Qingjian.Cases.Ordinary.SiteOrders;
 [Issues("DOC15", "DOC36")]
 internal sealed class ReceiveSiteOrder(
     MattersDb db,
-    Desk<SiteOrder> desk,
+    Workflow<SiteOrder> workflow,
     OrderWording wording,
     IAgencies agencies,
     IOfficers officers,
@@ -79,7 +79,7 @@ internal sealed class ReceiveSiteOrder(
         };
         order.SetDue(book);
         var method = signed.RefusalReason is null ? ServiceMethod.Direct : ServiceMethod.Left;
-        var work = desk.Begin(order, "receive", $"现场责令改正，{BeijingTime.InChinese(order.ServedOn)}{ServiceProof.WordOf(method)}", ct);
+        var work = workflow.BeginCreate(order, "receive", $"现场责令改正，{BeijingTime.InChinese(order.ServedOn)}{ServiceProof.WordOf(method)}", ct);
         work.Act.TakeIn(sheet.Id, sheet.Sha256, sheet.Size);
         var text = request.Lines.Select((line, at) => Set(line) with { Ends = at == request.Lines.Count - 1 });
         Block[] words = [.. text, new SignOff(agency.Name, day)];
@@ -106,7 +106,7 @@ internal sealed class ReceiveSiteOrder(
         (paper.Service, order.PaperId) = (service with { ProofPaperId = proof.Id }, paper.Id);
         if (await db.CaseOf(order, ct) is { } file && file.Takes(order) && await work.Along<Case, TakeSiteOrder, SiteOrder>(file, order) is null)
             (order.State, order.CaseId) = (SiteOrderState.InCase, file.Id);
-        await desk.Commit(order, work);
+        await workflow.Commit(order, work);
         return TypedResults.NoContent();
     }
 

@@ -29,7 +29,7 @@ internal sealed class RevokeSiteOrder(MattersDb db) : ActOn<SiteOrder, ReasonReq
 }
 
 /// <summary>Nothing in a case rests on a revoked order any more.</summary>
-internal sealed class DropSiteOrder(CaseOffice office) : ActOnCase<SiteOrder>(office)
+internal sealed class DropSiteOrder(CaseServices services) : ActOnCase<SiteOrder>(services)
 {
     protected override async Task<Refusal?> Do(CaseWork work, SiteOrder request)
     {

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Proving;
 namespace Qingjian.Cases.Quality.Checks;
 
 /// <summary>对应证据: the officers say which evidence proves which element of the violation. What they said before is replaced.</summary>
-internal sealed class LinkEvidence(CaseOffice office, ElementLaw law) : ActOnCase<LinkEvidence.Request>(office)
+internal sealed class LinkEvidence(CaseServices services, ElementLaw law) : ActOnCase<LinkEvidence.Request>(services)
 {
     /// <param name="Version">Version of the case shown.</param>
     /// <param name="Links">Every tick of the table.</param>

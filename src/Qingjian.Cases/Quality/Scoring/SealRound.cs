@@ -25,7 +25,7 @@ internal static class SealRound
     public static async Task<Results<Ok<Sealed>, ProblemHttpResult>> Handle(
         Request request,
         MattersDb db,
-        Desk<ReviewRound> desk,
+        Workflow<ReviewRound> workflow,
         ScoringLaw law,
         SecretBox secrets,
         CancellationToken ct
@@ -77,9 +77,9 @@ internal static class SealRound
             SealedAt = db.Now,
         };
         db.Add(ReviewPool.Of(id, pool, secret, secrets));
-        await desk.Commit(
+        await workflow.Commit(
             round,
-            desk.Begin(round, "seal", $"封存名单：{cases.Count}卷中抽取{picked}卷", ct).Fixed(round.PoolDigest).Keep(new { round.SecretDigest })
+            workflow.BeginCreate(round, "seal", $"封存名单：{cases.Count}卷中抽取{picked}卷", ct).Fixed(round.PoolDigest).Keep(new { round.SecretDigest })
         );
         return TypedResults.Ok(new Sealed(id));
     }

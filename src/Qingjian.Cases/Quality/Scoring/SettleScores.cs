@@ -2,7 +2,7 @@ namespace Qingjian.Cases.Quality.Scoring;
 
 /// <summary>Finds the scorings whose time for objections is over.</summary>
 [Job("案卷评查异议期满")]
-internal sealed class SettleScores(MattersDb db, Desk<FileReview> desk) : IRecurring
+internal sealed class SettleScores(MattersDb db, Workflow<FileReview> workflow) : IRecurring
 {
     public async Task Run(CancellationToken ct)
     {
@@ -11,6 +11,6 @@ internal sealed class SettleScores(MattersDb db, Desk<FileReview> desk) : IRecur
             .Where(each => each.State == FileReviewState.Scored && each.ObjectBy < now)
             .Select(each => each.Id)
             .ToListAsync(ct);
-        await desk.Each<LetScoreStand, EmptyRequest>(over, review => new(review.Version), ct);
+        await workflow.RunOnEach<LetScoreStand, EmptyRequest>(over, review => new(review.Version), ct);
     }
 }

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Approving;
 namespace Qingjian.Cases.Transfers.Crime;
 
 /// <summary>批准先行决定 (ruling U9): the head, warned by the refused decision, says why the agency does not wait for the criminal result.</summary>
-internal sealed class AllowEarlyDecision(CaseOffice office) : ByApprover<CrimeTransfer, Ticked>(office)
+internal sealed class AllowEarlyDecision(CaseServices services) : ByApprover<CrimeTransfer, Ticked>(services)
 {
     protected override Task<bool> Useful(CrimeTransfer track, CaseWork work) =>
         Task.FromResult(track.FineAllowed is null && CaseLife.Undecided.Contains(work.Case.State));

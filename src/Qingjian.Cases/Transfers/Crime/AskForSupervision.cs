@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Transfers.Crime;
 
 /// <summary>建议立案监督 (衔接办法 arts 12, 13): against a decision of the police, or once their time for one is over.</summary>
 [Issues("CRIME-WATCH")]
-internal sealed class AskForSupervision(CaseOffice office) : ActOnTrack<CrimeTransfer, ReasonRequest>(office)
+internal sealed class AskForSupervision(CaseServices services) : ActOnTrack<CrimeTransfer, ReasonRequest>(services)
 {
     protected override async Task<bool> Useful(CrimeTransfer track, CaseWork work) => await Waiting(track, work) is null;
 

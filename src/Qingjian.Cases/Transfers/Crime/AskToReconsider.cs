@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Transfers.Crime;
 
 /// <summary>申请复议 of the police that did not file (衔接办法 art 11).</summary>
 [Issues("CRIME-AGAIN")]
-internal sealed class AskToReconsider(CaseOffice office) : ActOnTrack<CrimeTransfer, ReasonRequest>(office)
+internal sealed class AskToReconsider(CaseServices services) : ActOnTrack<CrimeTransfer, ReasonRequest>(services)
 {
     public override Refusal? Closed(CrimeTransfer entity) =>
         Refusal.Of(

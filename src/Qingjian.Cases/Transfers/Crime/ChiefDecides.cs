@@ -14,7 +14,7 @@ internal sealed record ChiefsWord(
 
 /// <summary>The chief decides on the report (DOC44); either way his reasons are kept (移送规定 art 5).</summary>
 [Issues("DOC44")]
-internal abstract class ChiefDecides(CaseOffice office, IOfficers officers) : ByApprover<CrimeTransfer, ChiefsWord>(office)
+internal abstract class ChiefDecides(CaseServices services, IOfficers officers) : ByApprover<CrimeTransfer, ChiefsWord>(services)
 {
     protected override async Task<Refusal?> Do(CrimeTransfer track, ChiefsWord request, CaseWork work)
     {
@@ -29,7 +29,7 @@ internal abstract class ChiefDecides(CaseOffice office, IOfficers officers) : By
     }
 }
 
-internal sealed class RefuseCrimeTransfer(CaseOffice office, IOfficers officers, HintsOfCase hints) : ChiefDecides(office, officers)
+internal sealed class RefuseCrimeTransfer(CaseServices services, IOfficers officers, HintsOfCase hints) : ChiefDecides(services, officers)
 {
     protected override async Task<Refusal?> Not(CrimeTransfer track, CaseWork work) =>
         await base.Not(track, work) ?? (await TransferDemand.OpenOn(work))?.Forbids("不批准移送");
@@ -43,7 +43,7 @@ internal sealed class RefuseCrimeTransfer(CaseOffice office, IOfficers officers,
     }
 }
 
-internal sealed class ApproveCrimeTransfer(CaseOffice office, IOfficers officers) : ChiefDecides(office, officers)
+internal sealed class ApproveCrimeTransfer(CaseServices services, IOfficers officers) : ChiefDecides(services, officers)
 {
     protected override async Task<Refusal?> Do(CrimeTransfer track, ChiefsWord request, CaseWork work)
     {

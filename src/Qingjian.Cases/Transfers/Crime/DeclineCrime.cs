@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Crime;
 
 /// <summary>不予立案, with reasons (衔接办法 art 9); upon reconsideration it upholds the first decision (art 11).</summary>
-internal sealed class DeclineCrime(CaseOffice office, FileStore files) : ActOnReply<CrimeTransfer, Replying>(office, files)
+internal sealed class DeclineCrime(CaseServices services, FileStore files) : ActOnReply<CrimeTransfer, Replying>(services, files)
 {
     public override Refusal? Closed(CrimeTransfer entity) =>
         entity.State == CrimeState.Delivered

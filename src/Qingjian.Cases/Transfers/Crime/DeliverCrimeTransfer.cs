@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Transfers.Crime;
 
 /// <summary>移送公安机关 (DOC45, 衔接办法 art 6), with a copy to the procuratorate. From now on both see it, and the time of the case stands still.</summary>
 [Issues("DOC45")]
-internal sealed class DeliverCrimeTransfer(CaseOffice office, Materials materials) : Deliver<CrimeTransfer, DeliverCrimeTransfer.Request>(office, materials)
+internal sealed class DeliverCrimeTransfer(CaseServices services, Materials materials) : Deliver<CrimeTransfer, DeliverCrimeTransfer.Request>(services, materials)
 {
     internal sealed record Request(
         long Version,

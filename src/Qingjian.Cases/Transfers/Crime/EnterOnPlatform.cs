@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Transfers.Crime;
 
 /// <summary>录入衔接平台 (衔接办法 art 34): an officer says under which number he entered the agency's decision there.</summary>
-internal sealed class EnterOnPlatform(CaseOffice office) : ActOnTrack<CrimeTransfer, EnterOnPlatform.Request>(office)
+internal sealed class EnterOnPlatform(CaseServices services) : ActOnTrack<CrimeTransfer, EnterOnPlatform.Request>(services)
 {
     internal sealed record Request(
         long Version,

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Crime;
 
 /// <summary>决定立案 (衔接办法 art 9): the goods follow.</summary>
-internal sealed class FileCrime(CaseOffice office, FileStore files) : ActOnReply<CrimeTransfer, Replying>(office, files)
+internal sealed class FileCrime(CaseServices services, FileStore files) : ActOnReply<CrimeTransfer, Replying>(services, files)
 {
     public override Refusal? Closed(CrimeTransfer entity) =>
         entity.State == CrimeState.Delivered ? Refusal.Of("not-received", $"须先签收、出具回执（{TransferLaw.Link}第七条）。") : null;

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Crime;
 
 /// <summary>移交涉案物品 and what else belongs to the case, against a signed list (衔接办法 art 10).</summary>
-internal sealed class HandOverGoods(CaseOffice office, FileStore files) : ByHandler<CrimeTransfer, HandOverGoods.Request>(office)
+internal sealed class HandOverGoods(CaseServices services, FileStore files) : ByHandler<CrimeTransfer, HandOverGoods.Request>(services)
 {
     internal sealed record Request(
         long Version,

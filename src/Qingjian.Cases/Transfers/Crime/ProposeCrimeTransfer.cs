@@ -6,7 +6,7 @@ using Qingjian.Cases.Transfers.Hints;
 namespace Qingjian.Cases.Transfers.Crime;
 
 /// <summary>The task group of two or more has checked the facts and reports in writing (移送规定 art 5).</summary>
-internal sealed class ProposeCrimeTransfer(CaseOffice office, HintsOfCase hints) : ActOnCase<ProposeCrimeTransfer.Request>(office)
+internal sealed class ProposeCrimeTransfer(CaseServices services, HintsOfCase hints) : ActOnCase<ProposeCrimeTransfer.Request>(services)
 {
     internal sealed record Request(
         long Version,

@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Transfers.Crime;
 
 /// <summary>The written report, from which the chief's time runs.</summary>
 [Issues("CRIME-REPORT")]
-internal sealed class ReportCrime(CaseOffice office) : ActOnTrack<CrimeTransfer, EmptyRequest>(office)
+internal sealed class ReportCrime(CaseServices services) : ActOnTrack<CrimeTransfer, EmptyRequest>(services)
 {
     protected override async Task<Refusal?> Do(CrimeTransfer track, EmptyRequest request, CaseWork work)
     {

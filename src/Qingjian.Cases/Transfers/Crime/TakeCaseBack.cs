@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Crime;
 
 /// <summary>接收退回: the agency has no objection and deals with the case itself (衔接办法 art 17).</summary>
-internal sealed class TakeCaseBack(CaseOffice office) : ByHandler<CrimeTransfer, ReasonRequest>(office)
+internal sealed class TakeCaseBack(CaseServices services) : ByHandler<CrimeTransfer, ReasonRequest>(services)
 {
     protected override async Task<Refusal?> Do(CrimeTransfer track, ReasonRequest request, CaseWork work)
     {

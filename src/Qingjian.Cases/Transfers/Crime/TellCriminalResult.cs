@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Crime;
 
 /// <summary>How the criminal case ended. Without a criminal penalty the agency decides on its own (衔接办法 arts 16, 18).</summary>
-internal sealed class TellCriminalResult(CaseOffice office, FileStore files) : ActOnReply<CrimeTransfer, TellCriminalResult.Request>(office, files)
+internal sealed class TellCriminalResult(CaseServices services, FileStore files) : ActOnReply<CrimeTransfer, TellCriminalResult.Request>(services, files)
 {
     internal sealed record Request(
         long Version,

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Approving;
 namespace Qingjian.Cases.Transfers.Damage;
 
 /// <summary>验收, by somebody who did not handle it.</summary>
-internal sealed class AcceptRepair(CaseOffice office, FileStore files) : ActOnDamage<AcceptRepair.Request>(office, files, DamageStep.Acceptance)
+internal sealed class AcceptRepair(CaseServices services, FileStore files) : ActOnDamage<AcceptRepair.Request>(services, files, DamageStep.Acceptance)
 {
     internal sealed record Request(
         long Version,
@@ -18,7 +18,7 @@ internal sealed class AcceptRepair(CaseOffice office, FileStore files) : ActOnDa
 }
 
 /// <summary>The repair falls short, and goes on.</summary>
-internal sealed class RejectRepair(CaseOffice office) : ByApprover<DamageClaim, Ticked>(office)
+internal sealed class RejectRepair(CaseServices services) : ByApprover<DamageClaim, Ticked>(services)
 {
     protected override Task<Refusal?> Do(DamageClaim track, Ticked request, CaseWork work) => TransferGuards.Done;
 }

@@ -20,7 +20,7 @@ internal sealed record DamageNote(
 ) : IDamageNote;
 
 /// <summary>An act that enters what happened, with its papers, into a claim.</summary>
-internal abstract class ActOnDamage<TRequest>(CaseOffice office, FileStore files, DamageStep step) : ByHandler<DamageClaim, TRequest>(office)
+internal abstract class ActOnDamage<TRequest>(CaseServices services, FileStore files, DamageStep step) : ByHandler<DamageClaim, TRequest>(services)
     where TRequest : IDamageNote
 {
     /// <summary>The paper without which it is not entered; null where none is needed.</summary>

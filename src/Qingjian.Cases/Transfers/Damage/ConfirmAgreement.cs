@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Damage;
 
 /// <summary>司法确认 of the agreement, which makes it enforceable.</summary>
-internal sealed class ConfirmAgreement(CaseOffice office, FileStore files) : ActOnDamage<DamageNote>(office, files, DamageStep.Confirmation)
+internal sealed class ConfirmAgreement(CaseServices services, FileStore files) : ActOnDamage<DamageNote>(services, files, DamageStep.Confirmation)
 {
     protected override Task<bool> Useful(DamageClaim track, CaseWork work) => Task.FromResult(!track.Enforceable());
 

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Transfers.Damage;
 
 /// <summary>The head decides whether to claim (DOC47).</summary>
 [Issues("DOC47")]
-internal abstract class DecideClaim<TRequest>(CaseOffice office) : ByApprover<DamageClaim, TRequest>(office)
+internal abstract class DecideClaim<TRequest>(CaseServices services) : ByApprover<DamageClaim, TRequest>(services)
     where TRequest : IHasReason
 {
     public override Refusal? Closed(DamageClaim entity) =>
@@ -32,9 +32,9 @@ internal abstract class DecideClaim<TRequest>(CaseOffice office) : ByApprover<Da
     }
 }
 
-internal sealed class DeclineClaim(CaseOffice office) : DecideClaim<Ticked>(office);
+internal sealed class DeclineClaim(CaseServices services) : DecideClaim<Ticked>(services);
 
-internal sealed class StartClaim(CaseOffice office) : DecideClaim<StartClaim.Request>(office)
+internal sealed class StartClaim(CaseServices services) : DecideClaim<StartClaim.Request>(services)
 {
     internal sealed record Request(
         long Version,

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Transfers.Damage;
 
 /// <summary>登记损害赔偿线索: the case shows harm to the environment.</summary>
-internal sealed class RaiseDamageClue(CaseOffice office) : ActOnCase<RaiseDamageClue.Request>(office)
+internal sealed class RaiseDamageClue(CaseServices services) : ActOnCase<RaiseDamageClue.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -27,7 +27,7 @@ internal sealed class RaiseDamageClue(CaseOffice office) : ActOnCase<RaiseDamage
 }
 
 /// <summary>The time to screen runs from the day of the clue.</summary>
-internal sealed class AwaitScreening(CaseOffice office) : ActOnTrack<DamageClaim, DateOnly>(office)
+internal sealed class AwaitScreening(CaseServices services) : ActOnTrack<DamageClaim, DateOnly>(services)
 {
     protected override async Task<Refusal?> Do(DamageClaim track, DateOnly request, CaseWork work)
     {

@@ -13,7 +13,7 @@ internal sealed record DamageTerms(
 ) : IDamageNote;
 
 /// <summary>Agreement or judgment says what is owed, and by when.</summary>
-internal abstract class SettleDamage(CaseOffice office, FileStore files, DamageStep step) : ActOnDamage<DamageTerms>(office, files, step)
+internal abstract class SettleDamage(CaseServices services, FileStore files, DamageStep step) : ActOnDamage<DamageTerms>(services, files, step)
 {
     /// <summary>What it means that nothing is owed.</summary>
     protected abstract Refusal? Nothing(DamageClaim claim);
@@ -34,7 +34,7 @@ internal abstract class SettleDamage(CaseOffice office, FileStore files, DamageS
 }
 
 /// <summary>赔偿协议, after at least one round of talks.</summary>
-internal sealed class AgreeOnDamage(CaseOffice office, FileStore files) : SettleDamage(office, files, DamageStep.Agreement)
+internal sealed class AgreeOnDamage(CaseServices services, FileStore files) : SettleDamage(services, files, DamageStep.Agreement)
 {
     protected override Task<Refusal?> Not(DamageClaim track, CaseWork work) =>
         Task.FromResult(work.NotHandler() ?? (track.Has(DamageStep.Talks) ? null : Refusal.Of("no-talks", $"须先登记磋商（{DamageLife.Code}）。")));
@@ -43,7 +43,7 @@ internal sealed class AgreeOnDamage(CaseOffice office, FileStore files) : Settle
 }
 
 /// <summary>The judgment that holds; one that grants nothing ends the claim.</summary>
-internal sealed class RecordJudgment(CaseOffice office, FileStore files) : SettleDamage(office, files, DamageStep.Judgment)
+internal sealed class RecordJudgment(CaseServices services, FileStore files) : SettleDamage(services, files, DamageStep.Judgment)
 {
     protected override Refusal? Nothing(DamageClaim claim)
     {

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Damage;
 
 /// <summary>起诉: the talks failed, or an agreement that no court confirmed is not kept.</summary>
-internal sealed class SueForDamage(CaseOffice office, FileStore files) : ActOnDamage<DamageNote>(office, files, DamageStep.Suit)
+internal sealed class SueForDamage(CaseServices services, FileStore files) : ActOnDamage<DamageNote>(services, files, DamageStep.Suit)
 {
     protected override Task<bool> Useful(DamageClaim track, CaseWork work) => Task.FromResult(!track.Enforceable());
 

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Transfers.Demands;
 
 /// <summary>回复检察院 (CRIME-ANSWER): how the opinion was carried out, in the words of the file.</summary>
 [Issues("CRIME-ANSWER")]
-internal sealed class AnswerDemand(CaseOffice office) : ByHandler<TransferDemand, AnswerDemand.Request>(office)
+internal sealed class AnswerDemand(CaseServices services) : ByHandler<TransferDemand, AnswerDemand.Request>(services)
 {
     internal sealed record Request(
         long Version,

@@ -4,7 +4,7 @@ using Qingjian.Cases.Transfers.Crime;
 namespace Qingjian.Cases.Transfers.Demands;
 
 /// <summary>The opinion comes to the case, however far that has got: from the prosecutor himself, or entered by an officer from its paper.</summary>
-internal sealed class EnterDemand(CaseOffice office) : ActOnCase<EnterDemand.Request>(office)
+internal sealed class EnterDemand(CaseServices services) : ActOnCase<EnterDemand.Request>(services)
 {
     internal sealed record Request(
         long Version,

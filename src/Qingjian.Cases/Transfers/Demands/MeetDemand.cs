@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Transfers.Demands;
 
 /// <summary>The transfer that was demanded has gone out.</summary>
-internal sealed class MeetDemand(CaseOffice office) : ActOnTrack<TransferDemand, Transfer>(office)
+internal sealed class MeetDemand(CaseServices services) : ActOnTrack<TransferDemand, Transfer>(services)
 {
     protected override async Task<Refusal?> Do(TransferDemand track, Transfer request, CaseWork work)
     {

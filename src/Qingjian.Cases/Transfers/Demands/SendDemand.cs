@@ -18,7 +18,7 @@ internal static class SendDemand
 
     public static void Map(RouteGroupBuilder demands) => demands.MapPost("/", Handle).Requires(Permission.SuperviseTransfers).WithSummary("提出检察意见");
 
-    private static async Task<Results<Created<Sent>, ProblemHttpResult>> Handle(Request request, MattersDb db, Desk<Case> desk, CancellationToken ct)
+    private static async Task<Results<Created<Sent>, ProblemHttpResult>> Handle(Request request, MattersDb db, Workflow<Case> workflow, CancellationToken ct)
     {
         if (FormFields.Validate(request) is { } unfit)
             return unfit.ToProblem();
@@ -28,7 +28,7 @@ internal static class SendDemand
         if (file is null || CodeText.Normalise(file.Party.Name, out _) != CodeText.Normalise(request.PartyName, out _))
             return Refusal.OfField("case-unknown", "caseNumber", "本辖区没有当事人和文号都相符的案件，请核对，或者向生态环境部门查询。").ToProblem();
         var input = new EnterDemand.Request(file.Version, request.Procuratorate, request.Number, request.Text, FileIds: request.FileIds);
-        if (!(await desk.Ask<EnterDemand, EnterDemand.Request>(file.Id, input, ct)).Try(out var done, out var problem))
+        if (!(await workflow.RunForUser<EnterDemand, EnterDemand.Request>(file.Id, input, ct)).Try(out var done, out var problem))
             return problem;
         var id = done.Work.Born.OfType<TransferDemand>().Single().Id;
         return TypedResults.Created($"/api/transfer-demands/{id}", new Sent(id));

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Approving;
 namespace Qingjian.Cases.Transfers.Detention;
 
 /// <summary>The opinion of the legal desk: for or against, which the head finds in the form of approval, or back to the officers.</summary>
-internal sealed class CheckDetention(CaseOffice office) : ByApprover<DetentionTransfer, CheckDetention.Request>(office)
+internal sealed class CheckDetention(CaseServices services) : ByApprover<DetentionTransfer, CheckDetention.Request>(services)
 {
     /// <param name="Result">Null leaves it to the words of the opinion.</param>
     internal sealed record Request(

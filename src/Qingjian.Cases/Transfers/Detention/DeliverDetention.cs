@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Transfers.Detention;
 
 /// <summary>移送公安机关 (DOC43): the originals go, copies stay (拘留办法 arts 11, 12).</summary>
 [Issues("DOC43")]
-internal sealed class DeliverDetention(CaseOffice office, Materials materials) : Deliver<DetentionTransfer, DeliverDetention.Request>(office, materials)
+internal sealed class DeliverDetention(CaseServices services, Materials materials) : Deliver<DetentionTransfer, DeliverDetention.Request>(services, materials)
 {
     internal sealed record Request(
         long Version,

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Detention;
 
 /// <summary>决定拘留, of which the agency gets a copy (拘留办法 art 14).</summary>
-internal sealed class Detain(CaseOffice office, FileStore files) : ActOnReply<DetentionTransfer, Detain.Request>(office, files)
+internal sealed class Detain(CaseServices services, FileStore files) : ActOnReply<DetentionTransfer, Detain.Request>(services, files)
 {
     // No article that leads here allows more.
     private const int MostDays = 15;

@@ -28,4 +28,4 @@ internal sealed class DetentionMandate(TransferLaw law, CaseLaw causes) : IManda
             : [];
 }
 
-internal sealed class ForgoDetention(CaseOffice office, Mandates mandates) : Forgo(office, mandates, DetentionMandate.Step);
+internal sealed class ForgoDetention(CaseServices services, Mandates mandates) : Forgo(services, mandates, DetentionMandate.Step);

@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Transfers.Detention;
 
 /// <summary>The head decides on the form of approval (DOC42, 拘留办法 art 10).</summary>
 [Issues("DOC42")]
-internal abstract class HeadDecidesDetention(CaseOffice office) : ByApprover<DetentionTransfer, Ticked>(office)
+internal abstract class HeadDecidesDetention(CaseServices services) : ByApprover<DetentionTransfer, Ticked>(services)
 {
     public override Refusal? Closed(DetentionTransfer entity) =>
         entity.State == DetentionState.Proposed ? Refusal.Of("not-checked", $"移送审批表尚无法制机构的意见（{TransferLaw.Detention}第十条及所附式样）。") : null;
@@ -19,9 +19,9 @@ internal abstract class HeadDecidesDetention(CaseOffice office) : ByApprover<Det
     }
 }
 
-internal sealed class RefuseDetention(CaseOffice office) : HeadDecidesDetention(office);
+internal sealed class RefuseDetention(CaseServices services) : HeadDecidesDetention(services);
 
-internal sealed class ApproveDetention(CaseOffice office) : HeadDecidesDetention(office)
+internal sealed class ApproveDetention(CaseServices services) : HeadDecidesDetention(services)
 {
     protected override async Task<Refusal?> Do(DetentionTransfer track, Ticked request, CaseWork work)
     {

@@ -6,7 +6,7 @@ using Qingjian.Cases.Transfers.Demands;
 namespace Qingjian.Cases.Transfers.Detention;
 
 /// <summary>提请移送行政拘留: on a ground of the law of the act's day, where it is no crime, as a rule after the decision (拘留办法 art 2).</summary>
-internal sealed class ProposeDetention(CaseOffice office, TransferLaw law, CaseLaw causes, ICrimeHints hints) : ActOnCase<ProposeDetention.Request>(office)
+internal sealed class ProposeDetention(CaseServices services, TransferLaw law, CaseLaw causes, ICrimeHints hints) : ActOnCase<ProposeDetention.Request>(services)
 {
     /// <param name="Ground">Code of one of the case's grounds.</param>
     internal sealed record Request(

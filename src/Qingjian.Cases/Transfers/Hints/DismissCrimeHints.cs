@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Hints;
 
 /// <summary>认定不涉嫌犯罪: an officer says why the hints that show point to no crime. They stay open until a head approves.</summary>
-internal sealed class DismissCrimeHints(CaseOffice office, HintsOfCase hints) : ActOnCase<ReasonRequest>(office)
+internal sealed class DismissCrimeHints(CaseServices services, HintsOfCase hints) : ActOnCase<ReasonRequest>(services)
 {
     protected override Rule<CaseWork>[] Rules =>
         [

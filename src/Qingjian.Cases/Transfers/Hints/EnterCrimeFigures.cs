@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Hints;
 
 /// <summary>An officer enters what the file does not know in figures. Other figures are judged anew.</summary>
-internal sealed class EnterCrimeFigures(CaseOffice office, HintsOfCase hints) : ActOnCase<EnterCrimeFigures.Request>(office)
+internal sealed class EnterCrimeFigures(CaseServices services, HintsOfCase hints) : ActOnCase<EnterCrimeFigures.Request>(services)
 {
     private const decimal Least = 0.000001m,
         Most = 1_000_000_000_000m;

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Hints;
 
 /// <summary>A head who does not handle the case answers the officer's finding that the hints point to no crime (移送规定 art 5).</summary>
-internal abstract class ReviewDismissal(CaseOffice office, HintsOfCase hints, bool approves) : ActOnCase<ReasonRequest>(office)
+internal abstract class ReviewDismissal(CaseServices services, HintsOfCase hints, bool approves) : ActOnCase<ReasonRequest>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
@@ -29,6 +29,6 @@ internal abstract class ReviewDismissal(CaseOffice office, HintsOfCase hints, bo
     }
 }
 
-internal sealed class ApproveNoCrime(CaseOffice office, HintsOfCase hints) : ReviewDismissal(office, hints, approves: true);
+internal sealed class ApproveNoCrime(CaseServices services, HintsOfCase hints) : ReviewDismissal(services, hints, approves: true);
 
-internal sealed class RejectNoCrime(CaseOffice office, HintsOfCase hints) : ReviewDismissal(office, hints, approves: false);
+internal sealed class RejectNoCrime(CaseServices services, HintsOfCase hints) : ReviewDismissal(services, hints, approves: false);

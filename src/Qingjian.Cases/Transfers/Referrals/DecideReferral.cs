@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Approving;
 namespace Qingjian.Cases.Transfers.Referrals;
 
 /// <summary>A head who does not handle the case says yes or no.</summary>
-internal sealed class DecideReferral(CaseOffice office) : ByApprover<Referral, Ticked>(office)
+internal sealed class DecideReferral(CaseServices services) : ByApprover<Referral, Ticked>(services)
 {
     protected override Task<Refusal?> Do(Referral track, Ticked request, CaseWork work) => TransferGuards.Done;
 }

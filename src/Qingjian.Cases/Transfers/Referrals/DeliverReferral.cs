@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Transfers.Referrals;
 
 /// <summary>案件移送函 (DOC46) with its list and the receipt to be signed. What a government has to approve goes to it as a request (请示).</summary>
 [Issues("DOC46")]
-internal sealed class DeliverReferral(CaseOffice office, Materials materials) : Deliver<Referral, EmptyRequest>(office, materials)
+internal sealed class DeliverReferral(CaseServices services, Materials materials) : Deliver<Referral, EmptyRequest>(services, materials)
 {
     protected override Task<Paper> Send(Referral track, EmptyRequest request, IReadOnlyList<MaterialLine> lines, CaseWork work) =>
         work.Issue("DOC46", head => Blocks(work.Case, track, lines, head), title: RequestTitle(track.Step));

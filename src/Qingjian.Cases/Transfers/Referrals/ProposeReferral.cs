@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Referrals;
 
 /// <summary>提请移送其他机关. Who got the case by a transfer passes it on only as the common superior says (办法30 art 16).</summary>
-internal sealed class ProposeReferral(CaseOffice office, CaseLaw law) : ActOnCase<ProposeReferral.Request>(office)
+internal sealed class ProposeReferral(CaseServices services, CaseLaw law) : ActOnCase<ProposeReferral.Request>(services)
 {
     internal sealed record Request(
         long Version,

@@ -20,7 +20,7 @@ internal static class ConcludeEvaluation
     public static async Task<Results<Ok<Concluded>, ProblemHttpResult>> Handle(
         Request request,
         InsightDb db,
-        Desk<ConcludedEvaluation> desk,
+        Workflow<ConcludedEvaluation> workflow,
         IDivisions divisions,
         AreaOffices offices,
         IServiceScopeFactory scopes,
@@ -62,7 +62,7 @@ internal static class ConcludeEvaluation
             }
         );
         var digest = Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(sheet, HouseJson.Options)));
-        await desk.Commit(evaluation, desk.Begin(evaluation, "conclude", "作出评估结论", ct).Fixed(digest));
+        await workflow.Commit(evaluation, workflow.BeginCreate(evaluation, "conclude", "作出评估结论", ct).Fixed(digest));
         return TypedResults.Ok(new Concluded(evaluation.Id));
     }
 }

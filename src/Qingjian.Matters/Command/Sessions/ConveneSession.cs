@@ -34,7 +34,7 @@ internal static class ConveneSession
         MattersDb db,
         ISources sources,
         Attendees attendees,
-        Desk<JointSession> desk,
+        Workflow<JointSession> workflow,
         CancellationToken ct
     )
     {
@@ -62,7 +62,7 @@ internal static class ConveneSession
         };
         if ((await Sealed(db, session.AboutId, ct) ?? await attendees.Seat(session, request.People, request.Others, ct)) is { } why)
             return why.ToProblem();
-        await desk.Commit(session, desk.Begin(session, "convene", "发起会商", ct));
+        await workflow.Commit(session, workflow.BeginCreate(session, "convene", "发起会商", ct));
         return TypedResults.Ok(new Convened(id));
     }
 

@@ -2,12 +2,12 @@ namespace Qingjian.Matters.Complaints.Rewards;
 
 /// <summary>Ends rewards that nobody fetched in time.</summary>
 [Job("举报奖励逾期未领")]
-internal sealed class LapseRewards(MattersDb db, Desk<Reward> desk) : IRecurring
+internal sealed class LapseRewards(MattersDb db, Workflow<Reward> workflow) : IRecurring
 {
     public async Task Run(CancellationToken ct)
     {
         var today = db.Today;
         var late = await db.Set<Reward>().Where(each => each.State == RewardState.Approved && each.ClaimBy < today).Select(each => each.Id).ToListAsync(ct);
-        await desk.Each<Moves<Reward, EmptyRequest>, EmptyRequest>(late, each => new EmptyRequest(each.Version), ct);
+        await workflow.RunOnEach<Moves<Reward, EmptyRequest>, EmptyRequest>(late, each => new EmptyRequest(each.Version), ct);
     }
 }

@@ -19,7 +19,7 @@ internal static class ProposeReward
         MattersDb db,
         IDecisions decisions,
         RewardLaw law,
-        Desk<Reward> desk,
+        Workflow<Reward> workflow,
         CancellationToken ct
     )
     {
@@ -66,7 +66,7 @@ internal static class ProposeReward
             ProposedByName = db.Caller.Name,
             ProposedAt = db.Now,
         };
-        await desk.Commit(reward, desk.Begin(reward, "propose", $"提出奖励{amount}元", ct));
+        await workflow.Commit(reward, workflow.BeginCreate(reward, "propose", $"提出奖励{amount}元", ct));
         return TypedResults.Ok(new Proposed(reward.Id, amount, working));
     }
 }

@@ -22,7 +22,7 @@ internal sealed class CrossRun
 /// <summary>Runs each check whose tables, names or rule have changed, and all of them once a day for the changes of the register. Hits follow what it
 /// finds.</summary>
 [Job("数据碰撞")]
-internal sealed class RunCrossChecks(MattersDb db, CrossLaw law, Desk<CrossHit> desk, LiveSignals live, IServiceProvider scope) : IRecurring
+internal sealed class RunCrossChecks(MattersDb db, CrossLaw law, Workflow<CrossHit> workflow, LiveSignals live, IServiceProvider scope) : IRecurring
 {
     /// <summary>What each check depends on now. One that has run on this needs no further run.</summary>
     public static async Task<Func<CheckInForce, string>> Bases(MattersDb db, Coverage coverage, CancellationToken ct)
@@ -76,7 +76,7 @@ internal sealed class RunCrossChecks(MattersDb db, CrossLaw law, Desk<CrossHit> 
         var known = await db.Set<CrossHit>().AsNoTracking().Where(hit => hit.CheckCode == check.Id).ToDictionaryAsync(hit => hit.Id, ct);
         var byId = found.ToDictionary(hit => hit.Id);
         var gone = known.Values.Where(hit => !byId.ContainsKey(hit.Id)).ToList();
-        await desk.Each<LapseCrossHit, EmptyRequest>(gone.Where(hit => hit.State == CrossHitState.Open).Select(hit => hit.Id), hit => new(hit.Version), ct);
+        await workflow.RunOnEach<LapseCrossHit, EmptyRequest>(gone.Where(hit => hit.State == CrossHitState.Open).Select(hit => hit.Id), hit => new(hit.Version), ct);
         if (!fresh)
             return;
         var clueIds = known.Values.Select(hit => hit.ClueId).OfType<string>().ToList();
@@ -85,7 +85,7 @@ internal sealed class RunCrossChecks(MattersDb db, CrossLaw law, Desk<CrossHit> 
             .Where(clue => clueIds.Contains(clue.Id) && clue.FilingDone == null && ClueLife.Open.Contains(clue.State))
             .Select(clue => clue.Id)
             .ToHashSetAsync(ct);
-        await desk.Each<RenewCrossHit, RenewCrossHit.As>(
+        await workflow.RunOnEach<RenewCrossHit, RenewCrossHit.As>(
             known.Values.Where(hit => byId.ContainsKey(hit.Id) && IsRenewed(hit)).Select(hit => hit.Id),
             hit => IsRenewed(hit) ? new(byId[hit.Id], check) : null,
             ct
@@ -103,7 +103,7 @@ internal sealed class RunCrossChecks(MattersDb db, CrossLaw law, Desk<CrossHit> 
                 Period = one.Period,
                 FoundAt = db.Now,
             }.As(one, check);
-            await desk.Commit(hit, desk.Begin(hit, "find", $"比对发现：{one.Figure}", ct));
+            await workflow.Commit(hit, workflow.BeginCreate(hit, "find", $"比对发现：{one.Figure}", ct));
             db.ChangeTracker.Clear();
         }
 

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Handbook.Loading;
 
 /// <summary>导入: an uploaded law, or pasted articles, become a draft that waits for its second person.</summary>
-internal sealed class BringStatute(MattersDb db, Desk<StatuteText> desk, Statutes statutes, Rulebook book, IInstallationArea area, FileStore files)
+internal sealed class BringStatute(MattersDb db, Workflow<StatuteText> workflow, Statutes statutes, Rulebook book, IInstallationArea area, FileStore files)
 {
     public const int LongestPaste = 50_000;
     public const string NonePasted = "没有找到条文。每条要以“第×条”开头，另起一行。";
@@ -53,7 +53,7 @@ internal sealed class BringStatute(MattersDb db, Desk<StatuteText> desk, Statute
             whole && !head.Ends ? "最后几条里没有“自×年×月×日起施行”，文件可能不完整，请核对最后一条。" : null,
         ];
         text.Enter(read.Articles, db.Caller, db.Now).Remarks = [.. remarks.OfType<string>(), .. read.Remarks];
-        await desk.Commit(text, desk.Begin(text, "upload", $"导入{kept.Name}，共{text.ArticleCount}条", ct).Fixed(kept.Sha256));
+        await workflow.Commit(text, workflow.BeginCreate(text, "upload", $"导入{kept.Name}，共{text.ArticleCount}条", ct).Fixed(kept.Sha256));
         return TypedResults.Ok(new Brought(text.Id, text.Title, text.ArticleCount, text.Faults()));
     }
 
@@ -77,7 +77,7 @@ internal sealed class BringStatute(MattersDb db, Desk<StatuteText> desk, Statute
             LastDay = KnownDays(name).Find(each => each.First == day).Last,
             Remarks = read.Remarks,
         }.Enter(read.Articles, db.Caller, db.Now);
-        await desk.Commit(text, desk.Begin(text, "paste", $"录入{StatuteText.Some([.. read.Articles.Select(each => each.Label)])}", ct));
+        await workflow.Commit(text, workflow.BeginCreate(text, "paste", $"录入{StatuteText.Some([.. read.Articles.Select(each => each.Label)])}", ct));
         return TypedResults.Ok(new Brought(text.Id, text.Title, text.ArticleCount, text.Faults()));
     }
 

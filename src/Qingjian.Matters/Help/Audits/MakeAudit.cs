@@ -28,7 +28,7 @@ internal static class MakeAudit
     private static async Task<Results<Ok<Made>, ProblemHttpResult>> Handle(
         Request request,
         MattersDb db,
-        Desk<SelfAudit> desk,
+        Workflow<SelfAudit> workflow,
         ISources sources,
         Rulebook book,
         CancellationToken ct
@@ -65,7 +65,7 @@ internal static class MakeAudit
             MadeAt = db.Now,
             State = problems.Count > 0 ? AuditState.Open : AuditState.Clean,
         };
-        await desk.Commit(audit, desk.Begin(audit, "make", problems.Count > 0 ? $"提交自查，发现{problems.Count}个问题" : "提交自查，没有发现问题", ct));
+        await workflow.Commit(audit, workflow.BeginCreate(audit, "make", problems.Count > 0 ? $"提交自查，发现{problems.Count}个问题" : "提交自查，没有发现问题", ct));
         return TypedResults.Ok(new Made(audit.Id, audit.State, problems.Count));
     }
 

@@ -31,7 +31,7 @@ internal static class PublishLesson
     private static async Task<Results<Ok<Published>, ProblemHttpResult>> Handle(
         Request request,
         MattersDb db,
-        Desk<Lesson> desk,
+        Workflow<Lesson> workflow,
         ISources sources,
         FileStore files,
         CancellationToken ct
@@ -70,7 +70,7 @@ internal static class PublishLesson
             PublishedAt = db.Now,
             DueAt = BeijingTime.EndOf(request.DueOn),
         });
-        var work = desk.Begin(lessons[0], "publish", "发布培训", ct);
+        var work = workflow.BeginCreate(lessons[0], "publish", "发布培训", ct);
         foreach (var lesson in lessons.Skip(1))
             work.Begins(lesson, "publish", "发布培训");
         foreach (var lesson in lessons)
@@ -81,7 +81,7 @@ internal static class PublishLesson
                     InPerson = true,
                 }
             );
-        await desk.Commit(lessons[0], work);
+        await workflow.Commit(lessons[0], work);
         return TypedResults.Ok(new Published(lessons.Count));
     }
 

@@ -23,7 +23,7 @@ internal static class AskForHelp
     private static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(
         Request request,
         MattersDb db,
-        Desk<HelpRequest> desk,
+        Workflow<HelpRequest> workflow,
         ISources sources,
         Rulebook book,
         CancellationToken ct
@@ -46,7 +46,7 @@ internal static class AskForHelp
             AskedAt = db.Now,
         };
         SetDue(help, book);
-        await desk.Commit(help, desk.Begin(help, "ask", request.WantedOn is null ? "提出咨询" : "预约帮扶", ct));
+        await workflow.Commit(help, workflow.BeginCreate(help, "ask", request.WantedOn is null ? "提出咨询" : "预约帮扶", ct));
         return TypedResults.Ok(new Begun(help.Id, help.DueAt));
     }
 }

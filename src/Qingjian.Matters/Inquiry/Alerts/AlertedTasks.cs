@@ -18,7 +18,7 @@ internal sealed class LiftAlert : ActOn<AlertMode, ReasonRequest>
 
 /// <summary>Gives tasks their own priority and limits back, unless another alert is about them, and hurries those that a corrected alert now names.</summary>
 [StoredName("TasksFollowAlert", Title = "战时解除或者更正后调整任务")]
-internal sealed class FollowAlert(MattersDb db, AlertsInForce alerts, BeginAlert begin, AlertClock clock, Desk<FieldTask> desk) : IHear<AlertChanged>
+internal sealed class FollowAlert(MattersDb db, AlertsInForce alerts, BeginAlert begin, AlertClock clock, Workflow<FieldTask> workflow) : IHear<AlertChanged>
 {
     public async Task Hear(AlertChanged fact, CancellationToken ct)
     {
@@ -29,7 +29,7 @@ internal sealed class FollowAlert(MattersDb db, AlertsInForce alerts, BeginAlert
         foreach (var task in calm)
         {
             clock.Turn(task, alert: false, db.Now);
-            await desk.Commit(task, desk.BeginChange(task, "calm", $"战时解除（{fact.Title}）：优先级恢复为{task.Priority.InChinese()}，恢复平时时限", ct));
+            await workflow.Commit(task, workflow.BeginChange(task, "calm", $"战时解除（{fact.Title}）：优先级恢复为{task.Priority.InChinese()}，恢复平时时限", ct));
         }
         await begin.Hurry(fact.Title, ct);
     }

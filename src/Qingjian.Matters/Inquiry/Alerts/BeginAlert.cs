@@ -14,7 +14,7 @@ internal static class AlertLife
 }
 
 /// <summary>进入战时: open tasks that it is about take the shorter limits at once, new ones when they begin.</summary>
-internal sealed class BeginAlert(MattersDb db, AlertsInForce alerts, Desk<AlertMode> desk, Desk<FieldTask> tasks)
+internal sealed class BeginAlert(MattersDb db, AlertsInForce alerts, Workflow<AlertMode> workflow, Workflow<FieldTask> tasks)
 {
     internal sealed record Request(
         [FormField<AlertMode>(Example = "例如：重污染天气橙色预警")] string Title,
@@ -50,7 +50,7 @@ internal sealed class BeginAlert(MattersDb db, AlertsInForce alerts, Desk<AlertM
     /// <returns>How many open tasks it shortened.</returns>
     public async Task<int> Enter(AlertMode alert, CancellationToken ct)
     {
-        await desk.Commit(alert, desk.Begin(alert, "begin", "进入战时", ct));
+        await workflow.Commit(alert, workflow.BeginCreate(alert, "begin", "进入战时", ct));
         return await Hurry(alert.Title, ct);
     }
 
@@ -64,7 +64,7 @@ internal sealed class BeginAlert(MattersDb db, AlertsInForce alerts, Desk<AlertM
         foreach (var task in open)
             if (await alerts.Holds(task.Division, task.EnterpriseId, task.Element, ct))
                 meant.Add(task.Id);
-        return await tasks.Each<HurryTask, HurryTask.For>(all, meant, _ => new(title), ct);
+        return await tasks.RunOnEach<HurryTask, HurryTask.For>(all, meant, _ => new(title), ct);
     }
 }
 

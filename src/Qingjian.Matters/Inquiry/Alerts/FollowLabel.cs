@@ -2,14 +2,14 @@ namespace Qingjian.Matters.Inquiry.Alerts;
 
 /// <summary>An alert in force stays about the same sources when their label gets another name.</summary>
 [StoredName("AlertsFollowLabel", Title = "战时的标签随之改名")]
-internal sealed class FollowLabel(MattersDb db, Desk<AlertMode> desk) : IHear<LabelRenamed>
+internal sealed class FollowLabel(MattersDb db, Workflow<AlertMode> workflow) : IHear<LabelRenamed>
 {
     public async Task Hear(LabelRenamed fact, CancellationToken ct)
     {
         foreach (var alert in await db.Set<AlertMode>().Where(each => each.State == AlertState.On && each.Label == fact.From).ToListAsync(ct))
         {
             alert.Label = fact.To;
-            await desk.Commit(alert, desk.BeginChange(alert, "rename-label", $"标签“{fact.From}”改名为“{fact.To}”", ct));
+            await workflow.Commit(alert, workflow.BeginChange(alert, "rename-label", $"标签“{fact.From}”改名为“{fact.To}”", ct));
         }
     }
 }

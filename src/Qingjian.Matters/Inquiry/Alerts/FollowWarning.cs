@@ -2,7 +2,7 @@ namespace Qingjian.Matters.Inquiry.Alerts;
 
 /// <summary>A warning of heavy pollution puts the tasks about air of its area on alert, until it ends.</summary>
 [StoredName("AlertsFollowWarning", Title = "随重污染天气预警进入、解除战时")]
-internal sealed class FollowWarning(MattersDb db, BeginAlert begin, Desk<AlertMode> desk) : IHear<PollutionWarningChanged>
+internal sealed class FollowWarning(MattersDb db, BeginAlert begin, Workflow<AlertMode> workflow) : IHear<PollutionWarningChanged>
 {
     public async Task Hear(PollutionWarningChanged fact, CancellationToken ct)
     {
@@ -22,6 +22,6 @@ internal sealed class FollowWarning(MattersDb db, BeginAlert begin, Desk<AlertMo
                 ct
             );
         else if (alert is { State: AlertState.On } && fact.Over)
-            await desk.Take<LiftAlert, ReasonRequest>(alert, new(alert.Version, fact.Why), ct);
+            await workflow.Run<LiftAlert, ReasonRequest>(alert, new(alert.Version, fact.Why), ct);
     }
 }

@@ -8,10 +8,10 @@ internal sealed record TransferAnswered(string ClueId, string Outcome);
 
 /// <summary>Enters the result where the clue came from, unless somebody has done so by hand.</summary>
 [StoredName("AnswerTransfer", Title = "向移送单位反馈办理结果")]
-internal sealed class AnswerTransfer(Desk<Clue> desk) : IHear<TransferAnswered>
+internal sealed class AnswerTransfer(Workflow<Clue> workflow) : IHear<TransferAnswered>
 {
     public Task Hear(TransferAnswered fact, CancellationToken ct) =>
-        desk.Each<OutcomeOfClue, OutcomeOfClue.Request>([fact.ClueId], clue => new(clue.Version, fact.Outcome), ct);
+        workflow.RunOnEach<OutcomeOfClue, OutcomeOfClue.Request>([fact.ClueId], clue => new(clue.Version, fact.Outcome), ct);
 }
 
 /// <summary>How an act that decides on a clue tells whoever handed it over.</summary>

@@ -15,7 +15,7 @@ internal sealed class CluesFromPartner(
     IClueInformants informants,
     FileStore files,
     EnterClue entry,
-    Desk<Clue> desk
+    Workflow<Clue> workflow
 ) : IPartnerRows, IHear<PartnerRow>
 {
     public IReportable For(Partner partner) => new CluesForPartner(partner, db, sources, units, law, informantFiles, informants);
@@ -31,17 +31,17 @@ internal sealed class CluesFromPartner(
         if (Cell(fact, Kind) == Handed)
         {
             var work = clue is null
-                ? desk.Begin(clue = await Make(fact, ct), "register", $"收到{fact.From.Name}用交换包移送的线索{Cell(fact, Number)}", ct)
-                : desk.BeginChange(clue, "sent-again", $"{fact.From.Name}重新发来这条线索，请核对有没有更正", ct);
+                ? workflow.BeginCreate(clue = await Make(fact, ct), "register", $"收到{fact.From.Name}用交换包移送的线索{Cell(fact, Number)}", ct)
+                : workflow.BeginChange(clue, "sent-again", $"{fact.From.Name}重新发来这条线索，请核对有没有更正", ct);
             foreach (var file in await files.FindNamed(fact.FileIds, ct))
                 work.Act.TakeIn(file.Id, file.Sha256, file.Size);
             string[] told =
                 db.Entry(clue).State == EntityState.Added ? [Found, Reason, CluesForPartner.Findings, Attached] : [Target, Place, Content, Reason, Attached];
             var said = told.Where(heading => Cell(fact, heading).Length > 0).Select(heading => $"{heading}：{Cell(fact, heading)}");
-            await desk.Commit(clue, work.Because(string.Join('\n', said)));
+            await workflow.Commit(clue, work.Because(string.Join('\n', said)));
         }
         else if (clue is not null && new HearFromPartner.Told(DayOf(fact, Received) ?? db.Today, Cell(fact, Outcome)) is var told && told.IsNewTo(clue))
-            await desk.Take<HearFromPartner, HearFromPartner.Told>(clue, told, ct);
+            await workflow.Run<HearFromPartner, HearFromPartner.Told>(clue, told, ct);
     }
 
     private async Task<Clue?> Meant(PartnerRow row, CancellationToken ct)

@@ -9,7 +9,7 @@ internal sealed class EnterClue(
     FilingClock clock,
     FileStore files,
     InformantMasks masks,
-    Desk<Clue> desk
+    Workflow<Clue> workflow
 )
 {
     public async Task<Clue> Enter(NewClue what, CancellationToken ct) => await Keep(await Make(what, ct), ct);
@@ -20,10 +20,10 @@ internal sealed class EnterClue(
         db.Clues.Add(clue);
         var words = law.Sources(clue.FilingFrom).Words(clue.SourceCode, clue.SourceSubcode);
         var joins = clue.ThreadId == clue.Id ? "" : "；并入同一排放口的线索串";
-        var work = desk.Begin(clue, "register", $"登记线索，来源：{words}{joins}", ct);
+        var work = workflow.BeginCreate(clue, "register", $"登记线索，来源：{words}{joins}", ct);
         foreach (var file in await files.Find(clue.FileIds, ct))
             work.Act.Enter("evidence.add", file.Sha256, file.Size);
-        await desk.Commit(clue, work);
+        await workflow.Commit(clue, work);
         return clue;
     }
 

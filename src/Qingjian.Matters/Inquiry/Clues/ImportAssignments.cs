@@ -11,7 +11,7 @@ internal sealed partial class ImportAssignments(
     InquiryLaw law,
     ClueRules rules,
     EnterClue entry,
-    Desk<Clue> desk,
+    Workflow<Clue> workflow,
     IWorkingDays workingDays,
     LiveSignals live
 ) : IImportKind
@@ -155,7 +155,7 @@ internal sealed partial class ImportAssignments(
                 {
                     var clue = await entry.Make(what, ct);
                     (clue.SentBy, clue.SentNumber, clue.SentReceivedOn, clue.AnswerBy) = (from, number, received, due);
-                    desk.AddNew(clue, "register", $"登记线索，来源：{from}交办，{number}");
+                    workflow.AddNew(clue, "register", $"登记线索，来源：{from}交办，{number}");
                     return null;
                 }));
         };

@@ -25,7 +25,7 @@ internal sealed class ImportedEvidence(IExceedances exceedances, IImportedReadin
 /// <summary>When imported values no longer show an exceedance, a clue that rests on them alone and that nobody has acted on is dismissed. Any other says so
 /// in its history.</summary>
 [StoredName("Qingjian.Matters.Clues.FollowWithdrawnVerdict", Title = "导入的数据变更后处理线索")]
-internal sealed class FollowWithdrawnVerdict(MattersDb db, IExceedances exceedances, Desk<Clue> desk) : IHear<ExceedanceEnded>
+internal sealed class FollowWithdrawnVerdict(MattersDb db, IExceedances exceedances, Workflow<Clue> workflow) : IHear<ExceedanceEnded>
 {
     public async Task Hear(ExceedanceEnded fact, CancellationToken ct)
     {
@@ -40,13 +40,13 @@ internal sealed class FollowWithdrawnVerdict(MattersDb db, IExceedances exceedan
             if (cards.FirstOrDefault(card => card.Id == id) is not { FileIds.Count: > 0 } gone)
                 continue;
             if (clue is { State: ClueState.Registered or ClueState.Verified, CaseId: null } && cards.All(card => card.ValueNow is null))
-                await desk.Take<DismissClue, DismissClue.Request>(
+                await workflow.Run<DismissClue, DismissClue.Request>(
                     clue,
                     new(clue.Version, "所依据的导入数据已经更正或者撤销，原来的超标判定不再成立", null),
                     ct
                 );
             else
-                await desk.Commit(clue, desk.BeginChange(clue, "rejudged", $"导入的数据已经更正或者撤销，这项判定不再成立：{gone.Sentence}", ct));
+                await workflow.Commit(clue, workflow.BeginChange(clue, "rejudged", $"导入的数据已经更正或者撤销，这项判定不再成立：{gone.Sentence}", ct));
         }
     }
 }

@@ -29,8 +29,8 @@ internal sealed class LookAtReporter(MattersDb db) : ActOn<Clue, ReasonRequest>
             ? await originals.Answer("clue", id, clue.Number, fileId, ct)
             : Problems.NotFound();
 
-    private static async Task<Results<Ok<Opened>, ProblemHttpResult>> Handle(string id, ReasonRequest request, Desk<Clue> desk, CancellationToken ct) =>
-        (await desk.Ask<LookAtReporter, ReasonRequest>(id, request, ct)).Try(out var done, out var problem)
+    private static async Task<Results<Ok<Opened>, ProblemHttpResult>> Handle(string id, ReasonRequest request, Workflow<Clue> workflow, CancellationToken ct) =>
+        (await workflow.RunForUser<LookAtReporter, ReasonRequest>(id, request, ct)).Try(out var done, out var problem)
             ? TypedResults.Ok(done.Work.Born.OfType<Opened>().Single())
             : problem;
 

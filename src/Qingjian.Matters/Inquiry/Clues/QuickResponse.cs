@@ -4,7 +4,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>Takes the steps from a suspicion to a task that waits for its officers, each as the act that a person would take.</summary>
-internal sealed class QuickResponse(MattersDb db, ISources sources, EnterClue entry, Desk<Clue> clues, Desk<FieldTask> tasks) : IQuickResponse
+internal sealed class QuickResponse(MattersDb db, ISources sources, EnterClue entry, Workflow<Clue> clues, Workflow<FieldTask> tasks) : IQuickResponse
 {
     public async Task<Refusal?> Start(ResponseCall wanted, CancellationToken ct)
     {
@@ -31,12 +31,12 @@ internal sealed class QuickResponse(MattersDb db, ISources sources, EnterClue en
             return null;
         if (clue.State is not (ClueState.Registered or ClueState.Verified))
             return Refusal.Of("response-ended", $"{clue.Number}现在是“{clue.State.InChinese()}”，不能再发起任务；有新的情况，请另行登记线索。");
-        if (await clues.Take<VerifyClue, VerifyClue.Request>(clue, new(clue.Version, "快速响应，派员现场核查。", null), ct) is { } why)
+        if (await clues.Run<VerifyClue, VerifyClue.Request>(clue, new(clue.Version, "快速响应，派员现场核查。", null), ct) is { } why)
             return why;
         var task = await db.Tasks.SingleAsync(each => each.Id == clue.TaskId, ct);
         var priority = wanted.Urgent && task.Priority is TaskPriority.Normal ? TaskPriority.Urgent : task.Priority;
         // Where the bureau asks for a form or another role at this step, the task waits there.
-        await tasks.Take<TriageTask, TriageTask.Request>(task, new(task.Version, priority, task.Alert, null, null), ct);
+        await tasks.Run<TriageTask, TriageTask.Request>(task, new(task.Version, priority, task.Alert, null, null), ct);
         return null;
     }
 

@@ -111,7 +111,7 @@ internal static class ReadClue
         IDivisions divisions,
         IPatrols patrols,
         FileStore files,
-        Desk<Clue> desk,
+        Workflow<Clue> workflow,
         CancellationToken ct
     )
     {
@@ -143,7 +143,7 @@ internal static class ReadClue
         whole.AddRange(records.Select(r => r.Id));
         var steps = await db.KnownSteps().Of(whole).ToListAsync(ct);
         var sources = law.Sources(clue.FilingFrom);
-        var next = await desk.Next(clue, ct);
+        var next = await workflow.NextActions(clue, ct);
         var file = new ClueFile(
             clue.Id,
             clue.Number,

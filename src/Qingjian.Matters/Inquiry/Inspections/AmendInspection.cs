@@ -16,11 +16,11 @@ internal sealed class AmendInspection(MattersDb db, Rulebook book) : ActOn<Inspe
         string id,
         Request request,
         MattersDb db,
-        Desk<Inspection> desk,
+        Workflow<Inspection> workflow,
         CancellationToken ct
     )
     {
-        if (!(await desk.Ask<AmendInspection, Request>(id, request, ct)).Try(out _, out var problem))
+        if (!(await workflow.RunForUser<AmendInspection, Request>(id, request, ct)).Try(out _, out var problem))
             return problem;
         var made = db.Set<InspectionAmendment>().Local.Single();
         return TypedResults.Ok(new Answer(made.Id, made.Ordinal, made.Sha256));

@@ -23,9 +23,9 @@ internal sealed class BeginInspection(
 
     public static void Map(RouteGroupBuilder tasks) => tasks.MapPost("/{id}/arrive", Handle).Requires(Permission.Inspect).WithSummary("到达现场，开始检查");
 
-    private static async Task<Results<Created<Answer>, ProblemHttpResult>> Handle(string id, Request request, Desk<FieldTask> desk, CancellationToken ct)
+    private static async Task<Results<Created<Answer>, ProblemHttpResult>> Handle(string id, Request request, Workflow<FieldTask> workflow, CancellationToken ct)
     {
-        if (!(await desk.Ask<BeginInspection, Request>(id, request, ct)).Try(out var done, out var problem))
+        if (!(await workflow.RunForUser<BeginInspection, Request>(id, request, ct)).Try(out var done, out var problem))
             return problem;
         var record = done.Work.Born.OfType<Inspection>().Single();
         return TypedResults.Created($"/api/inspections/{record.Id}", new Answer(record.Id, record.Number));

@@ -80,7 +80,7 @@ internal static class ReadInspection
         string id,
         MattersDb db,
         IDivisions divisions,
-        Desk<Inspection> desk,
+        Workflow<Inspection> workflow,
         CancellationToken ct
     )
     {
@@ -101,7 +101,7 @@ internal static class ReadInspection
             .ToListAsync(ct);
         var task = await db.Tasks.AsNoTracking().Where(t => t.Id == r.TaskId).Select(t => t.Number).FirstOrDefaultAsync(ct);
         var steps = await db.Steps.AsNoTracking().Of([id]).ToListAsync(ct);
-        var next = await desk.Next(r, ct);
+        var next = await workflow.NextActions(r, ct);
         return TypedResults.Ok(
             new RecordFile(
                 r.Id,

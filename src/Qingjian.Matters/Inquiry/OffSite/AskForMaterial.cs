@@ -30,7 +30,7 @@ internal static class AskForMaterial
         Request request,
         MattersDb db,
         ISources sources,
-        Desk<MaterialRequest> desk,
+        Workflow<MaterialRequest> workflow,
         CancellationToken ct
     )
     {
@@ -39,7 +39,7 @@ internal static class AskForMaterial
         if (await sources.Enterprise(request.EnterpriseId, ct) is not { } firm)
             return Refusal.OfField("material-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。").ToProblem();
         var made = Make(firm, request.What.Trim(), request.DueOn, db);
-        await desk.Commit(made, desk.Begin(made, "ask", "调取材料", ct));
+        await workflow.Commit(made, workflow.BeginCreate(made, "ask", "调取材料", ct));
         return TypedResults.Ok(new Asked(made.Id));
     }
 }

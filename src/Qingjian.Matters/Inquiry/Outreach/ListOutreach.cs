@@ -110,7 +110,7 @@ internal static class ListOutreach
         string id,
         Request request,
         MattersDb db,
-        Desk<FieldTask> desk,
+        Workflow<FieldTask> workflow,
         CancellationToken ct
     )
     {
@@ -126,7 +126,7 @@ internal static class ListOutreach
         task.Outreach = stays ? request.Matter.Trim() : null;
         task.OutreachPeople = stays ? request.People : null;
         var line = stays ? $"更正普法记录：{was} → {request.People}人次，{task.Outreach} {handed}".Trim() : $"撤回普法记录：{was}";
-        await desk.Commit(task, desk.BeginChange(task, "correct-outreach", line, ct).Because(request.Reason));
+        await workflow.Commit(task, workflow.BeginChange(task, "correct-outreach", line, ct).Because(request.Reason));
         return TypedResults.NoContent();
     }
 }

@@ -17,7 +17,7 @@ internal static class AddMaterial
         Request request,
         MattersDb db,
         FileStore files,
-        Desk<OutreachMaterial> desk,
+        Workflow<OutreachMaterial> workflow,
         CancellationToken ct
     )
     {
@@ -39,7 +39,7 @@ internal static class AddMaterial
             MadeBy = db.Caller.Name,
             MadeAt = db.Now,
         };
-        await desk.Commit(material, desk.Begin(material, "add", material.Copies > 0 ? $"登记普法材料，入库{material.Copies}份" : "登记普法材料", ct));
+        await workflow.Commit(material, workflow.BeginCreate(material, "add", material.Copies > 0 ? $"登记普法材料，入库{material.Copies}份" : "登记普法材料", ct));
         return TypedResults.Ok(new Added(material.Id));
     }
 }

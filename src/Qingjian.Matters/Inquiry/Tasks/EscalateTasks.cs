@@ -2,7 +2,7 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>The clock of tasks: tells when a step has used up 80, 100 or 150 per cent of its time.</summary>
 [Job("任务超时提醒")]
-internal sealed class EscalateTasks(MattersDb db, InquiryLaw law, Desk<FieldTask> desk) : IRecurring
+internal sealed class EscalateTasks(MattersDb db, InquiryLaw law, Workflow<FieldTask> workflow) : IRecurring
 {
     public async Task Run(CancellationToken ct)
     {
@@ -11,7 +11,7 @@ internal sealed class EscalateTasks(MattersDb db, InquiryLaw law, Desk<FieldTask
             .Tasks.AsNoTracking()
             .Where(task => task.StepDue != null && !TaskLife.Ended.Contains(task.State) && task.Escalated < last)
             .ToListAsync(ct);
-        await desk.Each<EscalateTask, EscalateTask.Late>(open.Where(task => Late(task) is not null).Select(task => task.Id), Late, ct);
+        await workflow.RunOnEach<EscalateTask, EscalateTask.Late>(open.Where(task => Late(task) is not null).Select(task => task.Id), Late, ct);
 
         EscalateTask.Late? Late(FieldTask task) => Reached(task, law.Steps(BeijingTime.DayOf(task.StepSince)).Body, now) is { } percent ? new(percent) : null;
     }

@@ -45,7 +45,7 @@ internal static class PlanCheck
         MakeTask maker,
         TaskClock clock,
         CheckRemotely remotely,
-        Desk<FieldTask> desk,
+        Workflow<FieldTask> workflow,
         CancellationToken ct
     )
     {
@@ -62,10 +62,10 @@ internal static class PlanCheck
             task.State = TaskState.Remote;
             clock.Start(task, db.Now);
         }
-        var work = desk.Begin(task, "plan", "发起日常检查", ct);
+        var work = workflow.BeginCreate(task, "plan", "发起日常检查", ct);
         if (request.OffSite)
             await remotely.Do(task, new(task.Version), work);
-        await desk.Commit(task, work);
+        await workflow.Commit(task, work);
         return TypedResults.Ok(new Planned(task.Id, task.Number));
     }
 }

@@ -122,7 +122,7 @@ internal static class ReadTask
         InquiryLaw law,
         IDivisions divisions,
         IOfficers officers,
-        Desk<FieldTask> desk,
+        Workflow<FieldTask> workflow,
         MergeTask merge,
         VisitApproval approval,
         CancellationToken ct
@@ -140,7 +140,7 @@ internal static class ReadTask
             .Select(r => new RecordLine(r.Id, r.Number, r.State, r.StartedAt, r.EndedAt, r.Sha256))
             .ToListAsync(ct);
         var steps = await db.Steps.AsNoTracking().Of([id, .. clues.Select(c => c.Id), .. records.Select(r => r.Id)]).ToListAsync(ct);
-        var next = await desk.Next(t, ct);
+        var next = await workflow.NextActions(t, ct);
         var drawn = new List<DrawnInspector>();
         foreach (var each in t.DrawnCrew)
             if (await officers.Person(each, ct) is { } person)

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>Earlier builds timed a visit that was planned ahead, and each step of a drawn task, from the moment the step began.</summary>
-internal sealed class RetimeTasks(MattersDb db, TaskClock clock, Desk<FieldTask> desk) : IDataMigration
+internal sealed class RetimeTasks(MattersDb db, TaskClock clock, Workflow<FieldTask> workflow) : IDataMigration
 {
     public async Task<bool> Run(CancellationToken ct)
     {
@@ -10,7 +10,7 @@ internal sealed class RetimeTasks(MattersDb db, TaskClock clock, Desk<FieldTask>
             .Where(task => task.StepDue != null && !TaskLife.Ended.Contains(task.State) && (task.VisitOn != null || task.DrawId != null))
             .ToListAsync(ct);
         var early = copies.Where(IsEarly).ToDictionary(task => task.Id, task => task.Version);
-        return await desk.Each<RetimeTask, EmptyRequest>(early.Keys, task => task.Version == early[task.Id] ? new(task.Version) : null, ct) == early.Count;
+        return await workflow.RunOnEach<RetimeTask, EmptyRequest>(early.Keys, task => task.Version == early[task.Id] ? new(task.Version) : null, ct) == early.Count;
     }
 
     private bool IsEarly(FieldTask copy)

@@ -61,7 +61,7 @@ internal static class VisitDoor
         var house = scope.ServiceProvider;
         if (await Find(house, code, ct) is not { } task)
             return Problems.NotFound();
-        if (task.ScannedAt is null && await house.GetRequiredService<Desk<FieldTask>>().Take<ScanVisit, ScanVisit.Seen>(task, new(), ct) is { } early)
+        if (task.ScannedAt is null && await house.GetRequiredService<Workflow<FieldTask>>().Run<ScanVisit, ScanVisit.Seen>(task, new(), ct) is { } early)
             return early.ToProblem();
         var approval = (await house.GetRequiredService<MattersDb>().Papers(task.Id, ct)).LastOrDefault(paper => paper.Code == "DOC02");
         return TypedResults.Ok(
@@ -90,7 +90,7 @@ internal static class VisitDoor
         await using var scope = scopes.AsHouse();
         if (await Find(scope.ServiceProvider, code, ct) is not { } task)
             return Problems.NotFound();
-        return await scope.ServiceProvider.GetRequiredService<Desk<FieldTask>>().Take<RateVisit, RateVisit.Request>(task, request, ct) is { } refused
+        return await scope.ServiceProvider.GetRequiredService<Workflow<FieldTask>>().Run<RateVisit, RateVisit.Request>(task, request, ct) is { } refused
             ? refused.ToProblem()
             : TypedResults.NoContent();
     }

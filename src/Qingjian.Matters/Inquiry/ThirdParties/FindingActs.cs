@@ -21,7 +21,7 @@ internal static class ReportThirdPartyFinding
         IThirdParties bodies,
         IDivisions divisions,
         FileStore files,
-        Desk<ThirdPartyFinding> desk,
+        Workflow<ThirdPartyFinding> workflow,
         CancellationToken ct
     )
     {
@@ -54,7 +54,7 @@ internal static class ReportThirdPartyFinding
             ReportedBy = db.Caller.Name,
             ReportedAt = db.Now,
         };
-        await desk.Commit(finding, desk.Begin(finding, "report", "上报问题", ct).Tell(new ThirdPartyReported(finding.Id, null, null)));
+        await workflow.Commit(finding, workflow.BeginCreate(finding, "report", "上报问题", ct).Tell(new ThirdPartyReported(finding.Id, null, null)));
         return TypedResults.Ok(new Reported(finding.Id));
     }
 }

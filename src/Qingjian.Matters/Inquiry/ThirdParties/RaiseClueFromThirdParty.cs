@@ -9,7 +9,7 @@ internal sealed record ThirdPartyReported(string FindingId, string? Further, str
 
 /// <summary>Enters the clue in the name of the house, so that the third party has no hand in it and no sight of it.</summary>
 [StoredName("RaiseClueFromThirdParty", Title = "第三方上报的问题登记为线索")]
-internal sealed class RaiseClueFromThirdParty(MattersDb db, ISources sources, EnterClue entry, Desk<ThirdPartyFinding> findings, Desk<Clue> clues)
+internal sealed class RaiseClueFromThirdParty(MattersDb db, ISources sources, EnterClue entry, Workflow<ThirdPartyFinding> findings, Workflow<Clue> clues)
     : IHear<ThirdPartyReported>
 {
     public async Task Hear(ThirdPartyReported fact, CancellationToken ct)

@@ -6,7 +6,7 @@ using Qingjian.Matters.Mobile.Sightings;
 namespace Qingjian.Matters.Mobile.Notebooks;
 
 /// <summary>What every call of a phone begins and ends with: the notebook that the caller may add to, its key, and how it stands.</summary>
-internal sealed class Intake(MattersDb db, HouseKeys keys, ArriveByPhone arriving, Desk<FieldTask> tasks, TakeSighting sightings)
+internal sealed class Intake(MattersDb db, HouseKeys keys, ArriveByPhone arriving, Workflow<FieldTask> tasks, TakeSighting sightings)
 {
     /// <param name="Have">Notes that are here; the phone goes on with the next.</param>
     /// <param name="Confirmed">Files that are here whole: SHA-256 by id.</param>
@@ -59,7 +59,7 @@ internal sealed class Intake(MattersDb db, HouseKeys keys, ArriveByPhone arrivin
             return Refusal.Of("task-moved-on", "这项任务已经转到别的辖区。");
         return await Lost(book, ct)
             ?? await arriving.Hindrance(task, arrival, ct)
-            ?? await db.DoneBy(book.Writer(), () => tasks.Take<ArriveByPhone, ArriveByPhone.Arrival>(task, arrival, ct));
+            ?? await db.DoneBy(book.Writer(), () => tasks.Run<ArriveByPhone, ArriveByPhone.Arrival>(task, arrival, ct));
     }
 
     public async Task<Refusal?> Lost(Notebook book, CancellationToken ct) =>

@@ -25,7 +25,7 @@ internal static class SubmitNotebook
         Request request,
         MattersDb db,
         Intake intake,
-        Desk<Notebook> desk,
+        Workflow<Notebook> workflow,
         SettleSighting settling,
         LogPlaces log,
         HouseKeys keys,
@@ -48,11 +48,11 @@ internal static class SubmitNotebook
             .ToListAsync(ct);
         var hindrance = await intake.Arrive(book, ct, ended: true);
         if (missing.Count > 0 && !book.Closed)
-            await desk.Take<CloseNotebook, CloseNotebook.Closing>(book, new(), ct);
-        if (missing.Count == 0 && book.CompleteAt is null && await desk.Take<FileNotebook, FileNotebook.Whole>(book, new(hindrance), ct) is { } why)
+            await workflow.Run<CloseNotebook, CloseNotebook.Closing>(book, new(), ct);
+        if (missing.Count == 0 && book.CompleteAt is null && await workflow.Run<FileNotebook, FileNotebook.Whole>(book, new(hindrance), ct) is { } why)
         {
             book = (await intake.Find(id, ct))!;
-            await desk.Take<ParkNotebook, ParkNotebook.Unfit>(book, new(why.Message), ct);
+            await workflow.Run<ParkNotebook, ParkNotebook.Unfit>(book, new(why.Message), ct);
         }
 
         if (book.State == NotebookState.Unapproved)

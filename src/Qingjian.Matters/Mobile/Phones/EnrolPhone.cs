@@ -16,7 +16,7 @@ internal static class EnrolPhone
         Request request,
         MattersDb db,
         HouseKeys keys,
-        Desk<Phone> desk,
+        Workflow<Phone> workflow,
         CancellationToken ct
     )
     {
@@ -38,7 +38,7 @@ internal static class EnrolPhone
             PublicKey = request.PublicKey,
             EnrolledAt = db.Now,
         };
-        await desk.Commit(phone, desk.Begin(phone, "enrol", "登记手机", ct).Keep(new { phone.PublicKey }));
+        await workflow.Commit(phone, workflow.BeginCreate(phone, "enrol", "登记手机", ct).Keep(new { phone.PublicKey }));
         return TypedResults.Ok(new Enrolled(phone.Id, phone.PersonId, phone.PersonName, house.ForSealing, house.ForChecking));
     }
 }

@@ -8,7 +8,7 @@ internal sealed record SightingDecided(string NotebookId);
 
 /// <summary>Carries the decision over to the notebook. Either may come first, so a submission asks this too.</summary>
 [StoredName("SettleSighting", Title = "当场检查的笔录在审批后入卷")]
-internal sealed class SettleSighting(MattersDb db, Intake intake, TakeSighting sightings, Desk<Notebook> desk) : IHear<SightingDecided>
+internal sealed class SettleSighting(MattersDb db, Intake intake, TakeSighting sightings, Workflow<Notebook> workflow) : IHear<SightingDecided>
 {
     public async Task Hear(SightingDecided fact, CancellationToken ct)
     {
@@ -21,11 +21,11 @@ internal sealed class SettleSighting(MattersDb db, Intake intake, TakeSighting s
         var sighting = await sightings.Follow(book, ended: true, ct);
         if (book.State != NotebookState.Unapproved || sighting?.State != SightingState.Approved)
             return;
-        if ((await intake.Lost(book, ct) ?? await desk.Take<AdoptNotebook, ReasonRequest>(book, new(book.Version, "已补办审批"), ct)) is not { } why)
+        if ((await intake.Lost(book, ct) ?? await workflow.Run<AdoptNotebook, ReasonRequest>(book, new(book.Version, "已补办审批"), ct)) is not { } why)
             return;
         // With a record begun, its officers can finish it in the office pages.
         await intake.Arrive(await Read(), ct);
-        await desk.Take<ParkNotebook, ParkNotebook.Unfit>(await Read(), new(why.Message), ct);
+        await workflow.Run<ParkNotebook, ParkNotebook.Unfit>(await Read(), new(why.Message), ct);
 
         Task<Notebook> Read() => db.Set<Notebook>().SingleAsync(each => each.Id == fact.NotebookId, ct);
     }

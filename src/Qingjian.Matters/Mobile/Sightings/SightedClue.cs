@@ -4,7 +4,7 @@ using Qingjian.Matters.Mobile.Notebooks;
 namespace Qingjian.Matters.Mobile.Sightings;
 
 /// <summary>The clue of a sighting. It stands in the name of whoever was there, and its filing clock runs from that day.</summary>
-internal sealed class SightedClue(MattersDb db, EnterClue entry, InformantMasks masks, Desk<Clue> desk)
+internal sealed class SightedClue(MattersDb db, EnterClue entry, InformantMasks masks, Workflow<Clue> workflow)
 {
     public const string FirstLine = "登记线索，来源：现场发现";
 
@@ -50,10 +50,10 @@ internal sealed class SightedClue(MattersDb db, EnterClue entry, InformantMasks 
         if (more.Count == 0)
             return;
         db.Entry(clue).Property(each => each.FileIds).CurrentValue = [.. clue.FileIds, .. more.Select(each => each.File.StoredId!)];
-        var work = desk.BeginChange(clue, "attach", $"收到现场的照片等 {more.Count} 份", ct);
+        var work = workflow.BeginChange(clue, "attach", $"收到现场的照片等 {more.Count} 份", ct);
         foreach (var (file, size) in more)
             work.Act.Enter("evidence.add", file.Sha256, size);
-        await desk.Commit(clue, work);
+        await workflow.Commit(clue, work);
         await masks.SealFiles(clue, CancellationToken.None);
     }
 }

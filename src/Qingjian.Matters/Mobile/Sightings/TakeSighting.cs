@@ -17,7 +17,7 @@ internal sealed class TakeSighting(
     InquiryLaw law,
     SightedClue clues,
     LinkSighted linking,
-    Desk<Sighting> desk
+    Workflow<Sighting> workflow
 )
 {
     private static readonly string[] PartyFields = ["place", "partyForm", "partyName", "creditCode", "legalRepresentative", "partyAddress", "partyIdentity"];
@@ -42,12 +42,12 @@ internal sealed class TakeSighting(
         else if (LastOnParty(noted) > sighting.PartyNote)
         {
             await TakeParty(sighting, noted, ct);
-            await desk.Commit(sighting, desk.BeginChange(sighting, "party", "在现场补记当事人或地点", ct));
+            await workflow.Commit(sighting, workflow.BeginChange(sighting, "party", "在现场补记当事人或地点", ct));
         }
         if (sighting.SecondId is not null && noted.Sighted?.SecondId is { } second && Cut(second, 64) != sighting.SecondId)
             await CorrectSecond(sighting, book, second, ct);
         if (sighting.State == SightingState.Unapproved && noted.Abandoned is { } reason)
-            await desk.Take<KeepAsClue, ReasonRequest>(sighting, new(sighting.Version, Cut(reason, 200, "未写理由")), ct);
+            await workflow.Run<KeepAsClue, ReasonRequest>(sighting, new(sighting.Version, Cut(reason, 200, "未写理由")), ct);
         if (sighting.State is SightingState.Reported or SightingState.Refused || noted.Abandoned is not null)
             await clues.Attach(sighting, noted, ct);
         return sighting;
@@ -98,8 +98,8 @@ internal sealed class TakeSighting(
         }
         var clue = sighting.State == SightingState.Reported ? await clues.Make(sighting, ct) : null;
         (book.Target, book.Division) = (sighting.Target, sighting.Division);
-        var work = desk.Begin(sighting, "report", clue is null ? "当场检查，报请补办审批" : $"现场发现，登记线索 {clue.Number}", ct);
-        await desk.Commit(sighting, clue is null ? work : work.Begins(clue, "register", SightedClue.FirstLine));
+        var work = workflow.BeginCreate(sighting, "report", clue is null ? "当场检查，报请补办审批" : $"现场发现，登记线索 {clue.Number}", ct);
+        await workflow.Commit(sighting, clue is null ? work : work.Begins(clue, "register", SightedClue.FirstLine));
         return sighting;
 
         // A wrong clock must not move the time limit for filing by years.
@@ -133,7 +133,7 @@ internal sealed class TakeSighting(
                 (record.Crew, record.SecondPersonId) = ([.. crew], second.PersonId);
         }
         const string unknown = "名册上没有的人";
-        await desk.Commit(sighting, desk.BeginChange(sighting, "second", $"同行的执法人员由{was ?? unknown}更正为{sighting.SecondName ?? unknown}", ct));
+        await workflow.Commit(sighting, workflow.BeginChange(sighting, "second", $"同行的执法人员由{was ?? unknown}更正为{sighting.SecondName ?? unknown}", ct));
     }
 
     private async Task TakeParty(Sighting sighting, Noted noted, CancellationToken ct)

@@ -28,7 +28,7 @@ internal static class TuneModels
         Request request,
         MonitoringDb db,
         LawInForce law,
-        Desk<RuleDraft> desk,
+        Workflow<RuleDraft> workflow,
         CancellationToken ct
     )
     {
@@ -53,7 +53,7 @@ internal static class TuneModels
         var text = Written(law.TextOf(shipped.Rule), shipped, tuned, request.InForceFrom, changes);
         if (!ProposeDraft.Read(text, today, law, IClueTrial.Kind).Try(out var head, out why))
             return why.ToProblem();
-        return TypedResults.Ok(await ProposeDraft.Keep(head, text, $"{changes}。{request.Reason.Trim()}", db, desk, ct));
+        return TypedResults.Ok(await ProposeDraft.Keep(head, text, $"{changes}。{request.Reason.Trim()}", db, workflow, ct));
     }
 
     private static Outcome<PatternRule> Budgeted(PatternRule rule, Request request)

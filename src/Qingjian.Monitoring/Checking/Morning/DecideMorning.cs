@@ -13,7 +13,7 @@ internal sealed class DecideMorning(
     ISources sources,
     IOfficials officials,
     RaiseSuspicions raise,
-    Desk<DataQuestion> desk,
+    Workflow<DataQuestion> workflow,
     LiveSignals live
 )
 {
@@ -118,7 +118,7 @@ internal sealed class DecideMorning(
             AskedAt = now,
             DueAt = now.AddHours(draft.AnswerHours),
         };
-        await desk.Commit(question, desk.Begin(question, "ask", $"问询：{question.Subject}", ct).Because(question.Text));
+        await workflow.Commit(question, workflow.BeginCreate(question, "ask", $"问询：{question.Subject}", ct).Because(question.Text));
         if (!await officials.HasAccount(outlet.EnterpriseId, ct))
             withoutAccount.Add(outlet.EnterpriseName);
         return null;

@@ -17,7 +17,7 @@ internal sealed partial class FollowSampling(
     BottleUploads uploads,
     RecordBottle bottles,
     Rulebook book,
-    Desk<Sample> samples,
+    Workflow<Sample> samples,
     LiveSignals live
 ) : IRecurring
 {
@@ -112,7 +112,7 @@ internal sealed partial class FollowSampling(
     {
         var now = db.Now;
         var ids = await db.Set<Sample>().Where(each => each.State == SampleState.Full && each.KeepsUntil < now).Select(each => each.Id).ToListAsync(ct);
-        await samples.Each<NoteSample, string>(ids, _ => "超过保存期，未取走", ct);
+        await samples.RunOnEach<NoteSample, string>(ids, _ => "超过保存期，未取走", ct);
     }
 
     [GeneratedRegex(@"CN=30(?:15|22);(?=(?:.*?DataTime=(?<time>[0-9]{14}))?).*?VaseNo=(?<vase>[0-9]{1,3})")]

@@ -60,7 +60,7 @@ internal static class ReadSampler
         samplers.MapGet("/samples/of-verdict/{verdict}", OfVerdict).Requires(Permission.ReadVerdicts).WithSummary("一次超标判定的留样");
     }
 
-    private static async Task<Results<Ok<File>, ProblemHttpResult>> Read(string id, MonitoringDb db, FileStore files, Desk<Sample> desk, CancellationToken ct)
+    private static async Task<Results<Ok<File>, ProblemHttpResult>> Read(string id, MonitoringDb db, FileStore files, Workflow<Sample> workflow, CancellationToken ct)
     {
         if (await db.Set<Sampler>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } sampler)
             return Problems.NotFound();
@@ -89,7 +89,7 @@ internal static class ReadSampler
                         .Select(no => new BottleView(no, inside.GetValueOrDefault(no)?.State, inside.GetValueOrDefault(no)?.Id)),
                 ],
                 tasks.Exists(task => task.State is SampleTaskState.Queued or SampleTaskState.Asked),
-                await Views(samples, files, desk, ct),
+                await Views(samples, files, workflow, ct),
                 tasks.ConvertAll(task => new TaskView(
                     task.Id,
                     task.Kind,
@@ -112,19 +112,19 @@ internal static class ReadSampler
         string verdict,
         MonitoringDb db,
         FileStore files,
-        Desk<Sample> desk,
+        Workflow<Sample> workflow,
         CancellationToken ct
     ) =>
         TypedResults.Ok(
             await Views(
                 await db.Set<Sample>().AsNoTracking().Where(each => each.VerdictId == verdict).OrderBy(each => each.SampledAt).ToListAsync(ct),
                 files,
-                desk,
+                workflow,
                 ct
             )
         );
 
-    private static async Task<IReadOnlyList<SampleView>> Views(List<Sample> samples, FileStore files, Desk<Sample> desk, CancellationToken ct)
+    private static async Task<IReadOnlyList<SampleView>> Views(List<Sample> samples, FileStore files, Workflow<Sample> workflow, CancellationToken ct)
     {
         var kept = (await files.Find([.. samples.SelectMany(sample => sample.Custody).SelectMany(step => step.FileIds).Distinct()], ct)).ToDictionary(
             file => file.Id,
@@ -161,7 +161,7 @@ internal static class ReadSampler
                         )),
                     ],
                     s.Version,
-                    await desk.Next(s, ct)
+                    await workflow.NextActions(s, ct)
                 )
             );
         return views;

@@ -5,7 +5,7 @@ using Qingjian.Monitoring.Line.Gateway.Commands;
 namespace Qingjian.Monitoring.Devices.Samplers;
 
 /// <summary>Makes a sample of each bottle that a logger reports, once, and ties it to the order that it answers.</summary>
-internal sealed class RecordBottle(MonitoringDb db, GatewayDb gateway, Desk<Sample> samples, LinkBoard links, LiveSignals live)
+internal sealed class RecordBottle(MonitoringDb db, GatewayDb gateway, Workflow<Sample> samples, LinkBoard links, LiveSignals live)
 {
     // The upload does not name its order, so the time of sampling decides. These bounds are the project's own; the first allows for a slow clock.
     private static readonly TimeSpan BeforeOrder = TimeSpan.FromMinutes(5),
@@ -118,7 +118,7 @@ internal sealed class RecordBottle(MonitoringDb db, GatewayDb gateway, Desk<Samp
         db.Add(sample);
         (task.State, task.VaseNo, task.EndedAt, task.Outcome) = (SampleTaskState.Done, vase, db.Now, $"已留样，{vase}号瓶，样品编号{sample.Number}");
         var work = samples
-            .Begin(sample, "retained", task.Outcome, ct)
+            .BeginCreate(sample, "retained", task.Outcome, ct)
             .Keep(
                 new
                 {
@@ -136,7 +136,7 @@ internal sealed class RecordBottle(MonitoringDb db, GatewayDb gateway, Desk<Samp
             await work.Along<Sample, OverwriteSample, string>(before, "同一瓶号再次留样，原样品被覆盖");
         await samples.Commit(sample, work);
         if (refilled)
-            await samples.Take<OverwriteSample, string>(sample, "瓶号迟报，同一瓶号此后已再次留样", ct);
+            await samples.Run<OverwriteSample, string>(sample, "瓶号迟报，同一瓶号此后已再次留样", ct);
     }
 
     private async Task Reject(SampleTask task, Sampler sampler, int vase, string why, CancellationToken ct)

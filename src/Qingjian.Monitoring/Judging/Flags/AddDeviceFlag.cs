@@ -19,7 +19,7 @@ internal static class AddDeviceFlag
         MonitoringDb db,
         VisibleStations stations,
         Rulebook book,
-        Desk<DeviceFlag> desk,
+        Workflow<DeviceFlag> workflow,
         CancellationToken ct
     )
     {
@@ -35,7 +35,7 @@ internal static class AddDeviceFlag
         if (await db.Set<DeviceFlag>().IgnoreQueryFilters().AnyAsync(each => each.Mn == station.Mn && each.Flag == flag, ct))
             return Refusal.OfField("flag-twice", "flag", "这台数采仪的这个标记已经在列表里，请打开它登记含义。").ToProblem();
         var row = DeviceFlag.Of(station, flag, db.Now);
-        await desk.Commit(row, desk.Begin(row, "add", $"添加标记“{flag}”", ct));
+        await workflow.Commit(row, workflow.BeginCreate(row, "add", $"添加标记“{flag}”", ct));
         return TypedResults.Ok(new Added(row.Id));
 
         string? NameIn(string edition) => book.FlagsOn(edition, db.Today)?.Flags.GetValueOrDefault(flag)?.Name;

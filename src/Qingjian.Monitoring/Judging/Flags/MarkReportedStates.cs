@@ -8,7 +8,7 @@ namespace Qingjian.Monitoring.Judging.Flags;
 
 /// <summary>Makes marks of the operating states that a logger reports. They pass the same time limit, checks and allowances as those that people make.
 /// A state for which the outlet's industry has no kind of mark has no effect.</summary>
-internal sealed class MarkReportedStates(MonitoringDb db, ReportedStates reported, OutletMarks outlets, Desk<Mark> desk, IOptions<JudgementOptions> options)
+internal sealed class MarkReportedStates(MonitoringDb db, ReportedStates reported, OutletMarks outlets, Workflow<Mark> workflow, IOptions<JudgementOptions> options)
 {
     public const string Maker = "数采仪自动标记";
 
@@ -56,11 +56,11 @@ internal sealed class MarkReportedStates(MonitoringDb db, ReportedStates reporte
             )
             {
                 (before.ToAt, before.DueAt) = (mark.ToAt, due);
-                await Keep(before, mark.FromAt, desk.BeginChange(before, "extend", $"数采仪继续上报，延长为{before.Span}", ct), outlet);
+                await Keep(before, mark.FromAt, workflow.BeginChange(before, "extend", $"数采仪继续上报，延长为{before.Span}", ct), outlet);
                 continue;
             }
             known.Add(mark);
-            await Keep(mark, mark.FromAt, desk.Begin(mark, "make", $"标记“{mark.Name}” {mark.Span}{MakeMark.Said(mark)}", ct).Because(mark.Note), outlet);
+            await Keep(mark, mark.FromAt, workflow.BeginCreate(mark, "make", $"标记“{mark.Name}” {mark.Span}{MakeMark.Said(mark)}", ct).Because(mark.Note), outlet);
         }
 
         (string?, bool, bool?) Alike(ReportedState? state) => (state?.Meaning.Standard, state?.Value.ReceivedAt > due, state?.OneOfSeveral);
@@ -75,7 +75,7 @@ internal sealed class MarkReportedStates(MonitoringDb db, ReportedStates reporte
             .Where(mark => mark.Note.Contains(logger) && mark.Note.Contains(flag) && !mark.Note.Contains(word))
             .ToListAsync(ct);
         foreach (var mark in marks)
-            await desk.Take<WithdrawMark, ReasonRequest>(mark, new(mark.Version, $"设备自定标记“{present.Sent}”的含义已经变更"), ct);
+            await workflow.Run<WithdrawMark, ReasonRequest>(mark, new(mark.Version, $"设备自定标记“{present.Sent}”的含义已经变更"), ct);
     }
 
     // The longest event counts for each mark. A state that flickers, or whose hours come out of order, must not get it several times over.
@@ -95,7 +95,7 @@ internal sealed class MarkReportedStates(MonitoringDb db, ReportedStates reporte
         // The protocol has no flag for some conditions, such as 烘炉, so a note on their order alone warns nobody.
         if (mark.WantsReview && db.Now - mark.ToAt <= options.Value.OrderWithin)
             outlets.Events(work.Act, mark, outlet);
-        return desk.Commit(mark, work.Keep(mark.Kept()));
+        return workflow.Commit(mark, work.Keep(mark.Kept()));
     }
 
     // The enterprise made its statement when the packet arrived, however much later it is read.

@@ -16,7 +16,7 @@ internal sealed class NoticeFlags(
     KnowDeviceFlags registered,
     MarkReportedStates states,
     DamagedHours damaged,
-    Desk<DeviceFlag> desk
+    Workflow<DeviceFlag> workflow
 )
 {
     // A logger that sends garbage must not fill the inbox.
@@ -71,7 +71,7 @@ internal sealed class NoticeFlags(
                 continue;
             var known = await db.Set<DeviceFlag>().Where(each => each.Mn == station.Mn).Select(each => each.Flag).ToListAsync(ct);
             foreach (var row in flags.Except(known).Take(MostOfLogger - known.Count).Select(flag => DeviceFlag.Of(station, flag, db.Now)))
-                await desk.Commit(row, desk.Begin(row, "find", $"收到标准以外的标记“{row.Flag}”，登记含义之前按存疑处理", ct));
+                await workflow.Commit(row, workflow.BeginCreate(row, "find", $"收到标准以外的标记“{row.Flag}”，登记含义之前按存疑处理", ct));
         }
     }
 }

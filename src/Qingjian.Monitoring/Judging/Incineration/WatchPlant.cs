@@ -21,7 +21,7 @@ internal sealed class WatchPlant(
     LayMarks lay,
     ExceedanceDays exceedances,
     ReadSource read,
-    Desk<Mark> desk
+    Workflow<Mark> workflow
 )
 {
     private static readonly TimeSpan Lately = TimeSpan.FromMinutes(30);
@@ -96,7 +96,7 @@ internal sealed class WatchPlant(
             condition,
             law is null ? [] : await Pollutants(law, rule, ct),
             Accounts(year, rule, day),
-            await MarkView.Of(marks, desk, ct),
+            await MarkView.Of(marks, workflow, ct),
             set?.Shown ?? true,
             set?.SpareProbes ?? [],
             set?.Version ?? 0

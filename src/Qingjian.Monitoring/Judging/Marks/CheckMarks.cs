@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Judging.Marks;
 /// <summary>Holds recent marks against the data again: what a mark covers often arrives only after it was made. A doubt found later takes no effect away;
 /// it puts the mark before an officer.</summary>
 [Job("标记与数据复核")]
-internal sealed class CheckMarks(MonitoringDb db, OutletMarks outlets, Rulebook book, Desk<Mark> desk) : IRecurring
+internal sealed class CheckMarks(MonitoringDb db, OutletMarks outlets, Rulebook book, Workflow<Mark> workflow) : IRecurring
 {
     private const int AtOnce = 200;
     private static readonly TimeSpan Again = TimeSpan.FromMinutes(30);
@@ -41,10 +41,10 @@ internal sealed class CheckMarks(MonitoringDb db, OutletMarks outlets, Rulebook 
             }
             mark.Doubts = [.. mark.Doubts, .. more];
             mark.Doubtful = mark.Doubts.Any(doubt => doubt.Doubtful);
-            var work = desk.BeginChange(mark, "doubt", $"标记“{mark.Name}” {mark.Span}发现疑点：{string.Join("；", more.Select(doubt => doubt.Say))}", ct)
+            var work = workflow.BeginChange(mark, "doubt", $"标记“{mark.Name}” {mark.Span}发现疑点：{string.Join("；", more.Select(doubt => doubt.Say))}", ct)
                 .Keep(mark.Kept());
             work.Act.Doubted(mark, more, now, outlet.Catalogue.Rule.Trust, book.TriggersOn(BeijingTime.DayOf(now)));
-            await desk.Commit(mark, work);
+            await workflow.Commit(mark, work);
         }
     }
 }

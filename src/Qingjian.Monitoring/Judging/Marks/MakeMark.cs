@@ -38,7 +38,7 @@ internal static class MakeMark
         MonitoringDb db,
         OutletMarks outlets,
         PlaceMark place,
-        Desk<Mark> desk,
+        Workflow<Mark> workflow,
         CancellationToken ct
     )
     {
@@ -53,21 +53,21 @@ internal static class MakeMark
                 known[0].Kind == request.Kind
                 && known.Min(mark => mark.FromAt) == BeijingTime.InstantOf(wish.Wanted.From)
                 && known.Max(mark => mark.ToAt) == BeijingTime.InstantOf(wish.Wanted.To)
-                ? TypedResults.Ok(new Made(await MarkView.Of(known, desk, ct), "这次请求此前已经收到，没有重复标记。", true))
+                ? TypedResults.Ok(new Made(await MarkView.Of(known, workflow, ct), "这次请求此前已经收到，没有重复标记。", true))
                 : Refusal.OfField("mark-key-used", "key", "同一个 key 已经用于另一项标记；每项标记请用不同的 key。").ToProblem();
 
         if (!(await place.Rows(outlet, wish, key, null, ct)).Try(out var rows, out var why))
             return why.ToProblem();
         db.NameForSigner(rows[0].OutletId, rows[0].OutletName);
-        var work = desk.Begin(rows[0], "make", Line(rows[0]), ct).Because(rows[0].Note).Keep(rows[0].Kept());
+        var work = workflow.BeginCreate(rows[0], "make", Line(rows[0]), ct).Because(rows[0].Note).Keep(rows[0].Kept());
         foreach (var row in rows.Skip(1))
             work.Begins(row, "make", Line(row), row.Kept());
         foreach (var row in rows.Where(row => row.State == MarkState.Standing))
             work.Stands(row);
         foreach (var row in rows)
             outlets.Events(work.Act, row, outlet);
-        await desk.Commit(rows[0], work);
-        return TypedResults.Ok(new Made(await MarkView.Of(rows, desk, ct), Sentence(rows), false));
+        await workflow.Commit(rows[0], work);
+        return TypedResults.Ok(new Made(await MarkView.Of(rows, workflow, ct), Sentence(rows), false));
     }
 
     private static Task<List<Mark>> Known(string key, MarkedOutlet outlet, MonitoringDb db, CancellationToken ct) =>

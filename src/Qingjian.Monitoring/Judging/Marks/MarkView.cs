@@ -80,11 +80,11 @@ internal sealed record MarkView(
         );
 
     /// <summary>Several with what the caller may do with each.</summary>
-    public static async Task<IReadOnlyList<MarkView>> Of(IEnumerable<Mark> marks, Desk<Mark> desk, CancellationToken ct)
+    public static async Task<IReadOnlyList<MarkView>> Of(IEnumerable<Mark> marks, Workflow<Mark> workflow, CancellationToken ct)
     {
         var views = new List<MarkView>();
         foreach (var mark in marks)
-            views.Add(Of(mark, await desk.Next(mark, ct)));
+            views.Add(Of(mark, await workflow.NextActions(mark, ct)));
         return views;
     }
 

@@ -19,7 +19,7 @@ internal static class ReadMark
         string id,
         MonitoringDb db,
         FileStore files,
-        Desk<Mark> desk,
+        Workflow<Mark> workflow,
         CancellationToken ct
     )
     {
@@ -41,7 +41,7 @@ internal static class ReadMark
             .FirstOrDefaultAsync(ct);
         return TypedResults.Ok(
             new MarkFile(
-                MarkView.Of(mark, await desk.Next(mark, ct)),
+                MarkView.Of(mark, await workflow.NextActions(mark, ct)),
                 [.. (await files.Find([.. mark.FileIds], ct)).Select(file => new FileLine(file.Id, file.Name, file.Type, file.Size))],
                 [.. steps.Select(step => new StepView(step.Id, step.At, step.PersonName, step.Post, step.Kind, step.Title, step.Reason))],
                 later

@@ -94,7 +94,7 @@ internal static class ShowDesk
         string outletId,
         MonitoringDb db,
         OutletMarks outlets,
-        Desk<Mark> desk,
+        Workflow<Mark> workflow,
         CancellationToken ct,
         DateOnly? day = null
     )
@@ -142,7 +142,7 @@ internal static class ShowDesk
                         mark.Meaning
                     )),
                 ],
-                await MarkView.Of(marks, desk, ct),
+                await MarkView.Of(marks, workflow, ct),
                 db.Caller.May(Permission.MarkData)
             )
         );

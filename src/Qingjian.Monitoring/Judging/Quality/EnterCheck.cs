@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Judging.Quality;
 
 /// <summary>登记质控记录: the enterprise or an engineer of the bureau enters a calibration or verification with its figures. What the bureau enters takes effect at
 /// once; what the enterprise enters waits for an officer, for a failed check takes data out of judgement.</summary>
-internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook book, FileStore files, QualityEffect effect, Desk<QualityCheck> desk)
+internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook book, FileStore files, QualityEffect effect, Workflow<QualityCheck> workflow)
 {
     private const int MostDaysBack = 366;
 
@@ -102,7 +102,7 @@ internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook boo
         db.NameForSigner(check.Factor, check.FactorName);
         db.NameForSigner(check.Kind.ToString(), ListQualityChecks.WordOf(check.Kind, duties.Outlet.Medium));
         db.Add(check);
-        var work = desk.Begin(check, "enter", $"登记质控记录：{say}", ct)
+        var work = workflow.BeginCreate(check, "enter", $"登记质控记录：{say}", ct)
             .Keep(
                 new
                 {
@@ -119,7 +119,7 @@ internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook boo
             );
         if (!own)
             await effect.Tell(work.Act, check, ct);
-        await desk.Commit(check, work);
+        await workflow.Commit(check, work);
         return new Entered(
             check.Id,
             check.State,

@@ -112,14 +112,14 @@ internal static class ListQualityChecks
     private static async Task<List<Row>> WithNextActs(
         IReadOnlyList<QualityCheck> checks,
         ListQuery query,
-        Desk<QualityCheck> desk,
+        Workflow<QualityCheck> workflow,
         Rulebook book,
         CancellationToken ct
     )
     {
         var rows = new List<Row>();
         foreach (var check in checks)
-            rows.Add(View(check) with { NextDue = check.NextDue(book), Next = query.Whole ? [] : await desk.Next(check, ct) });
+            rows.Add(View(check) with { NextDue = check.NextDue(book), Next = query.Whole ? [] : await workflow.NextActions(check, ct) });
         return rows;
     }
 

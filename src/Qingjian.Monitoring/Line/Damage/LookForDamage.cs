@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Line.Damage;
 /// <summary>Reads a slice of the stored blocks each hour, round and round, so that damage is found while backups from before it still exist. It also reads the
 /// recorded ones again.</summary>
 [Job("巡检归档数据")]
-internal sealed class LookForDamage(MonitoringDb db, Desk<DamagedBlock> desk, IRawStore raw, StoredBlocks stored, DamagedHours hours) : IRecurring
+internal sealed class LookForDamage(MonitoringDb db, Workflow<DamagedBlock> workflow, IRawStore raw, StoredBlocks stored, DamagedHours hours) : IRecurring
 {
     private const int ChunksAtOnce = 64;
     private const string PacketCursor = "damage-packets",
@@ -30,7 +30,7 @@ internal sealed class LookForDamage(MonitoringDb db, Desk<DamagedBlock> desk, IR
 
         // Readers do not go back for what they passed over, so no record ends before the administrator has seen it.
         var recorded = await db.Set<DamagedBlock>().AsNoTracking().Where(block => block.State == DamagedBlockState.Acknowledged).ToListAsync(ct);
-        await desk.Each<EndDamage, EmptyRequest>(recorded.Where(IsReadable).Select(block => block.Id), block => new(block.Version), ct);
+        await workflow.RunOnEach<EndDamage, EmptyRequest>(recorded.Where(IsReadable).Select(block => block.Id), block => new(block.Version), ct);
     }
 
     // Returns where the next run goes on.

@@ -9,7 +9,7 @@ namespace Qingjian.Monitoring.Line.Damage;
 [Job("登记损坏的数据", InEach = NodeRoles.Gateway | NodeRoles.Worker | NodeRoles.Web)]
 internal sealed class RecordDamage(
     MonitoringDb db,
-    Desk<DamagedBlock> desk,
+    Workflow<DamagedBlock> workflow,
     Leases leases,
     IRawStore raw,
     StoredBlocks stored,
@@ -33,7 +33,7 @@ internal sealed class RecordDamage(
         var chunks = raw.Blocks.Damaged.Where(chunk => !known.Contains(("", chunk.First)) && raw.Blocks.Holding(chunk.First) is { IsDamaged: true });
         var ofHours = hours.All.Where(block => !known.Contains((block.Mn, block.Start)) && stored.Hours(block.Start, block.Mn) is [{ Sound: false }]);
         foreach (var block in DescribeDamage.Of(raw.Blocks, chunks, db.Now, ct).Concat(ofHours.Select(block => DescribeDamage.Of(block, db.Now))))
-            await desk.Commit(block, desk.Begin(block, "find", $"读不出{block.Sentence()}", ct));
+            await workflow.Commit(block, workflow.BeginCreate(block, "find", $"读不出{block.Sentence()}", ct));
     }
 
     /// <summary>The months of raw packets that retention has to spare, because they hold damaged bytes.</summary>

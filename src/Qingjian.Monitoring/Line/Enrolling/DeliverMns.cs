@@ -9,7 +9,7 @@ namespace Qingjian.Monitoring.Line.Enrolling;
 internal sealed class DeliverMns(
     MonitoringDb db,
     GatewayDb gateway,
-    Desk<LoggerEnrolment> desk,
+    Workflow<LoggerEnrolment> workflow,
     IStations stations,
     LinkBoard links,
     KnownAddresses addresses,
@@ -31,7 +31,7 @@ internal sealed class DeliverMns(
                 continue;
             if (row.SentAt is not null && await Confirmation(row, station, ct) is { } how)
             {
-                await desk.Take<FinishEnrolment, string>(row, how, ct);
+                await workflow.Run<FinishEnrolment, string>(row, how, ct);
                 foreach (var applicant in applicants[row.ProposedMn])
                     links.Applicants.Remove(applicant);
             }
@@ -64,7 +64,7 @@ internal sealed class DeliverMns(
             return;
         }
         (row.SentAt, row.ConversationId, row.Peer, row.Trouble) = (at, conversation, applicant.Session.Peer.ToString(), null);
-        await desk.Commit(row, desk.BeginChange(row, "send", $"向 {row.Peer} 下发 MN", ct));
+        await workflow.Commit(row, workflow.BeginChange(row, "send", $"向 {row.Peer} 下发 MN", ct));
     }
 
     private async Task<string?> Confirmation(LoggerEnrolment row, Station station, CancellationToken ct)
@@ -90,6 +90,6 @@ internal sealed class DeliverMns(
         if (row.Trouble is not (null or WrongPassword) || row.Trouble == trouble)
             return;
         row.Trouble = trouble;
-        await desk.Commit(row, desk.BeginChange(row, "trouble", trouble, ct));
+        await workflow.Commit(row, workflow.BeginChange(row, "trouble", trouble, ct));
     }
 }

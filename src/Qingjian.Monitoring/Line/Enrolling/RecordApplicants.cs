@@ -3,7 +3,7 @@ using Qingjian.Monitoring.Line.Gateway;
 namespace Qingjian.Monitoring.Line.Enrolling;
 
 /// <summary>Stores the request of each new applicant and has it answered. Beyond the bounds it goes to the quarantine unanswered.</summary>
-internal sealed class RecordApplicants(MonitoringDb db, Desk<LoggerEnrolment> desk, LinkBoard links, IOptions<GatewayOptions> options)
+internal sealed class RecordApplicants(MonitoringDb db, Workflow<LoggerEnrolment> workflow, LinkBoard links, IOptions<GatewayOptions> options)
 {
     public async Task Run(IReadOnlyList<Applicant> applicants, CancellationToken ct)
     {
@@ -26,7 +26,7 @@ internal sealed class RecordApplicants(MonitoringDb db, Desk<LoggerEnrolment> de
                 if (row is null)
                     known[applicant.Hardware.Fingerprint] = await Begin(applicant, peer, ct);
                 else
-                    await desk.Take<ReopenEnrolment, string>(row, peer, ct);
+                    await workflow.Run<ReopenEnrolment, string>(row, peer, ct);
                 waiting.Add(peer);
             }
             applicant.Stored();
@@ -47,7 +47,7 @@ internal sealed class RecordApplicants(MonitoringDb db, Desk<LoggerEnrolment> de
             Peer = peer,
             AskedAt = db.Now,
         };
-        await desk.Commit(row, desk.Begin(row, "ask", $"从 {peer} 申请入网", ct));
+        await workflow.Commit(row, workflow.BeginCreate(row, "ask", $"从 {peer} 申请入网", ct));
         return row;
     }
 }

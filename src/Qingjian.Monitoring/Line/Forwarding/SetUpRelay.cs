@@ -10,7 +10,7 @@ internal static class SetUpRelay
         CheckTerms check,
         PacketScan scan,
         MonitoringDb db,
-        Desk<Relay> desk,
+        Workflow<Relay> workflow,
         CancellationToken ct
     )
     {
@@ -32,7 +32,7 @@ internal static class SetUpRelay
                 SeenAt = db.Now,
             }
         );
-        await desk.Commit(relay, desk.Begin(relay, "set-up", $"开始向{relay.Name}（{relay.Address}:{relay.Port}）转发", ct).Keep(terms));
+        await workflow.Commit(relay, workflow.BeginCreate(relay, "set-up", $"开始向{relay.Name}（{relay.Address}:{relay.Port}）转发", ct).Keep(terms));
         return TypedResults.Ok(new Made(relay.Id));
     }
 }

@@ -32,7 +32,7 @@ internal sealed class GatewayService(
 ) : IStartsEarly, IDisposable
 {
     private CommitPackets? commits;
-    private SessionDesk? desk;
+    private SessionServices? services;
     private Listener? listener;
     private FillReadings? filling;
     private ITimer? pulse;
@@ -48,7 +48,7 @@ internal sealed class GatewayService(
     /// <summary>When the port was opened; null before that.</summary>
     public DateTimeOffset? OpenedAt { get; private set; }
 
-    public int Connections => desk?.Doorkeeper.Total ?? 0;
+    public int Connections => services?.Doorkeeper.Total ?? 0;
 
     /// <inheritdoc cref="CommitPackets.Waiting" />
     public (int Packets, TimeSpan Oldest) Waiting => commits?.Waiting ?? default;
@@ -70,19 +70,19 @@ internal sealed class GatewayService(
         commits = new CommitPackets(raw, options.Value, health, clock, log, Committed);
         filling = node.Clustered ? null : new FillReadings(raw, readings, stations, rules, links, arrivals, damaged, clock, log);
         filling?.Start();
-        desk = new SessionDesk(options.Value, rules, stations, links, new Doorkeeper(options.Value), health, addresses, commits, hears, clock, hold, log);
+        services = new SessionServices(options.Value, rules, stations, links, new Doorkeeper(options.Value), health, addresses, commits, hears, clock, hold, log);
         arrivals.Arrived += _ => Interlocked.Exchange(ref readingsSeen, 1);
         pulse = clock.CreateTimer(_ => Pulse(), null, TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(1));
         if (!options.Value.Listen || !node.Plays(NodeRoles.Gateway))
             return Task.CompletedTask;
         if (restored is { OnlyReads: true })
-            _ = ListenAfter(restored.Confirmed, desk);
+            _ = ListenAfter(restored.Confirmed, services);
         else
-            Listen(desk);
+            Listen(services);
         return Task.CompletedTask;
     }
 
-    private void Listen(SessionDesk sessions)
+    private void Listen(SessionServices sessions)
     {
         listener = new Listener(sessions, clock, log);
         listener.Start();
@@ -91,7 +91,7 @@ internal sealed class GatewayService(
     }
 
     // A packet that a restored copy answered would never reach the real system.
-    private async Task ListenAfter(Task confirmed, SessionDesk sessions)
+    private async Task ListenAfter(Task confirmed, SessionServices sessions)
     {
         await confirmed;
         while (!sessions.Stopping && OpenedAt is null)
@@ -147,8 +147,8 @@ internal sealed class GatewayService(
     {
         if (listener is not null)
             await listener.StopAccepting();
-        if (desk is not null)
-            desk.Stopping = true;
+        if (services is not null)
+            services.Stopping = true;
         if (commits is not null)
             await Task.Run(commits.Dispose, CancellationToken.None);
         listener?.Close();
@@ -162,6 +162,6 @@ internal sealed class GatewayService(
         listener?.Dispose();
         commits?.Dispose();
         filling?.Dispose();
-        desk?.Dispose();
+        services?.Dispose();
     }
 }

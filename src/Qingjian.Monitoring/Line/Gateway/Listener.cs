@@ -5,7 +5,7 @@ using System.Net.Sockets;
 namespace Qingjian.Monitoring.Line.Gateway;
 
 /// <summary>Accepts connections and watches their clocks.</summary>
-internal sealed class Listener(SessionDesk desk, TimeProvider clock, ILogger log) : IDisposable
+internal sealed class Listener(SessionServices services, TimeProvider clock, ILogger log) : IDisposable
 {
     private readonly ConcurrentDictionary<StationSession, byte> sessions = new();
     private readonly CancellationTokenSource cancellation = new();
@@ -22,16 +22,16 @@ internal sealed class Listener(SessionDesk desk, TimeProvider clock, ILogger log
     /// <exception cref="SocketException">The port may not be opened.</exception>
     public void Start()
     {
-        var address = IPAddress.Parse(desk.Options.Address);
+        var address = IPAddress.Parse(services.Options.Address);
         socket = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
         try
         {
-            socket.Bind(new IPEndPoint(address, desk.Options.Port));
+            socket.Bind(new IPEndPoint(address, services.Options.Port));
             socket.Listen(4096);
         }
         catch (SocketException fault) when (fault.SocketErrorCode == SocketError.AddressAlreadyInUse)
         {
-            throw new IOException($"HJ 212 网关的端口 {address}:{desk.Options.Port} 已被占用", fault);
+            throw new IOException($"HJ 212 网关的端口 {address}:{services.Options.Port} 已被占用", fault);
         }
         Port = ((IPEndPoint)socket.LocalEndPoint!).Port;
         accepting = Accept();
@@ -82,9 +82,9 @@ internal sealed class Listener(SessionDesk desk, TimeProvider clock, ILogger log
         var peer = ((IPEndPoint)client.RemoteEndPoint!).Address;
         if (peer.IsIPv4MappedToIPv6)
             peer = peer.MapToIPv4();
-        if (desk.Doorkeeper.Enter(peer, desk.Now) is { } reason)
+        if (services.Doorkeeper.Enter(peer, services.Now) is { } reason)
         {
-            desk.Health.Closed(reason);
+            services.Health.Closed(reason);
             client.Dispose();
             return;
         }
@@ -92,7 +92,7 @@ internal sealed class Listener(SessionDesk desk, TimeProvider clock, ILogger log
         client.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveTime, 60);
         client.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveInterval, 10);
         client.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveRetryCount, 6);
-        var session = new StationSession(client, peer, desk);
+        var session = new StationSession(client, peer, services);
         sessions.TryAdd(session, 0);
         _ = Attend(session, peer);
     }
@@ -112,7 +112,7 @@ internal sealed class Listener(SessionDesk desk, TimeProvider clock, ILogger log
         finally
         {
             sessions.TryRemove(session, out _);
-            desk.Doorkeeper.Leave(peer);
+            services.Doorkeeper.Leave(peer);
         }
     }
 
@@ -123,7 +123,7 @@ internal sealed class Listener(SessionDesk desk, TimeProvider clock, ILogger log
         {
             while (await timer.WaitForNextTickAsync(cancellation.Token))
             {
-                var now = desk.Now;
+                var now = services.Now;
                 foreach (var (session, _) in sessions)
                     session.Watch(now);
             }

@@ -18,7 +18,7 @@ internal sealed class StationSession : IDisposable
     private static readonly TimeSpan AfterRefusal = TimeSpan.FromMilliseconds(50);
 
     private readonly Socket socket;
-    private readonly SessionDesk desk;
+    private readonly SessionServices services;
     private readonly FrameReader frames;
     private readonly StationKeys.Codec codec;
     private readonly SendQueue sending;
@@ -41,14 +41,14 @@ internal sealed class StationSession : IDisposable
     private byte[] lastMn = [];
     private volatile string? closing;
 
-    public StationSession(Socket socket, IPAddress peer, SessionDesk desk)
+    public StationSession(Socket socket, IPAddress peer, SessionServices services)
     {
-        (this.socket, this.desk, Peer) = (socket, desk, peer);
+        (this.socket, this.services, Peer) = (socket, services, peer);
         PeerBytes = peer.GetAddressBytes();
-        codec = desk.Rules.NewArrivalCodec();
-        frames = new FrameReader(desk.Rules.Rulings, codec);
-        sending = new SendQueue(socket, desk.Options);
-        connectedAt = desk.Now;
+        codec = services.Rules.NewArrivalCodec();
+        frames = new FrameReader(services.Rules.Rulings, codec);
+        sending = new SendQueue(socket, services.Options);
+        connectedAt = services.Now;
         lastHeardAt = connectedAt.ToUnixTimeMilliseconds();
         socket.NoDelay = true;
         socket.Blocking = false;
@@ -86,7 +86,7 @@ internal sealed class StationSession : IDisposable
                         if (turn.For > TimeSpan.Zero)
                             await Task.Delay(turn.For);
                         else
-                            await desk.Commits.Room(sendsKept);
+                            await services.Commits.Room(sendsKept);
                         turn = ReadOutcome.More;
                     }
                     else if (turn.Kind == ReadOutcomeKind.More)
@@ -100,7 +100,7 @@ internal sealed class StationSession : IDisposable
         {
             link?.Leave(this);
             if (applicant is not null)
-                desk.Links.Applicants.Remove(applicant);
+                services.Links.Applicants.Remove(applicant);
             lock (reading)
             {
                 ReturnBuffer();
@@ -130,9 +130,9 @@ internal sealed class StationSession : IDisposable
     {
         lock (reading)
         {
-            if (desk.Stopping)
+            if (services.Stopping)
                 return ReadOutcome.Done;
-            buffer ??= ArrayPool<byte>.Shared.Rent(desk.Options.BufferBytes);
+            buffer ??= ArrayPool<byte>.Shared.Rent(services.Options.BufferBytes);
             var read = 0;
             if (held < buffer.Length)
             {
@@ -144,7 +144,7 @@ internal sealed class StationSession : IDisposable
                 else
                 {
                     if (held == 0)
-                        frameBegunAt = desk.Now.ToUnixTimeMilliseconds();
+                        frameBegunAt = services.Now.ToUnixTimeMilliseconds();
                     held += read;
                     strayBytes += read;
                 }
@@ -155,7 +155,7 @@ internal sealed class StationSession : IDisposable
             if (held == 0)
                 ReturnBuffer();
             // A full read means there may be more.
-            return read > 0 && read >= desk.Options.BufferBytes / 2 ? ReadOutcome.More : ReadOutcome.Done;
+            return read > 0 && read >= services.Options.BufferBytes / 2 ? ReadOutcome.More : ReadOutcome.Done;
         }
     }
 
@@ -166,7 +166,7 @@ internal sealed class StationSession : IDisposable
         var turn = ReadOutcome.Done;
         for (var count = 0; ; count++)
         {
-            if (!desk.Commits.HasRoom(sendsKept))
+            if (!services.Commits.HasRoom(sendsKept))
             {
                 turn = new ReadOutcome(ReadOutcomeKind.Pause);
                 break;
@@ -181,7 +181,7 @@ internal sealed class StationSession : IDisposable
             if (status == FrameStatus.NeedMore)
                 break;
             if (before != input.Length || !final)
-                frameBegunAt = desk.Now.ToUnixTimeMilliseconds();
+                frameBegunAt = services.Now.ToUnixTimeMilliseconds();
             var pause = status == FrameStatus.Complete ? Admit(frame) : Broken(frame);
             if (closing is not null)
             {
@@ -199,17 +199,17 @@ internal sealed class StationSession : IDisposable
         held = (int)input.Length;
         if (consumed > 0 && held > 0)
             buffer.AsSpan(consumed, held).CopyTo(buffer);
-        if (strayBytes > desk.Options.MostStrayBytes && turn.Kind == ReadOutcomeKind.Done)
+        if (strayBytes > services.Options.MostStrayBytes && turn.Kind == ReadOutcomeKind.Done)
             CloseAsBad("stray-bytes");
         return closing is null ? turn : ReadOutcome.Closed;
     }
 
     private TimeSpan Admit(in Frame frame)
     {
-        var now = desk.Now;
+        var now = services.Now;
         anyFrame = true;
         Volatile.Write(ref lastHeardAt, now.ToUnixTimeMilliseconds());
-        var status = desk.Rules.Reader.TryRead(frame.Segment, out var packet);
+        var status = services.Rules.Reader.TryRead(frame.Segment, out var packet);
         if (status == PacketStatus.Refused)
             return Refused(frame.Raw, packet.Fault, packet.Mn, packet.Command, now);
 
@@ -217,25 +217,25 @@ internal sealed class StationSession : IDisposable
         if (packet.Mn.IsEmpty)
             return WithoutMn(frame, packet, now);
         FindStation(packet.Mn);
-        var admission = AdmitPacket.Decide(frame, packet, station, desk.Admitting, now);
+        var admission = AdmitPacket.Decide(frame, packet, station, services.Admitting, now);
         if (!admission.IsAdmitted)
         {
             if (admission.Reason == RefusalReasons.OutsideTimeWindow)
                 link!.HeardOutOfTime(packet, now);
             else if (admission.Reason == RefusalReasons.Unencrypted)
                 link!.CameUnencrypted(now);
-            desk.Quarantine(this, frame.Raw, admission.Reason!, admission.Detail, packet.Mn, packet.Command, now);
+            services.Quarantine(this, frame.Raw, admission.Reason!, admission.Detail, packet.Mn, packet.Command, now);
             return AfterRefusal;
         }
         link!.Heard(packet, frame.Findings | packet.Findings, this, now);
         if (frame.WasEncrypted)
             (Key, link.Key, KeyUsedAt) = (codec.LastTried, codec.LastTried, now.ToUnixTimeMilliseconds());
-        desk.Hears.Heard(station!, packet);
+        services.Hears.Heard(station!, packet);
         var entry = RawEntry.Of(packet, frame, station!, admission.Marks | source, PeerBytes, now.ToUnixTimeMilliseconds());
         (entry.Owner, entry.Line) = (this, link);
         sendsKept = KeptPackets.WasKept(packet, now);
-        desk.Commits.Add(entry, frame.Raw, desk.AnswerTo(packet), sendsKept);
-        return link.Throttle(desk.Options.PacketsPerSecond, desk.Options.PacketBurst, now.ToUnixTimeMilliseconds());
+        services.Commits.Add(entry, frame.Raw, services.AnswerTo(packet), sendsKept);
+        return link.Throttle(services.Options.PacketsPerSecond, services.Options.PacketBurst, now.ToUnixTimeMilliseconds());
     }
 
     // A connection speaks for one applicant. His first request is answered once it is stored, and repeats cost no query.
@@ -244,7 +244,7 @@ internal sealed class StationSession : IDisposable
         if (packet.Command != 1001)
         {
             if (applicant?.Offered is { } offered)
-                desk.Hears.Heard(offered, packet);
+                services.Hears.Heard(offered, packet);
             else
                 Refuse(frame.Raw, packet.Command, "应答没有 MN，平台也没有向这条连接下发过 MN");
         }
@@ -255,24 +255,24 @@ internal sealed class StationSession : IDisposable
         else
         {
             applicant ??= new Applicant(this, hardware, Encoding.ASCII.GetString(packet.St));
-            applicant.Ask(new(now, packet.Pw.ToArray(), frame.Raw.ToArray(), desk.AnswerTo(packet).ToArray()));
-            if (!desk.Links.Applicants.TryAdd(applicant))
+            applicant.Ask(new(now, packet.Pw.ToArray(), frame.Raw.ToArray(), services.AnswerTo(packet).ToArray()));
+            if (!services.Links.Applicants.TryAdd(applicant))
                 Refuse(frame.Raw, 1001, "同时申请入网的连接太多");
         }
         return AfterRefusal;
     }
 
     /// <summary>Holds a packet without MN in the quarantine, within the bounds for strangers.</summary>
-    public void Refuse(ReadOnlySpan<byte> raw, int cn, string why) => desk.Quarantine(this, raw, RefusalReasons.NotEnrolled, why, default, cn, desk.Now);
+    public void Refuse(ReadOnlySpan<byte> raw, int cn, string why) => services.Quarantine(this, raw, RefusalReasons.NotEnrolled, why, default, cn, services.Now);
 
     // Most connections carry one MN: the registry is asked again only when the MN or the snapshot changes.
     private void FindStation(ReadOnlySpan<byte> mn)
     {
-        if (generation == desk.Stations.Generation && addressGeneration == desk.Addresses.Generation && mn.SequenceEqual(lastMn))
+        if (generation == services.Stations.Generation && addressGeneration == services.Addresses.Generation && mn.SequenceEqual(lastMn))
             return;
-        (generation, addressGeneration) = (desk.Stations.Generation, desk.Addresses.Generation);
+        (generation, addressGeneration) = (services.Stations.Generation, services.Addresses.Generation);
         lastMn = mn.ToArray();
-        var found = desk.Stations.Find(mn);
+        var found = services.Stations.Find(mn);
         if (found?.Mn != station?.Mn)
             link?.Leave(this);
         station = found;
@@ -281,10 +281,10 @@ internal sealed class StationSession : IDisposable
             link = null;
             return;
         }
-        source = desk.Addresses.Trusts(station.Mn, Peer) ? RawMarks.None : RawMarks.SourceUnverified;
-        link = desk.Links.Of(station.Mn);
-        link.Join(this, desk.Options.ThirdConnectionCloses, desk.Now)?.Close("third-connection");
-        desk.Doorkeeper.Registered(Peer);
+        source = services.Addresses.Trusts(station.Mn, Peer) ? RawMarks.None : RawMarks.SourceUnverified;
+        link = services.Links.Of(station.Mn);
+        link.Join(this, services.Options.ThirdConnectionCloses, services.Now)?.Close("third-connection");
+        services.Doorkeeper.Registered(Peer);
     }
 
     private TimeSpan Broken(in Frame frame)
@@ -292,32 +292,32 @@ internal sealed class StationSession : IDisposable
         var at = frame.Raw.IndexOf("MN="u8);
         var mn = at < 0 ? default : frame.Raw[(at + 3)..];
         var end = mn.IndexOfAny((byte)';', (byte)'&', (byte)'\r');
-        return Refused(frame.Raw, frame.Fault, end < 0 ? mn : mn[..end], 0, desk.Now);
+        return Refused(frame.Raw, frame.Fault, end < 0 ? mn : mn[..end], 0, services.Now);
     }
 
     private TimeSpan Refused(ReadOnlySpan<byte> raw, Fault fault, ReadOnlySpan<byte> mn, int cn, DateTimeOffset now)
     {
         var entry = fault.Entry;
         var text =
-            fault.Rule == Finding.EncryptedNoKey && desk.Stations.Find(mn) is { HasKey: true }
+            fault.Rule == Finding.EncryptedNoKey && services.Stations.Find(mn) is { HasKey: true }
                 ? "2025版加密包，登记的密钥解不开：请核对数采仪现用的密钥，改正登记后重放"
                 : entry.Text;
         var detail = $"第 {fault.Offset + 1} 字节：{text}";
         // A sound frame of an unregistered MN: registering comes first, whatever else is wrong.
-        if (cn != 0 && !mn.IsEmpty && desk.Stations.Find(mn) is null)
-            desk.Quarantine(this, raw, RefusalReasons.UnknownMn, $"MN 未登记；{detail}", mn, cn, now);
-        else if (fault.Rule == Finding.EncryptedNoKey && desk.Stations.Find(mn) is { KeyLost: true })
-            desk.Quarantine(this, raw, RefusalReasons.KeyLost, "平台的密封密钥丢失，登记的加密密钥读不出来，暂时无法解密", mn, cn, now);
+        if (cn != 0 && !mn.IsEmpty && services.Stations.Find(mn) is null)
+            services.Quarantine(this, raw, RefusalReasons.UnknownMn, $"MN 未登记；{detail}", mn, cn, now);
+        else if (fault.Rule == Finding.EncryptedNoKey && services.Stations.Find(mn) is { KeyLost: true })
+            services.Quarantine(this, raw, RefusalReasons.KeyLost, "平台的密封密钥丢失，登记的加密密钥读不出来，暂时无法解密", mn, cn, now);
         else
-            desk.Quarantine(this, raw, entry.Code, detail, mn, cn, now);
-        if (++badFrames >= desk.Options.MostBadFrames)
+            services.Quarantine(this, raw, entry.Code, detail, mn, cn, now);
+        if (++badFrames >= services.Options.MostBadFrames)
             CloseAsBad("bad-frames");
         return AfterRefusal;
     }
 
     private void CloseAsBad(string reason)
     {
-        desk.Doorkeeper.SlowDown(Peer, desk.Now);
+        services.Doorkeeper.SlowDown(Peer, services.Now);
         Close(reason);
     }
 
@@ -334,7 +334,7 @@ internal sealed class StationSession : IDisposable
     {
         if (closing is not null)
             return false;
-        if (sending.Send(bytes, desk.Now))
+        if (sending.Send(bytes, services.Now))
             return true;
         Close("unsent");
         return false;
@@ -345,11 +345,11 @@ internal sealed class StationSession : IDisposable
     {
         if (sending.IsStuck(now))
             Close("unsent");
-        else if (!anyFrame && now - connectedAt > desk.Options.FirstFrameWithin)
+        else if (!anyFrame && now - connectedAt > services.Options.FirstFrameWithin)
             Close("no-frame");
-        else if (now - LastHeardAt > desk.Options.IdleWithin)
+        else if (now - LastHeardAt > services.Options.IdleWithin)
             Close("idle");
-        else if (held > 0 && now.ToUnixTimeMilliseconds() - Volatile.Read(ref frameBegunAt) > desk.Options.FrameWithin.TotalMilliseconds)
+        else if (held > 0 && now.ToUnixTimeMilliseconds() - Volatile.Read(ref frameBegunAt) > services.Options.FrameWithin.TotalMilliseconds)
             GiveUpFrame();
     }
 
@@ -371,9 +371,9 @@ internal sealed class StationSession : IDisposable
     {
         if (Interlocked.CompareExchange(ref closing, reason, null) is not null)
             return;
-        desk.Health.Closed(reason);
-        if (desk.Log.IsEnabled(LogLevel.Debug))
-            desk.Log.LogDebug("Connection from {Peer} closed: {Reason}.", Peer, reason);
+        services.Health.Closed(reason);
+        if (services.Log.IsEnabled(LogLevel.Debug))
+            services.Log.LogDebug("Connection from {Peer} closed: {Reason}.", Peer, reason);
         try
         {
             socket.Shutdown(SocketShutdown.Both);

@@ -13,7 +13,7 @@ internal static class EnterOutage
 
     public static async Task<Results<Ok<Entered>, ProblemHttpResult>> Handle(
         Request request,
-        Desk<Outage> desk,
+        Workflow<Outage> workflow,
         OutageGuards guards,
         OutageRecounts recounts,
         CancellationToken ct
@@ -31,7 +31,7 @@ internal static class EnterOutage
             Note = request.Reason.Trim(),
         };
         recounts.Ask(outage.Since, outage.EndedAt);
-        await desk.Commit(outage, desk.Begin(outage, "enter", $"登记平台中断：{outage.Times()}", ct).Because(outage.Note));
+        await workflow.Commit(outage, workflow.BeginCreate(outage, "enter", $"登记平台中断：{outage.Times()}", ct).Because(outage.Note));
         return TypedResults.Ok(new Entered(id));
     }
 }

@@ -12,7 +12,7 @@ namespace Qingjian.Monitoring.Line.Outages;
 [Job("平台中断监视", InEach = NodeRoles.Gateway | NodeRoles.Worker)]
 internal sealed class WatchOutages(
     MonitoringDb db,
-    Desk<Outage> desk,
+    Workflow<Outage> workflow,
     OutageRecounts recounts,
     Leases leases,
     ListeningSince listening,
@@ -50,7 +50,7 @@ internal sealed class WatchOutages(
             .FirstOrDefaultAsync(ct);
         // A start with the clock ahead must not excuse everybody until that day comes.
         if (last?.EndedAt > now + Outage.Shortest)
-            await desk.Take<EndOutage, EndOutage.Until>(last, new(now), ct);
+            await workflow.Run<EndOutage, EndOutage.Until>(last, new(now), ct);
         // Those that are found never overlap, also where the program died between the end of one and its note.
         var listened = Later(noted ?? now, last?.EndedAt);
 
@@ -64,7 +64,7 @@ internal sealed class WatchOutages(
                 ) is
                 { } end
             )
-                await desk.Take<EndOutage, EndOutage.Until>(last, new(end > last.Since ? end : now), ct);
+                await workflow.Run<EndOutage, EndOutage.Until>(last, new(end > last.Since ? end : now), ct);
         }
         else if ((storing ?? now) - listened >= Outage.Shortest)
             await Begin(OutageCause.NoGateway, listened, storing, ct);
@@ -115,7 +115,7 @@ internal sealed class WatchOutages(
         };
         if (endedAt is not null)
             recounts.Ask(since, endedAt);
-        return desk.Commit(outage, desk.Begin(outage, "find", endedAt is null ? "记为平台中断" : "恢复后补记为平台中断", ct));
+        return workflow.Commit(outage, workflow.BeginCreate(outage, "find", endedAt is null ? "记为平台中断" : "恢复后补记为平台中断", ct));
     }
 
     private static DateTimeOffset Later(DateTimeOffset one, DateTimeOffset? other) => other > one ? other.Value : one;

@@ -90,7 +90,7 @@ internal static class ListCards
         );
     }
 
-    private static async Task<Results<Ok<File>, ProblemHttpResult>> Read(string id, MonitoringDb db, Desk<Card> desk, CancellationToken ct)
+    private static async Task<Results<Ok<File>, ProblemHttpResult>> Read(string id, MonitoringDb db, Workflow<Card> workflow, CancellationToken ct)
     {
         if (await Rows(db).FirstOrDefaultAsync(c => c.Id == id, ct) is not { } card)
             return Problems.NotFound();
@@ -114,7 +114,7 @@ internal static class ListCards
                         step.Reason
                     )),
                 ],
-                await desk.Next(card, ct)
+                await workflow.NextActions(card, ct)
             )
         );
     }

@@ -24,7 +24,7 @@ internal static class RunQuarter
         Rulebook book,
         CountQuarter count,
         AmountRows amounts,
-        Desk<Card> desk,
+        Workflow<Card> workflow,
         LiveSignals live,
         CancellationToken ct
     )
@@ -84,7 +84,7 @@ internal static class RunQuarter
             .ToList();
         db.RemoveRange(earlier);
         foreach (var card in found)
-            desk.AddNew(
+            workflow.AddNew(
                 card,
                 "run",
                 end >= today ? "预测算列入" : "测算列入",

@@ -7,7 +7,7 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 /// what happened still has to be explained, and judging anew never silently removes an order that was issued. Only one that rested on imported
 /// values which no longer say so is withdrawn, with that reason.</summary>
 [StoredName("Qingjian.Monitoring.Supervision.EndEvent", Title = "结束督办事项")]
-internal sealed class EndEvent(MonitoringDb db, Rulebook book, Desk<SupervisionOrder> desk)
+internal sealed class EndEvent(MonitoringDb db, Rulebook book, Workflow<SupervisionOrder> workflow)
     : IHear<ExceedanceEnded>,
         IHear<LinkBack>,
         IHear<SupervisionEventEnded>
@@ -33,9 +33,9 @@ internal sealed class EndEvent(MonitoringDb db, Rulebook book, Desk<SupervisionO
                     order.Ongoing = false;
                 var groundless = order.Standing.Count == 0 && !OrderLife.Done.Contains(order.State) && await WasImported(verdict, ct);
                 var rest = order.Standing.Count == 0 && !groundless ? "；原判定均已变更，请核查人员撤销或者办结本单" : "";
-                await desk.Commit(order, desk.BeginChange(order, "rejudged", $"数据或者标记变更后重新判定：{fact.Sentence}{rest}", ct));
+                await workflow.Commit(order, workflow.BeginChange(order, "rejudged", $"数据或者标记变更后重新判定：{fact.Sentence}{rest}", ct));
                 if (groundless)
-                    await desk.Take<WithdrawOrder, CheckOrder.Request>(order, new(order.Version, ReissueOrder.Groundless), ct);
+                    await workflow.Run<WithdrawOrder, CheckOrder.Request>(order, new(order.Version, ReissueOrder.Groundless), ct);
             }
             else
             {
@@ -67,8 +67,8 @@ internal sealed class EndEvent(MonitoringDb db, Rulebook book, Desk<SupervisionO
     // A warning has done its work when what it warned of is over; an order still has to be explained.
     private Task Ended(SupervisionOrder order, string title, CancellationToken ct) =>
         order.State == OrderState.Reminded
-            ? desk.Take<CloseOrder, CloseOrder.Result>(order, new(title, $"预警事项结束，自动办结：{title}"), ct)
-            : desk.Commit(order, desk.BeginChange(order, "ended", title, ct));
+            ? workflow.Run<CloseOrder, CloseOrder.Result>(order, new(title, $"预警事项结束，自动办结：{title}"), ct)
+            : workflow.Commit(order, workflow.BeginChange(order, "ended", title, ct));
 
     public async Task Hear(LinkBack fact, CancellationToken ct)
     {
@@ -79,6 +79,6 @@ internal sealed class EndEvent(MonitoringDb db, Rulebook book, Desk<SupervisionO
         order.Ongoing = false;
         order.ToAt = fact.At;
         order.Occurrences = [.. order.Occurrences.Select(each => each.VerdictId == fact.SilenceId ? each with { To = fact.At } : each)];
-        await desk.Commit(order, desk.BeginChange(order, "ended", $"数据传输已于{BeijingTime.ClockOf(fact.At):M月d日HH:mm}恢复", ct));
+        await workflow.Commit(order, workflow.BeginChange(order, "ended", $"数据传输已于{BeijingTime.ClockOf(fact.At):M月d日HH:mm}恢复", ct));
     }
 }

@@ -19,7 +19,7 @@ internal sealed class IssueOrder(
     DeliverOrder deliver,
     HoldOrders hold,
     IOptions<JudgementOptions> options,
-    Desk<SupervisionOrder> desk
+    Workflow<SupervisionOrder> workflow
 ) : IHear<VerdictReached>, IHear<LinkSilent>, IHear<SupervisionEvent>
 {
     /// <summary>What an order is made of.</summary>
@@ -150,7 +150,7 @@ internal sealed class IssueOrder(
         {
             await Join(known, cause, trigger, ct);
             if (known is { State: OrderState.Withdrawn, CloseNote: ReissueOrder.Groundless, Standing.Count: > 0 })
-                await desk.Take<ReissueOrder, ReissueOrder.Again>(known, new(kind, DueAfter(now, trigger, kind, rule), [.. levels.Distinct()]), ct);
+                await workflow.Run<ReissueOrder, ReissueOrder.Again>(known, new(kind, DueAfter(now, trigger, kind, rule), [.. levels.Distinct()]), ct);
             return;
         }
         if (await sources.Outlet(cause.OutletId, ct) is not { } outlet)
@@ -165,9 +165,9 @@ internal sealed class IssueOrder(
         var order = Order(cause, outlet, trigger, kind, rule, $"督〔{day.Year}〕{await db.NextNumber("order", "", day.Year, ct):D5}号", day, now);
         db.Orders.Add(order);
         await deliver.To(order, outlet, levels, ct);
-        await desk.Commit(
+        await workflow.Commit(
             order,
-            desk.Begin(order, "issue", $"下发{kind.Name}：{order.Title}", ct)
+            workflow.BeginCreate(order, "issue", $"下发{kind.Name}：{order.Title}", ct)
                 .Because(cause.Occurrence.Sentence)
                 .Inform(kind.NeedsAnswer ? "order.issued" : "order.warning", order, levels.Distinct().ToList())
         );
@@ -200,7 +200,7 @@ internal sealed class IssueOrder(
         var title = replaced
             ? $"{(order.OfVerdicts ? "重新判定" : "情况更新")}：{cause.Occurrence.Sentence}"
             : $"再次发生（第{order.Standing.Count}次）：{cause.Occurrence.Sentence}";
-        await desk.Commit(order, desk.BeginChange(order, replaced ? "rejudged" : "again", title, ct));
+        await workflow.Commit(order, workflow.BeginChange(order, replaced ? "rejudged" : "again", title, ct));
     }
 
     private SupervisionOrder Order(

@@ -4,7 +4,7 @@ using Qingjian.Monitoring.Judging.Exceedance;
 namespace Qingjian.Monitoring.Supervision.Orders;
 
 /// <summary>Answers Matters about orders, and takes back what came of them.</summary>
-internal sealed class Orders(MonitoringDb db, Desk<SupervisionOrder> desk) : IOrders
+internal sealed class Orders(MonitoringDb db, Workflow<SupervisionOrder> workflow) : IOrders
 {
     public async Task<OrderCard?> Find(string orderId, CancellationToken ct) =>
         await db.Orders.AsNoTracking().FirstOrDefaultAsync(o => o.Id == orderId, ct) is { } order ? await Card(order, ct) : null;
@@ -16,7 +16,7 @@ internal sealed class Orders(MonitoringDb db, Desk<SupervisionOrder> desk) : IOr
         // A closed order hears again only that the penalty has fallen, or stands once more.
         if (order.State == OrderState.Closed && order.Established == established)
             return await Card(order, ct);
-        return await desk.Take<CloseOrder, CloseOrder.Result>(order, new(result, $"办结：{result}", path, established), ct) is { } why
+        return await workflow.Run<CloseOrder, CloseOrder.Result>(order, new(result, $"办结：{result}", path, established), ct) is { } why
             ? why
             : await Card(order, ct);
     }

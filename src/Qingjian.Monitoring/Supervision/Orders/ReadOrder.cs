@@ -108,7 +108,7 @@ internal static class ReadOrder
         IDivisions divisions,
         DeliverOrder deliver,
         FileStore files,
-        Desk<SupervisionOrder> desk,
+        Workflow<SupervisionOrder> workflow,
         CancellationToken ct
     )
     {
@@ -129,7 +129,7 @@ internal static class ReadOrder
             if (await deliver.Reaches(o, delivery, ct))
                 reached.Add(delivery.To);
         var level = rule?.Levels.Where(l => l.Level == 0 || (l.Level <= o.Level && reached.Contains(EscalateOrder.WordOf(l.Level)))).MaxBy(l => l.Level);
-        var next = await desk.Next(o, ct);
+        var next = await workflow.NextActions(o, ct);
         return TypedResults.Ok(
             new OrderFile(
                 o.Id,

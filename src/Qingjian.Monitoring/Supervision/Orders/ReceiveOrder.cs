@@ -8,12 +8,12 @@ internal static class ReceiveOrder
     public static void Map(RouteGroupBuilder orders) => orders.MapPost("/{id}/receive", Handle).Requires(Permission.ReadOrders).WithSummary("企业签收督办单");
 
     // An order grows while it is opened. Opening rests on no version of it, so it is simply noted on the newer one.
-    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(string id, MonitoringDb db, Desk<SupervisionOrder> desk, CancellationToken ct)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(string id, MonitoringDb db, Workflow<SupervisionOrder> workflow, CancellationToken ct)
     {
         for (var tried = 1; ; tried++)
             try
             {
-                return await Receive(id, db, desk, ct);
+                return await Receive(id, db, workflow, ct);
             }
             catch (DbUpdateConcurrencyException) when (tried < Tries)
             {
@@ -21,7 +21,7 @@ internal static class ReceiveOrder
             }
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Receive(string id, MonitoringDb db, Desk<SupervisionOrder> desk, CancellationToken ct)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Receive(string id, MonitoringDb db, Workflow<SupervisionOrder> workflow, CancellationToken ct)
     {
         if (await db.Orders.FirstOrDefaultAsync(o => o.Id == id, ct) is not { } order)
             return Problems.NotFound();
@@ -36,7 +36,7 @@ internal static class ReceiveOrder
             (delivery.ReceivedAt, delivery.ReceivedBy) = (db.Now, caller.Name);
         if (caller.EnterpriseId is not null)
             (order.ReceivedAt, order.ReceivedBy) = (db.Now, caller.Name);
-        await desk.Commit(order, desk.BeginChange(order, "receive", $"{mine[0].Name}签收", ct));
+        await workflow.Commit(order, workflow.BeginChange(order, "receive", $"{mine[0].Name}签收", ct));
         return TypedResults.NoContent();
     }
 }

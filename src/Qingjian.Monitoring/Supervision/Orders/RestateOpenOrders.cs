@@ -1,7 +1,7 @@
 namespace Qingjian.Monitoring.Supervision.Orders;
 
 /// <summary>Earlier versions left the figures of a withdrawn verdict in its order.</summary>
-internal sealed class RestateOpenOrders(MonitoringDb db, Desk<SupervisionOrder> desk) : IDataMigration
+internal sealed class RestateOpenOrders(MonitoringDb db, Workflow<SupervisionOrder> workflow) : IDataMigration
 {
     public async Task<bool> Run(CancellationToken ct)
     {
@@ -12,7 +12,7 @@ internal sealed class RestateOpenOrders(MonitoringDb db, Desk<SupervisionOrder> 
         {
             var order = await db.Orders.SingleAsync(each => each.Id == stale.Id, ct);
             await db.Restate(order, ct);
-            await desk.Commit(order, desk.BeginChange(order, "rejudged", "原判定已经变更，本单的数值改按仍然有效的判定", ct));
+            await workflow.Commit(order, workflow.BeginChange(order, "rejudged", "原判定已经变更，本单的数值改按仍然有效的判定", ct));
         }
         return true;
     }

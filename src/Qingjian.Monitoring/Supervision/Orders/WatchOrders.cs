@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 
 /// <summary>The clock of orders: answers and checks that are late climb, early warnings end when their time is over.</summary>
 [Job("督办单逾期升级")]
-internal sealed class WatchOrders(MonitoringDb db, Rulebook book, Desk<SupervisionOrder> desk, ReadOutages outages) : IRecurring
+internal sealed class WatchOrders(MonitoringDb db, Rulebook book, Workflow<SupervisionOrder> workflow, ReadOutages outages) : IRecurring
 {
     public async Task Run(CancellationToken ct)
     {
@@ -21,7 +21,7 @@ internal sealed class WatchOrders(MonitoringDb db, Rulebook book, Desk<Supervisi
             order => Late(order) is not null,
             ct
         );
-        await desk.Each<EscalateOrder, EscalateOrder.Late>(unanswered, Late, ct);
+        await workflow.RunOnEach<EscalateOrder, EscalateOrder.Late>(unanswered, Late, ct);
 
         var highest = rule.Levels.Max(each => each.Level);
         var answered = await Climbing(
@@ -29,11 +29,11 @@ internal sealed class WatchOrders(MonitoringDb db, Rulebook book, Desk<Supervisi
             order => UrgeCheck.Due(order, now, rule) is not null,
             ct
         );
-        await desk.Each<UrgeCheck, UrgeCheck.Late>(answered, order => UrgeCheck.Due(order, now, rule), ct);
+        await workflow.RunOnEach<UrgeCheck, UrgeCheck.Late>(answered, order => UrgeCheck.Due(order, now, rule), ct);
 
         var until = now.AddHours(-rule.WarningClosesAfterHours);
         var warnings = await db.Orders.Where(o => o.State == OrderState.Reminded && o.IssuedAt < until).Select(o => o.Id).ToListAsync(ct);
-        await desk.Each<CloseOrder, CloseOrder.Result>(warnings, _ => new("预警期满", $"预警满{rule.WarningClosesAfterHours}小时，自动办结"), ct);
+        await workflow.RunOnEach<CloseOrder, CloseOrder.Result>(warnings, _ => new("预警期满", $"预警满{rule.WarningClosesAfterHours}小时，自动办结"), ct);
     }
 
     // Most late orders stand between two levels, so they are read together instead of one by one.

@@ -8,7 +8,7 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 /// <summary>Withdraws the open orders for silence or unmarked gaps that would not have been issued had an outage been known. It looks for as long as a recount
 /// of the outage waits, because the loggers come back one by one.</summary>
 [Job("撤销平台中断引起的督办")]
-internal sealed class WithdrawExcused(MonitoringDb db, Rulebook book, IStations stations, OutageRecounts recounts, Desk<SupervisionOrder> desk) : IRecurring
+internal sealed class WithdrawExcused(MonitoringDb db, Rulebook book, IStations stations, OutageRecounts recounts, Workflow<SupervisionOrder> workflow) : IRecurring
 {
     /// <summary>Stored with the order, which is known by it afterwards.</summary>
     public const string Reason = "数据缺失由平台中断造成，不是企业的原因";
@@ -26,7 +26,7 @@ internal sealed class WithdrawExcused(MonitoringDb db, Rulebook book, IStations 
             .ToListAsync(ct);
         var grounds = open.Where(order => order.Standing.Count == 0).SelectMany(order => order.Occurrences).Select(each => each.VerdictId).ToList();
         var gaps = await db.Verdicts.Where(v => grounds.Contains(v.Id) && v.SupersededWhy == RejudgeOutages.Why).Select(v => v.Id).ToHashSetAsync(ct);
-        await desk.Each<WithdrawOrder, CheckOrder.Request>(
+        await workflow.RunOnEach<WithdrawOrder, CheckOrder.Request>(
             open.Where(IsExcused).Select(order => order.Id),
             order => IsExcused(order) ? new(order.Version, Reason) : null,
             ct

@@ -16,7 +16,7 @@ internal sealed class CompareVerdicts(
     JudgingTurn turn,
     ISources sources,
     Rulebook book,
-    Desk<VerdictChange> desk
+    Workflow<VerdictChange> workflow
 )
 {
     private sealed record Difference(int? Hour, string Factor, BriefVerdict? Before, BriefVerdict? After)
@@ -65,9 +65,9 @@ internal sealed class CompareVerdicts(
             await write.Write(await judge.Judge(wanted, ct), row.Cause, [], ct);
             db.Remove(row);
             if (await ChangeOf(row, ct) is { } change)
-                await desk.Commit(
+                await workflow.Commit(
                     change,
-                    desk.Begin(change, "find", $"{row.Cause}：{change.Summary}", ct)
+                    workflow.BeginCreate(change, "find", $"{row.Cause}：{change.Summary}", ct)
                         .Keep(
                             new
                             {

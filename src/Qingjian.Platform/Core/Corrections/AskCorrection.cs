@@ -92,12 +92,12 @@ internal sealed class AskCorrection(
         var masked = await kinds.OfEntity(request.ObjectId, ct) is { Life: { } life } && KeptLines.Types.Contains(life.Type);
         if (masked && (await Preview(request, this, ct)).Result is ProblemHttpResult refused)
             return refused;
-        return await Run<Asked>(request, preview: false, (desk, tried, approval) => Keep(request, desk, tried, approval, ct), ct);
+        return await Run<Asked>(request, preview: false, (workflow, tried, approval) => Keep(request, workflow, tried, approval, ct), ct);
     }
 
-    private static async Task<Asked> Keep(Request request, Desk<Correction> desk, TriedCorrection tried, Approval approval, CancellationToken ct)
+    private static async Task<Asked> Keep(Request request, Workflow<Correction> workflow, TriedCorrection tried, Approval approval, CancellationToken ct)
     {
-        var (db, run, waits) = (desk.Db, tried.Run, approval.Names.Count > 0);
+        var (db, run, waits) = (workflow.Db, tried.Run, approval.Names.Count > 0);
         var labels = string.Join("、", run.Changes.Where(change => change.Key.Length > 0).Select(change => change.Label));
         var correction = new Correction
         {
@@ -128,18 +128,18 @@ internal sealed class AskCorrection(
         };
         if (waits)
             await db.Forget();
-        var work = desk.Begin(correction, "ask", waits ? $"申请{request.Purpose.InChinese()}" : $"{request.Purpose.InChinese()}，当即生效", ct)
+        var work = workflow.BeginCreate(correction, "ask", waits ? $"申请{request.Purpose.InChinese()}" : $"{request.Purpose.InChinese()}，当即生效", ct)
             .Because(run.Reason);
         if (!waits)
             Note(correction, tried, work);
-        await desk.Commit(correction, work);
+        await workflow.Commit(correction, work);
         return new(correction.Id, correction.State);
     }
 
     private async Task<Results<Ok<TAnswer>, ProblemHttpResult>> Run<TAnswer>(
         Request request,
         bool preview,
-        Func<Desk<Correction>, TriedCorrection, Approval, Task<TAnswer>> finish,
+        Func<Workflow<Correction>, TriedCorrection, Approval, Task<TAnswer>> finish,
         CancellationToken ct
     )
     {
@@ -147,7 +147,7 @@ internal sealed class AskCorrection(
             return Refusal.OfField("field-unfit", "reason", $"理由不超过{LongestReason}个字，一次更正不超过{MostValues}项。").ToProblem();
         if (await kinds.OfEntity(request.ObjectId, ct) is not { } kind)
             return Problems.NotFound();
-        var desk = kind.DeskOf(services);
+        var workflow = kind.DeskOf(services);
         try
         {
             var wish = new CorrectionWish(request.ObjectId, request.Purpose, request.Values ?? [], request.Declined ?? [], request.Reason ?? "");
@@ -155,17 +155,17 @@ internal sealed class AskCorrection(
                 return why.Code == CorrectionsModule.Missing ? Problems.NotFound() : why.ToProblem();
             if (tried.Version != request.Version)
                 return Problems.ChangedByOther();
-            var waiting = desk
+            var waiting = workflow
                 .Db.Set<Correction>()
                 .IgnoreQueryFilters()
                 .Where(each => each.ObjectId == request.ObjectId && each.State == CorrectionState.Waiting);
             if (await waiting.Select(each => each.AskedBy).FirstOrDefaultAsync(ct) is { } asker)
                 return Refusal.Of("correction-waiting", $"{asker}的申请还在等待批准。请等它办完，或者由申请人取消后再提。").ToProblem();
-            return TypedResults.Ok(await finish(desk, tried, await ApprovalOf(tried, desk.Db.Caller, ct)));
+            return TypedResults.Ok(await finish(workflow, tried, await ApprovalOf(tried, workflow.Db.Caller, ct)));
         }
         finally
         {
-            await desk.Db.Forget();
+            await workflow.Db.Forget();
         }
     }
 

@@ -35,7 +35,7 @@ public sealed class Correcting<T>
     private const int Context = 8,
         Longest = 60;
     private readonly CorrectionRun run;
-    private readonly Desk<T> desk;
+    private readonly Workflow<T> workflow;
     private readonly bool first;
     private readonly Dictionary<string, object?> before;
     private readonly List<(CorrectedValue Value, bool Guarded)> told = [];
@@ -44,9 +44,9 @@ public sealed class Correcting<T>
     internal Correcting(CorrectionRun run, T entity)
     {
         (this.run, Entity, first) = (run, entity, run.Parts.Count == 0);
-        desk = run.Services.GetRequiredService<Desk<T>>();
-        Work = desk.BeginChange(entity, "correction", "更正", run.Stop).Because(run.Reason);
-        var entry = desk.Db.Entry(entity);
+        workflow = run.Services.GetRequiredService<Workflow<T>>();
+        Work = workflow.BeginChange(entity, "correction", "更正", run.Stop).Because(run.Reason);
+        var entry = workflow.Db.Entry(entity);
         before = entry.Properties.ToDictionary(each => each.Metadata.Name, each => each.CurrentValue);
         // Its version moves in any case: whoever has the old page open is told.
         entry.Property(each => each.Version).IsModified = true;
@@ -94,12 +94,12 @@ public sealed class Correcting<T>
     public TValue Was<TValue>(Expression<Func<T, TValue>> property) => (TValue)before[CorrectionRules<T>.PropertyOf(property).Name]!;
 
     /// <summary>Whether one of some properties has another value now.</summary>
-    public bool Changed(params string[] properties) => properties.Any(name => !Equals(before[name], desk.Db.Entry(Entity).Property(name).CurrentValue));
+    public bool Changed(params string[] properties) => properties.Any(name => !Equals(before[name], workflow.Db.Entry(Entity).Property(name).CurrentValue));
 
     /// <summary>Gives a property another value, also an init-only one. With a label, both values stand on the time line of the thing.</summary>
     public Correcting<T> Set<TValue>(Expression<Func<T, TValue>> property, TValue value, string? label = null, bool guarded = false)
     {
-        var entry = desk.Db.Entry(Entity).Property(property);
+        var entry = workflow.Db.Entry(Entity).Property(property);
         var (old, now) = (CorrectedField<T>.Written(entry.CurrentValue), CorrectedField<T>.Written(value));
         entry.CurrentValue = value;
         return label is null || old == now ? this : Tell(label, old, now, guarded);
@@ -125,7 +125,7 @@ public sealed class Correcting<T>
     public void Withdraw(bool listed = false)
     {
         if (!withdrawn && !listed)
-            desk.Db.Add(new Withdrawal { Id = Entity.Id, At = Work.Now });
+            workflow.Db.Add(new Withdrawal { Id = Entity.Id, At = Work.Now });
         withdrawn = true;
     }
 
@@ -198,7 +198,7 @@ public sealed class Correcting<T>
                     Values = values.ToList(),
                 }
             );
-        desk.Beside(with, Entity, Work);
+        workflow.AddChange(with, Entity, Work);
     }
 
     private string Digest(string text) => "sha256:" + Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(run.Id + text)));

@@ -43,7 +43,7 @@ internal interface ICorrectionKind
     bool Quotes(string key);
 
     /// <summary>The desk of corrections on the context of the thing, so that both commit together.</summary>
-    Desk<Correction> DeskOf(IServiceProvider services);
+    Workflow<Correction> DeskOf(IServiceProvider services);
 
     Task<CorrectionOffer?> Offer(IServiceProvider services, string id, bool withFields, CancellationToken ct);
 
@@ -78,11 +78,11 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
 
     public bool Quotes(string key) => life is not null && KeptLines.Types.Contains(life.Type) && Rules.Fields.Exists(each => each.Key == key && each.Guarded);
 
-    public Desk<Correction> DeskOf(IServiceProvider services) => services.GetRequiredService<Desk<T>>().For(CorrectionLife.Table);
+    public Workflow<Correction> DeskOf(IServiceProvider services) => services.GetRequiredService<Workflow<T>>().For(CorrectionLife.Table);
 
     public async Task<CorrectionOffer?> Offer(IServiceProvider services, string id, bool withFields, CancellationToken ct)
     {
-        var (db, lookups) = (services.GetRequiredService<Desk<T>>().Db, services.GetRequiredService<ICorrectionLookups>());
+        var (db, lookups) = (services.GetRequiredService<Workflow<T>>().Db, services.GetRequiredService<ICorrectionLookups>());
         if (await db.Set<T>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } entity)
             return null;
         var withdrawn = entity is IWithdrawable && await db.Withdrawals.AnyAsync(mark => mark.Id == id, ct);
@@ -111,7 +111,7 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
 
     public async Task<string?> Stale(IServiceProvider services, Correction request, CancellationToken ct)
     {
-        if (await services.GetRequiredService<Desk<T>>().All.FirstOrDefaultAsync(each => each.Id == request.ObjectId, ct) is not { } entity)
+        if (await services.GetRequiredService<Workflow<T>>().All.FirstOrDefaultAsync(each => each.Id == request.ObjectId, ct) is not { } entity)
             return $"这个{life!.Word}已经撤回，或者不在您的管辖范围内";
         if (request.Purpose == CorrectionPurpose.Withdraw)
             return $"{life!.StateOf(entity)}" == request.ObjectState ? null : $"申请之后{life.Word}又往下办了，现在是“{life.WordOf(entity)}”";
@@ -124,10 +124,10 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
 
     public async Task<Outcome<TriedCorrection>> Try(IServiceProvider services, string id, CorrectionWish wish, bool approved, CancellationToken ct)
     {
-        var desk = services.GetRequiredService<Desk<T>>();
+        var workflow = services.GetRequiredService<Workflow<T>>();
         if (!approved)
-            desk.Db.StandInPostThat(Suits);
-        var (db, caller) = (desk.Db, desk.Db.Caller);
+            workflow.Db.StandInPostThat(Suits);
+        var (db, caller) = (workflow.Db, workflow.Db.Caller);
         // Whoever corrects nothing of this kind may not be allowed to read it either, so he does not learn what the id names.
         if (await db.Set<T>().FirstOrDefaultAsync(each => each.Id == wish.ObjectId, ct) is not { } entity || !(approved || Suits(caller)))
             return Refusal.Of(CorrectionsModule.Missing, "没有找到这条记录，它可能已经撤回，或不在您的管辖范围内。");
@@ -181,7 +181,7 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
             if (await follow(slip) is { } why)
                 return why;
         slip.Withdraw();
-        if (run.Services.GetRequiredService<Desk<T>>().Db.Withdrawals.Local.Any(mark => mark.Id == slip.Entity.Id))
+        if (run.Services.GetRequiredService<Workflow<T>>().Db.Withdrawals.Local.Any(mark => mark.Id == slip.Entity.Id))
             slip.Follows("待办、台账和统计", $"这个{life!.Word}不再计时，不再列入清单、导出、统计和企业档案");
         return null;
     }

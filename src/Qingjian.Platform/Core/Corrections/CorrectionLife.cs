@@ -47,7 +47,7 @@ internal sealed class ApproveCorrection(CorrectionKinds kinds, IServiceProvider 
     {
         if (kinds.Of(await db.Set<Correction>().Where(each => each.Id == id).Select(each => each.ObjectType).FirstOrDefaultAsync(ct)) is not { } kind)
             return Problems.NotFound();
-        var answer = await kind.DeskOf(http.RequestServices).Ask<ApproveCorrection, EmptyRequest>(id, request, ct);
+        var answer = await kind.DeskOf(http.RequestServices).RunForUser<ApproveCorrection, EmptyRequest>(id, request, ct);
         return answer.Try(out _, out var problem) ? TypedResults.NoContent() : problem;
     }
 

@@ -60,15 +60,15 @@ internal static class CorrectionSettings
         settings.MapPut("/corrections", Set).Requires(Permission.ManageSettings).WithSummary("设置更正和撤回由谁批准");
     }
 
-    private static async Task<Ok<View>> Show(SettingsDesk desk, IOptions<CorrectionOptions> options, CancellationToken ct) =>
-        TypedResults.Ok(new View(await desk.StateOf(Group, ct), options.Value.Approver));
+    private static async Task<Ok<View>> Show(SettingsStore settingsStore, IOptions<CorrectionOptions> options, CancellationToken ct) =>
+        TypedResults.Ok(new View(await settingsStore.StateOf(Group, ct), options.Value.Approver));
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Set(Choice choice, SettingsDesk desk, CancellationToken ct)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Set(Choice choice, SettingsStore settingsStore, CancellationToken ct)
     {
         if (!Enum.IsDefined(choice.Approver))
             return Refusal.OfField("correction-approver", "approver", "请从列表中选择批准人。").ToProblem();
         var change = new SettingChange(choice.Version, choice.Approver.InChinese());
         change.Values[$"{Section}:{nameof(CorrectionOptions.Approver)}"] = $"{choice.Approver}";
-        return await desk.Save(Group, change, ct);
+        return await settingsStore.Save(Group, change, ct);
     }
 }

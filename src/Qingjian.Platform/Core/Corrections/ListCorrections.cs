@@ -65,7 +65,7 @@ internal static class ListCorrections
         string id,
         PlatformDb db,
         CorrectionKinds kinds,
-        Desk<Correction> desk,
+        Workflow<Correction> workflow,
         CancellationToken ct
     )
     {
@@ -80,6 +80,6 @@ internal static class ListCorrections
         var touched = one.Touches.Split('|', StringSplitOptions.RemoveEmptyEntries).ToList();
         if (await db.WithheldVisits().AnyAsync(visit => touched.Contains(visit.ObjectId), ct))
             view = view with { Consequences = [], ApprovalWhy = null };
-        return TypedResults.Ok(new LifeFile<View>(view, one.Version, await desk.Steps(one, ct), await desk.Next(one, ct), []));
+        return TypedResults.Ok(new LifeFile<View>(view, one.Version, await workflow.ReadHistory(one, ct), await workflow.NextActions(one, ct), []));
     }
 }

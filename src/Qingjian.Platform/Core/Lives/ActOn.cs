@@ -32,7 +32,7 @@ public sealed record ReasonRequest(long Version, string Reason) : IRequest, IHas
 
 /// <summary>
 /// A command on an entity that has a state machine: its guard (<see cref="Not"/>) and its effect (<see cref="Do"/>). The same class serves a person, a
-/// scheduled job and another module, and gets its services through its constructor. It changes tracked rows but does not save them: <see cref="Desk{T}"/>
+/// scheduled job and another module, and gets its services through its constructor. It changes tracked rows but does not save them: <see cref="Workflow{T}"/>
 /// commits once.
 /// </summary>
 /// <typeparam name="T">The thing.</typeparam>
@@ -151,7 +151,7 @@ public sealed class Work
         return this;
     }
 
-    /// <summary>Adds a detail to the evidence entry of the step, e.g. the decided amount. Unlike <see cref="Desk{T}.Commit"/> it does not commit.</summary>
+    /// <summary>Adds a detail to the evidence entry of the step, e.g. the decided amount. Unlike <see cref="Workflow{T}.Commit"/> it does not commit.</summary>
     public Work Keep(object detail)
     {
         Detail = detail;
@@ -179,7 +179,7 @@ public sealed class Work
     /// <returns>Which facts are missing that the law asks for; null when the paper is issued.</returns>
     public async Task<Refusal?> Issue(string code, IReadOnlyList<Field> facts, string? number = null)
     {
-        if (FactForm.Missing(services.GetRequiredService<PaperDesk>().KindOf(code, Today), facts) is { } why)
+        if (FactForm.Missing(services.GetRequiredService<PaperIssuer>().KindOf(code, Today), facts) is { } why)
             return why;
         await Issue(code, head => FactForm.Blocks(head, facts), number: number);
         return null;
@@ -241,7 +241,7 @@ public sealed class Work
 
     private async Task<Paper> Issue(PaperDraft draft)
     {
-        var paper = await services.GetRequiredService<PaperDesk>().Issue(Db, draft, Act, Cancellation);
+        var paper = await services.GetRequiredService<PaperIssuer>().Issue(Db, draft, Act, Cancellation);
         Fixed(paper.DocxSha256).Makes(paper).Papers.Add(paper);
         return paper;
     }
@@ -255,23 +255,23 @@ public sealed class Work
     public Work Begins<TOther>(TOther other, string name, string title, object? detail = null)
         where TOther : class, ILiving
     {
-        Topics.UnionWith(services.GetRequiredService<Desk<TOther>>().AddNew(other, name, title, detail, Act.Reason));
+        Topics.UnionWith(services.GetRequiredService<Workflow<TOther>>().AddNew(other, name, title, detail, Act.Reason));
         born.Add(other);
         return this;
     }
 
     /// <summary>What the caller may do next with a thing, for the answer of a route.</summary>
     public Task<IReadOnlyList<NextAct>> Next<TOther>(TOther entity)
-        where TOther : class, ILiving => services.GetRequiredService<Desk<TOther>>().Next(entity, Cancellation);
+        where TOther : class, ILiving => services.GetRequiredService<Workflow<TOther>>().NextActions(entity, Cancellation);
 
     /// <summary>Another thing moves with this one: its own table decides, its own line, entry and record are written, all in the same commit.</summary>
     /// <returns>Why it may not move; null when it did.</returns>
     public Task<Refusal?> Along<TOther, TAct, TRequest>(TOther other, TRequest request)
         where TOther : class, ILiving
-        where TAct : ActOn<TOther, TRequest> => services.GetRequiredService<Desk<TOther>>().Join<TAct, TRequest>(this, other, request);
+        where TAct : ActOn<TOther, TRequest> => services.GetRequiredService<Workflow<TOther>>().Join<TAct, TRequest>(this, other, request);
 
     /// <summary>The same on a part of the other thing.</summary>
     public Task<Refusal?> Along<TOther, TAct, TRequest>(TOther other, object part, TRequest request)
         where TOther : class, ILiving
-        where TAct : ActOn<TOther, TRequest> => services.GetRequiredService<Desk<TOther>>().Join<TAct, TRequest>(this, other, request, part);
+        where TAct : ActOn<TOther, TRequest> => services.GetRequiredService<Workflow<TOther>>().Join<TAct, TRequest>(this, other, request, part);
 }

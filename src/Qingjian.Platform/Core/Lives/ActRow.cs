@@ -173,14 +173,14 @@ internal class AskedRow<T, TState, TAct, TRequest>(Life<T> life, string name, st
             ? group.MapMethods(
                 pattern,
                 [method],
-                async Task<Results<NoContent, ProblemHttpResult>> (string id, TRequest request, Desk<T> desk, CancellationToken ct) =>
-                    (await desk.Ask(this, id, request, ct)).Try(out _, out var problem) ? TypedResults.NoContent() : problem
+                async Task<Results<NoContent, ProblemHttpResult>> (string id, TRequest request, Workflow<T> workflow, CancellationToken ct) =>
+                    (await workflow.RunForUser(this, id, request, ct)).Try(out _, out var problem) ? TypedResults.NoContent() : problem
             )
             : group.MapMethods(
                 pattern,
                 [method],
-                async Task<Results<Ok<TAnswer>, ProblemHttpResult>> (string id, TRequest request, Desk<T> desk, CancellationToken ct) =>
-                    (await desk.Ask(this, id, request, ct)).Try(out var done, out var problem)
+                async Task<Results<Ok<TAnswer>, ProblemHttpResult>> (string id, TRequest request, Workflow<T> workflow, CancellationToken ct) =>
+                    (await workflow.RunForUser(this, id, request, ct)).Try(out var done, out var problem)
                         ? TypedResults.Ok(await answer(done.Thing, done.Work))
                         : problem
             );

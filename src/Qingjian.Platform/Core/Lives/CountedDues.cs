@@ -27,14 +27,14 @@ public static class CountedDues
         services.AddSingleton(
             new Kind(
                 (scope, ct) =>
-                    scope.GetRequiredService<Desk<T>>().RecountDue(name, runs, due, entity => count(entity, scope.GetRequiredService<TBy>()), caveat, ct)
+                    scope.GetRequiredService<Workflow<T>>().RecountDue(name, runs, due, entity => count(entity, scope.GetRequiredService<TBy>()), caveat, ct)
             )
         );
 
     /// <summary>Works one deadline out again now. The parameters are those of <see cref="AddDue"/>.</summary>
     /// <returns>False if somebody else has changed one of the entities meanwhile.</returns>
     public static async Task<bool> RecountDue<T>(
-        this Desk<T> desk,
+        this Workflow<T> workflow,
         string name,
         Expression<Func<T, bool>> runs,
         Func<T, DateTimeOffset?> due,
@@ -44,10 +44,10 @@ public static class CountedDues
     )
         where T : class, ILiving
     {
-        ArgumentNullException.ThrowIfNull(desk);
+        ArgumentNullException.ThrowIfNull(workflow);
         // It is tried on copies first, because hardly any deadline moves.
-        var moving = (await desk.All.Where(runs).ToListAsync(ct)).Where(copy => Move(copy) is not null).Select(copy => copy.Id).ToList();
-        return await desk.Amend(moving, runs, "recount", Move, ct) == moving.Count;
+        var moving = (await workflow.All.Where(runs).ToListAsync(ct)).Where(copy => Move(copy) is not null).Select(copy => copy.Id).ToList();
+        return await workflow.Amend(moving, runs, "recount", Move, ct) == moving.Count;
 
         string? Move(T entity)
         {

@@ -22,9 +22,9 @@ public sealed record EntityLookup(string Type, Func<IServiceProvider, string, Ca
     internal static EntityLookup CreateFor<T>(Life<T> life)
         where T : class, ILiving => new(life.Type, async (services, id, ct) =>
         {
-            var desk = services.GetRequiredService<Desk<T>>();
-            return await desk.All.FirstOrDefaultAsync(entity => entity.Id == id, ct) is { } found
-                ? new(found, $"{life.StateOf(found)}", await desk.Steps(found, ct))
+            var workflow = services.GetRequiredService<Workflow<T>>();
+            return await workflow.All.FirstOrDefaultAsync(entity => entity.Id == id, ct) is { } found
+                ? new(found, $"{life.StateOf(found)}", await workflow.ReadHistory(found, ct))
                 : null;
         });
 }

@@ -187,7 +187,7 @@ public sealed class Life<T, TState> : Life<T>
     }
 
     /// <summary>An act for people on a part of the thing, e.g. a paper of a case. A route made by hand finds the part and takes the act through
-    /// <see cref="Desk{T}"/>; it is offered beside the part.</summary>
+    /// <see cref="Workflow{T}"/>; it is offered beside the part.</summary>
     public Life<T, TState> OnPart<TAct, TRequest>(string name, string word, Permission permission, Way<TState> way)
         where TAct : ActOn<T, TRequest>
         where TRequest : IRequest
@@ -196,11 +196,11 @@ public sealed class Life<T, TState> : Life<T>
         return this;
     }
 
-    /// <summary>An act that nobody clicks: the clock, a fact or another module takes it through <see cref="Desk{T}.Take"/>.</summary>
+    /// <summary>An act that nobody clicks: the clock, a fact or another module takes it through <see cref="Workflow{T}.Run"/>.</summary>
     /// <param name="name">Name in the trail.</param>
     /// <param name="word">Chinese word.</param>
     /// <param name="way">From where to where.</param>
-    /// <param name="permission">For an act of people whose route is made by hand and takes it through <see cref="Desk{T}"/>: whom to offer it.</param>
+    /// <param name="permission">For an act of people whose route is made by hand and takes it through <see cref="Workflow{T}"/>: whom to offer it.</param>
     public Life<T, TState> House<TAct, TRequest>(string name, string word, Way<TState> way, Permission? permission = null)
         where TAct : ActOn<T, TRequest>
     {

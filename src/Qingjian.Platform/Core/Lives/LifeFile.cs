@@ -20,15 +20,15 @@ public sealed record LifeFile<TRow>(TRow Thing, long Version, IReadOnlyList<Step
         group
             .MapGet(
                 "/{id}",
-                async Task<Results<Ok<LifeFile<TRow>>, ProblemHttpResult>> (string id, Desk<T> desk, CallerContext caller, CancellationToken ct) =>
-                    await desk.All.FirstOrDefaultAsync(entity => entity.Id == id, ct) is { } entity
+                async Task<Results<Ok<LifeFile<TRow>>, ProblemHttpResult>> (string id, Workflow<T> workflow, CallerContext caller, CancellationToken ct) =>
+                    await workflow.All.FirstOrDefaultAsync(entity => entity.Id == id, ct) is { } entity
                         ? TypedResults.Ok(
                             new LifeFile<TRow>(
                                 caller.Shown(view(entity)),
                                 entity.Version,
-                                await desk.Steps(entity, ct),
-                                await desk.Next(entity, ct),
-                                await desk.Papers(entity, ct)
+                                await workflow.ReadHistory(entity, ct),
+                                await workflow.NextActions(entity, ct),
+                                await workflow.Papers(entity, ct)
                             )
                             {
                                 Running = runs?.Invoke(entity) ?? entity.Standing().Turns.Any(turn => turn.Due is not null),

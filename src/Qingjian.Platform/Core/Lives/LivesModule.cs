@@ -33,7 +33,7 @@ public static class LivesModule
             .AddSingleton<IManyActs>(new ManyActs<T>(life))
             .AddSingleton(new ActsOnRows(typeof(T), new ManyActs<T>(life).Duties))
             .AddSingleton(new TurnsOf((scope, ct) => WriteMissingTurns.Turns<T>(scope.GetRequiredService<TDb>(), ct)));
-        return services.AddScoped(scope => new Desk<T>(
+        return services.AddScoped(scope => new Workflow<T>(
             scope.GetRequiredService<TDb>(),
             life,
             scope,
@@ -61,8 +61,8 @@ public static class LivesModule
     public static void MapPreview<T>(this RouteGroupBuilder group, Life<T> life, Permission reads)
         where T : class, ILiving =>
         group
-            .MapPost("/{id}/preview/{act}", (string id, string act, JsonElement body, Desk<T> desk, IOptions<JsonOptions> json, CancellationToken ct) =>
-                desk.Preview(id, act, body, json.Value.SerializerOptions, ct)
+            .MapPost("/{id}/preview/{act}", (string id, string act, JsonElement body, Workflow<T> workflow, IOptions<JsonOptions> json, CancellationToken ct) =>
+                workflow.Preview(id, act, body, json.Value.SerializerOptions, ct)
             )
             .Requires(reads)
             .WithSummary($"{life.Word}：预览一个步骤将出具的文书");
@@ -89,7 +89,7 @@ public static class LivesModule
         ArgumentNullException.ThrowIfNull(register);
         var entity = Expression.Parameter(typeof(T));
         var tabs = register.Tabs ?? new Tabs<T, TState>(Expression.Lambda<Func<T, TState>>(Expression.Property(entity, nameof(ILiving<>.State)), entity));
-        var from = register.From ?? (static (Desk<T> desk) => desk.All);
+        var from = register.From ?? (static (Workflow<T> workflow) => workflow.All);
         register
             .Map<NoFilter>(group, "/", from, tabs, register.Topic ?? life.Topic, ($"{life.Trail}.export", life.Type, "list"))
             .WithSummary($"列出{register.Title}");

@@ -121,10 +121,10 @@ internal sealed class ManyActs<T>(Life<T> life) : IManyActs
         string? only = null
     )
     {
-        var (desk, caller) = (scope.GetRequiredService<Desk<T>>(), scope.GetRequiredService<CallerContext>().Current);
+        var (workflow, caller) = (scope.GetRequiredService<Workflow<T>>(), scope.GetRequiredService<CallerContext>().Current);
         var his = All().FindAll(each => each.Chain ? each.Rows.TrueForAll(row => row.Suits(caller)) : each.Rows.Exists(row => row.Suits(caller)));
         his.RemoveAll(each => only is not null && each.Name != only);
-        var entities = his.Count == 0 ? [] : await Found(desk, ids, ct);
+        var entities = his.Count == 0 ? [] : await Found(workflow, ids, ct);
         var acts = new List<ActOnMany>();
         foreach (var (name, word, rows, chain) in his)
         {
@@ -132,7 +132,7 @@ internal sealed class ManyActs<T>(Life<T> life) : IManyActs
             foreach (var entity in entities)
             {
                 var row = rows.Find(each => each.Opens(entity) && each.Suits(caller));
-                var (useful, why) = row is null ? (false, null) : await desk.Barred(row, entity, ct);
+                var (useful, why) = row is null ? (false, null) : await workflow.CheckGuard(row, entity, ct);
                 barred[entity.Id] = useful ? why ?? Singly(chain ? rows.SkipWhile(each => each != row) : [row!], entity) : Closed(entity, word);
                 open |= useful;
             }
@@ -147,7 +147,7 @@ internal sealed class ManyActs<T>(Life<T> life) : IManyActs
     {
         var (_, word, rows, chain) = All().Find(each => each.Name == act);
         var caller = scope.GetRequiredService<CallerContext>().Current;
-        if (await Found(scope.GetRequiredService<Desk<T>>(), [id], ct) is not [var entity])
+        if (await Found(scope.GetRequiredService<Workflow<T>>(), [id], ct) is not [var entity])
             return new(null, word, 0, 0, Missing);
         var rest = rows.TakeLast(left).SkipWhile(row => !row.Opens(entity) || !(chain || row.Suits(caller))).Take(chain ? left : 1).ToList();
         var why = rest.Count == 0 ? Closed(entity, word) : Singly(rest, entity);
@@ -155,15 +155,15 @@ internal sealed class ManyActs<T>(Life<T> life) : IManyActs
     }
 
     // An enterprise may not have been told of its case yet. It finds only what it has acted on, or can act on now.
-    private async Task<List<T>> Found(Desk<T> desk, List<string> ids, CancellationToken ct)
+    private async Task<List<T>> Found(Workflow<T> workflow, List<string> ids, CancellationToken ct)
     {
-        var (caller, entities) = (desk.Db.Caller, await desk.All.Where(entity => ids.Contains(entity.Id)).ToListAsync(ct));
+        var (caller, entities) = (workflow.Db.Caller, await workflow.All.Where(entity => ids.Contains(entity.Id)).ToListAsync(ct));
         if (caller.EnterpriseId is null)
             return entities;
-        var known = await desk.Db.OwnEntities().Select(entity => entity.Id).Where(id => ids.Contains(id)).ToHashSetAsync(ct);
+        var known = await workflow.Db.OwnEntities().Select(entity => entity.Id).Where(id => ids.Contains(id)).ToHashSetAsync(ct);
         foreach (var entity in entities)
         foreach (var row in life.Acts.Where(row => !row.OfPart && row.Suits(caller) && row.Opens(entity)))
-            if (!known.Contains(entity.Id) && await desk.Barred(row, entity, ct) is (true, null))
+            if (!known.Contains(entity.Id) && await workflow.CheckGuard(row, entity, ct) is (true, null))
                 known.Add(entity.Id);
         return entities.FindAll(entity => known.Contains(entity.Id));
     }
@@ -173,10 +173,10 @@ internal sealed class ManyActs<T>(Life<T> life) : IManyActs
     // Chains first. Lines of one name are one act, which is open in the states of all of them.
     private List<(string Name, string Word, List<ActRow<T>> Rows, bool Chain)> All() =>
         [
-            .. life.Chains.Select(chain => (Desk<T>.Camel(chain.Name), chain.Word, chain.Rows, true)),
+            .. life.Chains.Select(chain => (Workflow<T>.Camel(chain.Name), chain.Word, chain.Rows, true)),
             .. life
                 .Acts.Where(row => row is { OfPart: false, Permission: not null })
-                .GroupBy(row => Desk<T>.Camel(row.Name))
+                .GroupBy(row => Workflow<T>.Camel(row.Name))
                 .Select(rows => (rows.Key, rows.First().Word, rows.ToList(), false)),
         ];
 

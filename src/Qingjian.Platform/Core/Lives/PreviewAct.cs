@@ -17,7 +17,7 @@ internal static class PreviewAct
         where T : class, ILiving =>
         new(life.Type, (http, id, act, body) =>
             http
-                .RequestServices.GetRequiredService<Desk<T>>()
+                .RequestServices.GetRequiredService<Workflow<T>>()
                 .Preview(id, act, body, http.RequestServices.GetRequiredService<IOptions<JsonOptions>>().Value.SerializerOptions, http.RequestAborted)
         );
 

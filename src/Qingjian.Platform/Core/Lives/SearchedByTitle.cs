@@ -17,7 +17,7 @@ internal static class SearchedByTitle
         );
 
     private static IQueryable<T> All<T>(IServiceProvider services)
-        where T : class, ILiving => services.GetRequiredService<Desk<T>>().All;
+        where T : class, ILiving => services.GetRequiredService<Workflow<T>>().All;
 
     private static async Task<List<string>> Among<T>(IReadOnlyList<string> ids, string? word, IServiceProvider services, CancellationToken ct)
         where T : class, ILiving =>

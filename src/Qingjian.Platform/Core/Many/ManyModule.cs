@@ -43,10 +43,10 @@ internal static class ManyModule
         settings.MapPut("/many-acts", Set).Requires(Permission.ManageSettings).WithSummary("设置批量审核时抽看的件数");
     }
 
-    private static async Task<Ok<View>> Show(SettingsDesk desk, IOptions<ManyOptions> options, CancellationToken ct) =>
-        TypedResults.Ok(new View(await desk.StateOf(Group, ct), options.Value.ReadFirst));
+    private static async Task<Ok<View>> Show(SettingsStore settingsStore, IOptions<ManyOptions> options, CancellationToken ct) =>
+        TypedResults.Ok(new View(await settingsStore.StateOf(Group, ct), options.Value.ReadFirst));
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Set(Choice choice, SettingsDesk desk, CancellationToken ct)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Set(Choice choice, SettingsStore settingsStore, CancellationToken ct)
     {
         if (choice.ReadFirst is < 0 or > MostRead)
             return Refusal.OfField("many-acts", "readFirst", $"请填写 0 至 {MostRead} 之间的整数；填 0 表示不抽看。").ToProblem();
@@ -54,6 +54,6 @@ internal static class ManyModule
         {
             Values = { [$"{Section}:{nameof(ManyOptions.ReadFirst)}"] = $"{choice.ReadFirst}" },
         };
-        return await desk.Save(Group, change, ct);
+        return await settingsStore.Save(Group, change, ct);
     }
 }

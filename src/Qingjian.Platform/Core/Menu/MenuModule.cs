@@ -114,13 +114,13 @@ internal static class MenuModule
         return TypedResults.NoContent();
     }
 
-    private static async Task<Ok<PartsView>> ShowParts(SettingsDesk desk, IConfiguration now, CancellationToken ct) =>
-        TypedResults.Ok(new PartsView(await desk.StateOf(Parts, ct), Off(now)));
+    private static async Task<Ok<PartsView>> ShowParts(SettingsStore settingsStore, IConfiguration now, CancellationToken ct) =>
+        TypedResults.Ok(new PartsView(await settingsStore.StateOf(Parts, ct), Off(now)));
 
-    private static Task<Results<NoContent, ProblemHttpResult>> SetParts(NewParts request, SettingsDesk desk, CancellationToken ct)
+    private static Task<Results<NoContent, ProblemHttpResult>> SetParts(NewParts request, SettingsStore settingsStore, CancellationToken ct)
     {
         var off = Enum.GetValues<Part>().Intersect(request.Off).ToList();
         var said = off.Count == 0 ? "全部启用" : string.Join("、", off.Select(part => part.InChinese()));
-        return desk.Save(Parts, new(request.Version, said) { Values = { [OffKey] = string.Join(',', off) } }, ct);
+        return settingsStore.Save(Parts, new(request.Version, said) { Values = { [OffKey] = string.Join(',', off) } }, ct);
     }
 }

@@ -25,7 +25,7 @@ public static class SettingsModule
     {
         var house = services.GetRequiredService<HouseStore>();
         if (await house.HasTable("platform_setting", ct))
-            await SettingsDesk.Recall(house, services.GetRequiredService<StoredSettings>(), services.GetRequiredService<Secrets.SecretBox>(), ct);
+            await SettingsStore.Recall(house, services.GetRequiredService<StoredSettings>(), services.GetRequiredService<Secrets.SecretBox>(), ct);
     }
 
     internal static IServiceCollection AddSettings(this IServiceCollection services)
@@ -37,7 +37,7 @@ public static class SettingsModule
             ((IConfigurationBuilder)configuration).Add(stored);
             return stored;
         });
-        services.AddScoped(scope => new SettingsDesk(
+        services.AddScoped(scope => new SettingsStore(
             scope.GetRequiredService<PlatformDb>(),
             scope.GetRequiredService<HouseStore>(),
             scope.GetRequiredService<StoredSettings>(),

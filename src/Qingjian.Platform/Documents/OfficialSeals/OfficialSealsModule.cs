@@ -54,8 +54,8 @@ internal static class OfficialSealsModule
         var seals = app.MapGroup("/api/official-seals").WithTags("电子印章");
         seals.MapLife(OfficialSealLife.Table, ReadOfficialSeals.Register);
         seals
-            .MapPost("/", (RegisterOfficialSeal.Request request, RegisterOfficialSeal register, Desk<OfficialSeal> desk, CancellationToken ct) =>
-                register.Handle(request, desk, ct)
+            .MapPost("/", (RegisterOfficialSeal.Request request, RegisterOfficialSeal register, Workflow<OfficialSeal> workflow, CancellationToken ct) =>
+                register.Handle(request, workflow, ct)
             )
             .Requires(Permission.ManageSeals)
             .WithSummary("登记电子印章");

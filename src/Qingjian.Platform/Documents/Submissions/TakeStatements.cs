@@ -117,8 +117,8 @@ internal static class TakeStatements
             FilledAt = db.Now,
             DueAt = await db.Set<TurnRow>().Where(row => row.ObjectId == about && row.Box == InboxBox.Todo).MinAsync(row => row.DueAt, ct),
         };
-        var desk = http.RequestServices.GetRequiredService<Desk<Submission>>();
-        await desk.Commit(submission, desk.Begin(submission, "fill", "填报", ct));
+        var workflow = http.RequestServices.GetRequiredService<Workflow<Submission>>();
+        await workflow.Commit(submission, workflow.BeginCreate(submission, "fill", "填报", ct));
         return TypedResults.Json(new Kept(submission.Id, "已填好，等企业负责人签署；签署后才算报送。"), Json(http), statusCode: StatusCodes.Status202Accepted);
     }
 

@@ -25,15 +25,15 @@ internal static class MediaSettings
         settings.MapPut("/media", Set).Requires(Permission.ManageSettings).WithMetadata(Reauthentication.ByPolicy).WithSummary("设置视频服务");
     }
 
-    private static async Task<Ok<View>> Show(SettingsDesk desk, IOptions<MediaOptions> options, MediaHealth health, Node node, CancellationToken ct)
+    private static async Task<Ok<View>> Show(SettingsStore settingsStore, IOptions<MediaOptions> options, MediaHealth health, Node node, CancellationToken ct)
     {
-        var (state, set) = (await desk.StateOf(Group, ct), options.Value);
+        var (state, set) = (await settingsStore.StateOf(Group, ct), options.Value);
         return TypedResults.Ok(new View(state, set.Enabled, set.Port, set.Hosts, node.Clustered ? set.Machine : null, await health.Advice(ct)));
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Set(
         Request request,
-        SettingsDesk desk,
+        SettingsStore settingsStore,
         IOptions<MediaOptions> options,
         Node node,
         CancellationToken ct
@@ -62,7 +62,7 @@ internal static class MediaSettings
             // Always a new one: a machine that is named by mistake must not learn the password of the running server.
             Secrets = { ["Media:Password"] = MediaConnection.NewPassword() },
         };
-        return await desk.Save(Group, change, ct);
+        return await settingsStore.Save(Group, change, ct);
 
         static ProblemHttpResult Wrong(string field, string why) => Refusal.OfField("media-setting", field, why).ToProblem();
         static bool IsOfMachine(IPAddress address) => address.GetAddressBytes() is not ([0, ..] or [169, 254, _, _] or [>= 224, _, _, _]);

@@ -47,19 +47,19 @@ internal static class StrangerSettings
     }
 
     private static async Task<Ok<View>> Show(
-        SettingsDesk desk,
+        SettingsStore settingsStore,
         IOptions<StrangerOptions> options,
         StrangerBudget budget,
         HouseStore house,
         CancellationToken ct
     )
     {
-        var (state, now) = (await desk.StateOf(Group, ct), options.Value);
+        var (state, now) = (await settingsStore.StateOf(Group, ct), options.Value);
         var room = DiskReserve.HasRoom(house.Folder, 0, DiskReserve.TimesForStrangers);
         return TypedResults.Ok(new View(state, now.AddressMegabytes, now.DailyMegabytes, now.DeclinedDays, await budget.Today(ct), room));
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Set(Choice choice, SettingsDesk desk, CancellationToken ct)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Set(Choice choice, SettingsStore settingsStore, CancellationToken ct)
     {
         if (choice.DailyMegabytes is < 0 or > MostMegabytes)
             return Refusal.OfField("public-uploads", "dailyMegabytes", $"请填写 0 至 {MostMegabytes} 之间的整数；填 0 表示不收文件。").ToProblem();
@@ -77,6 +77,6 @@ internal static class StrangerSettings
                 [$"{Section}:{nameof(StrangerOptions.DeclinedDays)}"] = $"{choice.DeclinedDays}",
             },
         };
-        return await desk.Save(Group, change, ct);
+        return await settingsStore.Save(Group, change, ct);
     }
 }

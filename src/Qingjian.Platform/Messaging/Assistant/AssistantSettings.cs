@@ -39,23 +39,23 @@ internal static class AssistantSettings
         settings.MapPost("/assistant/test", Test).Requires(Permission.ManageSettings).WithSummary("测试与模型服务的连接，不保存设置");
     }
 
-    private static async Task<Ok<View>> Show(SettingsDesk desk, IOptions<AssistantOptions> options, CancellationToken ct)
+    private static async Task<Ok<View>> Show(SettingsStore settingsStore, IOptions<AssistantOptions> options, CancellationToken ct)
     {
-        var (state, set) = (await desk.StateOf(Group, ct), options.Value);
+        var (state, set) = (await settingsStore.StateOf(Group, ct), options.Value);
         return TypedResults.Ok(new View(state, set.IsOn(), set.Address, set.Model, set.Key != "", set.WaitSeconds, set.AtOnce, set.MaxTokens));
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Set(
         Request request,
-        SettingsDesk desk,
+        SettingsStore settingsStore,
         IOptions<AssistantOptions> options,
         CancellationToken ct
     )
     {
-        if (await desk.Barred(Group, request.Version, ct) is { } barred)
+        if (await settingsStore.Barred(Group, request.Version, ct) is { } barred)
             return barred;
         if (!request.Enabled && request.Address.Trim() == "")
-            return await desk.Save(Group, new(request.Version, "不启用"), ct);
+            return await settingsStore.Save(Group, new(request.Version, "不启用"), ct);
         if (!Read(request, options.Value).Try(out var set, out var why))
             return why.ToProblem();
         var change = new SettingChange(request.Version, set.Enabled ? $"启用，{set}" : "不启用")
@@ -72,18 +72,18 @@ internal static class AssistantSettings
         };
         if (set.Key != "")
             change.Secrets["Assistant:Key"] = set.Key;
-        return await desk.Save(Group, change, ct);
+        return await settingsStore.Save(Group, change, ct);
     }
 
     private static async Task<Results<Assisted<Tested>, ProblemHttpResult>> Test(
         Request request,
-        SettingsDesk desk,
+        SettingsStore settingsStore,
         IOptions<AssistantOptions> options,
         LanguageModel model,
         CancellationToken ct
     )
     {
-        var (state, set) = (await desk.StateOf(Group, ct), options.Value);
+        var (state, set) = (await settingsStore.StateOf(Group, ct), options.Value);
         // What the operator has fixed is the only service that may be called.
         if (state.FixedBy is null && !Read(request with { Enabled = true }, set).Try(out set, out var unfit))
             return unfit.ToProblem();

@@ -46,9 +46,9 @@ internal static class FontSettings
             .WithSummary("下载字体样张");
     }
 
-    public static async Task<View> Look(SettingsDesk desk, PaperFaces faces, IOptions<FontOptions> options, CancellationToken ct)
+    public static async Task<View> Look(SettingsStore settingsStore, PaperFaces faces, IOptions<FontOptions> options, CancellationToken ct)
     {
-        var state = await desk.StateOf(Group, ct);
+        var state = await settingsStore.StateOf(Group, ct);
         var (table, now) = (await faces.Look(ct), options.Value);
         var files = now.Files.ConvertAll(file => new FileRow(file.Id, file.Name, file.Family()));
         return new(
@@ -62,18 +62,18 @@ internal static class FontSettings
         );
     }
 
-    private static async Task<Ok<View>> Show(SettingsDesk desk, PaperFaces faces, IOptions<FontOptions> options, CancellationToken ct) =>
-        TypedResults.Ok(await Look(desk, faces, options, ct));
+    private static async Task<Ok<View>> Show(SettingsStore settingsStore, PaperFaces faces, IOptions<FontOptions> options, CancellationToken ct) =>
+        TypedResults.Ok(await Look(settingsStore, faces, options, ct));
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Choose(
         Choices request,
-        SettingsDesk desk,
+        SettingsStore settingsStore,
         PaperFaces faces,
         IOptions<FontOptions> options,
         CancellationToken ct
     )
     {
-        var view = await Look(desk, faces, options, ct);
+        var view = await Look(settingsStore, faces, options, ct);
         if (request.Faces.Any(pair => view.Faces.All(face => face.Name != pair.Key) || !view.Families.Contains(pair.Value)))
             return Refusal.OfField("font-unknown", "faces", "所选的字体已不在服务器上，请刷新后重新选择。").ToProblem();
         var removed = options.Value.Files.FindAll(file => request.Remove?.Contains(file.Id) == true);
@@ -81,14 +81,14 @@ internal static class FontSettings
         var gone = removed.Select(file => file.Family()).Except(kept.Select(file => file.Family())).ToList();
         var chosen = request.Faces.Where(pair => !gone.Contains(pair.Value)).ToDictionary();
         string[] said = [.. chosen.Select(pair => $"{pair.Key}用{pair.Value}"), .. removed.Select(file => $"移除{file.Name}")];
-        var saved = await desk.Save(Group, Change(request.Version, said.Length > 0 ? string.Join("，", said) : "自动选用", chosen, kept), ct);
+        var saved = await settingsStore.Save(Group, Change(request.Version, said.Length > 0 ? string.Join("，", said) : "自动选用", chosen, kept), ct);
         await faces.Look(ct);
         return saved;
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Upload(
         IFormFile file,
-        SettingsDesk desk,
+        SettingsStore settingsStore,
         FileStore store,
         PaperFaces faces,
         CallerContext caller,
@@ -96,8 +96,8 @@ internal static class FontSettings
         CancellationToken ct
     )
     {
-        var version = (await desk.StateOf(Group, ct)).Version;
-        if (await desk.Barred(Group, version, ct) is { } barred)
+        var version = (await settingsStore.StateOf(Group, ct)).Version;
+        if (await settingsStore.Barred(Group, version, ct) is { } barred)
             return barred;
         var now = options.Value;
         if (file.Length > LargestFont)
@@ -113,20 +113,20 @@ internal static class FontSettings
         if (!(await store.Keep(content, file.FileName, caller.Current.DivisionCode, font.Sha256, ct)).Try(out var kept, out why))
             return why.ToProblem();
         (font.Id, font.Name) = (kept.Id, kept.Name);
-        var saved = await desk.Save(Group, Change(version, $"上传{font.Name}", now.Faces, [.. now.Files, font]), ct);
+        var saved = await settingsStore.Save(Group, Change(version, $"上传{font.Name}", now.Faces, [.. now.Files, font]), ct);
         await faces.Look(ct);
         return saved;
     }
 
     private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Sample(
-        SettingsDesk desk,
+        SettingsStore settingsStore,
         PaperFaces faces,
         PdfConverter converter,
         CancellationToken ct
     )
     {
         // A PDF is kept by the digest of its text, so the text has to change with the fonts.
-        var version = (await desk.StateOf(Group, ct)).Version;
+        var version = (await settingsStore.StateOf(Group, ct)).Version;
         var lines = (await faces.Look(ct)).Select(each => new Paragraph($"{each.Face.Use}应为{each.Face.Name}，现用{each.By}。"));
         var paper = new PaperContent(
             "SAMPLE",

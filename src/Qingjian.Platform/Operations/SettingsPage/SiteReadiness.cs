@@ -9,7 +9,7 @@ namespace Qingjian.Platform.SettingsPage;
 
 /// <summary>What the opening guide says of the plumbing's settings; each answer is null where nothing is lacking. A choice to do without counts as done.
 /// </summary>
-public sealed class SiteReadiness(SettingsDesk desk, IConfiguration now, IServiceProvider scope)
+public sealed class SiteReadiness(SettingsStore settingsStore, IConfiguration now, IServiceProvider scope)
 {
     public OpeningLack? Address() =>
         now[SiteSettings.AddressKey] is { Length: > 0 }
@@ -17,12 +17,12 @@ public sealed class SiteReadiness(SettingsDesk desk, IConfiguration now, IServic
             : Lack("没有对外地址", "文书上不印核验二维码，企业的口令条上没有网址。", "填写对外地址", "address");
 
     public async Task<OpeningLack?> Messages(CancellationToken ct) =>
-        await SiteSettings.Messages(desk, scope.GetRequiredService<PlatformDb>(), now, ct) is { Channels: 0, NotUsed: false }
+        await SiteSettings.Messages(settingsStore, scope.GetRequiredService<PlatformDb>(), now, ct) is { Channels: 0, NotUsed: false }
             ? Lack("没有消息通道", "超标和逾期只在系统里提醒，不会发到手机或者邮箱。", "设置消息通道", "messages")
             : null;
 
     public async Task<OpeningLack?> Fonts(CancellationToken ct) =>
-        await FontSettings.Look(desk, scope.GetRequiredService<PaperFaces>(), scope.GetRequiredService<IOptions<FontOptions>>(), ct) switch
+        await FontSettings.Look(settingsStore, scope.GetRequiredService<PaperFaces>(), scope.GetRequiredService<IOptions<FontOptions>>(), ct) switch
         {
             var view when view.State.IsDecided() => null,
             { Fault: { } fault } => Lack("文书不能生成 PDF", fault, "查看文书字体", "fonts"),

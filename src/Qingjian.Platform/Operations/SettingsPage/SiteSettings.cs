@@ -36,17 +36,17 @@ internal static class SiteSettings
         settings.MapPut("/messages", SetMessages).Requires(Permission.ManageSettings).WithSummary("登记暂不使用消息通道");
     }
 
-    public static async Task<MessagesView> Messages(SettingsDesk desk, PlatformDb db, IConfiguration now, CancellationToken ct) =>
-        new(await desk.StateOf(NoChannel, ct), await db.Channels.CountAsync(channel => channel.Enabled, ct), now.GetValue<bool>(NoChannelKey));
+    public static async Task<MessagesView> Messages(SettingsStore settingsStore, PlatformDb db, IConfiguration now, CancellationToken ct) =>
+        new(await settingsStore.StateOf(NoChannel, ct), await db.Channels.CountAsync(channel => channel.Enabled, ct), now.GetValue<bool>(NoChannelKey));
 
-    private static async Task<Ok<AddressView>> ShowAddress(SettingsDesk desk, IConfiguration now, CancellationToken ct) =>
-        TypedResults.Ok(new AddressView(await desk.StateOf(Address, ct), now[AddressKey] ?? ""));
+    private static async Task<Ok<AddressView>> ShowAddress(SettingsStore settingsStore, IConfiguration now, CancellationToken ct) =>
+        TypedResults.Ok(new AddressView(await settingsStore.StateOf(Address, ct), now[AddressKey] ?? ""));
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> SetAddress(NewAddress request, SettingsDesk desk, CancellationToken ct)
+    private static async Task<Results<NoContent, ProblemHttpResult>> SetAddress(NewAddress request, SettingsStore settingsStore, CancellationToken ct)
     {
         var typed = UserInput.Text(request.Address).Replace('：', ':').Replace('／', '/').Replace('。', '.');
         if (typed.Length == 0)
-            return await desk.Save(Address, new(request.Version, "不设置"), ct);
+            return await settingsStore.Save(Address, new(request.Version, "不设置"), ct);
         if (
             typed.Length > LongestAddress
             || !Uri.TryCreate(typed, UriKind.Absolute, out var uri)
@@ -60,14 +60,14 @@ internal static class SiteSettings
         if (uri.AbsolutePath != "/" && !new PathString(uri.AbsolutePath).StartsWithSegments("/public", StringComparison.Ordinal))
             return Wrong($"系统不能放在网站的子目录下。请只填到域名和端口，例如 {uri.GetLeftPart(UriPartial.Authority)}。");
         var address = uri.GetLeftPart(UriPartial.Authority);
-        return await desk.Save(Address, new(request.Version, address) { Values = { [AddressKey] = address } }, ct);
+        return await settingsStore.Save(Address, new(request.Version, address) { Values = { [AddressKey] = address } }, ct);
 
         static ProblemHttpResult Wrong(string why) => Refusal.OfField("public-address", "address", why).ToProblem();
     }
 
-    private static async Task<Ok<MessagesView>> ShowMessages(SettingsDesk desk, PlatformDb db, IConfiguration now, CancellationToken ct) =>
-        TypedResults.Ok(await Messages(desk, db, now, ct));
+    private static async Task<Ok<MessagesView>> ShowMessages(SettingsStore settingsStore, PlatformDb db, IConfiguration now, CancellationToken ct) =>
+        TypedResults.Ok(await Messages(settingsStore, db, now, ct));
 
-    private static Task<Results<NoContent, ProblemHttpResult>> SetMessages(NewMessages request, SettingsDesk desk, CancellationToken ct) =>
-        desk.Save(NoChannel, new(request.Version, request.NotUsed ? "暂不使用" : "需要使用") { Values = { [NoChannelKey] = $"{request.NotUsed}" } }, ct);
+    private static Task<Results<NoContent, ProblemHttpResult>> SetMessages(NewMessages request, SettingsStore settingsStore, CancellationToken ct) =>
+        settingsStore.Save(NoChannel, new(request.Version, request.NotUsed ? "暂不使用" : "需要使用") { Values = { [NoChannelKey] = $"{request.NotUsed}" } }, ct);
 }

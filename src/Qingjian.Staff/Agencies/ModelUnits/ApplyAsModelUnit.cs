@@ -21,7 +21,7 @@ internal static class ApplyAsModelUnit
     public static async Task<Results<Ok<Applied>, ProblemHttpResult>> Handle(
         Request request,
         StaffDb db,
-        Desk<ModelUnitReview> desk,
+        Workflow<ModelUnitReview> workflow,
         IPersonnel personnel,
         ModelUnitLaw law,
         IPostHolders holders,
@@ -56,7 +56,7 @@ internal static class ApplyAsModelUnit
         };
         try
         {
-            await desk.Commit(review, desk.Begin(review, "apply", $"申报，自评{review.OwnPoints}分", ct).Keep(new { Sheet = sheet.Sha256, marks }));
+            await workflow.Commit(review, workflow.BeginCreate(review, "apply", $"申报，自评{review.OwnPoints}分", ct).Keep(new { Sheet = sheet.Sha256, marks }));
         }
         catch (DbUpdateException)
         {

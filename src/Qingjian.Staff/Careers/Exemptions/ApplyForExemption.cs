@@ -11,7 +11,7 @@ internal static class ApplyForExemption
 
     internal sealed record Applied(string Id);
 
-    public static async Task<Results<Ok<Applied>, ProblemHttpResult>> Handle(Request request, StaffDb db, Desk<Exemption> desk, CancellationToken ct)
+    public static async Task<Results<Ok<Applied>, ProblemHttpResult>> Handle(Request request, StaffDb db, Workflow<Exemption> workflow, CancellationToken ct)
     {
         if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
@@ -29,7 +29,7 @@ internal static class ApplyForExemption
             Diligence = UserInput.Text(request.Diligence),
             AppliedAt = db.Now,
         };
-        await desk.Commit(exemption, desk.Begin(exemption, "apply", "申请", ct));
+        await workflow.Commit(exemption, workflow.BeginCreate(exemption, "apply", "申请", ct));
         return TypedResults.Ok(new Applied(exemption.Id));
     }
 }

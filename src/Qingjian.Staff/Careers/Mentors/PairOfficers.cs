@@ -17,7 +17,7 @@ internal static class PairOfficers
         StaffDb db,
         IPersonnel personnel,
         IAssignmentBars bars,
-        Desk<Mentoring> desk,
+        Workflow<Mentoring> workflow,
         CancellationToken ct
     )
     {
@@ -48,7 +48,7 @@ internal static class PairOfficers
             BegunAt = db.Now,
             DueAt = BeijingTime.EndOf(request.Until),
         };
-        await desk.Commit(pair, desk.Begin(pair, "pair", $"结对，目标{pair.Goals.Count}项", ct));
+        await workflow.Commit(pair, workflow.BeginCreate(pair, "pair", $"结对，目标{pair.Goals.Count}项", ct));
         return TypedResults.Ok(new Paired(pair.Id));
     }
 }

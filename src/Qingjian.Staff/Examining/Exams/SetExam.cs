@@ -28,7 +28,7 @@ internal static class SetExam
         Request request,
         StaffDb db,
         Banks banks,
-        Desk<Exam> desk,
+        Workflow<Exam> workflow,
         CancellationToken ct
     )
     {
@@ -69,9 +69,9 @@ internal static class SetExam
             ClosesAt = request.ClosesAt,
             SetById = db.Caller.PersonId,
         };
-        await desk.Commit(
+        await workflow.Commit(
             exam,
-            desk.Begin(exam, "set", "发布考试", ct)
+            workflow.BeginCreate(exam, "set", "发布考试", ct)
                 .Keep(
                     new
                     {

@@ -18,7 +18,7 @@ internal static class BeginSitting
         StaffDb db,
         Candidacy candidacy,
         Units units,
-        Desk<Sitting> desk,
+        Workflow<Sitting> workflow,
         CancellationToken ct
     )
     {
@@ -52,7 +52,7 @@ internal static class BeginSitting
         };
         try
         {
-            await desk.Commit(sitting, desk.Begin(sitting, "begin", "开始答题", ct).Quietly());
+            await workflow.Commit(sitting, workflow.BeginCreate(sitting, "begin", "开始答题", ct).Quietly());
             return TypedResults.Ok(new Begun(sitting.Id));
         }
         catch (DbUpdateException)

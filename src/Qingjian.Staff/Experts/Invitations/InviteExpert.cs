@@ -4,7 +4,7 @@ using Qingjian.Staff.Library;
 namespace Qingjian.Staff.Experts.Invitations;
 
 /// <summary>邀请专家: by whoever has a part in the case or task, or leads or reviews the work of its area.</summary>
-internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, IOfficers officers, GuideFiles guideFiles, Desk<ExpertInvitation> desk)
+internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, IOfficers officers, GuideFiles guideFiles, Workflow<ExpertInvitation> workflow)
 {
     internal sealed record Request(
         string MatterId,
@@ -72,7 +72,7 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
             InvitedAt = db.Now,
             DueAt = BeijingTime.EndOf(request.Until),
         };
-        await desk.Commit(invitation, desk.Begin(invitation, "invite", $"邀请专家{expert.Name}", ct));
+        await workflow.Commit(invitation, workflow.BeginCreate(invitation, "invite", $"邀请专家{expert.Name}", ct));
         return TypedResults.Ok(new Invited(invitation.Id));
     }
 

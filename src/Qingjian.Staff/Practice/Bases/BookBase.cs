@@ -19,7 +19,7 @@ internal static class BookBase
         Request request,
         StaffDb db,
         Units units,
-        Desk<BaseBooking> desk,
+        Workflow<BaseBooking> workflow,
         CancellationToken ct
     )
     {
@@ -33,7 +33,7 @@ internal static class BookBase
         while (true)
             try
             {
-                return await Book(request, unit, db, desk, ct);
+                return await Book(request, unit, db, workflow, ct);
             }
             catch (DbUpdateConcurrencyException)
             {
@@ -45,7 +45,7 @@ internal static class BookBase
         Request request,
         string unit,
         StaffDb db,
-        Desk<BaseBooking> desk,
+        Workflow<BaseBooking> workflow,
         CancellationToken ct
     )
     {
@@ -79,7 +79,7 @@ internal static class BookBase
         };
         // Written with the booking, on the version read before the count: of two at once, in whichever process, one fails.
         db.Entry(site).Property(each => each.Seats).IsModified = true;
-        await desk.Commit(booking, desk.Begin(booking, "book", $"{unit}预约{request.People}人", ct));
+        await workflow.Commit(booking, workflow.BeginCreate(booking, "book", $"{unit}预约{request.People}人", ct));
         return TypedResults.Ok(new Booked(booking.Id));
     }
 }

@@ -19,7 +19,7 @@ internal static class OpenBase
         Request request,
         StaffDb db,
         IDivisions divisions,
-        Desk<TrainingBase> desk,
+        Workflow<TrainingBase> workflow,
         CancellationToken ct
     )
     {
@@ -39,7 +39,7 @@ internal static class OpenBase
             Seats = request.Seats,
             About = UserInput.Text(request.About),
         };
-        await desk.Commit(site, desk.Begin(site, "open", "登记基地", ct));
+        await workflow.Commit(site, workflow.BeginCreate(site, "open", "登记基地", ct));
         return TypedResults.Ok(new Opened(site.Id));
     }
 }

@@ -23,7 +23,7 @@ internal static class BeginRun
         Request request,
         StaffDb db,
         Units units,
-        Desk<SceneRun> desk,
+        Workflow<SceneRun> workflow,
         CancellationToken ct
     )
     {
@@ -57,7 +57,7 @@ internal static class BeginRun
         };
         try
         {
-            await desk.Commit(run, desk.Begin(run, "begin", "开始实训", ct));
+            await workflow.Commit(run, workflow.BeginCreate(run, "begin", "开始实训", ct));
             return TypedResults.Ok(new Begun(run.Id));
         }
         catch (DbUpdateException)

@@ -20,7 +20,7 @@ internal static class BeginScene
         Units units,
         IDivisions divisions,
         ScenePictures pictures,
-        Desk<Scene> desk,
+        Workflow<Scene> workflow,
         CancellationToken ct
     )
     {
@@ -36,7 +36,7 @@ internal static class BeginScene
         };
         if ((FormFields.Validate(request) ?? Scene.Unfit(request.Minutes) ?? await pictures.Add(scene, request.FileIds, ct)) is { } fault)
             return fault.ToProblem();
-        await desk.Commit(scene, desk.Begin(scene, "begin", "新建场景", ct));
+        await workflow.Commit(scene, workflow.BeginCreate(scene, "begin", "新建场景", ct));
         return TypedResults.Ok(new Begun(scene.Id));
     }
 }

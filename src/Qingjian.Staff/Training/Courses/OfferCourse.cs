@@ -24,7 +24,7 @@ internal static class OfferCourse
         CourseForm form,
         Units units,
         IDivisions divisions,
-        Desk<Course> desk,
+        Workflow<Course> workflow,
         CancellationToken ct
     )
     {
@@ -39,7 +39,7 @@ internal static class OfferCourse
         };
         if ((FormFields.Validate(request) ?? await form.Fill(course, request, ct)) is { } fault)
             return fault.ToProblem();
-        await desk.Commit(course, desk.Begin(course, "offer", "开设课程", ct));
+        await workflow.Commit(course, workflow.BeginCreate(course, "offer", "开设课程", ct));
         return TypedResults.Ok(new Offered(course.Id));
     }
 }

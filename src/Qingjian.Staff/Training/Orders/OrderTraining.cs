@@ -19,7 +19,7 @@ internal static class OrderTraining
         Request request,
         StaffDb db,
         Units units,
-        Desk<TrainingOrder> desk,
+        Workflow<TrainingOrder> workflow,
         CancellationToken ct
     )
     {
@@ -53,7 +53,7 @@ internal static class OrderTraining
             OrderedByName = db.Caller.Name,
             OrderedAt = db.Now,
         };
-        await desk.Commit(order, desk.Begin(order, "order", $"点单{order.People}人", ct));
+        await workflow.Commit(order, workflow.BeginCreate(order, "order", $"点单{order.People}人", ct));
         return TypedResults.Ok(new Ordered(order.Id));
     }
 }

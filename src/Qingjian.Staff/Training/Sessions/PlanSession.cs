@@ -24,7 +24,7 @@ internal static class PlanSession
         Request request,
         StaffDb db,
         Trainers trainers,
-        Desk<TrainingSession> desk,
+        Workflow<TrainingSession> workflow,
         CancellationToken ct
     )
     {
@@ -56,11 +56,11 @@ internal static class PlanSession
         };
         if (await trainers.Invite(session, request.TrainerId, request.Outsider, ct) is { } nobody)
             return nobody.ToProblem();
-        var work = desk.Begin(session, "plan", $"安排培训，邀请{session.TrainerName}授课", ct);
+        var work = workflow.BeginCreate(session, "plan", $"安排培训，邀请{session.TrainerName}授课", ct);
         foreach (var order in orders)
             if (await work.Along<TrainingOrder, ServeOrder, TrainingSession>(order, session) is { } gone)
                 return gone.ToProblem();
-        await desk.Commit(session, work);
+        await workflow.Commit(session, work);
         return TypedResults.Ok(new Planned(session.Id));
     }
 }

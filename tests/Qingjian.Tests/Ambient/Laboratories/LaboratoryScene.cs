@@ -112,8 +112,8 @@ internal static class LaboratoryScene
                 OfficerIds = [],
                 Holder = "秦雪峰",
             };
-            var desk = all.GetRequiredService<Desk<FieldSample>>();
-            await desk.Commit(bottle, desk.Begin(bottle, "test", "测试", default));
+            var workflow = all.GetRequiredService<Workflow<FieldSample>>();
+            await workflow.Commit(bottle, workflow.BeginCreate(bottle, "test", "测试", default));
             return bottle;
         });
 }

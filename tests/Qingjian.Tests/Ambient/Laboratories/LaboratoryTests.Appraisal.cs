@@ -182,7 +182,7 @@ public abstract partial class LaboratoryTests
                 var (db, http) = (services.GetRequiredService<AmbientDb>(), new DefaultHttpContext { RequestServices = services });
                 db.Add(row);
                 if (row is MonitoringPlan again)
-                    services.GetRequiredService<Desk<MonitoringPlan>>().AddNew(again, "begin", "测试");
+                    services.GetRequiredService<Workflow<MonitoringPlan>>().AddNew(again, "begin", "测试");
                 var stopped = await Should.ThrowAsync<DbUpdateException>(() => db.Commit(new Act("test.second", "test", "test", "测试"), default));
                 await ActivatorUtilities.CreateInstance<Breakage>(services).TryHandleAsync(http, stopped, default);
                 return http.Response.StatusCode;

@@ -164,7 +164,7 @@ public abstract class SurveyTests(HostFixture host)
         var unfiled = await host.InScope(async services =>
         {
             var clue = await services.GetRequiredService<MattersDb>().Clues.SingleAsync(each => each.Id == clueId);
-            return await services.GetRequiredService<Desk<Clue>>().Take<FileClue, FilingDecision>(clue, new("同意立案"), default);
+            return await services.GetRequiredService<Workflow<Clue>>().Run<FileClue, FilingDecision>(clue, new("同意立案"), default);
         });
         await host.TellFacts();
         (unfiled, (await lead.GetAsync(hasty).Done()).GetProperty("thing").Text("state")).ShouldBe((null, "confirmed"));

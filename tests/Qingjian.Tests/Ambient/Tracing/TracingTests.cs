@@ -239,8 +239,8 @@ public abstract class TracingTests(HostFixture host)
                 ReceivedAt = scene.At(4),
             };
             services.GetRequiredService<MattersDb>().Add(complaint);
-            var desk = services.GetRequiredService<Desk<Complaint>>();
-            await desk.Commit(complaint, desk.Begin(complaint, "receive", "收到举报", default));
+            var workflow = services.GetRequiredService<Workflow<Complaint>>();
+            await workflow.Commit(complaint, workflow.BeginCreate(complaint, "receive", "收到举报", default));
             return true;
         });
 }

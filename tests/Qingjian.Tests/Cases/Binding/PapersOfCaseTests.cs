@@ -366,8 +366,8 @@ public sealed class PapersOfCaseOnSqlite(SqliteHost host) : PapersOfCaseTests(ho
                 Holder = "监测站",
                 Reports = [new("监字1号", new(2026, 9, 14), "88 mg/L", [new(report, "报告原件.png", "")], record.StartedAt)],
             };
-            var desk = all.GetRequiredService<Qingjian.Platform.Lives.Desk<FieldSample>>();
-            await desk.Commit(sample, desk.Begin(sample, "take", "测试数据", default));
+            var workflow = all.GetRequiredService<Qingjian.Platform.Lives.Workflow<FieldSample>>();
+            await workflow.Commit(sample, workflow.BeginCreate(sample, "take", "测试数据", default));
             return 0;
         });
 

@@ -313,7 +313,7 @@ public sealed partial class WeighingTests(SqliteHost host) : IClassFixture<Sqlit
         var story = await Investigating(host);
         await host.InScope(async all =>
         {
-            var desk = all.GetRequiredService<Desk<Complaint>>();
+            var workflow = all.GetRequiredService<Workflow<Complaint>>();
             foreach (var (year, day, clue) in new[] { (2025, 7, story.Clue), (2025, 8, story.Clue), (2026, 1, null), (2026, 8, story.Clue) })
             {
                 var complaint = new Complaint
@@ -328,7 +328,7 @@ public sealed partial class WeighingTests(SqliteHost host) : IClassFixture<Sqlit
                     ClueId = clue,
                     ReceivedAt = CaseStory.Beijing(year, 9, day, 0),
                 };
-                await desk.Commit(complaint, desk.Begin(complaint, "receive", "测试数据", default));
+                await workflow.Commit(complaint, workflow.BeginCreate(complaint, "receive", "测试数据", default));
             }
             return 0;
         });

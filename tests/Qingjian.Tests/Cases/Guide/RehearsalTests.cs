@@ -14,7 +14,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Cases.Guide;
 
-[Drives(typeof(BeginRehearsal), typeof(PassDesk))]
+[Drives(typeof(BeginRehearsal), typeof(PassRehearsalStage))]
 public abstract class RehearsalTests(HostFixture host)
 {
     private Task<int> Change(Func<RegistryDb, Organisation, Task> change) =>

@@ -203,8 +203,8 @@ internal sealed partial class CaseStory
                 SealedText = "{}",
             };
             matters.AddRange(found, record);
-            var clues = all.GetRequiredService<Desk<Clue>>();
-            await clues.Commit(found, clues.Begin(found, "register", "测试数据", default).Begins(record, "begin", "测试数据"));
+            var clues = all.GetRequiredService<Workflow<Clue>>();
+            await clues.Commit(found, clues.BeginCreate(found, "register", "测试数据", default).Begins(record, "begin", "测试数据"));
             return 0;
         });
         return new CaseStory

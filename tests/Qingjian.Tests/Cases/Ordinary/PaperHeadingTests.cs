@@ -163,7 +163,7 @@ public abstract class PaperHeadingTests(HostFixture host)
         var shown = await host.InScope(async all =>
         {
             var agency = (await all.GetRequiredService<IOfficers>().Agencies(default)).Single(each => each.Id == bureau).AsAgency();
-            return await all.GetRequiredService<CaseOffice>().Unfit(agency, default);
+            return await all.GetRequiredService<CaseServices>().Unfit(agency, default);
         });
         shown.ShouldNotBeNull().Message.ShouldStartWith("数据已从备份恢复");
         (await keeper.Box("todo")).ShouldContain($"numbers-{bureau}");
@@ -181,7 +181,7 @@ public abstract class PaperHeadingTests(HostFixture host)
             {
                 var db = all.GetRequiredService<PlatformDb>();
                 var agency = (await all.GetRequiredService<IOfficers>().Agencies(default)).Single(each => each.Id == bureau).AsAgency();
-                var kind = all.GetRequiredService<PaperDesk>().KindOf("DOC25", db.Today);
+                var kind = all.GetRequiredService<PaperIssuer>().KindOf("DOC25", db.Today);
                 var number = await all.GetRequiredService<NumberBook>().Take(db, agency, kind, "next", 2026, default);
                 await db.Forget();
                 return number;

@@ -96,8 +96,8 @@ public abstract partial class ServiceAndInterviewTests
             var record = await all.GetRequiredService<MattersDb>().Inspections.SingleAsync(each => each.ClueId == story.Clue);
             var what = new ListProblem.What(ProblemSource.Inspection, record.Division, story.EnterpriseId, Firm, "总排口", "超标", new(2026, 9, 9));
             var made = await all.GetRequiredService<ListProblem>().Make(what with { TaskId = record.TaskId }, default);
-            var desk = all.GetRequiredService<Desk<Problem>>();
-            await desk.Commit(made, desk.Begin(made, "list", "测试数据", default));
+            var workflow = all.GetRequiredService<Workflow<Problem>>();
+            await workflow.Commit(made, workflow.BeginCreate(made, "list", "测试数据", default));
             return made.Id;
         });
         string[] fileIds = [await MattersScene.Upload(story.Second, "复查.png", 77)];
@@ -315,8 +315,8 @@ public abstract partial class ServiceAndInterviewTests
                 WrappedKey = "",
                 Head = "",
             };
-            var desk = all.GetRequiredService<Desk<Notebook>>();
-            await desk.Commit(book, desk.Begin(book, "open", "测试数据", default));
+            var workflow = all.GetRequiredService<Workflow<Notebook>>();
+            await workflow.Commit(book, workflow.BeginCreate(book, "open", "测试数据", default));
             return book.Id;
         });
 }

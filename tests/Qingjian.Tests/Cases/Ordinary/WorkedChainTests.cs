@@ -152,8 +152,8 @@ public abstract class WorkedChainTests(HostFixture host)
         {
             var what = new ListProblem.What(ProblemSource.Inspection, CaseStory.County, story.EnterpriseId, "某公司", "总排口", "超标", new(2026, 9, 9));
             var made = await all.GetRequiredService<ListProblem>().Make(what with { TaskId = task }, default);
-            var desk = all.GetRequiredService<Desk<Problem>>();
-            await desk.Commit(made, desk.Begin(made, "list", "测试数据", default));
+            var workflow = all.GetRequiredService<Workflow<Problem>>();
+            await workflow.Commit(made, workflow.BeginCreate(made, "list", "测试数据", default));
             return made.Id;
         });
         (await story.Read(story.Leader))["openProblems"]![0]!["id"]!.GetValue<string>().ShouldBe(problem);

@@ -242,8 +242,8 @@ public sealed class QualityOnSqlite(SqliteHost host) : QualityTests(host), IClas
         var sample = Reported((await story.Whole()).Visits[0].Record);
         await Host.InScope(async all =>
         {
-            var desk = all.GetRequiredService<Desk<FieldSample>>();
-            await desk.Commit(sample, desk.Begin(sample, "take", "测试数据", default));
+            var workflow = all.GetRequiredService<Workflow<FieldSample>>();
+            await workflow.Commit(sample, workflow.BeginCreate(sample, "take", "测试数据", default));
             return 0;
         });
         string[] wanted = ["“监测数据有效”没有证据", "责令改正违法行为决定书尚未送达", "样品QJ0001的结果尚未告知当事人"];

@@ -169,7 +169,7 @@ internal sealed record WorkedQuarter(CaseStory City, CaseStory Branch, CaseStory
             );
             (copy.FiledOn, copy.Undone, copy.Tracks, copy.Execution) = (at < 8 ? new(2026, 7, 1 + at) : new(2026, 9, 17), [], [], null);
             copy.Decision = file.Decision! with { Penalty = file.Decision!.Penalty with { Fine = new Money(file.Law!.Range()!.Min) } };
-            all.GetRequiredService<Desk<Case>>().AddNew(copy, "test", "测试数据");
+            all.GetRequiredService<Workflow<Case>>().AddNew(copy, "test", "测试数据");
             foreach (var clock in clocks.Where(_ => at == 8))
                 db.Add(
                     Copy(
@@ -192,7 +192,7 @@ internal sealed record WorkedQuarter(CaseStory City, CaseStory Branch, CaseStory
             InEffectAt = Beijing(2026, 10, 9, 10),
         };
         seizure.Join(file, db.Now);
-        all.GetRequiredService<Desk<Seizure>>().AddNew(seizure, "test", "测试数据");
+        all.GetRequiredService<Workflow<Seizure>>().AddNew(seizure, "test", "测试数据");
     }
 
     private static T Copy<T>(MattersDb db, T row, object other)
@@ -223,7 +223,7 @@ internal sealed record WorkedQuarter(CaseStory City, CaseStory Branch, CaseStory
         );
 
         void Visit(string id, CaseStory by, DateTimeOffset at, bool found, bool drawn = false) =>
-            all.GetRequiredService<Desk<FieldTask>>()
+            all.GetRequiredService<Workflow<FieldTask>>()
                 .AddNew(
                     new FieldTask
                     {
@@ -275,7 +275,7 @@ internal sealed record WorkedQuarter(CaseStory City, CaseStory Branch, CaseStory
                 Satisfaction = at < 3 ? (Satisfaction)at : null,
                 State = ComplaintState.Replied,
             };
-            all.GetRequiredService<Desk<Complaint>>().AddNew(complaint, "test", "测试数据");
+            all.GetRequiredService<Workflow<Complaint>>().AddNew(complaint, "test", "测试数据");
         }
         foreach (var at in Enumerable.Range(0, 3))
         {
@@ -292,7 +292,7 @@ internal sealed record WorkedQuarter(CaseStory City, CaseStory Branch, CaseStory
                 MendBy = new(2026, 10 + at, 20),
                 State = at == 0 ? ProblemState.Closed : default,
             };
-            all.GetRequiredService<Desk<Problem>>().AddNew(problem, "test", "测试数据");
+            all.GetRequiredService<Workflow<Problem>>().AddNew(problem, "test", "测试数据");
         }
     }
 }

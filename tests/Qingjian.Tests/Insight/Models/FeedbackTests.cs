@@ -393,13 +393,13 @@ public abstract class FeedbackTests(HostFixture host)
         await lead.Take($"/api/clues/{id}", "verify", new { opinion = "现场核查" }).Done();
         var refused = await host.InScope(async services =>
         {
-            var (desk, clue) = (
-                services.GetRequiredService<Desk<Clue>>(),
+            var (workflow, clue) = (
+                services.GetRequiredService<Workflow<Clue>>(),
                 await services.GetRequiredService<MattersDb>().Clues.SingleAsync(each => each.Id == id)
             );
             Clue.IsHearsay.Compile()(clue).ShouldBeTrue("its text is not for the record that the enterprise signs");
             return await (
-                found ? desk.Take<ConfirmClue, Findings>(clue, new("有", []), default) : desk.Take<ClearClue, Findings>(clue, new("无", []), default)
+                found ? workflow.Run<ConfirmClue, Findings>(clue, new("有", []), default) : workflow.Run<ClearClue, Findings>(clue, new("无", []), default)
             );
         });
         refused.ShouldBeNull();

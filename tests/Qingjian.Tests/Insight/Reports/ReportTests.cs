@@ -190,7 +190,7 @@ public abstract class ReportTests(HostFixture host)
                     services.GetRequiredService<InsightDb>(),
                     services.GetRequiredService<DraftReport>(),
                     Options.Create(new ReportOptions { Divisions = ["611002"] }),
-                    services.GetRequiredService<Desk<Report>>()
+                    services.GetRequiredService<Workflow<Report>>()
                 ).Run(default);
                 return true;
             });

@@ -125,7 +125,7 @@ public abstract class CampaignTests(HostFixture host)
         var refused = await host.InScope(async services =>
         {
             var visit = await services.GetRequiredService<MattersDb>().Tasks.FindAsync(recheck);
-            return await services.GetRequiredService<Desk<FieldTask>>().Take<TakeFeedback, Visit>(visit!, new(true, "仍在夜间浇筑", ""), default);
+            return await services.GetRequiredService<Workflow<FieldTask>>().Run<TakeFeedback, Visit>(visit!, new(true, "仍在夜间浇筑", ""), default);
         });
         refused.ShouldBeNull();
         (await Finding(lead)).GetProperty("recheck").GetProperty("found").GetBoolean().ShouldBeTrue();

@@ -198,11 +198,11 @@ internal sealed class DrawQuarter(HostFixture host)
         await NothingIsLate();
         await host.InScope(async services =>
         {
-            var (db, desk) = (services.GetRequiredService<MattersDb>(), services.GetRequiredService<Desk<FieldTask>>());
+            var (db, workflow) = (services.GetRequiredService<MattersDb>(), services.GetRequiredService<Workflow<FieldTask>>());
             foreach (var task in await db.Tasks.Where(task => task.DrawId == Id && task.VisitOn == day && task.State == TaskState.Accepted).ToListAsync())
             {
-                (await desk.Take<ArriveByPhone, ArriveByPhone.Arrival>(task, new(NewId.Make(), db.Now, task.Crew, day, null), default)).ShouldBeNull();
-                (await desk.Take<TakeFeedback, Visit>(task, new(false, "未发现问题", ""), default)).ShouldBeNull();
+                (await workflow.Run<ArriveByPhone, ArriveByPhone.Arrival>(task, new(NewId.Make(), db.Now, task.Crew, day, null), default)).ShouldBeNull();
+                (await workflow.Run<TakeFeedback, Visit>(task, new(false, "未发现问题", ""), default)).ShouldBeNull();
             }
             return true;
         });

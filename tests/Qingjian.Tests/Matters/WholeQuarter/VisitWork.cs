@@ -205,11 +205,11 @@ internal sealed class VisitWork(Office office, ProblemWork problems)
     {
         await office.Host.InScope(async services =>
         {
-            var (db, desk) = (services.GetRequiredService<MattersDb>(), services.GetRequiredService<Desk<FieldTask>>());
+            var (db, workflow) = (services.GetRequiredService<MattersDb>(), services.GetRequiredService<Workflow<FieldTask>>());
             var task = await db.Tasks.SingleAsync(each => each.Id == visit.Id);
             (task.State, task.VisitOn).ShouldBe((TaskState.Accepted, office.Today));
-            (await desk.Take<ArriveByPhone, ArriveByPhone.Arrival>(task, new(NewId.Make(), db.Now, task.Crew, visit.On, null), default)).ShouldBeNull();
-            (await desk.Take<TakeFeedback, Visit>(task, new(visit.Finds, visit.Finds ? Finding : "未发现问题", ""), default)).ShouldBeNull();
+            (await workflow.Run<ArriveByPhone, ArriveByPhone.Arrival>(task, new(NewId.Make(), db.Now, task.Crew, visit.On, null), default)).ShouldBeNull();
+            (await workflow.Run<TakeFeedback, Visit>(task, new(visit.Finds, visit.Finds ? Finding : "未发现问题", ""), default)).ShouldBeNull();
             return true;
         });
         visit.Seen = true;

@@ -107,7 +107,7 @@ public sealed class EveryCorrectionTests(SqliteHost host) : IClassFixture<Sqlite
         if (offer.GetProperty("withdraws").GetBoolean())
         {
             await Send("withdraw", null, entity.Version + (open.Count > 0 ? 1 : 0));
-            var listed = await host.InScope(scope => Task.FromResult(scope.GetRequiredService<Desk<T>>().All.Any(each => each.Id == entity.Id)));
+            var listed = await host.InScope(scope => Task.FromResult(scope.GetRequiredService<Workflow<T>>().All.Any(each => each.Id == entity.Id)));
             if (listed || !(await who.Read($"/api/corrections/of/{entity.Id}")).GetProperty("withdrawn").GetBoolean())
                 faults.Add("it is still listed, or no longer readable");
         }

@@ -125,10 +125,10 @@ public sealed class SigningOnSqlite(SqliteHost host) : IClassFixture<SqliteHost>
         Task<int> Change(Action<Case> change) =>
             host.InScope(async services =>
             {
-                var (db, desk) = (services.GetRequiredService<MattersDb>(), services.GetRequiredService<Qingjian.Platform.Lives.Desk<Case>>());
+                var (db, workflow) = (services.GetRequiredService<MattersDb>(), services.GetRequiredService<Qingjian.Platform.Lives.Workflow<Case>>());
                 var file = await db.Set<Case>().SingleAsync(each => each.Id == story.Case);
                 change(file);
-                await desk.Commit(file, desk.BeginChange(file, "test", "测试", default));
+                await workflow.Commit(file, workflow.BeginChange(file, "test", "测试", default));
                 return 0;
             });
     }

@@ -70,7 +70,7 @@ public sealed class StampManyTests(SqliteHost host) : IClassFixture<SqliteHost>
         {
             var (db, act) = (all.GetRequiredService<PlatformDb>(), new Act("test.issue", "case", story.Case, "制作"));
             var draft = new PaperDraft("DOC15", "611000", head => [Passages.Body("责令停止超标排放。"), head.Sign]);
-            var paper = await all.GetRequiredService<PaperDesk>().Issue(db, draft, act, default);
+            var paper = await all.GetRequiredService<PaperIssuer>().Issue(db, draft, act, default);
             await db.Commit(act, default);
             return paper;
         });

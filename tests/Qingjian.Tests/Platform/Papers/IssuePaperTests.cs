@@ -55,7 +55,7 @@ public sealed class IssuePaperTests(IssuePaperTests.LendingHost host) : IClassFi
                 {
                     var (db, act) = (services.GetRequiredService<MonitoringDb>(), new Act("test.lend", "list", county, "借出"));
                     var draft = new PaperDraft("SLIP", county, head => [head.Sign]) { Agency = new(county, "分局", "分局", county, "同环", "", "") };
-                    var paper = await services.GetRequiredService<PaperDesk>().Issue(db, draft, act, default);
+                    var paper = await services.GetRequiredService<PaperIssuer>().Issue(db, draft, act, default);
                     await db.Commit(act, default);
                     return paper.Number!;
                 })
@@ -85,11 +85,11 @@ public sealed class IssuePaperTests(IssuePaperTests.LendingHost host) : IClassFi
         var (missing, paper) = await host.InScope(async services =>
         {
             var check = await services.GetRequiredService<MonitoringDb>().Set<QualityCheck>().SingleAsync(each => each.OutletId == scene.OutletId);
-            var desk = services.GetRequiredService<Desk<QualityCheck>>();
-            var work = desk.BeginChange(check, "lend", "借出仪器", default);
+            var workflow = services.GetRequiredService<Workflow<QualityCheck>>();
+            var work = workflow.BeginChange(check, "lend", "借出仪器", default);
             var missing = await work.Issue("SLIP", [new("借用单位", "演示水泥厂"), new("归还日期", " ")]);
             (await work.Issue("SLIP", [new("借用单位", "演示水泥厂"), new("归还日期", "2026年12月1日"), new("备注", "")])).ShouldBeNull();
-            await desk.Commit(check, work);
+            await workflow.Commit(check, work);
             return (missing, work.Born.OfType<Paper>().Single());
         });
 

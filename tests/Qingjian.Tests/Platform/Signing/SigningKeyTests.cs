@@ -302,7 +302,7 @@ public sealed class SigningKeyTests(SigningKeyTests.SigningHost host) : IClassFi
         {
             var (db, act) = (all.GetRequiredService<PlatformDb>(), new Act("test.issue", "list", "1", "制作"));
             var draft = new PaperDraft("DOC48", "611000", head => [head.Sign]) { Agency = new("611000", Bureau, "市局", "611000", "演环", "", "") };
-            var paper = await all.GetRequiredService<PaperDesk>().Issue(db, draft, act, default);
+            var paper = await all.GetRequiredService<PaperIssuer>().Issue(db, draft, act, default);
             db.Add(
                 new StampedPaper
                 {

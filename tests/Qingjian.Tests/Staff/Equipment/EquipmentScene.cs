@@ -96,8 +96,8 @@ internal static class EquipmentScene
                 StartedAt = values[0].At,
                 Content = new RecordContent { Measurements = values },
             };
-            var desk = scope.GetRequiredService<Desk<Inspection>>();
-            await desk.Commit(record, desk.Begin(record, "test", "测试", default));
+            var workflow = scope.GetRequiredService<Workflow<Inspection>>();
+            await workflow.Commit(record, workflow.BeginCreate(record, "test", "测试", default));
             return record.Id;
         });
 }

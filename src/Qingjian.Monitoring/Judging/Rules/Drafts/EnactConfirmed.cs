@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 
 /// <summary>Keeps a law file that two people answer for as a draft that is in force, from where every program takes it.</summary>
 [StoredName("EnactConfirmed", Title = "启用已确认的规则文件")]
-internal sealed class EnactConfirmed(ILawInForce law, Desk<RuleDraft> desk, EnactedDrafts enacted, LiveSignals live) : IHear<LawFileConfirmed>
+internal sealed class EnactConfirmed(ILawInForce law, Workflow<RuleDraft> workflow, EnactedDrafts enacted, LiveSignals live) : IHear<LawFileConfirmed>
 {
     public async Task Hear(LawFileConfirmed fact, CancellationToken ct)
     {
@@ -34,8 +34,8 @@ internal sealed class EnactConfirmed(ILawInForce law, Desk<RuleDraft> desk, Enac
             EndedAt = fact.Confirmed.At,
             EndReason = fact.Confirmed.Reason,
         };
-        var work = desk.Begin(draft, "enact", $"经{fact.Confirmed.Name}确认，施行", ct).Because(draft.EndReason).Fixed(draft.Sha256);
-        await desk.Commit(draft, work.Keep(new { draft.Path, draft.Text }));
+        var work = workflow.BeginCreate(draft, "enact", $"经{fact.Confirmed.Name}确认，施行", ct).Because(draft.EndReason).Fixed(draft.Sha256);
+        await workflow.Commit(draft, work.Keep(new { draft.Path, draft.Text }));
         await enacted.Changed(CancellationToken.None);
         live.Raise("rules");
     }

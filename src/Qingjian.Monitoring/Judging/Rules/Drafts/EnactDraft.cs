@@ -57,7 +57,7 @@ internal sealed class EnactDraft(MonitoringDb db, ILawInForce law, RuleArea area
     private static async Task<Results<NoContent, ProblemHttpResult>> Handle(
         string id,
         ReasonRequest request,
-        Desk<RuleDraft> desk,
+        Workflow<RuleDraft> workflow,
         EnactedDrafts enacted,
         Leases leases,
         CancellationToken ct
@@ -65,7 +65,7 @@ internal sealed class EnactDraft(MonitoringDb db, ILawInForce law, RuleArea area
     {
         await using var turn = await leases.Await("monitoring.enacting", ct);
         await enacted.Renew(ct);
-        if (!(await desk.Ask<EnactDraft, ReasonRequest>(id, request, ct)).Try(out _, out var problem))
+        if (!(await workflow.RunForUser<EnactDraft, ReasonRequest>(id, request, ct)).Try(out _, out var problem))
             return problem;
         await enacted.Changed(CancellationToken.None);
         return TypedResults.NoContent();

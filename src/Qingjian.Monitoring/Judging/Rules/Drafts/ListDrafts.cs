@@ -65,7 +65,7 @@ internal static class ListDrafts
         string id,
         MonitoringDb db,
         TrialProgress progress,
-        Desk<RuleDraft> desk,
+        Workflow<RuleDraft> workflow,
         CancellationToken ct
     )
     {
@@ -80,7 +80,7 @@ internal static class ListDrafts
                 [.. trials.Select(trial => View(trial, running.GetValueOrDefault(trial.Id)))],
                 db.Caller.Is(draft.DraftedBy),
                 await db.Steps.AsNoTracking().Of([id]).ToListAsync(ct),
-                await desk.Next(draft, ct)
+                await workflow.NextActions(draft, ct)
             )
             {
                 Uploaded = draft.Uploaded,

@@ -23,7 +23,7 @@ internal static class ProposeDraft
         MonitoringDb db,
         ILawInForce law,
         RuleArea area,
-        Desk<RuleDraft> desk,
+        Workflow<RuleDraft> workflow,
         CancellationToken ct
     )
     {
@@ -36,15 +36,15 @@ internal static class ProposeDraft
         var sha256 = RuleDraft.DigestOf(request.Text!);
         if (await db.Set<RuleDraft>().AnyAsync(each => each.Sha256 == sha256 && each.State == DraftState.Draft, ct))
             return Refusal.OfField("draft-known", "text", "同样内容的草案已经在列表中，不需要再次起草。").ToProblem(StatusCodes.Status409Conflict);
-        return TypedResults.Ok(await Keep(rule, request.Text!, request.Reason.Trim(), db, desk, ct));
+        return TypedResults.Ok(await Keep(rule, request.Text!, request.Reason.Trim(), db, workflow, ct));
     }
 
     /// <summary>Begins the draft of a file that <see cref="Read"/> has passed.</summary>
-    internal static async Task<Proposed> Keep(Rule rule, string text, string reason, MonitoringDb db, Desk<RuleDraft> desk, CancellationToken ct)
+    internal static async Task<Proposed> Keep(Rule rule, string text, string reason, MonitoringDb db, Workflow<RuleDraft> workflow, CancellationToken ct)
     {
         var draft = RuleDraft.Of(rule, text, reason, db);
         db.Add(draft);
-        await desk.Commit(draft, desk.Begin(draft, "propose", "起草", ct).Because(draft.Reason).Fixed(draft.Sha256).Keep(new { draft.Path, text }));
+        await workflow.Commit(draft, workflow.BeginCreate(draft, "propose", "起草", ct).Because(draft.Reason).Fixed(draft.Sha256).Keep(new { draft.Path, text }));
         return new(draft.Id);
     }
 

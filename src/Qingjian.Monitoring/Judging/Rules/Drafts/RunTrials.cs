@@ -36,7 +36,7 @@ internal sealed class RunTrials(
     CompareSpans spans,
     IClueTrial clues,
     TrialProgress progress,
-    Desk<RuleDraft> desk
+    Workflow<RuleDraft> workflow
 ) : IRecurring
 {
     /// <summary>Differences listed one by one; beyond it they are only counted.</summary>
@@ -61,9 +61,9 @@ internal sealed class RunTrials(
         else
             await Judge(trial, draft, present, drafted, ct);
         (trial.DoneAt, trial.Book) = (db.Now, present.Digest);
-        await desk.Commit(
+        await workflow.Commit(
             draft,
-            desk.BeginChange(draft, "tried", $"试算完成：{trial.Compared}项判定中{trial.Differing}项不同", ct)
+            workflow.BeginChange(draft, "tried", $"试算完成：{trial.Compared}项判定中{trial.Differing}项不同", ct)
                 .Fixed(draft.Sha256)
                 .Keep(
                     new

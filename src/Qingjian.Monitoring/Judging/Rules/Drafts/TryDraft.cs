@@ -19,10 +19,10 @@ internal sealed class TryDraft(MonitoringDb db) : ActOn<RuleDraft, TryDraft.Requ
         string id,
         Request request,
         MonitoringDb db,
-        Desk<RuleDraft> desk,
+        Workflow<RuleDraft> workflow,
         CancellationToken ct
     ) =>
-        (await desk.Ask<TryDraft, Request>(id, request, ct)).Try(out _, out var problem)
+        (await workflow.RunForUser<TryDraft, Request>(id, request, ct)).Try(out _, out var problem)
             ? TypedResults.Ok(new Asked(db.Set<DraftTrial>().Local.Single().Id))
             : problem;
 

@@ -8,7 +8,7 @@ using Qingjian.Registry.Contract.Imports;
 namespace Qingjian.Monitoring.Judging.Rules.Sheets;
 
 /// <summary>Turns an uploaded sheet into drafts of law files, one for each rule in it. Nothing holds before a second person has put it in force.</summary>
-internal sealed class RuleImport(IRuleSheet sheet, MonitoringDb db, ILawInForce law, RuleArea area, Desk<RuleDraft> desk, LiveSignals live) : IWholeImport
+internal sealed class RuleImport(IRuleSheet sheet, MonitoringDb db, ILawInForce law, RuleArea area, Workflow<RuleDraft> workflow, LiveSignals live) : IWholeImport
 {
     private const int MostRows = 2_000;
     private const string Issuer = "发布机关",
@@ -78,7 +78,7 @@ internal sealed class RuleImport(IRuleSheet sheet, MonitoringDb db, ILawInForce 
             RuleDraft.Of(book.Rules.Single(rule => rule.Path == file.Path), Encoding.UTF8.GetString(file.Bytes.Span), $"由表格“{fileName}”导入", db)
         );
         foreach (var draft in drafts)
-            desk.AddNew(
+            workflow.AddNew(
                 draft,
                 "propose",
                 "导入",

@@ -26,7 +26,7 @@ internal sealed class StampNewPapers : IFollowsPapers
 
 /// <summary>申请用印. Where an approver issues the paper himself, that is his approval. Asking by hand approves nothing.</summary>
 [StoredName("AskForStamp")]
-internal sealed class AskForStamp(PlatformDb db, Desk<StampRequest> desk, StampRouting routing) : IHear<StampDue>
+internal sealed class AskForStamp(PlatformDb db, Workflow<StampRequest> workflow, StampRouting routing) : IHear<StampDue>
 {
     public static readonly Refusal OnlyReads = Refusal.OfCaller("only-reads", "您对这份文书只能查看，请由承办单位办理。");
 
@@ -86,7 +86,7 @@ internal sealed class AskForStamp(PlatformDb db, Desk<StampRequest> desk, StampR
 
         await db.OneAtATime(paper.Division, ct);
         if (
-            await desk.All.AnyAsync(
+            await workflow.All.AnyAsync(
                 each => each.PaperId == paper.Id && each.State != StampRequestState.Dropped && each.State != StampRequestState.Annulled,
                 ct
             )
@@ -101,7 +101,7 @@ internal sealed class AskForStamp(PlatformDb db, Desk<StampRequest> desk, StampR
             (true, false) => "制作文书，同时申请用印",
             _ => "申请用印",
         };
-        await desk.Commit(request, desk.Begin(request, "ask", line, ct).Fixed(paper.DocxSha256));
+        await workflow.Commit(request, workflow.BeginCreate(request, "ask", line, ct).Fixed(paper.DocxSha256));
         return new Asked(request.Id);
     }
 }

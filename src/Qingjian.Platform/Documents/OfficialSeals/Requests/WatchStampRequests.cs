@@ -16,8 +16,8 @@ public sealed record StampingChanged(string Id);
 [Job("整理待办的用印申请")]
 internal sealed class WatchStampRequests(
     PlatformDb db,
-    Desk<StampRequest> desk,
-    Desk<Countersignature> signatures,
+    Workflow<StampRequest> workflow,
+    Workflow<Countersignature> signatures,
     StampRouting routing,
     PdfConverter converter
 ) : IRecurring, IHear<StampingChanged>
@@ -31,7 +31,7 @@ internal sealed class WatchStampRequests(
     {
         await Tidy(null, ct);
         // The keeper then need not wait for LibreOffice. If this fails, he is told why when he stamps.
-        var newest = desk.All.Where(each => StampRequest.Open.Contains(each.State)).OrderByDescending(each => each.AskedAt).Take(ConvertedAhead);
+        var newest = workflow.All.Where(each => StampRequest.Open.Contains(each.State)).OrderByDescending(each => each.AskedAt).Take(ConvertedAhead);
         await converter.Convert(
             await db.Set<PaperFile>().Where(file => newest.Select(each => each.PaperId).Contains(file.PaperId)).Select(file => file.Docx).ToListAsync(ct),
             ct
@@ -40,12 +40,12 @@ internal sealed class WatchStampRequests(
 
     private async Task Tidy(string? about, CancellationToken ct)
     {
-        var open = desk.All.Where(each => StampRequest.Open.Contains(each.State) && (about == null || each.SealId == about || each.OwnerId == about));
+        var open = workflow.All.Where(each => StampRequest.Open.Contains(each.State) && (about == null || each.SealId == about || each.OwnerId == about));
         foreach (var seen in await open.ToListAsync(ct))
             if (await routing.Lapsed(seen, ct) is { } why)
-                await desk.Each<DropStamp, ReasonRequest>([seen.Id], request => new(request.Version, why), ct);
+                await workflow.RunOnEach<DropStamp, ReasonRequest>([seen.Id], request => new(request.Version, why), ct);
             else if (seen.State != StampRequestState.Refused && await routing.Route(seen, ct))
-                await desk.Amend(
+                await workflow.Amend(
                     [seen.Id],
                     request => request.Version == seen.Version,
                     "route",
@@ -60,6 +60,6 @@ internal sealed class WatchStampRequests(
         var unsigned = signatures.All.Where(each => each.State == CountersignatureState.Waiting && (about == null || each.OwnerId == about));
         foreach (var seen in await unsigned.ToListAsync(ct))
             if (await db.PaperOf(seen.PaperId, ct) is { } paper && await db.Voided(paper, ct) is { } why)
-                await signatures.Each<DropCountersignature, ReasonRequest>([seen.Id], asked => new(asked.Version, why), ct);
+                await signatures.RunOnEach<DropCountersignature, ReasonRequest>([seen.Id], asked => new(asked.Version, why), ct);
     }
 }

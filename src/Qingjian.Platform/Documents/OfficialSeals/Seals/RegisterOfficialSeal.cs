@@ -34,7 +34,7 @@ internal sealed class RegisterOfficialSeal(PlatformDb db, IOfficials officials, 
         return choices;
     }
 
-    public async Task<Results<Ok<Registered>, ProblemHttpResult>> Handle(Request request, Desk<OfficialSeal> desk, CancellationToken ct)
+    public async Task<Results<Ok<Registered>, ProblemHttpResult>> Handle(Request request, Workflow<OfficialSeal> workflow, CancellationToken ct)
     {
         if ((await Choices(ct)).Find(each => each.Id == request.AgencyId) is not { } agency)
             return Refusal.OfField("no-agency", "agencyId", "请选择本机关。上级机关的印章由上级机关的负责人登记。").ToProblem();
@@ -49,13 +49,13 @@ internal sealed class RegisterOfficialSeal(PlatformDb db, IOfficials officials, 
             return why.ToProblem();
         await db.OneAtATime(seal.Division, ct);
         if (
-            await desk.All.AnyAsync(each => each.AgencyName == agency.Name && each.Division == agency.Division && each.State != OfficialSealState.Retired, ct)
+            await workflow.All.AnyAsync(each => each.AgencyName == agency.Name && each.Division == agency.Division && each.State != OfficialSealState.Retired, ct)
         )
         {
             await db.Forget();
             return Refusal.OfField("seal-exists", "agencyId", $"{agency.Name}已有一枚电子印章。请修改那一枚，或者注销后再登记。").ToProblem();
         }
-        await desk.Commit(seal, desk.Begin(seal, "register", $"登记：{OfficialSealForm.People(seal)}", ct).Keep(OfficialSealForm.Detail(seal)));
+        await workflow.Commit(seal, workflow.BeginCreate(seal, "register", $"登记：{OfficialSealForm.People(seal)}", ct).Keep(OfficialSealForm.Detail(seal)));
         return TypedResults.Ok(new Registered(seal.Id));
     }
 }

@@ -14,7 +14,7 @@ internal sealed record SignatureDue(string PaperId, string Capacity, string? Sig
 
 /// <summary>请同事签名.</summary>
 [StoredName("AskToCountersign")]
-internal sealed class AskToCountersign(PlatformDb db, Desk<Countersignature> desk, PaperReaders readers, IArchivedPapers archive) : IHear<SignatureDue>
+internal sealed class AskToCountersign(PlatformDb db, Workflow<Countersignature> workflow, PaperReaders readers, IArchivedPapers archive) : IHear<SignatureDue>
 {
     internal sealed record Request(string PaperId, string PersonId, [FormField("签名身份", MaxLength = 20)] string Capacity);
 
@@ -49,7 +49,7 @@ internal sealed class AskToCountersign(PlatformDb db, Desk<Countersignature> des
         if ((due.SignerId is null ? "局领导" : (await readers.Of(paper, person => person == due.SignerId, ct)).FirstOrDefault()?.Name) is not { } signer)
             return Refusal.OfField("not-signer", "personId", "请选择能查看这份文书的在岗人员。");
         await db.OneAtATime(paper.Division, ct);
-        var his = desk.All.Where(each => each.PaperId == paper.Id && each.SignerId == due.SignerId && each.Capacity == due.Capacity);
+        var his = workflow.All.Where(each => each.PaperId == paper.Id && each.SignerId == due.SignerId && each.Capacity == due.Capacity);
         if (await his.AnyAsync(each => each.State != CountersignatureState.Dropped, ct))
         {
             await db.Forget();
@@ -74,8 +74,8 @@ internal sealed class AskToCountersign(PlatformDb db, Desk<Countersignature> des
         };
         if (due.Own)
             (asked.State, asked.AnsweredAt, asked.Picture) = (CountersignatureState.Signed, paper.IssuedAt, await HandSignature.Of(db, by.Id, ct) ?? []);
-        var work = desk.Begin(asked, "ask", due.Own ? $"{signer}制作文书，同时签名" : $"请{signer}作为{due.Capacity}签名", ct);
-        await desk.Commit(
+        var work = workflow.BeginCreate(asked, "ask", due.Own ? $"{signer}制作文书，同时签名" : $"请{signer}作为{due.Capacity}签名", ct);
+        await workflow.Commit(
             asked,
             work.Fixed(paper.DocxSha256)
                 .Keep(

@@ -8,7 +8,7 @@ internal static class PapersModule
 {
     public static IServiceCollection AddPapers(this IServiceCollection services) =>
         services
-            .AddScoped<PaperDesk>()
+            .AddScoped<PaperIssuer>()
             .AddScoped<IIssued, IssuedPapers>()
             .AddSingleton(all => new PdfConverter(
                 all.GetRequiredService<HouseStore>(),

@@ -9,7 +9,7 @@ namespace Qingjian.Platform.Running.Alarms;
 /// <summary>Makes the alarms agree with the reports of all programs. Any program does it, since any other may be what is missing; all read the same
 /// reports, and one at a time.</summary>
 [Job("发出和解除系统告警", InEach = Node.AnyRole)]
-internal sealed class RaiseAlarms(PlatformDb db, Desk<SystemAlarm> desk, TellAlarm tell, Leases leases, Node node, SendMessages messages) : IRecurring
+internal sealed class RaiseAlarms(PlatformDb db, Workflow<SystemAlarm> workflow, TellAlarm tell, Leases leases, Node node, SendMessages messages) : IRecurring
 {
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(30);
 
@@ -31,9 +31,9 @@ internal sealed class RaiseAlarms(PlatformDb db, Desk<SystemAlarm> desk, TellAla
         var troubles = Trouble.In(reports, db.Now);
         foreach (var alarm in await db.Set<SystemAlarm>().Where(alarm => alarm.EndedAt == null).ToListAsync(ct))
             if (!troubles.Remove(alarm.Part, out var trouble))
-                await desk.Take<EndAlarm, EmptyRequest>(alarm, new(alarm.Version), ct);
+                await workflow.Run<EndAlarm, EmptyRequest>(alarm, new(alarm.Version), ct);
             else if (alarm.IsOutgrownBy(trouble))
-                await desk.Take<WidenAlarm, Trouble>(alarm, trouble, ct);
+                await workflow.Run<WidenAlarm, Trouble>(alarm, trouble, ct);
         foreach (var (part, trouble) in troubles)
         {
             var alarm = new SystemAlarm
@@ -44,7 +44,7 @@ internal sealed class RaiseAlarms(PlatformDb db, Desk<SystemAlarm> desk, TellAla
             };
             alarm.Learn(trouble);
             await tell.Add(alarm, ct);
-            await desk.Commit(alarm, desk.Begin(alarm, "raise", "发出告警", ct));
+            await workflow.Commit(alarm, workflow.BeginCreate(alarm, "raise", "发出告警", ct));
         }
     }
 

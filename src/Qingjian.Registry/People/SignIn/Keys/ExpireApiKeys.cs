@@ -2,12 +2,12 @@ namespace Qingjian.Registry.People.SignIn;
 
 /// <summary>Says on a key that its last day has passed. Its calls are refused from that moment, whenever this runs.</summary>
 [Job("结束到期的接口密钥")]
-internal sealed class ExpireApiKeys(RegistryDb db, Desk<ApiKey> desk) : IRecurring
+internal sealed class ExpireApiKeys(RegistryDb db, Workflow<ApiKey> workflow) : IRecurring
 {
     public async Task Run(CancellationToken ct)
     {
         var today = db.Today;
         var over = await db.ApiKeys.Where(key => key.State == ApiKeyState.InUse && key.LastDay < today).Select(key => key.Id).ToListAsync(ct);
-        await desk.Each<Moves<ApiKey, EmptyRequest>, EmptyRequest>(over, key => key.LastDay < today ? new(key.Version) : null, ct);
+        await workflow.RunOnEach<Moves<ApiKey, EmptyRequest>, EmptyRequest>(over, key => key.LastDay < today ? new(key.Version) : null, ct);
     }
 }

@@ -23,7 +23,7 @@ internal static class IssueApiKey
     public static async Task<Results<Ok<Issued>, ProblemHttpResult>> Handle(
         Request request,
         RegistryDb db,
-        Desk<ApiKey> desk,
+        Workflow<ApiKey> workflow,
         IDivisions divisions,
         CancellationToken ct
     )
@@ -47,8 +47,8 @@ internal static class IssueApiKey
         if ((RenewApiKey.Set(key, request.LastDay, db.Today) ?? LimitApiKey.Set(key, request.Networks, request.PerMinute, request.PerDay)) is { } why)
             return why.ToProblem();
         key.AwaitDrawing();
-        var work = desk.Begin(key, "issue", "签发，待系统管理员领取", ct);
-        await desk.Commit(key, work.Because($"{divisions.NameOf(key.Division)}：{string.Join('；', key.Duties.Select(KeyRights.WordsOf))}"));
+        var work = workflow.BeginCreate(key, "issue", "签发，待系统管理员领取", ct);
+        await workflow.Commit(key, work.Because($"{divisions.NameOf(key.Division)}：{string.Join('；', key.Duties.Select(KeyRights.WordsOf))}"));
         return TypedResults.Ok(new Issued(key.Id));
     }
 }

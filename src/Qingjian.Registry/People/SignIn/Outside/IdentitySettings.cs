@@ -31,9 +31,9 @@ internal static class IdentitySettings
         settings.MapGet("/trial", Try).Requires(Permission.ManagePeople).ExcludeFromDescription();
     }
 
-    private static async Task<Ok<View>> Show(SettingsDesk desk, IOptions<IdentityServiceOptions> options, SignInDb db, HttpContext http, CancellationToken ct)
+    private static async Task<Ok<View>> Show(SettingsStore settingsStore, IOptions<IdentityServiceOptions> options, SignInDb db, HttpContext http, CancellationToken ct)
     {
-        var state = await desk.StateOf(Group, ct);
+        var state = await settingsStore.StateOf(Group, ct);
         var now = options.Value;
         var trial = (await http.AuthenticateAsync(IdentityService.Trial)).Principal is { } seen
             ? new Tried(seen.FindFirstValue("sub"), seen.FindFirstValue("name"), seen.FindFirstValue("fault"))
@@ -46,14 +46,14 @@ internal static class IdentitySettings
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Set(
         Choice choice,
-        SettingsDesk desk,
+        SettingsStore settingsStore,
         IOptions<IdentityServiceOptions> options,
         SignInDb db,
         HttpContext http,
         CancellationToken ct
     )
     {
-        if (await desk.Barred(Group, choice.Version, ct) is { } barred)
+        if (await settingsStore.Barred(Group, choice.Version, ct) is { } barred)
             return barred;
         var (now, service) = (options.Value, choice.Service?.Tidied());
         if (service?.Fault() is { } fault)
@@ -75,7 +75,7 @@ internal static class IdentitySettings
         }
         // A trial says nothing of other settings.
         await http.SignOutAsync(IdentityService.Trial);
-        return await desk.Save(Group, change, ct);
+        return await settingsStore.Save(Group, change, ct);
     }
 
     // Whoever changes where the secret goes has to know it: else he could have it sent to himself.

@@ -41,7 +41,7 @@ internal static class AccessReview
         Request request,
         FindDoubtfulAccess find,
         SignInDb db,
-        Desk<ApiKey> keys,
+        Workflow<ApiKey> keys,
         LiveSignals live,
         CancellationToken ct
     )
@@ -66,7 +66,7 @@ internal static class AccessReview
         async Task<Refusal?> Remedy(AccessFinding row)
         {
             if (row.Remedy == AccessRemedy.RevokeKey)
-                return await keys.Each<RevokeApiKey, ReasonRequest>([row.Id], key => new(key.Version, reason), ct) == 1
+                return await keys.RunOnEach<RevokeApiKey, ReasonRequest>([row.Id], key => new(key.Version, reason), ct) == 1
                     ? null
                     : Refusal.Of("changed-by-other", "密钥刚被他人改动，请刷新后核对。");
             var account = await db.Accounts.SingleAsync(each => each.Id == row.AccountId, ct);

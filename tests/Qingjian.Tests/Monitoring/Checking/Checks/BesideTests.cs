@@ -193,11 +193,11 @@ public abstract class BesideTests(HostFixture host)
                 VolumeMl = 1000,
             };
             db.Add(sampler);
-            var desk = services.GetRequiredService<Desk<Sample>>();
+            var workflow = services.GetRequiredService<Workflow<Sample>>();
             foreach (
                 var (number, hour, result, unit) in new[] { ("Y1", 8, 60m, "mg/L"), ("Y2", 10, 32m, "mg/L"), ("Y3", 12, 0.05m, "g/L"), ("Y4", 14, 31m, "mg/L") }
             )
-                desk.AddNew(
+                workflow.AddNew(
                     new Sample
                     {
                         Id = NewId.Make(),

@@ -84,8 +84,8 @@ public abstract class ModelLibraryTests(HostFixture host)
                 EndedAt = BeijingTime.InstantOf(Midnight.AddHours(to)),
                 Content = new RecordContent(),
             };
-            var desk = services.GetRequiredService<Desk<Inspection>>();
-            await desk.Commit(record, desk.Begin(record, "test", "测试", default));
+            var workflow = services.GetRequiredService<Workflow<Inspection>>();
+            await workflow.Commit(record, workflow.BeginCreate(record, "test", "测试", default));
             return record.Id;
         });
 

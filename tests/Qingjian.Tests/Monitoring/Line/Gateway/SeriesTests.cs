@@ -82,8 +82,8 @@ public abstract class SeriesTests(HostFixture host)
                 AcceptedAt = from.AddHours(2),
             };
             db.Marks.Add(laid);
-            var desk = services.GetRequiredService<Desk<Mark>>();
-            await desk.Commit(laid, desk.Begin(laid, "make", "布置标记", default));
+            var workflow = services.GetRequiredService<Workflow<Mark>>();
+            await workflow.Commit(laid, workflow.BeginCreate(laid, "make", "布置标记", default));
             return 0;
         });
         var mark = (await engineer.GetAsync($"/api/readings/series?kind=realtime&outlet={outlet}&codes=a21026&{period}").Done()).GetProperty("marks")[0];

@@ -315,8 +315,8 @@ internal static class TellerScenes
         await scene.Host.InScope(async services =>
         {
             services.GetRequiredService<MonitoringDb>().Marks.Add(mark);
-            var desk = services.GetRequiredService<Desk<Mark>>();
-            await desk.Commit(mark, desk.Begin(mark, "make", "布置标记", default));
+            var workflow = services.GetRequiredService<Workflow<Mark>>();
+            await workflow.Commit(mark, workflow.BeginCreate(mark, "make", "布置标记", default));
             return true;
         });
         return mark.Id;

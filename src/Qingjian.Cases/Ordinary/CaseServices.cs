@@ -9,7 +9,7 @@ using Qingjian.Platform.OfficialSeals;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>What every act on a case works with.</summary>
-internal sealed class CaseOffice(
+internal sealed class CaseServices(
     MattersDb db,
     Clocks clocks,
     IOfficers officers,

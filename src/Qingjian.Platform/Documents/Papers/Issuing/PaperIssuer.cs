@@ -44,7 +44,7 @@ public sealed record PaperHead(Agency Agency, string? Number, DateOnly Day)
 }
 
 /// <summary>Issues papers: number, frozen text, DOCX and digest enter the house with the act that made them.</summary>
-internal sealed class PaperDesk(IPaperCatalogue catalogue, IAgencies agencies, PublicSite site, NumberBook numbers, IFollowsPapers follower, ISignsForms forms)
+internal sealed class PaperIssuer(IPaperCatalogue catalogue, IAgencies agencies, PublicSite site, NumberBook numbers, IFollowsPapers follower, ISignsForms forms)
 {
     /// <summary>A kind of paper as it stands on a day.</summary>
     public PaperKind KindOf(string code, DateOnly day) =>

@@ -7,7 +7,7 @@ using Qingjian.Registry.Contract;
 namespace Qingjian.Monitoring.Line.Gateway;
 
 /// <summary>What all sessions share.</summary>
-internal sealed class SessionDesk(
+internal sealed class SessionServices(
     GatewayOptions options,
     ProtocolRules rules,
     IStations stations,

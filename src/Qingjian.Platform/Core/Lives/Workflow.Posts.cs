@@ -3,10 +3,10 @@ using Qingjian.Platform.Access;
 namespace Qingjian.Platform.Lives;
 
 // The choice among the posts of a person who works in several at once.
-public sealed partial class Desk<T>
+public sealed partial class Workflow<T>
 {
     /// <summary>Whether there is anything to do an open act to, and what stands in the caller's way.</summary>
-    internal async Task<(bool Useful, Refusal? Why)> Barred(ActRow<T> row, T entity, CancellationToken ct)
+    internal async Task<(bool Useful, Refusal? Why)> CheckGuard(ActRow<T> row, T entity, CancellationToken ct)
     {
         var looking = db.Caller;
         db.StandFor(entity);

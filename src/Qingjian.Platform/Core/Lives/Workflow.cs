@@ -42,7 +42,7 @@ public enum InputKind
 /// it runs the act and commits the change with its time line, audit record, evidence, inbox items and events in one transaction.
 /// </summary>
 /// <typeparam name="T">The thing.</typeparam>
-public sealed partial class Desk<T>
+public sealed partial class Workflow<T>
     where T : class, ILiving
 {
     private readonly ModuleDb db;
@@ -51,15 +51,15 @@ public sealed partial class Desk<T>
     private readonly AuditTrail trail;
     private readonly LiveSignals live;
 
-    internal Desk(ModuleDb db, Life<T> life, IServiceProvider services, AuditTrail trail, LiveSignals live) =>
+    internal Workflow(ModuleDb db, Life<T> life, IServiceProvider services, AuditTrail trail, LiveSignals live) =>
         (this.db, this.life, this.services, this.trail, this.live) = (db, life, services, trail, live);
 
     /// <summary>Runs and commits an act that the program itself asks for, such as a listener or another module, on a row that is already loaded.</summary>
     /// <returns>Why it may not be done; null when it was. A refusal forgets every pending change of the module's context.</returns>
     /// <exception cref="DbUpdateConcurrencyException">Somebody else changed the thing meanwhile; nothing was written.</exception>
-    public async Task<Refusal?> Take<TAct, TRequest>(T entity, TRequest request, CancellationToken ct)
+    public async Task<Refusal?> Run<TAct, TRequest>(T entity, TRequest request, CancellationToken ct)
         where TAct : ActOn<T, TRequest>
-        where TRequest : notnull => (await Carry(life.Row(typeof(TAct), entity), entity, null, request, ct)).Refused;
+        where TRequest : notnull => (await RunAndCommit(life.Row(typeof(TAct), entity), entity, null, request, ct)).Refused;
 
     /// <summary>Checks the state only: says why it does not allow the act, or null when it does. Call it before storing something that the act needs.</summary>
     public async Task<Refusal?> StateRefusal<TAct>(T entity, CancellationToken ct) =>
@@ -70,12 +70,12 @@ public sealed partial class Desk<T>
     /// <param name="request">What is asked of each; null leaves it alone.</param>
     /// <param name="ct">Cancels.</param>
     /// <returns>How many were done.</returns>
-    public Task<int> Each<TAct, TRequest>(IEnumerable<string> ids, Func<T, TRequest?> request, CancellationToken ct)
+    public Task<int> RunOnEach<TAct, TRequest>(IEnumerable<string> ids, Func<T, TRequest?> request, CancellationToken ct)
         where TAct : ActOn<T, TRequest>
-        where TRequest : class => Each<TAct, TRequest>(db.Set<T>(), ids, request, ct);
+        where TRequest : class => RunOnEach<TAct, TRequest>(db.Set<T>(), ids, request, ct);
 
     /// <summary>The same on things that are found among other rows than those the caller may know of.</summary>
-    public Task<int> Each<TAct, TRequest>(IQueryable<T> among, IEnumerable<string> ids, Func<T, TRequest?> request, CancellationToken ct)
+    public Task<int> RunOnEach<TAct, TRequest>(IQueryable<T> among, IEnumerable<string> ids, Func<T, TRequest?> request, CancellationToken ct)
         where TAct : ActOn<T, TRequest>
         where TRequest : class
     {
@@ -84,7 +84,7 @@ public sealed partial class Desk<T>
         return OneByOne(ids, async id =>
             await among.FirstOrDefaultAsync(each => each.Id == id, ct) is { } entity
             && request(entity) is { } asked
-            && await Take<TAct, TRequest>(entity, asked, ct) is null
+            && await Run<TAct, TRequest>(entity, asked, ct) is null
         );
     }
 
@@ -127,7 +127,7 @@ public sealed partial class Desk<T>
     /// <param name="name">Name of the act, e.g. <c>issue</c>.</param>
     /// <param name="title">Chinese line.</param>
     /// <param name="ct">Cancels.</param>
-    public Work Begin(T entity, string name, string title, CancellationToken ct)
+    public Work BeginCreate(T entity, string name, string title, CancellationToken ct)
     {
         if (db.Entry(entity).State == EntityState.Detached)
             db.Add(entity);
@@ -138,7 +138,7 @@ public sealed partial class Desk<T>
     /// <summary>Starts a change that leaves the state as it is and has its own line in the time line. <see cref="Commit"/> commits it.</summary>
     public Work BeginChange(T entity, string name, string title, CancellationToken ct) => WorkOn(entity, name, title, ct);
 
-    /// <summary>Commits what <see cref="Begin"/> or <see cref="BeginChange"/> started.</summary>
+    /// <summary>Commits what <see cref="BeginCreate"/> or <see cref="BeginChange"/> started.</summary>
     public async Task Commit(T entity, Work work)
     {
         ArgumentNullException.ThrowIfNull(work);
@@ -148,10 +148,10 @@ public sealed partial class Desk<T>
     }
 
     /// <summary>What the caller may do with the thing now. What he may not do, or the state does not allow, is not offered.</summary>
-    public Task<IReadOnlyList<NextAct>> Next(T entity, CancellationToken ct) => Next(entity, null, ct);
+    public Task<IReadOnlyList<NextAct>> NextActions(T entity, CancellationToken ct) => NextActions(entity, null, ct);
 
     /// <summary>What the caller may do next with a part of the thing.</summary>
-    public async Task<IReadOnlyList<NextAct>> Next(T entity, object? part, CancellationToken ct)
+    public async Task<IReadOnlyList<NextAct>> NextActions(T entity, object? part, CancellationToken ct)
     {
         var next = new List<NextAct>();
         if (entity is IWithdrawable && db.OpenedId == entity.Id && await db.Withdrawals.AnyAsync(mark => mark.Id == entity.Id, ct))
@@ -188,19 +188,19 @@ public sealed partial class Desk<T>
     /// <param name="id">Id of the thing; one beyond the caller's area is a 404.</param>
     /// <param name="request">What is asked; the version counts where it is an <see cref="IRequest"/>.</param>
     /// <param name="ct">Cancels.</param>
-    public Task<Answer> Ask<TAct, TRequest>(string id, TRequest request, CancellationToken ct)
+    public Task<Answer> RunForUser<TAct, TRequest>(string id, TRequest request, CancellationToken ct)
         where TAct : ActOn<T, TRequest>
-        where TRequest : notnull => Ask<TAct, TRequest>(id, null, request, ct);
+        where TRequest : notnull => RunForUser<TAct, TRequest>(id, null, request, ct);
 
     /// <summary>The same on a part of the thing; null where there is no such part, which the act then says.</summary>
-    public async Task<Answer> Ask<TAct, TRequest>(string id, object? part, TRequest request, CancellationToken ct)
+    public async Task<Answer> RunForUser<TAct, TRequest>(string id, object? part, TRequest request, CancellationToken ct)
         where TAct : ActOn<T, TRequest>
-        where TRequest : notnull => await Find(id, ct) is { } entity ? await Ask(life.Row(typeof(TAct), entity), entity, part, request, ct) : new(Problems.NotFound());
+        where TRequest : notnull => await Find(id, ct) is { } entity ? await RunForUser(life.Row(typeof(TAct), entity), entity, part, request, ct) : new(Problems.NotFound());
 
-    internal async Task<Answer> Ask(ActRow<T> row, string id, IRequest request, CancellationToken ct) =>
-        await Find(id, ct) is { } entity ? await Ask(row, entity, null, request, ct) : new(Problems.NotFound());
+    internal async Task<Answer> RunForUser(ActRow<T> row, string id, IRequest request, CancellationToken ct) =>
+        await Find(id, ct) is { } entity ? await RunForUser(row, entity, null, request, ct) : new(Problems.NotFound());
 
-    private async Task<Answer> Ask(ActRow<T> row, T entity, object? part, object request, CancellationToken ct)
+    private async Task<Answer> RunForUser(ActRow<T> row, T entity, object? part, object request, CancellationToken ct)
     {
         db.StandFor(entity);
         var shown = db.IsSigning ? entity.Version : (request as IRequest)?.Version ?? entity.Version;
@@ -210,7 +210,7 @@ public sealed partial class Desk<T>
             return new(Problems.ChangedByOther());
         db.Expect(entity, shown);
         await TakePost(row, entity, part, ct);
-        var (work, refused) = await Carry(row, entity, part, request, ct);
+        var (work, refused) = await RunAndCommit(row, entity, part, request, ct);
         return refused is null ? new(entity, work) : new(refused.ToProblem());
     }
 
@@ -269,7 +269,7 @@ public sealed partial class Desk<T>
     }
 
     /// <summary>Writes the line of a change that <see cref="BeginChange"/> started, as part of another's act.</summary>
-    internal void Beside(Work with, T entity, Work work)
+    internal void AddChange(Work with, T entity, Work work)
     {
         Note(entity, work, life.StateOf(entity), life.StateOf(entity));
         with.Topics.UnionWith(work.Topics);
@@ -277,7 +277,7 @@ public sealed partial class Desk<T>
     }
 
     /// <summary>The desk of another kind on this one's context.</summary>
-    internal Desk<TOther> For<TOther>(Life<TOther> other)
+    internal Workflow<TOther> For<TOther>(Life<TOther> other)
         where TOther : class, ILiving => new(db, other, services, trail, live);
 
     internal ModuleDb Db => db;
@@ -300,7 +300,7 @@ public sealed partial class Desk<T>
         return work.Topics;
     }
 
-    private async Task<(Work Work, Refusal? Refused)> Carry(ActRow<T> row, T entity, object? part, object request, CancellationToken ct)
+    private async Task<(Work Work, Refusal? Refused)> RunAndCommit(ActRow<T> row, T entity, object? part, object request, CancellationToken ct)
     {
         var work = WorkOn(entity, row.Name, row.Word, ct, part);
         if (await Try(row, entity, request, work) is { } why)
@@ -350,7 +350,7 @@ public sealed partial class Desk<T>
 
     private async Task<Refusal> Closed(ActRow<T> row, T entity, CancellationToken ct) =>
         row.Closed(services, entity)
-        ?? life.Closed(row, entity, [.. (await Next(entity, ct)).Where(next => next.Blocked is null).Select(next => next.Word).Distinct()]);
+        ?? life.Closed(row, entity, [.. (await NextActions(entity, ct)).Where(next => next.Blocked is null).Select(next => next.Word).Distinct()]);
 
     private void Note(T entity, Work work, object? from, object to)
     {
@@ -377,7 +377,7 @@ public sealed partial class Desk<T>
     internal async Task<IReadOnlyList<PaperLink>> Papers(T entity, CancellationToken ct) =>
         db.Caller.May(ReadPaper.Reads) ? await db.Papers(entity.Id, ct) : [];
 
-    internal async Task<List<StepView>> Steps(T entity, CancellationToken ct)
+    internal async Task<List<StepView>> ReadHistory(T entity, CancellationToken ct)
     {
         var steps = await db.KnownSteps().Of([entity.Id, .. (entity as IAccompanied)?.Companions() ?? []]).ToListAsync(ct);
         // An act that moves both at once is told once.

@@ -4,25 +4,25 @@ namespace Qingjian.Cases.Guide;
 
 /// <summary>A person takes his stage of a rehearsal. He is refused for what would refuse him in a real case: another role in it, a certificate or
 /// qualification that he lacks, or something that the opening guide says would stop a case there.</summary>
-internal sealed class PassDesk(CaseOffice office, IOfficers officers, OpeningParts opening) : ActOn<Rehearsal, EmptyRequest>
+internal sealed class PassRehearsalStage(CaseServices services, IOfficers officers, OpeningParts opening) : ActOn<Rehearsal, EmptyRequest>
 {
     public override async Task<Refusal?> Not(Rehearsal entity, Work work)
     {
-        var (desk, person) = (RehearsalLife.DeskOf(entity.State)!, work.Caller.PersonId);
-        if (desk.Role is { } role && CaseSeparation.Check(entity.Roles, person, role) is { } same)
+        var (stage, person) = (RehearsalLife.DeskOf(entity.State)!, work.Caller.PersonId);
+        if (stage.Role is { } role && CaseSeparation.Check(entity.Roles, person, role) is { } same)
             return same;
         if (entity.State == RehearsalState.Investigation && entity.Officers().Contains(person))
             return Refusal.Of("two-officers", "调查须由两名执法人员进行（行政处罚法第四十二条）。您已做了现场检查这一步，这一步请另一名执法人员办理。");
         if (entity.State == RehearsalState.Notice && !entity.Officers().Contains(person))
             return Refusal.Of("not-handler", "告知书由本案的承办人制作，请前面两名执法人员中的一人办理。");
-        if (desk.Role == CaseRoleKind.Investigator && await office.Uncertified(person, entity.Division, work.Cancellation) is { } uncertified)
+        if (stage.Role == CaseRoleKind.Investigator && await services.Uncertified(person, entity.Division, work.Cancellation) is { } uncertified)
             return uncertified;
-        if (desk.Role == CaseRoleKind.LegalReviewer && await officers.Person(person, work.Cancellation) is null or { LegalStanding: null or LegalStanding.Unqualified })
+        if (stage.Role == CaseRoleKind.LegalReviewer && await officers.Person(person, work.Cancellation) is null or { LegalStanding: null or LegalStanding.Unqualified })
             return Refusal.Of(
                 "legal-unregistered",
                 "人员档案没有登记您具有法制审核资格（行政处罚法第五十八条第二款）。请安全管理员在人员档案中登记“法制审核资格”。"
             );
-        return (await opening.All(work.Cancellation)).SelectMany(part => part.Lacks).FirstOrDefault(lack => lack.Stops == desk.Stage) is { } stops
+        return (await opening.All(work.Cancellation)).SelectMany(part => part.Lacks).FirstOrDefault(lack => lack.Stops == stage.Stage) is { } stops
             ? Refusal.Of("opening-incomplete", $"真实的案件会停在这一步：{stops.Title}。{stops.Detail.TrimEnd('。')}。") with
             {
                 Path = stops.Path,

@@ -19,7 +19,7 @@ public sealed record SettingChange(long Version, string Said)
 }
 
 /// <summary>Stores settings and puts them in force in every program. They are read like any other: by their options, or from the configuration.</summary>
-public sealed class SettingsDesk
+public sealed class SettingsStore
 {
     private readonly PlatformDb db;
     private readonly HouseStore house;
@@ -28,7 +28,7 @@ public sealed class SettingsDesk
     private readonly NodeNews news;
     private readonly LiveSignals live;
 
-    internal SettingsDesk(PlatformDb db, HouseStore house, StoredSettings stored, SecretBox box, NodeNews news, LiveSignals live) =>
+    internal SettingsStore(PlatformDb db, HouseStore house, StoredSettings stored, SecretBox box, NodeNews news, LiveSignals live) =>
         (this.db, this.house, this.stored, this.box, this.news, this.live) = (db, house, stored, box, news, live);
 
     /// <summary>Asks the database, so that a form never starts from what another program has just replaced. Read the options after it.</summary>
