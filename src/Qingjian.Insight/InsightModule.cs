@@ -165,7 +165,7 @@ public static class InsightModule
         ExceedingMonths.Map(app.MapGroup("/api/public/exceedances").WithTags("public"));
         RaiseDoubt.Map(app.MapGroup("/api/public/doubts").WithTags("public"));
         app.MapGroup("/api/doubts").WithTags("public").MapLife(DoubtLife.Table, ListDoubts.Register);
-        FollowActs.Map(app.MapGroup("/api/public/follows").WithTags("public"));
+        FollowActions.Map(app.MapGroup("/api/public/follows").WithTags("public"));
         PublicDecisions.Map(app.MapGroup("/api/public/decisions").WithTags("public"));
     }
 

@@ -180,7 +180,7 @@ public static class PlatformModule
         app.MapSigning();
         StrangerSettings.Map(app);
         app.MapPapers();
-        PreviewAct.Map(app);
+        PreviewAction.Map(app);
         app.MapMany();
         app.MapExports();
         app.MapAssistant();

@@ -174,13 +174,13 @@ public static class RegistryModule
         ShowSource.Map(sources);
         SourceHistory.Map(sources);
         ExportSource.Map(sources);
-        EnterpriseActs.Map(sources);
-        OutletActs.Map(sources, app.MapGroup("/api/outlets").WithTags("sources"));
+        EnterpriseActions.Map(sources);
+        OutletActions.Map(sources, app.MapGroup("/api/outlets").WithTags("sources"));
         app.MapGet("/api/zones", ShowZones.Handle).Requires(Permission.ReadSources).WithTags("places").WithSummary("声功能区或饮用水水源保护区");
         app.MapGet("/api/rivers", ShowRivers.Handle).Requires(Permission.ReadSources).WithTags("places").WithSummary("水系河段，或某处上游的河段");
         var entries = app.MapGroup("/api/entries").WithTags("sources");
         ReadEntries.Map(sources, entries);
-        EntryActs.Map(sources, entries);
+        EntryActions.Map(sources, entries);
         ListEntries.Map(entries);
         app.MapCameras(sources);
         var listings = app.MapGroup("/api/listings").WithTags("sources");
@@ -201,8 +201,8 @@ public static class RegistryModule
         app.MapGet("/api/public/barred", PublicBars.Handle).Open().WithTags("public").WithSummary("列出禁入的第三方机构");
         ListDisclosures.Map(app.MapGroup("/api/disclosures").WithTags("sources"));
         var grids = app.MapGroup("/api/grids").WithTags("people");
-        GridActs.Map(grids);
-        PatrolActs.Map(grids);
+        GridActions.Map(grids);
+        PatrolActions.Map(grids);
         GridBorders.Map(grids);
         sources.MapGet("/tags", ListTags.Handle).Requires(Permission.ReadSources).WithSummary("企业已用的标签");
         sources.MapGet("/alike", FindDoubles.Alike).Requires(Permission.KeepSources).WithSummary("查找名称相近的企业");
@@ -212,17 +212,17 @@ public static class RegistryModule
         TakeSupply.Map(app.MapGroup("/api/supply").WithTags("supply"));
         var vehicles = app.MapGroup("/api/vehicles").WithTags("sources");
         ListVehicles.Map(vehicles);
-        VehicleActs.Map(vehicles);
-        LabelActs.Map(app.MapGroup("/api/labels").WithTags("sources"));
-        MonitorActs.Map(sources, app.MapGroup("/api/monitors").WithTags("sources"));
+        VehicleActions.Map(vehicles);
+        LabelActions.Map(app.MapGroup("/api/labels").WithTags("sources"));
+        MonitorActions.Map(sources, app.MapGroup("/api/monitors").WithTags("sources"));
         ImportEndpoints.Map(app);
 
         var people = app.MapGroup("/api/people").WithTags("people");
         ListPeople.Map(people);
         ShowPerson.Map(people);
-        PersonActs.Map(people);
-        CertificateActs.Map(people);
-        OrganisationActs.Map(app);
+        PersonActions.Map(people);
+        CertificateActions.Map(people);
+        OrganisationActions.Map(app);
         OrganisationNumbers.Map(app);
         ProposeOrganisations.Map(app);
     }

@@ -2,13 +2,13 @@ namespace Qingjian.Ambient.Episodes;
 
 /// <summary>From now on another level holds: the orders of the one before end, and those of the new one begin.</summary>
 /// <param name="direction">1 upward, -1 downward.</param>
-internal abstract class ChangeLevel(Staging staging, int direction, string word) : ActOn<Episode, ChangeLevel.Request>
+internal abstract class ChangeLevel(Staging staging, int direction, string word) : EntityAction<Episode, ChangeLevel.Request>
 {
     internal sealed record Request(long Version, [FormField("调整为")] ControlLevel Level, [FormField("理由", MaxLength = 1000)] string Reason) : IRequest, IHasReason;
 
-    public override Task<bool> Useful(Episode entity, Work work) => Task.FromResult(Enum.IsDefined(entity.Level + direction));
+    public override Task<bool> IsOffered(Episode entity, Work work) => Task.FromResult(Enum.IsDefined(entity.Level + direction));
 
-    public override async Task<Refusal?> Do(Episode entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Episode entity, Request request, Work work)
     {
         if (!Enum.IsDefined(request.Level) || Math.Sign(request.Level - entity.Level) != direction)
             return Refusal.OfField("episode-direction", "level", $"现在是{entity.Level.InChinese()}预警，不能{word}为这个级别，请重新选择。");

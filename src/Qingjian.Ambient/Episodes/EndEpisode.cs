@@ -1,9 +1,9 @@
 namespace Qingjian.Ambient.Episodes;
 
 /// <summary>解除: its orders and its alert end with it.</summary>
-internal sealed class EndEpisode : ActOn<Episode, ReasonRequest>
+internal sealed class EndEpisode : EntityAction<Episode, ReasonRequest>
 {
-    public override Task<Refusal?> Do(Episode entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(Episode entity, ReasonRequest request, Work work)
     {
         entity.HoldUntil(entity.Within(work.Now));
         work.Say("解除预警").Tell(entity.Changed(work, over: true));

@@ -6,12 +6,12 @@ namespace Qingjian.Ambient.Episodes;
 internal static class EpisodeLife
 {
     public static readonly Life<Episode, EpisodeState> Table = new Life<Episode, EpisodeState>("episode", "重污染天气应急")
-        .Act<StartEpisode, EmptyRequest>("approve", "批准启动", Permission.ApproveReports, From(Proposed).To(Running).Or(Ended))
-        .Act<ReasonRequest>("decline", "不予启动", Permission.ApproveReports, From(Proposed).To(Dropped))
-        .Act<ReasonRequest>("withdraw", "撤回", Permission.WriteReports, From(Proposed).To(Dropped))
-        .Act<RaiseEpisode, ChangeLevel.Request>("raise", "升级", Permission.ApproveReports, From(Running))
-        .Act<LowerEpisode, ChangeLevel.Request>("lower", "降级", Permission.ApproveReports, From(Running))
-        .Act<ExtendEpisode, ExtendEpisode.Request>("extend", "延长", Permission.ApproveReports, From(Running))
-        .House<YieldEpisode, YieldEpisode.Above>("yield", "并入上级预警", From(Running).Or(Ended))
-        .Act<EndEpisode, ReasonRequest>("end", "解除", Permission.ApproveReports, From(Running).To(Ended));
+        .UserAction<StartEpisode, EmptyRequest>("approve", "批准启动", Permission.ApproveReports, From(Proposed).To(Running).Or(Ended))
+        .UserAction<ReasonRequest>("decline", "不予启动", Permission.ApproveReports, From(Proposed).To(Dropped))
+        .UserAction<ReasonRequest>("withdraw", "撤回", Permission.WriteReports, From(Proposed).To(Dropped))
+        .UserAction<RaiseEpisode, ChangeLevel.Request>("raise", "升级", Permission.ApproveReports, From(Running))
+        .UserAction<LowerEpisode, ChangeLevel.Request>("lower", "降级", Permission.ApproveReports, From(Running))
+        .UserAction<ExtendEpisode, ExtendEpisode.Request>("extend", "延长", Permission.ApproveReports, From(Running))
+        .SystemAction<YieldEpisode, YieldEpisode.Above>("yield", "并入上级预警", From(Running).Or(Ended))
+        .UserAction<EndEpisode, ReasonRequest>("end", "解除", Permission.ApproveReports, From(Running).To(Ended));
 }

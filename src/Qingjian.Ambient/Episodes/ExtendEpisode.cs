@@ -1,11 +1,11 @@
 namespace Qingjian.Ambient.Episodes;
 
 /// <summary>延长: the present level and its orders hold longer.</summary>
-internal sealed class ExtendEpisode(Staging staging) : ActOn<Episode, ExtendEpisode.Request>
+internal sealed class ExtendEpisode(Staging staging) : EntityAction<Episode, ExtendEpisode.Request>
 {
     internal sealed record Request(long Version, [FormField("预计解除时间")] DateTimeOffset UntilAt, [FormField("理由", MaxLength = 1000)] string Reason) : IRequest, IHasReason;
 
-    public override async Task<Refusal?> Do(Episode entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Episode entity, Request request, Work work)
     {
         if (request.UntilAt <= entity.UntilAt)
             return Refusal.OfField("episode-shorter", "untilAt", "延长后的时间应晚于原定的解除时间；要提前结束，请用“解除”。");

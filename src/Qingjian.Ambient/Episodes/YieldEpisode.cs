@@ -1,11 +1,11 @@
 namespace Qingjian.Ambient.Episodes;
 
 /// <summary>并入上级预警: its orders end where those of the area above begin.</summary>
-internal sealed class YieldEpisode : ActOn<Episode, YieldEpisode.Above>
+internal sealed class YieldEpisode : EntityAction<Episode, YieldEpisode.Above>
 {
     internal sealed record Above(string Number, DateTimeOffset From);
 
-    public override Task<Refusal?> Do(Episode entity, Above request, Work work)
+    public override Task<Refusal?> Execute(Episode entity, Above request, Work work)
     {
         entity.HoldUntil(entity.Within(request.From));
         var over = entity.UntilAt <= work.Now || entity.UntilAt == entity.FromAt;

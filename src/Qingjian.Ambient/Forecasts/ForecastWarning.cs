@@ -77,8 +77,8 @@ internal static class ForecastWarningLife
     );
 
     public static readonly Life<ForecastWarning, ForecastWarningState> Table = new Life<ForecastWarning, ForecastWarningState>("forecast-warning", "预报提醒")
-        .Act<ReasonRequest>("weigh", "研判", Permission.ReviewData, Way.From(ForecastWarningState.Open).To(ForecastWarningState.Weighed))
-        .House<LapseWarning, EmptyRequest>("lapse", "失效", Way.From(ForecastWarningState.Open).To(ForecastWarningState.Lapsed));
+        .UserAction<ReasonRequest>("weigh", "研判", Permission.ReviewData, Way.From(ForecastWarningState.Open).To(ForecastWarningState.Weighed))
+        .SystemAction<LapseWarning, EmptyRequest>("lapse", "失效", Way.From(ForecastWarningState.Open).To(ForecastWarningState.Lapsed));
 
     public static readonly Register<ForecastWarning, Row> Register = new("预报提醒", Permission.ReadReports, w => w.RaisedAt)
     {

@@ -18,8 +18,8 @@ internal static class OfficialForecastLife
         OfficialForecast.Type,
         "正式预报"
     )
-        .Act<ReviseOfficialForecast, ReviseOfficialForecast.Request>("revise", "订正", Permission.WriteReports, Way.From(OfficialForecastState.Published))
-        .Act<WithdrawOfficialForecast, ReasonRequest>(
+        .UserAction<ReviseOfficialForecast, ReviseOfficialForecast.Request>("revise", "订正", Permission.WriteReports, Way.From(OfficialForecastState.Published))
+        .UserAction<WithdrawOfficialForecast, ReasonRequest>(
             "withdraw",
             "撤回",
             Permission.WriteReports,

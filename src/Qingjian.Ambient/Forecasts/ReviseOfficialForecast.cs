@@ -1,7 +1,7 @@
 namespace Qingjian.Ambient.Forecasts;
 
 /// <summary>订正: the new wording holds from now on, and the former ones are kept.</summary>
-internal sealed class ReviseOfficialForecast(ForecastReader reader) : ActOn<OfficialForecast, ReviseOfficialForecast.Request>
+internal sealed class ReviseOfficialForecast(ForecastReader reader) : EntityAction<OfficialForecast, ReviseOfficialForecast.Request>
 {
     internal sealed record Request(
         long Version,
@@ -12,7 +12,7 @@ internal sealed class ReviseOfficialForecast(ForecastReader reader) : ActOn<Offi
         [FormField<ForecastReader.Line>(Optional = true, Hint = "向社会公开")] string? Words = null
     ) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Do(OfficialForecast entity, Request request, Work work)
+    public override Task<Refusal?> Execute(OfficialForecast entity, Request request, Work work)
     {
         List<Refusal> faults = [];
         if (reader.Wording(new(entity.Day, request.Range, request.Grade, request.Primary, request.Words), faults) is not { } wording)

@@ -45,7 +45,7 @@ internal static class DustPeriodLife
         DustPeriodState State
     );
 
-    public static readonly Life<DustPeriod, DustPeriodState> Table = new Life<DustPeriod, DustPeriodState>("dust-period", "沙尘天气").Act<ReasonRequest>(
+    public static readonly Life<DustPeriod, DustPeriodState> Table = new Life<DustPeriod, DustPeriodState>("dust-period", "沙尘天气").UserAction<ReasonRequest>(
         "cancel",
         "撤销扣除",
         Permission.ReviewData,

@@ -1,9 +1,9 @@
 namespace Qingjian.Ambient.Ranking;
 
 /// <summary>重新统计: takes in values and targets that came or changed since.</summary>
-internal sealed class RecountBulletin(RankCounties ranks) : ActOn<QualityBulletin, EmptyRequest>
+internal sealed class RecountBulletin(RankCounties ranks) : EntityAction<QualityBulletin, EmptyRequest>
 {
-    public override async Task<Refusal?> Do(QualityBulletin entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(QualityBulletin entity, EmptyRequest request, Work work)
     {
         if (!(await ranks.Of(entity.Division, entity.Period, work.Cancellation)).Try(out var figures, out var why))
             return why;

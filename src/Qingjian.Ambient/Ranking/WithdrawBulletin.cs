@@ -1,9 +1,9 @@
 namespace Qingjian.Ambient.Ranking;
 
 /// <summary>撤回: the public reads number and reason, and no figures any more.</summary>
-internal sealed class WithdrawBulletin : ActOn<QualityBulletin, ReasonRequest>
+internal sealed class WithdrawBulletin : EntityAction<QualityBulletin, ReasonRequest>
 {
-    public override Task<Refusal?> Do(QualityBulletin entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(QualityBulletin entity, ReasonRequest request, Work work)
     {
         entity.WithdrawnReason = UserInput.Text(request.Reason);
         return Task.FromResult<Refusal?>(null);

@@ -1,14 +1,14 @@
 namespace Qingjian.Ambient.Release;
 
 /// <summary>批准发布: the figures are compared once more, and stay as they are from now on.</summary>
-internal sealed class ApproveRelease(ComparePlaces compare) : ActOn<DataRelease, EmptyRequest>
+internal sealed class ApproveRelease(ComparePlaces compare) : EntityAction<DataRelease, EmptyRequest>
 {
-    public override async Task<Refusal?> Not(DataRelease entity, Work work) =>
+    public override async Task<Refusal?> Guard(DataRelease entity, Work work) =>
         work.Caller.Is(entity.SubmitterId)
             ? Refusal.OfCaller("release-own", "自己报批的不能自己批准，请由其他负责人批准。")
             : SubmitRelease.Unexplained(entity, await compare.Shared(entity.Division, entity.Days(), work.Cancellation));
 
-    public override async Task<Refusal?> Do(DataRelease entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(DataRelease entity, EmptyRequest request, Work work)
     {
         var places = await compare.All(entity.Division, entity.Days(), work.Cancellation);
         if (SubmitRelease.Unexplained(entity, places) is { } why)

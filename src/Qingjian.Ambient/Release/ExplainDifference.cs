@@ -1,13 +1,13 @@
 namespace Qingjian.Ambient.Release;
 
 /// <summary>说明差异: why the departments differ, and whose figure holds. Said again, it replaces what was said.</summary>
-internal sealed class ExplainDifference(ComparePlaces compare) : ActOn<DataRelease, ExplainDifference.Request>
+internal sealed class ExplainDifference(ComparePlaces compare) : EntityAction<DataRelease, ExplainDifference.Request>
 {
     /// <param name="Key">Of the place and factor.</param>
     /// <param name="Holds">Id of the site whose figure holds.</param>
     internal sealed record Request(long Version, string Key, string Holds, [FormField("差异原因", MaxLength = 500)] string Reason) : IRequest, IHasReason;
 
-    public override async Task<Refusal?> Do(DataRelease entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(DataRelease entity, Request request, Work work)
     {
         if ((await compare.Shared(entity.Division, entity.Days(), work.Cancellation)).Find(each => each.Key == request.Key && each.Differs()) is not { } place)
             return Refusal.Of("release-no-difference", "这一项现在没有超出允许范围的差异，请刷新页面。");

@@ -6,10 +6,10 @@ namespace Qingjian.Ambient.Release;
 internal static class ReleaseLife
 {
     public static readonly Life<DataRelease, DataReleaseState> Table = new Life<DataRelease, DataReleaseState>("data-release", "统一发布")
-        .Act<ExplainDifference, ExplainDifference.Request>("explain", "说明差异", Permission.WriteReports, Way.From(Drafted))
-        .Act<SubmitRelease, EmptyRequest>("submit", "报批", Permission.WriteReports, Way.From(Drafted).To(Submitted))
-        .Act<ApproveRelease, EmptyRequest>("approve", "批准发布", Permission.ApproveReports, Way.From(Submitted).To(Released))
-        .Act<ReasonRequest>("send-back", "退回", Permission.ApproveReports, Way.From(Submitted).To(Drafted))
-        .Act<ReasonRequest>("drop", "放弃", Permission.WriteReports, Way.From(Drafted).To(Withdrawn))
-        .Act<ReasonRequest>("withdraw", "撤销发布", Permission.ApproveReports, Way.From(Released).To(Withdrawn));
+        .UserAction<ExplainDifference, ExplainDifference.Request>("explain", "说明差异", Permission.WriteReports, Way.From(Drafted))
+        .UserAction<SubmitRelease, EmptyRequest>("submit", "报批", Permission.WriteReports, Way.From(Drafted).To(Submitted))
+        .UserAction<ApproveRelease, EmptyRequest>("approve", "批准发布", Permission.ApproveReports, Way.From(Submitted).To(Released))
+        .UserAction<ReasonRequest>("send-back", "退回", Permission.ApproveReports, Way.From(Submitted).To(Drafted))
+        .UserAction<ReasonRequest>("drop", "放弃", Permission.WriteReports, Way.From(Drafted).To(Withdrawn))
+        .UserAction<ReasonRequest>("withdraw", "撤销发布", Permission.ApproveReports, Way.From(Released).To(Withdrawn));
 }

@@ -8,10 +8,10 @@ namespace Qingjian.Ambient.Surveys;
 internal static class OffsiteLife
 {
     public static readonly Life<OffsiteFinding, OffsiteState> Table = new Life<OffsiteFinding, OffsiteState>("offsite-finding", "非现场发现")
-        .Act<SendToFinding, EmptyRequest>("respond", "发起任务", Permission.TriageClues, From(Open).To(Checking))
-        .House<TakeFindingResult, ResponseAnswered>("result", "核查结果", From(Open, Checking, Confirmed, Unfounded, Dismissed).Or(Confirmed, Unfounded))
-        .House<Moves<OffsiteFinding, ResponseCalledOff>, ResponseCalledOff>("call-off", "核查任务已撤销", From(Checking).To(Open))
-        .Act<ReasonRequest>("dismiss", "排除", Permission.TriageClues, From(Open, Checking).To(Dismissed));
+        .UserAction<SendToFinding, EmptyRequest>("respond", "发起任务", Permission.TriageClues, From(Open).To(Checking))
+        .SystemAction<TakeFindingResult, ResponseAnswered>("result", "核查结果", From(Open, Checking, Confirmed, Unfounded, Dismissed).Or(Confirmed, Unfounded))
+        .SystemAction<StateChange<OffsiteFinding, ResponseCalledOff>, ResponseCalledOff>("call-off", "核查任务已撤销", From(Checking).To(Open))
+        .UserAction<ReasonRequest>("dismiss", "排除", Permission.TriageClues, From(Open, Checking).To(Dismissed));
 }
 
 /// <summary>Shows findings with each of their steps in the file of the enterprise, to the bureau.</summary>

@@ -3,7 +3,7 @@ namespace Qingjian.Ambient.Surveys;
 /// <summary>The life of a mission, and what a row of its list shows.</summary>
 internal static class SurveyLife
 {
-    public static readonly Life<Survey, SurveyState> Table = new Life<Survey, SurveyState>("survey", "走航").Act<ReasonRequest>(
+    public static readonly Life<Survey, SurveyState> Table = new Life<Survey, SurveyState>("survey", "走航").UserAction<ReasonRequest>(
         "withdraw",
         "作废",
         Permission.CheckOrders,

@@ -3,9 +3,9 @@ using Qingjian.Matters.Contract;
 namespace Qingjian.Ambient.Surveys;
 
 /// <summary>Officers are back from the source of a finding.</summary>
-internal sealed class TakeFindingResult : ActOn<OffsiteFinding, ResponseAnswered>
+internal sealed class TakeFindingResult : EntityAction<OffsiteFinding, ResponseAnswered>
 {
-    public override Task<Refusal?> Do(OffsiteFinding entity, ResponseAnswered request, Work work)
+    public override Task<Refusal?> Execute(OffsiteFinding entity, ResponseAnswered request, Work work)
     {
         entity.State = request.Found ? OffsiteState.Confirmed : OffsiteState.Unfounded;
         work.Say($"现场核查：{entity.State.InChinese()}");
@@ -26,7 +26,7 @@ internal sealed class HearFindingResult(AmbientDb db, Workflow<OffsiteFinding> w
     public async Task Hear(ResponseCalledOff fact, CancellationToken ct)
     {
         if (await FindingOf(fact.Origin, ct) is { } finding)
-            await workflow.Run<Moves<OffsiteFinding, ResponseCalledOff>, ResponseCalledOff>(finding, fact, ct);
+            await workflow.Run<StateChange<OffsiteFinding, ResponseCalledOff>, ResponseCalledOff>(finding, fact, ct);
     }
 
     private async Task<OffsiteFinding?> FindingOf(string origin, CancellationToken ct)

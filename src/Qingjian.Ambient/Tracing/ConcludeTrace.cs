@@ -1,14 +1,14 @@
 namespace Qingjian.Ambient.Tracing;
 
 /// <summary>办结: what the rise came from, as far as is known.</summary>
-internal sealed class ConcludeTrace : ActOn<SourceTrace, ConcludeTrace.Request>
+internal sealed class ConcludeTrace : EntityAction<SourceTrace, ConcludeTrace.Request>
 {
     internal sealed record Request(
         long Version,
         [FormField<SourceTrace>(Hint = "站点所在区县的人员都能看到", Example = "例如：脱硝设施故障所致，已责令改正")] string Conclusion
     ) : IRequest;
 
-    public override Task<Refusal?> Do(SourceTrace entity, Request request, Work work)
+    public override Task<Refusal?> Execute(SourceTrace entity, Request request, Work work)
     {
         entity.Conclusion = UserInput.Text(request.Conclusion);
         work.Because(entity.Conclusion);

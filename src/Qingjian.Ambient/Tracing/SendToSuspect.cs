@@ -3,11 +3,11 @@ using Qingjian.Matters.Contract;
 namespace Qingjian.Ambient.Tracing;
 
 /// <summary>发起任务: officers go to a suspect. The digest of the report goes into the evidence log, and the report changes no more.</summary>
-internal sealed class SendToSuspect(IQuickResponse response) : ActOn<SourceTrace, SendToSuspect.Request>
+internal sealed class SendToSuspect(IQuickResponse response) : EntityAction<SourceTrace, SendToSuspect.Request>
 {
     internal sealed record Request(long Version, string EnterpriseId) : IRequest;
 
-    public override async Task<Refusal?> Do(SourceTrace entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(SourceTrace entity, Request request, Work work)
     {
         if (ReadTrace.Seen(entity.Report.Suspects, work.Caller).Find(each => each.EnterpriseId == request.EnterpriseId) is not { } suspect)
             return Refusal.Of("tracing-suspect", "这家企业不在您能看到的嫌疑源里，请刷新后重新选择。");

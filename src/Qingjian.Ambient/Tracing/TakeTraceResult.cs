@@ -3,9 +3,9 @@ using Qingjian.Matters.Contract;
 namespace Qingjian.Ambient.Tracing;
 
 /// <summary>Officers are back from a suspect. What they saw is read from the clue, which knows who may read it.</summary>
-internal sealed class TakeTraceResult : ActOn<SourceTrace, ResponseAnswered>
+internal sealed class TakeTraceResult : EntityAction<SourceTrace, ResponseAnswered>
 {
-    public override Task<Refusal?> Do(SourceTrace entity, ResponseAnswered request, Work work)
+    public override Task<Refusal?> Execute(SourceTrace entity, ResponseAnswered request, Work work)
     {
         entity.AnsweredAt = work.Now;
         work.Say(request.Found ? "现场核查：查实" : "现场核查：未发现违法行为");
@@ -14,9 +14,9 @@ internal sealed class TakeTraceResult : ActOn<SourceTrace, ResponseAnswered>
 }
 
 /// <summary>Nobody goes after all. It does not become open again, because its report has been acted on.</summary>
-internal sealed class TakeTraceBack : ActOn<SourceTrace, ResponseCalledOff>
+internal sealed class TakeTraceBack : EntityAction<SourceTrace, ResponseCalledOff>
 {
-    public override Task<Refusal?> Do(SourceTrace entity, ResponseCalledOff request, Work work)
+    public override Task<Refusal?> Execute(SourceTrace entity, ResponseCalledOff request, Work work)
     {
         entity.AnsweredAt = work.Now;
         work.Because("可以重新发起任务，或者办结。");

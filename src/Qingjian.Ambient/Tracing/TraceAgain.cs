@@ -3,9 +3,9 @@ using Qingjian.Ambient.Contract;
 namespace Qingjian.Ambient.Tracing;
 
 /// <summary>重新溯源: with the hours, complaints and rivers that have come since.</summary>
-internal sealed class TraceAgain(ISites sites, IServiceScopeFactory scopes) : ActOn<SourceTrace, EmptyRequest>
+internal sealed class TraceAgain(ISites sites, IServiceScopeFactory scopes) : EntityAction<SourceTrace, EmptyRequest>
 {
-    public override async Task<Refusal?> Do(SourceTrace entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(SourceTrace entity, EmptyRequest request, Work work)
     {
         if (await sites.Find(entity.SiteId, work.Cancellation) is not { } site)
             return Refusal.Of("tracing-site", "没有找到这个站点，请另行发起溯源。");
@@ -19,14 +19,14 @@ internal sealed class TraceAgain(ISites sites, IServiceScopeFactory scopes) : Ac
 }
 
 /// <summary>The rise goes on, and nobody has acted yet.</summary>
-internal sealed class ProlongTrace(TraceAgain again) : ActOn<SourceTrace, ProlongTrace.Lasts>
+internal sealed class ProlongTrace(TraceAgain again) : EntityAction<SourceTrace, ProlongTrace.Lasts>
 {
     internal sealed record Lasts(DateTimeOffset Until);
 
-    public override async Task<Refusal?> Do(SourceTrace entity, Lasts request, Work work)
+    public override async Task<Refusal?> Execute(SourceTrace entity, Lasts request, Work work)
     {
         entity.UntilAt = request.Until;
-        if (await again.Do(entity, new(entity.Version), work) is { } why)
+        if (await again.Execute(entity, new(entity.Version), work) is { } why)
             return why;
         work.Say($"升高持续到{BeijingTime.HourInChinese(BeijingTime.ClockOf(request.Until))}，重新溯源");
         return null;

@@ -8,10 +8,10 @@ namespace Qingjian.Ambient.Tracing;
 internal static class TraceLife
 {
     public static readonly Life<SourceTrace, TraceState> Table = new Life<SourceTrace, TraceState>("tracing", "溯源")
-        .Act<TraceAgain, EmptyRequest>("retrace", "重新溯源", Permission.CheckOrders, From(Open, Regional).Or(Open, Regional))
-        .House<ProlongTrace, ProlongTrace.Lasts>("prolong", "延长时段", From(Open, Regional).Or(Open, Regional))
-        .Act<SendToSuspect, SendToSuspect.Request>("respond", "发起任务", Permission.TriageClues, From(Open, Regional, Checking, Answered).To(Checking))
-        .House<TakeTraceResult, ResponseAnswered>("result", "核查结果", From(Checking, Answered).To(Answered))
-        .House<TakeTraceBack, ResponseCalledOff>("call-off", "核查任务已撤销", From(Checking).To(Answered))
-        .Act<ConcludeTrace, ConcludeTrace.Request>("conclude", "办结", Permission.TriageClues, From(Open, Regional, Checking, Answered).To(Closed));
+        .UserAction<TraceAgain, EmptyRequest>("retrace", "重新溯源", Permission.CheckOrders, From(Open, Regional).Or(Open, Regional))
+        .SystemAction<ProlongTrace, ProlongTrace.Lasts>("prolong", "延长时段", From(Open, Regional).Or(Open, Regional))
+        .UserAction<SendToSuspect, SendToSuspect.Request>("respond", "发起任务", Permission.TriageClues, From(Open, Regional, Checking, Answered).To(Checking))
+        .SystemAction<TakeTraceResult, ResponseAnswered>("result", "核查结果", From(Checking, Answered).To(Answered))
+        .SystemAction<TakeTraceBack, ResponseCalledOff>("call-off", "核查任务已撤销", From(Checking).To(Answered))
+        .UserAction<ConcludeTrace, ConcludeTrace.Request>("conclude", "办结", Permission.TriageClues, From(Open, Regional, Checking, Answered).To(Closed));
 }

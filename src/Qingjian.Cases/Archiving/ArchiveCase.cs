@@ -6,7 +6,7 @@ using Qingjian.Platform.OfficialSeals;
 namespace Qingjian.Cases.Archiving;
 
 /// <summary>归档 (办法30 arts 78, 80). Nothing is added afterwards, so it waits for all that may still come: money, a suit, a side track.</summary>
-internal sealed class ArchiveCase(CaseServices services, MattersDb db, SideTracks tracks, Debts debts, Volumes volumes) : ActOnCase<ArchiveCase.Request>(services)
+internal sealed class ArchiveCase(CaseServices services, MattersDb db, SideTracks tracks, Debts debts, Volumes volumes) : CaseAction<ArchiveCase.Request>(services)
 {
     public const string SuitOpen = "suit-open";
 
@@ -47,7 +47,7 @@ internal sealed class ArchiveCase(CaseServices services, MattersDb db, SideTrack
 
     protected override Rule<CaseWork>[] Rules => [.. Waits.Select(rule => rule.For<CaseWork>(it => (it.Case, it.Cancellation)))];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         // An act on the volume hands it in as the part, filled already.
         if (work.Part is not CaseVolume volume)

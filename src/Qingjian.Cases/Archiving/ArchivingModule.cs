@@ -9,21 +9,21 @@ internal static class ArchivingModule
     public const string Topic = "case-volumes";
 
     private static readonly Life<CaseVolume, VolumeState> VolumeLife = new Life<CaseVolume, VolumeState>(ArchivePackage.ObjectType, "档案", topic: Topic)
-        .Act<ArchiveVolume, ArchiveCase.Request>("archive", "归档并打包", Permission.CloseCases, Way.From(VolumeState.Waiting).To(VolumeState.Packing))
-        .Act<PackVolume, EmptyRequest>(
+        .UserAction<ArchiveVolume, ArchiveCase.Request>("archive", "归档并打包", Permission.CloseCases, Way.From(VolumeState.Waiting).To(VolumeState.Packing))
+        .UserAction<PackVolume, EmptyRequest>(
             "pack",
             "制作档案包",
             Permission.CloseCases,
             Way.From(VolumeState.Archived, VolumeState.Failed, VolumeState.Packed, VolumeState.Returned, VolumeState.Outdated).To(VolumeState.Packing)
         )
-        .Act<ReturnVolume, ReasonRequest>("send-back", "登记退回", Permission.CloseCases, Way.From(VolumeState.Sent, VolumeState.Received).To(VolumeState.Returned))
-        .Act<UndoVolumeReturn, ReasonRequest>(
+        .UserAction<ReturnVolume, ReasonRequest>("send-back", "登记退回", Permission.CloseCases, Way.From(VolumeState.Sent, VolumeState.Received).To(VolumeState.Returned))
+        .UserAction<UndoVolumeReturn, ReasonRequest>(
             "undo-return",
             "撤销退回登记",
             Permission.CloseCases,
             Way.From(VolumeState.Returned).Or(VolumeState.Packed, VolumeState.Sent, VolumeState.Received)
         )
-        .House<MoveVolume, MoveVolume.To>("follow", "档案有进展", Way.From(Enum.GetValues<VolumeState>()).Or(Enum.GetValues<VolumeState>()));
+        .SystemAction<MoveVolume, MoveVolume.To>("follow", "档案有进展", Way.From(Enum.GetValues<VolumeState>()).Or(Enum.GetValues<VolumeState>()));
 
     private static readonly Life<ArchiveTransfer, ArchiveTransferState> TransferLife = new Life<ArchiveTransfer, ArchiveTransferState>(
         "archive-transfer",
@@ -31,17 +31,17 @@ internal static class ArchivingModule
         topic: Topic
     )
         .AllSingly("每次移交各有回执，须逐件办理。")
-        .Act<RecordArchiveReceipt, RecordArchiveReceipt.Request>(
+        .UserAction<RecordArchiveReceipt, RecordArchiveReceipt.Request>(
             "receive",
             "登记签收",
             Permission.CloseCases,
             Way.From(ArchiveTransferState.Open).To(ArchiveTransferState.Received)
         )
-        .Act<ReopenArchiveTransfer, ReasonRequest>("reopen", "撤回签收登记", Permission.CloseCases, Way.From(ArchiveTransferState.Received).To(ArchiveTransferState.Open))
-        .Act<CancelArchiveTransfer, ReasonRequest>("cancel", "撤销移交", Permission.CloseCases, Way.From(ArchiveTransferState.Open).To(ArchiveTransferState.Cancelled));
+        .UserAction<ReopenArchiveTransfer, ReasonRequest>("reopen", "撤回签收登记", Permission.CloseCases, Way.From(ArchiveTransferState.Received).To(ArchiveTransferState.Open))
+        .UserAction<CancelArchiveTransfer, ReasonRequest>("cancel", "撤销移交", Permission.CloseCases, Way.From(ArchiveTransferState.Open).To(ArchiveTransferState.Cancelled));
 
     public static void Acts(Life<Case, CaseState> life) =>
-        life.Act<ArchiveCase, ArchiveCase.Request>("archive", "归档", Permission.CloseCases, Way.From(CaseState.Closed));
+        life.UserAction<ArchiveCase, ArchiveCase.Request>("archive", "归档", Permission.CloseCases, Way.From(CaseState.Closed));
 
     public static IServiceCollection AddArchiving(this IServiceCollection services)
     {

@@ -1,8 +1,8 @@
 namespace Qingjian.Cases.Archiving;
 
 /// <summary>撤销移交: its volumes wait for another hand-over.</summary>
-internal sealed class CancelArchiveTransfer(MattersDb db) : ActOn<ArchiveTransfer, ReasonRequest>
+internal sealed class CancelArchiveTransfer(MattersDb db) : EntityAction<ArchiveTransfer, ReasonRequest>
 {
-    public override Task<Refusal?> Do(ArchiveTransfer entity, ReasonRequest request, Work work) =>
+    public override Task<Refusal?> Execute(ArchiveTransfer entity, ReasonRequest request, Work work) =>
         entity.Move(db, new(VolumeState.Packed, $"撤销移交 {entity.Number}"), work);
 }

@@ -1,14 +1,14 @@
 namespace Qingjian.Cases.Archiving;
 
 /// <summary>A volume follows its case, its hand-over or the making of its package.</summary>
-internal sealed class MoveVolume : ActOn<CaseVolume, MoveVolume.To>
+internal sealed class MoveVolume : EntityAction<CaseVolume, MoveVolume.To>
 {
     /// <param name="Line">For its time line.</param>
     /// <param name="Obstacle">Why somebody has to act now.</param>
     /// <param name="Sha256">Of the package that was made or handed over.</param>
     internal sealed record To(VolumeState State, string Line, string? Obstacle = null, string? Sha256 = null);
 
-    public override Task<Refusal?> Do(CaseVolume entity, To request, Work work)
+    public override Task<Refusal?> Execute(CaseVolume entity, To request, Work work)
     {
         (entity.State, entity.Obstacle, entity.ActedAt) = (request.State, request.Obstacle, work.Now);
         work.Say(request.Line).Because(request.Obstacle);

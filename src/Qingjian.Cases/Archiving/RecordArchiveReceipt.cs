@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Archiving;
 
 /// <summary>登记签收: the archive's receipt for all packages of a hand-over that it did not send back.</summary>
-internal sealed class RecordArchiveReceipt(MattersDb db, FileStore files) : ActOn<ArchiveTransfer, RecordArchiveReceipt.Request>
+internal sealed class RecordArchiveReceipt(MattersDb db, FileStore files) : EntityAction<ArchiveTransfer, RecordArchiveReceipt.Request>
 {
     internal sealed record Request(
         long Version,
@@ -11,7 +11,7 @@ internal sealed class RecordArchiveReceipt(MattersDb db, FileStore files) : ActO
         [FormField("回执文件", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
-    public override async Task<Refusal?> Do(ArchiveTransfer entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(ArchiveTransfer entity, Request request, Work work)
     {
         (entity.Receiver, entity.ReceivedOn, entity.FileIds) = (UserInput.Line(request.Receiver), request.ReceivedOn, [.. request.FileIds ?? []]);
         entity.ReceiptNumber = UserInput.Line(request.ReceiptNumber ?? "") is { Length: > 0 } number ? number : null;

@@ -1,9 +1,9 @@
 namespace Qingjian.Cases.Archiving;
 
 /// <summary>撤销退回: the return was entered on the wrong volume, which is part of its hand-over again.</summary>
-internal sealed class UndoVolumeReturn(MattersDb db) : ActOn<CaseVolume, ReasonRequest>
+internal sealed class UndoVolumeReturn(MattersDb db) : EntityAction<CaseVolume, ReasonRequest>
 {
-    public override async Task<Refusal?> Do(CaseVolume entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(CaseVolume entity, ReasonRequest request, Work work)
     {
         if (await db.Set<TransferredVolume>().FindAsync([entity.TransferId, entity.Id], work.Cancellation) is { } line)
             line.ReturnedFor = null;

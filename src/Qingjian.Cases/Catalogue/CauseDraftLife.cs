@@ -8,11 +8,11 @@ namespace Qingjian.Cases.Catalogue;
 internal static class CauseDraftLife
 {
     public static readonly Life<CauseDraft, CauseDraftState> Table = new Life<CauseDraft, CauseDraftState>("cause-draft", "案由草案")
-        .Act<SubmitCause, ReasonRequest>("submit", "送确认", Permission.ConfirmRules, From(Drafting).To(Waiting))
-        .Act<ConfirmCause, ConfirmCause.Request>("confirm", "确认启用", Permission.ReadDrafts, From(Waiting).To(Confirmed))
-        .Act<SendBackCause, ReasonRequest>("send-back", "退回", Permission.ReadDrafts, From(Waiting).To(Drafting))
-        .Act<RecallCause, EmptyRequest>("recall", "取回修改", Permission.ConfirmRules, From(Waiting).To(Drafting))
-        .Act<WithdrawCause, ReasonRequest>("withdraw", "放弃草案", Permission.ConfirmRules, From(Drafting).To(Withdrawn));
+        .UserAction<SubmitCause, ReasonRequest>("submit", "送确认", Permission.ConfirmRules, From(Drafting).To(Waiting))
+        .UserAction<ConfirmCause, ConfirmCause.Request>("confirm", "确认启用", Permission.ReadDrafts, From(Waiting).To(Confirmed))
+        .UserAction<SendBackCause, ReasonRequest>("send-back", "退回", Permission.ReadDrafts, From(Waiting).To(Drafting))
+        .UserAction<RecallCause, EmptyRequest>("recall", "取回修改", Permission.ConfirmRules, From(Waiting).To(Drafting))
+        .UserAction<WithdrawCause, ReasonRequest>("withdraw", "放弃草案", Permission.ConfirmRules, From(Drafting).To(Withdrawn));
 
     /// <summary>The catalogue holds for the whole installation: why the caller's post is too small to change it, or null.</summary>
     public static async Task<Refusal?> NotKeeper(this IInstallationArea area, CancellationToken ct) =>
@@ -28,11 +28,11 @@ internal static class CauseDraftLife
 }
 
 /// <summary>送确认: from now on the draft is not edited.</summary>
-internal sealed class SubmitCause(IInstallationArea area, CauseReader reader) : ActOn<CauseDraft, ReasonRequest>
+internal sealed class SubmitCause(IInstallationArea area, CauseReader reader) : EntityAction<CauseDraft, ReasonRequest>
 {
-    public override Task<Refusal?> Not(CauseDraft entity, Work work) => area.NotKeeper(work.Cancellation);
+    public override Task<Refusal?> Guard(CauseDraft entity, Work work) => area.NotKeeper(work.Cancellation);
 
-    public override async Task<Refusal?> Do(CauseDraft entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(CauseDraft entity, ReasonRequest request, Work work)
     {
         if (await reader.Faults(entity.Entry(), work.Cancellation) is [_, ..] faults)
             return Refusal.Of("cause-unfit", string.Concat(faults.Take(5).Select(fault => fault.Says)));
@@ -45,7 +45,7 @@ internal sealed class SubmitCause(IInstallationArea area, CauseReader reader) : 
 }
 
 /// <summary>确认启用: the version becomes a law file.</summary>
-internal sealed class ConfirmCause(IInstallationArea area, CauseReader reader, IHome home) : ActOn<CauseDraft, ConfirmCause.Request>
+internal sealed class ConfirmCause(IInstallationArea area, CauseReader reader, IHome home) : EntityAction<CauseDraft, ConfirmCause.Request>
 {
     /// <param name="Reason">What was compared with which text.</param>
     internal sealed record Request(long Version, string Reason) : IRequest, IHasReason
@@ -54,9 +54,9 @@ internal sealed class ConfirmCause(IInstallationArea area, CauseReader reader, I
         public bool DespiteText { get; init; }
     }
 
-    public override Task<Refusal?> Not(CauseDraft entity, Work work) => area.NotSecond(entity, work);
+    public override Task<Refusal?> Guard(CauseDraft entity, Work work) => area.NotSecond(entity, work);
 
-    public override async Task<Refusal?> Do(CauseDraft entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(CauseDraft entity, Request request, Work work)
     {
         // Another cause may have been confirmed since this one was sent.
         if (await reader.Faults(entity.Entry(), work.Cancellation) is [var fault, ..])
@@ -80,11 +80,11 @@ internal sealed class ConfirmCause(IInstallationArea area, CauseReader reader, I
 }
 
 /// <summary>退回: next time the second person is shown what changed since.</summary>
-internal sealed class SendBackCause(IInstallationArea area) : ActOn<CauseDraft, ReasonRequest>
+internal sealed class SendBackCause(IInstallationArea area) : EntityAction<CauseDraft, ReasonRequest>
 {
-    public override Task<Refusal?> Not(CauseDraft entity, Work work) => area.NotSecond(entity, work);
+    public override Task<Refusal?> Guard(CauseDraft entity, Work work) => area.NotSecond(entity, work);
 
-    public override Task<Refusal?> Do(CauseDraft entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(CauseDraft entity, ReasonRequest request, Work work)
     {
         (entity.ReturnedText, entity.MovedAt) = (entity.Text, work.Now);
         return Task.FromResult<Refusal?>(null);
@@ -92,12 +92,12 @@ internal sealed class SendBackCause(IInstallationArea area) : ActOn<CauseDraft, 
 }
 
 /// <summary>取回修改: by one who wrote it, before anybody has confirmed it.</summary>
-internal sealed class RecallCause(IInstallationArea area) : ActOn<CauseDraft, EmptyRequest>
+internal sealed class RecallCause(IInstallationArea area) : EntityAction<CauseDraft, EmptyRequest>
 {
-    public override async Task<Refusal?> Not(CauseDraft entity, Work work) =>
+    public override async Task<Refusal?> Guard(CauseDraft entity, Work work) =>
         entity.IsBy(work.Caller) ? await area.NotKeeper(work.Cancellation) : Refusal.OfCaller("not-drafter", "草案由起草人取回。您认为要改的，请退回。");
 
-    public override Task<Refusal?> Do(CauseDraft entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(CauseDraft entity, EmptyRequest request, Work work)
     {
         entity.MovedAt = work.Now;
         return Task.FromResult<Refusal?>(null);
@@ -105,11 +105,11 @@ internal sealed class RecallCause(IInstallationArea area) : ActOn<CauseDraft, Em
 }
 
 /// <summary>放弃草案: the version in force stays.</summary>
-internal sealed class WithdrawCause(IInstallationArea area) : ActOn<CauseDraft, ReasonRequest>
+internal sealed class WithdrawCause(IInstallationArea area) : EntityAction<CauseDraft, ReasonRequest>
 {
-    public override Task<Refusal?> Not(CauseDraft entity, Work work) => area.NotKeeper(work.Cancellation);
+    public override Task<Refusal?> Guard(CauseDraft entity, Work work) => area.NotKeeper(work.Cancellation);
 
-    public override Task<Refusal?> Do(CauseDraft entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(CauseDraft entity, ReasonRequest request, Work work)
     {
         entity.MovedAt = work.Now;
         return Task.FromResult<Refusal?>(null);

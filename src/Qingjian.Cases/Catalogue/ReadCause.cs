@@ -24,7 +24,7 @@ internal sealed class ReadCause(MattersDb db, Rulebook book, CauseReader reader,
         bool Keeps,
         string? Refused,
         IReadOnlyList<StepView> Steps,
-        IReadOnlyList<NextAct> Next,
+        IReadOnlyList<NextAction> Next,
         Choices Choices
     );
 

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Collection;
 
 /// <summary>复核催告后的陈述申辩 (强制法 art 36). It changes no amount: what is accepted is put right by a payment or a head's correction.</summary>
-internal sealed class AnswerObjectionToDemand(CaseServices services) : ActOnCase<AnswerObjectionToDemand.Request>(services)
+internal sealed class AnswerObjectionToDemand(CaseServices services) : CaseAction<AnswerObjectionToDemand.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -11,7 +11,7 @@ internal sealed class AnswerObjectionToDemand(CaseServices services) : ActOnCase
         [FormField("事实、理由成立，予以采纳", Optional = true, Hint = "采纳不改变应缴数额；漏登的缴款请补登，决定有误的报负责人变更或者撤销")] bool Accepted = false
     ) : IRequest, IHasReason;
 
-    protected override Task<bool> Useful(CaseWork work) => Allowed(work);
+    protected override Task<bool> IsOffered(CaseWork work) => Allowed(work);
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -24,7 +24,7 @@ internal sealed class AnswerObjectionToDemand(CaseServices services) : ActOnCase
             ),
         ];
 
-    protected override Task<Refusal?> Do(CaseWork work, Request request)
+    protected override Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var execution = work.Case.Execution!;
         var answered = execution.Objections[^1] with { AnsweredOn = work.Today, Accepted = request.Accepted, Answer = request.Reason.Trim() };

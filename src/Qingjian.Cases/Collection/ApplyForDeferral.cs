@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Collection;
 
 /// <summary>申请延期（分期）缴纳 (办法30 art 74): by the party in its own account, or entered by an officer from its written application.</summary>
-internal sealed class ApplyForDeferral(CaseServices services, Debts debts, FileStore files) : ActOnCase<ApplyForDeferral.Request>(services)
+internal sealed class ApplyForDeferral(CaseServices services, Debts debts, FileStore files) : CaseAction<ApplyForDeferral.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -51,7 +51,7 @@ internal sealed class ApplyForDeferral(CaseServices services, Debts debts, FileS
             InTime.For<CaseRequest<Request>>(it => (it.Work, AppliedOn(it.Work, it.Request.AppliedOn))),
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var file = work.Case;
         var on = AppliedOn(work, request.AppliedOn);

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Collection;
 
 /// <summary>同意延期（分期）缴纳 (DOC38, 处罚法 art 66): each instalment gets a clock, and a late fee, of its own. A deferral is a single instalment.</summary>
 [Issues("DOC38")]
-internal sealed class ApproveDeferral(CaseServices services, Debts debts, CourtWindow window) : ActOnCase<ApproveDeferral.Request>(services)
+internal sealed class ApproveDeferral(CaseServices services, Debts debts, CourtWindow window) : CaseAction<ApproveDeferral.Request>(services)
 {
     /// <summary>Most instalments of one plan; the house's own limit.</summary>
     public const int Most = 60;
@@ -59,7 +59,7 @@ internal sealed class ApproveDeferral(CaseServices services, Debts debts, CourtW
     private static Rule<Offered> Plan(string condition, string article, Func<Offered, string?> why) =>
         new("deferral-plan", condition, article, why) { Field = "instalments" };
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (file, steps) = (work.Case, request.Instalments);
         var (asked, debt) = (file.Execution!.Deferral!, (await debts.Of(file, work.Today, work.Cancellation))!);

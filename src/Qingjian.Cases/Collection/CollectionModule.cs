@@ -12,27 +12,27 @@ namespace Qingjian.Cases.Collection;
 internal static class CollectionModule
 {
     public static void Acts(Life<Case, CaseState> life) =>
-        life.Act<ApplyForDeferral, ApplyForDeferral.Request>(
+        life.UserAction<ApplyForDeferral, ApplyForDeferral.Request>(
                 "apply-for-deferral",
                 "申请延期（分期）缴纳",
                 Permission.ExecuteDecisions,
                 From(Served, InExecution),
                 also: Permission.StateDefence
             )
-            .Act<ApproveDeferral, ApproveDeferral.Request>(
+            .UserAction<ApproveDeferral, ApproveDeferral.Request>(
                 "approve-deferral",
                 "同意延期（分期）缴纳",
                 Permission.DecideCases,
                 From(Served, InExecution).To(InExecution)
             )
-            .Act<RefuseDeferral, Ticked>("refuse-deferral", "不同意延期（分期）缴纳", Permission.DecideCases, From(Served, InExecution))
-            .Act<ObjectToDemand, ObjectToDemand.Request>("object-to-demand", "催告后陈述申辩", Permission.ExecuteDecisions, From(Demanded), also: Permission.StateDefence)
-            .Act<AnswerObjectionToDemand, AnswerObjectionToDemand.Request>("answer-objection", "复核催告后的申辩", Permission.ExecuteDecisions, From(Demanded))
-            .Act<RecordAcceptance, RecordAcceptance.Request>("record-acceptance", "登记法院受理", Permission.ExecuteDecisions, From(Demanded, Court).To(Court))
-            .Act<RecordRejection, RecordRejection.Request>("record-rejection", "登记不予受理", Permission.ExecuteDecisions, From(Court).To(Demanded))
-            .Act<RecordRuling, RecordRuling.Request>("record-ruling", "登记法院裁定", Permission.ExecuteDecisions, From(Court, Closed))
-            .Act<RecordRefund, RecordRefund.Request>("record-refund", "登记退款", Permission.ExecuteDecisions, From([.. CaseLife.Underway, Terminated, Closed]))
-            .House<OpenCourtWindow, EmptyRequest>("open-court-window", "起算申请强制执行的期限", From(Served, InExecution, Demanded));
+            .UserAction<RefuseDeferral, Ticked>("refuse-deferral", "不同意延期（分期）缴纳", Permission.DecideCases, From(Served, InExecution))
+            .UserAction<ObjectToDemand, ObjectToDemand.Request>("object-to-demand", "催告后陈述申辩", Permission.ExecuteDecisions, From(Demanded), also: Permission.StateDefence)
+            .UserAction<AnswerObjectionToDemand, AnswerObjectionToDemand.Request>("answer-objection", "复核催告后的申辩", Permission.ExecuteDecisions, From(Demanded))
+            .UserAction<RecordAcceptance, RecordAcceptance.Request>("record-acceptance", "登记法院受理", Permission.ExecuteDecisions, From(Demanded, Court).To(Court))
+            .UserAction<RecordRejection, RecordRejection.Request>("record-rejection", "登记不予受理", Permission.ExecuteDecisions, From(Court).To(Demanded))
+            .UserAction<RecordRuling, RecordRuling.Request>("record-ruling", "登记法院裁定", Permission.ExecuteDecisions, From(Court, Closed))
+            .UserAction<RecordRefund, RecordRefund.Request>("record-refund", "登记退款", Permission.ExecuteDecisions, From([.. CaseLife.Underway, Terminated, Closed]))
+            .SystemAction<OpenCourtWindow, EmptyRequest>("open-court-window", "起算申请强制执行的期限", From(Served, InExecution, Demanded));
 
     public static IServiceCollection AddCollection(this IServiceCollection services)
     {

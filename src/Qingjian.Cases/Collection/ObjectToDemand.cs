@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Collection;
 
 /// <summary>催告后陈述申辩 (强制法 art 36): by the party in its own account, or entered by an officer who received it.</summary>
-internal sealed class ObjectToDemand(CaseServices services, Debts debts, FileStore files) : ActOnCase<ObjectToDemand.Request>(services)
+internal sealed class ObjectToDemand(CaseServices services, Debts debts, FileStore files) : CaseAction<ObjectToDemand.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -12,7 +12,7 @@ internal sealed class ObjectToDemand(CaseServices services, Debts debts, FileSto
         [FormField("收到日期", Optional = true, Hint = "不填为今天")] DateOnly? On = null
     ) : IRequest;
 
-    protected override Task<bool> Useful(CaseWork work) => Allowed(work);
+    protected override Task<bool> IsOffered(CaseWork work) => Allowed(work);
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -41,7 +41,7 @@ internal sealed class ObjectToDemand(CaseServices services, Debts debts, FileSto
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (execution, fileIds) = (work.Case.Execution!, request.FileIds ?? []);
         var on = On(work, request);

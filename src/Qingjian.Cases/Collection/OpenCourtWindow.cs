@@ -3,9 +3,9 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Collection;
 
 /// <summary>Gives a case that was served without it the clock of the time to ask the court.</summary>
-internal sealed class OpenCourtWindow(CaseServices services, Debts debts) : ActOnCase<EmptyRequest>(services)
+internal sealed class OpenCourtWindow(CaseServices services, Debts debts) : CaseAction<EmptyRequest>(services)
 {
-    protected override async Task<Refusal?> Do(CaseWork work, EmptyRequest request)
+    protected override async Task<Refusal?> Execute(CaseWork work, EmptyRequest request)
     {
         await debts.Settle(work);
         return work.Case.CourtBy is null ? Refusal.Of("no-window", "本案现在没有申请强制执行的期限。") : null;

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Accounts;
 namespace Qingjian.Cases.Collection;
 
 /// <summary>登记法院受理 (强制法 arts 56-58): the court's time to rule begins.</summary>
-internal sealed class RecordAcceptance(CaseServices services, Debts debts) : ActOnCase<RecordAcceptance.Request>(services)
+internal sealed class RecordAcceptance(CaseServices services, Debts debts) : CaseAction<RecordAcceptance.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -13,7 +13,7 @@ internal sealed class RecordAcceptance(CaseServices services, Debts debts) : Act
         [FormField("法院通知听取意见", Optional = true, Hint = "听取意见的，裁定期限按行政强制法第五十八条计算")] bool HearsOpinions = false
     ) : IRequest;
 
-    protected override Task<bool> Useful(CaseWork work) => Allowed(work);
+    protected override Task<bool> IsOffered(CaseWork work) => Allowed(work);
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -41,7 +41,7 @@ internal sealed class RecordAcceptance(CaseServices services, Debts debts) : Act
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var file = work.Case;
         file.Execution = file.Execution! with { CourtAcceptedOn = request.On, CourtNumber = request.Number.Trim() };

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Accounts;
 namespace Qingjian.Cases.Collection;
 
 /// <summary>登记退款: all that was paid and is owed no more has gone back to the party.</summary>
-internal sealed class RecordRefund(CaseServices services, Debts debts) : ActOnCase<RecordRefund.Request>(services)
+internal sealed class RecordRefund(CaseServices services, Debts debts) : CaseAction<RecordRefund.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -15,7 +15,7 @@ internal sealed class RecordRefund(CaseServices services, Debts debts) : ActOnCa
     // A review that is entered late can show that too much late fee was paid.
     protected override bool AfterArchive => true;
 
-    protected override async Task<bool> Useful(CaseWork work) =>
+    protected override async Task<bool> IsOffered(CaseWork work) =>
         (work.Case.Undone.Count > 0 || work.Case.Execution is not null) && (await debts.Book(work.Case, work.Cancellation)).On(work.Today).ToRefund > Money.Zero;
 
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
@@ -39,7 +39,7 @@ internal sealed class RecordRefund(CaseServices services, Debts debts) : ActOnCa
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var amount = (await debts.Book(work.Case, work.Cancellation)).On(work.Today).ToRefund;
         var refund = new Refund(request.On, amount, request.VoucherNo.Trim(), work.Caller.Name);

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Collection;
 
 /// <summary>登记不予受理 (强制法 art 56): the time to apply runs again as it did, so that a mended application can follow.</summary>
-internal sealed class RecordRejection(CaseServices services, Debts debts) : ActOnCase<RecordRejection.Request>(services)
+internal sealed class RecordRejection(CaseServices services, Debts debts) : CaseAction<RecordRejection.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -11,7 +11,7 @@ internal sealed class RecordRejection(CaseServices services, Debts debts) : ActO
         [FormField("不予受理的理由", MaxLength = 1000)] string Reason
     ) : IRequest, IHasReason;
 
-    protected override Task<bool> Useful(CaseWork work) => Allowed(work);
+    protected override Task<bool> IsOffered(CaseWork work) => Allowed(work);
 
     protected override Rule<CaseWork>[] Rules =>
         [new("court-accepted", "法院还没有受理", "", it => it.Case.Execution?.CourtAcceptedOn is not null, "法院已经受理，请登记法院的裁定。")];
@@ -24,7 +24,7 @@ internal sealed class RecordRejection(CaseServices services, Debts debts) : ActO
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var file = work.Case;
         file.Execution = file.Execution! with { AppliedToCourtOn = null, CourtPaperId = null };

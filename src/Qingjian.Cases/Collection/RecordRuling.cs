@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Accounts;
 namespace Qingjian.Cases.Collection;
 
 /// <summary>登记法院裁定 (强制法 arts 57, 58). Only a ruling writes a debt off.</summary>
-internal sealed class RecordRuling(CaseServices services, Debts debts, FileStore files) : ActOnCase<RecordRuling.Request>(services)
+internal sealed class RecordRuling(CaseServices services, Debts debts, FileStore files) : CaseAction<RecordRuling.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -15,7 +15,7 @@ internal sealed class RecordRuling(CaseServices services, Debts debts, FileStore
         [FormField("裁定书")] IReadOnlyList<string> FileIds
     ) : IRequest, IHasReason;
 
-    protected override Task<bool> Useful(CaseWork work) => Allowed(work);
+    protected override Task<bool> IsOffered(CaseWork work) => Allowed(work);
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -44,7 +44,7 @@ internal sealed class RecordRuling(CaseServices services, Debts debts, FileStore
                         : "已经登记准予执行的裁定，此后只能登记终结本次执行程序或者终结执行。"
                     : null) { Field = "result" }, new("court-day", "裁定日期在受理和前一份裁定之后", "", it => it.Request.On < (it.Case.Execution!.Rulings is [.., var last] ? last.On : it.Case.Execution.CourtAcceptedOn), "裁定日期应在受理和前一份裁定之后、今天之前。") { Field = "on" }];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (file, execution) = (work.Case, work.Case.Execution!);
         if (await files.Lacking(request.FileIds, work.Cancellation) is { } why)

@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Collection;
 
 /// <summary>不同意延期（分期）缴纳 (DOC38): the time of the decision stands.</summary>
 [Issues("DOC38")]
-internal sealed class RefuseDeferral(CaseServices services, Debts debts) : ActOnCase<Ticked>(services)
+internal sealed class RefuseDeferral(CaseServices services, Debts debts) : CaseAction<Ticked>(services)
 {
     public static readonly Rule<CaseWork> Asked = new(
         "deferral-not-asked",
@@ -22,7 +22,7 @@ internal sealed class RefuseDeferral(CaseServices services, Debts debts) : ActOn
 
     protected override Rule<CaseWork>[] Rules => [Asked];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Ticked request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Ticked request)
     {
         var file = work.Case;
         file.Execution = file.Execution! with { Deferral = file.Execution.Deferral! with { AnsweredOn = work.Today, Answer = request.Reason.Trim() } };

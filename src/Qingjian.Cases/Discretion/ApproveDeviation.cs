@@ -3,11 +3,11 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Discretion;
 
 /// <summary>批准偏离: a head lets the confirmed fine stand although the table gives another. Several are answered in their order.</summary>
-internal sealed class ApproveDeviation(CaseServices services) : ActOnCase<ReasonRequest>(services)
+internal sealed class ApproveDeviation(CaseServices services) : CaseAction<ReasonRequest>(services)
 {
     protected override Rule<CaseWork>[] Rules => [.. Answerable];
 
-    protected override Task<Refusal?> Do(CaseWork work, ReasonRequest request)
+    protected override Task<Refusal?> Execute(CaseWork work, ReasonRequest request)
     {
         var one = work.Case.Deviating()!;
         var weighed = one.Assessment!;

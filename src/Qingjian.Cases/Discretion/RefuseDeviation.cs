@@ -3,11 +3,11 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Discretion;
 
 /// <summary>不批准偏离: the fine is weighed anew. What was refused stays in the time line.</summary>
-internal sealed class RefuseDeviation(CaseServices services) : ActOnCase<ReasonRequest>(services)
+internal sealed class RefuseDeviation(CaseServices services) : CaseAction<ReasonRequest>(services)
 {
     protected override Rule<CaseWork>[] Rules => [.. ApproveDeviation.Answerable];
 
-    protected override Task<Refusal?> Do(CaseWork work, ReasonRequest request)
+    protected override Task<Refusal?> Execute(CaseWork work, ReasonRequest request)
     {
         var one = work.Case.Deviating()!;
         work.Say(work.Case.About(one.Number, $"不批准偏离裁量表的 {one.Assessment!.Confirmed} 元，须重新裁量"));

@@ -24,10 +24,10 @@ internal static class WeighingModule
 
     /// <summary>Adds its acts to the life of a case.</summary>
     public static void Weigh(this Life<Case, CaseState> life) =>
-        life.Act<ClaimGround, ClaimGround.Request>("claim-ground", "适用清单事项", Permission.InvestigateCases, From(CaseState.Investigating))
-            .Act<DropGround, DropGround.Request>("drop-ground", "撤回清单事项", Permission.InvestigateCases, From(CaseState.Investigating))
-            .Act<ApproveDeviation, ReasonRequest>("approve-deviation", "批准偏离", Permission.DecideCases, From(CaseState.Investigating))
-            .Act<RefuseDeviation, ReasonRequest>("refuse-deviation", "不批准偏离", Permission.DecideCases, From(CaseState.Investigating));
+        life.UserAction<ClaimGround, ClaimGround.Request>("claim-ground", "适用清单事项", Permission.InvestigateCases, From(CaseState.Investigating))
+            .UserAction<DropGround, DropGround.Request>("drop-ground", "撤回清单事项", Permission.InvestigateCases, From(CaseState.Investigating))
+            .UserAction<ApproveDeviation, ReasonRequest>("approve-deviation", "批准偏离", Permission.DecideCases, From(CaseState.Investigating))
+            .UserAction<RefuseDeviation, ReasonRequest>("refuse-deviation", "不批准偏离", Permission.DecideCases, From(CaseState.Investigating));
 
     public static void MapWeighing(this IEndpointRouteBuilder app)
     {

@@ -4,9 +4,9 @@ namespace Qingjian.Cases.Guide;
 
 /// <summary>A person takes his stage of a rehearsal. He is refused for what would refuse him in a real case: another role in it, a certificate or
 /// qualification that he lacks, or something that the opening guide says would stop a case there.</summary>
-internal sealed class PassRehearsalStage(CaseServices services, IOfficers officers, OpeningParts opening) : ActOn<Rehearsal, EmptyRequest>
+internal sealed class PassRehearsalStage(CaseServices services, IOfficers officers, OpeningParts opening) : EntityAction<Rehearsal, EmptyRequest>
 {
-    public override async Task<Refusal?> Not(Rehearsal entity, Work work)
+    public override async Task<Refusal?> Guard(Rehearsal entity, Work work)
     {
         var (stage, person) = (RehearsalLife.DeskOf(entity.State)!, work.Caller.PersonId);
         if (stage.Role is { } role && CaseSeparation.Check(entity.Roles, person, role) is { } same)
@@ -30,7 +30,7 @@ internal sealed class PassRehearsalStage(CaseServices services, IOfficers office
             : null;
     }
 
-    public override Task<Refusal?> Do(Rehearsal entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(Rehearsal entity, EmptyRequest request, Work work)
     {
         var caller = work.Caller;
         if (RehearsalLife.DeskOf(entity.State)!.Role is { } role && !entity.Roles.Exists(each => caller.Is(each.PersonId) && each.Role == role))

@@ -27,9 +27,9 @@ internal static class RehearsalLife
 
     public static readonly Life<Rehearsal, RehearsalState> Table = Desks
         .Aggregate(new Life<Rehearsal, RehearsalState>("rehearsal", "演练"), (life, stage) =>
-            life.Act<PassRehearsalStage, EmptyRequest>(stage.Act, stage.Word, stage.Duty, From(stage.State).To(stage.State + 1))
+            life.UserAction<PassRehearsalStage, EmptyRequest>(stage.Act, stage.Word, stage.Duty, From(stage.State).To(stage.State + 1))
         )
-        .Act<ReasonRequest>("abandon", "中止演练", Permission.ManagePeople, From([.. Desks.Select(stage => stage.State)]).To(RehearsalState.Abandoned));
+        .UserAction<ReasonRequest>("abandon", "中止演练", Permission.ManagePeople, From([.. Desks.Select(stage => stage.State)]).To(RehearsalState.Abandoned));
 
     /// <summary>Null at its end.</summary>
     public static RehearsalStage? DeskOf(RehearsalState state) => Array.Find(Desks, stage => stage.State == state);

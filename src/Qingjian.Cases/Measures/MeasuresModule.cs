@@ -58,23 +58,23 @@ internal static class MeasuresModule
 
     /// <summary>The acts on a case by which measures begin.</summary>
     public static void WithMeasures(this Life<Case, CaseState> life) =>
-        life.Act<ProposePreservation, ProposePreservation.Request>(
+        life.UserAction<ProposePreservation, ProposePreservation.Request>(
                 "propose-preservation",
                 "提请先行登记保存",
                 Permission.InvestigateCases,
                 From(CaseState.Filing, CaseState.Filed, CaseState.Investigating)
             )
-            .Act<ProposeSeizure, ProposeSeizure.Request>(
+            .UserAction<ProposeSeizure, ProposeSeizure.Request>(
                 "propose-seizure",
                 "提请查封扣押",
                 Permission.InvestigateCases,
                 From([CaseState.Filing, .. CaseLife.Underway])
             )
-            .Act<OrderCurb, OrderCurb.Request>("order-curb", "责令限产停产", Permission.DecideCases, From(CaseLife.Underway))
-            .Act<ForgoCurb, ReasonRequest>("forgo-curb", "说明不限产停产的理由", Permission.InvestigateCases, From(CaseLife.Underway))
-            .Act<PlanReinspection, PlanReinspection.Request>("plan-reinspection", "安排暗查", Permission.InvestigateCases, From(CaseLife.Underway))
-            .Act<ProposeDailyFine, ProposeDailyFine.Request>("propose-daily-fine", "提请按日连续处罚", Permission.InvestigateCases, From(CaseLife.Underway))
-            .Act<RecountDailyFine, RecountDailyFine.Request>("recount-daily-fine", "重新计罚", Permission.InvestigateCases, From(CaseState.Investigating));
+            .UserAction<OrderCurb, OrderCurb.Request>("order-curb", "责令限产停产", Permission.DecideCases, From(CaseLife.Underway))
+            .UserAction<ForgoCurb, ReasonRequest>("forgo-curb", "说明不限产停产的理由", Permission.InvestigateCases, From(CaseLife.Underway))
+            .UserAction<PlanReinspection, PlanReinspection.Request>("plan-reinspection", "安排暗查", Permission.InvestigateCases, From(CaseLife.Underway))
+            .UserAction<ProposeDailyFine, ProposeDailyFine.Request>("propose-daily-fine", "提请按日连续处罚", Permission.InvestigateCases, From(CaseLife.Underway))
+            .UserAction<RecountDailyFine, RecountDailyFine.Request>("recount-daily-fine", "重新计罚", Permission.InvestigateCases, From(CaseState.Investigating));
 
     public static void MapMeasures(this IEndpointRouteBuilder app)
     {

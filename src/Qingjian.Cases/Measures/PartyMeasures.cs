@@ -23,7 +23,7 @@ internal static class PartyMeasures
         long Version,
         string Demands,
         IReadOnlyList<PartyCases.ClockView> Clocks,
-        IReadOnlyList<NextAct> Next
+        IReadOnlyList<NextAction> Next
     );
 
     /// <summary>What an act of the party answers.</summary>

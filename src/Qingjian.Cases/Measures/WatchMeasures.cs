@@ -18,15 +18,15 @@ internal sealed class WatchMeasures(MattersDb db, Workflow<Preservation> preserv
     }
 
     // By the clocks, whose last day moves when a year's calendar is loaded. The desk leaves out what is in another state by now.
-    private async Task Sweep<T, TAct>(Workflow<T> workflow, string key, CancellationToken ct)
+    private async Task Sweep<T, TAction>(Workflow<T> workflow, string key, CancellationToken ct)
         where T : Measure
-        where TAct : ActOn<T, TimeUp>
+        where TAction : EntityAction<T, TimeUp>
     {
         var today = db.Today;
         var over = await db.Set<DeadlineInstance>()
             .Where(clock => clock.Key == key && clock.DoneOn == null && clock.DueOn < today)
             .Select(clock => new { clock.OwnerId, clock.DueOn })
             .ToDictionaryAsync(clock => clock.OwnerId, clock => clock.DueOn!.Value, ct);
-        await workflow.RunOnEach<TAct, TimeUp>(over.Keys, measure => new(over[measure.Id]), ct);
+        await workflow.RunOnEach<TAction, TimeUp>(over.Keys, measure => new(over[measure.Id]), ct);
     }
 }

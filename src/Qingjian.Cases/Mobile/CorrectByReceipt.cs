@@ -49,9 +49,9 @@ internal sealed class CorrectByReceipt(MattersDb db)
 }
 
 /// <summary>The receipt has become the proof of the service.</summary>
-internal sealed class PreferReceipt : ActOn<PhoneService, EmptyRequest>
+internal sealed class PreferReceipt : EntityAction<PhoneService, EmptyRequest>
 {
-    public override Task<Refusal?> Do(PhoneService entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(PhoneService entity, EmptyRequest request, Work work)
     {
         (entity.Obstacle, entity.Differs) = (null, false);
         return Task.FromResult<Refusal?>(null);

@@ -7,11 +7,11 @@ namespace Qingjian.Cases.Mobile;
 
 /// <summary>入卷: the service is registered by the act that the office uses, with the day on which it was signed. Where the office has registered the same
 /// service already, the receipt becomes its proof.</summary>
-internal sealed class FileReceipt(MattersDb db, FileStore files) : ActOn<PhoneService, EmptyRequest>
+internal sealed class FileReceipt(MattersDb db, FileStore files) : EntityAction<PhoneService, EmptyRequest>
 {
     public const string Differs = "service-differs";
 
-    public override async Task<Refusal?> Do(PhoneService entity, EmptyRequest input, Work work)
+    public override async Task<Refusal?> Execute(PhoneService entity, EmptyRequest input, Work work)
     {
         if (await db.Set<Paper>().FindAsync([entity.PaperId], work.Cancellation) is not { } paper)
             return Refusal.Of("no-paper", "您现在看不到这份文书，请交给承办人处理。");
@@ -68,8 +68,8 @@ internal sealed class FileReceipt(MattersDb db, FileStore files) : ActOn<PhoneSe
     public static string Told(Service service) => $"{BeijingTime.InChinese(service.ReceivedOn)}{ServiceProof.WordOf(service.Method)}（{service.Receiver}）";
 
     private async Task<Refusal?> On<TOnCase, TOnSpot, TRequest>(PhoneService entity, object part, TRequest request, Work work)
-        where TOnCase : ActOn<Case, TRequest>
-        where TOnSpot : ActOn<SpotPenalty, TRequest> =>
+        where TOnCase : EntityAction<Case, TRequest>
+        where TOnSpot : EntityAction<SpotPenalty, TRequest> =>
         entity.FileType == "case"
             ? await work.Along<Case, TOnCase, TRequest>((await db.Set<Case>().FindAsync([entity.OwnerId], work.Cancellation))!, part, request)
             : await work.Along<SpotPenalty, TOnSpot, TRequest>((await db.Set<SpotPenalty>().FindAsync([entity.OwnerId], work.Cancellation))!, part, request);

@@ -30,9 +30,9 @@ internal static class PhoneServicesModule
     );
 
     private static readonly Life<PhoneService, PhoneServiceState> Table = new Life<PhoneService, PhoneServiceState>("phone-service", "手机送达")
-        .Act<FileReceipt, EmptyRequest>("file", "重新入卷", Permission.ServeDocuments, Way.From(Waiting, SetAside).To(Filed))
-        .Act<ReasonRequest>("set-aside", "留存不采用", Permission.TriageClues, Way.From(Waiting).To(SetAside))
-        .House<PreferReceipt, EmptyRequest>("prefer", "以手机回证为准", Way.From(Waiting, SetAside).To(Filed));
+        .UserAction<FileReceipt, EmptyRequest>("file", "重新入卷", Permission.ServeDocuments, Way.From(Waiting, SetAside).To(Filed))
+        .UserAction<ReasonRequest>("set-aside", "留存不采用", Permission.TriageClues, Way.From(Waiting).To(SetAside))
+        .SystemAction<PreferReceipt, EmptyRequest>("prefer", "以手机回证为准", Way.From(Waiting, SetAside).To(Filed));
 
     private static readonly Register<PhoneService, Row> Register = new("手机送达", Permission.ReadCases, each => each.ArrivedAt)
     {

@@ -47,7 +47,7 @@ internal sealed class ReceiveReceipt(MattersDb db, Workflow<PhoneService> workfl
         };
         var line = $"手机传来《{paper.Title}》的送达回证，{BeijingTime.InChinese(service.ReceivedOn)}{ServiceProof.WordOf(service.AsService().Method)}";
         var work = workflow.BeginCreate(service, "receive", line, ct);
-        if (await filing.Do(service, new(0), work) is { } why)
+        if (await filing.Execute(service, new(0), work) is { } why)
         {
             await db.Forget();
             (service.State, service.Obstacle, service.Differs) = (PhoneServiceState.Waiting, why.Message, why.Code == FileReceipt.Differs);

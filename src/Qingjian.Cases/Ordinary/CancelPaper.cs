@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Serving;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>作废 an order or notice that was not served. The step that made it is open again.</summary>
-internal sealed class CancelPaper(CaseServices services) : ActOnPaper<ReasonRequest>(services)
+internal sealed class CancelPaper(CaseServices services) : PaperAction<ReasonRequest>(services)
 {
     protected override Rule<CaseWork>[] PaperRules =>
         [
@@ -16,7 +16,7 @@ internal sealed class CancelPaper(CaseServices services) : ActOnPaper<ReasonRequ
             ),
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Paper paper, ReasonRequest request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Paper paper, ReasonRequest request)
     {
         var file = work.Case;
         if (file.Hearing is { RecordedAt: null } hearing && hearing.NoticePaperId == paper.Id)

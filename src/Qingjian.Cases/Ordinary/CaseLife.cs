@@ -107,80 +107,80 @@ internal static class CaseLife
             .AllSingly("案件须逐件办理。")
             .InOrder(CaseOrder.Why)
             // 立案 (arts 18-20)
-            .Act<EndorseFiling, EndorseFiling.Request>("endorse-filing", "签署机构意见", Permission.DispatchTasks, From(CaseState.Filing))
+            .UserAction<EndorseFiling, EndorseFiling.Request>("endorse-filing", "签署机构意见", Permission.DispatchTasks, From(CaseState.Filing))
             .AlsoWhile(UnitOpinion.IsOwedAfterFiling, "endorse-filing")
-            .Act<ReturnFiling, ReasonRequest>("return-filing", "退回承办人", Permission.DispatchTasks, From(CaseState.Filing))
-            .Act<ResubmitFiling, ResubmitFiling.Request>("resubmit-filing", "重新提请立案", Permission.InvestigateCases, From(CaseState.Filing))
-            .Act<ApproveFiling, ApproveFiling.Request>("approve-filing", "批准立案", Permission.ApproveFiling, From(CaseState.Filing).To(Filed))
+            .UserAction<ReturnFiling, ReasonRequest>("return-filing", "退回承办人", Permission.DispatchTasks, From(CaseState.Filing))
+            .UserAction<ResubmitFiling, ResubmitFiling.Request>("resubmit-filing", "重新提请立案", Permission.InvestigateCases, From(CaseState.Filing))
+            .UserAction<ApproveFiling, ApproveFiling.Request>("approve-filing", "批准立案", Permission.ApproveFiling, From(CaseState.Filing).To(Filed))
             .Together()
-            .Act<RefuseFiling, ReasonRequest>("refuse-filing", "不予立案", Permission.ApproveFiling, From(CaseState.Filing).To(NotFiled))
-            .Act<RevokeFiling, ReasonRequest>("revoke-filing", "撤销立案", Permission.ApproveFiling, From(Filed, Investigating).To(FilingRevoked))
-            .Act<BeginInvestigation, BeginInvestigation.Request>("begin-investigation", "开始调查", Permission.InvestigateCases, From(Filed).To(Investigating))
+            .UserAction<RefuseFiling, ReasonRequest>("refuse-filing", "不予立案", Permission.ApproveFiling, From(CaseState.Filing).To(NotFiled))
+            .UserAction<RevokeFiling, ReasonRequest>("revoke-filing", "撤销立案", Permission.ApproveFiling, From(Filed, Investigating).To(FilingRevoked))
+            .UserAction<BeginInvestigation, BeginInvestigation.Request>("begin-investigation", "开始调查", Permission.InvestigateCases, From(Filed).To(Investigating))
             // 调查 (arts 22-37)
-            .Act<AddEvidence, AddEvidence.Request>("add-evidence", "登记证据", Permission.InvestigateCases, From(Investigating), path: "evidence")
-            .Act<BeginInterview, BeginInterview.Request>("begin-interview", "制作询问笔录", Permission.InvestigateCases, From(Investigating))
+            .UserAction<AddEvidence, AddEvidence.Request>("add-evidence", "登记证据", Permission.InvestigateCases, From(Investigating), path: "evidence")
+            .UserAction<BeginInterview, BeginInterview.Request>("begin-interview", "制作询问笔录", Permission.InvestigateCases, From(Investigating))
             .OnPart<TellResult, TellResult.Request>("tell-result", "告知监测结果", Permission.InvestigateCases, From(Investigating))
-            .Act<RecordFacts, RecordFacts.Request>("record-facts", "认定违法事实", Permission.InvestigateCases, From(Investigating), path: "facts")
-            .Act<AddViolation, AddViolation.Request>("add-violation", "增列违法行为", Permission.InvestigateCases, From(Investigating))
-            .Act<DropViolation, DropViolation.Request>("drop-violation", "撤回违法行为", Permission.InvestigateCases, From(Investigating))
-            .Act<ChooseBasis, ChooseBasis.Request>("choose-basis", "选定法律依据", Permission.InvestigateCases, From(Investigating), path: "basis")
-            .Act<AssessFine, AssessFine.Request>("assess-fine", "裁量", Permission.InvestigateCases, From(Investigating), path: "assess")
-            .Act<ReviewMonitor, ReviewMonitor.Request>("review-monitor", "审核监控记录", Permission.InvestigateCases, From(Investigating))
-            .Act<RecordSampling, RecordSampling.Request>("record-sampling", "登记采样情况", Permission.InvestigateCases, From(Investigating))
-            .Act<ExcludeEvidence, ExcludeEvidence.Request>("exclude-evidence", "排除证据", Permission.InvestigateCases, From(Investigating))
-            .Act<RequestVisit, RequestVisit.Request>("request-visit", "申请再次检查", Permission.InvestigateCases, From(Underway))
-            .House<TakeVisit, TakeVisit.Back>("take-visit", "笔录入卷", From(Underway))
-            .Act<SuspendInvestigation, ReasonRequest>("suspend", "中止调查", Permission.DecideCases, From(Investigating).To(Suspended))
-            .Act<ResumeInvestigation, ResumeInvestigation.Request>("resume", "恢复调查", Permission.DecideCases, From(Suspended).To(Investigating))
-            .Act<TerminateInvestigation, ReasonRequest>("terminate", "终止调查", Permission.DecideCases, From(Investigating).To(Terminated))
-            .Act<SubmitReport, SubmitReport.Request>("submit-report", "提交调查报告", Permission.InvestigateCases, From(Investigating).To(UnderReview))
-            .Act<ForgoPenalty, ForgoPenalty.Request>("forgo-penalty", "说明不作其他处罚的理由", Permission.InvestigateCases, From(Underway))
-            .Act<CorrectParty, CorrectParty.Request>("correct-party", "补正当事人信息", Permission.InvestigateCases, From([CaseState.Filing, .. Underway]))
-            .Act<ApprovePartyChange, ReasonRequest>("approve-party-change", "批准更正当事人", Permission.ApproveFiling, From(PartyChange.Open).Or(Investigating))
-            .Act<RefusePartyChange, ReasonRequest>("refuse-party-change", "不同意更正", Permission.ApproveFiling, From(PartyChange.Open))
+            .UserAction<RecordFacts, RecordFacts.Request>("record-facts", "认定违法事实", Permission.InvestigateCases, From(Investigating), path: "facts")
+            .UserAction<AddViolation, AddViolation.Request>("add-violation", "增列违法行为", Permission.InvestigateCases, From(Investigating))
+            .UserAction<DropViolation, DropViolation.Request>("drop-violation", "撤回违法行为", Permission.InvestigateCases, From(Investigating))
+            .UserAction<ChooseBasis, ChooseBasis.Request>("choose-basis", "选定法律依据", Permission.InvestigateCases, From(Investigating), path: "basis")
+            .UserAction<AssessFine, AssessFine.Request>("assess-fine", "裁量", Permission.InvestigateCases, From(Investigating), path: "assess")
+            .UserAction<ReviewMonitor, ReviewMonitor.Request>("review-monitor", "审核监控记录", Permission.InvestigateCases, From(Investigating))
+            .UserAction<RecordSampling, RecordSampling.Request>("record-sampling", "登记采样情况", Permission.InvestigateCases, From(Investigating))
+            .UserAction<ExcludeEvidence, ExcludeEvidence.Request>("exclude-evidence", "排除证据", Permission.InvestigateCases, From(Investigating))
+            .UserAction<RequestVisit, RequestVisit.Request>("request-visit", "申请再次检查", Permission.InvestigateCases, From(Underway))
+            .SystemAction<TakeVisit, TakeVisit.Back>("take-visit", "笔录入卷", From(Underway))
+            .UserAction<SuspendInvestigation, ReasonRequest>("suspend", "中止调查", Permission.DecideCases, From(Investigating).To(Suspended))
+            .UserAction<ResumeInvestigation, ResumeInvestigation.Request>("resume", "恢复调查", Permission.DecideCases, From(Suspended).To(Investigating))
+            .UserAction<TerminateInvestigation, ReasonRequest>("terminate", "终止调查", Permission.DecideCases, From(Investigating).To(Terminated))
+            .UserAction<SubmitReport, SubmitReport.Request>("submit-report", "提交调查报告", Permission.InvestigateCases, From(Investigating).To(UnderReview))
+            .UserAction<ForgoPenalty, ForgoPenalty.Request>("forgo-penalty", "说明不作其他处罚的理由", Permission.InvestigateCases, From(Underway))
+            .UserAction<CorrectParty, CorrectParty.Request>("correct-party", "补正当事人信息", Permission.InvestigateCases, From([CaseState.Filing, .. Underway]))
+            .UserAction<ApprovePartyChange, ReasonRequest>("approve-party-change", "批准更正当事人", Permission.ApproveFiling, From(PartyChange.Open).Or(Investigating))
+            .UserAction<RefusePartyChange, ReasonRequest>("refuse-party-change", "不同意更正", Permission.ApproveFiling, From(PartyChange.Open))
             // 双罚
-            .Act<FileResponsible, FileResponsible.Request>(
+            .UserAction<FileResponsible, FileResponsible.Request>(
                 "file-responsible",
                 "对责任人员立案",
                 Permission.InvestigateCases,
                 From([CaseState.Filing, .. Underway, Terminated, Closed])
             )
-            .Act<ForgoResponsible, ReasonRequest>("forgo-responsible", "说明不处罚责任人员的理由", Permission.InvestigateCases, From(Underway))
-            .House<FollowLinked, string>("follow-linked", "关联案件有变化", From(Enum.GetValues<CaseState>()))
+            .UserAction<ForgoResponsible, ReasonRequest>("forgo-responsible", "说明不处罚责任人员的理由", Permission.InvestigateCases, From(Underway))
+            .SystemAction<FollowLinked, string>("follow-linked", "关联案件有变化", From(Enum.GetValues<CaseState>()))
             // 回避 (art 6)
-            .Act<RequestRecusal, RequestRecusal.Request>(
+            .UserAction<RequestRecusal, RequestRecusal.Request>(
                 "request-recusal",
                 "申请回避",
                 Permission.InvestigateCases,
                 From([.. Undecided, Suspended]),
                 also: Permission.StateDefence
             )
-            .Act<DecideRecusal, DecideRecusal.Request>("decide-recusal", "决定回避", Permission.DecideCases, From(Underway))
-            .Act<ReplaceOfficer, ReplaceOfficer.Request>("replace-officer", "更换承办人", Permission.DecideCases, From(Underway))
+            .UserAction<DecideRecusal, DecideRecusal.Request>("decide-recusal", "决定回避", Permission.DecideCases, From(Underway))
+            .UserAction<ReplaceOfficer, ReplaceOfficer.Request>("replace-officer", "更换承办人", Permission.DecideCases, From(Underway))
             .Together()
             // 责令改正 and its re-inspection run beside the penalty, whatever its state (art 9)
-            .Act<OrderRectification, OrderRectification.Request>("order-rectification", "责令改正", Permission.InvestigateCases, From(Underway))
-            .House<TakeSiteOrder, SiteOrder>("take-site-order", "现场责令改正入卷", From(Underway))
-            .House<DropSiteOrder, SiteOrder>("drop-site-order", "现场责令改正已撤销", From([.. Serving, Closed]))
-            .House<KeepReceipt, KeepReceipt.Further>("keep-receipt", "手机签收的回证留卷", From([.. Serving, Closed]))
-            .Act<RecordReinspection, RecordReinspection.Request>("record-reinspection", "登记复查", Permission.InvestigateCases, From(Underway), path: "reinspection")
+            .UserAction<OrderRectification, OrderRectification.Request>("order-rectification", "责令改正", Permission.InvestigateCases, From(Underway))
+            .SystemAction<TakeSiteOrder, SiteOrder>("take-site-order", "现场责令改正入卷", From(Underway))
+            .SystemAction<DropSiteOrder, SiteOrder>("drop-site-order", "现场责令改正已撤销", From([.. Serving, Closed]))
+            .SystemAction<KeepReceipt, KeepReceipt.Further>("keep-receipt", "手机签收的回证留卷", From([.. Serving, Closed]))
+            .UserAction<RecordReinspection, RecordReinspection.Request>("record-reinspection", "登记复查", Permission.InvestigateCases, From(Underway), path: "reinspection")
             // 审查 (arts 38-40)
-            .Act<PassReview, PassReview.Request>("pass-review", "审查通过", Permission.ReviewCases, From(UnderReview), path: "review")
-            .Act<ReturnToInvestigation, ReasonRequest>(
+            .UserAction<PassReview, PassReview.Request>("pass-review", "审查通过", Permission.ReviewCases, From(UnderReview), path: "review")
+            .UserAction<ReturnToInvestigation, ReasonRequest>(
                 "return-to-investigation",
                 "退回补充调查",
                 Permission.ReviewCases,
                 From(UnderReview).To(Investigating),
                 path: "review/return"
             )
-            .Act<ReturnToInvestigation, ReasonRequest>(
+            .UserAction<ReturnToInvestigation, ReasonRequest>(
                 "return-to-investigation",
                 "退回补充调查",
                 Permission.LegalReview,
                 From(LegalReview).To(Investigating),
                 path: "legal-review/return"
             )
-            .Act<ReturnToInvestigation, ReasonRequest>(
+            .UserAction<ReturnToInvestigation, ReasonRequest>(
                 "return-to-investigation",
                 "退回补充调查",
                 Permission.DecideCases,
@@ -188,14 +188,14 @@ internal static class CaseLife
                 path: "return"
             )
             // 事先告知、陈述申辩、听证 (arts 44-48). An agency may review or discuss before the notice; the decision still waits for it.
-            .Act<IssueNotice, EmptyRequest>("issue-notice", "制作事先告知书", Permission.InvestigateCases, From(UnderReview, LegalReview, Collective), path: "notice")
+            .UserAction<IssueNotice, EmptyRequest>("issue-notice", "制作事先告知书", Permission.InvestigateCases, From(UnderReview, LegalReview, Collective), path: "notice")
             .OnPart<ServeNotice, ServePaper.Request>(
                 "serve-notice",
                 "送达事先告知书",
                 Permission.ServeDocuments,
                 From(UnderReview, LegalReview, Collective).To(Notified)
             )
-            .Act<RecordStatement, RecordStatement.Request>(
+            .UserAction<RecordStatement, RecordStatement.Request>(
                 "record-statement",
                 "登记陈述申辩",
                 Permission.InvestigateCases,
@@ -203,7 +203,7 @@ internal static class CaseLife
                 path: "statement",
                 also: Permission.StateDefence
             )
-            .Act<WaiveStatement, WaiveStatement.Request>(
+            .UserAction<WaiveStatement, WaiveStatement.Request>(
                 "waive-statement",
                 "放弃陈述申辩",
                 Permission.InvestigateCases,
@@ -211,7 +211,7 @@ internal static class CaseLife
                 path: "waiver",
                 also: Permission.StateDefence
             )
-            .Act<RequestHearing, RequestHearing.Request>(
+            .UserAction<RequestHearing, RequestHearing.Request>(
                 "request-hearing",
                 "申请听证",
                 Permission.InvestigateCases,
@@ -219,40 +219,40 @@ internal static class CaseLife
                 path: "hearing-request",
                 also: Permission.StateDefence
             )
-            .Act<NameAgent, NameAgent.Request>("name-agent", "登记听证代理人", Permission.InvestigateCases, From(Hears), also: Permission.StateDefence)
-            .Act<NoticeHearing, NoticeHearing.Request>(
+            .UserAction<NameAgent, NameAgent.Request>("name-agent", "登记听证代理人", Permission.InvestigateCases, From(Hears), also: Permission.StateDefence)
+            .UserAction<NoticeHearing, NoticeHearing.Request>(
                 "notice-hearing",
                 "通知听证",
                 Permission.InvestigateCases,
                 From(Notified, Hearing, LegalReview, Collective).To(Hearing),
                 path: "hearing/notice"
             )
-            .Act<RecordHearing, RecordHearing.Request>(
+            .UserAction<RecordHearing, RecordHearing.Request>(
                 "record-hearing",
                 "登记听证笔录",
                 Permission.LegalReview,
                 From(Notified, Hearing, LegalReview, Collective).To(Hearing),
                 path: "hearing/record"
             )
-            .Act<ReportHearing, ReportHearing.Request>("report-hearing", "提交听证报告", Permission.LegalReview, From(Notified, Hearing, LegalReview, Collective))
-            .Act<AnswerStatement, AnswerStatement.Request>("answer-statement", "复核陈述申辩", Permission.InvestigateCases, From(Answers))
+            .UserAction<ReportHearing, ReportHearing.Request>("report-hearing", "提交听证报告", Permission.LegalReview, From(Notified, Hearing, LegalReview, Collective))
+            .UserAction<AnswerStatement, AnswerStatement.Request>("answer-statement", "复核陈述申辩", Permission.InvestigateCases, From(Answers))
             // 法制审核、集体讨论 (arts 49-52)
-            .Act<SubmitToLegalReview, EmptyRequest>(
+            .UserAction<SubmitToLegalReview, EmptyRequest>(
                 "submit-to-legal-review",
                 "提请法制审核",
                 Permission.InvestigateCases,
                 From(UnderReview, Notified, Hearing, Collective).To(LegalReview),
                 path: "legal-review/submit"
             )
-            .Act<PassLegalReview, PassLegalReview.Request>("pass-legal-review", "法制审核", Permission.LegalReview, From(LegalReview), path: "legal-review")
-            .Act<SubmitToDiscussion, EmptyRequest>(
+            .UserAction<PassLegalReview, PassLegalReview.Request>("pass-legal-review", "法制审核", Permission.LegalReview, From(LegalReview), path: "legal-review")
+            .UserAction<SubmitToDiscussion, EmptyRequest>(
                 "submit-to-discussion",
                 "提请集体讨论",
                 Permission.InvestigateCases,
                 From(UnderReview, Notified, Hearing, LegalReview).To(Collective),
                 path: "discussion/submit"
             )
-            .Act<DiscussCase, DiscussCase.Request>(
+            .UserAction<DiscussCase, DiscussCase.Request>(
                 "discuss",
                 "登记集体讨论",
                 Permission.DecideCases,
@@ -260,9 +260,9 @@ internal static class CaseLife
                 path: "discussion"
             )
             // 决定、送达 (arts 53-61)
-            .Act<DecideCase, DecideCase.Request>("decide", "作出处罚决定", Permission.DecideCases, From(Notified, Hearing, LegalReview, Collective).To(Decided))
+            .UserAction<DecideCase, DecideCase.Request>("decide", "作出处罚决定", Permission.DecideCases, From(Notified, Hearing, LegalReview, Collective).To(Decided))
             .RequiresReauthentication()
-            .Act<DecideNoPenalty, DecideNoPenalty.Request>(
+            .UserAction<DecideNoPenalty, DecideNoPenalty.Request>(
                 "decide-no-penalty",
                 "作出不予处罚决定",
                 Permission.DecideCases,
@@ -270,33 +270,33 @@ internal static class CaseLife
             )
             .RequiresReauthentication()
             .OnPart<ServeDecision, ServePaper.Request>("serve-decision", "送达决定书", Permission.ServeDocuments, From(Decided, NoPenalty).To(Served))
-            .Act<RequestExtension, ReasonRequest>("request-extension", "申请延期", Permission.InvestigateCases, From(Undecided), path: "extension")
-            .Act<ExtendDecision, ExtendDecision.Request>("extend-decision", "延长办案期限", Permission.DecideCases, From(Undecided))
-            .Act<RefuseExtension, ReasonRequest>("refuse-extension", "不同意延期", Permission.DecideCases, From(Undecided), path: "extension/refuse")
-            .Act<PauseDecision, PauseDecision.Request>("pause-decision", "登记不计入期限的时间", Permission.InvestigateCases, From([.. Undecided, Suspended]))
-            .Act<ResumeDecision, ResumeDecision.Request>("resume-decision", "登记扣除结束", Permission.InvestigateCases, From([.. Undecided, Suspended]))
+            .UserAction<RequestExtension, ReasonRequest>("request-extension", "申请延期", Permission.InvestigateCases, From(Undecided), path: "extension")
+            .UserAction<ExtendDecision, ExtendDecision.Request>("extend-decision", "延长办案期限", Permission.DecideCases, From(Undecided))
+            .UserAction<RefuseExtension, ReasonRequest>("refuse-extension", "不同意延期", Permission.DecideCases, From(Undecided), path: "extension/refuse")
+            .UserAction<PauseDecision, PauseDecision.Request>("pause-decision", "登记不计入期限的时间", Permission.InvestigateCases, From([.. Undecided, Suspended]))
+            .UserAction<ResumeDecision, ResumeDecision.Request>("resume-decision", "登记扣除结束", Permission.InvestigateCases, From([.. Undecided, Suspended]))
             // Any other paper of the case
             .OnPart<ServePaper, ServePaper.Request>("serve-paper", "送达文书", Permission.ServeDocuments, From(Serving))
             .OnPart<ProveService, ProveService.Request>("prove-service", "上传送达凭证", Permission.ServeDocuments, From([.. Serving, Closed]))
             .OnPart<AnnouncePaper, AnnouncePaper.Request>("announce-paper", "公告", Permission.ServeDocuments, From(Underway))
-            .Act<ConfirmAddress, ConfirmAddress.Request>("confirm-address", "送达地址确认", Permission.ServeDocuments, From(Underway))
-            .Act<FileSignedAddress, FileSignedAddress.Request>("file-signed-address", "登记签名的确认书", Permission.ServeDocuments, From(Underway))
-            .Act<InviteToConfirm, EmptyRequest>("invite-to-confirm", "请当事人网上确认送达方式", Permission.ServeDocuments, From(Underway))
-            .House<ConfirmOnline, ConfirmOnline.Request>("confirm-online", "确认送达方式", From(Underway), Permission.StateDefence)
+            .UserAction<ConfirmAddress, ConfirmAddress.Request>("confirm-address", "送达地址确认", Permission.ServeDocuments, From(Underway))
+            .UserAction<FileSignedAddress, FileSignedAddress.Request>("file-signed-address", "登记签名的确认书", Permission.ServeDocuments, From(Underway))
+            .UserAction<InviteToConfirm, EmptyRequest>("invite-to-confirm", "请当事人网上确认送达方式", Permission.ServeDocuments, From(Underway))
+            .SystemAction<ConfirmOnline, ConfirmOnline.Request>("confirm-online", "确认送达方式", From(Underway), Permission.StateDefence)
             .OnPart<AcknowledgePaper, EmptyRequest>("acknowledge-paper", "确认收到", Permission.StateDefence, From(Underway))
             .OnPart<CancelPaper, ReasonRequest>("cancel-paper", "作废文书", Permission.InvestigateCases, From(Underway))
             .OnPart<CorrectPaper, CorrectPaper.Request>("correct-paper", "补正文书", Permission.InvestigateCases, From(Underway))
             .OnPart<CorrectDecision, CorrectPaper.Request>("correct-paper", "补正文书", Permission.DecideCases, From(Underway))
             // 执行、结案 (arts 69-77)
-            .Act<RecordPayment, RecordPayment.Request>(
+            .UserAction<RecordPayment, RecordPayment.Request>(
                 "record-payment",
                 "登记缴款",
                 Permission.ExecuteDecisions,
                 From(Served, InExecution, Demanded, Court, Closed).Or(InExecution),
                 path: "payments"
             )
-            .Act<DemandPayment, EmptyRequest>("demand", "催告", Permission.ExecuteDecisions, From(Served, InExecution, Demanded).To(Demanded))
-            .Act<ApplyToCourt, ApplyToCourt.Request>("apply-to-court", "申请强制执行", Permission.ExecuteDecisions, From(Demanded).To(Court), path: "court")
-            .Act<ProposeClosing, ProposeClosing.Request>("propose-closing", "提请结案", Permission.CloseCases, From(Closable))
-            .Act<CloseCase, EmptyRequest>("close", "批准结案", Permission.DecideCases, From(Closable).To(Closed));
+            .UserAction<DemandPayment, EmptyRequest>("demand", "催告", Permission.ExecuteDecisions, From(Served, InExecution, Demanded).To(Demanded))
+            .UserAction<ApplyToCourt, ApplyToCourt.Request>("apply-to-court", "申请强制执行", Permission.ExecuteDecisions, From(Demanded).To(Court), path: "court")
+            .UserAction<ProposeClosing, ProposeClosing.Request>("propose-closing", "提请结案", Permission.CloseCases, From(Closable))
+            .UserAction<CloseCase, EmptyRequest>("close", "批准结案", Permission.DecideCases, From(Closable).To(Closed));
 }

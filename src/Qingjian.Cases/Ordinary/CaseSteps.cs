@@ -160,7 +160,7 @@ internal sealed class CaseSteps(Life<Case> life, IEnumerable<FirstStep> openings
         return broken;
     }
 
-    private StepConditions Described(CaseStage stage, LifeAct act) =>
+    private StepConditions Described(CaseStage stage, ActionSummary act) =>
         new(
             act.Kind,
             act.Word,

@@ -79,9 +79,9 @@ internal sealed class CaseWork(CaseServices services, Case file, Work work, Side
     public void Sends(FieldTask task, string title) => work.Begins(task, "initiate", title).At($"/tasks/{task.Id}");
 
     /// <summary>Another thing moves with the case.</summary>
-    public Task<Refusal?> Along<TOther, TAct, TRequest>(TOther other, TRequest request)
+    public Task<Refusal?> Along<TOther, TAction, TRequest>(TOther other, TRequest request)
         where TOther : class, ILiving
-        where TAct : ActOn<TOther, TRequest> => work.Along<TOther, TAct, TRequest>(other, request);
+        where TAction : EntityAction<TOther, TRequest> => work.Along<TOther, TAction, TRequest>(other, request);
 
     /// <summary>The refusal of the first broken rule that binds the caller, or null.</summary>
     public Task<Refusal?> Check(IEnumerable<Rule<CaseWork>> rules) => work.Check(rules, this);

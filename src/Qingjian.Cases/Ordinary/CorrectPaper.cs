@@ -3,7 +3,7 @@ namespace Qingjian.Cases.Ordinary;
 /// <summary>补正: an officer of the case corrects a slip of the pen in an issued paper by a new paper that names it. What changes the outcome is no slip: that
 /// takes a new decision.</summary>
 [Issues("COR", "COR-IN")]
-internal class CorrectPaper(CaseServices services) : ActOnPaper<CorrectPaper.Request>(services)
+internal class CorrectPaper(CaseServices services) : PaperAction<CorrectPaper.Request>(services)
 {
     /// <param name="Wrong">原文: the words as they stand in the paper.</param>
     /// <param name="Reason">Why.</param>
@@ -41,7 +41,7 @@ internal class CorrectPaper(CaseServices services) : ActOnPaper<CorrectPaper.Req
         new("correction-of-correction", "不是补正书本身", "", it => it.Sheet.Code is "COR" or "COR-IN", "补正书有误的，请再次补正原文书。"),
     ];
 
-    protected sealed override async Task<Refusal?> Do(CaseWork work, Paper paper, Request request)
+    protected sealed override async Task<Refusal?> Execute(CaseWork work, Paper paper, Request request)
     {
         var file = work.Case;
         var (wrong, right) = (request.Wrong.Trim(), request.Right.Trim());

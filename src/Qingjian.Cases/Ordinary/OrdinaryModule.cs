@@ -40,7 +40,7 @@ internal static class OrdinaryModule
         services.AddScoped<IInboxSource, PortalInbox>().AddScoped<IArchivedPapers, ArchivedPapers>();
         services.AddScoped<OneFine>().AddScoped<CausePicks>().AddScoped<NewCase>().AddScoped<PreviewFiling>().AddScoped<UnitHeads>();
         services.AddRecurring<MissedSearches>(TimeSpan.FromHours(24));
-        services.AddScoped<LinkedCases>().AddScoped<IMandate, ResponsibleMandate>().AddScoped<IAfterEachAct<Case>, KeepInStep>();
+        services.AddScoped<LinkedCases>().AddScoped<IMandate, ResponsibleMandate>().AddScoped<IAfterEachAction<Case>, KeepInStep>();
         services
             .AddScoped<Mandates>()
             .AddScoped<PenaltyRules>()
@@ -93,7 +93,7 @@ internal static class OrdinaryModule
         ReadTrack.Map(cases);
         ReadLinked.Map(cases);
         SuggestFine.Map(cases);
-        CaseLabelActs.Map(cases, app.MapGroup("/api/case-labels").WithTags("cases"));
+        CaseLabelActions.Map(cases, app.MapGroup("/api/case-labels").WithTags("cases"));
         cases.MapLife(life, Done);
         cases.MapPreview(life, Permission.ReadCases);
         PartRoutes.Map(cases);

@@ -71,7 +71,7 @@ internal static class PartRoutes
         );
     }
 
-    private static async Task<Results<Ok<CaseDone>, ProblemHttpResult>> OnPaper<TAct, TRequest>(
+    private static async Task<Results<Ok<CaseDone>, ProblemHttpResult>> OnPaper<TAction, TRequest>(
         string id,
         string paper,
         TRequest request,
@@ -79,8 +79,8 @@ internal static class PartRoutes
         Workflow<Case> workflow,
         CancellationToken ct
     )
-        where TAct : ActOnPaper<TRequest>
-        where TRequest : IRequest => Done(await workflow.RunForUser<TAct, TRequest>(id, await Find(db, id, paper, ct), request, ct));
+        where TAction : PaperAction<TRequest>
+        where TRequest : IRequest => Done(await workflow.RunForUser<TAction, TRequest>(id, await Find(db, id, paper, ct), request, ct));
 
     private static async Task<Results<Ok<CaseDone>, ProblemHttpResult>> Tell(
         string id,

@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Ordinary;
 /// <summary>送达 (DOC36): records method, receiver and the day of receipt, which starts the clocks of the paper. Notice and decision lead the case on
 /// besides.</summary>
 [Issues("DOC36")]
-internal class ServePaper(CaseServices services, Rulebook book, FileStore files) : ActOnPaper<ServePaper.Request>(services)
+internal class ServePaper(CaseServices services, Rulebook book, FileStore files) : PaperAction<ServePaper.Request>(services)
 {
     /// <param name="Receiver">Who took it.</param>
     /// <param name="ReceiverRelation">Relation of a substitute receiver to the party.</param>
@@ -101,7 +101,7 @@ internal class ServePaper(CaseServices services, Rulebook book, FileStore files)
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Paper paper, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Paper paper, Request request)
     {
         var file = work.Case;
         if (!(request.ByPortal ? await PortalService.Deliver(work, paper) : await Entered(work, paper, request)).Try(out var service, out var why))

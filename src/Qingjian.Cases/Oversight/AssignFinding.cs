@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Oversight;
 
 /// <summary>明确责任人: the agency says who puts it right, how and by when. It cannot move the day that it was given.</summary>
-internal sealed class AssignFinding(IPersonnel personnel) : ActOn<OversightFinding, AssignFinding.Request>
+internal sealed class AssignFinding(IPersonnel personnel) : EntityAction<OversightFinding, AssignFinding.Request>
 {
     internal sealed record Request(
         long Version,
@@ -10,9 +10,9 @@ internal sealed class AssignFinding(IPersonnel personnel) : ActOn<OversightFindi
         [FormField("计划完成日期", Hint = "不晚于整改期限")] DateOnly DueOn
     ) : IRequest;
 
-    public override Task<Refusal?> Not(OversightFinding entity, Work work) => Task.FromResult(entity.NotInspected(work.Caller));
+    public override Task<Refusal?> Guard(OversightFinding entity, Work work) => Task.FromResult(entity.NotInspected(work.Caller));
 
-    public override async Task<Refusal?> Do(OversightFinding entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(OversightFinding entity, Request request, Work work)
     {
         if (await personnel.Find(request.OwnerId, work.Cancellation) is not { Left: false } owner || !entity.Units.Contains(owner.OrganisationId))
             return Refusal.OfField("oversight-owner", "ownerId", "责任人须是本单位的在岗人员，请重新选择。");

@@ -1,11 +1,11 @@
 namespace Qingjian.Cases.Oversight;
 
 /// <summary>An act on an oversight by the side that inspects.</summary>
-internal abstract class ByInspector<TRequest> : ActOn<OversightRound, TRequest>
+internal abstract class ByInspector<TRequest> : EntityAction<OversightRound, TRequest>
 {
-    public override Task<Refusal?> Not(OversightRound entity, Work work) => Task.FromResult(entity.NotInspecting(work.Caller));
+    public override Task<Refusal?> Guard(OversightRound entity, Work work) => Task.FromResult(entity.NotInspecting(work.Caller));
 
-    public sealed override Task<Refusal?> Do(OversightRound entity, TRequest request, Work work)
+    public sealed override Task<Refusal?> Execute(OversightRound entity, TRequest request, Work work)
     {
         entity.ActedAt = work.Now;
         return Change(entity, request, work);

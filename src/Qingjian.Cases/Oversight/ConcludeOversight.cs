@@ -9,9 +9,9 @@ internal sealed class ConcludeOversight(MattersDb db) : ByInspector<ConcludeOver
         [FormField("整改期限", Optional = true)] DateOnly? MendBy = null
     ) : IRequest;
 
-    public override async Task<Refusal?> Not(OversightRound entity, Work work)
+    public override async Task<Refusal?> Guard(OversightRound entity, Work work)
     {
-        if (await base.Not(entity, work) is { } refused)
+        if (await base.Guard(entity, work) is { } refused)
             return refused;
         var left = await db.Set<OversightSample>().CountAsync(each => each.RoundId == entity.Id && each.ExaminedBy == null, work.Cancellation);
         return left > 0 ? Refusal.Of("oversight-unexamined", $"还有{left}件没有查毕。组内的人都参与过办理的，请增加成员。") : null;

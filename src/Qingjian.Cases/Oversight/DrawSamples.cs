@@ -9,8 +9,8 @@ internal sealed class DrawSamples(MattersDb db, AgencyWork agencyWork, SecretBox
 {
     internal sealed record Request(long Version, [FormField("公开随机数", Hint = "照公告录入，各数之间空一格；抽取后不能更改")] string Value) : IRequest;
 
-    public override async Task<Refusal?> Not(OversightRound entity, Work work) =>
-        await base.Not(entity, work)
+    public override async Task<Refusal?> Guard(OversightRound entity, Work work) =>
+        await base.Guard(entity, work)
         ?? (
             entity.Draw is { } draw && work.Today < draw.ValueOn
                 ? Refusal.Of("round-value-unknown", $"{draw.ValueName}在{BeijingTime.InChinese(draw.ValueOn)}公布，到时再抽取。")

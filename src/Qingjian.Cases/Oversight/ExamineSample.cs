@@ -13,7 +13,7 @@ internal sealed class ExamineSample(MattersDb db) : ByInspector<ExamineSample.Re
         return work.Caller.IsAmong(sample.Involved) ? OversightSides.OwnWork : sample;
     }
 
-    public override Task<Refusal?> Not(OversightRound entity, Work work) => Task.FromResult(entity.NotMember(work.Caller));
+    public override Task<Refusal?> Guard(OversightRound entity, Work work) => Task.FromResult(entity.NotMember(work.Caller));
 
     protected override async Task<Refusal?> Change(OversightRound round, Request request, Work work)
     {

@@ -8,8 +8,8 @@ internal sealed class IssueOpinion(MattersDb db, IAgencies agencies, IOfficers o
 {
     public const string Notice = "oversight.issued";
 
-    public override async Task<Refusal?> Not(OversightRound entity, Work work) =>
-        await base.Not(entity, work)
+    public override async Task<Refusal?> Guard(OversightRound entity, Work work) =>
+        await base.Guard(entity, work)
         ?? (entity.Unmended > 0 && entity.MendBy <= work.Today ? Refusal.Of("oversight-mend-by", "拟定的整改期限已到，请退回稽查组重新确定。") : null);
 
     protected override async Task<Refusal?> Change(OversightRound round, EmptyRequest request, Work work)
@@ -34,9 +34,9 @@ internal sealed class IssueOpinion(MattersDb db, IAgencies agencies, IOfficers o
 }
 
 /// <summary>A finding goes to the agency with the opinion.</summary>
-internal sealed class HandOverFinding : ActOn<OversightFinding, DateOnly>
+internal sealed class HandOverFinding : EntityAction<OversightFinding, DateOnly>
 {
-    public override Task<Refusal?> Do(OversightFinding entity, DateOnly request, Work work)
+    public override Task<Refusal?> Execute(OversightFinding entity, DateOnly request, Work work)
     {
         (entity.MendBy, entity.ActedAt) = (request, work.Now);
         entity.DueOn(request);

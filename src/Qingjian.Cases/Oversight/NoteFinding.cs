@@ -12,7 +12,7 @@ internal sealed class NoteFinding(MattersDb db) : ByInspector<NoteFinding.Reques
         string? SampleId = null
     ) : IRequest;
 
-    public override Task<Refusal?> Not(OversightRound entity, Work work) => Task.FromResult(entity.NotMember(work.Caller));
+    public override Task<Refusal?> Guard(OversightRound entity, Work work) => Task.FromResult(entity.NotMember(work.Caller));
 
     protected override async Task<Refusal?> Change(OversightRound round, Request request, Work work)
     {

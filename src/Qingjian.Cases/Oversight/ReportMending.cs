@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Oversight;
 
 /// <summary>报告整改, by its owner or a head of the agency.</summary>
-internal sealed class ReportMending(FileStore store) : ActOn<OversightFinding, ReportMending.Request>
+internal sealed class ReportMending(FileStore store) : EntityAction<OversightFinding, ReportMending.Request>
 {
     internal sealed record Request(
         long Version,
@@ -9,14 +9,14 @@ internal sealed class ReportMending(FileStore store) : ActOn<OversightFinding, R
         [FormField("证明材料", Optional = true)] IReadOnlyList<string>? Files = null
     ) : IRequest;
 
-    public override Task<Refusal?> Not(OversightFinding entity, Work work) =>
+    public override Task<Refusal?> Guard(OversightFinding entity, Work work) =>
         Task.FromResult(
             work.Caller.Is(entity.OwnerId) || (entity.IsOfAgency(work.Caller) && work.Caller.May(Permission.DispatchTasks))
                 ? null
                 : Refusal.OfCaller("oversight-not-owner", "整改情况由责任人或者被稽查单位的负责人报告。")
         );
 
-    public override async Task<Refusal?> Do(OversightFinding entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(OversightFinding entity, Request request, Work work)
     {
         List<string> files = [.. (request.Files ?? []).Distinct()];
         var proofs = await store.Find(files, work.Cancellation);

@@ -1,13 +1,13 @@
 namespace Qingjian.Cases.Oversight;
 
 /// <summary>退回整改, with a new last day.</summary>
-internal sealed class ReturnFinding : ActOn<OversightFinding, ReturnFinding.Request>
+internal sealed class ReturnFinding : EntityAction<OversightFinding, ReturnFinding.Request>
 {
     internal sealed record Request(long Version, [FormField("退回理由", MaxLength = 500)] string Reason, [FormField("新的整改期限")] DateOnly MendBy) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Not(OversightFinding entity, Work work) => Task.FromResult(entity.Partial(work.Caller));
+    public override Task<Refusal?> Guard(OversightFinding entity, Work work) => Task.FromResult(entity.Partial(work.Caller));
 
-    public override Task<Refusal?> Do(OversightFinding entity, Request request, Work work)
+    public override Task<Refusal?> Execute(OversightFinding entity, Request request, Work work)
     {
         if (ConcludeOversight.UnfitDay(request.MendBy, work.Today) is { } unfit)
             return Task.FromResult<Refusal?>(unfit);

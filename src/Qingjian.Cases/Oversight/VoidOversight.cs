@@ -7,7 +7,7 @@ internal sealed class VoidOversight(MattersDb db) : ByInspector<ReasonRequest>
     {
         round.Unmended = 0;
         foreach (var finding in await db.Noted(round).ToListAsync(work.Cancellation))
-            if (await work.Along<OversightFinding, Moves<OversightFinding, EmptyRequest>, EmptyRequest>(finding, new(finding.Version)) is { } refused)
+            if (await work.Along<OversightFinding, StateChange<OversightFinding, EmptyRequest>, EmptyRequest>(finding, new(finding.Version)) is { } refused)
                 return refused;
         return null;
     }

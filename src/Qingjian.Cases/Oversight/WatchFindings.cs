@@ -14,11 +14,11 @@ internal sealed class WatchFindings(MattersDb db, Workflow<OversightFinding> wor
 }
 
 /// <summary>The reminder: a line on the time line, and a message to those who subscribed.</summary>
-internal sealed class RemindOfFinding : ActOn<OversightFinding, EmptyRequest>
+internal sealed class RemindOfFinding : EntityAction<OversightFinding, EmptyRequest>
 {
     public const string Notice = "oversight.late";
 
-    public override Task<Refusal?> Do(OversightFinding entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(OversightFinding entity, EmptyRequest request, Work work)
     {
         entity.Reminded = true;
         work.Tell(new OutsideNotice(Notice, "yellow", entity.Number, entity.Division, null, ["county", "city"]) { Path = $"/oversight-findings/{entity.Id}" });

@@ -16,7 +16,7 @@ internal static class PastCasesModule
 
     /// <summary>Adds its act to the life of a case, and opens those by which the paper file is entered. After all other acts.</summary>
     public static void WithPast(this Life<Case, CaseState> life) =>
-        life.Act<RecordService, RecordService.Request>(
+        life.UserAction<RecordService, RecordService.Request>(
                 "record-service",
                 "登记送达日期",
                 Permission.ServeDocuments,

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Past;
 
 /// <summary>登记送达日期: a decision that was made before the import is served with its own proof of service, so only the day is entered.</summary>
-internal sealed class RecordService(CaseServices services, Debts debts) : ActOnCase<RecordService.Request>(services)
+internal sealed class RecordService(CaseServices services, Debts debts) : CaseAction<RecordService.Request>(services)
 {
     internal sealed record Request(long Version, [FormField("送达日期", NotFuture = true, Hint = "按送达回证填写；缴款、复议和起诉的期限从这天起算")] DateOnly ReceivedOn)
         : IRequest;
@@ -21,7 +21,7 @@ internal sealed class RecordService(CaseServices services, Debts debts) : ActOnC
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var decided = work.Case.Decision!.On;
         await debts.Served(work, request.ReceivedOn, Elsewhere.Id, decided);

@@ -11,7 +11,7 @@ namespace Qingjian.Cases.Quality;
 internal static class QualityModule
 {
     public static void AddQualityActs(this Life<Case, CaseState> life) =>
-        life.Act<LinkEvidence, LinkEvidence.Request>("link-evidence", "对应证据", Permission.InvestigateCases, Way.From(CaseState.Investigating));
+        life.UserAction<LinkEvidence, LinkEvidence.Request>("link-evidence", "对应证据", Permission.InvestigateCases, Way.From(CaseState.Investigating));
 
     public static IServiceCollection AddQuality(this IServiceCollection services)
     {

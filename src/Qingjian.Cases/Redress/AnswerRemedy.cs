@@ -12,7 +12,7 @@ internal sealed class AnswerRemedy(CaseServices services) : ActOnTrack<Remedy, A
         [FormField("答复意见", MaxLength = 5000, Hint = "逐条回应当事人的理由；事实、证据、依据和程序由案卷带出")] string Opinion
     ) : IRequest;
 
-    protected override async Task<Refusal?> Do(Remedy track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Remedy track, Request request, CaseWork work)
     {
         var file = work.Case;
         var decision = file.Undone.Select(each => each.Decision).Prepend(file.Decision).First(each => each?.PaperId == track.DecisionPaperId)!;

@@ -18,7 +18,7 @@ internal interface IRemedyNotice : IRequest
 }
 
 /// <summary>A review or suit begins: the late fee stands still from the day of the application, and the time to answer runs.</summary>
-internal abstract class BeginRemedy<TRequest>(CaseServices services, Debts debts, FileStore files) : ActOnCase<TRequest>(services)
+internal abstract class BeginRemedy<TRequest>(CaseServices services, Debts debts, FileStore files) : CaseAction<TRequest>(services)
     where TRequest : IRemedyNotice
 {
     protected abstract RemedyKind Kind { get; }
@@ -75,7 +75,7 @@ internal abstract class BeginRemedy<TRequest>(CaseServices services, Debts debts
             },
         ];
 
-    protected sealed override async Task<Refusal?> Do(CaseWork work, TRequest request)
+    protected sealed override async Task<Refusal?> Execute(CaseWork work, TRequest request)
     {
         var (file, decision) = (work.Case, work.Case.Decision!);
         var late = request.AppliedOn > LastDay(file, await debts.ClocksOf(file, work.Cancellation)).Day;

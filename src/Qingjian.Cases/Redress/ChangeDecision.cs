@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Redress;
 
 /// <summary>变更决定: the agency lowers what its own decision imposes (处罚法 art 75, 办法30 art 84). The change is served and published as a decision.</summary>
 [Issues("AMEND")]
-internal sealed class ChangeDecision(CaseServices services, Undoing undoing) : ActOnCase<ChangeDecision.Request>(services)
+internal sealed class ChangeDecision(CaseServices services, Undoing undoing) : CaseAction<ChangeDecision.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -51,7 +51,7 @@ internal sealed class ChangeDecision(CaseServices services, Undoing undoing) : A
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (file, decision) = (work.Case, work.Case.Decision!);
         var (penalty, reason) = (Undoing.Lighter(decision, request.Fine, request.Confiscated).Result(), request.Reason.Trim());

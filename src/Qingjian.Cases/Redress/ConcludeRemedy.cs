@@ -22,7 +22,7 @@ internal sealed class ConcludeRemedy(CaseServices services, Debts debts, FileSto
         [FormField("变更后没收的违法所得（元）", Optional = true, Hint = "不变的不填")] Money? Confiscated = null
     ) : IRequest, IHasReason;
 
-    protected override async Task<Refusal?> Do(Remedy track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Remedy track, Request request, CaseWork work)
     {
         var file = work.Case;
         var undoes = request.Outcome is not (RemedyOutcome.Upheld or RemedyOutcome.Withdrawn or RemedyOutcome.Inadmissible);

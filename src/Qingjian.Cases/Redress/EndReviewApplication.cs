@@ -25,7 +25,7 @@ internal sealed class PassReviewOn(CaseServices services) : EndReviewApplication
         [FormField("维持决定的理由", MaxLength = 2000)] string Reason
     ) : IRequest, IHasReason;
 
-    protected override async Task<Refusal?> Do(ReviewApplication track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(ReviewApplication track, Request request, CaseWork work)
     {
         if ((string.IsNullOrWhiteSpace(request.Body) ? work.Case.Agency.ReviewBody : request.Body.Trim()) is not { } body)
             return Refusal.OfField("required", "body", "本机关没有登记复议机关，请填写。");
@@ -44,7 +44,7 @@ internal sealed class RecordOwnCorrection(CaseServices services) : EndReviewAppl
         [FormField("纠正和告知的情况", MaxLength = 1000, Hint = "申请人仍坚持申请的，应当告知其向复议机关申请")] string Reason
     ) : IRequest, IHasReason;
 
-    protected override Task<Refusal?> Not(ReviewApplication track, CaseWork work) =>
+    protected override Task<Refusal?> Guard(ReviewApplication track, CaseWork work) =>
         Task.FromResult(
             work.Case.Decision?.PaperId == track.DecisionPaperId
                 ? Refusal.Of(
@@ -54,7 +54,7 @@ internal sealed class RecordOwnCorrection(CaseServices services) : EndReviewAppl
                 : null
         );
 
-    protected override async Task<Refusal?> Do(ReviewApplication track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(ReviewApplication track, Request request, CaseWork work)
     {
         var corrected = work.Case.Undone.FindLast(each => each.Decision.PaperId == track.DecisionPaperId)?.On;
         return request.On < track.ReceivedOn || request.On < corrected
@@ -66,5 +66,5 @@ internal sealed class RecordOwnCorrection(CaseServices services) : EndReviewAppl
 /// <summary>登记撤回: the party took it back, or it was entered by mistake.</summary>
 internal sealed class WithdrawReviewApplication(CaseServices services) : EndReviewApplication<ReasonRequest>(services)
 {
-    protected override Task<Refusal?> Do(ReviewApplication track, ReasonRequest request, CaseWork work) => End(track, work, "申请已撤回", work.Today);
+    protected override Task<Refusal?> Execute(ReviewApplication track, ReasonRequest request, CaseWork work) => End(track, work, "申请已撤回", work.Today);
 }

@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Redress;
 
 /// <summary>The case follows what a review body or court made of its decision (行政复议法 art 77, 行政诉讼法 art 94).</summary>
 [Issues("AMEND-PAY")]
-internal sealed class FollowOutcome(CaseServices services, Undoing undoing) : ActOnCase<FollowOutcome.Told>(services)
+internal sealed class FollowOutcome(CaseServices services, Undoing undoing) : CaseAction<FollowOutcome.Told>(services)
 {
     /// <param name="Remedy">With its outcome.</param>
     /// <param name="Fine">For a change: the new fine in yuan; null keeps it.</param>
@@ -14,7 +14,7 @@ internal sealed class FollowOutcome(CaseServices services, Undoing undoing) : Ac
 
     protected override bool AfterArchive => true;
 
-    protected override async Task<Refusal?> Do(CaseWork work, Told request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Told request)
     {
         var (file, remedy) = (work.Case, request.Remedy);
         var how = remedy.Outcome switch

@@ -5,7 +5,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Redress;
 
 /// <summary>收到复议申请 (行政复议法 art 32). Whether it came in time and may be handed in here is for the review body to say.</summary>
-internal sealed class ReceiveReview(CaseServices services) : ActOnCase<ReceiveReview.Request>(services)
+internal sealed class ReceiveReview(CaseServices services) : CaseAction<ReceiveReview.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -38,7 +38,7 @@ internal sealed class ReceiveReview(CaseServices services) : ActOnCase<ReceiveRe
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var decision = work.Case.Decision!;
         if (await work.Files.Lacking(request.FileIds ?? [], work.Cancellation) is { } why)
@@ -63,7 +63,7 @@ internal sealed class ReceiveReview(CaseServices services) : ActOnCase<ReceiveRe
 /// <summary>The bureau's times to pass it on and to correct begin (行政复议法 art 32, its 实施条例 art 38).</summary>
 internal sealed class AwaitPassingOn(CaseServices services) : ActOnTrack<ReviewApplication, EmptyRequest>(services)
 {
-    protected override async Task<Refusal?> Do(ReviewApplication track, EmptyRequest request, CaseWork work)
+    protected override async Task<Refusal?> Execute(ReviewApplication track, EmptyRequest request, CaseWork work)
     {
         foreach (var key in ReviewApplication.Limits)
         {

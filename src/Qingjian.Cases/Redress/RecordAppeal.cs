@@ -14,14 +14,14 @@ internal sealed class RecordAppeal(CaseServices services) : ActOnTrack<Remedy, R
         [FormField("一审结果和上诉人", MaxLength = 500)] string Reason
     ) : IRequest, IHasReason;
 
-    protected override async Task<bool> Useful(Remedy track, CaseWork work) => await Not(track, work) is null;
+    protected override async Task<bool> IsOffered(Remedy track, CaseWork work) => await Guard(track, work) is null;
 
-    protected override Task<Refusal?> Not(Remedy track, CaseWork work) =>
+    protected override Task<Refusal?> Guard(Remedy track, CaseWork work) =>
         Task.FromResult(
             track is { Kind: RemedyKind.Suit, AppealedOn: null } ? null : Refusal.Of("no-appeal", "只有第一审的判决、裁定可以上诉（行政诉讼法第八十五条）。")
         );
 
-    protected override Task<Refusal?> Do(Remedy track, Request request, CaseWork work)
+    protected override Task<Refusal?> Execute(Remedy track, Request request, CaseWork work)
     {
         if (request.On < track.AnsweredOn)
             return Task.FromResult<Refusal?>(Refusal.OfField("remedy-day", "on", "上诉日期应在答辩之后、今天之前。"));

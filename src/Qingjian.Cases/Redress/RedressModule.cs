@@ -11,12 +11,12 @@ internal static class RedressModule
 {
     public static readonly Life<Remedy, RemedyState> Life = new Life<Remedy, RemedyState>("remedy", "复议诉讼", topic: "cases")
         .AllSingly("复议诉讼须逐件办理。")
-        .House<AwaitAnswer, EmptyRequest>("await-answer", "起算答复期限", From(Answering))
-        .Act<AnswerRemedy, AnswerRemedy.Request>("answer", "提交答复", Permission.LegalReview, From(Answering).To(Pending))
-        .Act<StayExecution, StayExecution.Request>("stay", "登记停止执行", Permission.LegalReview, From(Answering, Pending))
-        .Act<RecordAppeal, RecordAppeal.Request>("appeal", "登记上诉", Permission.LegalReview, From(Pending))
-        .Act<ConcludeRemedy, ConcludeRemedy.Request>("conclude", "登记结果", Permission.LegalReview, From(Answering, Pending).To(Ended))
-        .House<ReopenRemedy, EmptyRequest>("reopen", "撤回登记错的结果", From(Ended).Or(Answering, Pending));
+        .SystemAction<AwaitAnswer, EmptyRequest>("await-answer", "起算答复期限", From(Answering))
+        .UserAction<AnswerRemedy, AnswerRemedy.Request>("answer", "提交答复", Permission.LegalReview, From(Answering).To(Pending))
+        .UserAction<StayExecution, StayExecution.Request>("stay", "登记停止执行", Permission.LegalReview, From(Answering, Pending))
+        .UserAction<RecordAppeal, RecordAppeal.Request>("appeal", "登记上诉", Permission.LegalReview, From(Pending))
+        .UserAction<ConcludeRemedy, ConcludeRemedy.Request>("conclude", "登记结果", Permission.LegalReview, From(Answering, Pending).To(Ended))
+        .SystemAction<ReopenRemedy, EmptyRequest>("reopen", "撤回登记错的结果", From(Ended).Or(Answering, Pending));
 
     private static readonly Way<ReviewApplicationState> Waiting = From(ReviewApplicationState.Received);
 
@@ -25,25 +25,25 @@ internal static class RedressModule
         "复议申请转送",
         topic: "cases"
     )
-        .House<AwaitPassingOn, EmptyRequest>("await", "起算转送期限", Waiting)
-        .Act<PassReviewOn, PassReviewOn.Request>("pass-on", "转送复议机关", Permission.LegalReview, Waiting.To(ReviewApplicationState.PassedOn))
-        .Act<RecordOwnCorrection, RecordOwnCorrection.Request>("correct", "登记自行纠正", Permission.LegalReview, Waiting.To(ReviewApplicationState.Corrected))
-        .Act<WithdrawReviewApplication, ReasonRequest>("withdraw", "登记撤回", Permission.LegalReview, Waiting.To(ReviewApplicationState.Withdrawn));
+        .SystemAction<AwaitPassingOn, EmptyRequest>("await", "起算转送期限", Waiting)
+        .UserAction<PassReviewOn, PassReviewOn.Request>("pass-on", "转送复议机关", Permission.LegalReview, Waiting.To(ReviewApplicationState.PassedOn))
+        .UserAction<RecordOwnCorrection, RecordOwnCorrection.Request>("correct", "登记自行纠正", Permission.LegalReview, Waiting.To(ReviewApplicationState.Corrected))
+        .UserAction<WithdrawReviewApplication, ReasonRequest>("withdraw", "登记撤回", Permission.LegalReview, Waiting.To(ReviewApplicationState.Withdrawn));
 
     public static void Acts(Life<Case, CaseState> life)
     {
         CaseState[] standing = [Served, InExecution, Demanded, Court, Closed];
-        life.Act<BeginReview, BeginReview.Request>("begin-review", "登记行政复议", Permission.LegalReview, From(standing))
-            .Act<ReceiveReview, ReceiveReview.Request>("receive-review", "收到复议申请", Permission.LegalReview, From(standing))
-            .Act<BeginSuit, BeginSuit.Request>("begin-suit", "登记行政诉讼", Permission.LegalReview, From(standing))
-            .Act<RevokeDecision, RevokeDecision.Request>("revoke-decision", "撤销决定", Permission.DecideCases, From([Decided, .. standing]).To(Revoked))
+        life.UserAction<BeginReview, BeginReview.Request>("begin-review", "登记行政复议", Permission.LegalReview, From(standing))
+            .UserAction<ReceiveReview, ReceiveReview.Request>("receive-review", "收到复议申请", Permission.LegalReview, From(standing))
+            .UserAction<BeginSuit, BeginSuit.Request>("begin-suit", "登记行政诉讼", Permission.LegalReview, From(standing))
+            .UserAction<RevokeDecision, RevokeDecision.Request>("revoke-decision", "撤销决定", Permission.DecideCases, From([Decided, .. standing]).To(Revoked))
             .RequiresReauthentication()
-            .Act<ChangeDecision, ChangeDecision.Request>("change-decision", "变更决定", Permission.DecideCases, From(standing).To(Decided))
+            .UserAction<ChangeDecision, ChangeDecision.Request>("change-decision", "变更决定", Permission.DecideCases, From(standing).To(Decided))
             .RequiresReauthentication()
-            .Act<Reinvestigate, ReasonRequest>("reinvestigate", "重新调查", Permission.DecideCases, From(Revoked).To(Investigating))
-            .House<ResumeExecution, EmptyRequest>("resume-execution", "随更正恢复执行", From(InExecution, Closed).Or(Served, InExecution, Demanded, Court))
-            .House<RestoreDecision, EmptyRequest>("restore-decision", "随更正恢复原决定", From([Decided, Revoked, .. standing]).Or(standing))
-            .House<FollowOutcome, FollowOutcome.Told>("follow-outcome", "履行复议决定或者判决", From(standing).Or(Decided, Revoked, Investigating));
+            .UserAction<Reinvestigate, ReasonRequest>("reinvestigate", "重新调查", Permission.DecideCases, From(Revoked).To(Investigating))
+            .SystemAction<ResumeExecution, EmptyRequest>("resume-execution", "随更正恢复执行", From(InExecution, Closed).Or(Served, InExecution, Demanded, Court))
+            .SystemAction<RestoreDecision, EmptyRequest>("restore-decision", "随更正恢复原决定", From([Decided, Revoked, .. standing]).Or(standing))
+            .SystemAction<FollowOutcome, FollowOutcome.Told>("follow-outcome", "履行复议决定或者判决", From(standing).Or(Decided, Revoked, Investigating));
     }
 
     public static IServiceCollection AddRedress(this IServiceCollection services) =>

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Redress;
 
 /// <summary>重新调查 after a revocation: report, review, notice and hearing are gone through anew. Their earlier papers stay on the file.</summary>
-internal sealed class Reinvestigate(CaseServices services) : ActOnCase<ReasonRequest>(services)
+internal sealed class Reinvestigate(CaseServices services) : CaseAction<ReasonRequest>(services)
 {
     /// <summary>Begins it, with a new time to decide from a Beijing day.</summary>
     public static Task Begin(CaseWork work, DateOnly from)
@@ -17,7 +17,7 @@ internal sealed class Reinvestigate(CaseServices services) : ActOnCase<ReasonReq
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override async Task<Refusal?> Do(CaseWork work, ReasonRequest request)
+    protected override async Task<Refusal?> Execute(CaseWork work, ReasonRequest request)
     {
         await Begin(work, work.Today);
         return null;

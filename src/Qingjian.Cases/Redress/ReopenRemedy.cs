@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Redress;
 /// <summary>A result that was entered wrongly is taken back. All is as before it, and the right one can be entered.</summary>
 internal sealed class ReopenRemedy(CaseServices services, Debts debts) : ActOnTrack<Remedy, EmptyRequest>(services)
 {
-    protected override async Task<Refusal?> Do(Remedy track, EmptyRequest request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Remedy track, EmptyRequest request, CaseWork work)
     {
         var file = work.Case;
         if (Unsafe(track, file) is { } why)

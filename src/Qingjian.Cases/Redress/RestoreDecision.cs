@@ -6,7 +6,7 @@ using Qingjian.Matters.Contract;
 namespace Qingjian.Cases.Redress;
 
 /// <summary>The result that the case followed last was entered wrongly: its decision, money, clocks and state are as before it.</summary>
-internal sealed class RestoreDecision(CaseServices services, Debts debts) : ActOnCase<EmptyRequest>(services)
+internal sealed class RestoreDecision(CaseServices services, Debts debts) : CaseAction<EmptyRequest>(services)
 {
     private const string Slip = "复议、诉讼的结果登记有误";
 
@@ -35,7 +35,7 @@ internal sealed class RestoreDecision(CaseServices services, Debts debts) : ActO
         return stands || file.State == CaseState.Revoked ? null : "案件已经重新调查";
     }
 
-    protected override async Task<Refusal?> Do(CaseWork work, EmptyRequest request)
+    protected override async Task<Refusal?> Execute(CaseWork work, EmptyRequest request)
     {
         var file = work.Case;
         if (file.Undone is not [.., { Before: { } before } undone])

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Redress;
 
 /// <summary>After a correction the case stands where its money stands. A closing that took the debt for paid falls; its paper stays on the file.</summary>
-internal sealed class ResumeExecution : ActOn<Case, EmptyRequest>
+internal sealed class ResumeExecution : EntityAction<Case, EmptyRequest>
 {
     /// <summary>How far the execution has come.</summary>
     public static CaseState StateOf(Case file) =>
@@ -15,7 +15,7 @@ internal sealed class ResumeExecution : ActOn<Case, EmptyRequest>
             _ => CaseState.Served,
         };
 
-    public override Task<Refusal?> Do(Case entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(Case entity, EmptyRequest request, Work work)
     {
         work.Say(entity.State == CaseState.Closed ? "更正后款项没有缴清，撤销结案，恢复执行" : "更正后没有缴款");
         (entity.State, entity.Closing, entity.ActedAt) = (StateOf(entity), null, work.Now);

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Redress;
 
 /// <summary>撤销决定: the agency takes its own decision back (处罚法 art 75, 办法30 art 84).</summary>
 [Issues("REVOKE")]
-internal sealed class RevokeDecision(CaseServices services, Undoing undoing) : ActOnCase<RevokeDecision.Request>(services)
+internal sealed class RevokeDecision(CaseServices services, Undoing undoing) : CaseAction<RevokeDecision.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -22,7 +22,7 @@ internal sealed class RevokeDecision(CaseServices services, Undoing undoing) : A
     protected override Rule<CaseWork>[] Rules =>
         [new("no-decision", "有可以撤销的决定", "", it => it.Case.Decision is null, "本案没有可以撤销的决定。") { Hides = true }];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (file, decision, paid) = (work.Case, work.Case.Decision!, await undoing.Paid(work));
         var paper = await work.Issue("REVOKE", head =>

@@ -12,12 +12,12 @@ internal sealed class StayExecution(CaseServices services) : ActOnTrack<Remedy, 
         [FormField("决定或者裁定的文号和理由", MaxLength = 500)] string Reason
     ) : IRequest, IHasReason;
 
-    protected override Task<bool> Useful(Remedy track, CaseWork work) => Task.FromResult(track.StayedOn is null);
+    protected override Task<bool> IsOffered(Remedy track, CaseWork work) => Task.FromResult(track.StayedOn is null);
 
-    protected override Task<Refusal?> Not(Remedy track, CaseWork work) =>
+    protected override Task<Refusal?> Guard(Remedy track, CaseWork work) =>
         Task.FromResult(track.StayedOn is null ? null : Refusal.Of("execution-stayed", "已经登记停止执行。"));
 
-    protected override Task<Refusal?> Do(Remedy track, Request request, CaseWork work)
+    protected override Task<Refusal?> Execute(Remedy track, Request request, CaseWork work)
     {
         if (request.On < track.AppliedOn)
             return Task.FromResult<Refusal?>(Refusal.OfField("remedy-day", "on", "日期应在申请之后、今天之前。"));

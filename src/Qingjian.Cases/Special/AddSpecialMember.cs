@@ -13,9 +13,9 @@ internal sealed class AddSpecialMember(CaseServices services, IOfficers officers
     public static void Map(RouteGroupBuilder specials) =>
         specials.MapGet("/{id}/candidates", Candidates).Requires(Permission.DecideCases).WithSummary("可以加入专案组的人员");
 
-    protected override async Task<Refusal?> Not(SpecialCase track, CaseWork work) => track.IsSealed ? await work.NoStake() : null;
+    protected override async Task<Refusal?> Guard(SpecialCase track, CaseWork work) => track.IsSealed ? await work.NoStake() : null;
 
-    protected override async Task<Refusal?> Do(SpecialCase track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(SpecialCase track, Request request, CaseWork work)
     {
         if (track.Has(request.PersonId))
             return Refusal.OfField("member-twice", "personId", "这位人员已在专案组中。");

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Special;
 
 /// <summary>成立专案组: the head leads it, the officers of the case belong to it.</summary>
-internal sealed class BeginSpecialCase(CaseServices services) : ActOnCase<BeginSpecialCase.Request>(services)
+internal sealed class BeginSpecialCase(CaseServices services) : CaseAction<BeginSpecialCase.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -12,7 +12,7 @@ internal sealed class BeginSpecialCase(CaseServices services) : ActOnCase<BeginS
         [FormField("保密", Optional = true, Hint = "保密期间，专案组以外的人员查不到本案及其线索、任务和笔录；须派发、审查、审批的人员，请加入专案组")] bool Sealed
     ) : IRequest;
 
-    protected override Task<bool> Useful(CaseWork work) => Allowed(work);
+    protected override Task<bool> IsOffered(CaseWork work) => Allowed(work);
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -32,7 +32,7 @@ internal sealed class BeginSpecialCase(CaseServices services) : ActOnCase<BeginS
             ),
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         SpecialMember[] members =
         [

@@ -8,14 +8,14 @@ internal sealed class EndSpecialCase(CaseServices services) : ActOnTrack<Special
 {
     internal sealed record Request(long Version, [FormField<SpecialCase>("查办结果")] string Result) : IRequest;
 
-    protected override Task<Refusal?> Not(SpecialCase track, CaseWork work) =>
+    protected override Task<Refusal?> Guard(SpecialCase track, CaseWork work) =>
         Task.FromResult(
             track.Tasks.FirstOrDefault(task => task.DoneOn is null) is { } open ? Refusal.Of("task-open", $"任务“{open.What}”尚未登记结果。")
             : track.IsSealed ? Refusal.Of("still-sealed", "请先解除保密。")
             : null
         );
 
-    protected override Task<Refusal?> Do(SpecialCase track, Request request, CaseWork work)
+    protected override Task<Refusal?> Execute(SpecialCase track, Request request, CaseWork work)
     {
         track.Result = request.Result.Trim();
         work.Say("专案总结", track.Result);

@@ -8,11 +8,11 @@ internal sealed class FinishSpecialTask(CaseServices services) : ActOnTrack<Spec
 {
     internal sealed record Request(long Version, [FormField("任务序号")] int Number, [FormField("结果", MaxLength = 2000)] string Result) : IRequest;
 
-    protected override Task<bool> Useful(SpecialCase track, CaseWork work) => Task.FromResult(track.Tasks.Any(task => IsHis(task, work.Caller)));
+    protected override Task<bool> IsOffered(SpecialCase track, CaseWork work) => Task.FromResult(track.Tasks.Any(task => IsHis(task, work.Caller)));
 
-    protected override Task<Refusal?> Not(SpecialCase track, CaseWork work) => Task.FromResult(track.NotMember(work.Caller));
+    protected override Task<Refusal?> Guard(SpecialCase track, CaseWork work) => Task.FromResult(track.NotMember(work.Caller));
 
-    protected override Task<Refusal?> Do(SpecialCase track, Request request, CaseWork work)
+    protected override Task<Refusal?> Execute(SpecialCase track, Request request, CaseWork work)
     {
         if (track.Tasks.FirstOrDefault(each => each.Number == request.Number && IsHis(each, work.Caller)) is not { } task)
             return Task.FromResult<Refusal?>(Refusal.OfField("task-unknown", "number", "这不是交给您的、尚未完成的任务，请核对序号。"));

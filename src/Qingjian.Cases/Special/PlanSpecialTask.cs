@@ -13,9 +13,9 @@ internal sealed class PlanSpecialTask(CaseServices services) : ActOnTrack<Specia
         [FormField("完成期限", DaysAhead = 365, Code = "task-due")] DateOnly DueOn
     ) : IRequest;
 
-    protected override Task<Refusal?> Not(SpecialCase track, CaseWork work) => Task.FromResult(track.NotMember(work.Caller));
+    protected override Task<Refusal?> Guard(SpecialCase track, CaseWork work) => Task.FromResult(track.NotMember(work.Caller));
 
-    protected override Task<Refusal?> Do(SpecialCase track, Request request, CaseWork work)
+    protected override Task<Refusal?> Execute(SpecialCase track, Request request, CaseWork work)
     {
         if (track.Members.FirstOrDefault(each => each.PersonId == request.PersonId) is not { } member)
             return Task.FromResult<Refusal?>(Refusal.OfField("member-unknown", "personId", "任务只能交给专案组成员。"));

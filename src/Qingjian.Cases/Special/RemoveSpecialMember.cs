@@ -8,9 +8,9 @@ internal sealed class RemoveSpecialMember(CaseServices services) : ActOnTrack<Sp
 {
     internal sealed record Request(long Version, [FormField("人员")] string PersonId, [FormField("理由")] string Reason) : IRequest, IHasReason;
 
-    protected override async Task<Refusal?> Not(SpecialCase track, CaseWork work) => track.IsSealed ? await work.NoStake() : null;
+    protected override async Task<Refusal?> Guard(SpecialCase track, CaseWork work) => track.IsSealed ? await work.NoStake() : null;
 
-    protected override async Task<Refusal?> Do(SpecialCase track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(SpecialCase track, Request request, CaseWork work)
     {
         if (track.Members.FirstOrDefault(each => each.PersonId == request.PersonId) is not { } member)
             return Refusal.OfField("member-unknown", "personId", "这位人员不在专案组中。");

@@ -6,14 +6,14 @@ namespace Qingjian.Cases.Special;
 /// <summary>设为保密. The head who seals it, and whoever handles the case now, stay able to see it.</summary>
 internal sealed class SealCase(CaseServices services) : ActOnTrack<SpecialCase, ReasonRequest>(services)
 {
-    protected override Task<bool> Useful(SpecialCase track, CaseWork work) => Task.FromResult(!track.IsSealed);
+    protected override Task<bool> IsOffered(SpecialCase track, CaseWork work) => Task.FromResult(!track.IsSealed);
 
-    protected override async Task<Refusal?> Not(SpecialCase track, CaseWork work) =>
+    protected override async Task<Refusal?> Guard(SpecialCase track, CaseWork work) =>
         track.IsSealed ? Refusal.Of("sealed-already", "本案已经保密。")
         : Sealing.Open.Contains(work.Case.State) ? Sealing.Forbids(work.Case) ?? await work.NoStake()
         : Refusal.Of("seal-too-late", "案件已作出决定或者已经终结，不能再设为保密。");
 
-    protected override async Task<Refusal?> Do(SpecialCase track, ReasonRequest request, CaseWork work)
+    protected override async Task<Refusal?> Execute(SpecialCase track, ReasonRequest request, CaseWork work)
     {
         SpecialMember[] needed =
         [

@@ -11,13 +11,13 @@ internal static class SpecialModule
 {
     private static readonly Life<SpecialCase, SpecialState> Life = new Life<SpecialCase, SpecialState>("special-case", "专案")
         .AllSingly("专案须逐件办理。")
-        .Act<PlanSpecialTask, PlanSpecialTask.Request>("plan", "安排任务", Permission.ReadCases, From(Working))
-        .Act<FinishSpecialTask, FinishSpecialTask.Request>("finish", "登记任务结果", Permission.ReadCases, From(Working))
-        .Act<AddSpecialMember, AddSpecialMember.Request>("add-member", "增加成员", Permission.DecideCases, From(Working))
-        .Act<RemoveSpecialMember, RemoveSpecialMember.Request>("remove-member", "调出成员", Permission.DecideCases, From(Working))
-        .Act<SealCase, ReasonRequest>("seal", "设为保密", Permission.DecideCases, From(Working))
-        .Act<UnsealCase, ReasonRequest>("unseal", "解除保密", Permission.DecideCases, From(Working))
-        .Act<EndSpecialCase, EndSpecialCase.Request>("end", "专案总结", Permission.DecideCases, From(Working).To(Ended));
+        .UserAction<PlanSpecialTask, PlanSpecialTask.Request>("plan", "安排任务", Permission.ReadCases, From(Working))
+        .UserAction<FinishSpecialTask, FinishSpecialTask.Request>("finish", "登记任务结果", Permission.ReadCases, From(Working))
+        .UserAction<AddSpecialMember, AddSpecialMember.Request>("add-member", "增加成员", Permission.DecideCases, From(Working))
+        .UserAction<RemoveSpecialMember, RemoveSpecialMember.Request>("remove-member", "调出成员", Permission.DecideCases, From(Working))
+        .UserAction<SealCase, ReasonRequest>("seal", "设为保密", Permission.DecideCases, From(Working))
+        .UserAction<UnsealCase, ReasonRequest>("unseal", "解除保密", Permission.DecideCases, From(Working))
+        .UserAction<EndSpecialCase, EndSpecialCase.Request>("end", "专案总结", Permission.DecideCases, From(Working).To(Ended));
 
     public static IServiceCollection AddSpecial(this IServiceCollection services) =>
         services
@@ -30,7 +30,7 @@ internal static class SpecialModule
             );
 
     public static void Acts(Life<Case, CaseState> life) =>
-        life.Act<BeginSpecialCase, BeginSpecialCase.Request>("begin-special", "成立专案组", Permission.DecideCases, From(Sealing.Open));
+        life.UserAction<BeginSpecialCase, BeginSpecialCase.Request>("begin-special", "成立专案组", Permission.DecideCases, From(Sealing.Open));
 
     public static void MapSpecial(this IEndpointRouteBuilder app)
     {

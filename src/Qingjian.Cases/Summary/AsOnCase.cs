@@ -5,17 +5,17 @@ namespace Qingjian.Cases.Summary;
 /// <summary>An act of cases, taken on a penalty on the spot: its guards, papers and clocks are those of the act, asked of the stand-in.</summary>
 /// <typeparam name="TRequest">What is asked here.</typeparam>
 /// <typeparam name="TCaseRequest">What the act of cases asks.</typeparam>
-internal abstract class AsOnCase<TRequest, TCaseRequest>(SpotCases cases, ActOnCase<TCaseRequest> act) : ActOn<SpotPenalty, TRequest>
+internal abstract class AsOnCase<TRequest, TCaseRequest>(SpotCases cases, CaseAction<TCaseRequest> act) : EntityAction<SpotPenalty, TRequest>
 {
-    public override async Task<bool> Useful(SpotPenalty entity, Work work) => await cases.Of(entity, work.Cancellation) is { } file && await act.Useful(file, work);
+    public override async Task<bool> IsOffered(SpotPenalty entity, Work work) => await cases.Of(entity, work.Cancellation) is { } file && await act.IsOffered(file, work);
 
-    public override async Task<Refusal?> Not(SpotPenalty entity, Work work) =>
-        await cases.Of(entity, work.Cancellation) is { } file ? await act.Not(file, work) : SpotCases.NoAgency;
+    public override async Task<Refusal?> Guard(SpotPenalty entity, Work work) =>
+        await cases.Of(entity, work.Cancellation) is { } file ? await act.Guard(file, work) : SpotCases.NoAgency;
 
-    public override async Task<Refusal?> Do(SpotPenalty entity, TRequest request, Work work)
+    public override async Task<Refusal?> Execute(SpotPenalty entity, TRequest request, Work work)
     {
         var file = (await cases.Of(entity, work.Cancellation))!;
-        if (await act.Do(file, Asked(request), work) is { } why)
+        if (await act.Execute(file, Asked(request), work) is { } why)
             return why;
         await cases.Keep(file, work.Cancellation);
         return null;
@@ -25,7 +25,7 @@ internal abstract class AsOnCase<TRequest, TCaseRequest>(SpotCases cases, ActOnC
 }
 
 /// <summary>The same where both ask alike.</summary>
-internal abstract class AsOnCase<TRequest>(SpotCases cases, ActOnCase<TRequest> act) : AsOnCase<TRequest, TRequest>(cases, act)
+internal abstract class AsOnCase<TRequest>(SpotCases cases, CaseAction<TRequest> act) : AsOnCase<TRequest, TRequest>(cases, act)
 {
     protected sealed override TRequest Asked(TRequest request) => request;
 }

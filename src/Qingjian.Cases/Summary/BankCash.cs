@@ -3,7 +3,7 @@ using Qingjian.Matters.Deadlines;
 namespace Qingjian.Cases.Summary;
 
 /// <summary>罚款缴付银行 (处罚法 art 71).</summary>
-internal sealed class BankCash(Clocks clocks) : ActOnSpotPenalty<BankCash.Request>(clocks)
+internal sealed class BankCash(Clocks clocks) : SpotPenaltyAction<BankCash.Request>(clocks)
 {
     internal sealed record Request(
         long Version,
@@ -11,9 +11,9 @@ internal sealed class BankCash(Clocks clocks) : ActOnSpotPenalty<BankCash.Reques
         [FormField("银行凭证号", MaxLength = 60)] string VoucherNo
     ) : IRequest;
 
-    public override async Task<bool> Useful(SpotPenalty entity, Work work) => await Not(entity, work) is null;
+    public override async Task<bool> IsOffered(SpotPenalty entity, Work work) => await Guard(entity, work) is null;
 
-    public override Task<Refusal?> Not(SpotPenalty entity, Work work) =>
+    public override Task<Refusal?> Guard(SpotPenalty entity, Work work) =>
         Task.FromResult(
             entity.Cash is { HandedInOn: not null, BankedOn: null }
                 ? null

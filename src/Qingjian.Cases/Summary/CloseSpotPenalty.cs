@@ -9,11 +9,11 @@ namespace Qingjian.Cases.Summary;
 
 /// <summary>批准结案 (DOC41, 办法30 art 77): filed with the agency, not contested, paid or with the court, and the cash at the bank.</summary>
 [Issues("DOC41")]
-internal sealed class CloseSpotPenalty(Clocks clocks, MattersDb db, Approvals approvals) : ActOnSpotPenalty<CloseSpotPenalty.Request>(clocks)
+internal sealed class CloseSpotPenalty(Clocks clocks, MattersDb db, Approvals approvals) : SpotPenaltyAction<CloseSpotPenalty.Request>(clocks)
 {
     internal sealed record Request(long Version, [FormField(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null) : ITicked;
 
-    public override Task<Refusal?> Not(SpotPenalty entity, Work work) =>
+    public override Task<Refusal?> Guard(SpotPenalty entity, Work work) =>
         Task.FromResult(
             ByOfficer(entity, work) ? Refusal.OfCaller("same-person", "作出决定的执法人员不得审批结案，请由负责人审批。")
             : entity.FiledOn is null ? Refusal.Of("not-filed", "尚未报机关备案，不能结案（行政处罚法第五十二条）。")

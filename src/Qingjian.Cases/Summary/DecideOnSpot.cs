@@ -319,7 +319,7 @@ internal sealed class DecideOnSpot(
             await clocks.Start(owner, "cash_handover", cash.LandsOn ?? work.Today, null, null, work.Cancellation);
         else if (spot.Fine is not null)
             await clocks.Start(owner, "pay_fine", work.Today, decision.Id, null, work.Cancellation);
-        if (await effect.Do(spot, new(spot.Version), work) is { } why)
+        if (await effect.Execute(spot, new(spot.Version), work) is { } why)
             return why;
         work.Say($"当场处罚：{CaseText.PenaltyLine(spot.Penalty())}{(spot.Cash is null ? "" : "，当场收缴")}").Fixed(decision.DocxSha256);
         string?[] reasons =

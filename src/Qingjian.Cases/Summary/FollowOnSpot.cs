@@ -6,15 +6,15 @@ namespace Qingjian.Cases.Summary;
 
 /// <summary>A penalty on the spot follows what a review body or court made of it. Changed, it is collected and closed anew.</summary>
 [Issues("AMEND-PAY")]
-internal sealed class FollowOnSpot(SpotCases cases, FollowOutcome act, MattersDb db, Clocks clocks) : ActOn<SpotPenalty, FollowOnSpot.Told>
+internal sealed class FollowOnSpot(SpotCases cases, FollowOutcome act, MattersDb db, Clocks clocks) : EntityAction<SpotPenalty, FollowOnSpot.Told>
 {
     /// <param name="StandIn">As the end of the review or suit has left it.</param>
     /// <param name="Outcome">What was decided.</param>
     internal sealed record Told(Case StandIn, FollowOutcome.Told Outcome);
 
-    public override async Task<Refusal?> Do(SpotPenalty entity, Told request, Work work)
+    public override async Task<Refusal?> Execute(SpotPenalty entity, Told request, Work work)
     {
-        if (await act.Do(request.StandIn, request.Outcome, work) is { } why)
+        if (await act.Execute(request.StandIn, request.Outcome, work) is { } why)
             return why;
         await cases.Keep(request.StandIn, work.Cancellation);
         if (request.StandIn.State == CaseState.Revoked)

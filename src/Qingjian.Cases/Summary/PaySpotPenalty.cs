@@ -16,8 +16,8 @@ internal sealed class PaySpotPenalty(SpotCases cases, RecordPayment act) : AsOnC
         [FormField("缴款方式", Optional = true, Hint = "不填为银行")] string? Channel = null
     ) : IRequest;
 
-    public override async Task<Refusal?> Not(SpotPenalty entity, Work work) =>
-        entity.Unsettled ? await base.Not(entity, work) : Refusal.Of("nothing-owed", "没有未缴的罚款。");
+    public override async Task<Refusal?> Guard(SpotPenalty entity, Work work) =>
+        entity.Unsettled ? await base.Guard(entity, work) : Refusal.Of("nothing-owed", "没有未缴的罚款。");
 
     protected override RecordPayment.Request Asked(Request request) =>
         new(request.On, request.Principal, request.LateFee ?? Money.Zero, request.ReceiptNo, request.Channel ?? "银行", request.Version);

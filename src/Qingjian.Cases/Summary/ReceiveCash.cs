@@ -3,13 +3,13 @@ using Qingjian.Matters.Deadlines;
 namespace Qingjian.Cases.Summary;
 
 /// <summary>收到交来的罚款 (处罚法 art 71): somebody else than the two officers confirms that the agency has the cash.</summary>
-internal sealed class ReceiveCash(Clocks clocks) : ActOnSpotPenalty<ReceiveCash.Request>(clocks)
+internal sealed class ReceiveCash(Clocks clocks) : SpotPenaltyAction<ReceiveCash.Request>(clocks)
 {
     internal sealed record Request(long Version, [FormField("交到机关的日期", NotFuture = true, Code = "cash-day")] DateOnly On) : IRequest;
 
-    public override Task<bool> Useful(SpotPenalty entity, Work work) => Task.FromResult(entity.Cash is { HandedInOn: null });
+    public override Task<bool> IsOffered(SpotPenalty entity, Work work) => Task.FromResult(entity.Cash is { HandedInOn: null });
 
-    public override Task<Refusal?> Not(SpotPenalty entity, Work work) =>
+    public override Task<Refusal?> Guard(SpotPenalty entity, Work work) =>
         Task.FromResult(
             entity.Cash is not { HandedInOn: null } ? Refusal.Of("no-cash", "没有待交的当场收缴罚款。")
             : ByOfficer(entity, work) ? Refusal.Of("same-person", "罚款须交至机关，请由收款的其他人员确认（行政处罚法第七十一条）。")

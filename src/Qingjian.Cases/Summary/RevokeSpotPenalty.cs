@@ -15,6 +15,6 @@ internal sealed class RevokeSpotPenalty(SpotCases cases, RevokeDecision act, Mat
         return await CloseSpotPenalty.EndOrigin(db, spot, "已撤销", stands: false, work);
     }
 
-    public override async Task<Refusal?> Do(SpotPenalty entity, RevokeDecision.Request request, Work work) =>
-        await base.Do(entity, request, work) ?? await WindUp(db, clocks, entity, work);
+    public override async Task<Refusal?> Execute(SpotPenalty entity, RevokeDecision.Request request, Work work) =>
+        await base.Execute(entity, request, work) ?? await WindUp(db, clocks, entity, work);
 }

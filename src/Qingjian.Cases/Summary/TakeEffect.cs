@@ -5,9 +5,9 @@ using Qingjian.Matters.Deadlines;
 namespace Qingjian.Cases.Summary;
 
 /// <summary>What the handing over begins, as the service of any decision does: the times of review, suit and court, the ledger, the publication.</summary>
-internal sealed class TakeEffect(SpotCases cases, CaseServices services, Debts debts) : ActOn<SpotPenalty, EmptyRequest>
+internal sealed class TakeEffect(SpotCases cases, CaseServices services, Debts debts) : EntityAction<SpotPenalty, EmptyRequest>
 {
-    public override async Task<Refusal?> Do(SpotPenalty entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(SpotPenalty entity, EmptyRequest request, Work work)
     {
         if (await cases.Of(entity, work.Cancellation) is not { Decision: { } decision } file)
             return SpotCases.NoAgency;

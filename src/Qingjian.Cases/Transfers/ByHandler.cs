@@ -7,12 +7,12 @@ namespace Qingjian.Cases.Transfers;
 internal abstract class ByHandler<T, TRequest>(CaseServices services) : ActOnTrack<T, TRequest>(services)
     where T : SideTrack
 {
-    protected override Task<Refusal?> Not(T track, CaseWork work) => Task.FromResult(work.NotHandler());
+    protected override Task<Refusal?> Guard(T track, CaseWork work) => Task.FromResult(work.NotHandler());
 }
 
 /// <summary>An act on a side track that anybody with its duty takes but they.</summary>
 internal abstract class ByApprover<T, TRequest>(CaseServices services) : ActOnTrack<T, TRequest>(services)
     where T : SideTrack
 {
-    protected override Task<Refusal?> Not(T track, CaseWork work) => Task.FromResult(work.OwnCase());
+    protected override Task<Refusal?> Guard(T track, CaseWork work) => Task.FromResult(work.OwnCase());
 }

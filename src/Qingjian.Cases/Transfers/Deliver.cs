@@ -14,7 +14,7 @@ internal abstract class Deliver<T, TRequest>(CaseServices services, Materials ma
     /// <summary>What the delivery ends and starts.</summary>
     protected virtual Task<Refusal?> Follow(T track, CaseWork work) => TransferGuards.Done;
 
-    protected sealed override async Task<Refusal?> Not(T track, CaseWork work)
+    protected sealed override async Task<Refusal?> Guard(T track, CaseWork work)
     {
         if (work.NotHandler() is { } other)
             return other;
@@ -24,7 +24,7 @@ internal abstract class Deliver<T, TRequest>(CaseServices services, Materials ma
             : Refusal.Of("materials-missing", $"移送材料尚缺{string.Join("、", missing)}（{CaseText.Article(materials.SetOf(track).Source)}）。请先补充材料。");
     }
 
-    protected sealed override async Task<Refusal?> Do(T track, TRequest request, CaseWork work)
+    protected sealed override async Task<Refusal?> Execute(T track, TRequest request, CaseWork work)
     {
         var lines = await materials.Of(track, work.Cancellation);
         var letter = await Send(track, request, lines, work);

@@ -15,7 +15,7 @@ internal sealed record Enclosing(
 internal sealed class Enclose<T>(CaseServices services, FileStore files, Materials materials) : ByHandler<T, Enclosing>(services)
     where T : Transfer
 {
-    protected override async Task<Refusal?> Do(T track, Enclosing request, CaseWork work)
+    protected override async Task<Refusal?> Execute(T track, Enclosing request, CaseWork work)
     {
         if (!(await files.Uploaded(request.FileIds, work)).Try(out var found, out var why))
             return why;

@@ -5,13 +5,13 @@ using Qingjian.Cases.Transfers.Crime;
 namespace Qingjian.Cases.Transfers;
 
 /// <summary>移送后不再处罚 (办法30 arts 53, 77): another authority has the case, and the head finds nothing left to decide. Closing comes next.</summary>
-internal sealed class EndByTransfer(CaseServices services, ICrimeHints hints) : ActOnCase<Ticked>(services)
+internal sealed class EndByTransfer(CaseServices services, ICrimeHints hints) : CaseAction<Ticked>(services)
 {
     public const string Name = "end-by-transfer";
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override async Task<bool> Useful(CaseWork work) => (await work.Tracks()).Any(track => track is Transfer { DeliveredAt: not null });
+    protected override async Task<bool> IsOffered(CaseWork work) => (await work.Tracks()).Any(track => track is Transfer { DeliveredAt: not null });
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -26,7 +26,7 @@ internal sealed class EndByTransfer(CaseServices services, ICrimeHints hints) : 
         ];
 
     // While the police have it, the time to decide stands still instead of ending: the case may come back until it is closed.
-    protected override async Task<Refusal?> Do(CaseWork work, Ticked request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Ticked request)
     {
         var crime = (await work.Tracks()).OfType<CrimeTransfer>().FirstOrDefault(track => track.TakenOver());
         if (crime is null or { State: CrimeState.Convicted })

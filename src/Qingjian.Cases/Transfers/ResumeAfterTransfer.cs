@@ -3,11 +3,11 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers;
 
 /// <summary>恢复办理 (衔接办法 arts 16, 17): the case came back before it was closed, and goes on where it stood.</summary>
-internal sealed class ResumeAfterTransfer(CaseServices services) : ActOnCase<ReasonRequest>(services)
+internal sealed class ResumeAfterTransfer(CaseServices services) : CaseAction<ReasonRequest>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override Task<bool> Useful(CaseWork work) => Allowed(work);
+    protected override Task<bool> IsOffered(CaseWork work) => Allowed(work);
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -20,7 +20,7 @@ internal sealed class ResumeAfterTransfer(CaseServices services) : ActOnCase<Rea
             ),
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, ReasonRequest request)
+    protected override async Task<Refusal?> Execute(CaseWork work, ReasonRequest request)
     {
         var before = await work
             .Db.Steps.Where(step => step.ObjectId == work.Case.Id && step.Kind == $"case.{EndByTransfer.Name}")

@@ -14,7 +14,7 @@ internal sealed record Completion(
 internal sealed class Supplement<T>(CaseServices services, FileStore files) : ByHandler<T, Completion>(services)
     where T : Transfer
 {
-    protected override async Task<Refusal?> Do(T track, Completion request, CaseWork work)
+    protected override async Task<Refusal?> Execute(T track, Completion request, CaseWork work)
     {
         if (!(await files.Uploaded(request.FileIds, work)).Try(out var found, out var why))
             return why;

@@ -114,18 +114,18 @@ internal static class TransfersModule
         CaseState[] open = [.. CaseLife.Underway, CaseState.Terminated, CaseState.Transferred],
             any = [.. open, .. ProposeCrimeTransfer.OnDemand],
             undecided = [.. CaseLife.Undecided, CaseState.Suspended];
-        life.Act<EnterCrimeFigures, EnterCrimeFigures.Request>("enter-crime-figures", "核对是否涉嫌犯罪", Permission.InvestigateCases, From(HintsOfCase.Answered))
-            .Act<DismissCrimeHints, ReasonRequest>("dismiss-crime-hints", "认定不涉嫌犯罪", Permission.InvestigateCases, From(HintsOfCase.Answered))
-            .Act<ApproveNoCrime, ReasonRequest>("approve-no-crime", "批准不移送涉嫌犯罪", Permission.DecideCases, From(HintsOfCase.Answered))
-            .Act<RejectNoCrime, ReasonRequest>("reject-no-crime", "退回不涉嫌犯罪的认定", Permission.DecideCases, From(HintsOfCase.Answered))
-            .Act<ProposeCrimeTransfer, ProposeCrimeTransfer.Request>("propose-crime-transfer", "提请移送涉嫌犯罪", Permission.InvestigateCases, From(any))
-            .Act<EnterDemand, EnterDemand.Request>("enter-demand", "登记检察意见", Permission.InvestigateCases, From(any))
-            .Act<ProposeDetention, ProposeDetention.Request>("propose-detention", "移送行政拘留", Permission.InvestigateCases, From(open))
-            .Act<ForgoDetention, ReasonRequest>("forgo-detention", "说明不移送拘留的理由", Permission.InvestigateCases, From(CaseLife.Underway))
-            .Act<ProposeReferral, ProposeReferral.Request>("propose-referral", "移送其他机关", Permission.InvestigateCases, From(open))
-            .Act<RaiseDamageClue, RaiseDamageClue.Request>("raise-damage-clue", "登记损害赔偿线索", Permission.InvestigateCases, From(open))
-            .Act<EndByTransfer, Ticked>(EndByTransfer.Name, "移送后不再处罚", Permission.DecideCases, From(undecided).To(CaseState.Transferred))
-            .Act<ResumeAfterTransfer, ReasonRequest>("resume-after-transfer", "恢复办理", Permission.DecideCases, From(CaseState.Transferred).Or(undecided));
+        life.UserAction<EnterCrimeFigures, EnterCrimeFigures.Request>("enter-crime-figures", "核对是否涉嫌犯罪", Permission.InvestigateCases, From(HintsOfCase.Answered))
+            .UserAction<DismissCrimeHints, ReasonRequest>("dismiss-crime-hints", "认定不涉嫌犯罪", Permission.InvestigateCases, From(HintsOfCase.Answered))
+            .UserAction<ApproveNoCrime, ReasonRequest>("approve-no-crime", "批准不移送涉嫌犯罪", Permission.DecideCases, From(HintsOfCase.Answered))
+            .UserAction<RejectNoCrime, ReasonRequest>("reject-no-crime", "退回不涉嫌犯罪的认定", Permission.DecideCases, From(HintsOfCase.Answered))
+            .UserAction<ProposeCrimeTransfer, ProposeCrimeTransfer.Request>("propose-crime-transfer", "提请移送涉嫌犯罪", Permission.InvestigateCases, From(any))
+            .UserAction<EnterDemand, EnterDemand.Request>("enter-demand", "登记检察意见", Permission.InvestigateCases, From(any))
+            .UserAction<ProposeDetention, ProposeDetention.Request>("propose-detention", "移送行政拘留", Permission.InvestigateCases, From(open))
+            .UserAction<ForgoDetention, ReasonRequest>("forgo-detention", "说明不移送拘留的理由", Permission.InvestigateCases, From(CaseLife.Underway))
+            .UserAction<ProposeReferral, ProposeReferral.Request>("propose-referral", "移送其他机关", Permission.InvestigateCases, From(open))
+            .UserAction<RaiseDamageClue, RaiseDamageClue.Request>("raise-damage-clue", "登记损害赔偿线索", Permission.InvestigateCases, From(open))
+            .UserAction<EndByTransfer, Ticked>(EndByTransfer.Name, "移送后不再处罚", Permission.DecideCases, From(undecided).To(CaseState.Transferred))
+            .UserAction<ResumeAfterTransfer, ReasonRequest>("resume-after-transfer", "恢复办理", Permission.DecideCases, From(CaseState.Transferred).Or(undecided));
     }
 
     public static void MapTransfers(this IEndpointRouteBuilder app)

@@ -6,7 +6,7 @@ namespace Qingjian.Exchange.Batches;
 /// Its manifest enters the evidence log.</summary>
 internal sealed class PackUpwardBatch(ExchangeDb db, FileStore files) : SendUpwardBatch(db)
 {
-    public override async Task<Refusal?> Do(UpwardBatch entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(UpwardBatch entity, EmptyRequest request, Work work)
     {
         if (!(await BatchTable.Of(entity, Db, work.Cancellation)).Try(out var table, out var why))
             return why;
@@ -36,6 +36,6 @@ internal sealed class PackUpwardBatch(ExchangeDb db, FileStore files) : SendUpwa
         }.ToBytes();
         (entity.ParcelNumber, entity.Manifest, entity.ManifestSha256) = (number, Encoding.UTF8.GetString(manifest), Attestations.Enter(work.Act, manifest));
         work.Say($"制成第{number}号交换包").Fixed(entity.ManifestSha256);
-        return await base.Do(entity, request, work);
+        return await base.Execute(entity, request, work);
     }
 }

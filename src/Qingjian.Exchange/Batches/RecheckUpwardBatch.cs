@@ -3,9 +3,9 @@ using Qingjian.Exchange.Forms;
 namespace Qingjian.Exchange.Batches;
 
 /// <summary>重新核对: its rows are made anew, of the matters as they stand now and in the last edition of the form.</summary>
-internal sealed class RecheckUpwardBatch(ExchangeDb db, UpwardForms forms, GatherRows gather) : ActOn<UpwardBatch, EmptyRequest>
+internal sealed class RecheckUpwardBatch(ExchangeDb db, UpwardForms forms, GatherRows gather) : EntityAction<UpwardBatch, EmptyRequest>
 {
-    public override async Task<Refusal?> Do(UpwardBatch entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(UpwardBatch entity, EmptyRequest request, Work work)
     {
         db.RemoveRange(await db.Rows.IgnoreQueryFilters().Where(row => row.BatchId == entity.Id).ToListAsync(work.Cancellation));
         entity.Form = await forms.Named(entity.FormName, work.Cancellation) ?? entity.Form;

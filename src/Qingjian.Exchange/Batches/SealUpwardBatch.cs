@@ -1,12 +1,12 @@
 namespace Qingjian.Exchange.Batches;
 
 /// <summary>定稿: its rows change no more, and its file can be fetched.</summary>
-internal sealed class SealUpwardBatch(ExchangeDb db) : ActOn<UpwardBatch, EmptyRequest>
+internal sealed class SealUpwardBatch(ExchangeDb db) : EntityAction<UpwardBatch, EmptyRequest>
 {
-    public override Task<Refusal?> Not(UpwardBatch entity, Work work) =>
+    public override Task<Refusal?> Guard(UpwardBatch entity, Work work) =>
         Task.FromResult(entity.Count > 0 ? null : Refusal.Of("batch-empty", "没有可以上报的行。请补齐缺项后重新核对。"));
 
-    public override async Task<Refusal?> Do(UpwardBatch entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(UpwardBatch entity, EmptyRequest request, Work work)
     {
         var supplied =
             from row in db.Rows

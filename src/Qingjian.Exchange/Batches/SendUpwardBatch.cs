@@ -5,16 +5,16 @@ namespace Qingjian.Exchange.Batches;
 
 /// <summary>登记上报: a person has handed the file to the platform. What it had refused of these matters is settled, and nobody
 /// has to type them in.</summary>
-internal class SendUpwardBatch(ExchangeDb db) : ActOn<UpwardBatch, EmptyRequest>
+internal class SendUpwardBatch(ExchangeDb db) : EntityAction<UpwardBatch, EmptyRequest>
 {
     protected ExchangeDb Db => db;
 
-    public override Task<bool> Useful(UpwardBatch entity, Work work) => Task.FromResult(entity.Form.Partner is null || this is PackUpwardBatch);
+    public override Task<bool> IsOffered(UpwardBatch entity, Work work) => Task.FromResult(entity.Form.Partner is null || this is PackUpwardBatch);
 
-    public override async Task<Refusal?> Not(UpwardBatch entity, Work work) =>
-        await Useful(entity, work) ? null : Refusal.Of("batch-for-partner", "这一批发给外地的协作单位，请点“制成交换包”。");
+    public override async Task<Refusal?> Guard(UpwardBatch entity, Work work) =>
+        await IsOffered(entity, work) ? null : Refusal.Of("batch-for-partner", "这一批发给外地的协作单位，请点“制成交换包”。");
 
-    public override async Task<Refusal?> Do(UpwardBatch entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(UpwardBatch entity, EmptyRequest request, Work work)
     {
         var rows = await db.Rows.IgnoreQueryFilters().Where(row => row.BatchId == entity.Id && row.Ordinal != null).ToListAsync(work.Cancellation);
         rows.ForEach(row => row.State = UpwardRowState.Sent);

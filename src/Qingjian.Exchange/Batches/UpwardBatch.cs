@@ -91,9 +91,9 @@ internal static class UpwardBatchLife
     public const string Type = "upward-batch";
 
     public static readonly Life<UpwardBatch, UpwardBatchState> Table = new Life<UpwardBatch, UpwardBatchState>(Type, "上报批次")
-        .Act<SealUpwardBatch, EmptyRequest>("seal", "定稿", Permission.ReportUpward, From(Draft).To(Sealed))
-        .Act<RecheckUpwardBatch, EmptyRequest>("recheck", "重新核对", Permission.ReportUpward, From(Draft))
-        .Act<SendUpwardBatch, EmptyRequest>("send", "登记上报", Permission.ReportUpward, From(Sealed).To(Sent))
-        .Act<PackUpwardBatch, EmptyRequest>("pack", "制成交换包", Permission.ReportUpward, From(Sealed).To(Sent))
-        .Act<DropUpwardBatch, ReasonRequest>("drop", "作废", Permission.ReportUpward, From(Draft, Sealed).To(Dropped));
+        .UserAction<SealUpwardBatch, EmptyRequest>("seal", "定稿", Permission.ReportUpward, From(Draft).To(Sealed))
+        .UserAction<RecheckUpwardBatch, EmptyRequest>("recheck", "重新核对", Permission.ReportUpward, From(Draft))
+        .UserAction<SendUpwardBatch, EmptyRequest>("send", "登记上报", Permission.ReportUpward, From(Sealed).To(Sent))
+        .UserAction<PackUpwardBatch, EmptyRequest>("pack", "制成交换包", Permission.ReportUpward, From(Sealed).To(Sent))
+        .UserAction<DropUpwardBatch, ReasonRequest>("drop", "作废", Permission.ReportUpward, From(Draft, Sealed).To(Dropped));
 }

@@ -1,7 +1,7 @@
 namespace Qingjian.Exchange.Entering;
 
 /// <summary>登记已录入: a person has typed the matter into the other system, or has corrected it there.</summary>
-internal sealed class EnterOutside(ExchangeDb db, CopySheets sheets, FileStore files) : ActOn<OutsideEntry, EnterOutside.Request>
+internal sealed class EnterOutside(ExchangeDb db, CopySheets sheets, FileStore files) : EntityAction<OutsideEntry, EnterOutside.Request>
 {
     /// <param name="Seen">The digest of the sheet that he copied from.</param>
     internal sealed record Request(
@@ -11,9 +11,9 @@ internal sealed class EnterOutside(ExchangeDb db, CopySheets sheets, FileStore f
         [FormField("回执截图", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
-    public override Task<Refusal?> Not(OutsideEntry entity, Work work) => Task.FromResult(entity.NotFor(work.Caller));
+    public override Task<Refusal?> Guard(OutsideEntry entity, Work work) => Task.FromResult(entity.NotFor(work.Caller));
 
-    public override async Task<Refusal?> Do(OutsideEntry entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(OutsideEntry entity, Request request, Work work)
     {
         if (!(await sheets.Of(entity, work.Cancellation)).Try(out var sheet, out var why))
             return why;
@@ -32,13 +32,13 @@ internal sealed class EnterOutside(ExchangeDb db, CopySheets sheets, FileStore f
 }
 
 /// <summary>Corrects the number that the other system gave, or enters it afterwards.</summary>
-internal sealed class RenumberOutside(ExchangeDb db) : ActOn<OutsideEntry, RenumberOutside.Request>
+internal sealed class RenumberOutside(ExchangeDb db) : EntityAction<OutsideEntry, RenumberOutside.Request>
 {
     internal sealed record Request(long Version, [FormField<OutsideEntry>(Optional = true)] string? OutsideNumber = null) : IRequest;
 
-    public override Task<Refusal?> Not(OutsideEntry entity, Work work) => Task.FromResult(entity.NotFor(work.Caller));
+    public override Task<Refusal?> Guard(OutsideEntry entity, Work work) => Task.FromResult(entity.NotFor(work.Caller));
 
-    public override async Task<Refusal?> Do(OutsideEntry entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(OutsideEntry entity, Request request, Work work)
     {
         var number = UserInput.Optional(UserInput.Narrow(request.OutsideNumber ?? ""));
         if (number == entity.OutsideNumber)
@@ -63,11 +63,11 @@ internal sealed class RenumberOutside(ExchangeDb db) : ActOn<OutsideEntry, Renum
 }
 
 /// <summary>It was marked by mistake, or the other system has lost it.</summary>
-internal sealed class ReopenOutside : ActOn<OutsideEntry, ReasonRequest>
+internal sealed class ReopenOutside : EntityAction<OutsideEntry, ReasonRequest>
 {
-    public override Task<Refusal?> Not(OutsideEntry entity, Work work) => Task.FromResult(entity.NotFor(work.Caller));
+    public override Task<Refusal?> Guard(OutsideEntry entity, Work work) => Task.FromResult(entity.NotFor(work.Caller));
 
-    public override Task<Refusal?> Do(OutsideEntry entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(OutsideEntry entity, ReasonRequest request, Work work)
     {
         (entity.OutsideNumber, entity.Cells, entity.Changes, entity.EnteredBy, entity.EnteredAt) = (null, null, "", null, null);
         entity.FileIds = [];
@@ -76,11 +76,11 @@ internal sealed class ReopenOutside : ActOn<OutsideEntry, ReasonRequest>
 }
 
 /// <summary>The matter has left with a batch of its form.</summary>
-internal sealed class EnterByBatch : ActOn<OutsideEntry, EnterByBatch.Sent>
+internal sealed class EnterByBatch : EntityAction<OutsideEntry, EnterByBatch.Sent>
 {
     internal sealed record Sent(string Batch, Dictionary<string, string> Cells);
 
-    public override Task<Refusal?> Do(OutsideEntry entity, Sent request, Work work)
+    public override Task<Refusal?> Execute(OutsideEntry entity, Sent request, Work work)
     {
         (entity.Cells, entity.ByFile, entity.Changes, entity.EnteredBy, entity.EnteredAt) = (request.Cells, true, "", work.Caller.Name, work.Now);
         work.Say($"已随{request.Batch}上传");

@@ -4,7 +4,7 @@ using static Qingjian.Exchange.Entering.OutsideEntryState;
 namespace Qingjian.Exchange.Entering;
 
 /// <summary>Brings an entry in line with its matter and with the bureau's setting.</summary>
-internal sealed class FollowMatter : ActOn<OutsideEntry, FollowMatter.Found>
+internal sealed class FollowMatter : EntityAction<OutsideEntry, FollowMatter.Found>
 {
     /// <summary>How the entry has to stand.</summary>
     /// <param name="Matter">Null where it is gone, and then only the state counts.</param>
@@ -43,7 +43,7 @@ internal sealed class FollowMatter : ActOn<OutsideEntry, FollowMatter.Found>
         }
     }
 
-    public override Task<Refusal?> Do(OutsideEntry entity, Found request, Work work)
+    public override Task<Refusal?> Execute(OutsideEntry entity, Found request, Work work)
     {
         work.Say(request.Against(entity) ?? "随事项更正");
         request.Onto(entity);

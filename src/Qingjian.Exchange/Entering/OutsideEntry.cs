@@ -32,13 +32,13 @@ internal sealed class OutsideEntry : ILiving<OutsideEntryState>
     public const string Type = "outside-entry";
 
     public static readonly Life<OutsideEntry, OutsideEntryState> Life = new Life<OutsideEntry, OutsideEntryState>(Type, "录入事项", topic: "outside-entries")
-        .Act<EnterOutside, EnterOutside.Request>("enter", "登记已录入", Permission.MendReturns, From(Waiting, Changed).To(Entered))
-        .Act<RenumberOutside, RenumberOutside.Request>("renumber", "更正对方编号", Permission.MendReturns, From(Entered, Changed))
+        .UserAction<EnterOutside, EnterOutside.Request>("enter", "登记已录入", Permission.MendReturns, From(Waiting, Changed).To(Entered))
+        .UserAction<RenumberOutside, RenumberOutside.Request>("renumber", "更正对方编号", Permission.MendReturns, From(Entered, Changed))
         .Singly("每个事项有自己的编号，请逐个更正。")
-        .Act<ReasonRequest>("waive", "不录入", Permission.ReportUpward, From(Waiting).To(Waived))
-        .Act<ReopenOutside, ReasonRequest>("reopen", "重新列入待录", Permission.MendReturns, From(Entered, Changed, Waived).To(Waiting))
-        .House<EnterByBatch, EnterByBatch.Sent>("upload", "随表格上传", From(Waiting, Changed).To(Entered))
-        .House<FollowMatter, FollowMatter.Found>("follow", "随事项变动", From(Waiting, Changed, Entered, Lapsed).Or(Waiting, Changed, Entered, Lapsed));
+        .UserAction<ReasonRequest>("waive", "不录入", Permission.ReportUpward, From(Waiting).To(Waived))
+        .UserAction<ReopenOutside, ReasonRequest>("reopen", "重新列入待录", Permission.MendReturns, From(Entered, Changed, Waived).To(Waiting))
+        .SystemAction<EnterByBatch, EnterByBatch.Sent>("upload", "随表格上传", From(Waiting, Changed).To(Entered))
+        .SystemAction<FollowMatter, FollowMatter.Found>("follow", "随事项变动", From(Waiting, Changed, Entered, Lapsed).Or(Waiting, Changed, Entered, Lapsed));
 
     public required string Id { get; init; }
     public required string Division { get; set; }

@@ -14,7 +14,7 @@ internal enum ParcelState
 /// <summary>交换包: a batch of a lower house or of a partner that came as a file and passed every check.</summary>
 internal sealed class Parcel : ILiving<ParcelState>
 {
-    public static readonly Life<Parcel, ParcelState> Life = new Life<Parcel, ParcelState>("parcel", "交换包").Act<EmptyRequest>(
+    public static readonly Life<Parcel, ParcelState> Life = new Life<Parcel, ParcelState>("parcel", "交换包").UserAction<EmptyRequest>(
         "finish",
         "办结",
         Permission.ReportUpward,

@@ -3,11 +3,11 @@ using Qingjian.Platform.Upward;
 namespace Qingjian.Exchange.Returns;
 
 /// <summary>更正后再报: the matter goes with the next batch, also where it has not changed because the fault was the platform's.</summary>
-internal sealed class MendReturnedRow : ActOn<ReturnedRow, EmptyRequest>
+internal sealed class MendReturnedRow : EntityAction<ReturnedRow, EmptyRequest>
 {
-    public override Task<Refusal?> Not(ReturnedRow entity, Work work) => Task.FromResult(entity.Matter.NotFor(work.Caller));
+    public override Task<Refusal?> Guard(ReturnedRow entity, Work work) => Task.FromResult(entity.Matter.NotFor(work.Caller));
 
-    public override Task<Refusal?> Do(ReturnedRow entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(ReturnedRow entity, EmptyRequest request, Work work)
     {
         if (entity.BatchId is null)
         {

@@ -60,9 +60,9 @@ internal sealed class ReturnedRow : ILiving<ReturnedRowState>
 internal static class ReturnedRowLife
 {
     public static readonly Life<ReturnedRow, ReturnedRowState> Table = new Life<ReturnedRow, ReturnedRowState>("returned-row", "退回事项")
-        .Act<MendReturnedRow, EmptyRequest>("mend", "更正后再报", Permission.MendReturns, From(Open).To(Mended).Or(Resent))
-        .Act<ReasonRequest>("waive", "不再上报", Permission.ReportUpward, From(Open).To(Waived), not: (row, caller) => row.Matter.NotFor(caller))
-        .House<CloseReturnedRow, string>("resend", "再报", From(Open, Mended).To(Resent));
+        .UserAction<MendReturnedRow, EmptyRequest>("mend", "更正后再报", Permission.MendReturns, From(Open).To(Mended).Or(Resent))
+        .UserAction<ReasonRequest>("waive", "不再上报", Permission.ReportUpward, From(Open).To(Waived), guard: (row, caller) => row.Matter.NotFor(caller))
+        .SystemAction<CloseReturnedRow, string>("resend", "再报", From(Open, Mended).To(Resent));
 
     /// <summary>Why this caller may not mend a matter; null when he may. Whoever reports stands in for officers who have left,
     /// but not for those who publish.</summary>

@@ -68,6 +68,6 @@ internal sealed class Announcement : ILiving<AnnouncementState>
 internal static class AnnouncementLife
 {
     public static readonly Life<Announcement, AnnouncementState> Table = new Life<Announcement, AnnouncementState>("announcement", "公告")
-        .Act<ReasonRequest>("take-down", "撤下", Permission.ServeDocuments, From(Shown).To(TakenDown))
-        .House<EndAnnouncement, EndAnnouncement.Why>("end", "公告结束", From(Shown, Ran).To(Ended).Or(Ran, TakenDown));
+        .UserAction<ReasonRequest>("take-down", "撤下", Permission.ServeDocuments, From(Shown).To(TakenDown))
+        .SystemAction<EndAnnouncement, EndAnnouncement.Why>("end", "公告结束", From(Shown, Ran).To(Ended).Or(Ran, TakenDown));
 }

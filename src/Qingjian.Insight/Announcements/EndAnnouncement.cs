@@ -4,11 +4,11 @@ using Qingjian.Matters.Contract;
 namespace Qingjian.Insight.Announcements;
 
 /// <summary>The time of a notice is over, or its occasion is.</summary>
-internal sealed class EndAnnouncement : ActOn<Announcement, EndAnnouncement.Why>
+internal sealed class EndAnnouncement : EntityAction<Announcement, EndAnnouncement.Why>
 {
     internal sealed record Why(AnnouncementState To, string Words);
 
-    public override Task<Refusal?> Do(Announcement entity, Why request, Work work)
+    public override Task<Refusal?> Execute(Announcement entity, Why request, Work work)
     {
         entity.State = request.To;
         work.Say(request.Words);

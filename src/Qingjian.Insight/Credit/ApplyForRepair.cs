@@ -17,7 +17,7 @@ internal sealed class ApplyForRepair(InsightDb db, Workflow<CreditRepair> workfl
         act.Do(id, request, ct);
 
     /// <summary>Why it cannot be asked for now; null when it can.</summary>
-    public async Task<Refusal?> Not(Publication publication, CancellationToken ct) =>
+    public async Task<Refusal?> Guard(Publication publication, CancellationToken ct) =>
         await db.Set<CreditRepair>().AnyAsync(r => r.Id == publication.RepairId && r.State == CreditRepairState.Asked, ct)
             ? Refusal.Of("repair-pending", "这份决定已有一份修复申请在审核，请等待答复。")
             : await conditions.Unmet(publication, ct);
@@ -29,7 +29,7 @@ internal sealed class ApplyForRepair(InsightDb db, Workflow<CreditRepair> workfl
     {
         if (await db.Publications.OfParty(db.Caller).SingleOrDefaultAsync(p => p.Id == id, ct) is not { } publication)
             return Problems.NotFound();
-        if ((await Not(publication, ct) ?? FormFields.Validate(request)) is { } why)
+        if ((await Guard(publication, ct) ?? FormFields.Validate(request)) is { } why)
             return why.ToProblem();
         if (!request.Promised)
             return Refusal.OfField("repair-promise", "promised", "申请信用修复须作出守信承诺。").ToProblem();

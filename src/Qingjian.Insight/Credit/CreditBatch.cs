@@ -125,7 +125,7 @@ internal sealed record CreditFacts(
 internal static class BatchLife
 {
     public static readonly Life<CreditBatch, CreditBatchState> Table = new Life<CreditBatch, CreditBatchState>("credit-batch", "报送批次")
-        .Act<SealBatch, EmptyRequest>("seal", "定稿", Permission.Publish, From(Collecting).To(Sealed))
-        .Act<RecordSending, RecordSending.Request>("send", "登记报送", Permission.Publish, From(Sealed).To(Sent))
-        .House<TakeOutOfBatch, CreditEntry>("take-out", "撤出", From(Collecting).Or(Emptied));
+        .UserAction<SealBatch, EmptyRequest>("seal", "定稿", Permission.Publish, From(Collecting).To(Sealed))
+        .UserAction<RecordSending, RecordSending.Request>("send", "登记报送", Permission.Publish, From(Sealed).To(Sent))
+        .SystemAction<TakeOutOfBatch, CreditEntry>("take-out", "撤出", From(Collecting).Or(Emptied));
 }

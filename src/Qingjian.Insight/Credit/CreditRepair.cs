@@ -60,6 +60,6 @@ internal sealed class CreditRepair : ILiving<CreditRepairState>, IOfEnterprise
 internal static class RepairLife
 {
     public static readonly Life<CreditRepair, CreditRepairState> Table = new Life<CreditRepair, CreditRepairState>("credit-repair", "信用修复申请")
-        .Act<GrantRepair, EmptyRequest>("grant", "准予修复", Permission.Publish, Way.From(CreditRepairState.Asked).To(CreditRepairState.Granted))
-        .Act<RefuseRepair, ReasonRequest>("refuse", "不予修复", Permission.Publish, Way.From(CreditRepairState.Asked).To(CreditRepairState.Refused));
+        .UserAction<GrantRepair, EmptyRequest>("grant", "准予修复", Permission.Publish, Way.From(CreditRepairState.Asked).To(CreditRepairState.Granted))
+        .UserAction<RefuseRepair, ReasonRequest>("refuse", "不予修复", Permission.Publish, Way.From(CreditRepairState.Asked).To(CreditRepairState.Refused));
 }

@@ -76,7 +76,7 @@ internal static class PartyPenalties
             new Outlook(
                 RowOf(publication),
                 publication is { State: PublicationState.Published, NoPenalty: false } ? await conditions.Of(publication, ct) : [],
-                (await apply.Not(publication, ct))?.Message,
+                (await apply.Guard(publication, ct))?.Message,
                 asked.ConvertAll(ReadRepairs.RowOf)
             )
         );

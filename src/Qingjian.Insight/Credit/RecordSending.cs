@@ -1,7 +1,7 @@
 namespace Qingjian.Insight.Credit;
 
 /// <summary>登记报送: a person has uploaded the file to the platform, which lies on another network.</summary>
-internal sealed class RecordSending : ActOn<CreditBatch, RecordSending.Request>
+internal sealed class RecordSending : EntityAction<CreditBatch, RecordSending.Request>
 {
     internal sealed record Request(
         long Version,
@@ -9,7 +9,7 @@ internal sealed class RecordSending : ActOn<CreditBatch, RecordSending.Request>
         [FormField<CreditBatch>("平台回执", Example = "例如：批次号、入库条数")] string Receipt
     ) : IRequest;
 
-    public override Task<Refusal?> Do(CreditBatch entity, Request request, Work work)
+    public override Task<Refusal?> Execute(CreditBatch entity, Request request, Work work)
     {
         if (request.SentOn < entity.SealedOn)
             return Task.FromResult<Refusal?>(Refusal.OfField("sent-day", "sentOn", "报送日期不能早于定稿之日，也不能晚于今天。"));

@@ -1,9 +1,9 @@
 namespace Qingjian.Insight.Credit;
 
 /// <summary>不予修复: the party reads the reason, and may ask again.</summary>
-internal sealed class RefuseRepair : ActOn<CreditRepair, ReasonRequest>
+internal sealed class RefuseRepair : EntityAction<CreditRepair, ReasonRequest>
 {
-    public override Task<Refusal?> Do(CreditRepair entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(CreditRepair entity, ReasonRequest request, Work work)
     {
         entity.Answer = request.Reason.Trim();
         return Task.FromResult<Refusal?>(null);

@@ -1,10 +1,10 @@
 namespace Qingjian.Insight.Credit;
 
 /// <summary>定稿: nothing enters or leaves the batch any more, and its file can be fetched.</summary>
-internal sealed class SealBatch(InsightDb db, IOfficers people) : ActOn<CreditBatch, EmptyRequest>
+internal sealed class SealBatch(InsightDb db, IOfficers people) : EntityAction<CreditBatch, EmptyRequest>
 {
     // A platform hears of a decision in the order in which things happened, or it would show what was taken down, or a changed fine beside the old.
-    public override async Task<Refusal?> Not(CreditBatch entity, Work work)
+    public override async Task<Refusal?> Guard(CreditBatch entity, Work work)
     {
         var waiting =
             from entry in db.Set<CreditEntry>()
@@ -21,7 +21,7 @@ internal sealed class SealBatch(InsightDb db, IOfficers people) : ActOn<CreditBa
             : null;
     }
 
-    public override async Task<Refusal?> Do(CreditBatch entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(CreditBatch entity, EmptyRequest request, Work work)
     {
         entity.FieldsOn = work.Today;
         (entity.SealedOn, entity.AgencyCode) = (work.Today, (await people.Organisation(entity.AgencyId, work.Cancellation))?.CreditCode);

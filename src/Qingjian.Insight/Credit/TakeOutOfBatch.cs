@@ -3,9 +3,9 @@ using Qingjian.Insight.Disclosure;
 namespace Qingjian.Insight.Credit;
 
 /// <summary>A decision is shown no longer before its batch was sealed: the platform never hears of it.</summary>
-internal sealed class TakeOutOfBatch(InsightDb db) : ActOn<CreditBatch, CreditEntry>
+internal sealed class TakeOutOfBatch(InsightDb db) : EntityAction<CreditBatch, CreditEntry>
 {
-    public override async Task<Refusal?> Do(CreditBatch entity, CreditEntry request, Work work)
+    public override async Task<Refusal?> Execute(CreditBatch entity, CreditEntry request, Work work)
     {
         db.Remove(request);
         var others = await db.Set<CreditEntry>().Where(e => e.BatchId == entity.Id && e.Id != request.Id).Select(e => e.DueOn).ToListAsync(work.Cancellation);

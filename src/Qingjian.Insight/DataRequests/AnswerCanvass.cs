@@ -4,7 +4,7 @@ namespace Qingjian.Insight.DataRequests;
 
 /// <summary>填报: the area confirms what the house counted or says why it is otherwise, and fills in the free columns. Until the canvass is closed it may
 /// answer again.</summary>
-internal sealed class AnswerCanvass(InsightDb db, Prefill prefill) : ActOn<CanvassReply, AnswerCanvass.Request>
+internal sealed class AnswerCanvass(InsightDb db, Prefill prefill) : EntityAction<CanvassReply, AnswerCanvass.Request>
 {
     private const int Longest = 500;
     private const decimal Greatest = 1_000_000_000_000;
@@ -15,14 +15,14 @@ internal sealed class AnswerCanvass(InsightDb db, Prefill prefill) : ActOn<Canva
     /// <param name="Text">As typed; empty for no answer.</param>
     internal sealed record Cell(string Text, string Reason = "");
 
-    public override Task<Refusal?> Not(CanvassReply entity, Work work) =>
+    public override Task<Refusal?> Guard(CanvassReply entity, Work work) =>
         Task.FromResult(
             work.Caller.DivisionCode == entity.Division || (entity.Offices.Count == 0 && work.Caller.Is(entity.AskerId))
                 ? null
                 : Refusal.OfCaller("canvass-own", $"这一行由{entity.Area}自己填报。")
         );
 
-    public override async Task<Refusal?> Do(CanvassReply entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(CanvassReply entity, Request request, Work work)
     {
         var canvass = await db.Set<Canvass>().AsNoTracking().FirstAsync(each => each.Id == entity.CanvassId, work.Cancellation);
         if (request.Cells.Count != canvass.Columns.Count || request.Cells.Any(cell => cell is null))

@@ -34,13 +34,13 @@ internal static class CanvassLife
         Urged = "canvass.urged";
 
     public static readonly Life<Canvass, CanvassState> Table = new Life<Canvass, CanvassState>("canvass", "调度表")
-        .Act<UrgeCanvass, EmptyRequest>("urge", "催报", Permission.DispatchTasks, From(CanvassState.Open))
-        .Act<CloseCanvass, EmptyRequest>("close", "截止并汇总", Permission.DispatchTasks, From(CanvassState.Open).To(CanvassState.Closed));
+        .UserAction<UrgeCanvass, EmptyRequest>("urge", "催报", Permission.DispatchTasks, From(CanvassState.Open))
+        .UserAction<CloseCanvass, EmptyRequest>("close", "截止并汇总", Permission.DispatchTasks, From(CanvassState.Open).To(CanvassState.Closed));
 
     public static readonly Life<CanvassReply, CanvassReplyState> Replies = new Life<CanvassReply, CanvassReplyState>("canvass-reply", "调度表填报")
-        .Act<AnswerCanvass, AnswerCanvass.Request>("answer", "填报", Permission.HandleTasks, From(Waiting, Answered).To(Answered))
-        .Act<SendBackReply, ReasonRequest>("send-back", "退回重填", Permission.DispatchTasks, From(Answered).To(Waiting))
-        .House<UrgeReply, EmptyRequest>("urge", "催报", From(Waiting))
-        .House<Moves<CanvassReply, EmptyRequest>, EmptyRequest>("merge", "计入汇总", From(Answered).To(Merged))
-        .House<Moves<CanvassReply, EmptyRequest>, EmptyRequest>("miss", "截止时未填报", From(Waiting).To(Missed));
+        .UserAction<AnswerCanvass, AnswerCanvass.Request>("answer", "填报", Permission.HandleTasks, From(Waiting, Answered).To(Answered))
+        .UserAction<SendBackReply, ReasonRequest>("send-back", "退回重填", Permission.DispatchTasks, From(Answered).To(Waiting))
+        .SystemAction<UrgeReply, EmptyRequest>("urge", "催报", From(Waiting))
+        .SystemAction<StateChange<CanvassReply, EmptyRequest>, EmptyRequest>("merge", "计入汇总", From(Answered).To(Merged))
+        .SystemAction<StateChange<CanvassReply, EmptyRequest>, EmptyRequest>("miss", "截止时未填报", From(Waiting).To(Missed));
 }

@@ -1,12 +1,12 @@
 namespace Qingjian.Insight.DataRequests;
 
 /// <summary>催报 of all that have not answered.</summary>
-internal sealed class UrgeCanvass(InsightDb db) : ActOn<Canvass, EmptyRequest>
+internal sealed class UrgeCanvass(InsightDb db) : EntityAction<Canvass, EmptyRequest>
 {
-    public override async Task<Refusal?> Not(Canvass entity, Work work) =>
+    public override async Task<Refusal?> Guard(Canvass entity, Work work) =>
         await Waiting(entity).AnyAsync(work.Cancellation) ? null : Refusal.Of("canvass-answered", "各地都已填报，可以截止并汇总。");
 
-    public override async Task<Refusal?> Do(Canvass entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(Canvass entity, EmptyRequest request, Work work)
     {
         var late = await Waiting(entity).OrderBy(reply => reply.Division).ToListAsync(work.Cancellation);
         foreach (var reply in late)
@@ -21,9 +21,9 @@ internal sealed class UrgeCanvass(InsightDb db) : ActOn<Canvass, EmptyRequest>
 }
 
 /// <summary>The reply lies in 督办 of its area from now on, and who subscribed there is told.</summary>
-internal sealed class UrgeReply : ActOn<CanvassReply, EmptyRequest>
+internal sealed class UrgeReply : EntityAction<CanvassReply, EmptyRequest>
 {
-    public override Task<Refusal?> Do(CanvassReply entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(CanvassReply entity, EmptyRequest request, Work work)
     {
         entity.UrgedAt = work.Now;
         work.Tell(entity.Notice(CanvassLife.Urged));

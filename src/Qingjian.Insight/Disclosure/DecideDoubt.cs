@@ -4,7 +4,7 @@ using Qingjian.Platform.Masking;
 namespace Qingjian.Insight.Disclosure;
 
 /// <summary>决定存疑处: a person says whether words that may tell of somebody are hidden. It holds wherever the same words are doubtful in this decision.</summary>
-internal sealed class DecideDoubt(IDecisions decisions) : ActOn<Publication, DecideDoubt.Request>
+internal sealed class DecideDoubt(IDecisions decisions) : EntityAction<Publication, DecideDoubt.Request>
 {
     /// <param name="Words">The doubtful words as they stand in the text.</param>
     /// <param name="Hidden">Whether they are hidden.</param>
@@ -25,11 +25,11 @@ internal sealed class DecideDoubt(IDecisions decisions) : ActOn<Publication, Dec
         }
     }
 
-    public override Task<bool> Useful(Publication entity, Work work) => Task.FromResult(entity.FellOn is null);
+    public override Task<bool> IsOffered(Publication entity, Work work) => Task.FromResult(entity.FellOn is null);
 
-    public override Task<Refusal?> Not(Publication entity, Work work) => Task.FromResult(entity.Fell());
+    public override Task<Refusal?> Guard(Publication entity, Work work) => Task.FromResult(entity.Fell());
 
-    public override async Task<Refusal?> Do(Publication entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Publication entity, Request request, Work work)
     {
         if (await decisions.Find(entity.CaseId, work.Cancellation) is not { } text)
             return PublishDecision.Foreign;

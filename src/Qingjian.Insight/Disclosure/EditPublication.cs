@@ -3,7 +3,7 @@ using Qingjian.Matters.Contract;
 namespace Qingjian.Insight.Disclosure;
 
 /// <summary>修改公开文本: a person words a passage anew before it goes out. Personal data in it are hidden like those of the decision.</summary>
-internal sealed class EditPublication(IDecisions decisions) : ActOn<Publication, EditPublication.Request>
+internal sealed class EditPublication(IDecisions decisions) : EntityAction<Publication, EditPublication.Request>
 {
     /// <param name="Key">Field.</param>
     /// <param name="Text">Its public text.</param>
@@ -15,11 +15,11 @@ internal sealed class EditPublication(IDecisions decisions) : ActOn<Publication,
     // Fields taken whole from the decision are never reworded.
     private static readonly string[] Fixed = ["number", "creditCode", "agency", "decidedOn", "result"];
 
-    public override Task<bool> Useful(Publication entity, Work work) => Task.FromResult(entity.FellOn is null);
+    public override Task<bool> IsOffered(Publication entity, Work work) => Task.FromResult(entity.FellOn is null);
 
-    public override Task<Refusal?> Not(Publication entity, Work work) => Task.FromResult(entity.Fell());
+    public override Task<Refusal?> Guard(Publication entity, Work work) => Task.FromResult(entity.Fell());
 
-    public override async Task<Refusal?> Do(Publication entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Publication entity, Request request, Work work)
     {
         if (entity.Fields.Find(field => field.Key == request.Key) is not { } field)
             return Refusal.OfField("no-field", "key", "没有这个公开项目，请刷新后再试。");

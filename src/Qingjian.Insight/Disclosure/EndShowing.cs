@@ -1,12 +1,12 @@
 namespace Qingjian.Insight.Disclosure;
 
 /// <summary>停止公示: the term is over, or credit was repaired. Number, agency, days and a note stay on the public page.</summary>
-internal sealed class EndShowing(InsightDb db) : ActOn<Publication, EndShowing.Why>
+internal sealed class EndShowing(InsightDb db) : EntityAction<Publication, EndShowing.Why>
 {
     /// <param name="Repaired">Before its term is over.</param>
     internal sealed record Why(bool Repaired);
 
-    public override async Task<Refusal?> Do(Publication entity, Why request, Work work)
+    public override async Task<Refusal?> Execute(Publication entity, Why request, Work work)
     {
         var shown = await db.Decisions.SingleAsync(decision => decision.Id == entity.Id, work.Cancellation);
         (shown.EndedAt, shown.EndNote) = (work.Now, request.Repaired ? "当事人已履行处罚决定，经申请完成信用修复，提前停止公示。" : "公示期已满，停止公示。");

@@ -1,13 +1,13 @@
 namespace Qingjian.Insight.Disclosure;
 
 /// <summary>A head finds that there is no ground to hold the decision back, or none any more: it stands where it stood before.</summary>
-internal sealed class EndWithholding : ActOn<Publication, ReasonRequest>
+internal sealed class EndWithholding : EntityAction<Publication, ReasonRequest>
 {
-    public override Task<bool> Useful(Publication entity, Work work) => Task.FromResult(entity.FellOn is null);
+    public override Task<bool> IsOffered(Publication entity, Work work) => Task.FromResult(entity.FellOn is null);
 
-    public override Task<Refusal?> Not(Publication entity, Work work) => Task.FromResult(entity.Fell());
+    public override Task<Refusal?> Guard(Publication entity, Work work) => Task.FromResult(entity.Fell());
 
-    public override Task<Refusal?> Do(Publication entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(Publication entity, ReasonRequest request, Work work)
     {
         (entity.WithheldFor, entity.WithheldReason, entity.WithheldAskedBy) = (null, null, null);
         if (entity.WithdrawnAt is not null)

@@ -4,9 +4,9 @@ namespace Qingjian.Insight.Disclosure;
 
 /// <summary>The decision was changed, revoked, held unlawful or void. What is public has to be withdrawn in time (处罚法 art 48); what is not,
 /// never goes out.</summary>
-internal sealed class NoteFall(Rulebook book) : ActOn<Publication, CaseDecisionUndone>
+internal sealed class NoteFall(Rulebook book) : EntityAction<Publication, CaseDecisionUndone>
 {
-    public override Task<Refusal?> Do(Publication entity, CaseDecisionUndone request, Work work)
+    public override Task<Refusal?> Execute(Publication entity, CaseDecisionUndone request, Work work)
     {
         (entity.FellOn, entity.FellHow) = (request.On, request.How);
         entity.FallReason = $"该决定已于{BeijingTime.InChinese(request.On)}被{request.By}依法{request.How}{(request.Ground.Length > 0 ? $"（{request.Ground}）" : "")}。";

@@ -23,7 +23,7 @@ internal enum WithholdingGround
 }
 
 /// <summary>提请不予公开 (办法30 art 63). The time to publish runs on until a head has agreed.</summary>
-internal sealed class ProposeWithholding : ActOn<Publication, ProposeWithholding.Request>
+internal sealed class ProposeWithholding : EntityAction<Publication, ProposeWithholding.Request>
 {
     internal sealed record Request(
         long Version,
@@ -31,14 +31,14 @@ internal sealed class ProposeWithholding : ActOn<Publication, ProposeWithholding
         [FormField("理由", MaxLength = 500, Hint = "不要写入涉密内容本身。")] string Reason
     ) : IRequest, IHasReason;
 
-    public override Task<bool> Useful(Publication entity, Work work) => Task.FromResult(entity.FellOn is null);
+    public override Task<bool> IsOffered(Publication entity, Work work) => Task.FromResult(entity.FellOn is null);
 
-    public override Task<Refusal?> Not(Publication entity, Work work) => Task.FromResult(entity.Fell());
+    public override Task<Refusal?> Guard(Publication entity, Work work) => Task.FromResult(entity.Fell());
 
-    public override Refusal? Closed(Publication entity) =>
+    public override Refusal? StateRefusal(Publication entity) =>
         entity.State == PublicationState.Published ? Refusal.Of("publication-state", "决定已经公开，请先撤回公开，再提请不予公开。") : null;
 
-    public override Task<Refusal?> Do(Publication entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Publication entity, Request request, Work work)
     {
         (entity.WithheldFor, entity.WithheldReason, entity.WithheldAskedBy) = (request.Ground, request.Reason.Trim(), work.Caller.PersonId);
         work.Say($"提请不予公开：{request.Ground!.Value.InChinese()}");

@@ -50,36 +50,36 @@ internal static class PublicationLife
         "决定公开",
         refusal: "publication-state"
     )
-        .Act<EditPublication, EditPublication.Request, EditPublication.Edited>(
+        .UserAction<EditPublication, EditPublication.Request, EditPublication.Edited>(
             "edit",
             "修改公开文本",
             Permission.Publish,
             From(Prepared, Withdrawn),
             EditPublication.Answer
         )
-        .Act<DecideDoubt, DecideDoubt.Request, EditPublication.Edited>("decide", "决定存疑处", Permission.Publish, From(Prepared, Withdrawn), DecideDoubt.Answer)
-        .Act<PublishDecision, PublishDecision.Request, PublishDecision.Done>(
+        .UserAction<DecideDoubt, DecideDoubt.Request, EditPublication.Edited>("decide", "决定存疑处", Permission.Publish, From(Prepared, Withdrawn), DecideDoubt.Answer)
+        .UserAction<PublishDecision, PublishDecision.Request, PublishDecision.Done>(
             "publish",
             "公开",
             Permission.Publish,
             From(Prepared, Withdrawn).To(Published),
             PublishDecision.Answer
         )
-        .Act<WithdrawDecision, ReasonRequest, WithdrawDecision.Done>(
+        .UserAction<WithdrawDecision, ReasonRequest, WithdrawDecision.Done>(
             "withdraw",
             "撤回公开",
             Permission.Publish,
             From(Published, Fallen).To(Withdrawn),
             WithdrawDecision.Answer
         )
-        .Act<ProposeWithholding, ProposeWithholding.Request>("propose-withholding", "提请不予公开", Permission.Publish, From(Prepared, Withdrawn).To(Withholding))
-        .Act<WithholdDecision, EmptyRequest>("withhold", "批准不予公开", Permission.DecideCases, From(Withholding).To(PublicationState.Withheld))
-        .Act<EndWithholding, ReasonRequest>("release", "决定应予公开", Permission.DecideCases, From(Withholding, PublicationState.Withheld).To(Prepared).Or(Withdrawn))
-        .House<NoteFall, CaseDecisionUndone>("fall", "决定被变更、撤销", From(Enum.GetValues<PublicationState>()).Or(Fallen, Withdrawn, NotPublished))
-        .House<RestorePublication, EmptyRequest>(
+        .UserAction<ProposeWithholding, ProposeWithholding.Request>("propose-withholding", "提请不予公开", Permission.Publish, From(Prepared, Withdrawn).To(Withholding))
+        .UserAction<WithholdDecision, EmptyRequest>("withhold", "批准不予公开", Permission.DecideCases, From(Withholding).To(PublicationState.Withheld))
+        .UserAction<EndWithholding, ReasonRequest>("release", "决定应予公开", Permission.DecideCases, From(Withholding, PublicationState.Withheld).To(Prepared).Or(Withdrawn))
+        .SystemAction<NoteFall, CaseDecisionUndone>("fall", "决定被变更、撤销", From(Enum.GetValues<PublicationState>()).Or(Fallen, Withdrawn, NotPublished))
+        .SystemAction<RestorePublication, EmptyRequest>(
             "restore",
             "决定恢复原状",
             From(Fallen, Withdrawn, NotPublished, PublicationState.Withheld, Expired, Repaired).Or(Published, Prepared, Withholding)
         )
-        .House<EndShowing, EndShowing.Why>("end", "停止公示", From(Published).To(Expired).Or(Repaired));
+        .SystemAction<EndShowing, EndShowing.Why>("end", "停止公示", From(Published).To(Expired).Or(Repaired));
 }

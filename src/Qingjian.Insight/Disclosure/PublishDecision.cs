@@ -4,7 +4,7 @@ namespace Qingjian.Insight.Disclosure;
 
 /// <summary>公开: a person has compared both sides and releases the masked text; its digest enters the evidence log.
 /// After a withdrawal the new text takes the place of the note that it was withdrawn.</summary>
-internal sealed class PublishDecision(InsightDb db, IDecisions decisions) : ActOn<Publication, PublishDecision.Request>
+internal sealed class PublishDecision(InsightDb db, IDecisions decisions) : EntityAction<Publication, PublishDecision.Request>
 {
     /// <param name="Compared">The person has compared the text before and after, field by field.</param>
     /// <param name="Version">Version the page was shown.</param>
@@ -16,9 +16,9 @@ internal sealed class PublishDecision(InsightDb db, IDecisions decisions) : ActO
 
     public static readonly Refusal Replaced = Refusal.Of("decision-replaced", "本案已经另行作出决定，请使用新的决定（《行政处罚法》第四十八条）。");
 
-    public override Task<bool> Useful(Publication entity, Work work) => Task.FromResult(entity.FellOn is null);
+    public override Task<bool> IsOffered(Publication entity, Work work) => Task.FromResult(entity.FellOn is null);
 
-    public override async Task<Refusal?> Not(Publication entity, Work work) =>
+    public override async Task<Refusal?> Guard(Publication entity, Work work) =>
         entity.Fell()
         ?? (
             await decisions.Find(entity.CaseId, work.Cancellation) is not { } text ? Foreign
@@ -26,12 +26,12 @@ internal sealed class PublishDecision(InsightDb db, IDecisions decisions) : ActO
             : null
         );
 
-    public override Refusal? Closed(Publication entity) =>
+    public override Refusal? StateRefusal(Publication entity) =>
         entity.WithheldFor is { } ground
             ? Refusal.Of("publication-state", $"该决定因“{ground.InChinese()}”{entity.State.InChinese()}，不能公开（《生态环境行政处罚办法》第六十三条）。")
             : null;
 
-    public override async Task<Refusal?> Do(Publication entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Publication entity, Request request, Work work)
     {
         if (!request.Compared)
             return Refusal.OfField("not-compared", "compared", "请逐项核对脱敏前后的文本，确认后再公开。");

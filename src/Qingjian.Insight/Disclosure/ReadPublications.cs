@@ -34,7 +34,7 @@ internal static class ReadPublications
         string? WithdrawnByName,
         string? WithdrawnReason,
         IReadOnlyList<StepView> Steps,
-        IReadOnlyList<NextAct> Next
+        IReadOnlyList<NextAction> Next
     )
     {
         public bool NoPenalty { get; init; }

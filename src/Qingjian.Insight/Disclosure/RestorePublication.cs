@@ -3,9 +3,9 @@ using Qingjian.Matters.Contract;
 namespace Qingjian.Insight.Disclosure;
 
 /// <summary>The decision stands after all. What is still public stays so; what was withdrawn meanwhile can be published again by a person.</summary>
-internal sealed class RestorePublication : ActOn<Publication, EmptyRequest>
+internal sealed class RestorePublication : EntityAction<Publication, EmptyRequest>
 {
-    public override Task<Refusal?> Do(Publication entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(Publication entity, EmptyRequest request, Work work)
     {
         (entity.FellOn, entity.FellHow, entity.FallReason, entity.WithdrawBy) = (null, null, null, null);
         entity.State = entity.State switch

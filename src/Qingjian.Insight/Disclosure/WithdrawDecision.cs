@@ -4,11 +4,11 @@ using Qingjian.Platform.Masking;
 namespace Qingjian.Insight.Disclosure;
 
 /// <summary>撤回公开 (处罚法 art 48): the text disappears from the public site, number, day and reason stay.</summary>
-internal sealed class WithdrawDecision(InsightDb db, IDecisions decisions) : ActOn<Publication, ReasonRequest>
+internal sealed class WithdrawDecision(InsightDb db, IDecisions decisions) : EntityAction<Publication, ReasonRequest>
 {
     internal sealed record Done(string Id, DateTimeOffset WithdrawnAt);
 
-    public override async Task<Refusal?> Do(Publication entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(Publication entity, ReasonRequest request, Work work)
     {
         var reason = work.Act.Reason!;
         (entity.WithdrawnAt, entity.WithdrawnByName, entity.WithdrawnReason) = (work.Now, work.Caller.Name, reason);

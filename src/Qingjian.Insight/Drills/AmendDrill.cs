@@ -1,7 +1,7 @@
 namespace Qingjian.Insight.Drills;
 
 /// <summary>Changes days, rule or people of a running drill. No score that was entered is lost by it.</summary>
-internal sealed class AmendDrill(InsightDb db, DrillForm form) : ActOn<Drill, AmendDrill.Request>
+internal sealed class AmendDrill(InsightDb db, DrillForm form) : EntityAction<Drill, AmendDrill.Request>
 {
     internal sealed record Request(
         long Version,
@@ -13,7 +13,7 @@ internal sealed class AmendDrill(InsightDb db, DrillForm form) : ActOn<Drill, Am
         string Reason
     ) : IRequest, IHasReason;
 
-    public override async Task<Refusal?> Do(Drill entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Drill entity, Request request, Work work)
     {
         if (await form.Fill(entity, new(request.Title, request.FromDay, request.ToDay, request.Items, request.PersonIds), work.Cancellation) is { } why)
             return why;

@@ -1,7 +1,7 @@
 namespace Qingjian.Insight.Drills;
 
 /// <summary>Freezes the ranks and names the honours. Equals share an honour; without points there is none.</summary>
-internal sealed class CloseDrill(InsightDb db, RankDrill rank) : ActOn<Drill, CloseDrill.Request>
+internal sealed class CloseDrill(InsightDb db, RankDrill rank) : EntityAction<Drill, CloseDrill.Request>
 {
     internal sealed record Request(
         long Version,
@@ -11,12 +11,12 @@ internal sealed class CloseDrill(InsightDb db, RankDrill rank) : ActOn<Drill, Cl
         [FormField("授予集体的前几名")] int Units
     ) : IRequest;
 
-    public override Task<Refusal?> Not(Drill entity, Work work) =>
+    public override Task<Refusal?> Guard(Drill entity, Work work) =>
         Task.FromResult(
             work.Today < entity.ToDay ? Refusal.Of("drill-running", $"活动到{BeijingTime.InChinese(entity.ToDay)}结束。要提前结束，请先修改方案中的日期。") : null
         );
 
-    public override async Task<Refusal?> Do(Drill entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Drill entity, Request request, Work work)
     {
         if (request.Officers < 0 || request.Units < 0)
             return Refusal.OfField("drill-honours", request.Officers < 0 ? "officers" : "units", "名额不能是负数，请改正。");

@@ -9,10 +9,10 @@ namespace Qingjian.Insight.Drills;
 internal static class DrillsModule
 {
     public static readonly Life<Drill, DrillState> Life = new Life<Drill, DrillState>("drill", "练兵比武")
-        .Act<EnterDrillScore, EnterDrillScore.Request>("score", "录入成绩", Permission.RunTraining, From(Running))
-        .Act<CloseDrill, CloseDrill.Request>("close", "公布名次", Permission.RunTraining, From(Running).To(Closed))
-        .Act<AmendDrill, AmendDrill.Request>("amend", "修改方案", Permission.RunTraining, From(Running))
-        .Act<ReasonRequest>("cancel", "取消活动", Permission.RunTraining, From(Running).To(Cancelled));
+        .UserAction<EnterDrillScore, EnterDrillScore.Request>("score", "录入成绩", Permission.RunTraining, From(Running))
+        .UserAction<CloseDrill, CloseDrill.Request>("close", "公布名次", Permission.RunTraining, From(Running).To(Closed))
+        .UserAction<AmendDrill, AmendDrill.Request>("amend", "修改方案", Permission.RunTraining, From(Running))
+        .UserAction<ReasonRequest>("cancel", "取消活动", Permission.RunTraining, From(Running).To(Cancelled));
 
     public static void AddDrills(this IServiceCollection services) =>
         services

@@ -3,7 +3,7 @@ using Qingjian.Insight.Evaluation;
 namespace Qingjian.Insight.Drills;
 
 /// <summary>Enters, corrects or clears one score; the time line keeps what it was.</summary>
-internal sealed class EnterDrillScore(InsightDb db) : ActOn<Drill, EnterDrillScore.Request>
+internal sealed class EnterDrillScore(InsightDb db) : EntityAction<Drill, EnterDrillScore.Request>
 {
     internal sealed record Request(
         long Version,
@@ -12,9 +12,9 @@ internal sealed class EnterDrillScore(InsightDb db) : ActOn<Drill, EnterDrillSco
         [FormField("成绩", Optional = true, Hint = "不填则清除已录入的成绩")] decimal? Score = null
     ) : IRequest;
 
-    public override Task<bool> Useful(Drill entity, Work work) => Task.FromResult(entity.Items.Any(item => item.Measure is null));
+    public override Task<bool> IsOffered(Drill entity, Work work) => Task.FromResult(entity.Items.Any(item => item.Measure is null));
 
-    public override async Task<Refusal?> Do(Drill entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Drill entity, Request request, Work work)
     {
         if (entity.Participants.FirstOrDefault(one => one.Id == request.PersonId) is not { } person)
             return Refusal.OfField("drill-person", "personId", "请从参加人员中选择。");

@@ -88,9 +88,9 @@ internal sealed class JointLetter : ILiving<JointLetterState>
 internal static class LetterLife
 {
     public static readonly Life<JointLetter, JointLetterState> Table = new Life<JointLetter, JointLetterState>("joint-letter", "联合惩戒函")
-        .Act<SignLetter, EmptyRequest>("sign", "签发", Permission.DecideCases, From(Drafted).To(Sent))
-        .Act<ReasonRequest>("drop", "不予签发", Permission.DecideCases, From(Drafted).To(Dropped))
-        .Act<RecordReply, RecordReply.Request>("reply", "登记回复", Permission.Publish, From(Sent).To(Answered))
-        .Act<RecallLetter, EmptyRequest>("recall", "通知停止", Permission.Publish, From(Recalling).To(Recalled))
-        .House<LoseGround, LoseGround.Why>("lose-ground", "所依据的决定不再公示", From(Drafted, Sent, Answered).To(Recalling).Or(Dropped));
+        .UserAction<SignLetter, EmptyRequest>("sign", "签发", Permission.DecideCases, From(Drafted).To(Sent))
+        .UserAction<ReasonRequest>("drop", "不予签发", Permission.DecideCases, From(Drafted).To(Dropped))
+        .UserAction<RecordReply, RecordReply.Request>("reply", "登记回复", Permission.Publish, From(Sent).To(Answered))
+        .UserAction<RecallLetter, EmptyRequest>("recall", "通知停止", Permission.Publish, From(Recalling).To(Recalled))
+        .SystemAction<LoseGround, LoseGround.Why>("lose-ground", "所依据的决定不再公示", From(Drafted, Sent, Answered).To(Recalling).Or(Dropped));
 }

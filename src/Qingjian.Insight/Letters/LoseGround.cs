@@ -3,13 +3,13 @@ using Qingjian.Insight.Disclosure;
 namespace Qingjian.Insight.Letters;
 
 /// <summary>The decision behind a letter fell, was held back or repaired: a draft is dropped, what went out has to be called back.</summary>
-internal sealed class LoseGround : ActOn<JointLetter, LoseGround.Why>
+internal sealed class LoseGround : EntityAction<JointLetter, LoseGround.Why>
 {
     /// <param name="Reason">A whole sentence for the other authority.</param>
     /// <param name="By">Last day to tell it.</param>
     internal sealed record Why(string Reason, DateOnly By) : IHasReason;
 
-    public override Task<Refusal?> Do(JointLetter entity, Why request, Work work)
+    public override Task<Refusal?> Execute(JointLetter entity, Why request, Work work)
     {
         if (entity.State == JointLetterState.Drafted)
             entity.State = JointLetterState.Dropped;

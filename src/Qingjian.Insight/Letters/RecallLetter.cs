@@ -4,9 +4,9 @@ namespace Qingjian.Insight.Letters;
 
 /// <summary>通知停止: a second letter to the same authority, with the reason that the house knows.</summary>
 [Issues("SANCTION-END")]
-internal sealed class RecallLetter : ActOn<JointLetter, EmptyRequest>
+internal sealed class RecallLetter : EntityAction<JointLetter, EmptyRequest>
 {
-    public override async Task<Refusal?> Do(JointLetter entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(JointLetter entity, EmptyRequest request, Work work)
     {
         var paper = await work.Issue("SANCTION-END", head => Blocks(entity, head));
         work.Say($"通知停止联合惩戒 {paper.Number}");

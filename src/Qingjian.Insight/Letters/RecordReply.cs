@@ -1,7 +1,7 @@
 namespace Qingjian.Insight.Letters;
 
 /// <summary>登记回复: what the other authority did.</summary>
-internal sealed class RecordReply(FileStore files) : ActOn<JointLetter, RecordReply.Request>
+internal sealed class RecordReply(FileStore files) : EntityAction<JointLetter, RecordReply.Request>
 {
     internal sealed record Request(
         long Version,
@@ -10,7 +10,7 @@ internal sealed class RecordReply(FileStore files) : ActOn<JointLetter, RecordRe
         [FormField("复函", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
-    public override async Task<Refusal?> Do(JointLetter entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(JointLetter entity, Request request, Work work)
     {
         if (request.RepliedOn < BeijingTime.DayOf(entity.DraftedAt))
             return Refusal.OfField("reply-day", "repliedOn", "回复日期不能早于去函，也不能晚于今天。");

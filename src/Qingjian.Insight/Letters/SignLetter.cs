@@ -5,14 +5,14 @@ namespace Qingjian.Insight.Letters;
 
 /// <summary>签发: by a head who did not draft it, while the decision is shown.</summary>
 [Issues("SANCTION")]
-internal sealed class SignLetter(InsightDb db) : ActOn<JointLetter, EmptyRequest>
+internal sealed class SignLetter(InsightDb db) : EntityAction<JointLetter, EmptyRequest>
 {
-    public override async Task<Refusal?> Not(JointLetter entity, Work work) =>
+    public override async Task<Refusal?> Guard(JointLetter entity, Work work) =>
         work.Caller.Is(entity.DraftedBy) ? Refusal.OfCaller("same-person", "起草人不得自己签发，请由其他负责人签发。")
         : entity.ReplyBy <= work.Today ? Refusal.Of("reply-day", "函中请对方回复的期限已到，请不予签发，另行起草。")
         : DraftLetter.Unfounded(await Publication(entity, work));
 
-    public override async Task<Refusal?> Do(JointLetter entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(JointLetter entity, EmptyRequest request, Work work)
     {
         var publication = await Publication(entity, work);
         var paper = await work.Issue("SANCTION", head => Blocks(entity, publication, head));

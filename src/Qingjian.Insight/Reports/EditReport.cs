@@ -1,13 +1,13 @@
 namespace Qingjian.Insight.Reports;
 
 /// <summary>修改文字: a person edits the words of a draft; figures, tables and charts stay as counted.</summary>
-internal sealed class EditReport : ActOn<Report, EditReport.Request>
+internal sealed class EditReport : EntityAction<Report, EditReport.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Sections">All sections in order.</param>
     internal sealed record Request(long Version, IReadOnlyList<ReportSection> Sections) : IRequest;
 
-    public override Task<Refusal?> Do(Report entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Report entity, Request request, Work work)
     {
         if (Fault(request.Sections) is { } fault)
             return Task.FromResult<Refusal?>(fault);

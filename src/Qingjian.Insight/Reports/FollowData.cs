@@ -1,13 +1,13 @@
 namespace Qingjian.Insight.Reports;
 
 /// <summary>Data come late: a draft that no person has touched follows them.</summary>
-internal sealed class FollowData : ActOn<Report, FollowData.Counted>
+internal sealed class FollowData : EntityAction<Report, FollowData.Counted>
 {
     /// <param name="Figures">As they are now.</param>
     /// <param name="Sections">The words that say them.</param>
     internal sealed record Counted(SupervisionFigures Figures, List<ReportSection> Sections);
 
-    public override Task<Refusal?> Do(Report entity, Counted request, Work work)
+    public override Task<Refusal?> Execute(Report entity, Counted request, Work work)
     {
         (entity.Figures, entity.Sections, entity.MadeAt) = (request.Figures, request.Sections, work.Now);
         work.Say("数据有补传或者变动，自动重新统计");

@@ -36,7 +36,7 @@ internal static class ReadReports
         IReadOnlyList<StepView> Steps,
         string? DocxSha256,
         IReadOnlyList<string> Acts,
-        IReadOnlyList<NextAct> Next
+        IReadOnlyList<NextAction> Next
     );
 
     private static readonly Register<Report, Row> Register = new("分析报告", Permission.ReadReports, ("report.export", "list", "reports"), Rows)

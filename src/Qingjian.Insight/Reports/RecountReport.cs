@@ -1,9 +1,9 @@
 namespace Qingjian.Insight.Reports;
 
 /// <summary>重新统计: the figures as they are now, and all words anew from them.</summary>
-internal sealed class RecountReport(DraftReport draft) : ActOn<Report, EmptyRequest>
+internal sealed class RecountReport(DraftReport draft) : EntityAction<Report, EmptyRequest>
 {
-    public override async Task<Refusal?> Do(Report entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(Report entity, EmptyRequest request, Work work)
     {
         (entity.Figures, entity.Sections) = await draft.Count(entity.Kind, entity.Division, entity.FromDay, entity.ToDay, work.Cancellation);
         entity.MadeAt = work.Now;

@@ -1,9 +1,9 @@
 namespace Qingjian.Insight.Reports;
 
 /// <summary>重新编制: a report that was approved before its period had ended is a draft again, with the figures of the whole period.</summary>
-internal sealed class RedoReport(InsightDb db, DraftReport draft) : ActOn<Report, EmptyRequest>
+internal sealed class RedoReport(InsightDb db, DraftReport draft) : EntityAction<Report, EmptyRequest>
 {
-    public override async Task<Refusal?> Do(Report entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(Report entity, EmptyRequest request, Work work)
     {
         // The file that was approved stays under the digest that the history and the evidence log name.
         var approved = await db.ReportFiles.SingleAsync(file => file.ReportId == entity.Id, work.Cancellation);

@@ -27,14 +27,14 @@ internal static class ReportLife
 
     /// <summary>Its acts.</summary>
     public static readonly Life<Report, ReportState> Table = new Life<Report, ReportState>("report", "报告", refusal: "report-act-not-allowed")
-        .Act<EditReport, EditReport.Request>("edit", "修改文字", Permission.WriteReports, From(Draft), path: "", closed: NotDraft)
-        .Act<RecountReport, EmptyRequest>("recount", "重新统计", Permission.WriteReports, From(Draft), closed: NotDraft)
-        .Act<SubmitReport, Opinion>("submit", "提交审批", Permission.WriteReports, From(Draft).To(Submitted))
-        .Act<ApproveReport, Opinion>("approve", "审批通过", Permission.ApproveReports, From(Submitted).To(Approved))
-        .Act<SendBackReport, SendBackReport.Request>("send-back", "退回修改", Permission.ApproveReports, From(Submitted).To(Draft))
-        .Act<SendReport, Opinion>("send", "发送", Permission.WriteReports, From(Approved).To(Sent))
-        .House<RedoReport, EmptyRequest>("redo", "重新编制", From(Approved, Sent).To(Draft))
-        .House<FollowData, FollowData.Counted>("recount", "重新统计", From(Draft));
+        .UserAction<EditReport, EditReport.Request>("edit", "修改文字", Permission.WriteReports, From(Draft), path: "", closed: NotDraft)
+        .UserAction<RecountReport, EmptyRequest>("recount", "重新统计", Permission.WriteReports, From(Draft), closed: NotDraft)
+        .UserAction<SubmitReport, Opinion>("submit", "提交审批", Permission.WriteReports, From(Draft).To(Submitted))
+        .UserAction<ApproveReport, Opinion>("approve", "审批通过", Permission.ApproveReports, From(Submitted).To(Approved))
+        .UserAction<SendBackReport, SendBackReport.Request>("send-back", "退回修改", Permission.ApproveReports, From(Submitted).To(Draft))
+        .UserAction<SendReport, Opinion>("send", "发送", Permission.WriteReports, From(Approved).To(Sent))
+        .SystemAction<RedoReport, EmptyRequest>("redo", "重新编制", From(Approved, Sent).To(Draft))
+        .SystemAction<FollowData, FollowData.Counted>("recount", "重新统计", From(Draft));
 }
 
 /// <summary>What is sent with an act on a report.</summary>

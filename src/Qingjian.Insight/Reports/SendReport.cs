@@ -3,11 +3,11 @@ using Qingjian.Platform.Messages;
 namespace Qingjian.Insight.Reports;
 
 /// <summary>发送: whoever reads reports of the area finds it in his inbox; who subscribed is told outside the house.</summary>
-internal sealed class SendReport : ActOn<Report, Opinion>
+internal sealed class SendReport : EntityAction<Report, Opinion>
 {
-    public override Task<Refusal?> Not(Report entity, Work work) => Task.FromResult(entity.Incomplete());
+    public override Task<Refusal?> Guard(Report entity, Work work) => Task.FromResult(entity.Incomplete());
 
-    public override Task<Refusal?> Do(Report entity, Opinion request, Work work)
+    public override Task<Refusal?> Execute(Report entity, Opinion request, Work work)
     {
         (entity.SentAt, entity.StandsSince) = (work.Now, work.Now);
         work.Because(request.Reason).Tell(new OutsideNotice("report.sent", "", entity.Number, entity.Division, null, ["county", "city", "province"]));

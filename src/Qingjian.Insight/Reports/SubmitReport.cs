@@ -1,11 +1,11 @@
 namespace Qingjian.Insight.Reports;
 
 /// <summary>提交审批: whoever submits a report answers for it and does not approve it.</summary>
-internal sealed class SubmitReport : ActOn<Report, Opinion>
+internal sealed class SubmitReport : EntityAction<Report, Opinion>
 {
-    public override Task<Refusal?> Not(Report entity, Work work) => Task.FromResult(entity.Incomplete());
+    public override Task<Refusal?> Guard(Report entity, Work work) => Task.FromResult(entity.Incomplete());
 
-    public override Task<Refusal?> Do(Report entity, Opinion request, Work work)
+    public override Task<Refusal?> Execute(Report entity, Opinion request, Work work)
     {
         (entity.SubmittedBy, entity.StandsSince) = (work.Caller.PersonId, work.Now);
         work.Because(request.Reason);

@@ -72,6 +72,6 @@ internal sealed class FigureDoubt : ILiving<DoubtState>
 internal static class DoubtLife
 {
     public static readonly Life<FigureDoubt, DoubtState> Table = new Life<FigureDoubt, DoubtState>("doubt", "公众质疑")
-        .Act<AnswerDoubt, AnswerDoubt.Request>("answer", "答复", Permission.ReviewData, Way.From(DoubtState.Raised).To(DoubtState.Answered))
-        .Act<ReasonRequest>("dismiss", "不予答复", Permission.ReviewData, Way.From(DoubtState.Raised).To(DoubtState.Dismissed));
+        .UserAction<AnswerDoubt, AnswerDoubt.Request>("answer", "答复", Permission.ReviewData, Way.From(DoubtState.Raised).To(DoubtState.Answered))
+        .UserAction<ReasonRequest>("dismiss", "不予答复", Permission.ReviewData, Way.From(DoubtState.Raised).To(DoubtState.Dismissed));
 }

@@ -4,12 +4,12 @@ using Qingjian.Matters.Contract;
 namespace Qingjian.Insight.Typical;
 
 /// <summary>审定发布: by somebody who did not work on the text. Its digest enters the evidence log.</summary>
-internal sealed class ApproveTypical(InsightDb db, TypicalSource source) : ActOnTypical<EmptyRequest>(source)
+internal sealed class ApproveTypical(InsightDb db, TypicalSource source) : TypicalAction<EmptyRequest>(source)
 {
-    public override async Task<Refusal?> Not(TypicalCase entity, Work work) =>
-        work.Caller.IsAmong(entity.Editors) ? Refusal.OfCaller("same-person", "参与编写的人员不得审定，请由其他负责人审定。") : await base.Not(entity, work);
+    public override async Task<Refusal?> Guard(TypicalCase entity, Work work) =>
+        work.Caller.IsAmong(entity.Editors) ? Refusal.OfCaller("same-person", "参与编写的人员不得审定，请由其他负责人审定。") : await base.Guard(entity, work);
 
-    protected override async Task<Refusal?> Do(TypicalCase entity, EmptyRequest request, DecisionText text, Work work)
+    protected override async Task<Refusal?> Execute(TypicalCase entity, EmptyRequest request, DecisionText text, Work work)
     {
         entity.PublishedAt = work.Now;
         var shown = new PublicTypicalCase

@@ -4,7 +4,7 @@ using Qingjian.Matters.Contract;
 namespace Qingjian.Insight.Typical;
 
 /// <summary>编写: whatever a person writes is masked like the decision's own words.</summary>
-internal sealed class EditTypical(TypicalSource source) : ActOnTypical<EditTypical.Request>(source)
+internal sealed class EditTypical(TypicalSource source) : TypicalAction<EditTypical.Request>(source)
 {
     internal sealed record Request(
         long Version,
@@ -19,7 +19,7 @@ internal sealed class EditTypical(TypicalSource source) : ActOnTypical<EditTypic
             each => new PublicField(each.Item1, each.Item2, each.Item3.Trim(), "", [])
         );
 
-    protected override Task<Refusal?> Do(TypicalCase entity, Request request, DecisionText text, Work work)
+    protected override Task<Refusal?> Execute(TypicalCase entity, Request request, DecisionText text, Work work)
     {
         entity.Word(Fields(request.Title, request.Facts, request.Handling, request.Lesson), text, work.Caller.PersonId);
         return Task.FromResult<Refusal?>(null);

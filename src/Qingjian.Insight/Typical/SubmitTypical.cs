@@ -4,15 +4,15 @@ using Qingjian.Matters.Contract;
 namespace Qingjian.Insight.Typical;
 
 /// <summary>提交审定: a person has compared both sides. What he submits is what is published, word for word.</summary>
-internal sealed class SubmitTypical(TypicalSource source) : ActOnTypical<SubmitTypical.Request>(source)
+internal sealed class SubmitTypical(TypicalSource source) : TypicalAction<SubmitTypical.Request>(source)
 {
     internal sealed record Request(long Version, [FormField("已逐项核对脱敏前后的文本", Hint = "简称、商标等仍能认出当事人的文字，请先改写。")] bool Compared)
         : IRequest;
 
-    public override async Task<Refusal?> Not(TypicalCase entity, Work work) =>
-        await base.Not(entity, work) ?? (entity.Fields.Said("lesson").Length == 0 ? Refusal.Of("typical-no-lesson", "请先编写案件启示。") : null);
+    public override async Task<Refusal?> Guard(TypicalCase entity, Work work) =>
+        await base.Guard(entity, work) ?? (entity.Fields.Said("lesson").Length == 0 ? Refusal.Of("typical-no-lesson", "请先编写案件启示。") : null);
 
-    protected override Task<Refusal?> Do(TypicalCase entity, Request request, DecisionText text, Work work)
+    protected override Task<Refusal?> Execute(TypicalCase entity, Request request, DecisionText text, Work work)
     {
         if (!request.Compared)
             return Task.FromResult<Refusal?>(Refusal.OfField("not-compared", "compared", "请逐项核对脱敏前后的文本，确认后再提交。"));

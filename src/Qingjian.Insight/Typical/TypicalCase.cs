@@ -89,10 +89,10 @@ internal sealed class PublicTypicalCase
 internal static class TypicalLife
 {
     public static readonly Life<TypicalCase, TypicalCaseState> Table = new Life<TypicalCase, TypicalCaseState>("typical-case", "典型案例")
-        .Act<EditTypical, EditTypical.Request>("edit", "编写", Permission.Publish, From(Drafted, Withdrawn).To(Drafted))
-        .Act<DecideTypicalDoubt, DecideDoubt.Request>("decide", "决定存疑处", Permission.Publish, From(Drafted))
-        .Act<SubmitTypical, SubmitTypical.Request>("submit", "提交审定", Permission.Publish, From(Drafted).To(Submitted))
-        .Act<ApproveTypical, EmptyRequest>("approve", "审定发布", Permission.ApproveReports, From(Submitted).To(Published))
-        .Act<ReasonRequest>("send-back", "退回修改", Permission.ApproveReports, From(Submitted).To(Drafted))
-        .Act<WithdrawTypical, ReasonRequest>("withdraw", "撤下", Permission.Publish, From(Drafted, Submitted, Published).To(Withdrawn));
+        .UserAction<EditTypical, EditTypical.Request>("edit", "编写", Permission.Publish, From(Drafted, Withdrawn).To(Drafted))
+        .UserAction<DecideTypicalDoubt, DecideDoubt.Request>("decide", "决定存疑处", Permission.Publish, From(Drafted))
+        .UserAction<SubmitTypical, SubmitTypical.Request>("submit", "提交审定", Permission.Publish, From(Drafted).To(Submitted))
+        .UserAction<ApproveTypical, EmptyRequest>("approve", "审定发布", Permission.ApproveReports, From(Submitted).To(Published))
+        .UserAction<ReasonRequest>("send-back", "退回修改", Permission.ApproveReports, From(Submitted).To(Drafted))
+        .UserAction<WithdrawTypical, ReasonRequest>("withdraw", "撤下", Permission.Publish, From(Drafted, Submitted, Published).To(Withdrawn));
 }

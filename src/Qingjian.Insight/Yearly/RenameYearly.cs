@@ -4,9 +4,9 @@ namespace Qingjian.Insight.Yearly;
 
 /// <summary>Gives a report the name of its own area's office. Its approved file bears the other name, so it is a draft again and has to be approved
 /// anew.</summary>
-internal sealed class RenameYearly(InsightDb db) : ActOn<YearlyReport, string>
+internal sealed class RenameYearly(InsightDb db) : EntityAction<YearlyReport, string>
 {
-    public override async Task<Refusal?> Do(YearlyReport entity, string ask, Work work)
+    public override async Task<Refusal?> Execute(YearlyReport entity, string ask, Work work)
     {
         if (entity.PublishedOn is not null)
             await WithdrawYearly.TakeDown(entity, db, work.Cancellation);

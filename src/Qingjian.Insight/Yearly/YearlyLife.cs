@@ -9,17 +9,17 @@ internal static class YearlyLife
     private const string OwnFigures = "每份年报有自己的内容，请逐份办理。";
 
     public static readonly Life<YearlyReport, YearlyState> Table = new Life<YearlyReport, YearlyState>(YearlyReport.Type, YearlyReport.Word)
-        .Act<FillYearly, FillYearly.Request>("fill", "填写数字", Permission.Publish, From(Draft))
+        .UserAction<FillYearly, FillYearly.Request>("fill", "填写数字", Permission.Publish, From(Draft))
         .Singly(OwnFigures)
-        .Act<EditYearly, EditYearly.Request>("edit", "补充文字", Permission.Publish, From(Draft))
+        .UserAction<EditYearly, EditYearly.Request>("edit", "补充文字", Permission.Publish, From(Draft))
         .Singly(OwnFigures)
-        .Act<RecountYearly, RecountYearly.Request>("recount", "重新统计", Permission.Publish, From(Draft))
-        .Act<SubmitYearly, EmptyRequest>("submit", "提交批准", Permission.Publish, From(Draft).To(Submitted))
-        .Act<PublishYearly, EmptyRequest>("publish", "批准并公开", Permission.ApproveReports, From(Submitted).To(Published))
-        .Act<ReasonRequest>("send-back", "退回修改", Permission.ApproveReports, From(Submitted).To(Draft))
-        .Act<SendYearly, SendYearly.Request>("send", "登记报送", Permission.Publish, From(Published))
-        .Act<WithdrawYearly, ReasonRequest>("withdraw", "撤下更正", Permission.ApproveReports, From(Published).To(Draft))
-        .House<RenameYearly, string>("rename", "更正编制机关", From(Draft, Submitted, Published).To(Draft));
+        .UserAction<RecountYearly, RecountYearly.Request>("recount", "重新统计", Permission.Publish, From(Draft))
+        .UserAction<SubmitYearly, EmptyRequest>("submit", "提交批准", Permission.Publish, From(Draft).To(Submitted))
+        .UserAction<PublishYearly, EmptyRequest>("publish", "批准并公开", Permission.ApproveReports, From(Submitted).To(Published))
+        .UserAction<ReasonRequest>("send-back", "退回修改", Permission.ApproveReports, From(Submitted).To(Draft))
+        .UserAction<SendYearly, SendYearly.Request>("send", "登记报送", Permission.Publish, From(Published))
+        .UserAction<WithdrawYearly, ReasonRequest>("withdraw", "撤下更正", Permission.ApproveReports, From(Published).To(Draft))
+        .SystemAction<RenameYearly, string>("rename", "更正编制机关", From(Draft, Submitted, Published).To(Draft));
 }
 
 /// <summary>编制年报 of the caller's own area.</summary>
@@ -66,7 +66,7 @@ internal static class MakeYearly
 
 /// <summary>填写数字: what the program does not know, and what is to be added to a counted figure or taken off it. It takes the place of all that
 /// was typed before.</summary>
-internal sealed class FillYearly(CountYear count) : ActOn<YearlyReport, FillYearly.Request>
+internal sealed class FillYearly(CountYear count) : EntityAction<YearlyReport, FillYearly.Request>
 {
     private const decimal Most = 100_000_000_000;
 
@@ -74,7 +74,7 @@ internal sealed class FillYearly(CountYear count) : ActOn<YearlyReport, FillYear
     internal sealed record Request(long Version, IReadOnlyDictionary<string, decimal> Figures, [FormField<YearlyReport>(Optional = true)] string? TypedNote = null)
         : IRequest;
 
-    public override async Task<Refusal?> Do(YearlyReport entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(YearlyReport entity, Request request, Work work)
     {
         var open = entity.Figures().Where(figure => figure.Parts.Count == 0).ToDictionary(figure => figure.Key);
         foreach (var (key, value) in request.Figures)
@@ -100,14 +100,14 @@ internal sealed class FillYearly(CountYear count) : ActOn<YearlyReport, FillYear
 }
 
 /// <summary>补充文字: what the bureau says after the sentences that follow from the figures.</summary>
-internal sealed class EditYearly : ActOn<YearlyReport, EditYearly.Request>
+internal sealed class EditYearly : EntityAction<YearlyReport, EditYearly.Request>
 {
     internal sealed record Request(
         long Version,
         [FormField<YearlyReport>(Optional = true, Hint = "接在系统起草的文字后面，例如主要做法、问题和下一步的打算")] string? Words = null
     ) : IRequest;
 
-    public override Task<Refusal?> Do(YearlyReport entity, Request request, Work work)
+    public override Task<Refusal?> Execute(YearlyReport entity, Request request, Work work)
     {
         entity.Words = UserInput.Text(request.Words);
         return Task.FromResult<Refusal?>(null);
@@ -115,7 +115,7 @@ internal sealed class EditYearly : ActOn<YearlyReport, EditYearly.Request>
 }
 
 /// <summary>重新统计, by the rules of the form that the bureau's government has sent.</summary>
-internal sealed class RecountYearly(CountYear count) : ActOn<YearlyReport, RecountYearly.Request>
+internal sealed class RecountYearly(CountYear count) : EntityAction<YearlyReport, RecountYearly.Request>
 {
     internal sealed record Request(
         long Version,
@@ -123,7 +123,7 @@ internal sealed class RecountYearly(CountYear count) : ActOn<YearlyReport, Recou
         [FormField<YearlyReport>(Optional = true)] bool InYuan = false
     ) : IRequest;
 
-    public override Task<Refusal?> Do(YearlyReport entity, Request request, Work work)
+    public override Task<Refusal?> Execute(YearlyReport entity, Request request, Work work)
     {
         (entity.WithRevoked, entity.InYuan) = (request.WithRevoked, request.InYuan);
         return count.Into(entity, work.Cancellation);
@@ -131,7 +131,7 @@ internal sealed class RecountYearly(CountYear count) : ActOn<YearlyReport, Recou
 }
 
 /// <summary>提交批准: the year is over, every figure is known and is today's, and the two procedures add up.</summary>
-internal sealed class SubmitYearly(CountYear count) : ActOn<YearlyReport, EmptyRequest>
+internal sealed class SubmitYearly(CountYear count) : EntityAction<YearlyReport, EmptyRequest>
 {
     private static readonly Rule<(YearlyReport Report, DateOnly Today)>[] Rules =
     [
@@ -148,9 +148,9 @@ internal sealed class SubmitYearly(CountYear count) : ActOn<YearlyReport, EmptyR
         ),
     ];
 
-    public override Task<Refusal?> Not(YearlyReport entity, Work work) => work.Check(Rules, (entity, work.Today));
+    public override Task<Refusal?> Guard(YearlyReport entity, Work work) => work.Check(Rules, (entity, work.Today));
 
-    public override async Task<Refusal?> Do(YearlyReport entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(YearlyReport entity, EmptyRequest request, Work work)
     {
         if (!(await count.Tables(entity, work.Cancellation)).Try(out var now, out var why))
             return why;
@@ -162,7 +162,7 @@ internal sealed class SubmitYearly(CountYear count) : ActOn<YearlyReport, EmptyR
 }
 
 /// <summary>批准并公开. Its Word file is kept as it is now, and its digest enters the evidence log.</summary>
-internal sealed class PublishYearly(InsightDb db) : ActOn<YearlyReport, EmptyRequest>
+internal sealed class PublishYearly(InsightDb db) : EntityAction<YearlyReport, EmptyRequest>
 {
     private static readonly Rule<(YearlyReport Report, Caller Caller)>[] Rules =
     [
@@ -172,9 +172,9 @@ internal sealed class PublishYearly(InsightDb db) : ActOn<YearlyReport, EmptyReq
         },
     ];
 
-    public override Task<Refusal?> Not(YearlyReport entity, Work work) => work.Check(Rules, (entity, work.Caller));
+    public override Task<Refusal?> Guard(YearlyReport entity, Work work) => work.Check(Rules, (entity, work.Caller));
 
-    public override Task<Refusal?> Do(YearlyReport entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(YearlyReport entity, EmptyRequest request, Work work)
     {
         entity.PublishedOn = work.Today;
         var docx = YearlyPaper.Write(entity);
@@ -185,7 +185,7 @@ internal sealed class PublishYearly(InsightDb db) : ActOn<YearlyReport, EmptyReq
 }
 
 /// <summary>登记报送; entered again, it corrects what stood there.</summary>
-internal sealed class SendYearly : ActOn<YearlyReport, SendYearly.Request>
+internal sealed class SendYearly : EntityAction<YearlyReport, SendYearly.Request>
 {
     internal sealed record Request(
         long Version,
@@ -193,7 +193,7 @@ internal sealed class SendYearly : ActOn<YearlyReport, SendYearly.Request>
         [FormField("报送日期", NotFuture = true)] DateOnly SentOn
     ) : IRequest;
 
-    public override Task<Refusal?> Do(YearlyReport entity, Request request, Work work)
+    public override Task<Refusal?> Execute(YearlyReport entity, Request request, Work work)
     {
         (entity.SentTo, entity.SentOn) = (UserInput.Line(request.SentTo), request.SentOn);
         work.Say($"{BeijingTime.InChinese(request.SentOn)}报送{entity.SentTo}");
@@ -202,9 +202,9 @@ internal sealed class SendYearly : ActOn<YearlyReport, SendYearly.Request>
 }
 
 /// <summary>撤下更正: it leaves the public site, and the corrected one has to be reported again.</summary>
-internal sealed class WithdrawYearly(InsightDb db) : ActOn<YearlyReport, ReasonRequest>
+internal sealed class WithdrawYearly(InsightDb db) : EntityAction<YearlyReport, ReasonRequest>
 {
-    public override async Task<Refusal?> Do(YearlyReport entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(YearlyReport entity, ReasonRequest request, Work work)
     {
         await TakeDown(entity, db, work.Cancellation);
         return null;

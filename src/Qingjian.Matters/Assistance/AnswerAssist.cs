@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Assistance;
 
 /// <summary>交回证据: the files with their digests and their custody, all in the evidence log with the step.</summary>
-internal sealed class AnswerAssist(FileStore files) : ActOn<AssistRequest, AnswerAssist.Request>
+internal sealed class AnswerAssist(FileStore files) : EntityAction<AssistRequest, AnswerAssist.Request>
 {
     internal sealed record Request(
         long Version,
@@ -13,9 +13,9 @@ internal sealed class AnswerAssist(FileStore files) : ActOn<AssistRequest, Answe
         [FormField("取证方式", Example = "例如：现场拍摄；复印件经核对与原件无误，原件存于该公司财务室")] string How
     ) : IRequest;
 
-    public override Task<Refusal?> Not(AssistRequest entity, Work work) => Task.FromResult(entity.NotHelper(work.Caller));
+    public override Task<Refusal?> Guard(AssistRequest entity, Work work) => Task.FromResult(entity.NotHelper(work.Caller));
 
-    public override async Task<Refusal?> Do(AssistRequest entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(AssistRequest entity, Request request, Work work)
     {
         if (request.TakenAt > work.Now)
             return Refusal.OfField("assist-time", "takenAt", "取证时间不能晚于现在。");

@@ -1,11 +1,11 @@
 namespace Qingjian.Matters.Assistance;
 
 /// <summary>核对并接收: every file is read again and must have the digest with which it was handed over.</summary>
-internal sealed class ReceiveExhibits(FileStore files) : ActOn<AssistRequest, EmptyRequest>
+internal sealed class ReceiveExhibits(FileStore files) : EntityAction<AssistRequest, EmptyRequest>
 {
-    public override Task<Refusal?> Not(AssistRequest entity, Work work) => Task.FromResult(entity.NotAsker(work.Caller));
+    public override Task<Refusal?> Guard(AssistRequest entity, Work work) => Task.FromResult(entity.NotAsker(work.Caller));
 
-    public override async Task<Refusal?> Do(AssistRequest entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(AssistRequest entity, EmptyRequest request, Work work)
     {
         List<Exhibit> exhibits = [.. entity.Custodies.SelectMany(custody => custody.Exhibits)];
         foreach (var exhibit in exhibits)

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Campaigns;
 
 /// <summary>添加考点, one or a table of them. Whatever operates within their rings becomes a point.</summary>
-internal sealed class AddSites(ExamRings rings, IDivisions divisions) : ActOn<Campaign, AddSites.Request>
+internal sealed class AddSites(ExamRings rings, IDivisions divisions) : EntityAction<Campaign, AddSites.Request>
 {
     private const int Most = 300;
 
@@ -19,12 +19,12 @@ internal sealed class AddSites(ExamRings rings, IDivisions divisions) : ActOn<Ca
     public static Refusal? Reversed(DateTimeOffset begins, DateTimeOffset ends) =>
         ends > begins ? null : Refusal.OfField("campaign-days", "endsAt", "考试结束时间应在开考以后。");
 
-    public override Task<bool> Useful(Campaign entity, Work work) => Task.FromResult(entity.Kind == CampaignKind.Exams);
+    public override Task<bool> IsOffered(Campaign entity, Work work) => Task.FromResult(entity.Kind == CampaignKind.Exams);
 
-    public override Task<Refusal?> Not(Campaign entity, Work work) =>
+    public override Task<Refusal?> Guard(Campaign entity, Work work) =>
         Task.FromResult(entity.Kind == CampaignKind.Exams ? null : Refusal.Of("campaign-no-exam", "只有绿色护考有考点。"));
 
-    public override async Task<Refusal?> Do(Campaign entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Campaign entity, Request request, Work work)
     {
         var group = UserInput.Text(request.Group) is { Length: > 0 } named ? named : null;
         if ((Reversed(request.BeginsAt, request.EndsAt) ?? entity.Lacks(group, "group")) is { } unfit)
@@ -66,11 +66,11 @@ internal sealed class AddSites(ExamRings rings, IDivisions divisions) : ActOn<Ca
 }
 
 /// <summary>排值守 at one site, or at many at once.</summary>
-internal sealed class StaffSite : ActOn<ExamSite, StaffSite.Request>
+internal sealed class StaffSite : EntityAction<ExamSite, StaffSite.Request>
 {
     internal sealed record Request(long Version, [FormField("考试期间值守", Picker = Picker.Colleagues)] string Keeper) : IRequest;
 
-    public override Task<Refusal?> Do(ExamSite entity, Request request, Work work)
+    public override Task<Refusal?> Execute(ExamSite entity, Request request, Work work)
     {
         work.Say(entity.Keeper is null ? $"值守：{request.Keeper.Trim()}" : $"值守由{entity.Keeper}改为{request.Keeper.Trim()}");
         entity.Keeper = request.Keeper.Trim();

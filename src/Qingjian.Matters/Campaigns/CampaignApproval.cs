@@ -12,7 +12,7 @@ internal sealed record CampaignFiling(string With, DateOnly On);
 internal sealed record CampaignNotice(string Text, DateOnly On);
 
 /// <summary>启动. A campaign of inspections has been approved before.</summary>
-internal sealed class StartCampaign : ActOn<Campaign, EmptyRequest>
+internal sealed class StartCampaign : EntityAction<Campaign, EmptyRequest>
 {
     private static readonly Rule<Campaign>[] Rules =
     [
@@ -25,13 +25,13 @@ internal sealed class StartCampaign : ActOn<Campaign, EmptyRequest>
         ),
     ];
 
-    public override Task<Refusal?> Not(Campaign entity, Work work) => work.Check(Rules, entity);
+    public override Task<Refusal?> Guard(Campaign entity, Work work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Do(Campaign entity, EmptyRequest request, Work work) => Task.FromResult<Refusal?>(null);
+    public override Task<Refusal?> Execute(Campaign entity, EmptyRequest request, Work work) => Task.FromResult<Refusal?>(null);
 }
 
 /// <summary>登记批准; entered again, it corrects what stood there.</summary>
-internal sealed class RecordApproval(IUnits units) : ActOn<Campaign, RecordApproval.Request>
+internal sealed class RecordApproval(IUnits units) : EntityAction<Campaign, RecordApproval.Request>
 {
     internal sealed record Request(
         long Version,
@@ -41,7 +41,7 @@ internal sealed class RecordApproval(IUnits units) : ActOn<Campaign, RecordAppro
         [FormField("是上级统一部署的，不计入本局当年的次数", Optional = true)] bool FromAbove = false
     ) : IRequest;
 
-    public override async Task<Refusal?> Do(Campaign entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Campaign entity, Request request, Work work)
     {
         if (entity.Filing?.On < request.On)
             return Refusal.OfField("campaign-days", "on", "批准日期晚于已经登记的备案日期，请核对；备案日期有误的，先重新登记备案。");
@@ -54,7 +54,7 @@ internal sealed class RecordApproval(IUnits units) : ActOn<Campaign, RecordAppro
 }
 
 /// <summary>登记备案; entered again, it corrects what stood there.</summary>
-internal sealed class RecordFiling : ActOn<Campaign, RecordFiling.Request>
+internal sealed class RecordFiling : EntityAction<Campaign, RecordFiling.Request>
 {
     internal sealed record Request(
         long Version,
@@ -62,11 +62,11 @@ internal sealed class RecordFiling : ActOn<Campaign, RecordFiling.Request>
         [FormField("备案日期", NotFuture = true)] DateOnly On
     ) : IRequest;
 
-    public override Task<bool> Useful(Campaign entity, Work work) => Task.FromResult(entity.Approval is not null);
+    public override Task<bool> IsOffered(Campaign entity, Work work) => Task.FromResult(entity.Approval is not null);
 
-    public override Task<Refusal?> Not(Campaign entity, Work work) => Task.FromResult(entity.Unapproved());
+    public override Task<Refusal?> Guard(Campaign entity, Work work) => Task.FromResult(entity.Unapproved());
 
-    public override Task<Refusal?> Do(Campaign entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Campaign entity, Request request, Work work)
     {
         if (request.On < entity.Approval!.On)
             return Task.FromResult<Refusal?>(Refusal.OfField("campaign-days", "on", "备案日期不能早于批准日期。"));
@@ -77,15 +77,15 @@ internal sealed class RecordFiling : ActOn<Campaign, RecordFiling.Request>
 }
 
 /// <summary>向社会公布: name, days, approval and these words stand on the public site. Done again, it changes the words.</summary>
-internal sealed class PublishCampaign : ActOn<Campaign, PublishCampaign.Request>
+internal sealed class PublishCampaign : EntityAction<Campaign, PublishCampaign.Request>
 {
     internal sealed record Request(long Version, [FormField("公布的检查范围和内容", MaxLength = 2000, Hint = "不要写企业名单和到场的时间")] string Text) : IRequest;
 
-    public override Task<bool> Useful(Campaign entity, Work work) => Task.FromResult(entity.Approval is not null);
+    public override Task<bool> IsOffered(Campaign entity, Work work) => Task.FromResult(entity.Approval is not null);
 
-    public override Task<Refusal?> Not(Campaign entity, Work work) => Task.FromResult(entity.Unapproved());
+    public override Task<Refusal?> Guard(Campaign entity, Work work) => Task.FromResult(entity.Unapproved());
 
-    public override Task<Refusal?> Do(Campaign entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Campaign entity, Request request, Work work)
     {
         work.Say(entity.Notice is null ? "向社会公布" : "更正公布的内容").Because(request.Text);
         entity.Notice = new(UserInput.Text(request.Text), entity.Notice?.On ?? work.Today);
@@ -94,14 +94,14 @@ internal sealed class PublishCampaign : ActOn<Campaign, PublishCampaign.Request>
 }
 
 /// <summary>撤下公布.</summary>
-internal sealed class UnpublishCampaign : ActOn<Campaign, ReasonRequest>
+internal sealed class UnpublishCampaign : EntityAction<Campaign, ReasonRequest>
 {
-    public override Task<bool> Useful(Campaign entity, Work work) => Task.FromResult(entity.Notice is not null);
+    public override Task<bool> IsOffered(Campaign entity, Work work) => Task.FromResult(entity.Notice is not null);
 
-    public override Task<Refusal?> Not(Campaign entity, Work work) =>
+    public override Task<Refusal?> Guard(Campaign entity, Work work) =>
         Task.FromResult(entity.Notice is null ? Refusal.Of("campaign-unpublished", "这次行动没有公布，不用撤下。") : null);
 
-    public override Task<Refusal?> Do(Campaign entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(Campaign entity, ReasonRequest request, Work work)
     {
         entity.Notice = null;
         return Task.FromResult<Refusal?>(null);

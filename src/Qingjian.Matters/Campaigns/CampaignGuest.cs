@@ -18,7 +18,7 @@ internal sealed class CampaignGuest
 }
 
 /// <summary>邀请外地人员. Said again of the same person, it changes his group or the number of his certificate.</summary>
-internal sealed class InviteGuest(MattersDb db, IPostHolders holders) : ActOn<Campaign, InviteGuest.Request>
+internal sealed class InviteGuest(MattersDb db, IPostHolders holders) : EntityAction<Campaign, InviteGuest.Request>
 {
     internal sealed record Request(
         long Version,
@@ -35,7 +35,7 @@ internal sealed class InviteGuest(MattersDb db, IPostHolders holders) : ActOn<Ca
                 .DistinctBy(one => one.PersonId),
         ];
 
-    public override async Task<Refusal?> Do(Campaign entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Campaign entity, Request request, Work work)
     {
         var (group, certificate) = (UserInput.Optional(request.Group), UserInput.Narrow(request.Certificate));
         if (entity.Lacks(group, "group") is { } lacking)
@@ -64,13 +64,13 @@ internal sealed class InviteGuest(MattersDb db, IPostHolders holders) : ActOn<Ca
 }
 
 /// <summary>取消邀请: he sees nothing of the campaign any more. What he has entered stays.</summary>
-internal sealed class EndGuest(MattersDb db) : ActOn<Campaign, EndGuest.Request>
+internal sealed class EndGuest(MattersDb db) : EntityAction<Campaign, EndGuest.Request>
 {
     internal sealed record Request(long Version, [FormField("人员")] string PersonId) : IRequest;
 
-    public override Task<bool> Useful(Campaign entity, Work work) => db.Set<CampaignGuest>().AnyAsync(one => one.CampaignId == entity.Id, work.Cancellation);
+    public override Task<bool> IsOffered(Campaign entity, Work work) => db.Set<CampaignGuest>().AnyAsync(one => one.CampaignId == entity.Id, work.Cancellation);
 
-    public override async Task<Refusal?> Do(Campaign entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Campaign entity, Request request, Work work)
     {
         if (await db.Set<CampaignGuest>().SingleOrDefaultAsync(one => one.CampaignId == entity.Id && one.PersonId == request.PersonId, work.Cancellation) is not { } guest)
             return Refusal.OfField("guest-unknown", "personId", "他不在这次行动的外地人员里，请刷新后重新选择。");

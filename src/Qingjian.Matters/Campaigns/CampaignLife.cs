@@ -6,61 +6,61 @@ namespace Qingjian.Matters.Campaigns;
 internal static class CampaignLife
 {
     public static readonly Life<Campaign, CampaignState> Table = new Life<Campaign, CampaignState>("campaign", "行动")
-        .Act<StartCampaign, EmptyRequest>("start", "启动", Permission.DispatchTasks, From(CampaignState.Preparing).To(CampaignState.Running))
-        .Act<RecordApproval, RecordApproval.Request>("approve", "登记批准", Permission.DispatchTasks, From(Enum.GetValues<CampaignState>()))
-        .Act<RecordFiling, RecordFiling.Request>("file", "登记备案", Permission.DispatchTasks, From(Enum.GetValues<CampaignState>()))
-        .Act<PublishCampaign, PublishCampaign.Request>("publish", "向社会公布", Permission.Publish, From(Enum.GetValues<CampaignState>()))
+        .UserAction<StartCampaign, EmptyRequest>("start", "启动", Permission.DispatchTasks, From(CampaignState.Preparing).To(CampaignState.Running))
+        .UserAction<RecordApproval, RecordApproval.Request>("approve", "登记批准", Permission.DispatchTasks, From(Enum.GetValues<CampaignState>()))
+        .UserAction<RecordFiling, RecordFiling.Request>("file", "登记备案", Permission.DispatchTasks, From(Enum.GetValues<CampaignState>()))
+        .UserAction<PublishCampaign, PublishCampaign.Request>("publish", "向社会公布", Permission.Publish, From(Enum.GetValues<CampaignState>()))
         .Singly("每次行动公布的内容不同，请逐个公布。")
-        .Act<UnpublishCampaign, ReasonRequest>("unpublish", "撤下公布", Permission.Publish, From(Enum.GetValues<CampaignState>()))
-        .Act<InviteGuest, InviteGuest.Request>("invite", "邀请外地人员", Permission.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
+        .UserAction<UnpublishCampaign, ReasonRequest>("unpublish", "撤下公布", Permission.Publish, From(Enum.GetValues<CampaignState>()))
+        .UserAction<InviteGuest, InviteGuest.Request>("invite", "邀请外地人员", Permission.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
         .Singly("每次行动有自己的分组，请逐个邀请。")
-        .Act<EndGuest, EndGuest.Request>("end-guest", "取消邀请", Permission.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
+        .UserAction<EndGuest, EndGuest.Request>("end-guest", "取消邀请", Permission.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
         .Singly("每次行动有自己的外地人员，请逐个取消。")
-        .Act<ChangeGroups, ChangeGroups.Request>("group", "编组", Permission.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
-        .Act<AddSites, AddSites.Request>("sites", "添加考点", Permission.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
+        .UserAction<ChangeGroups, ChangeGroups.Request>("group", "编组", Permission.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
+        .UserAction<AddSites, AddSites.Request>("sites", "添加考点", Permission.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
         .Singly("每次行动有自己的考点，请逐个添加。")
-        .Act<SharePoints, SharePoints.Request>("share", "调整点位分组", Permission.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
+        .UserAction<SharePoints, SharePoints.Request>("share", "调整点位分组", Permission.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
         .Singly("每次行动有自己的分组，请逐个调整。")
-        .Act<IssueBulletin, IssueBulletin.Request>("bulletin", "编发通报", Permission.DispatchTasks, From(CampaignState.Running, CampaignState.Ended))
-        .Act<EndCampaign, EndCampaign.Request>("end", "结束", Permission.DispatchTasks, From(CampaignState.Running).To(CampaignState.Ended));
+        .UserAction<IssueBulletin, IssueBulletin.Request>("bulletin", "编发通报", Permission.DispatchTasks, From(CampaignState.Running, CampaignState.Ended))
+        .UserAction<EndCampaign, EndCampaign.Request>("end", "结束", Permission.DispatchTasks, From(CampaignState.Running).To(CampaignState.Ended));
 
     public static readonly Life<CampaignPoint, PointState> Points = new Life<CampaignPoint, PointState>("campaign-point", "点位", topic: "campaigns")
-        .Act<RecordPoint, RecordPoint.Request>(
+        .UserAction<RecordPoint, RecordPoint.Request>(
             "record",
             "登记结果",
             Permission.CheckOrders,
             From(PointState.Waiting, PointState.Missed, PointState.Clean).To(PointState.Clean).Or(PointState.Found, PointState.Missed),
             also: Permission.JoinCampaigns
         )
-        .House<AccompanyVisit, NoteOnTask.Request>(
+        .SystemAction<AccompanyVisit, NoteOnTask.Request>(
             "accompany",
             "登记协同情况",
             From(PointState.Inspecting, PointState.Clean, PointState.Found),
             Permission.JoinCampaigns
         )
-        .Act<DiscoverSource, DiscoverSource.Request>(
+        .UserAction<DiscoverSource, DiscoverSource.Request>(
             "discover",
             "登记新发现",
             Permission.CheckOrders,
             From(PointState.Waiting, PointState.Missed, PointState.Clean, PointState.Found)
         )
-        .Act<InspectPoint, EmptyRequest>("inspect", "派发检查", Permission.DispatchTasks, From(PointState.Waiting, PointState.Missed).To(PointState.Inspecting))
-        .Act<ReasonRequest>("remove", "移除", Permission.DispatchTasks, From(PointState.Waiting, PointState.Missed).To(PointState.Removed))
-        .Act<RestorePoint, EmptyRequest>("restore", "重新列入", Permission.DispatchTasks, From(PointState.Removed).To(PointState.Waiting))
-        .Act<ReopenPoint, ReasonRequest>("reopen", "撤回结果", Permission.CheckOrders, From(PointState.Clean, PointState.Found, PointState.Missed).To(PointState.Waiting))
-        .Act<RegroupPoint, RegroupPoint.Request>("regroup", "改分组", Permission.DispatchTasks, From(PointState.Waiting, PointState.Missed))
-        .Act<PledgePoint, PledgePoint.Request>(
+        .UserAction<InspectPoint, EmptyRequest>("inspect", "派发检查", Permission.DispatchTasks, From(PointState.Waiting, PointState.Missed).To(PointState.Inspecting))
+        .UserAction<ReasonRequest>("remove", "移除", Permission.DispatchTasks, From(PointState.Waiting, PointState.Missed).To(PointState.Removed))
+        .UserAction<RestorePoint, EmptyRequest>("restore", "重新列入", Permission.DispatchTasks, From(PointState.Removed).To(PointState.Waiting))
+        .UserAction<ReopenPoint, ReasonRequest>("reopen", "撤回结果", Permission.CheckOrders, From(PointState.Clean, PointState.Found, PointState.Missed).To(PointState.Waiting))
+        .UserAction<RegroupPoint, RegroupPoint.Request>("regroup", "改分组", Permission.DispatchTasks, From(PointState.Waiting, PointState.Missed))
+        .UserAction<PledgePoint, PledgePoint.Request>(
             "pledge",
             "登记承诺停工",
             Permission.CheckOrders,
             From(PointState.Waiting, PointState.Inspecting, PointState.Missed, PointState.Clean, PointState.Found)
         )
-        .House<LeaveRing, EmptyRequest>("leave-ring", "不在禁噪范围内", From(PointState.Waiting).To(PointState.Removed))
-        .House<MissPoint, MissPoint.For>("miss", "没有检查", From(PointState.Waiting).To(PointState.Missed))
-        .House<DropPoint, DropPoint.Why>("drop", "自动移除", From(PointState.Waiting).To(PointState.Removed))
-        .House<EndPoint, Visit>("inspected", "检查结果", From(PointState.Inspecting).To(PointState.Clean).Or(PointState.Found));
+        .SystemAction<LeaveRing, EmptyRequest>("leave-ring", "不在禁噪范围内", From(PointState.Waiting).To(PointState.Removed))
+        .SystemAction<MissPoint, MissPoint.For>("miss", "没有检查", From(PointState.Waiting).To(PointState.Missed))
+        .SystemAction<DropPoint, DropPoint.Why>("drop", "自动移除", From(PointState.Waiting).To(PointState.Removed))
+        .SystemAction<EndPoint, Visit>("inspected", "检查结果", From(PointState.Inspecting).To(PointState.Clean).Or(PointState.Found));
 
     public static readonly Life<ExamSite, ExamSiteState> Sites = new Life<ExamSite, ExamSiteState>("exam-site", "考点", topic: "campaigns")
-        .Act<StaffSite, StaffSite.Request>("staff", "排值守", Permission.DispatchTasks, From(ExamSiteState.InUse))
-        .Act<DropSite, ReasonRequest>("drop", "撤回考点", Permission.DispatchTasks, From(ExamSiteState.InUse).To(ExamSiteState.Withdrawn));
+        .UserAction<StaffSite, StaffSite.Request>("staff", "排值守", Permission.DispatchTasks, From(ExamSiteState.InUse))
+        .UserAction<DropSite, ReasonRequest>("drop", "撤回考点", Permission.DispatchTasks, From(ExamSiteState.InUse).To(ExamSiteState.Withdrawn));
 }

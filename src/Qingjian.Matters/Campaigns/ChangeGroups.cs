@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Campaigns;
 
 /// <summary>编组: adds a group, or changes the one of that name. Its members are colleagues; other authorities are named as departments.</summary>
-internal sealed class ChangeGroups(IOfficers officers, IUnits units) : ActOn<Campaign, ChangeGroups.Request>
+internal sealed class ChangeGroups(IOfficers officers, IUnits units) : EntityAction<Campaign, ChangeGroups.Request>
 {
     internal sealed record Request(
         long Version,
@@ -18,7 +18,7 @@ internal sealed class ChangeGroups(IOfficers officers, IUnits units) : ActOn<Cam
         Field = "members",
     };
 
-    public override async Task<Refusal?> Do(Campaign entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Campaign entity, Request request, Work work)
     {
         if (await work.Check([Members], await Stranger(entity, request.Members, work.Cancellation)) is { } stranger)
             return stranger;
@@ -52,7 +52,7 @@ internal sealed class ChangeGroups(IOfficers officers, IUnits units) : ActOn<Cam
 }
 
 /// <summary>调整点位: some of the points that still wait for one group go to another.</summary>
-internal sealed class SharePoints(MattersDb db) : ActOn<Campaign, SharePoints.Request>
+internal sealed class SharePoints(MattersDb db) : EntityAction<Campaign, SharePoints.Request>
 {
     internal sealed record Request(
         long Version,
@@ -61,9 +61,9 @@ internal sealed class SharePoints(MattersDb db) : ActOn<Campaign, SharePoints.Re
         [FormField("调出的检查组", MaxLength = 30, Optional = true, Hint = "不选为还没有分组的点位")] string? From = null
     ) : IRequest;
 
-    public override Task<bool> Useful(Campaign entity, Work work) => Task.FromResult(entity.Groups.Count > 0);
+    public override Task<bool> IsOffered(Campaign entity, Work work) => Task.FromResult(entity.Groups.Count > 0);
 
-    public override async Task<Refusal?> Do(Campaign entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Campaign entity, Request request, Work work)
     {
         var (from, to) = (UserInput.Text(request.From) is { Length: > 0 } named ? named : null, request.To.Trim());
         if ((entity.Lacks(from, "from") ?? entity.Lacks(to, "to")) is { } lacking)
@@ -85,11 +85,11 @@ internal sealed class SharePoints(MattersDb db) : ActOn<Campaign, SharePoints.Re
 }
 
 /// <summary>改分组 of one point.</summary>
-internal sealed class RegroupPoint(MattersDb db) : ActOn<CampaignPoint, RegroupPoint.Request>
+internal sealed class RegroupPoint(MattersDb db) : EntityAction<CampaignPoint, RegroupPoint.Request>
 {
     internal sealed record Request(long Version, [FormField("检查组", MaxLength = 30)] string Group) : IRequest;
 
-    public override async Task<Refusal?> Do(CampaignPoint entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(CampaignPoint entity, Request request, Work work)
     {
         if (await db.FindAsync<Campaign>([entity.CampaignId], work.Cancellation) is not { State: not CampaignState.Ended } campaign)
             return Refusal.Of("campaign-ended", "行动已经结束，不能再改分组。");

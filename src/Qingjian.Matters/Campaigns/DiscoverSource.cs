@@ -17,7 +17,7 @@ internal enum FoundKind
 }
 
 /// <summary>登记新发现 on a stretch of a survey (排查): what was found gets a file of its own, and a point with its photo beside the stretch.</summary>
-internal sealed class DiscoverSource(MattersDb db, ISources sources, IDivisions divisions, FileStore files) : ActOn<CampaignPoint, DiscoverSource.Request>
+internal sealed class DiscoverSource(MattersDb db, ISources sources, IDivisions divisions, FileStore files) : EntityAction<CampaignPoint, DiscoverSource.Request>
 {
     internal sealed record Request(
         long Version,
@@ -29,14 +29,14 @@ internal sealed class DiscoverSource(MattersDb db, ISources sources, IDivisions 
         [FormField("责任主体", MaxLength = 100, Optional = true, Hint = "还不知道的留空，之后在档案里补")] string? Owner = null
     ) : IRequest;
 
-    public override async Task<bool> Useful(CampaignPoint entity, Work work) => await Not(entity, work) is null;
+    public override async Task<bool> IsOffered(CampaignPoint entity, Work work) => await Guard(entity, work) is null;
 
-    public override async Task<Refusal?> Not(CampaignPoint entity, Work work) =>
+    public override async Task<Refusal?> Guard(CampaignPoint entity, Work work) =>
         await db.FindAsync<Campaign>([entity.CampaignId], work.Cancellation) is { Kind: CampaignKind.Survey, State: CampaignState.Running }
             ? null
             : Refusal.Of("survey-not-running", "只有进行中的排查可以登记新发现的污染源。");
 
-    public override async Task<Refusal?> Do(CampaignPoint entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(CampaignPoint entity, Request request, Work work)
     {
         if (
             divisions.AtOrIn(request.Longitude, request.Latitude, work.Caller.DivisionCode) is not { } division

@@ -20,9 +20,9 @@ internal sealed class DropDoubledPoints(MattersDb db, Workflow<CampaignPoint> wo
 }
 
 /// <summary>Another point speaks for the same enterprise.</summary>
-internal sealed class DropPoint : ActOn<CampaignPoint, DropPoint.Why>
+internal sealed class DropPoint : EntityAction<CampaignPoint, DropPoint.Why>
 {
     internal sealed record Why(string Reason) : IHasReason;
 
-    public override Task<Refusal?> Do(CampaignPoint entity, Why request, Work work) => Task.FromResult<Refusal?>(null);
+    public override Task<Refusal?> Execute(CampaignPoint entity, Why request, Work work) => Task.FromResult<Refusal?>(null);
 }

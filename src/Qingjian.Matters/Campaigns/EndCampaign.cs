@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Campaigns;
 
 /// <summary>结束 with what it came to. Problems go on until each is closed; points that nobody came to say why.</summary>
-internal sealed class EndCampaign(MattersDb db) : ActOn<Campaign, EndCampaign.Request>
+internal sealed class EndCampaign(MattersDb db) : EntityAction<Campaign, EndCampaign.Request>
 {
     internal sealed record Request(
         long Version,
@@ -9,7 +9,7 @@ internal sealed class EndCampaign(MattersDb db) : ActOn<Campaign, EndCampaign.Re
         [FormField("没有查的点位", MaxLength = 500, Optional = true, Hint = "还有待查点位的，写明为什么不再查")] string? Unvisited = null
     ) : IRequest;
 
-    public override async Task<Refusal?> Do(Campaign entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Campaign entity, Request request, Work work)
     {
         var waiting = await db.Set<CampaignPoint>().Where(each => each.CampaignId == entity.Id && each.State == PointState.Waiting).ToListAsync(work.Cancellation);
         var why = UserInput.Text(request.Unvisited);
@@ -24,11 +24,11 @@ internal sealed class EndCampaign(MattersDb db) : ActOn<Campaign, EndCampaign.Re
 }
 
 /// <summary>The campaign ended before somebody came here.</summary>
-internal sealed class MissPoint : ActOn<CampaignPoint, MissPoint.For>
+internal sealed class MissPoint : EntityAction<CampaignPoint, MissPoint.For>
 {
     internal sealed record For(string Reason);
 
-    public override Task<Refusal?> Do(CampaignPoint entity, For request, Work work)
+    public override Task<Refusal?> Execute(CampaignPoint entity, For request, Work work)
     {
         entity.Note = request.Reason;
         return Task.FromResult<Refusal?>(null);

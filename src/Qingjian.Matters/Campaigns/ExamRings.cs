@@ -56,11 +56,11 @@ internal sealed class ExamRings(MattersDb db, ISources sources)
 }
 
 /// <summary>No ring holds the point any more. It is listed anew when one does.</summary>
-internal sealed class LeaveRing : ActOn<CampaignPoint, EmptyRequest>
+internal sealed class LeaveRing : EntityAction<CampaignPoint, EmptyRequest>
 {
     public const string Note = "考点改动后不在禁噪范围内";
 
-    public override Task<Refusal?> Do(CampaignPoint entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(CampaignPoint entity, EmptyRequest request, Work work)
     {
         entity.Note = Note;
         return Task.FromResult<Refusal?>(null);
@@ -68,18 +68,18 @@ internal sealed class LeaveRing : ActOn<CampaignPoint, EmptyRequest>
 }
 
 /// <summary>登记承诺停工 of a point for the days of the exam; without a day the entry is taken back.</summary>
-internal sealed class PledgePoint(MattersDb db) : ActOn<CampaignPoint, PledgePoint.Request>
+internal sealed class PledgePoint(MattersDb db) : EntityAction<CampaignPoint, PledgePoint.Request>
 {
     internal sealed record Request(long Version, [FormField("承诺的日期", Optional = true, NotFuture = true, Hint = "登记错了的，清空日期")] DateOnly? On = null) : IRequest;
 
-    public override async Task<bool> Useful(CampaignPoint entity, Work work) => await Not(entity, work) is null;
+    public override async Task<bool> IsOffered(CampaignPoint entity, Work work) => await Guard(entity, work) is null;
 
-    public override async Task<Refusal?> Not(CampaignPoint entity, Work work) =>
+    public override async Task<Refusal?> Guard(CampaignPoint entity, Work work) =>
         await db.FindAsync<Campaign>([entity.CampaignId], work.Cancellation) is { Kind: CampaignKind.Exams, State: not CampaignState.Ended }
             ? null
             : Refusal.Of("campaign-no-exam", "只有还没有结束的绿色护考可以登记承诺停工。");
 
-    public override Task<Refusal?> Do(CampaignPoint entity, Request request, Work work)
+    public override Task<Refusal?> Execute(CampaignPoint entity, Request request, Work work)
     {
         entity.PledgedOn = request.On;
         work.Say(request.On is { } day ? $"{BeijingTime.InChinese(day)}承诺考试期间停工" : "撤回承诺停工的登记");

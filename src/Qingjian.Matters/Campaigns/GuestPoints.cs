@@ -104,9 +104,9 @@ internal static class GuestPoints
 }
 
 /// <summary>登记协同情况: the guest went along with the officers of this bureau, and their task names him with what he found.</summary>
-internal sealed class AccompanyVisit(MattersDb db) : ActOn<CampaignPoint, NoteOnTask.Request>
+internal sealed class AccompanyVisit(MattersDb db) : EntityAction<CampaignPoint, NoteOnTask.Request>
 {
-    public override async Task<Refusal?> Do(CampaignPoint entity, NoteOnTask.Request request, Work work)
+    public override async Task<Refusal?> Execute(CampaignPoint entity, NoteOnTask.Request request, Work work)
     {
         var me = work.Caller.PersonId;
         if (

@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Campaigns;
 
 /// <summary>编发通报 of a week or a month: the figures are counted, the plan for the next is written.</summary>
 [Issues("BULLETIN")]
-internal sealed class IssueBulletin(MattersDb db, CampaignProgress progress) : ActOn<Campaign, IssueBulletin.Request>
+internal sealed class IssueBulletin(MattersDb db, CampaignProgress progress) : EntityAction<Campaign, IssueBulletin.Request>
 {
     internal sealed record Request(
         long Version,
@@ -13,7 +13,7 @@ internal sealed class IssueBulletin(MattersDb db, CampaignProgress progress) : A
         [FormField("下一步安排", MaxLength = 2000, Hint = "下周或者下月查哪些点位、要求是什么")] string Next
     ) : IRequest;
 
-    public override async Task<Refusal?> Do(Campaign entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Campaign entity, Request request, Work work)
     {
         if (request.Until < request.From)
             return Refusal.OfField("campaign-days", "until", "结束日期不能早于开始日期。");

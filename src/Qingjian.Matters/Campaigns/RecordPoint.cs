@@ -15,7 +15,7 @@ internal enum PointResult
 }
 
 /// <summary>登记结果 of a visit that is no inspection: help, a survey, a round in the night. What is wrong goes on the list of problems.</summary>
-internal sealed class RecordPoint(MattersDb db, ListProblem list, FileStore files) : ActOn<CampaignPoint, RecordPoint.Request>
+internal sealed class RecordPoint(MattersDb db, ListProblem list, FileStore files) : EntityAction<CampaignPoint, RecordPoint.Request>
 {
     internal sealed record Request(
         long Version,
@@ -24,12 +24,12 @@ internal sealed class RecordPoint(MattersDb db, ListProblem list, FileStore file
         [FormField("照片", Optional = true, Hint = "更正结果时不再上传的，保留原来的照片")] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
-    public override Task<Refusal?> Not(CampaignPoint entity, Work work) =>
+    public override Task<Refusal?> Guard(CampaignPoint entity, Work work) =>
         Task.FromResult(
             work.Caller.IsOutside && entity.TaskId is not null ? Refusal.Of("point-inspected", "这个点位由本地执法人员检查，请点“登记协同情况”。") : null
         );
 
-    public override async Task<Refusal?> Do(CampaignPoint entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(CampaignPoint entity, Request request, Work work)
     {
         var note = UserInput.Text(request.Note);
         if (request.Result != PointResult.Clean && note.Length == 0)

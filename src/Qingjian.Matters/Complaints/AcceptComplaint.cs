@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Complaints;
 
 /// <summary>受理: it becomes a clue, or joins the one that looks into the same already.</summary>
 internal sealed class AcceptComplaint(MattersDb db, ISources sources, ReceiveComplaint receive, EnterClue entry, SealInformant seal)
-    : ActOn<Complaint, AcceptComplaint.Request>
+    : EntityAction<Complaint, AcceptComplaint.Request>
 {
     /// <param name="Matter">Goes into clue, task and papers, which must not lead to the informant.</param>
     /// <param name="JoinNumber">Number of a complaint about the same thing, whose clue it joins.</param>
@@ -28,7 +28,7 @@ internal sealed class AcceptComplaint(MattersDb db, ISources sources, ReceiveCom
         },
     ];
 
-    public override async Task<Refusal?> Do(Complaint entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Complaint entity, Request request, Work work)
     {
         var firm = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.Enterprise(request.EnterpriseId, work.Cancellation);
         if (!string.IsNullOrEmpty(request.EnterpriseId) && firm is null)

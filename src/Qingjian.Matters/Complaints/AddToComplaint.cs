@@ -3,12 +3,12 @@ using Qingjian.Matters.Inquiry.Clues;
 namespace Qingjian.Matters.Complaints;
 
 /// <summary>The informant adds a picture or film.</summary>
-internal sealed class AddToComplaint(MattersDb db) : ActOn<Complaint, AddToComplaint.Further>
+internal sealed class AddToComplaint(MattersDb db) : EntityAction<Complaint, AddToComplaint.Further>
 {
     /// <param name="SentName">The name that he gave it, which is sealed.</param>
     internal sealed record Further(string FileId, string SentName);
 
-    public override Task<Refusal?> Do(Complaint entity, Further request, Work work)
+    public override Task<Refusal?> Execute(Complaint entity, Further request, Work work)
     {
         db.KeepFileName(entity.Id, entity.FileIds.Count, request.SentName);
         entity.FileIds = [.. entity.FileIds, request.FileId];

@@ -1,14 +1,14 @@
 namespace Qingjian.Matters.Complaints;
 
 /// <summary>登记回访 of an informant who was not content with the reply.</summary>
-internal sealed class CallBack : ActOn<Complaint, CallBack.Request>
+internal sealed class CallBack : EntityAction<Complaint, CallBack.Request>
 {
     internal sealed record Request(long Version, [FormField<Complaint>(Property = nameof(Complaint.CalledBack), Hint = "哪里不满意、怎样解释或者补办")] string Result)
         : IRequest;
 
-    public override Task<bool> Useful(Complaint entity, Work work) => Task.FromResult(entity.Satisfaction == Satisfaction.Discontent);
+    public override Task<bool> IsOffered(Complaint entity, Work work) => Task.FromResult(entity.Satisfaction == Satisfaction.Discontent);
 
-    public override Task<Refusal?> Do(Complaint entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Complaint entity, Request request, Work work)
     {
         entity.CalledBack = request.Result.Trim();
         work.Say($"回访：{entity.CalledBack}");

@@ -4,7 +4,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 namespace Qingjian.Matters.Complaints;
 
 /// <summary>After each act on a complaint: its clue and task bear the nearest last day of the orders that still wait for them.</summary>
-internal sealed class CarryLastDay(MattersDb db, SealInformant seal, Timetable timetable) : IAfterEachAct<Complaint>
+internal sealed class CarryLastDay(MattersDb db, SealInformant seal, Timetable timetable) : IAfterEachAction<Complaint>
 {
     public async Task Run(Complaint entity, Work work)
     {

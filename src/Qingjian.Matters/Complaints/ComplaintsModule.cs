@@ -26,7 +26,7 @@ internal static class ComplaintsModule
             .AddScoped<CarryLastDay>()
             .AddScoped<ProposeDispatch>()
             .AddScoped<ComplaintProgress>()
-            .AddScoped<IAfterEachAct<Complaint>, CarryLastDay>()
+            .AddScoped<IAfterEachAction<Complaint>, CarryLastDay>()
             .AddRecurring<RemoveDeclinedFiles>(TimeSpan.FromHours(6))
             .AddScoped<IDataset, ComplaintSet>()
             .AddScoped<IImportKind, ImportComplaints>()

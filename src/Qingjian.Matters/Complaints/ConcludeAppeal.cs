@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Complaints;
 
 /// <summary>登记复查、复核意见, which the informant reads by his code. The limit for 复核 runs from the day he received it.</summary>
-internal sealed class ConcludeAppeal : ActOn<Complaint, ConcludeAppeal.Request>
+internal sealed class ConcludeAppeal : EntityAction<Complaint, ConcludeAppeal.Request>
 {
     internal sealed record Request(
         long Version,
@@ -10,7 +10,7 @@ internal sealed class ConcludeAppeal : ActOn<Complaint, ConcludeAppeal.Request>
         [FormField("举报人收到的日期", NotFuture = true, Code = "complaint-appeal-day")] DateOnly ToldOn
     ) : IRequest;
 
-    public override Task<bool> Useful(Complaint entity, Work work) => Task.FromResult(entity.OpenAppeal is not null);
+    public override Task<bool> IsOffered(Complaint entity, Work work) => Task.FromResult(entity.OpenAppeal is not null);
 
     private static readonly Rule<Complaint>[] Rules =
     [
@@ -25,9 +25,9 @@ internal sealed class ConcludeAppeal : ActOn<Complaint, ConcludeAppeal.Request>
         },
     ];
 
-    public override Task<Refusal?> Not(Complaint entity, Work work) => work.Check(Rules, entity);
+    public override Task<Refusal?> Guard(Complaint entity, Work work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Do(Complaint entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Complaint entity, Request request, Work work)
     {
         var open = entity.OpenAppeal!;
         if (work.CheckNow(RequestRules, (open.AskedOn, request.ToldOn)) is { } why)

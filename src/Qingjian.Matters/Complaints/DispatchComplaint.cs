@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Complaints;
 /// <summary>受理并派发: accepts it, verifies its clue, and sends two officers. Each is the act that a person would take alone, all in one commit. On a
 /// complaint that was accepted before, or whose task came back, it takes the steps that are left.</summary>
 internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, CarryLastDay lastDay, Timetable timetable, SealInformant seal, TaskRules rules)
-    : ActOn<Complaint, DispatchComplaint.Request>
+    : EntityAction<Complaint, DispatchComplaint.Request>
 {
     /// <param name="Lead">Person id of the leading officer.</param>
     /// <param name="Matter">As at acceptance, like enterprise and place; not read once it is accepted.</param>
@@ -26,14 +26,14 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
         IReadOnlyList<string>? Matters = null
     ) : IRequest;
 
-    public override async Task<bool> Useful(Complaint entity, Work work) => entity.State == ComplaintState.Received || await WaitsForCrew(entity, work);
+    public override async Task<bool> IsOffered(Complaint entity, Work work) => entity.State == ComplaintState.Received || await WaitsForCrew(entity, work);
 
     private sealed record Sent(Complaint Complaint, Request Ask);
 
     private Rule<(Complaint Complaint, Work Work)>[] Rules =>
         [
             new("complaint-dispatched", "还没有派人", "", async it =>
-                await Useful(it.Complaint, it.Work) ? null : "已经派人或者已经查过。要换人的，请在任务上改派。"
+                await IsOffered(it.Complaint, it.Work) ? null : "已经派人或者已经查过。要换人的，请在任务上改派。"
             ),
         ];
 
@@ -70,14 +70,14 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
             Field = field,
         };
 
-    public override Task<Refusal?> Not(Complaint entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(Complaint entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Do(Complaint entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Complaint entity, Request request, Work work)
     {
         var fresh = entity.State == ComplaintState.Received;
         if (work.CheckNow(RequestRules, new(entity, request)) is { } unfit)
             return unfit;
-        if (fresh && await accept.Do(entity, new(request.Version, request.Matter!, request.EnterpriseId, request.Place), work) is { } refused)
+        if (fresh && await accept.Execute(entity, new(request.Version, request.Matter!, request.EnterpriseId, request.Place), work) is { } refused)
             return refused;
         await lastDay.Carry(entity, work);
         var clue = (await db.ClueOf(entity.ClueId, work.Cancellation))!;

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Complaints;
 
 /// <summary>延长办理期限, once and before it has run out, by the head of the bureau (环保举报热线工作管理办法 art 11; 信访工作条例 art 34).</summary>
-internal sealed class ExtendComplaint(ReceiveComplaint receive, MattersDb db, IPostHolders holders) : ActOn<Complaint, ReasonRequest>
+internal sealed class ExtendComplaint(ReceiveComplaint receive, MattersDb db, IPostHolders holders) : EntityAction<Complaint, ReasonRequest>
 {
     private Rule<(Complaint Complaint, Work Work)>[] Rules =>
         [
@@ -15,9 +15,9 @@ internal sealed class ExtendComplaint(ReceiveComplaint receive, MattersDb db, IP
             ),
         ];
 
-    public override Task<Refusal?> Not(Complaint entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(Complaint entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Do(Complaint entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(Complaint entity, ReasonRequest request, Work work)
     {
         (entity.Extended, entity.ExtendedFor, entity.CloseBy) = (true, request.Reason.Trim(), Extended(entity, work));
         entity.DueAt = ReceiveComplaint.Nearer(entity.CloseBy, entity.OuterDueAt);

@@ -3,7 +3,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 namespace Qingjian.Matters.Complaints;
 
 /// <summary>登记热线延期: the platform that sent the order has granted more time. The limit of the law stays as it is.</summary>
-internal sealed class ExtendOuterDue : ActOn<Complaint, ExtendOuterDue.Request>
+internal sealed class ExtendOuterDue : EntityAction<Complaint, ExtendOuterDue.Request>
 {
     internal sealed record Request(
         long Version,
@@ -11,7 +11,7 @@ internal sealed class ExtendOuterDue : ActOn<Complaint, ExtendOuterDue.Request>
         [FormField("延期的理由", MaxLength = 500)] string Reason
     ) : IRequest, IHasReason;
 
-    public override Task<bool> Useful(Complaint entity, Work work) => Task.FromResult(entity.OuterDueAt is not null);
+    public override Task<bool> IsOffered(Complaint entity, Work work) => Task.FromResult(entity.OuterDueAt is not null);
 
     private static readonly Rule<Complaint>[] Rules =
     [
@@ -28,9 +28,9 @@ internal sealed class ExtendOuterDue : ActOn<Complaint, ExtendOuterDue.Request>
         },
     ];
 
-    public override Task<Refusal?> Not(Complaint entity, Work work) => work.Check(Rules, entity);
+    public override Task<Refusal?> Guard(Complaint entity, Work work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Do(Complaint entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Complaint entity, Request request, Work work)
     {
         var (was, day) = (entity.OuterDueAt!.Value, BeijingTime.DayOf(request.Until));
         // A day without a time lasts to its end.

@@ -3,7 +3,7 @@ using Qingjian.Matters.Inquiry.Clues;
 namespace Qingjian.Matters.Complaints;
 
 /// <summary>转其他部门: the informant learns who answers it now.</summary>
-internal sealed class ForwardComplaint(MattersDb db) : ActOn<Complaint, ForwardComplaint.Request>
+internal sealed class ForwardComplaint(MattersDb db) : EntityAction<Complaint, ForwardComplaint.Request>
 {
     internal sealed record Request(
         long Version,
@@ -18,7 +18,7 @@ internal sealed class ForwardComplaint(MattersDb db) : ActOn<Complaint, ForwardC
         ),
     ];
 
-    public override async Task<Refusal?> Do(Complaint entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Complaint entity, Request request, Work work)
     {
         (entity.ForwardedTo, entity.Reply, entity.RepliedAt) = (request.To.Trim(), request.Reply.Trim(), work.Now);
         work.Say($"转{entity.ForwardedTo}").Because(request.Reply);

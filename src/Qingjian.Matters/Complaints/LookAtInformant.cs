@@ -4,7 +4,7 @@ using Qingjian.Platform.Secrets;
 namespace Qingjian.Matters.Complaints;
 
 /// <summary>查看举报人: for a stated purpose, on the time line for good. Whoever investigates the matter does not learn it (法典 art 146).</summary>
-internal sealed class LookAtInformant(MattersDb db, SecretBox secrets) : ActOn<Complaint, ReasonRequest>
+internal sealed class LookAtInformant(MattersDb db, SecretBox secrets) : EntityAction<Complaint, ReasonRequest>
 {
     /// <param name="Words">The texts in which something was hidden, as they came.</param>
     internal sealed record Person(string Name, string Phone, IReadOnlyList<OriginalWords> Words);
@@ -39,9 +39,9 @@ internal sealed class LookAtInformant(MattersDb db, SecretBox secrets) : ActOn<C
             LookAtReporter.NotInvestigator(db).For<(Complaint Complaint, Work Work)>(it => (it.Complaint.ClueId, it.Work.Cancellation)),
         ];
 
-    public override Task<Refusal?> Not(Complaint entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(Complaint entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Do(Complaint entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(Complaint entity, ReasonRequest request, Work work)
     {
         var given = await db.Set<Informant>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == entity.Id, work.Cancellation);
         var (name, phone) = given is null ? ("", "") : (secrets.Open(given.SealedName), secrets.Open(given.SealedPhone));

@@ -1,15 +1,15 @@
 namespace Qingjian.Matters.Complaints;
 
 /// <summary>What the informant thinks of the reply; once.</summary>
-internal sealed class RateReply : ActOn<Complaint, RateReply.Request>
+internal sealed class RateReply : EntityAction<Complaint, RateReply.Request>
 {
     internal sealed record Request(Satisfaction Satisfaction, [FormField("说明", MaxLength = 500, Optional = true)] string? Remark = null);
 
     private static readonly Rule<Complaint>[] Rules = [new("complaint-rated", "只评价一次", "", it => it.Satisfaction is not null, "已经评价过了，谢谢。")];
 
-    public override Task<Refusal?> Not(Complaint entity, Work work) => work.Check(Rules, entity);
+    public override Task<Refusal?> Guard(Complaint entity, Work work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Do(Complaint entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Complaint entity, Request request, Work work)
     {
         (entity.Satisfaction, entity.Remark) = (request.Satisfaction, UserInput.Text(request.Remark) is { Length: > 0 } said ? said : null);
         work.Say($"举报人评价：{request.Satisfaction.InChinese()}");

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Complaints;
 
 /// <summary>登记复查、复核请求: once against the reply, once against the opinion on it (信访工作条例 arts 35, 36).</summary>
-internal sealed class RecordAppeal(ReceiveComplaint receive) : ActOn<Complaint, RecordAppeal.Request>
+internal sealed class RecordAppeal(ReceiveComplaint receive) : EntityAction<Complaint, RecordAppeal.Request>
 {
     internal sealed record Request(
         long Version,
@@ -10,7 +10,7 @@ internal sealed class RecordAppeal(ReceiveComplaint receive) : ActOn<Complaint, 
         [FormField("请求的理由", MaxLength = 1000)] string Reason
     ) : IRequest, IHasReason;
 
-    public override Task<bool> Useful(Complaint entity, Work work) => Task.FromResult(entity.NextAppeal is not null);
+    public override Task<bool> IsOffered(Complaint entity, Work work) => Task.FromResult(entity.NextAppeal is not null);
 
     private static readonly Rule<Complaint>[] Rules =
     [
@@ -42,9 +42,9 @@ internal sealed class RecordAppeal(ReceiveComplaint receive) : ActOn<Complaint, 
 
     private static string Article(AppealStage stage) => stage == AppealStage.Review ? "第三十五条" : "第三十六条";
 
-    public override Task<Refusal?> Not(Complaint entity, Work work) => work.Check(Rules, entity);
+    public override Task<Refusal?> Guard(Complaint entity, Work work) => work.Check(Rules, entity);
 
-    public override async Task<Refusal?> Do(Complaint entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Complaint entity, Request request, Work work)
     {
         var (stage, from) = entity.NextAppeal!.Value;
         if (await work.Check(RequestRules, (stage, from, receive.AppealBy(entity), request.On)) is { } why)

@@ -29,11 +29,11 @@ internal sealed class RemoveDeclinedFiles(MattersDb db, Workflow<Complaint> work
 }
 
 /// <summary>The complaint lets go of files, and says so.</summary>
-internal sealed class DetachFiles : ActOn<Complaint, DetachFiles.These>
+internal sealed class DetachFiles : EntityAction<Complaint, DetachFiles.These>
 {
     internal sealed record These(IReadOnlyList<string> Ids);
 
-    public override Task<Refusal?> Do(Complaint entity, These request, Work work)
+    public override Task<Refusal?> Execute(Complaint entity, These request, Work work)
     {
         entity.FileIds = [.. entity.FileIds.Except(request.Ids)];
         work.Say($"不予受理后保留期满，删除所附的{request.Ids.Count}个文件");

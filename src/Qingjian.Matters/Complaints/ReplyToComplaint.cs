@@ -4,7 +4,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 namespace Qingjian.Matters.Complaints;
 
 /// <summary>答复 once it was looked into; the others about the same thing may be answered with it.</summary>
-internal sealed class ReplyToComplaint(MattersDb db) : ActOn<Complaint, ReplyToComplaint.Request>
+internal sealed class ReplyToComplaint(MattersDb db) : EntityAction<Complaint, ReplyToComplaint.Request>
 {
     /// <param name="Proved">Whether it was true; null leaves that to the visit.</param>
     /// <param name="TaskVersion">Version of the task whose findings the caller has read and passes: it is closed along with the reply.</param>
@@ -27,9 +27,9 @@ internal sealed class ReplyToComplaint(MattersDb db) : ActOn<Complaint, ReplyToC
             ),
         ];
 
-    public override Task<Refusal?> Not(Complaint entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(Complaint entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Do(Complaint entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Complaint entity, Request request, Work work)
     {
         (entity.Reply, entity.RepliedAt) = (request.Reply.Trim(), work.Now);
         entity.Proved = request.Proved ?? entity.Proved;

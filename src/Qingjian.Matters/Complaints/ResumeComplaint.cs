@@ -1,9 +1,9 @@
 namespace Qingjian.Matters.Complaints;
 
 /// <summary>The reply was about the wrong enterprise, so it is to be answered anew. The reply and what was said of it go to the time line.</summary>
-internal sealed class ResumeComplaint : ActOn<Complaint, EmptyRequest>
+internal sealed class ResumeComplaint : EntityAction<Complaint, EmptyRequest>
 {
-    public override Task<Refusal?> Do(Complaint entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(Complaint entity, EmptyRequest request, Work work)
     {
         string?[] earlier =
         [

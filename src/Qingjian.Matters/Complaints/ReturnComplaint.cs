@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Complaints;
 
 /// <summary>异议退回 of what another body handed over and is not the bureau's; later it counts as accepted (信访工作条例 art 23).</summary>
-internal sealed class ReturnComplaint(ReceiveComplaint receive) : ActOn<Complaint, ReturnComplaint.Request>
+internal sealed class ReturnComplaint(ReceiveComplaint receive) : EntityAction<Complaint, ReturnComplaint.Request>
 {
     internal sealed record Request(
         long Version,
@@ -9,7 +9,7 @@ internal sealed class ReturnComplaint(ReceiveComplaint receive) : ActOn<Complain
         [FormField<Complaint>("异议的理由", Property = nameof(Complaint.Reply), Hint = "为什么不属于本机关的职权范围。举报人凭查询码看到全文")] string Reason
     ) : IRequest, IHasReason;
 
-    public override Task<bool> Useful(Complaint entity, Work work) => Task.FromResult(HandedOver(entity));
+    public override Task<bool> IsOffered(Complaint entity, Work work) => Task.FromResult(HandedOver(entity));
 
     private Rule<(Complaint Complaint, Work Work)>[] Rules =>
         [
@@ -23,9 +23,9 @@ internal sealed class ReturnComplaint(ReceiveComplaint receive) : ActOn<Complain
             ),
         ];
 
-    public override Task<Refusal?> Not(Complaint entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(Complaint entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Do(Complaint entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Complaint entity, Request request, Work work)
     {
         (entity.ForwardedTo, entity.Reply, entity.RepliedAt) = (request.To.Trim(), request.Reason.Trim(), work.Now);
         work.Say($"提出异议，退回{entity.ForwardedTo}");

@@ -13,7 +13,7 @@ internal sealed class CorrectComplaint(
     EnterClue entry,
     SecretBox secrets,
     InformantMasks masks,
-    IAfterEachAct<Complaint> after
+    IAfterEachAction<Complaint> after
 )
 {
     public static void Declare(CorrectionRules<Complaint> it)

@@ -7,13 +7,13 @@ namespace Qingjian.Matters.Draws;
 /// <summary>递补 for all visits of one cause. The registry gives the cause and the seed gives the substitute, so whoever takes the act chooses neither.
 /// The tasks then wait to be sent out again.</summary>
 internal sealed class DrawSubstitutes(MattersDb db, DrawSchedules schedules, ISources sources, MakeDrawnTask maker, SecretBox secrets)
-    : ActOn<Draw, DrawSubstitutes.Request>
+    : EntityAction<Draw, DrawSubstitutes.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Cause">Key of a cause, as the draw's progress lists it.</param>
     internal sealed record Request(long Version, string Cause) : IRequest;
 
-    public override async Task<Refusal?> Do(Draw entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Draw entity, Request request, Work work)
     {
         var schedule = await schedules.Of(entity, null, work.Cancellation);
         var causes = schedule.Causes();

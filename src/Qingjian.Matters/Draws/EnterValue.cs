@@ -1,14 +1,14 @@
 namespace Qingjian.Matters.Draws;
 
 /// <summary>录入公开随机数, once it is known. A second person types it again before anything is drawn.</summary>
-internal sealed class EnterValue : ActOn<Draw, EnterValue.Request>
+internal sealed class EnterValue : EntityAction<Draw, EnterValue.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Value">The value as it was published.</param>
     internal sealed record Request(long Version, [FormField("公开随机数", MaxLength = 200, Hint = "照公告录入，各数之间空一格，例如：04 11 17 22 28 31 09")] string Value)
         : IRequest;
 
-    public override Task<Refusal?> Not(Draw entity, Work work) =>
+    public override Task<Refusal?> Guard(Draw entity, Work work) =>
         Task.FromResult(
             work.Now < (entity.ValueAt ?? BeijingTime.StartOf(entity.ValueOn))
                 ? Refusal.Of(
@@ -18,7 +18,7 @@ internal sealed class EnterValue : ActOn<Draw, EnterValue.Request>
                 : null
         );
 
-    public override Task<Refusal?> Do(Draw entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Draw entity, Request request, Work work)
     {
         (entity.Value, entity.EnteredBy, entity.EnteredAt) = (Plain(request.Value), work.Caller.PersonId, work.Now);
         work.Say($"录入{entity.ValueName}：{entity.Value}");

@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Draws;
 
 /// <summary>公开: once the last visit is over, lists, secret and results are everybody's. Each department of a joint draw gets its results in a letter.</summary>
 [Issues("JOINT")]
-internal sealed class PublishDraw(MattersDb db) : ActOn<Draw, EmptyRequest>
+internal sealed class PublishDraw(MattersDb db) : EntityAction<Draw, EmptyRequest>
 {
     /// <summary>A drawn task that was merged into another is over when that one is.</summary>
     public static Task<int> OpenVisits(MattersDb db, string drawId, CancellationToken ct)
@@ -14,12 +14,12 @@ internal sealed class PublishDraw(MattersDb db) : ActOn<Draw, EmptyRequest>
         return drawn.CountAsync(task => !TaskLife.Ended.Contains(task.State) || open.Any(host => host.Id == task.MergedInto), ct);
     }
 
-    public override async Task<Refusal?> Not(Draw entity, Work work) =>
+    public override async Task<Refusal?> Guard(Draw entity, Work work) =>
         await OpenVisits(db, entity.Id, work.Cancellation) is > 0 and var open
             ? Refusal.Of("draw-unfinished", $"还有{open}家的任务没有办结。现在公开会走漏消息；都办结后自动公开。")
             : null;
 
-    public override async Task<Refusal?> Do(Draw entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(Draw entity, EmptyRequest request, Work work)
     {
         var visits = await ListDraws.Results(db, entity.Id, work.Cancellation);
         (entity.PublishedAt, entity.BlockedSince) = (work.Now, null);
@@ -53,11 +53,11 @@ internal sealed class PublishDraw(MattersDb db) : ActOn<Draw, EmptyRequest>
 }
 
 /// <summary>先公开已办结的: from now on each visit is public when it has ended. The secret would name the others, so it waits for the last one.</summary>
-internal sealed class PublishFinished(MattersDb db) : ActOn<Draw, EmptyRequest>
+internal sealed class PublishFinished(MattersDb db) : EntityAction<Draw, EmptyRequest>
 {
-    public override Task<bool> Useful(Draw entity, Work work) => Task.FromResult(entity.PartlyAt is null);
+    public override Task<bool> IsOffered(Draw entity, Work work) => Task.FromResult(entity.PartlyAt is null);
 
-    public override async Task<Refusal?> Do(Draw entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(Draw entity, EmptyRequest request, Work work)
     {
         if (entity.PartlyAt is not null)
             return Refusal.Of("draw-partly-public", "已办结的已经公开，其余的办结一家、公开一家。");

@@ -5,12 +5,12 @@ using Qingjian.Platform.Secrets;
 namespace Qingjian.Matters.Draws;
 
 /// <summary>复核并抽取: a second person types the public value too; what follows from it becomes tasks, each with the two inspectors drawn.</summary>
-internal sealed class RunDraw(MattersDb db, ISources sources, MakeDrawnTask maker, SecretBox secrets) : ActOn<Draw, EnterValue.Request>
+internal sealed class RunDraw(MattersDb db, ISources sources, MakeDrawnTask maker, SecretBox secrets) : EntityAction<Draw, EnterValue.Request>
 {
-    public override Task<Refusal?> Not(Draw entity, Work work) =>
+    public override Task<Refusal?> Guard(Draw entity, Work work) =>
         Task.FromResult(work.Caller.Is(entity.EnteredBy) ? Refusal.OfCaller("draw-same-person", "公开随机数由您录入，请由另一人复核。") : null);
 
-    public override async Task<Refusal?> Do(Draw entity, EnterValue.Request request, Work work)
+    public override async Task<Refusal?> Execute(Draw entity, EnterValue.Request request, Work work)
     {
         if (EnterValue.Plain(request.Value) != entity.Value)
             return Refusal.OfField("draw-value-differs", "value", "与第一人录入的不一致，请对照公告核对；第一人录错的，请退回重录。");

@@ -3,12 +3,12 @@ using Qingjian.Matters.Inquiry.Tasks;
 namespace Qingjian.Matters.Draws;
 
 /// <summary>作废: the draw stays on the public page, with the reason. Its visits that are still to come are called off; those that were begun go on.</summary>
-internal sealed class VoidDraw(MattersDb db) : ActOn<Draw, ReasonRequest>
+internal sealed class VoidDraw(MattersDb db) : EntityAction<Draw, ReasonRequest>
 {
-    public override Task<Refusal?> Not(Draw entity, Work work) =>
+    public override Task<Refusal?> Guard(Draw entity, Work work) =>
         Task.FromResult(entity.PartlyAt is null ? null : Refusal.Of("draw-partly-public", "部分结果已经公开，不能作废；不再检查的，请逐项撤销任务。"));
 
-    public override async Task<Refusal?> Do(Draw entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(Draw entity, ReasonRequest request, Work work)
     {
         (entity.VoidedFor, entity.BlockedSince) = (request.Reason.Trim(), null);
         var coming = await db.Tasks.Where(task => task.DrawId == entity.Id && CallOffDrawnTask.Coming.Contains(task.State)).ToListAsync(work.Cancellation);

@@ -30,11 +30,11 @@ internal sealed class CheckDrawnVisits(MattersDb db, DrawSchedules schedules, Wo
 }
 
 /// <summary>Puts the draw before whoever dispatches, or takes it away again.</summary>
-internal sealed class NoteBlocked : ActOn<Draw, NoteBlocked.Found>
+internal sealed class NoteBlocked : EntityAction<Draw, NoteBlocked.Found>
 {
     internal sealed record Found(int Visits);
 
-    public override Task<Refusal?> Do(Draw entity, Found request, Work work)
+    public override Task<Refusal?> Execute(Draw entity, Found request, Work work)
     {
         entity.BlockedSince = request.Visits > 0 ? work.Now : null;
         work.Say(request.Visits > 0 ? $"{request.Visits}家不能按排期检查，需要递补或重新排期" : "已派发的都能按排期检查");

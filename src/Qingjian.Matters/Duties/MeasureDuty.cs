@@ -20,12 +20,12 @@ internal enum DutyMeasure
 }
 
 /// <summary>按系统数据计算: from now on the house says how far the task is. Without a measure people report it again.</summary>
-internal sealed class MeasureDuty(CountDuty count) : ActOn<DutyItem, MeasureDuty.Request>
+internal sealed class MeasureDuty(CountDuty count) : EntityAction<DutyItem, MeasureDuty.Request>
 {
     internal sealed record Request(long Version, [FormField("计算方式", Optional = true, Hint = "每小时重新计算；不选则改回人工报进展")] DutyMeasure? Measure = null)
         : IRequest;
 
-    public override async Task<Refusal?> Do(DutyItem entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(DutyItem entity, Request request, Work work)
     {
         entity.Measure = request.Measure;
         if (await count.Of(entity, work.Cancellation) is { } counted)
@@ -36,9 +36,9 @@ internal sealed class MeasureDuty(CountDuty count) : ActOn<DutyItem, MeasureDuty
 }
 
 /// <summary>The count has changed.</summary>
-internal sealed class RecountDuty : ActOn<DutyItem, CountDuty.Counted>
+internal sealed class RecountDuty : EntityAction<DutyItem, CountDuty.Counted>
 {
-    public override Task<Refusal?> Do(DutyItem entity, CountDuty.Counted request, Work work)
+    public override Task<Refusal?> Execute(DutyItem entity, CountDuty.Counted request, Work work)
     {
         request.Enter(entity, work);
         work.Say($"进展{entity.Percent}%：{entity.Progress}");

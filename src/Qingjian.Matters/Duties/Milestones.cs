@@ -4,11 +4,11 @@ namespace Qingjian.Matters.Duties;
 internal sealed record Milestone(string Name, DateOnly DueOn, DateOnly? DoneOn = null);
 
 /// <summary>添加节点.</summary>
-internal sealed class AddMilestone : ActOn<DutyItem, AddMilestone.Request>
+internal sealed class AddMilestone : EntityAction<DutyItem, AddMilestone.Request>
 {
     internal sealed record Request(long Version, [FormField("节点", MaxLength = 100, Example = "例如：完成招标")] string Name, [FormField("期限")] DateOnly DueOn) : IRequest;
 
-    public override Task<Refusal?> Do(DutyItem entity, Request request, Work work)
+    public override Task<Refusal?> Execute(DutyItem entity, Request request, Work work)
     {
         if (request.DueOn < work.Today || request.DueOn > entity.DueOn)
             return Task.FromResult<Refusal?>(Refusal.OfField("milestone-day", "dueOn", $"节点的期限在今天和任务的期限{entity.DueOn:yyyy-MM-dd}之间。"));
@@ -19,11 +19,11 @@ internal sealed class AddMilestone : ActOn<DutyItem, AddMilestone.Request>
 }
 
 /// <summary>完成节点: the next open one.</summary>
-internal sealed class ReachMilestone : ActOn<DutyItem, EmptyRequest>
+internal sealed class ReachMilestone : EntityAction<DutyItem, EmptyRequest>
 {
-    public override Task<bool> Useful(DutyItem entity, Work work) => Task.FromResult(entity.Milestones.Any(each => each.DoneOn is null));
+    public override Task<bool> IsOffered(DutyItem entity, Work work) => Task.FromResult(entity.Milestones.Any(each => each.DoneOn is null));
 
-    public override Task<Refusal?> Do(DutyItem entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(DutyItem entity, EmptyRequest request, Work work)
     {
         if (entity.Milestones.FirstOrDefault(each => each.DoneOn is null) is not { } next)
             return Task.FromResult<Refusal?>(Refusal.Of("milestone-none", "没有未完成的节点。"));

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Emergencies;
 
 /// <summary>生成监测方案: the usual points for the medium, which are then named and placed one by one.</summary>
-internal sealed class DraftWatchPlan : ActOn<Emergency, DraftWatchPlan.Request>
+internal sealed class DraftWatchPlan : EntityAction<Emergency, DraftWatchPlan.Request>
 {
     internal sealed record Request(
         long Version,
@@ -12,9 +12,9 @@ internal sealed class DraftWatchPlan : ActOn<Emergency, DraftWatchPlan.Request>
         [FormField("是湖泊或者水库", Optional = true)] bool Lake = false
     ) : IRequest;
 
-    public override Task<bool> Useful(Emergency entity, Work work) => Task.FromResult(entity.Points.Count == 0);
+    public override Task<bool> IsOffered(Emergency entity, Work work) => Task.FromResult(entity.Points.Count == 0);
 
-    public override Task<Refusal?> Do(Emergency entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Emergency entity, Request request, Work work)
     {
         if (entity.Points.Count > 0)
             return Task.FromResult<Refusal?>(Refusal.Of("watch-planned", "已经有监测点，请用“布设监测点”增加，或者调整已有的点位。"));
@@ -35,7 +35,7 @@ internal sealed class DraftWatchPlan : ActOn<Emergency, DraftWatchPlan.Request>
 }
 
 /// <summary>调整点位: its line of the plan changes, or a slip in it is put right. Its values are judged anew.</summary>
-internal sealed class AdjustWatchPoint(IDivisions divisions, EmergencyLimits limits) : ActOn<Emergency, AdjustWatchPoint.Request>
+internal sealed class AdjustWatchPoint(IDivisions divisions, EmergencyLimits limits) : EntityAction<Emergency, AdjustWatchPoint.Request>
 {
     /// <param name="Point">Its name so far.</param>
     internal sealed record Request(
@@ -67,7 +67,7 @@ internal sealed class AdjustWatchPoint(IDivisions divisions, EmergencyLimits lim
             }.Where(each => !string.IsNullOrEmpty(each))
         );
 
-    public override Task<Refusal?> Do(Emergency entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Emergency entity, Request request, Work work)
     {
         if (entity.Points.FirstOrDefault(each => each.Name == request.Point) is not { } old)
             return Task.FromResult<Refusal?>(Refusal.Of("watch-unknown", "没有这个点位，请刷新页面。"));
@@ -98,7 +98,7 @@ internal sealed class AdjustWatchPoint(IDivisions divisions, EmergencyLimits lim
 }
 
 /// <summary>设定参照限值 for a factor that the standard of a point says nothing of. Set again, it replaces the earlier one.</summary>
-internal sealed class SetWatchLimit(EmergencyLimits limits) : ActOn<Emergency, SetWatchLimit.Request>
+internal sealed class SetWatchLimit(EmergencyLimits limits) : EntityAction<Emergency, SetWatchLimit.Request>
 {
     internal sealed record Request(
         long Version,
@@ -108,7 +108,7 @@ internal sealed class SetWatchLimit(EmergencyLimits limits) : ActOn<Emergency, S
         [FormField("依据", MaxLength = 200, Hint = "参照的标准及其条款，或者专家组的意见")] string Basis
     ) : IRequest;
 
-    public override Task<Refusal?> Do(Emergency entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Emergency entity, Request request, Work work)
     {
         var (factor, key) = (request.Factor.Trim(), limits.KeyOf(request.Factor, work.Today));
         var old = entity.Limits.FirstOrDefault(each => limits.KeyOf(each.Factor, work.Today) == key);
@@ -124,11 +124,11 @@ internal sealed class SetWatchLimit(EmergencyLimits limits) : ActOn<Emergency, S
 }
 
 /// <summary>撤销监测结果 that was entered for the wrong point, factor or round. The time line keeps it.</summary>
-internal sealed class StrikeValue : ActOn<Emergency, StrikeValue.Request>
+internal sealed class StrikeValue : EntityAction<Emergency, StrikeValue.Request>
 {
     internal sealed record Request(long Version, int Round, string Point, string Factor, [FormField("理由", MaxLength = 500)] string Reason) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Do(Emergency entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Emergency entity, Request request, Work work)
     {
         if (entity.Values.FirstOrDefault(each => (each.Round, each.Point, each.Factor) == (request.Round, request.Point, request.Factor)) is not { } wrong)
             return Task.FromResult<Refusal?>(Refusal.Of("watch-unknown", "没有这个结果，请刷新页面。"));
@@ -139,9 +139,9 @@ internal sealed class StrikeValue : ActOn<Emergency, StrikeValue.Request>
 }
 
 /// <summary>终止响应: no more samples are due, and what was missed until now stays on record.</summary>
-internal sealed class EndResponse : ActOn<Emergency, ReasonRequest>
+internal sealed class EndResponse : EntityAction<Emergency, ReasonRequest>
 {
-    public override Task<Refusal?> Do(Emergency entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(Emergency entity, ReasonRequest request, Work work)
     {
         entity.Points = [.. entity.Points.Select(point => point with { MissedBefore = WatchPlan.MissedAt(entity, point, work.Now), Stopped = true })];
         return Task.FromResult<Refusal?>(null);

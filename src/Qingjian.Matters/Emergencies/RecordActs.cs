@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Emergencies;
 
 /// <summary>登记物资: how much of a thing has come from one place in all. Entered again, it replaces the earlier amount.</summary>
-internal sealed class RecordSupply : ActOn<Emergency, RecordSupply.Request>
+internal sealed class RecordSupply : EntityAction<Emergency, RecordSupply.Request>
 {
     internal sealed record Request(
         long Version,
@@ -11,7 +11,7 @@ internal sealed class RecordSupply : ActOn<Emergency, RecordSupply.Request>
         [FormField("来源", MaxLength = 100, Example = "例如：市应急物资库")] string From
     ) : IRequest;
 
-    public override Task<Refusal?> Do(Emergency entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Emergency entity, Request request, Work work)
     {
         var now = new UsedSupply(request.Name.Trim(), request.Amount, request.Unit.Trim(), request.From.Trim(), work.Now);
         var old = entity.Supplies.FirstOrDefault(each => (each.Name, each.From) == (now.Name, now.From));
@@ -24,7 +24,7 @@ internal sealed class RecordSupply : ActOn<Emergency, RecordSupply.Request>
 }
 
 /// <summary>演练记录: who took part, what was practised, and what it showed. The time line keeps each wording.</summary>
-internal sealed class RecordDrill : ActOn<Emergency, RecordDrill.Request>
+internal sealed class RecordDrill : EntityAction<Emergency, RecordDrill.Request>
 {
     internal sealed record Request(
         long Version,
@@ -35,9 +35,9 @@ internal sealed class RecordDrill : ActOn<Emergency, RecordDrill.Request>
         [FormField("评估和发现的问题", MaxLength = 2000)] string Findings
     ) : IRequest;
 
-    public override Task<bool> Useful(Emergency entity, Work work) => Task.FromResult(entity.Drill);
+    public override Task<bool> IsOffered(Emergency entity, Work work) => Task.FromResult(entity.Drill);
 
-    public override Task<Refusal?> Do(Emergency entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Emergency entity, Request request, Work work)
     {
         if (!entity.Drill)
             return Task.FromResult<Refusal?>(Refusal.Of("not-a-drill", "这是真实的事件，没有演练记录。"));

@@ -14,7 +14,7 @@ internal enum ReportKind
 
 /// <summary>编发快报 (突发环境事件信息报告办法): what the house knows stands in it, the rest is written.</summary>
 [Issues("EMERGENCY")]
-internal sealed class ReportEmergency(MattersDb db) : ActOn<Emergency, ReportEmergency.Request>
+internal sealed class ReportEmergency(MattersDb db) : EntityAction<Emergency, ReportEmergency.Request>
 {
     internal sealed record Request(
         long Version,
@@ -23,7 +23,7 @@ internal sealed class ReportEmergency(MattersDb db) : ActOn<Emergency, ReportEme
         [FormField("处置情况和下一步", MaxLength = 3000)] string Text
     ) : IRequest;
 
-    public override async Task<Refusal?> Do(Emergency entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Emergency entity, Request request, Work work)
     {
         entity.Reports++;
         var rounds = entity.Values.GroupBy(each => each.Round).OrderByDescending(of => of.Key).Take(2).ToList();

@@ -1,11 +1,11 @@
 namespace Qingjian.Matters.Emergencies;
 
 /// <summary>完成步骤: one that is named, so that two people who do the same do not complete two.</summary>
-internal sealed class DoStep : ActOn<Emergency, DoStep.Request>
+internal sealed class DoStep : EntityAction<Emergency, DoStep.Request>
 {
     internal sealed record Request(long Version, [FormField("步骤", MaxLength = 40)] string Name, [FormField("完成情况", MaxLength = 500)] string Note) : IRequest;
 
-    public override Task<Refusal?> Do(Emergency entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Emergency entity, Request request, Work work)
     {
         var name = UserInput.Text(request.Name);
         if (entity.Steps.FirstOrDefault(each => each.Name == name) is not { } step)
@@ -21,7 +21,7 @@ internal sealed class DoStep : ActOn<Emergency, DoStep.Request>
 }
 
 /// <summary>布设监测点.</summary>
-internal sealed class AddWatchPoint(IDivisions divisions) : ActOn<Emergency, AddWatchPoint.Request>
+internal sealed class AddWatchPoint(IDivisions divisions) : EntityAction<Emergency, AddWatchPoint.Request>
 {
     internal sealed record Request(
         long Version,
@@ -47,7 +47,7 @@ internal sealed class AddWatchPoint(IDivisions divisions) : ActOn<Emergency, Add
             : null;
     }
 
-    public override Task<Refusal?> Do(Emergency entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Emergency entity, Request request, Work work)
     {
         var (name, factors) = (request.Name.Trim(), request.Factors.Trim());
         var point = new WatchPoint(name, request.Longitude, request.Latitude, factors, request.Standard, request.Lake, request.EveryHours, request.Who?.Trim(), work.Now);
@@ -60,7 +60,7 @@ internal sealed class AddWatchPoint(IDivisions divisions) : ActOn<Emergency, Add
 }
 
 /// <summary>录入监测结果 of a round, as laboratories read them out: a line for each value.</summary>
-internal sealed class EnterRound(EmergencyLimits limits) : ActOn<Emergency, EnterRound.Request>
+internal sealed class EnterRound(EmergencyLimits limits) : EntityAction<Emergency, EnterRound.Request>
 {
     private static readonly Rule<string> Readable = new(
         "watch-line",
@@ -77,9 +77,9 @@ internal sealed class EnterRound(EmergencyLimits limits) : ActOn<Emergency, Ente
         [FormField("第几轮", Optional = true, Hint = "不填就是新的一轮")] int? Round = null
     ) : IRequest;
 
-    public override Task<bool> Useful(Emergency entity, Work work) => Task.FromResult(entity.Points.Count > 0);
+    public override Task<bool> IsOffered(Emergency entity, Work work) => Task.FromResult(entity.Points.Count > 0);
 
-    public override Task<Refusal?> Do(Emergency entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Emergency entity, Request request, Work work)
     {
         var last = entity.Values.Count == 0 ? 0 : entity.Values.Max(each => each.Round);
         var round = request.Round ?? last + 1;
@@ -131,11 +131,11 @@ internal sealed class EnterRound(EmergencyLimits limits) : ActOn<Emergency, Ente
 }
 
 /// <summary>调整级别: open steps take the times of the new one, counted from the same moment.</summary>
-internal sealed class ChangeLevel(EmergencyLaw law) : ActOn<Emergency, ChangeLevel.Request>
+internal sealed class ChangeLevel(EmergencyLaw law) : EntityAction<Emergency, ChangeLevel.Request>
 {
     internal sealed record Request(long Version, [FormField("级别")] EmergencyLevel Level, [FormField("依据", MaxLength = 500)] string Reason) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Do(Emergency entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Emergency entity, Request request, Work work)
     {
         if (entity.Level == request.Level)
             return Task.FromResult<Refusal?>(Refusal.OfField("level-same", "level", "已经是这个级别。"));
@@ -148,7 +148,7 @@ internal sealed class ChangeLevel(EmergencyLaw law) : ActOn<Emergency, ChangeLev
 }
 
 /// <summary>总结: what was learned.</summary>
-internal sealed class ReviewEmergency : ActOn<Emergency, ReviewEmergency.Request>
+internal sealed class ReviewEmergency : EntityAction<Emergency, ReviewEmergency.Request>
 {
     internal sealed record Request(
         long Version,
@@ -156,7 +156,7 @@ internal sealed class ReviewEmergency : ActOn<Emergency, ReviewEmergency.Request
         [FormField("损害评估", Optional = true, MaxLength = 2000, Hint = "评估机构、报告编号和直接经济损失；没有评估的不填")] string? Assessment = null
     ) : IRequest;
 
-    public override Task<Refusal?> Do(Emergency entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Emergency entity, Request request, Work work)
     {
         entity.Lessons = request.Lessons.Trim();
         entity.Assessment = UserInput.Optional(request.Assessment);

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Forms;
 
 /// <summary>修改: its author saves the draft, finished or not.</summary>
-internal sealed class EditChecklist(ChecklistDrafts drafts) : ActOn<OwnChecklist, EditChecklist.Request>
+internal sealed class EditChecklist(ChecklistDrafts drafts) : EntityAction<OwnChecklist, EditChecklist.Request>
 {
     private const int MostCharacters = 500_000;
 
@@ -9,9 +9,9 @@ internal sealed class EditChecklist(ChecklistDrafts drafts) : ActOn<OwnChecklist
     /// <param name="Form">The whole form; its id stays the code of the checklist.</param>
     internal sealed record Request(long Version, FormDefinition Form) : IRequest;
 
-    public override Task<Refusal?> Not(OwnChecklist entity, Work work) => Task.FromResult(entity.NotOf(work.Caller));
+    public override Task<Refusal?> Guard(OwnChecklist entity, Work work) => Task.FromResult(entity.NotOf(work.Caller));
 
-    public override Task<Refusal?> Do(OwnChecklist entity, Request request, Work work)
+    public override Task<Refusal?> Execute(OwnChecklist entity, Request request, Work work)
     {
         var items = request.Form.Items;
         if (items.Count > ChecklistFlaws.MostQuestions || JsonSerializer.Serialize(request.Form, HouseJson.Options).Length > MostCharacters)

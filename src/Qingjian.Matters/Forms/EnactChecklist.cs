@@ -1,14 +1,14 @@
 namespace Qingjian.Matters.Forms;
 
 /// <summary>启用: another person than the importer says from which day officers answer it.</summary>
-internal sealed class EnactChecklist(MattersDb db, IDivisions divisions) : ActOn<OwnChecklist, EnactChecklist.Request>
+internal sealed class EnactChecklist(MattersDb db, IDivisions divisions) : EntityAction<OwnChecklist, EnactChecklist.Request>
 {
     internal sealed record Request(
         long Version,
         [FormField("生效日期", Hint = "从这一天起开始的检查使用这一版；已经开始的笔录不变", DaysAhead = 365, Code = "checklist-day")] DateOnly FirstDay
     ) : IRequest;
 
-    public override async Task<Refusal?> Not(OwnChecklist entity, Work work)
+    public override async Task<Refusal?> Guard(OwnChecklist entity, Work work)
     {
         if (work.Caller.Is(entity.ImportedBy))
             return Refusal.Of("checklist-own", "起草或者导入清单的人不能自己启用，请由另一人启用。");
@@ -17,7 +17,7 @@ internal sealed class EnactChecklist(MattersDb db, IDivisions divisions) : ActOn
             : null;
     }
 
-    public override async Task<Refusal?> Do(OwnChecklist entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(OwnChecklist entity, Request request, Work work)
     {
         (entity.FirstDay, entity.Guests) = (request.FirstDay, NameList.Of(Below(entity.Division)));
         work.Say($"启用，自{BeijingTime.InChinese(request.FirstDay)}起使用").Fixed(entity.Sha256);

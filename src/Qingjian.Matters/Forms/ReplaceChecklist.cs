@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Forms;
 
 /// <summary>替换: an edition ends on the eve of the next.</summary>
-internal sealed class ReplaceChecklist : ActOn<OwnChecklist, OwnChecklist>
+internal sealed class ReplaceChecklist : EntityAction<OwnChecklist, OwnChecklist>
 {
     /// <summary>Ends the edition that was in force before one that comes into force with this act.</summary>
     public static async Task<Refusal?> Before(OwnChecklist next, MattersDb db, Work work)
@@ -12,7 +12,7 @@ internal sealed class ReplaceChecklist : ActOn<OwnChecklist, OwnChecklist>
         return null;
     }
 
-    public override Task<Refusal?> Do(OwnChecklist entity, OwnChecklist request, Work work)
+    public override Task<Refusal?> Execute(OwnChecklist entity, OwnChecklist request, Work work)
     {
         entity.LastDay = request.FirstDay?.AddDays(-1);
         work.Say($"由第{request.Edition}版替换").At($"/checklists/{request.Id}");

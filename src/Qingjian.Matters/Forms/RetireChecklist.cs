@@ -1,9 +1,9 @@
 namespace Qingjian.Matters.Forms;
 
 /// <summary>停用: no further inspection begins with it, today's neither.</summary>
-internal sealed class RetireChecklist : ActOn<OwnChecklist, ReasonRequest>
+internal sealed class RetireChecklist : EntityAction<OwnChecklist, ReasonRequest>
 {
-    public override Task<Refusal?> Do(OwnChecklist entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(OwnChecklist entity, ReasonRequest request, Work work)
     {
         entity.LastDay = work.Today.AddDays(-1);
         return Task.FromResult<Refusal?>(null);

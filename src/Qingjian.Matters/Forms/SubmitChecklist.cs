@@ -1,11 +1,11 @@
 namespace Qingjian.Matters.Forms;
 
 /// <summary>报请启用: a draft that lacks nothing goes to the leaders.</summary>
-internal sealed class SubmitChecklist(ChecklistDrafts drafts, MattersDb db) : ActOn<OwnChecklist, EmptyRequest>
+internal sealed class SubmitChecklist(ChecklistDrafts drafts, MattersDb db) : EntityAction<OwnChecklist, EmptyRequest>
 {
-    public override Task<Refusal?> Not(OwnChecklist entity, Work work) => Task.FromResult(entity.NotOf(work.Caller));
+    public override Task<Refusal?> Guard(OwnChecklist entity, Work work) => Task.FromResult(entity.NotOf(work.Caller));
 
-    public override async Task<Refusal?> Do(OwnChecklist entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(OwnChecklist entity, EmptyRequest request, Work work)
     {
         await db.ClaimUnique(["checklist", entity.Code], work.Cancellation);
         if (await drafts.Flaws(entity, work.Cancellation) is [var first, ..] flaws)

@@ -5,9 +5,9 @@ namespace Qingjian.Matters.Measures;
 internal static class MeasureLife
 {
     public static readonly Life<LinkedMeasure, MeasureState> Table = new Life<LinkedMeasure, MeasureState>("linked-measure", "联动措施")
-        .Act<EnforceMeasure, EnforceMeasure.Request>("enforce", "登记执行", Permission.ExecuteDecisions, From(MeasureState.Asked).To(MeasureState.InForce))
-        .Act<ReasonRequest>("decline", "对方未同意", Permission.ExecuteDecisions, From(MeasureState.Asked).To(MeasureState.Declined))
-        .Act<ReasonRequest>("lift", "解除", Permission.ExecuteDecisions, From(MeasureState.InForce).To(MeasureState.Lifted));
+        .UserAction<EnforceMeasure, EnforceMeasure.Request>("enforce", "登记执行", Permission.ExecuteDecisions, From(MeasureState.Asked).To(MeasureState.InForce))
+        .UserAction<ReasonRequest>("decline", "对方未同意", Permission.ExecuteDecisions, From(MeasureState.Asked).To(MeasureState.Declined))
+        .UserAction<ReasonRequest>("lift", "解除", Permission.ExecuteDecisions, From(MeasureState.InForce).To(MeasureState.Lifted));
 }
 
 /// <summary>提请联动: the decision that it rests on is named, and proved by its paper.</summary>
@@ -59,7 +59,7 @@ internal static class AskForMeasure
 }
 
 /// <summary>登记执行 with the answer of whoever carried it out.</summary>
-internal sealed class EnforceMeasure(FileStore files) : ActOn<LinkedMeasure, EnforceMeasure.Request>
+internal sealed class EnforceMeasure(FileStore files) : EntityAction<LinkedMeasure, EnforceMeasure.Request>
 {
     internal sealed record Request(
         long Version,
@@ -68,7 +68,7 @@ internal sealed class EnforceMeasure(FileStore files) : ActOn<LinkedMeasure, Enf
         [FormField("回函", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
-    public override async Task<Refusal?> Do(LinkedMeasure entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(LinkedMeasure entity, Request request, Work work)
     {
         if (await files.Lacking(request.FileIds, work.Cancellation) is { } lacking)
             return lacking;

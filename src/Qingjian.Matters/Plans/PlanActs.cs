@@ -7,10 +7,10 @@ namespace Qingjian.Matters.Plans;
 internal static class PlanLife
 {
     public static readonly Life<YearPlan, PlanState> Table = new Life<YearPlan, PlanState>("year-plan", "检查计划")
-        .Act<ChangeLine, ChangeLine.Request>("change", "调整", Permission.DispatchTasks, From(PlanState.Drafted))
-        .Act<ReviseLine, ReviseLine.Request>("revise", "更正", Permission.ApproveFiling, From(PlanState.Approved))
-        .Act<EmptyRequest>("approve", "批准", Permission.ApproveFiling, From(PlanState.Drafted).To(PlanState.Approved), NotHis)
-        .Act<ReasonRequest>("drop", "废止", Permission.ApproveFiling, From(PlanState.Drafted, PlanState.Approved).To(PlanState.Dropped));
+        .UserAction<ChangeLine, ChangeLine.Request>("change", "调整", Permission.DispatchTasks, From(PlanState.Drafted))
+        .UserAction<ReviseLine, ReviseLine.Request>("revise", "更正", Permission.ApproveFiling, From(PlanState.Approved))
+        .UserAction<EmptyRequest>("approve", "批准", Permission.ApproveFiling, From(PlanState.Drafted).To(PlanState.Approved), NotHis)
+        .UserAction<ReasonRequest>("drop", "废止", Permission.ApproveFiling, From(PlanState.Drafted, PlanState.Approved).To(PlanState.Dropped));
 
     private static Refusal? NotHis(YearPlan plan, Caller caller) =>
         caller.Is(plan.MadeBy) ? Refusal.Of("plan-own", "编制计划的人不能自己批准，请由另一人批准。") : null;
@@ -158,7 +158,7 @@ internal static class DraftPlan
 }
 
 /// <summary>调整 the numbers of a county.</summary>
-internal sealed class ChangeLine(IDivisions divisions) : ActOn<YearPlan, ChangeLine.Request>
+internal sealed class ChangeLine(IDivisions divisions) : EntityAction<YearPlan, ChangeLine.Request>
 {
     internal sealed record Request(
         long Version,
@@ -169,7 +169,7 @@ internal sealed class ChangeLine(IDivisions divisions) : ActOn<YearPlan, ChangeL
         [FormField("四季度")] int Fourth
     ) : IRequest;
 
-    public override Task<Refusal?> Do(YearPlan entity, Request request, Work work)
+    public override Task<Refusal?> Execute(YearPlan entity, Request request, Work work)
     {
         var code = divisions.CodeOf(request.County, work.Caller.Division);
         int[] quarters = [request.First, request.Second, request.Third, request.Fourth];
@@ -184,7 +184,7 @@ internal sealed class ChangeLine(IDivisions divisions) : ActOn<YearPlan, ChangeL
 }
 
 /// <summary>更正 of a plan that is approved and public: by whoever may approve it, with a reason. The time line keeps the old numbers.</summary>
-internal sealed class ReviseLine(ChangeLine change) : ActOn<YearPlan, ReviseLine.Request>
+internal sealed class ReviseLine(ChangeLine change) : EntityAction<YearPlan, ReviseLine.Request>
 {
     internal sealed record Request(
         long Version,
@@ -196,6 +196,6 @@ internal sealed class ReviseLine(ChangeLine change) : ActOn<YearPlan, ReviseLine
         [FormField("理由", MaxLength = 500)] string Reason
     ) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Do(YearPlan entity, Request request, Work work) =>
-        change.Do(entity, new(request.Version, request.County, request.First, request.Second, request.Third, request.Fourth), work);
+    public override Task<Refusal?> Execute(YearPlan entity, Request request, Work work) =>
+        change.Execute(entity, new(request.Version, request.County, request.First, request.Second, request.Third, request.Fourth), work);
 }

@@ -2,7 +2,7 @@ namespace Qingjian.Matters.Rectification;
 
 /// <summary>交办: who mends it, how, and by when. Without a unit or a demand each problem gets its own, so that many are handed out at once.</summary>
 [Issues("PROBLEM")]
-internal sealed class AssignProblem(IUnits units, IOfficers officers) : ActOn<Problem, AssignProblem.Request>
+internal sealed class AssignProblem(IUnits units, IOfficers officers) : EntityAction<Problem, AssignProblem.Request>
 {
     internal sealed record Request(
         long Version,
@@ -12,7 +12,7 @@ internal sealed class AssignProblem(IUnits units, IOfficers officers) : ActOn<Pr
         [FormField<Problem>(Optional = true, Hint = "不选的，交给有问题的企业；不是企业的，交给所在区县的分局")] string? Owner = null
     ) : IRequest;
 
-    public override async Task<Refusal?> Do(Problem entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Problem entity, Request request, Work work)
     {
         var owner = UserInput.Text(request.Owner) is { Length: > 0 } named ? named : await Usual(entity, work.Cancellation);
         if (owner is null)

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Rectification;
 
 /// <summary>销号 by somebody else than whoever mended it. Some are chosen to be looked at again.</summary>
-internal sealed class CloseProblem(ProblemLaw law) : ActOn<Problem, CloseProblem.Request>
+internal sealed class CloseProblem(ProblemLaw law) : EntityAction<Problem, CloseProblem.Request>
 {
     internal sealed record Request(long Version, [FormField("验收意见", MaxLength = 1000, Hint = "怎样核实的：到现场、看照片、查台账")] string Opinion) : IRequest;
 
@@ -10,9 +10,9 @@ internal sealed class CloseProblem(ProblemLaw law) : ActOn<Problem, CloseProblem
         new("problem-own", "不由提交整改的人验收", "", it => it.Work.Caller.Is(it.Problem.MendedBy), "提交整改的人不能自己验收，请由另一人销号。"),
     ];
 
-    public override Task<Refusal?> Not(Problem entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(Problem entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Do(Problem entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Problem entity, Request request, Work work)
     {
         Close(entity, law.On(work.Today), work.Because(request.Opinion));
         return Task.FromResult<Refusal?>(null);

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Rectification;
 
 /// <summary>申请延期. The old last day holds until another person grants the new one; no step is proposed meanwhile.</summary>
-internal class AskDelay : ActOn<Problem, AskDelay.Request>
+internal class AskDelay : EntityAction<Problem, AskDelay.Request>
 {
     internal sealed record Request(
         long Version,
@@ -9,7 +9,7 @@ internal class AskDelay : ActOn<Problem, AskDelay.Request>
         [FormField("延期的理由", MaxLength = 1000, Hint = "为什么不能按期完成，已经做了什么")] string Reason
     ) : IRequest, IHasReason;
 
-    public override Task<bool> Useful(Problem entity, Work work) => Task.FromResult(entity.DelayUntil is null);
+    public override Task<bool> IsOffered(Problem entity, Work work) => Task.FromResult(entity.DelayUntil is null);
 
     private static readonly Rule<Problem>[] Rules =
     [
@@ -24,9 +24,9 @@ internal class AskDelay : ActOn<Problem, AskDelay.Request>
         },
     ];
 
-    public override Task<Refusal?> Not(Problem entity, Work work) => work.Check(Rules, entity);
+    public override Task<Refusal?> Guard(Problem entity, Work work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Do(Problem entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Problem entity, Request request, Work work)
     {
         if (work.CheckNow(RequestRules, (entity.MendBy, request.Until)) is { } why)
             return Task.FromResult<Refusal?>(why);
@@ -40,9 +40,9 @@ internal class AskDelay : ActOn<Problem, AskDelay.Request>
 internal sealed class PleadDelay : AskDelay;
 
 /// <summary>The decision on a request for more time, by whoever handed the problem out.</summary>
-internal abstract class DecideDelay<TRequest> : ActOn<Problem, TRequest>
+internal abstract class DecideDelay<TRequest> : EntityAction<Problem, TRequest>
 {
-    public override Task<bool> Useful(Problem entity, Work work) => Task.FromResult(entity.DelayUntil is not null);
+    public override Task<bool> IsOffered(Problem entity, Work work) => Task.FromResult(entity.DelayUntil is not null);
 
     private static readonly Rule<(Problem Problem, Work Work)>[] Rules =
     [
@@ -53,14 +53,14 @@ internal abstract class DecideDelay<TRequest> : ActOn<Problem, TRequest>
         ProblemRules.ByAssigner,
     ];
 
-    public override Task<Refusal?> Not(Problem entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(Problem entity, Work work) => work.Check(Rules, (entity, work));
 }
 
 /// <summary>同意延期, with a notice to whoever mends it.</summary>
 [Issues("PROBDELAY")]
 internal sealed class GrantDelay : DecideDelay<EmptyRequest>
 {
-    public override Task<Refusal?> Do(Problem entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(Problem entity, EmptyRequest request, Work work)
     {
         var (was, until) = (PaperWords.Of(entity.MendBy!.Value), PaperWords.Of(entity.DelayUntil!.Value));
         (entity.MendBy, entity.DelayUntil) = (entity.DelayUntil, null);
@@ -75,7 +75,7 @@ internal sealed class GrantDelay : DecideDelay<EmptyRequest>
 /// <summary>不同意延期.</summary>
 internal sealed class RefuseDelay : DecideDelay<ReasonRequest>
 {
-    public override Task<Refusal?> Do(Problem entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(Problem entity, ReasonRequest request, Work work)
     {
         entity.DelayUntil = null;
         return Task.FromResult<Refusal?>(null);

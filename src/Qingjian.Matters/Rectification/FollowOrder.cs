@@ -2,7 +2,7 @@ namespace Qingjian.Matters.Rectification;
 
 /// <summary>An order to rectify that was served takes the place of 交办, and its re-inspection that of 提交整改.
 /// 销号 is left to a person, because the problem may state more faults than the order covers.</summary>
-internal sealed class FollowOrder : ActOn<Problem, FollowOrder.Ordered>
+internal sealed class FollowOrder : EntityAction<Problem, FollowOrder.Ordered>
 {
     /// <param name="CorrectedOn">Day of the re-inspection that found it corrected.</param>
     internal sealed record Ordered(string Number, string Demand, DateOnly MendBy, bool Revoked, DateOnly? CorrectedOn, string? ReinspectedBy)
@@ -27,7 +27,7 @@ internal sealed class FollowOrder : ActOn<Problem, FollowOrder.Ordered>
         return problem.State == ProblemState.Listed || reopened || replaced ? ProblemState.Assigned : null;
     }
 
-    public override Task<Refusal?> Do(Problem entity, Ordered request, Work work)
+    public override Task<Refusal?> Execute(Problem entity, Ordered request, Work work)
     {
         entity.State = Next(entity, request) ?? entity.State;
         if (request.Replaces)

@@ -1,11 +1,11 @@
 namespace Qingjian.Matters.Rectification;
 
 /// <summary>A case takes the problem over, or gives it back. The enterprise reads the time line before it knows of any case, so no line names one.</summary>
-internal sealed class LeaveToCase : ActOn<Problem, LeaveToCase.Whether>
+internal sealed class LeaveToCase : EntityAction<Problem, LeaveToCase.Whether>
 {
     internal sealed record Whether(bool Taken);
 
-    public override Task<Refusal?> Do(Problem entity, Whether request, Work work)
+    public override Task<Refusal?> Execute(Problem entity, Whether request, Work work)
     {
         entity.InCase = request.Taken;
         work.Say(request.Taken ? "并入这次检查的后续处理，不必另行交办、销号" : "不再并入后续处理，请在问题清单里办理");
@@ -14,13 +14,13 @@ internal sealed class LeaveToCase : ActOn<Problem, LeaveToCase.Whether>
 }
 
 /// <summary>随案销号: the head who closes the case closes its problem with it.</summary>
-internal sealed class CloseWithCase(ProblemLaw law) : ActOn<Problem, CloseWithCase.Ended>
+internal sealed class CloseWithCase(ProblemLaw law) : EntityAction<Problem, CloseWithCase.Ended>
 {
     /// <param name="Number">Of the case.</param>
     /// <param name="Mending">What its re-inspection found; null where it had none.</param>
     internal sealed record Ended(string Number, string? Mending);
 
-    public override Task<Refusal?> Do(Problem entity, Ended request, Work work)
+    public override Task<Refusal?> Execute(Problem entity, Ended request, Work work)
     {
         entity.InCase = true;
         if (request.Mending is not null && entity.Mending is null)

@@ -3,11 +3,11 @@ using Qingjian.Matters.Inquiry.Tasks;
 namespace Qingjian.Matters.Rectification;
 
 /// <summary>回头看: a task that looks whether a closed problem has come back.</summary>
-internal sealed class LookBack(ISources sources, MakeTask maker) : ActOn<Problem, LookBack.Due>
+internal sealed class LookBack(ISources sources, MakeTask maker) : EntityAction<Problem, LookBack.Due>
 {
     internal sealed record Due;
 
-    public override async Task<Refusal?> Do(Problem entity, Due request, Work work)
+    public override async Task<Refusal?> Execute(Problem entity, Due request, Work work)
     {
         if (await sources.Enterprise(entity.EnterpriseId!, work.Cancellation) is not { State: EnterpriseState.Operating } source)
         {
@@ -24,17 +24,17 @@ internal sealed class LookBack(ISources sources, MakeTask maker) : ActOn<Problem
 }
 
 /// <summary>The result that brought it was entered by mistake.</summary>
-internal sealed class DropProblem : ActOn<Problem, ReasonRequest>
+internal sealed class DropProblem : EntityAction<Problem, ReasonRequest>
 {
-    public override Task<Refusal?> Do(Problem entity, ReasonRequest request, Work work) => Task.FromResult<Refusal?>(null);
+    public override Task<Refusal?> Execute(Problem entity, ReasonRequest request, Work work) => Task.FromResult<Refusal?>(null);
 }
 
 /// <summary>What the 回头看 found.</summary>
-internal sealed class EndLookBack : ActOn<Problem, EndLookBack.Result>
+internal sealed class EndLookBack : EntityAction<Problem, EndLookBack.Result>
 {
     internal sealed record Result(bool Recurred);
 
-    public override Task<Refusal?> Do(Problem entity, Result request, Work work)
+    public override Task<Refusal?> Execute(Problem entity, Result request, Work work)
     {
         entity.Recurred = request.Recurred;
         work.Say(request.Recurred ? "回头看：问题反弹" : "回头看：没有反弹");

@@ -4,15 +4,15 @@ namespace Qingjian.Matters.Rectification;
 
 /// <summary>督办 of a problem that is late. The program only proposes it; whoever takes the act signs.</summary>
 [Issues("PROBURGE")]
-internal sealed class UrgeProblem : ActOn<Problem, UrgeProblem.Request>
+internal sealed class UrgeProblem : EntityAction<Problem, UrgeProblem.Request>
 {
     internal sealed record Request(long Version, [FormField("督办要求", MaxLength = 1000)] string Demand) : IRequest;
 
-    public override Task<bool> Useful(Problem entity, Work work) => Task.FromResult(entity.MendBy < work.Today);
+    public override Task<bool> IsOffered(Problem entity, Work work) => Task.FromResult(entity.MendBy < work.Today);
 
-    public override Task<Refusal?> Not(Problem entity, Work work) => work.Check(ProblemRules.Pressing, (entity, work));
+    public override Task<Refusal?> Guard(Problem entity, Work work) => work.Check(ProblemRules.Pressing, (entity, work));
 
-    public override Task<Refusal?> Do(Problem entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Problem entity, Request request, Work work)
     {
         entity.PressedOn = work.Today;
         return work.Say($"督办{entity.Owner}")
@@ -26,7 +26,7 @@ internal sealed class UrgeProblem : ActOn<Problem, UrgeProblem.Request>
 
 /// <summary>通知约谈: when, where and about what.</summary>
 [Issues("PROBTALK")]
-internal sealed class SummonProblem : ActOn<Problem, SummonProblem.Request>
+internal sealed class SummonProblem : EntityAction<Problem, SummonProblem.Request>
 {
     internal sealed record Request(
         long Version,
@@ -40,11 +40,11 @@ internal sealed class SummonProblem : ActOn<Problem, SummonProblem.Request>
         new("problem-talk", "约谈时间还没有过去", "", it => it.At < it.Now, "约谈时间已经过去，请改正。") { Field = "at" },
     ];
 
-    public override Task<bool> Useful(Problem entity, Work work) => Task.FromResult(entity.MendBy < work.Today);
+    public override Task<bool> IsOffered(Problem entity, Work work) => Task.FromResult(entity.MendBy < work.Today);
 
-    public override Task<Refusal?> Not(Problem entity, Work work) => work.Check(ProblemRules.Pressing, (entity, work));
+    public override Task<Refusal?> Guard(Problem entity, Work work) => work.Check(ProblemRules.Pressing, (entity, work));
 
-    public override async Task<Refusal?> Do(Problem entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Problem entity, Request request, Work work)
     {
         if (work.CheckNow(RequestRules, (request.At, work.Now)) is { } why)
             return why;
@@ -67,7 +67,7 @@ internal sealed class SummonProblem : ActOn<Problem, SummonProblem.Request>
 
 /// <summary>发函移交 to the department that can have it mended, or that holds the unit to account. The letter tells only the steps that have a paper.</summary>
 [Issues("PROBMOVE")]
-internal sealed class HandOverProblem(MattersDb db, IUnits units) : ActOn<Problem, HandOverProblem.Request>
+internal sealed class HandOverProblem(MattersDb db, IUnits units) : EntityAction<Problem, HandOverProblem.Request>
 {
     internal sealed record Request(
         long Version,
@@ -76,9 +76,9 @@ internal sealed class HandOverProblem(MattersDb db, IUnits units) : ActOn<Proble
         [FormField("请对方反馈的期限", DaysAhead = 365, Code = "problem-due")] DateOnly ReplyBy
     ) : IRequest;
 
-    public override Task<Refusal?> Not(Problem entity, Work work) => work.Check([ProblemRules.ByAssigner], (entity, work));
+    public override Task<Refusal?> Guard(Problem entity, Work work) => work.Check([ProblemRules.ByAssigner], (entity, work));
 
-    public override async Task<Refusal?> Do(Problem entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Problem entity, Request request, Work work)
     {
         var book = await units.Book(work.Cancellation);
         if (book.Unknown("to", request.To, entity.Division, work) is { } unknown)
@@ -116,11 +116,11 @@ internal sealed class HandOverProblem(MattersDb db, IUnits units) : ActOn<Proble
 }
 
 /// <summary>The next step is due: it comes into the inbox of whoever may sign it.</summary>
-internal sealed class ProposeStep : ActOn<Problem, ProposeStep.Due>
+internal sealed class ProposeStep : EntityAction<Problem, ProposeStep.Due>
 {
     internal sealed record Due;
 
-    public override Task<Refusal?> Do(Problem entity, Due request, Work work)
+    public override Task<Refusal?> Execute(Problem entity, Due request, Work work)
     {
         (entity.ProposedIn, entity.ProposedFor, entity.ProposedAt) = (entity.State, entity.MendBy, work.Now);
         work.Say($"建议{Problem.StepAfter(entity.State)}").Because(entity.Lateness(work));
@@ -129,9 +129,9 @@ internal sealed class ProposeStep : ActOn<Problem, ProposeStep.Due>
 }
 
 /// <summary>The proposed step is not taken for now. It is not proposed again for this last day, and can still be taken.</summary>
-internal sealed class DeclineStep : ActOn<Problem, ReasonRequest>
+internal sealed class DeclineStep : EntityAction<Problem, ReasonRequest>
 {
-    public override Task<bool> Useful(Problem entity, Work work) => Task.FromResult(entity.Proposal() is not null);
+    public override Task<bool> IsOffered(Problem entity, Work work) => Task.FromResult(entity.Proposal() is not null);
 
     private static readonly Rule<(Problem Problem, Work Work)>[] Rules =
     [
@@ -139,9 +139,9 @@ internal sealed class DeclineStep : ActOn<Problem, ReasonRequest>
         ProblemRules.ByAssigner,
     ];
 
-    public override Task<Refusal?> Not(Problem entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(Problem entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Do(Problem entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(Problem entity, ReasonRequest request, Work work)
     {
         work.Say($"暂不{entity.Proposal()}");
         entity.ProposedAt = null;
@@ -150,9 +150,9 @@ internal sealed class DeclineStep : ActOn<Problem, ReasonRequest>
 }
 
 /// <summary>Its unit came into the register after it was handed out: it goes to that unit's inbox.</summary>
-internal sealed class RouteProblem : ActOn<Problem, NamedUnit>
+internal sealed class RouteProblem : EntityAction<Problem, NamedUnit>
 {
-    public override Task<Refusal?> Do(Problem entity, NamedUnit request, Work work)
+    public override Task<Refusal?> Execute(Problem entity, NamedUnit request, Work work)
     {
         entity.HandTo(entity.Owner!, request);
         work.Say($"责任单位对应到名录中的{request.Name}");

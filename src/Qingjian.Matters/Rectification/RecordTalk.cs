@@ -2,7 +2,7 @@ namespace Qingjian.Matters.Rectification;
 
 /// <summary>记录约谈: who came, what was agreed on. A new day may be set.</summary>
 [Issues("PROBMINUTE")]
-internal sealed class RecordTalk : ActOn<Problem, RecordTalk.Request>
+internal sealed class RecordTalk : EntityAction<Problem, RecordTalk.Request>
 {
     internal sealed record Request(
         long Version,
@@ -16,11 +16,11 @@ internal sealed class RecordTalk : ActOn<Problem, RecordTalk.Request>
 
     private static bool Summoned(Problem entity) => entity.State is ProblemState.Summoned or ProblemState.HandedOver;
 
-    public override Task<bool> Useful(Problem entity, Work work) => Task.FromResult(Summoned(entity));
+    public override Task<bool> IsOffered(Problem entity, Work work) => Task.FromResult(Summoned(entity));
 
-    public override Task<Refusal?> Not(Problem entity, Work work) => work.Check(Rules, entity);
+    public override Task<Refusal?> Guard(Problem entity, Work work) => work.Check(Rules, entity);
 
-    public override async Task<Refusal?> Do(Problem entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Problem entity, Request request, Work work)
     {
         entity.MendBy = request.MendBy ?? entity.MendBy;
         return await work.Issue(

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Rectification;
 
 /// <summary>提交整改 with pictures of how it looks now.</summary>
-internal class ReportMending(FileStore files) : ActOn<Problem, ReportMending.Request>
+internal class ReportMending(FileStore files) : EntityAction<Problem, ReportMending.Request>
 {
     internal sealed record Request(
         long Version,
@@ -9,7 +9,7 @@ internal class ReportMending(FileStore files) : ActOn<Problem, ReportMending.Req
         [FormField("整改后照片", Hint = "与整改前同一位置、同一角度")] IReadOnlyList<string> AfterIds
     ) : IRequest;
 
-    public override async Task<Refusal?> Do(Problem entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Problem entity, Request request, Work work)
     {
         var photos = await files.Find([.. request.AfterIds], work.Cancellation);
         if (photos.Count < request.AfterIds.Distinct().Count() || photos.Any(file => file.Type.Split('/')[0] is not ("image" or "video")))

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Rectification;
 
 /// <summary>退回整改. What is left may get its own demand and last day. Without them the old ones hold, so that a poor report gains no time.</summary>
-internal sealed class ReturnProblem : ActOn<Problem, ReturnProblem.Request>
+internal sealed class ReturnProblem : EntityAction<Problem, ReturnProblem.Request>
 {
     internal sealed record Request(
         long Version,
@@ -24,7 +24,7 @@ internal sealed class ReturnProblem : ActOn<Problem, ReturnProblem.Request>
         },
     ];
 
-    public override Task<Refusal?> Do(Problem entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Problem entity, Request request, Work work)
     {
         var (demand, last) = (string.IsNullOrWhiteSpace(request.Demand) ? entity.Demand : request.Demand.Trim(), request.MendBy ?? entity.MendBy);
         if (work.CheckNow(Rules, (entity, work, demand, last)) is { } why)

@@ -2,7 +2,7 @@ namespace Qingjian.Matters.Samples;
 
 /// <summary>A handover that a phone kept while it had no network. It knows the bottle alone, may come twice, before the record or after the
 /// laboratory's receipt.</summary>
-internal sealed class HandOverFromPhone : ActOn<FieldSample, SampleHandover>
+internal sealed class HandOverFromPhone : EntityAction<FieldSample, SampleHandover>
 {
     /// <param name="Key">The same for each try of one handover.</param>
     internal sealed record Request(
@@ -15,7 +15,7 @@ internal sealed class HandOverFromPhone : ActOn<FieldSample, SampleHandover>
 
     public static void Map(RouteGroupBuilder samples) => samples.MapPost("/handovers", Handle).Requires(Permission.HandleTasks).WithSummary("手机登记样品交接");
 
-    public override Task<Refusal?> Do(FieldSample entity, SampleHandover request, Work work) => Task.FromResult(HandOverSample.Enter(entity, request, work));
+    public override Task<Refusal?> Execute(FieldSample entity, SampleHandover request, Work work) => Task.FromResult(HandOverSample.Enter(entity, request, work));
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, MattersDb db, Workflow<FieldSample> workflow, CancellationToken ct)
     {

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Samples;
 
 /// <summary>交接: the bottle goes to a driver, a colleague or a cold store.</summary>
-internal sealed class HandOverSample : ActOn<FieldSample, HandOverSample.Request>
+internal sealed class HandOverSample : EntityAction<FieldSample, HandOverSample.Request>
 {
     internal sealed record Request(
         long Version,
@@ -10,7 +10,7 @@ internal sealed class HandOverSample : ActOn<FieldSample, HandOverSample.Request
         [FormField("说明", Optional = true, Example = "例如：冷藏箱 4℃，封条完好")] string? Note = null
     ) : IRequest;
 
-    public override Task<Refusal?> Do(FieldSample entity, Request request, Work work) =>
+    public override Task<Refusal?> Execute(FieldSample entity, Request request, Work work) =>
         Task.FromResult(Enter(entity, new(null, UserInput.Line(request.To), request.At, UserInput.Text(request.Note), work.Caller.Name, work.Now), work));
 
     /// <summary>Puts a handover in its place in the chain.</summary>

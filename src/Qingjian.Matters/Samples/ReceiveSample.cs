@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Samples;
 
 /// <summary>实验室接收: the end of the bottle's way, with what its seal looked like.</summary>
-internal sealed class ReceiveSample : ActOn<FieldSample, ReceiveSample.Request>
+internal sealed class ReceiveSample : EntityAction<FieldSample, ReceiveSample.Request>
 {
     internal sealed record Request(
         long Version,
@@ -12,7 +12,7 @@ internal sealed class ReceiveSample : ActOn<FieldSample, ReceiveSample.Request>
         [FormField("说明", Optional = true, Hint = "封条破损或不符的必须写明")] string? Note = null
     ) : IRequest;
 
-    public override Task<Refusal?> Do(FieldSample entity, Request request, Work work) => Task.FromResult(Receive(entity, request, work));
+    public override Task<Refusal?> Execute(FieldSample entity, Request request, Work work) => Task.FromResult(Receive(entity, request, work));
 
     private static Refusal? Receive(FieldSample sample, Request request, Work work)
     {

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Samples;
 
 /// <summary>登记结果 with the laboratory's report. A corrected result is a further report, and has to be told again.</summary>
-internal sealed class ReportSample(FileStore files) : ActOn<FieldSample, ReportSample.Request>
+internal sealed class ReportSample(FileStore files) : EntityAction<FieldSample, ReportSample.Request>
 {
     internal sealed record Request(
         long Version,
@@ -11,7 +11,7 @@ internal sealed class ReportSample(FileStore files) : ActOn<FieldSample, ReportS
         [FormField("监测报告")] IReadOnlyList<string> FileIds
     ) : IRequest;
 
-    public override async Task<Refusal?> Do(FieldSample entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(FieldSample entity, Request request, Work work)
     {
         var received = BeijingTime.DayOf(entity.Receipt?.At ?? entity.TakenAt);
         if (request.Day < received)

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Samples;
 
 /// <summary>告知当事人 (办法30 art 29), whatever the result. A file without proof of it has a fatal defect (评查细则 item 14).</summary>
-internal sealed class TellSampleResult(FileStore files) : ActOn<FieldSample, TellSampleResult.Request>
+internal sealed class TellSampleResult(FileStore files) : EntityAction<FieldSample, TellSampleResult.Request>
 {
     internal sealed record Request(
         long Version,
@@ -11,7 +11,7 @@ internal sealed class TellSampleResult(FileStore files) : ActOn<FieldSample, Tel
         [FormField("告知凭证", Hint = "送达回证、签收页或邮寄回执")] IReadOnlyList<string> FileIds
     ) : IRequest;
 
-    public override async Task<Refusal?> Do(FieldSample entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(FieldSample entity, Request request, Work work)
     {
         var report = entity.Reports[^1];
         if (request.Day < report.Day)

@@ -17,7 +17,7 @@ internal static class ClueFromHit
         if (await hits.Find(id, ct) is not { } hit)
             return Problems.NotFound();
         var known = await CluesOf(hit, db, clues, ct);
-        return TypedResults.Ok(new OfHit(known, Not(hit, known)?.Message));
+        return TypedResults.Ok(new OfHit(known, Guard(hit, known)?.Message));
     }
 
     public static async Task<Results<Ok<RegisterClue.Answer>, ProblemHttpResult>> Handle(
@@ -33,7 +33,7 @@ internal static class ClueFromHit
     {
         if (await hits.Find(id, ct) is not { } hit)
             return Problems.NotFound();
-        if ((Not(hit, await CluesOf(hit, db, clues, ct)) ?? FormFields.Validate(request)) is { } why)
+        if ((Guard(hit, await CluesOf(hit, db, clues, ct)) ?? FormFields.Validate(request)) is { } why)
             return why.ToProblem();
         var what = await Raised.From(sources, hit.Hit.EnterpriseId, hit.OutletId, hit.Division, ct);
         var clue = await entry.Make(
@@ -51,7 +51,7 @@ internal static class ClueFromHit
             ct
         );
         // Taking its number has waited for whoever made a clue at the same moment.
-        if (Not(hit, await CluesOf(hit, db, clues, ct)) is { } meanwhile)
+        if (Guard(hit, await CluesOf(hit, db, clues, ct)) is { } meanwhile)
         {
             await db.Forget();
             return meanwhile.ToProblem();
@@ -63,7 +63,7 @@ internal static class ClueFromHit
     private static async Task<List<ModelClue>> CluesOf(ToldHit hit, MattersDb db, ModelClues clues, CancellationToken ct) =>
         (await clues.Among(db.Clues.Where(clue => clue.OutletId == hit.OutletId), ct)).FindAll(clue => clue.Hits.Any(each => each.HitId == hit.Hit.Id));
 
-    private static Refusal? Not(ToldHit hit, List<ModelClue> known) =>
+    private static Refusal? Guard(ToldHit hit, List<ModelClue> known) =>
         known.Find(clue => clue.Verdict is ModelVerdict.Pending) is { } open ? Refusal.Of("hit-in-clue", $"这项发现已在{open.Number}中，请在该线索中办理。")
         // A second clue would count the same visit's find twice. A hit that has gone on since is news again.
         : known.Find(clue => clue.Found is not null && clue.RegisteredAt >= hit.Hit.To) is { } seen

@@ -3,9 +3,9 @@ using Qingjian.Matters.Inquiry.Tasks;
 namespace Qingjian.Matters.Targeting;
 
 /// <summary>下达任务: each enterprise that may still be visited gets a task, which waits for its two officers.</summary>
-internal sealed class StartTargetList(MattersDb db, ISources sources, TargetHolds holds, MakeTask maker) : ActOn<TargetList, EmptyRequest>
+internal sealed class StartTargetList(MattersDb db, ISources sources, TargetHolds holds, MakeTask maker) : EntityAction<TargetList, EmptyRequest>
 {
-    public override async Task<Refusal?> Do(TargetList entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(TargetList entity, EmptyRequest request, Work work)
     {
         var picks = await db.Set<TargetPick>().Where(pick => pick.ListId == entity.Id).OrderBy(pick => pick.Place).ToListAsync(work.Cancellation);
         var (firms, holdOf) = (await sources.Enterprises([.. picks.Select(pick => pick.EnterpriseId)], work.Cancellation), await holds.Today(work.Cancellation));

@@ -9,8 +9,8 @@ namespace Qingjian.Matters.Targeting;
 internal static class TargetingModule
 {
     public static readonly Life<TargetList, TargetListState> Life = new Life<TargetList, TargetListState>("target-list", "检查名单")
-        .Act<StartTargetList, EmptyRequest>("start", "下达任务", Permission.DispatchTasks, From(Made).To(Started))
-        .Act<ReasonRequest>("void", "作废", Permission.DispatchTasks, From(Made).To(Voided));
+        .UserAction<StartTargetList, EmptyRequest>("start", "下达任务", Permission.DispatchTasks, From(Made).To(Started))
+        .UserAction<ReasonRequest>("void", "作废", Permission.DispatchTasks, From(Made).To(Voided));
 
     public static IServiceCollection AddTargeting(this IServiceCollection services) =>
         services

@@ -33,7 +33,7 @@ public static class DutyModule
     {
         var duty = app.MapGroup("/api/duty").WithTags("duty");
         ListShifts.Map(duty);
-        RosterActs.Map(duty.MapGroup("/shifts"));
+        RosterActions.Map(duty.MapGroup("/shifts"));
         HandOver.Map(duty.MapGroup("/handovers"));
         AnswerAlarm.Map(duty.MapGroup("/alarms"));
     }

@@ -7,18 +7,18 @@ namespace Qingjian.Registry.Credit;
 internal static class CreditLife
 {
     public static readonly Life<CreditRating, RatingState> Table = new Life<CreditRating, RatingState>("credit-rating", "信用评价")
-        .Act<ObjectToRating, Plea>("object", "提出异议", Permission.AnswerOrders, From(Told).To(Disputed))
-        .Act<TellRating, TellRating.Request>("tell", "登记书面告知", Permission.EditSources, From(Told))
+        .UserAction<ObjectToRating, Plea>("object", "提出异议", Permission.AnswerOrders, From(Told).To(Disputed))
+        .UserAction<TellRating, TellRating.Request>("tell", "登记书面告知", Permission.EditSources, From(Told))
         .Together()
-        .Act<UntellRating, ReasonRequest>("untell", "撤回告知登记", Permission.EditSources, From(Told))
+        .UserAction<UntellRating, ReasonRequest>("untell", "撤回告知登记", Permission.EditSources, From(Told))
         .Together()
-        .Act<EnterRatingObjection, EnterRatingObjection.Request>("enter-objection", "登记书面异议", Permission.EditSources, From(Told).To(Disputed))
+        .UserAction<EnterRatingObjection, EnterRatingObjection.Request>("enter-objection", "登记书面异议", Permission.EditSources, From(Told).To(Disputed))
         .Singly("每家企业的异议不同，须逐件登记。")
-        .Act<WithdrawRatingObjection, ReasonRequest>("withdraw-objection", "撤回异议登记", Permission.EditSources, From(Disputed).To(Told))
-        .Act<StrikeDeductions, StrikeDeductions.Request>("review", "复核", Permission.TriageClues, From(Disputed).To(Reviewed))
-        .Act<PublishRating, EmptyRequest>("publish", "公布", Permission.Publish, From(Told, Reviewed).To(Published))
-        .Act<SendMeasures, EmptyRequest>("send", "推送联合奖惩建议", Permission.Publish, From(Published))
-        .Act<AskForRepair, Plea>("ask-repair", "申请修复", Permission.AnswerOrders, From(Published).To(Repairing))
-        .Act<StrikeDeductions, StrikeDeductions.Request>("repair", "同意修复", Permission.TriageClues, From(Repairing).To(Published))
-        .Act<ReasonRequest>("refuse-repair", "不予修复", Permission.TriageClues, From(Repairing).To(Published));
+        .UserAction<WithdrawRatingObjection, ReasonRequest>("withdraw-objection", "撤回异议登记", Permission.EditSources, From(Disputed).To(Told))
+        .UserAction<StrikeDeductions, StrikeDeductions.Request>("review", "复核", Permission.TriageClues, From(Disputed).To(Reviewed))
+        .UserAction<PublishRating, EmptyRequest>("publish", "公布", Permission.Publish, From(Told, Reviewed).To(Published))
+        .UserAction<SendMeasures, EmptyRequest>("send", "推送联合奖惩建议", Permission.Publish, From(Published))
+        .UserAction<AskForRepair, Plea>("ask-repair", "申请修复", Permission.AnswerOrders, From(Published).To(Repairing))
+        .UserAction<StrikeDeductions, StrikeDeductions.Request>("repair", "同意修复", Permission.TriageClues, From(Repairing).To(Published))
+        .UserAction<ReasonRequest>("refuse-repair", "不予修复", Permission.TriageClues, From(Repairing).To(Published));
 }

@@ -1,7 +1,7 @@
 namespace Qingjian.Registry.Credit;
 
 /// <summary>登记书面异议: the day on which the enterprise objected counts, however late the bureau enters it.</summary>
-internal sealed class EnterRatingObjection(FileStore files) : ActOn<CreditRating, EnterRatingObjection.Request>
+internal sealed class EnterRatingObjection(FileStore files) : EntityAction<CreditRating, EnterRatingObjection.Request>
 {
     internal sealed record Request(
         long Version,
@@ -10,7 +10,7 @@ internal sealed class EnterRatingObjection(FileStore files) : ActOn<CreditRating
         [FormField("异议书和证明材料", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest, IHasReason;
 
-    public override async Task<Refusal?> Do(CreditRating entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(CreditRating entity, Request request, Work work)
     {
         work.Say($"登记企业{request.On:yyyy年M月d日}提出的书面异议");
         return entity.EarlyOn(request.On) ?? entity.LateOn(request.On) ?? await new Plea(request.Version, request.Reason, request.FileIds).Enter(entity, files, work);

@@ -19,9 +19,9 @@ internal sealed record Plea(
 }
 
 /// <summary>提出异议, while the time for it runs.</summary>
-internal sealed class ObjectToRating(FileStore files) : ActOn<CreditRating, Plea>
+internal sealed class ObjectToRating(FileStore files) : EntityAction<CreditRating, Plea>
 {
-    public override Task<Refusal?> Not(CreditRating entity, Work work) => Task.FromResult(entity.LateOn(work.Today));
+    public override Task<Refusal?> Guard(CreditRating entity, Work work) => Task.FromResult(entity.LateOn(work.Today));
 
-    public override Task<Refusal?> Do(CreditRating entity, Plea request, Work work) => request.Enter(entity, files, work);
+    public override Task<Refusal?> Execute(CreditRating entity, Plea request, Work work) => request.Enter(entity, files, work);
 }

@@ -1,7 +1,7 @@
 namespace Qingjian.Registry.Credit;
 
 /// <summary>公布, after the time for objections.</summary>
-internal sealed class PublishRating : ActOn<CreditRating, EmptyRequest>
+internal sealed class PublishRating : EntityAction<CreditRating, EmptyRequest>
 {
     private static readonly Rule<(CreditRating Thing, DateOnly Today)>[] Rules =
     [
@@ -13,9 +13,9 @@ internal sealed class PublishRating : ActOn<CreditRating, EmptyRequest>
         ),
     ];
 
-    public override Task<Refusal?> Not(CreditRating entity, Work work) => work.Check(Rules, (entity, work.Today));
+    public override Task<Refusal?> Guard(CreditRating entity, Work work) => work.Check(Rules, (entity, work.Today));
 
-    public override Task<Refusal?> Do(CreditRating entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(CreditRating entity, EmptyRequest request, Work work)
     {
         entity.PublishedOn = work.Today;
         work.Say($"公布{entity.Year}年度信用等级：{entity.Level.InChinese()}" + (entity.Untold ? "。公布前没有登记书面告知" : ""));

@@ -2,12 +2,12 @@ namespace Qingjian.Registry.Credit;
 
 /// <summary>推送联合奖惩建议: one letter that tells other authorities the result and what they are asked to do.</summary>
 [Issues("CREDIT")]
-internal sealed class SendMeasures(CreditLaw law) : ActOn<CreditRating, EmptyRequest>
+internal sealed class SendMeasures(CreditLaw law) : EntityAction<CreditRating, EmptyRequest>
 {
-    public override Task<Refusal?> Not(CreditRating entity, Work work) =>
+    public override Task<Refusal?> Guard(CreditRating entity, Work work) =>
         Task.FromResult(Measures(entity).Any() ? null : Refusal.Of("rating-no-measures", $"现行规定对{entity.Level.InChinese()}没有联合奖惩措施。"));
 
-    public override async Task<Refusal?> Do(CreditRating entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(CreditRating entity, EmptyRequest request, Work work)
     {
         var measures = Measures(entity).ToList();
         work.Say($"推送联合奖惩建议：{string.Join('、', measures.Select(each => each.Recipient).Distinct())}");

@@ -1,16 +1,16 @@
 namespace Qingjian.Registry.Credit;
 
 /// <summary>复核、同意修复: says which deductions no longer count, and works the result out anew.</summary>
-internal sealed class StrikeDeductions(CreditLaw law) : ActOn<CreditRating, StrikeDeductions.Request>
+internal sealed class StrikeDeductions(CreditLaw law) : EntityAction<CreditRating, StrikeDeductions.Request>
 {
     /// <param name="Reason">Answer to the enterprise.</param>
     /// <param name="Struck">Places of the deductions that no longer count, from 0; empty keeps the result.</param>
     internal sealed record Request(long Version, string Reason, IReadOnlyList<int> Struck) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Not(CreditRating entity, Work work) =>
+    public override Task<Refusal?> Guard(CreditRating entity, Work work) =>
         Task.FromResult(work.Caller.Is(entity.RatedBy) ? Refusal.OfCaller("rating-own", "作出初评的人不能复核，请由其他人办理。") : null);
 
-    public override Task<Refusal?> Do(CreditRating entity, Request request, Work work)
+    public override Task<Refusal?> Execute(CreditRating entity, Request request, Work work)
     {
         if (request.Struck.Any(at => at < 0 || at >= entity.Deductions.Count || entity.Deductions[at].StruckFor is not null))
             return Task.FromResult<Refusal?>(Refusal.OfField("rating-deduction", "struck", "所选扣分已经撤销或者不存在，请刷新后再选。"));

@@ -1,11 +1,11 @@
 namespace Qingjian.Registry.Credit;
 
 /// <summary>登记书面告知: the time for objections runs from this day. Entered again, it corrects the day.</summary>
-internal sealed class TellRating : ActOn<CreditRating, TellRating.Request>
+internal sealed class TellRating : EntityAction<CreditRating, TellRating.Request>
 {
     internal sealed record Request(long Version, [FormField("告知日期", NotFuture = true, Hint = "企业收到书面告知的那一天。填错的，再登记一次。")] DateOnly On) : IRequest;
 
-    public override Task<Refusal?> Do(CreditRating entity, Request request, Work work)
+    public override Task<Refusal?> Execute(CreditRating entity, Request request, Work work)
     {
         if (entity.EarlyOn(request.On) is { } early)
             return Task.FromResult<Refusal?>(early);
@@ -17,11 +17,11 @@ internal sealed class TellRating : ActOn<CreditRating, TellRating.Request>
 }
 
 /// <summary>撤回告知登记, where it was entered for the wrong enterprise.</summary>
-internal sealed class UntellRating : ActOn<CreditRating, ReasonRequest>
+internal sealed class UntellRating : EntityAction<CreditRating, ReasonRequest>
 {
-    public override Task<bool> Useful(CreditRating entity, Work work) => Task.FromResult(entity.ToldOn is not null);
+    public override Task<bool> IsOffered(CreditRating entity, Work work) => Task.FromResult(entity.ToldOn is not null);
 
-    public override Task<Refusal?> Do(CreditRating entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(CreditRating entity, ReasonRequest request, Work work)
     {
         if (entity.ToldOn is null)
             return Task.FromResult<Refusal?>(Refusal.Of("rating-untold", "没有登记过书面告知，不必撤回。"));

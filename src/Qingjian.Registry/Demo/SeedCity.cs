@@ -133,7 +133,7 @@ internal sealed class SeedCity(
             var kind = law.Now.Find(said.Kind)!;
             var form = new EntryForm(said.Kind, said.Answers.ToDictionary(answer => answer.Key, answer => (string?)Filled(answer.Value)), said.Origin, Since);
             List<Refusal> faults = [];
-            var entry = EntryActs.Make(firm.Id, firm.Division, kind, form, form.Read(kind, faults), Caller.System);
+            var entry = EntryActions.Make(firm.Id, firm.Division, kind, form, form.Read(kind, faults), Caller.System);
             if (faults.Join() is { } refusal)
                 throw new InvalidDataException($"{firm.Name}, {kind.Name}: {refusal.Message}");
             registry.Entries.Add(entry);

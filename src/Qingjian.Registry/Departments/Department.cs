@@ -61,15 +61,15 @@ internal sealed class Department : ILiving<DepartmentState>, IOfHouse
 internal static class DepartmentLife
 {
     public static readonly Life<Department, DepartmentState> Table = new Life<Department, DepartmentState>("department", "部门")
-        .Act<EditDepartment, EditDepartment.Request>("edit", "修改", Permission.CheckOrders, Way.From(DepartmentState.InUse))
+        .UserAction<EditDepartment, EditDepartment.Request>("edit", "修改", Permission.CheckOrders, Way.From(DepartmentState.InUse))
         .Singly("每个部门有自己的名称，请逐个修改。")
-        .Act<MergeDepartment, MergeDepartment.Request>("merge", "合并", Permission.CheckOrders, Way.From(DepartmentState.InUse).To(DepartmentState.Merged))
-        .Act<ReasonRequest>("retire", "停用", Permission.CheckOrders, Way.From(DepartmentState.InUse).To(DepartmentState.Retired), (one, caller) => one.Foreign(caller))
-        .Act<RestoreDepartment, EmptyRequest>(
+        .UserAction<MergeDepartment, MergeDepartment.Request>("merge", "合并", Permission.CheckOrders, Way.From(DepartmentState.InUse).To(DepartmentState.Merged))
+        .UserAction<ReasonRequest>("retire", "停用", Permission.CheckOrders, Way.From(DepartmentState.InUse).To(DepartmentState.Retired), (one, caller) => one.Foreign(caller))
+        .UserAction<RestoreDepartment, EmptyRequest>(
             "restore",
             "恢复使用",
             Permission.CheckOrders,
             Way.From(DepartmentState.Retired, DepartmentState.Merged).To(DepartmentState.InUse)
         )
-        .House<NameDepartment, NameDepartment.Names>("name", "增加别名", Way.From(DepartmentState.InUse));
+        .SystemAction<NameDepartment, NameDepartment.Names>("name", "增加别名", Way.From(DepartmentState.InUse));
 }

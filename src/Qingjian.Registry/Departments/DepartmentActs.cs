@@ -3,7 +3,7 @@ using Qingjian.Registry.Contract;
 namespace Qingjian.Registry.Departments;
 
 /// <summary>修改. The former name becomes an other name, so that what was handed to it under that name is still counted for it.</summary>
-internal sealed class EditDepartment(IUnits units, IDivisions divisions) : ActOn<Department, EditDepartment.Request>
+internal sealed class EditDepartment(IUnits units, IDivisions divisions) : EntityAction<Department, EditDepartment.Request>
 {
     internal sealed record Request(
         long Version,
@@ -15,9 +15,9 @@ internal sealed class EditDepartment(IUnits units, IDivisions divisions) : ActOn
         [FormField("办公电话", MaxLength = 30, Optional = true)] string? Phone = null
     ) : IRequest;
 
-    public override Task<Refusal?> Not(Department entity, Work work) => Task.FromResult(entity.Foreign(work.Caller));
+    public override Task<Refusal?> Guard(Department entity, Work work) => Task.FromResult(entity.Foreign(work.Caller));
 
-    public override async Task<Refusal?> Do(Department entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Department entity, Request request, Work work)
     {
         var (name, was, before) = (UserInput.Line(request.Name), entity.Name, Shown(entity));
         if (entity.OrganisationId is not null && name != was)
@@ -47,14 +47,14 @@ internal sealed class EditDepartment(IUnits units, IDivisions divisions) : ActOn
 }
 
 /// <summary>合并 of a double: all its names mean the other unit from now on.</summary>
-internal sealed class MergeDepartment(IUnits units, OtherNames others) : ActOn<Department, MergeDepartment.Request>
+internal sealed class MergeDepartment(IUnits units, OtherNames others) : EntityAction<Department, MergeDepartment.Request>
 {
     internal sealed record Request(long Version, [FormField("合并到", Picker = Picker.Unit, Hint = "以前交给它的事项，此后都算在所选的单位名下")] string Into) : IRequest;
 
-    public override Task<Refusal?> Not(Department entity, Work work) =>
+    public override Task<Refusal?> Guard(Department entity, Work work) =>
         Task.FromResult(entity.Foreign(work.Caller) ?? (entity.OrganisationId is null ? null : Refusal.Of("department-own", "本局的机构不能合并到别的单位。")));
 
-    public override async Task<Refusal?> Do(Department entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Department entity, Request request, Work work)
     {
         if ((await units.Book(work.Cancellation)).Find(request.Into, entity.Area) is not { } into || into.Id == entity.Id)
             return Refusal.OfField("department-into", "into", "请从名录中选择另一个单位。");
@@ -64,11 +64,11 @@ internal sealed class MergeDepartment(IUnits units, OtherNames others) : ActOn<D
 }
 
 /// <summary>恢复使用, also after a wrong merger: its names are taken from the unit that got them.</summary>
-internal sealed class RestoreDepartment(RegistryDb db, IUnits units) : ActOn<Department, EmptyRequest>
+internal sealed class RestoreDepartment(RegistryDb db, IUnits units) : EntityAction<Department, EmptyRequest>
 {
-    public override Task<Refusal?> Not(Department entity, Work work) => Task.FromResult(entity.Foreign(work.Caller));
+    public override Task<Refusal?> Guard(Department entity, Work work) => Task.FromResult(entity.Foreign(work.Caller));
 
-    public override async Task<Refusal?> Do(Department entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(Department entity, EmptyRequest request, Work work)
     {
         var holder = (await units.Book(work.Cancellation)).Find(entity.Name, entity.Area);
         if (holder is not null && holder.Id != entity.OrganisationId && UserInput.NameKey(holder.Name) == UserInput.NameKey(entity.Name))
@@ -82,13 +82,13 @@ internal sealed class RestoreDepartment(RegistryDb db, IUnits units) : ActOn<Dep
 }
 
 /// <summary>A unit gets or loses other names.</summary>
-internal sealed class NameDepartment : ActOn<Department, NameDepartment.Names>
+internal sealed class NameDepartment : EntityAction<Department, NameDepartment.Names>
 {
     internal sealed record Names(IReadOnlyList<string> Added, IReadOnlyList<string> Dropped);
 
-    public override Task<Refusal?> Not(Department entity, Work work) => Task.FromResult(entity.Foreign(work.Caller));
+    public override Task<Refusal?> Guard(Department entity, Work work) => Task.FromResult(entity.Foreign(work.Caller));
 
-    public override Task<Refusal?> Do(Department entity, Names request, Work work)
+    public override Task<Refusal?> Execute(Department entity, Names request, Work work)
     {
         entity.OtherNames = string.Join('、', Department.Split(entity.OtherNames).Except(request.Dropped));
         entity.AlsoCalled(request.Added);

@@ -94,7 +94,7 @@ internal sealed class EntryImport(string code, int place, RegistryDb db, ISource
                 return cells.Close(titles, () => Task.FromResult<Act?>(null));
             if (kinds.TryGetValue(owner.Id, out var source) && law.Now.Unfit(kind, source) is { } unfit)
                 cells.Fault(Owners.EnterpriseTitle, unfit);
-            var made = EntryActs.Make(owner.Id, owner.Division, kind, form, answers, db.Caller);
+            var made = EntryActions.Make(owner.Id, owner.Division, kind, form, answers, db.Caller);
             var named = TitleOf(kind.Fields.First(field => kind.Single || kind.NamedBy.StartsWith(field.Code, StringComparison.Ordinal)));
             if ((kind.Single || made.Name.Length > 0) && !seen.TryAdd(KeyOf(made), row.Place()))
                 cells.Fault(named, $"与{seen[KeyOf(made)]}重复。");
@@ -115,7 +115,7 @@ internal sealed class EntryImport(string code, int place, RegistryDb db, ISource
     private Task<Act?> Take(Entry made, EntryKind kind)
     {
         db.Entries.Add(made);
-        return Task.FromResult<Act?>(EntryActs.Told(kind, made, "导入"));
+        return Task.FromResult<Act?>(EntryActions.Told(kind, made, "导入"));
     }
 
     // A blank cell takes nothing away.
@@ -123,8 +123,8 @@ internal sealed class EntryImport(string code, int place, RegistryDb db, ISource
     {
         var row = await db.Entries.SingleAsync(e => e.Id == id, ct);
         var whole = row.Answers.Concat(answers).GroupBy(answer => answer.Key).ToDictionary(same => same.Key, same => same.Last().Value);
-        var told = EntryActs.Changed(kind, row, whole, "按导入的清单更改");
-        EntryActs.Put(
+        var told = EntryActions.Changed(kind, row, whole, "按导入的清单更改");
+        EntryActions.Put(
             row,
             kind,
             form with

@@ -306,7 +306,7 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
 
     private Task<Act?> Register(EnterpriseForm form)
     {
-        var made = EnterpriseActs.Make(form, db.Now);
+        var made = EnterpriseActions.Make(form, db.Now);
         db.Enterprises.Add(made);
         return Task.FromResult<Act?>(new Act("source.import", "source", made.Id, $"导入登记企业{made.Name}").Tell(new SourceChanged(made.Id, null, null)));
     }
@@ -314,7 +314,7 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
     private async Task<Act?> Change(string id, EnterpriseForm form, CancellationToken ct)
     {
         var row = await db.Enterprises.SingleAsync(e => e.Id == id, ct);
-        await EnterpriseActs.Change(row, form, db, move, ct);
+        await EnterpriseActions.Change(row, form, db, move, ct);
         return new Act("source.edit", "source", id, $"按导入的清单更改企业{row.Name}").Tell(new SourceChanged(id, null, null));
     }
 

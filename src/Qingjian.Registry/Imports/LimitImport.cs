@@ -143,13 +143,13 @@ internal sealed class LimitImport(RegistryDb db, ISources sources, IStations sta
 
     private async Task<Act?> Take(SourceOutlet outlet, OwnLimit limit, CancellationToken ct)
     {
-        db.Limits.Add(OutletActs.Make(limit, outlet.Id));
+        db.Limits.Add(OutletActions.Make(limit, outlet.Id));
         // Rows taken together see each other's factors only here.
         var here = db.Factors.Local.Where(f => f.OutletId == outlet.Id).ToList();
         if (!here.Exists(f => f.Code == limit.Code) && !await db.Factors.AnyAsync(f => f.OutletId == outlet.Id && f.Code == limit.Code, ct))
         {
             var known = rules.Factor(limit.Code) ?? new(limit.Code, limit.Code, null, limit.Unit, 2);
-            var made = OutletActs.Make(known, outlet.Id, await db.Factors.CountAsync(f => f.OutletId == outlet.Id, ct) + here.Count);
+            var made = OutletActions.Make(known, outlet.Id, await db.Factors.CountAsync(f => f.OutletId == outlet.Id, ct) + here.Count);
             made.Automatic = true;
             db.Factors.Add(made);
         }

@@ -111,7 +111,7 @@ internal sealed class MonitorImport(RegistryDb db, ISources sources, IStations s
                 cells.Fault("设备标识MN", $"与{seen[form.Mn]}的MN重复。");
 
             Binding? binding = null;
-            var made = owner is null ? null : MonitorActs.Make(form, owner.Id, owner.Division, secrets, cells.IsGood);
+            var made = owner is null ? null : MonitorActions.Make(form, owner.Id, owner.Division, secrets, cells.IsGood);
             if (outlet is not null)
             {
                 binding = new Binding
@@ -122,7 +122,7 @@ internal sealed class MonitorImport(RegistryDb db, ISources sources, IStations s
                     From = cells.Day("绑定起始日期") ?? db.Today,
                 };
                 cells.Fills("绑定起始日期", binding.From, "没有填写，从今天起；此前的数据不归这个排放口。");
-                await MonitorActs.CheckBinding(binding, made, db, cells.Faults, ct);
+                await MonitorActions.CheckBinding(binding, made, db, cells.Faults, ct);
                 if (!taken.TryAdd(outlet.Id, row.Place()))
                     cells.Fault("排放口编号", $"{taken[outlet.Id]}已为该排放口登记了主用设备。");
             }

@@ -114,11 +114,11 @@ internal sealed class OutletImport(RegistryDb db, ISources sources, OutletCheck 
             }
             return cells.Close(Titles, () =>
             {
-                var made = OutletActs.Make(form, owner!.Id, owner.Division);
+                var made = OutletActions.Make(form, owner!.Id, owner.Division);
                 db.Outlets.Add(made);
                 if (standard is not null)
-                    db.Standards.Add(OutletActs.Make(standard, made.Id));
-                db.Factors.AddRange(factors.Select((factor, at) => OutletActs.Make(factor, made.Id, at)));
+                    db.Standards.Add(OutletActions.Make(standard, made.Id));
+                db.Factors.AddRange(factors.Select((factor, at) => OutletActions.Make(factor, made.Id, at)));
                 return Task.FromResult<Act?>(
                     new Act("outlet.import", "outlet", made.Id, $"导入登记排放口{made.Code} {made.Name}").Tell(new SourceChanged(owner.Id, made.Id, null))
                 );

@@ -3,13 +3,13 @@ using Qingjian.Registry.Law;
 namespace Qingjian.Registry.Listings;
 
 /// <summary>列入, for as long as the list says, unless something has come up since the proposal.</summary>
-internal sealed class AdmitListing(ListLaw law, Grounds grounds) : ActOn<Listing, AdmitListing.Request>
+internal sealed class AdmitListing(ListLaw law, Grounds grounds) : EntityAction<Listing, AdmitListing.Request>
 {
     internal sealed record Request(long Version, [FormField("审核意见", MaxLength = 500, Hint = "列入的依据；与提出的理由一起留存，企业可以看到")] string Reason)
         : IRequest,
             IHasReason;
 
-    public override async Task<Refusal?> Not(Listing entity, Work work)
+    public override async Task<Refusal?> Guard(Listing entity, Work work)
     {
         if (OwnProposal(entity, work.Caller) is { } own)
             return own;
@@ -20,7 +20,7 @@ internal sealed class AdmitListing(ListLaw law, Grounds grounds) : ActOn<Listing
             : null;
     }
 
-    public override Task<Refusal?> Do(Listing entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Listing entity, Request request, Work work)
     {
         var list = law.Find(entity.List)!;
         entity.Year = list.Yearly ? work.Today.Year : null;

@@ -4,9 +4,9 @@ namespace Qingjian.Registry.Listings;
 internal static class ListingLife
 {
     public static readonly Life<Listing, ListingState> Table = new Life<Listing, ListingState>("listing", "名单条目")
-        .Act<AdmitListing, AdmitListing.Request>("admit", "列入", Permission.DispatchTasks, Way.From(ListingState.Proposed).To(ListingState.Listed))
+        .UserAction<AdmitListing, AdmitListing.Request>("admit", "列入", Permission.DispatchTasks, Way.From(ListingState.Proposed).To(ListingState.Listed))
         .Reviews()
-        .Act<ReasonRequest>("refuse", "不予列入", Permission.DispatchTasks, Way.From(ListingState.Proposed).To(ListingState.Refused), AdmitListing.OwnProposal)
-        .Act<RemoveListing, ReasonRequest>("remove", "移出", Permission.DispatchTasks, Way.From(ListingState.Listed).To(ListingState.Removed))
-        .House<ExpelListing, ExpelListing.Why>("expel", "自动移出", Way.From(ListingState.Listed).To(ListingState.Removed));
+        .UserAction<ReasonRequest>("refuse", "不予列入", Permission.DispatchTasks, Way.From(ListingState.Proposed).To(ListingState.Refused), AdmitListing.OwnProposal)
+        .UserAction<RemoveListing, ReasonRequest>("remove", "移出", Permission.DispatchTasks, Way.From(ListingState.Listed).To(ListingState.Removed))
+        .SystemAction<ExpelListing, ExpelListing.Why>("expel", "自动移出", Way.From(ListingState.Listed).To(ListingState.Removed));
 }

@@ -1,9 +1,9 @@
 namespace Qingjian.Registry.Listings;
 
 /// <summary>移出 by a person, with the reason.</summary>
-internal sealed class RemoveListing : ActOn<Listing, ReasonRequest>
+internal sealed class RemoveListing : EntityAction<Listing, ReasonRequest>
 {
-    public override Task<Refusal?> Do(Listing entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(Listing entity, ReasonRequest request, Work work)
     {
         (entity.Until, entity.RemovedFor) = (work.Today, request.Reason.Trim());
         work.Say($"移出{entity.ListName}");
@@ -12,12 +12,12 @@ internal sealed class RemoveListing : ActOn<Listing, ReasonRequest>
 }
 
 /// <summary>自动移出: the time is over, or a condition no longer holds.</summary>
-internal sealed class ExpelListing : ActOn<Listing, ExpelListing.Why>
+internal sealed class ExpelListing : EntityAction<Listing, ExpelListing.Why>
 {
     /// <param name="Reason">In words.</param>
     internal sealed record Why(string Reason);
 
-    public override Task<Refusal?> Do(Listing entity, Why request, Work work)
+    public override Task<Refusal?> Execute(Listing entity, Why request, Work work)
     {
         (entity.Until, entity.RemovedFor) = (entity.Until < work.Today ? entity.Until : work.Today, request.Reason);
         work.Because(request.Reason).Say($"自动移出{entity.ListName}");

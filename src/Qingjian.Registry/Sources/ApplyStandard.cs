@@ -55,7 +55,7 @@ internal static class ApplyStandard
         foreach (var outlet in outlets.Where(o => !held[o.Id].Any(s => s.From <= standard.From)))
         {
             db.Standards.RemoveRange(held[outlet.Id]);
-            db.Standards.Add(OutletActs.Make(standard, outlet.Id));
+            db.Standards.Add(OutletActions.Make(standard, outlet.Id));
             db.Entry(outlet).State = EntityState.Modified;
             acts.Add(
                 new Act(

@@ -44,7 +44,7 @@ internal sealed class OutletFactors(RegistryDb db, ISourceRules rules, LiveSigna
                 known.From = one.From;
             else if (known is null && mayAdd && rules.Factor(one.Code) is { } listed)
             {
-                var made = OutletActs.Make(listed, one.OutletId, registered.Count);
+                var made = OutletActions.Make(listed, one.OutletId, registered.Count);
                 (made.From, made.Automatic) = (one.From, !confirmed);
                 registered.Add(made);
                 db.Factors.Add(made);

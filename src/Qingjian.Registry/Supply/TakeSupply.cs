@@ -94,7 +94,7 @@ internal static class TakeSupply
                 var form = new EntryForm(one.Kind, one.Answers, supplier.Origin, one.From, one.Until);
                 if (table.Unfit(kind, owner.Kind) is { } unfit)
                     faults.Add("kind", unfit);
-                var made = EntryActs.Make(owner.Id, owner.Division, kind, form, form.Read(kind, faults, barred), db.Caller);
+                var made = EntryActions.Make(owner.Id, owner.Division, kind, form, form.Read(kind, faults, barred), db.Caller);
                 if (faults.Count == 0)
                 {
                     results.Add(new(code, one.Kind, made.Name, Put(made, one, kind), null));
@@ -119,14 +119,14 @@ internal static class TakeSupply
             {
                 known[(made.EnterpriseId, made.Kind, made.Name)] = made;
                 db.Add(made);
-                acts.Add(EntryActs.Told(kind, made, "登记"));
+                acts.Add(EntryActions.Told(kind, made, "登记"));
                 return "added";
             }
             var whole = row.Answers.Where(answer => !one.Answers.ContainsKey(answer.Key)).Concat(made.Answers).ToDictionary();
             var (from, until) = (made.From ?? row.From, made.Until ?? row.Until);
             if (row.Answers.Count == whole.Count && !row.Answers.Except(whole).Any() && (row.From, row.Until) == (from, until))
                 return "same";
-            acts.Add(EntryActs.Changed(kind, row, whole, "更改"));
+            acts.Add(EntryActions.Changed(kind, row, whole, "更改"));
             (row.Answers, row.From, row.Until, row.RenewBy, row.By) = (whole, from, until, EntryForm.RenewBy(kind, whole), made.By);
             return "changed";
         }

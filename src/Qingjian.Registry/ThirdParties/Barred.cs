@@ -38,7 +38,7 @@ internal sealed class Barred(RegistryDb db, Workflow<ThirdParty> workflow) : ITh
     {
         var today = db.Today;
         var over = await db.ThirdParties.Where(p => p.State == ThirdPartyState.Barred && p.BarredUntil < today).Select(p => p.Id).ToListAsync(ct);
-        await workflow.RunOnEach<Moves<ThirdParty, EndOfBar>, EndOfBar>(over, _ => new(), ct);
+        await workflow.RunOnEach<StateChange<ThirdParty, EndOfBar>, EndOfBar>(over, _ => new(), ct);
     }
 }
 

@@ -57,7 +57,7 @@ internal static class RegisterThirdParty
 }
 
 /// <summary>修改登记内容.</summary>
-internal sealed class EditThirdParty(RegistryDb db) : ActOn<ThirdParty, EditThirdParty.Request>
+internal sealed class EditThirdParty(RegistryDb db) : EntityAction<ThirdParty, EditThirdParty.Request>
 {
     internal sealed record Request(
         long Version,
@@ -71,7 +71,7 @@ internal sealed class EditThirdParty(RegistryDb db) : ActOn<ThirdParty, EditThir
         [FormField("授权签字人和技术人员", Optional = true, MaxLength = 1000)] string? Staff
     ) : IRequest;
 
-    public override Task<Refusal?> Do(ThirdParty entity, Request request, Work work) =>
+    public override Task<Refusal?> Execute(ThirdParty entity, Request request, Work work) =>
         RegisterThirdParty.Put(
             entity,
             new(request.Name, request.Services, request.CreditCode, request.Person, request.Phone, request.Qualification, request.QualifiedUntil, request.Staff),
@@ -81,11 +81,11 @@ internal sealed class EditThirdParty(RegistryDb db) : ActOn<ThirdParty, EditThir
 }
 
 /// <summary>列入禁入, until a day.</summary>
-internal sealed class BarThirdParty : ActOn<ThirdParty, BarThirdParty.Request>
+internal sealed class BarThirdParty : EntityAction<ThirdParty, BarThirdParty.Request>
 {
     internal sealed record Request(long Version, [FormField("事由", MaxLength = 500)] string Reason, [FormField("禁入至")] DateOnly Until) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Do(ThirdParty entity, Request request, Work work)
+    public override Task<Refusal?> Execute(ThirdParty entity, Request request, Work work)
     {
         if (request.Until < work.Today)
             return Task.FromResult<Refusal?>(Refusal.OfField("third-party-until", "until", "禁入的最后一天已经过去，请改正。"));

@@ -50,10 +50,10 @@ internal sealed class ThirdParty : ILiving<ThirdPartyState>, IOfHouse, IWithdraw
 internal static class ThirdPartyLife
 {
     public static readonly Life<ThirdParty, ThirdPartyState> Table = new Life<ThirdParty, ThirdPartyState>("third-party", "第三方机构")
-        .Act<EditThirdParty, EditThirdParty.Request>("edit", "修改", Permission.EditSources, Way.From(ThirdPartyState.Registered, ThirdPartyState.Barred))
-        .Act<BarThirdParty, BarThirdParty.Request>("bar", "列入禁入", Permission.DispatchTasks, Way.From(ThirdPartyState.Registered).To(ThirdPartyState.Barred))
-        .Act<ReasonRequest>("readmit", "解除禁入", Permission.DispatchTasks, Way.From(ThirdPartyState.Barred).To(ThirdPartyState.Registered))
-        .House<Moves<ThirdParty, EndOfBar>, EndOfBar>("expire", "禁入期满", Way.From(ThirdPartyState.Barred).To(ThirdPartyState.Registered));
+        .UserAction<EditThirdParty, EditThirdParty.Request>("edit", "修改", Permission.EditSources, Way.From(ThirdPartyState.Registered, ThirdPartyState.Barred))
+        .UserAction<BarThirdParty, BarThirdParty.Request>("bar", "列入禁入", Permission.DispatchTasks, Way.From(ThirdPartyState.Registered).To(ThirdPartyState.Barred))
+        .UserAction<ReasonRequest>("readmit", "解除禁入", Permission.DispatchTasks, Way.From(ThirdPartyState.Barred).To(ThirdPartyState.Registered))
+        .SystemAction<StateChange<ThirdParty, EndOfBar>, EndOfBar>("expire", "禁入期满", Way.From(ThirdPartyState.Barred).To(ThirdPartyState.Registered));
 }
 
 /// <summary>Asks nothing: the time is over.</summary>

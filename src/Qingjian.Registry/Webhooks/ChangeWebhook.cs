@@ -4,7 +4,7 @@ using Qingjian.Registry.People.SignIn;
 namespace Qingjian.Registry.Webhooks;
 
 /// <summary>修改: where it is told, and of what. What waits goes to the new address at once; the secret is never sent, so it stays.</summary>
-internal sealed class ChangeWebhook(RegistryDb db, WebhookLine line, IEnumerable<WebhookKind> known) : ActOn<Webhook, ChangeWebhook.Request>
+internal sealed class ChangeWebhook(RegistryDb db, WebhookLine line, IEnumerable<WebhookKind> known) : EntityAction<Webhook, ChangeWebhook.Request>
 {
     public const int LongestUrl = 500;
     public const string ExampleUrl = "例如：https://data.example.gov.cn/qingjian/events";
@@ -15,7 +15,7 @@ internal sealed class ChangeWebhook(RegistryDb db, WebhookLine line, IEnumerable
         [FormField("事件")] IReadOnlyList<string> Kinds
     ) : IRequest;
 
-    public override async Task<Refusal?> Do(Webhook entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Webhook entity, Request request, Work work)
     {
         if (await db.KeysInForce().IgnoreQueryFilters().AsNoTracking().FirstOrDefaultAsync(each => each.Id == entity.KeyId, work.Cancellation) is not { } key)
             return Subscribers.KeyEnded;

@@ -1,14 +1,14 @@
 namespace Qingjian.Registry.Webhooks;
 
 /// <summary>重新启用: goes on with the delivery at which it was given up, or behind it where the receiver will never take that one.</summary>
-internal sealed class RestartWebhook(RegistryDb db) : ActOn<Webhook, RestartWebhook.Request>
+internal sealed class RestartWebhook(RegistryDb db) : EntityAction<Webhook, RestartWebhook.Request>
 {
     internal sealed record Request(
         long Version,
         [FormField("跳过送不到的那一条", Optional = true, Hint = "对方只是不收那一条的才跳过；其余积压的都按次序补发")] bool Skip = false
     ) : IRequest;
 
-    public override async Task<Refusal?> Do(Webhook entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Webhook entity, Request request, Work work)
     {
         var failed = db.Deliveries.Where(d => d.WebhookId == entity.Id && d.State == WebhookDeliveryState.Failed && d.Kind != WebhookDelivery.Test);
         if (request.Skip)

@@ -3,13 +3,13 @@ using Qingjian.Platform.Secrets;
 namespace Qingjian.Registry.Webhooks;
 
 /// <summary>轮换密钥: a new secret. For some hours both sign, so that the other system changes over without a gap.</summary>
-internal sealed class RotateWebhook(SecretBox box) : ActOn<Webhook, RotateWebhook.Request>
+internal sealed class RotateWebhook(SecretBox box) : EntityAction<Webhook, RotateWebhook.Request>
 {
     private const int MostHours = 168;
 
     internal sealed record Request(long Version, [FormField("旧密钥再用几小时", Hint = "留给对方更换的时间，最多168；已经泄露的填0")] int Hours) : IRequest;
 
-    public override Task<Refusal?> Do(Webhook entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Webhook entity, Request request, Work work)
     {
         if (request.Hours is < 0 or > MostHours)
             return Task.FromResult<Refusal?>(Refusal.OfField("webhook-hours", "hours", $"小时数应在0到{MostHours}之间，请改正。"));

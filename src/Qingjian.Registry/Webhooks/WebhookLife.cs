@@ -14,16 +14,16 @@ internal static class WebhookLife
     internal sealed record Forsaken(string Reason) : IHasReason;
 
     public static readonly Life<Webhook, WebhookState> Table = new Life<Webhook, WebhookState>("webhook", "事件推送")
-        .Act<RestartWebhook, RestartWebhook.Request>("restart", "重新启用", Permission.ManagePeople, Way.From(WebhookState.Off).To(WebhookState.Active))
-        .Act<EmptyRequest>("resume", "继续推送", Permission.ManagePeople, Way.From(WebhookState.Paused).To(WebhookState.Active))
-        .Act<TestWebhook, EmptyRequest>("test", "发送测试", Permission.ManagePeople, Living)
-        .Act<ChangeWebhook, ChangeWebhook.Request>("change", "修改", Permission.ManagePeople, Living)
-        .Act<RotateWebhook, RotateWebhook.Request, AddWebhook.Added>("rotate", "轮换密钥", Permission.ManagePeople, Living, (hook, _) =>
+        .UserAction<RestartWebhook, RestartWebhook.Request>("restart", "重新启用", Permission.ManagePeople, Way.From(WebhookState.Off).To(WebhookState.Active))
+        .UserAction<EmptyRequest>("resume", "继续推送", Permission.ManagePeople, Way.From(WebhookState.Paused).To(WebhookState.Active))
+        .UserAction<TestWebhook, EmptyRequest>("test", "发送测试", Permission.ManagePeople, Living)
+        .UserAction<ChangeWebhook, ChangeWebhook.Request>("change", "修改", Permission.ManagePeople, Living)
+        .UserAction<RotateWebhook, RotateWebhook.Request, AddWebhook.Added>("rotate", "轮换密钥", Permission.ManagePeople, Living, (hook, _) =>
             Task.FromResult(new AddWebhook.Added(hook.Id, hook.Secret!))
         )
-        .Act<EmptyRequest>("pause", "暂停", Permission.ManagePeople, Way.From(WebhookState.Active).To(WebhookState.Paused))
-        .Act<ReasonRequest>("end", "终止", Permission.ManagePeople, Living.To(WebhookState.Ended))
-        .House<Moves<Webhook, GivenUp>, GivenUp>("give-up", "自动停止", Way.From(WebhookState.Active).To(WebhookState.Off))
-        .House<Moves<Webhook, Forsaken>, Forsaken>("forsake", "停止过久而终止", Way.From(WebhookState.Paused, WebhookState.Off).To(WebhookState.Ended))
-        .House<Moves<Webhook, KeyEnded>, KeyEnded>("lapse", "随接口密钥终止", Living.To(WebhookState.Ended));
+        .UserAction<EmptyRequest>("pause", "暂停", Permission.ManagePeople, Way.From(WebhookState.Active).To(WebhookState.Paused))
+        .UserAction<ReasonRequest>("end", "终止", Permission.ManagePeople, Living.To(WebhookState.Ended))
+        .SystemAction<StateChange<Webhook, GivenUp>, GivenUp>("give-up", "自动停止", Way.From(WebhookState.Active).To(WebhookState.Off))
+        .SystemAction<StateChange<Webhook, Forsaken>, Forsaken>("forsake", "停止过久而终止", Way.From(WebhookState.Paused, WebhookState.Off).To(WebhookState.Ended))
+        .SystemAction<StateChange<Webhook, KeyEnded>, KeyEnded>("lapse", "随接口密钥终止", Living.To(WebhookState.Ended));
 }

@@ -25,9 +25,9 @@ internal static class CareersModule
         files.MapGet("/mine", ReadCareer.Mine).Requires(Permission.ReadPeople).WithSummary("本人的人员档案");
         files.MapGet("/{id}", ReadCareer.Handle).Requires(Permission.ReadPeople).WithSummary("人员档案");
         files.MapPost("/{id}", KeepStaffFile.Handle).Requires(Permission.KeepStaffFiles).WithSummary("填写人员档案");
-        files.MapPost("/{id}/notes", CareerNoteActs.Add).Requires(Permission.KeepStaffFiles).WithSummary("给人员档案增加记载");
-        files.MapPost("/{id}/notes/{noteId}/end", CareerNoteActs.End).Requires(Permission.KeepStaffFiles).WithSummary("结束人员档案的一项记载");
-        files.MapDelete("/{id}/notes/{noteId}", CareerNoteActs.Remove).Requires(Permission.KeepStaffFiles).WithSummary("删除人员档案的记载");
+        files.MapPost("/{id}/notes", CareerNoteActions.Add).Requires(Permission.KeepStaffFiles).WithSummary("给人员档案增加记载");
+        files.MapPost("/{id}/notes/{noteId}/end", CareerNoteActions.End).Requires(Permission.KeepStaffFiles).WithSummary("结束人员档案的一项记载");
+        files.MapDelete("/{id}/notes/{noteId}", CareerNoteActions.Remove).Requires(Permission.KeepStaffFiles).WithSummary("删除人员档案的记载");
 
         var uniforms = app.MapGroup("/api/uniforms").WithTags("staff");
         ListUniforms.Map(uniforms);

@@ -1,6 +1,6 @@
 namespace Qingjian.Staff.Equipment;
 
-internal sealed class AmendDevice : ActOn<Device, AmendDevice.Request>
+internal sealed class AmendDevice : EntityAction<Device, AmendDevice.Request>
 {
     internal sealed record Request(
         long Version,
@@ -11,7 +11,7 @@ internal sealed class AmendDevice : ActOn<Device, AmendDevice.Request>
         [FormField("需要检定", Optional = true)] bool NeedsCalibration = false
     ) : IRequest;
 
-    public override Task<Refusal?> Do(Device entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Device entity, Request request, Work work)
     {
         if (Purchase.Fault(request.BoughtOn, request.Price, work.Today) is { } fault)
             return Task.FromResult<Refusal?>(fault);

@@ -3,7 +3,7 @@ using Qingjian.Staff.Library;
 namespace Qingjian.Staff.Equipment;
 
 /// <summary>登记检定: a certificate, the latest or an earlier one.</summary>
-internal sealed class CalibrateDevice(GuideFiles guideFiles) : ActOn<Device, CalibrateDevice.Request>
+internal sealed class CalibrateDevice(GuideFiles guideFiles) : EntityAction<Device, CalibrateDevice.Request>
 {
     internal sealed record Request(
         long Version,
@@ -14,7 +14,7 @@ internal sealed class CalibrateDevice(GuideFiles guideFiles) : ActOn<Device, Cal
         [FormField("证书扫描件", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
-    public override async Task<Refusal?> Do(Device entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Device entity, Request request, Work work)
     {
         var certificate = UserInput.Narrow(request.Certificate);
         if (DeviceCalibration.Fault(request.On, request.Until, work.Today) is { } fault)

@@ -8,16 +8,16 @@ internal static class DeviceLife
     public const int WarningDays = 30;
 
     public static readonly Life<Device, EquipmentState> Table = new Life<Device, EquipmentState>("equipment", "装备", topic: "equipment")
-        .Act<LendDevice, LendDevice.Request>("lend", "借出", Permission.KeepEquipment, Way.From(InStore).To(Lent))
-        .Act<TakeBackDevice, EmptyRequest>("take-back", "归还", Permission.KeepEquipment, Way.From(Lent).To(InStore))
-        .Act<FetchDevice, FetchDevice.Request>("fetch", "取回入库", Permission.KeepEquipment, Way.From(Repairing).To(InStore))
-        .Act<CalibrateDevice, CalibrateDevice.Request>("calibrate", "登记检定", Permission.KeepEquipment, Way.From(InStore, Lent, Repairing))
-        .Act<ReasonRequest>("repair", "送修送检", Permission.KeepEquipment, Way.From(InStore).To(Repairing))
-        .Act<AmendDevice, AmendDevice.Request>("amend", "修改", Permission.KeepEquipment, Way.From(InStore, Lent, Repairing))
-        .Act<TransferDevice, TransferDevice.Request>("transfer", "调拨", Permission.KeepEquipment, Way.From(InStore))
-        .Act<WithdrawCalibration, WithdrawCalibration.Request>("withdraw-calibration", "撤销检定记录", Permission.KeepEquipment, Way.From(InStore, Lent, Repairing))
-        .Act<ReasonRequest>("lose", "报失", Permission.KeepEquipment, Way.From(InStore, Lent, Repairing).To(Lost))
-        .Act<ReasonRequest>("find", "找回", Permission.KeepEquipment, Way.From(Lost).To(InStore))
-        .Act<ReasonRequest>("scrap", "报废", Permission.KeepEquipment, Way.From(InStore, Repairing, Lost).To(Scrapped))
+        .UserAction<LendDevice, LendDevice.Request>("lend", "借出", Permission.KeepEquipment, Way.From(InStore).To(Lent))
+        .UserAction<TakeBackDevice, EmptyRequest>("take-back", "归还", Permission.KeepEquipment, Way.From(Lent).To(InStore))
+        .UserAction<FetchDevice, FetchDevice.Request>("fetch", "取回入库", Permission.KeepEquipment, Way.From(Repairing).To(InStore))
+        .UserAction<CalibrateDevice, CalibrateDevice.Request>("calibrate", "登记检定", Permission.KeepEquipment, Way.From(InStore, Lent, Repairing))
+        .UserAction<ReasonRequest>("repair", "送修送检", Permission.KeepEquipment, Way.From(InStore).To(Repairing))
+        .UserAction<AmendDevice, AmendDevice.Request>("amend", "修改", Permission.KeepEquipment, Way.From(InStore, Lent, Repairing))
+        .UserAction<TransferDevice, TransferDevice.Request>("transfer", "调拨", Permission.KeepEquipment, Way.From(InStore))
+        .UserAction<WithdrawCalibration, WithdrawCalibration.Request>("withdraw-calibration", "撤销检定记录", Permission.KeepEquipment, Way.From(InStore, Lent, Repairing))
+        .UserAction<ReasonRequest>("lose", "报失", Permission.KeepEquipment, Way.From(InStore, Lent, Repairing).To(Lost))
+        .UserAction<ReasonRequest>("find", "找回", Permission.KeepEquipment, Way.From(Lost).To(InStore))
+        .UserAction<ReasonRequest>("scrap", "报废", Permission.KeepEquipment, Way.From(InStore, Repairing, Lost).To(Scrapped))
         .Entering<TimeProvider>((_, device, now) => device.Enter(now));
 }

@@ -1,7 +1,7 @@
 namespace Qingjian.Staff.Equipment;
 
 /// <summary>取回入库, with what was done to it and what that cost.</summary>
-internal sealed class FetchDevice : ActOn<Device, FetchDevice.Request>
+internal sealed class FetchDevice : EntityAction<Device, FetchDevice.Request>
 {
     internal sealed record Request(
         long Version,
@@ -9,7 +9,7 @@ internal sealed class FetchDevice : ActOn<Device, FetchDevice.Request>
         [FormField("费用（元）", Optional = true, Hint = "保修等没有花钱的填0，不知道的留空。")] Money? Cost = null
     ) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Do(Device entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Device entity, Request request, Work work)
     {
         if (request.Cost?.Yuan is < 0 or > Purchase.Dearest)
             return Task.FromResult<Refusal?>(Refusal.OfField("repair-cost", "cost", "费用按元填写，不小于0、不超过1亿元。"));

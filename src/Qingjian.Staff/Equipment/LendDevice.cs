@@ -1,7 +1,7 @@
 namespace Qingjian.Staff.Equipment;
 
 /// <summary>借出, to a colleague of the keeper's city.</summary>
-internal sealed class LendDevice(Colleagues colleagues) : ActOn<Device, LendDevice.Request>
+internal sealed class LendDevice(Colleagues colleagues) : EntityAction<Device, LendDevice.Request>
 {
     internal sealed record Request(
         long Version,
@@ -10,12 +10,12 @@ internal sealed class LendDevice(Colleagues colleagues) : ActOn<Device, LendDevi
         [FormField("用途", Optional = true, Example = "例如：砖瓦行业专项检查")] string? Purpose = null
     ) : IRequest;
 
-    public override Refusal? Closed(Device entity) => entity.BorrowerName is { } name ? Refusal.Of("equipment-lent", $"已经借给{name}，请先办理归还。") : null;
+    public override Refusal? StateRefusal(Device entity) => entity.BorrowerName is { } name ? Refusal.Of("equipment-lent", $"已经借给{name}，请先办理归还。") : null;
 
-    public override Task<Refusal?> Not(Device entity, Work work) =>
+    public override Task<Refusal?> Guard(Device entity, Work work) =>
         Task.FromResult(entity.UnfitOn(work.Today) is { } why ? Refusal.Of("equipment-uncalibrated", $"{why}，请登记检定后再借出。") : null);
 
-    public override async Task<Refusal?> Do(Device entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Device entity, Request request, Work work)
     {
         if (!(await colleagues.Chosen(request.BorrowerId, "borrowerId", work.Cancellation)).Try(out var person, out var why))
             return why;

@@ -1,7 +1,7 @@
 namespace Qingjian.Staff.Equipment;
 
 /// <summary>调拨, by a keeper whose area holds both organisations. Number, label and history stay with the device.</summary>
-internal sealed class TransferDevice(Holders holders) : ActOn<Device, TransferDevice.Request>
+internal sealed class TransferDevice(Holders holders) : EntityAction<Device, TransferDevice.Request>
 {
     internal sealed record Request(
         long Version,
@@ -10,7 +10,7 @@ internal sealed class TransferDevice(Holders holders) : ActOn<Device, TransferDe
         [FormField("新的存放位置", Optional = true, MaxLength = 100)] string? Location = null
     ) : IRequest, IHasReason;
 
-    public override async Task<Refusal?> Do(Device entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Device entity, Request request, Work work)
     {
         if (
             (await holders.All(work.Cancellation)).FirstOrDefault(each => each.Card.Id == request.OrganisationId && each.Card.Id != entity.OrganisationId)

@@ -1,13 +1,13 @@
 namespace Qingjian.Staff.Equipment;
 
 /// <summary>A calibration that was entered wrongly counts no more, and stays to be read.</summary>
-internal sealed class WithdrawCalibration : ActOn<Device, WithdrawCalibration.Request>
+internal sealed class WithdrawCalibration : EntityAction<Device, WithdrawCalibration.Request>
 {
     internal sealed record Request(long Version, [FormField("证书编号", MaxLength = 60)] string Certificate, [FormField("理由", MaxLength = 500)] string Reason) : IRequest, IHasReason;
 
-    public override Task<bool> Useful(Device entity, Work work) => Task.FromResult(entity.CalibratedUntil is not null);
+    public override Task<bool> IsOffered(Device entity, Work work) => Task.FromResult(entity.CalibratedUntil is not null);
 
-    public override Task<Refusal?> Do(Device entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Device entity, Request request, Work work)
     {
         if (entity.Calibrations.Find(each => each.WithdrawnFor is null && each.Certificate == UserInput.Narrow(request.Certificate)) is not { } wrong)
             return Task.FromResult<Refusal?>(Refusal.OfField("calibration-unknown", "certificate", "这件装备没有这个编号的检定记录，请核对。"));

@@ -1,10 +1,10 @@
 namespace Qingjian.Staff.Experts;
 
-internal sealed class AmendExpert(ExpertForm form, TalentLaw law) : ActOn<Expert, AmendExpert.Request>
+internal sealed class AmendExpert(ExpertForm form, TalentLaw law) : EntityAction<Expert, AmendExpert.Request>
 {
     internal sealed record Request(long Version, ExpertForm.Facts? Facts = null) : IRequest;
 
-    public override async Task<Refusal?> Do(Expert entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Expert entity, Request request, Work work)
     {
         var before = entity.Grade;
         if (await form.Fill(entity, request.Facts, work.Cancellation) is { } fault)

@@ -153,7 +153,7 @@ public sealed class OneRecordPerActTests(SqliteHost host) : IClassFixture<Sqlite
         var acts =
             from endpoint in host.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
             where endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods.Contains("GET") == false
-            let act = endpoint.Metadata.GetMetadata<DeclaredAct>()?.Act ?? Outermost(endpoint.Metadata.GetMetadata<MethodInfo>()?.DeclaringType)
+            let act = endpoint.Metadata.GetMetadata<DeclaredAction>()?.Act ?? Outermost(endpoint.Metadata.GetMetadata<MethodInfo>()?.DeclaringType)
             // What only moves a thing has no class; what belongs to no act lies with the routes of its folder.
             where
                 act is { IsGenericType: false }

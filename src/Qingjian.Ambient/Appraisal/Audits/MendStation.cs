@@ -1,7 +1,7 @@
 namespace Qingjian.Ambient.Appraisal.Audits;
 
 /// <summary>报告整改.</summary>
-internal sealed class MendStation(FileStore files) : ActOn<StationAudit, MendStation.Request>
+internal sealed class MendStation(FileStore files) : EntityAction<StationAudit, MendStation.Request>
 {
     internal sealed record Request(
         long Version,
@@ -9,10 +9,10 @@ internal sealed class MendStation(FileStore files) : ActOn<StationAudit, MendSta
         [FormField("证明材料", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
-    public override Task<Refusal?> Not(StationAudit entity, Work work) =>
+    public override Task<Refusal?> Guard(StationAudit entity, Work work) =>
         Task.FromResult(work.Caller.Is(entity.AuditorId) ? Refusal.Of("station-audit-station", "整改情况由被核查的监测站报告，请等待。") : null);
 
-    public override async Task<Refusal?> Do(StationAudit entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(StationAudit entity, Request request, Work work)
     {
         if (await files.Lacking(request.FileIds, work.Cancellation) is { } lacking)
             return lacking;

@@ -1,7 +1,7 @@
 namespace Qingjian.Ambient.Appraisal.Audits;
 
 /// <summary>记录问题.</summary>
-internal sealed class NoteStationFinding : ActOn<StationAudit, NoteStationFinding.Request>
+internal sealed class NoteStationFinding : EntityAction<StationAudit, NoteStationFinding.Request>
 {
     internal sealed record Request(
         long Version,
@@ -9,9 +9,9 @@ internal sealed class NoteStationFinding : ActOn<StationAudit, NoteStationFindin
         [FormField("问题", MaxLength = 500)] string Text
     ) : IRequest;
 
-    public override Task<Refusal?> Not(StationAudit entity, Work work) => Task.FromResult(entity.NotAuditing(work.Caller));
+    public override Task<Refusal?> Guard(StationAudit entity, Work work) => Task.FromResult(entity.NotAuditing(work.Caller));
 
-    public override Task<Refusal?> Do(StationAudit entity, Request request, Work work)
+    public override Task<Refusal?> Execute(StationAudit entity, Request request, Work work)
     {
         entity.Findings = [.. entity.Findings, new(request.Severity, UserInput.Text(request.Text))];
         work.Say($"记录{request.Severity.InChinese()}问题").Because(request.Text);

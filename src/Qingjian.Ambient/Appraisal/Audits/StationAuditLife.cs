@@ -7,10 +7,10 @@ internal static class StationAuditLife
 {
     public static readonly Life<StationAudit, StationAuditState> Table = new Life<StationAudit, StationAuditState>("station-audit", "质量核查")
         .Entering<TimeProvider>((_, audit, now) => audit.Since = now)
-        .Act<NoteStationFinding, NoteStationFinding.Request>("find", "记录问题", Permission.WriteReports, From(Auditing))
-        .Act<TellStationFindings, TellStationFindings.Request>("tell", "反馈", Permission.WriteReports, From(Auditing).To(Mending).Or(Closed))
-        .Act<ReasonRequest>("cancel", "撤销", Permission.WriteReports, From(Auditing).To(Cancelled), not: (audit, caller) => audit.NotAuditing(caller))
-        .Act<MendStation, MendStation.Request>("mend", "报告整改", Permission.WriteReports, From(Mending).To(Mended))
-        .Act<EmptyRequest>("confirm", "复核通过", Permission.WriteReports, From(Mended).To(Closed), not: (audit, caller) => audit.NotAuditing(caller))
-        .Act<ReasonRequest>("send-back", "退回", Permission.WriteReports, From(Mended).To(Mending), not: (audit, caller) => audit.NotAuditing(caller));
+        .UserAction<NoteStationFinding, NoteStationFinding.Request>("find", "记录问题", Permission.WriteReports, From(Auditing))
+        .UserAction<TellStationFindings, TellStationFindings.Request>("tell", "反馈", Permission.WriteReports, From(Auditing).To(Mending).Or(Closed))
+        .UserAction<ReasonRequest>("cancel", "撤销", Permission.WriteReports, From(Auditing).To(Cancelled), guard: (audit, caller) => audit.NotAuditing(caller))
+        .UserAction<MendStation, MendStation.Request>("mend", "报告整改", Permission.WriteReports, From(Mending).To(Mended))
+        .UserAction<EmptyRequest>("confirm", "复核通过", Permission.WriteReports, From(Mended).To(Closed), guard: (audit, caller) => audit.NotAuditing(caller))
+        .UserAction<ReasonRequest>("send-back", "退回", Permission.WriteReports, From(Mended).To(Mending), guard: (audit, caller) => audit.NotAuditing(caller));
 }

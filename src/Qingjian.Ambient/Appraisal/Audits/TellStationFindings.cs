@@ -1,13 +1,13 @@
 namespace Qingjian.Ambient.Appraisal.Audits;
 
 /// <summary>反馈: from now on the audit counts. Without findings it is over.</summary>
-internal sealed class TellStationFindings : ActOn<StationAudit, TellStationFindings.Request>
+internal sealed class TellStationFindings : EntityAction<StationAudit, TellStationFindings.Request>
 {
     internal sealed record Request(long Version, [FormField("整改期限", Optional = true, Hint = "没有发现问题的不填，核查就此结束。")] DateOnly? Due = null) : IRequest;
 
-    public override Task<Refusal?> Not(StationAudit entity, Work work) => Task.FromResult(entity.NotAuditing(work.Caller));
+    public override Task<Refusal?> Guard(StationAudit entity, Work work) => Task.FromResult(entity.NotAuditing(work.Caller));
 
-    public override Task<Refusal?> Do(StationAudit entity, Request request, Work work)
+    public override Task<Refusal?> Execute(StationAudit entity, Request request, Work work)
     {
         if (entity.Findings.Count == 0)
             entity.State = StationAuditState.Closed;

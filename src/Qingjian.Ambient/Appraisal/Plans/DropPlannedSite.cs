@@ -1,11 +1,11 @@
 namespace Qingjian.Ambient.Appraisal.Plans;
 
 /// <summary>移除 a line of the plan.</summary>
-internal sealed class DropPlannedSite : ActOn<MonitoringPlan, DropPlannedSite.Request>
+internal sealed class DropPlannedSite : EntityAction<MonitoringPlan, DropPlannedSite.Request>
 {
     internal sealed record Request(long Version, string SiteId, MonitoringPace Pace) : IRequest;
 
-    public override Task<Refusal?> Do(MonitoringPlan entity, Request request, Work work)
+    public override Task<Refusal?> Execute(MonitoringPlan entity, Request request, Work work)
     {
         if (entity.Lines.FirstOrDefault(each => each.SiteId == request.SiteId && each.Pace == request.Pace) is not { } line)
             return Task.FromResult<Refusal?>(Refusal.Of("monitoring-plan-site", "方案里没有这一行，请刷新页面。"));

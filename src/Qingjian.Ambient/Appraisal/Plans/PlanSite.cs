@@ -3,13 +3,13 @@ using Qingjian.Ambient.Contract;
 namespace Qingjian.Ambient.Appraisal.Plans;
 
 /// <summary>添加点位. A line of the same site and pace is replaced.</summary>
-internal sealed class PlanSite(ISites sites) : ActOn<MonitoringPlan, PlanSite.Request>
+internal sealed class PlanSite(ISites sites) : EntityAction<MonitoringPlan, PlanSite.Request>
 {
     /// <param name="Factors">Their codes.</param>
     internal sealed record Request(long Version, string SiteId, MonitoringPace Pace, IReadOnlyList<string> Factors, int FirstMonth = 1, int LastMonth = 12)
         : IRequest;
 
-    public override async Task<Refusal?> Do(MonitoringPlan entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(MonitoringPlan entity, Request request, Work work)
     {
         if (await sites.Find(request.SiteId, work.Cancellation) is not { } site || !site.Division.StartsWith(entity.Division, StringComparison.Ordinal))
             return Refusal.OfField("monitoring-plan-site", "siteId", $"请选择{entity.County}的点位。");

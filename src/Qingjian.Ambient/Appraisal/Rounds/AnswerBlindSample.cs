@@ -3,7 +3,7 @@ using Qingjian.Ambient.Laboratories.Stations;
 namespace Qingjian.Ambient.Appraisal.Rounds;
 
 /// <summary>报送结果 for a station of one's area; until the last day it may be sent anew.</summary>
-internal sealed class AnswerBlindSample : ActOn<BlindRound, AnswerBlindSample.Request>
+internal sealed class AnswerBlindSample : EntityAction<BlindRound, AnswerBlindSample.Request>
 {
     internal sealed record Request(
         long Version,
@@ -11,14 +11,14 @@ internal sealed class AnswerBlindSample : ActOn<BlindRound, AnswerBlindSample.Re
         [FormField("测定值", Hint = "揭晓之前不再显示；截止之前可以重新报送，以最后一次为准。")] decimal Value
     ) : IRequest;
 
-    public override Task<Refusal?> Not(BlindRound entity, Work work) =>
+    public override Task<Refusal?> Guard(BlindRound entity, Work work) =>
         Task.FromResult(
             work.Caller.Is(entity.OrganiserId) ? Refusal.Of("blind-organiser", "您知道标准值，不能报送结果，请由监测站的人员报送。")
             : work.Now > entity.DueAt ? Refusal.Of("blind-late", "已经过了截止日期，不能再报送；请等待揭晓。")
             : null
         );
 
-    public override Task<Refusal?> Do(BlindRound entity, Request request, Work work) =>
+    public override Task<Refusal?> Execute(BlindRound entity, Request request, Work work) =>
         Task.FromResult(Concentration.Fault("value", request.Value) ?? Answer(entity, request, work));
 
     private static Refusal? Answer(BlindRound round, Request request, Work work)

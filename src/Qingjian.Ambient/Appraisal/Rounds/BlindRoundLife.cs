@@ -7,8 +7,8 @@ internal static class BlindRoundLife
 {
     // A true value that was mistyped shows only at the close, so a closed round can be made void too; by a head, since it takes verdicts away.
     public static readonly Life<BlindRound, BlindRoundState> Table = new Life<BlindRound, BlindRoundState>("blind-round", "盲样考核")
-        .Act<AnswerBlindSample, AnswerBlindSample.Request>("answer", "报送结果", Permission.ReviewData, From(Open))
+        .UserAction<AnswerBlindSample, AnswerBlindSample.Request>("answer", "报送结果", Permission.ReviewData, From(Open))
         .ForGuests()
-        .Act<CloseBlindRound, EmptyRequest>("close", "揭晓", Permission.WriteReports, From(Open).To(Closed))
-        .Act<ReasonRequest>("void", "作废", Permission.ApproveReports, From(Open, Closed).To(BlindRoundState.Void));
+        .UserAction<CloseBlindRound, EmptyRequest>("close", "揭晓", Permission.WriteReports, From(Open).To(Closed))
+        .UserAction<ReasonRequest>("void", "作废", Permission.ApproveReports, From(Open, Closed).To(BlindRoundState.Void));
 }

@@ -3,16 +3,16 @@ using Qingjian.Ambient.Laboratories.Stations;
 namespace Qingjian.Ambient.Appraisal.Rounds;
 
 /// <summary>揭晓: every answer is judged, unrounded, and all values are shown.</summary>
-internal sealed class CloseBlindRound(LaboratoryLaw law) : ActOn<BlindRound, EmptyRequest>
+internal sealed class CloseBlindRound(LaboratoryLaw law) : EntityAction<BlindRound, EmptyRequest>
 {
-    public override Task<Refusal?> Not(BlindRound entity, Work work) =>
+    public override Task<Refusal?> Guard(BlindRound entity, Work work) =>
         Task.FromResult(
             work.Now <= entity.DueAt && entity.Answers.Count(each => each.Value is null) is > 0 and var waiting
                 ? Refusal.Of("blind-waiting", $"还有{waiting}个监测站没有报送，请等到报齐或者截止之后。")
                 : null
         );
 
-    public override Task<Refusal?> Do(BlindRound entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(BlindRound entity, EmptyRequest request, Work work)
     {
         var limits = law.Controls(BeijingTime.DayOf(entity.SentAt)).Body;
         entity.Answers = [.. entity.Answers.Select(each => Judged(each, entity, limits))];

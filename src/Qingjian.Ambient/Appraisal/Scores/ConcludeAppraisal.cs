@@ -1,14 +1,14 @@
 namespace Qingjian.Ambient.Appraisal.Scores;
 
 /// <summary>审定: from now on the counties read it too.</summary>
-internal sealed class ConcludeAppraisal : ActOn<YearAppraisal, ConcludeAppraisal.Request>
+internal sealed class ConcludeAppraisal : EntityAction<YearAppraisal, ConcludeAppraisal.Request>
 {
     internal sealed record Request(long Version, [FormField("审定意见", MaxLength = 1000, Hint = "审定后各区县都能看到评分表和这条意见。")] string Conclusion) : IRequest;
 
-    public override Task<Refusal?> Not(YearAppraisal entity, Work work) =>
+    public override Task<Refusal?> Guard(YearAppraisal entity, Work work) =>
         Task.FromResult(work.Caller.Is(entity.SubmitterId) ? Refusal.Of("appraisal-own", "评估是您提交的，请由其他负责人审定。") : null);
 
-    public override Task<Refusal?> Do(YearAppraisal entity, Request request, Work work)
+    public override Task<Refusal?> Execute(YearAppraisal entity, Request request, Work work)
     {
         (entity.Concluder, entity.Conclusion) = (work.Caller.Name, UserInput.Text(request.Conclusion));
         entity.Guests = NameList.Of(entity.Sheet.Counties.Select(county => county.Division));

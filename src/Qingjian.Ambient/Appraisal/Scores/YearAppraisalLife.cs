@@ -6,6 +6,6 @@ namespace Qingjian.Ambient.Appraisal.Scores;
 internal static class YearAppraisalLife
 {
     public static readonly Life<YearAppraisal, YearAppraisalState> Table = new Life<YearAppraisal, YearAppraisalState>("monitoring-appraisal", "监测绩效评估")
-        .Act<ConcludeAppraisal, ConcludeAppraisal.Request>("conclude", "审定", Permission.ApproveReports, From(Submitted).To(Concluded))
-        .Act<ReasonRequest>("withdraw", "撤回", Permission.ApproveReports, From(Submitted, Concluded).To(Withdrawn));
+        .UserAction<ConcludeAppraisal, ConcludeAppraisal.Request>("conclude", "审定", Permission.ApproveReports, From(Submitted).To(Concluded))
+        .UserAction<ReasonRequest>("withdraw", "撤回", Permission.ApproveReports, From(Submitted, Concluded).To(Withdrawn));
 }

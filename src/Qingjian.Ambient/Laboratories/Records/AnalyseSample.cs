@@ -5,7 +5,7 @@ namespace Qingjian.Ambient.Laboratories.Records;
 
 /// <summary>录入分析: one item, by whoever analysed it. An item that is entered again sets the earlier analysis aside.</summary>
 internal sealed class AnalyseSample(AmbientDb db, LaboratoryLaw law, IInstrumentRegister register, FileStore files, SiteResults results)
-    : ActOn<LabSample, AnalyseSample.Request>
+    : EntityAction<LabSample, AnalyseSample.Request>
 {
     // Recoveries are divided by it.
     private const decimal LeastSpike = 1 / Concentration.Most;
@@ -25,7 +25,7 @@ internal sealed class AnalyseSample(AmbientDb db, LaboratoryLaw law, IInstrument
         [FormField("重新录入的原因", Optional = true, Hint = "这个项目已有结果时必须写明，原来的记录仍然保留。")] string? Why = null
     ) : IRequest;
 
-    public override async Task<Refusal?> Do(LabSample entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(LabSample entity, Request request, Work work)
     {
         if ((Fault(entity, request, work.Now) ?? await files.Lacking(request.FileIds, work.Cancellation)) is { } fault)
             return fault;

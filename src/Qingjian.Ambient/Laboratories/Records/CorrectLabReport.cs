@@ -1,9 +1,9 @@
 namespace Qingjian.Ambient.Laboratories.Records;
 
 /// <summary>更正: the sample takes all three steps again. Its report holds until the next is signed.</summary>
-internal sealed class CorrectLabReport : ActOn<LabSample, ReasonRequest>
+internal sealed class CorrectLabReport : EntityAction<LabSample, ReasonRequest>
 {
-    public override Task<Refusal?> Do(LabSample entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(LabSample entity, ReasonRequest request, Work work)
     {
         entity.Correction = UserInput.Text(request.Reason);
         return Task.FromResult<Refusal?>(null);

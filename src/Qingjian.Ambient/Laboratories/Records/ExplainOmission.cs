@@ -1,11 +1,11 @@
 namespace Qingjian.Ambient.Laboratories.Records;
 
 /// <summary>说明缺项: why items that were asked for have no result. The report prints it.</summary>
-internal sealed class ExplainOmission : ActOn<LabSample, ReasonRequest>
+internal sealed class ExplainOmission : EntityAction<LabSample, ReasonRequest>
 {
-    public override Task<bool> Useful(LabSample entity, Work work) => Task.FromResult(entity.Missing() is not null);
+    public override Task<bool> IsOffered(LabSample entity, Work work) => Task.FromResult(entity.Missing() is not null);
 
-    public override Task<Refusal?> Do(LabSample entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(LabSample entity, ReasonRequest request, Work work)
     {
         if (entity.Missing() is not { } items)
             return Task.FromResult<Refusal?>(Refusal.Of("lab-complete", "待测项目都已有结果，请直接提交审核。"));

@@ -7,16 +7,16 @@ internal static class LabSampleLife
 {
     public static readonly Life<LabSample, LabSampleState> Table = new Life<LabSample, LabSampleState>("lab-sample", "实验室样品")
         .Entering<TimeProvider>((_, sample, now) => (sample.Since, sample.Review) = (now, sample.State is Received ? null : sample.Review))
-        .Act<AnalyseSample, AnalyseSample.Request>("analyse", "录入分析", Permission.ReviewData, From(Received))
-        .Act<EmptyRequest>("submit", "提交审核", Permission.ReviewData, From(Received).To(Analysed), not: (sample, _) => Unready(sample))
-        .Act<StrikeAnalysis, StrikeAnalysis.Request>("strike", "撤销一项", Permission.ReviewData, From(Received))
-        .Act<ExplainOmission, ReasonRequest>("omit", "说明缺项", Permission.ReviewData, From(Received))
-        .Act<ReviewLabSample, EmptyRequest>("review", "审核", Permission.ReviewData, From(Analysed).To(Reviewed))
-        .Act<ReasonRequest>("send-back", "退回", Permission.ReviewData, From(Analysed).To(Received))
-        .Act<SignLabReport, EmptyRequest>("sign", "签发", Permission.ApproveReports, From(Reviewed).To(LabSampleState.Issued))
-        .Act<ReasonRequest>("return", "不予签发", Permission.ApproveReports, From(Reviewed).To(Received))
-        .Act<CorrectLabReport, ReasonRequest>("correct", "更正", Permission.ReviewData, From(LabSampleState.Issued).To(Received))
-        .Act<ReasonRequest>("void", "作废", Permission.ReviewData, From(Received).To(LabSampleState.Void), not: (sample, _) =>
+        .UserAction<AnalyseSample, AnalyseSample.Request>("analyse", "录入分析", Permission.ReviewData, From(Received))
+        .UserAction<EmptyRequest>("submit", "提交审核", Permission.ReviewData, From(Received).To(Analysed), guard: (sample, _) => Unready(sample))
+        .UserAction<StrikeAnalysis, StrikeAnalysis.Request>("strike", "撤销一项", Permission.ReviewData, From(Received))
+        .UserAction<ExplainOmission, ReasonRequest>("omit", "说明缺项", Permission.ReviewData, From(Received))
+        .UserAction<ReviewLabSample, EmptyRequest>("review", "审核", Permission.ReviewData, From(Analysed).To(Reviewed))
+        .UserAction<ReasonRequest>("send-back", "退回", Permission.ReviewData, From(Analysed).To(Received))
+        .UserAction<SignLabReport, EmptyRequest>("sign", "签发", Permission.ApproveReports, From(Reviewed).To(LabSampleState.Issued))
+        .UserAction<ReasonRequest>("return", "不予签发", Permission.ApproveReports, From(Reviewed).To(Received))
+        .UserAction<CorrectLabReport, ReasonRequest>("correct", "更正", Permission.ReviewData, From(LabSampleState.Issued).To(Received))
+        .UserAction<ReasonRequest>("void", "作废", Permission.ReviewData, From(Received).To(LabSampleState.Void), guard: (sample, _) =>
             sample.Reports.Count == 0 ? null : Refusal.Of("lab-reported", "这个样品已经出过报告，不能作废；请撤销有误的项目，再提交审核。")
         );
 

@@ -7,9 +7,9 @@ namespace Qingjian.Ambient.Laboratories.Records;
 [Issues("LAB-REPORT")]
 internal sealed class SignLabReport(IInstrumentRegister register, AmbientDb db, IOfficers officers, SiteResults results) : LabStep(register)
 {
-    public override async Task<Refusal?> Not(LabSample entity, Work work) => await results.Bar(entity, work.Cancellation) ?? await base.Not(entity, work);
+    public override async Task<Refusal?> Guard(LabSample entity, Work work) => await results.Bar(entity, work.Cancellation) ?? await base.Guard(entity, work);
 
-    public override async Task<Refusal?> Do(LabSample entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(LabSample entity, EmptyRequest request, Work work)
     {
         var certificate = await db.Set<Laboratory>().Where(each => each.Id == entity.LaboratoryId).Select(each => each.Certificate).FirstAsync(work.Cancellation);
         var agency = await officers.Organisation(entity.LaboratoryId, work.Cancellation) is { DocumentPrefix.Length: > 0 } card

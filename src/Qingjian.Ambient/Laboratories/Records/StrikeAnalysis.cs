@@ -3,13 +3,13 @@ using Qingjian.Ambient.Laboratories.Stations;
 namespace Qingjian.Ambient.Laboratories.Records;
 
 /// <summary>撤销一项: it stays in the record and is reported no more.</summary>
-internal sealed class StrikeAnalysis : ActOn<LabSample, StrikeAnalysis.Request>
+internal sealed class StrikeAnalysis : EntityAction<LabSample, StrikeAnalysis.Request>
 {
     internal sealed record Request(long Version, [FormField("项目", MaxLength = 40)] string Item, [FormField("理由", MaxLength = 300)] string Reason) : IRequest, IHasReason;
 
-    public override Task<bool> Useful(LabSample entity, Work work) => Task.FromResult(entity.Counting().Count > 0);
+    public override Task<bool> IsOffered(LabSample entity, Work work) => Task.FromResult(entity.Counting().Count > 0);
 
-    public override Task<Refusal?> Do(LabSample entity, Request request, Work work)
+    public override Task<Refusal?> Execute(LabSample entity, Request request, Work work)
     {
         if (entity.Counting().Find(each => ItemName.Same(each.Item, request.Item)) is not { } analysis)
             return Task.FromResult<Refusal?>(Refusal.OfField("lab-no-analysis", "item", "这个项目没有结果，请从已录入的项目中选择。"));

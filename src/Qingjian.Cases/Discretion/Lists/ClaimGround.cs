@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Discretion.Lists;
 
 /// <summary>适用清单事项: the officers show, condition by condition, that an item of a list of leniency is met.</summary>
-internal sealed class ClaimGround(CaseServices services, Rulebook book, IWeighing weighing) : ActOnCase<ClaimGround.Request>(services)
+internal sealed class ClaimGround(CaseServices services, Rulebook book, IWeighing weighing) : CaseAction<ClaimGround.Request>(services)
 {
     private const int LongestNote = 500;
 
@@ -38,7 +38,7 @@ internal sealed class ClaimGround(CaseServices services, Rulebook book, IWeighin
         new("too-long", $"每个条件的说明不超过{LongestNote}字", "", it => it.Note.Length > LongestNote, $"说明不能超过{LongestNote}字，请缩短。"),
     ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var file = work.Case;
         if (!file.Violation(request.Violation).Try(out var one, out var why))

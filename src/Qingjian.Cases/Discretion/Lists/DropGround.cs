@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Discretion.Lists;
 
 /// <summary>撤回清单事项: its conditions are not met after all. A fine that was lowered for it is weighed anew.</summary>
-internal sealed class DropGround(CaseServices services) : ActOnCase<DropGround.Request>(services)
+internal sealed class DropGround(CaseServices services) : CaseAction<DropGround.Request>(services)
 {
     internal sealed record Request(string ItemId, string Reason, long Version) : IRequest, IHasReason
     {
@@ -11,11 +11,11 @@ internal sealed class DropGround(CaseServices services) : ActOnCase<DropGround.R
         public int? Violation { get; init; }
     }
 
-    protected override async Task<bool> Useful(CaseWork work) => (await CaseGround.Of(work)).Count > 0;
+    protected override async Task<bool> IsOffered(CaseWork work) => (await CaseGround.Of(work)).Count > 0;
 
     protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         if (!work.Case.Violation(request.Violation).Try(out var one, out var why))
             return why;

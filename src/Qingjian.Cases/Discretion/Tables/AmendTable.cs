@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Discretion.Tables;
 
 /// <summary>更正适用范围: the days of a table and the tiers for which it holds. It holds again once somebody else has confirmed it.</summary>
-internal sealed class AmendTable(Rulebook book) : ActOn<OwnTable, AmendTable.Request>
+internal sealed class AmendTable(Rulebook book) : EntityAction<OwnTable, AmendTable.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="FirstDay">From which it holds.</param>
@@ -19,11 +19,11 @@ internal sealed class AmendTable(Rulebook book) : ActOn<OwnTable, AmendTable.Req
         : last < first ? Refusal.OfField("table-days", "lastDay", "有效期的最后一天不能早于施行日期。")
         : null;
 
-    public override Task<bool> Useful(OwnTable entity, Work work) => Task.FromResult(NotKeeper(work.Caller) is null);
+    public override Task<bool> IsOffered(OwnTable entity, Work work) => Task.FromResult(NotKeeper(work.Caller) is null);
 
-    public override Task<Refusal?> Not(OwnTable entity, Work work) => Task.FromResult(NotKeeper(work.Caller));
+    public override Task<Refusal?> Guard(OwnTable entity, Work work) => Task.FromResult(NotKeeper(work.Caller));
 
-    public override Task<Refusal?> Do(OwnTable entity, Request request, Work work) => Task.FromResult(Amend(entity, request, work));
+    public override Task<Refusal?> Execute(OwnTable entity, Request request, Work work) => Task.FromResult(Amend(entity, request, work));
 
     private Refusal? Amend(OwnTable entity, Request request, Work work)
     {

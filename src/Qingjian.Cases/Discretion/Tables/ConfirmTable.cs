@@ -1,13 +1,13 @@
 namespace Qingjian.Cases.Discretion.Tables;
 
 /// <summary>A second person has held the table against its text; from then on cases are weighed by it.</summary>
-internal sealed class ConfirmTable(IDivisions divisions) : ActOn<OwnTable, ConfirmTable.Request>
+internal sealed class ConfirmTable(IDivisions divisions) : EntityAction<OwnTable, ConfirmTable.Request>
 {
     internal sealed record Request(long Version, [FormField("对照的文件", Hint = "文件名称和出处，如省厅网站公布的文本", MaxLength = 200)] string Source) : IRequest;
 
-    public override Task<bool> Useful(OwnTable entity, Work work) => Task.FromResult(Confirms(work.Caller));
+    public override Task<bool> IsOffered(OwnTable entity, Work work) => Task.FromResult(Confirms(work.Caller));
 
-    public override Task<Refusal?> Not(OwnTable entity, Work work) =>
+    public override Task<Refusal?> Guard(OwnTable entity, Work work) =>
         Task.FromResult(
             !Confirms(work.Caller) ? Refusal.OfCaller("no-duty", "裁量表由法制审核人员或者局领导确认。")
             : work.Caller.Is(entity.AmendedBy ?? entity.ImportedBy)
@@ -18,7 +18,7 @@ internal sealed class ConfirmTable(IDivisions divisions) : ActOn<OwnTable, Confi
 
     private static bool Confirms(Caller caller) => caller.May(Permission.ConfirmRules) || caller.May(Permission.DecideCases);
 
-    public override Task<Refusal?> Do(OwnTable entity, Request request, Work work)
+    public override Task<Refusal?> Execute(OwnTable entity, Request request, Work work)
     {
         entity.Guests = NameList.Of(Below(entity.Division));
         var until = entity.LastDay is { } last ? $"，至{BeijingTime.InChinese(last)}" : "";

@@ -6,9 +6,9 @@ namespace Qingjian.Cases.Discretion.Tables;
 internal static class OwnTableLife
 {
     public static readonly Life<OwnTable, OwnTableState> Table = new Life<OwnTable, OwnTableState>("discretion-table", "裁量表")
-        .Act<ConfirmTable, ConfirmTable.Request>("confirm", "核对原文并确认", Permission.ReadDrafts, From(Drafted).To(Confirmed))
-        .Act<AmendTable, AmendTable.Request>("amend", "更正适用范围", Permission.ReadDrafts, From(Drafted, Confirmed).To(Drafted))
-        .Act<ReasonRequest>("reject", "不予确认", Permission.ConfirmRules, From(Drafted).To(Dropped))
-        .Act<ReasonRequest>("withdraw", "撤回", Permission.DispatchTasks, From(Drafted).To(Dropped))
-        .Act<ReasonRequest>("retire", "停用", Permission.ConfirmRules, From(Confirmed).To(Retired));
+        .UserAction<ConfirmTable, ConfirmTable.Request>("confirm", "核对原文并确认", Permission.ReadDrafts, From(Drafted).To(Confirmed))
+        .UserAction<AmendTable, AmendTable.Request>("amend", "更正适用范围", Permission.ReadDrafts, From(Drafted, Confirmed).To(Drafted))
+        .UserAction<ReasonRequest>("reject", "不予确认", Permission.ConfirmRules, From(Drafted).To(Dropped))
+        .UserAction<ReasonRequest>("withdraw", "撤回", Permission.DispatchTasks, From(Drafted).To(Dropped))
+        .UserAction<ReasonRequest>("retire", "停用", Permission.ConfirmRules, From(Confirmed).To(Retired));
 }

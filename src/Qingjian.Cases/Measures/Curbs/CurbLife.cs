@@ -10,10 +10,10 @@ internal static class CurbLife
 {
     public static readonly Life<Curb, CurbState> Table = new Life<Curb, CurbState>(PenaltyKinds.CurbTrack, "限产停产")
         .AllSingly("限产停产须逐件办理。")
-        .House<IssueCurb, Case>("issue", "制作决定书", From(CurbState.Ordered))
-        .House<CurbServed, PaperServed>("served", "文书送达", From(Enum.GetValues<CurbState>()).Or(InForce))
-        .Act<FileCurbPlan, FileCurbPlan.Request>("file-plan", "备案整改方案", Permission.InvestigateCases, From(InForce), also: Permission.StateDefence)
-        .Act<FileCompletion, FileCompletion.Request>(
+        .SystemAction<IssueCurb, Case>("issue", "制作决定书", From(CurbState.Ordered))
+        .SystemAction<CurbServed, PaperServed>("served", "文书送达", From(Enum.GetValues<CurbState>()).Or(InForce))
+        .UserAction<FileCurbPlan, FileCurbPlan.Request>("file-plan", "备案整改方案", Permission.InvestigateCases, From(InForce), also: Permission.StateDefence)
+        .UserAction<FileCompletion, FileCompletion.Request>(
             "file-completion",
             "备案整改完成情况",
             Permission.InvestigateCases,
@@ -21,20 +21,20 @@ internal static class CurbLife
             also: Permission.StateDefence
         )
         .Under("限制生产停产整治办法第十六条、第十七条")
-        .Act<RecordHalt, RecordHalt.Request>("record-halt", "登记停止排污", Permission.InvestigateCases, From(InForce))
+        .UserAction<RecordHalt, RecordHalt.Request>("record-halt", "登记停止排污", Permission.InvestigateCases, From(InForce))
         .Under("按日连续处罚办法第二十条")
-        .Act<ExtendCurb, Ticked>("extend", "延长期限", Permission.DecideCases, From(InForce))
+        .UserAction<ExtendCurb, Ticked>("extend", "延长期限", Permission.DecideCases, From(InForce))
         .Under("限制生产停产整治办法第十五条")
-        .House<ExpireCurb, TimeUp>("expire", "期限届满", From(InForce).To(Lifted))
-        .Act<FollowUpCurb, FollowUpCurb.Request>("follow-up", "跟踪检查", Permission.InvestigateCases, From(Lifted).To(FollowedUp).Or(Relapsed))
+        .SystemAction<ExpireCurb, TimeUp>("expire", "期限届满", From(InForce).To(Lifted))
+        .UserAction<FollowUpCurb, FollowUpCurb.Request>("follow-up", "跟踪检查", Permission.InvestigateCases, From(Lifted).To(FollowedUp).Or(Relapsed))
         .Under("限制生产停产整治办法第二十条")
-        .Act<ReferForClosing, ReferForClosing.Request>("refer", "报请停业关闭", Permission.DecideCases, From(InForce, Lifted, Relapsed).To(Referred))
-        .Act<RecordClosingReply, RecordClosingReply.Request>(
+        .UserAction<ReferForClosing, ReferForClosing.Request>("refer", "报请停业关闭", Permission.DecideCases, From(InForce, Lifted, Relapsed).To(Referred))
+        .UserAction<RecordClosingReply, RecordClosingReply.Request>(
             "record-reply",
             "登记政府批复",
             Permission.InvestigateCases,
             From(Referred).Or(ShutDown, InForce, Lifted, FollowedUp)
         )
         .Under("限制生产停产整治办法第八条")
-        .Act<EndCurb, ReasonRequest>("end", "终止", Permission.DecideCases, From(CurbState.Ordered, InForce, Lifted).To(Ended));
+        .UserAction<EndCurb, ReasonRequest>("end", "终止", Permission.DecideCases, From(CurbState.Ordered, InForce, Lifted).To(Ended));
 }

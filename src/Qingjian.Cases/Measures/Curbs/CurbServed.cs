@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Measures.Curbs;
 /// <summary>The order holds from its receipt: the party's plan is due, and a limit has its term (限停办法 arts 15, 16).</summary>
 internal sealed class CurbServed(CaseServices services) : ActOnTrack<Curb, PaperServed>(services)
 {
-    protected override async Task<Refusal?> Do(Curb track, PaperServed request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Curb track, PaperServed request, CaseWork work)
     {
         if (await work.Check([CaseRules.AfterDecision], (work.Case, request.Paper, request.On)) is { } early)
             return early;

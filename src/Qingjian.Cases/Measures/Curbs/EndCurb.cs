@@ -8,7 +8,7 @@ internal sealed class EndCurb(CaseServices services) : ActOnTrack<Curb, ReasonRe
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override async Task<Refusal?> Do(Curb track, ReasonRequest request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Curb track, ReasonRequest request, CaseWork work)
     {
         (track.EndedOn, track.Unserved) = (track.EndedOn ?? work.Today, 0);
         await work.Clocks.EndAll(track.Id, work.Today, "终止", work.Cancellation);

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Measures.Curbs;
 /// <summary>The term of a limit on production is over (限停办法 art 15).</summary>
 internal sealed class ExpireCurb(CaseServices services) : ActOnTrack<Curb, TimeUp>(services)
 {
-    protected override async Task<Refusal?> Do(Curb track, TimeUp request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Curb track, TimeUp request, CaseWork work)
     {
         await work.End(Curb.Term, "期满", request.LastDay);
         await work.End(Curb.PlanTerm, "未备案", request.LastDay);

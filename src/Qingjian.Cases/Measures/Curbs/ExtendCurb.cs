@@ -10,15 +10,15 @@ internal sealed class ExtendCurb(CaseServices services, CurbTrust trust) : ActOn
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override Task<bool> Useful(Curb track, CaseWork work) => Task.FromResult(track.Kind == CurbKind.Limit);
+    protected override Task<bool> IsOffered(Curb track, CaseWork work) => Task.FromResult(track.Kind == CurbKind.Limit);
 
-    protected override async Task<Refusal?> Not(Curb track, CaseWork work) =>
+    protected override async Task<Refusal?> Guard(Curb track, CaseWork work) =>
         track.Kind == CurbKind.Stop ? Refusal.Of("no-term", "停产整治至解除之日止，没有可延长的期限（限制生产停产整治办法第十五条）。")
         : track.ExtendedOn is not null ? Refusal.Of("extended-once", "限制生产期限已经延长过一次，不得再次延长（限制生产停产整治办法第十五条）。")
         : track.EndsOn < work.Today ? Refusal.Of("extension-late", "限制生产期限已经届满，不能延长（限制生产停产整治办法第十五条）。")
         : await trust.Confirmed.Why(work);
 
-    protected override async Task<Refusal?> Do(Curb track, Ticked request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Curb track, Ticked request, CaseWork work)
     {
         if (await work.Clocks.Extend(track.Id, Curb.Term, work.Caller.Name, request.Reason.Trim(), work.Today, work.Cancellation) is { } why)
             return why;

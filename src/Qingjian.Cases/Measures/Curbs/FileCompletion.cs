@@ -16,11 +16,11 @@ internal sealed class FileCompletion(CaseServices services, FileStore files) : A
         [FormField("收到日期", Optional = true, Hint = "仅执法人员登记书面材料时填写")] DateOnly? ReceivedOn = null
     ) : IRequest;
 
-    protected override async Task<Refusal?> Not(Curb track, CaseWork work) =>
+    protected override async Task<Refusal?> Guard(Curb track, CaseWork work) =>
         await work.NeitherPartyNorOfficer()
         ?? (track.PlanOn is null ? Refusal.Of("no-plan", "整改方案尚未备案并公开（限制生产停产整治办法第十六条），请先备案整改方案。") : null);
 
-    protected override async Task<Refusal?> Do(Curb track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Curb track, Request request, CaseWork work)
     {
         if (!work.ReceivedOn(track, request.ReceivedOn).Try(out var on, out var why))
             return why;

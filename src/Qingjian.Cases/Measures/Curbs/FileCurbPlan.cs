@@ -14,11 +14,11 @@ internal sealed class FileCurbPlan(CaseServices services, FileStore files) : Act
         [FormField("收到日期", Optional = true, Hint = "仅执法人员登记书面材料时填写")] DateOnly? ReceivedOn = null
     ) : IRequest;
 
-    protected override Task<bool> Useful(Curb track, CaseWork work) => Task.FromResult(track.PlanOn is null);
+    protected override Task<bool> IsOffered(Curb track, CaseWork work) => Task.FromResult(track.PlanOn is null);
 
-    protected override Task<Refusal?> Not(Curb track, CaseWork work) => work.NeitherPartyNorOfficer();
+    protected override Task<Refusal?> Guard(Curb track, CaseWork work) => work.NeitherPartyNorOfficer();
 
-    protected override async Task<Refusal?> Do(Curb track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Curb track, Request request, CaseWork work)
     {
         if (!work.ReceivedOn(track, request.ReceivedOn).Try(out var on, out var why))
             return why;

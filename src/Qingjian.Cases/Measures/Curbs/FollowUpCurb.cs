@@ -14,14 +14,14 @@ internal sealed class FollowUpCurb(CaseServices services, FileStore files) : Act
         [FormField("笔录、监测报告", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest, IHasReason;
 
-    public override Refusal? Closed(Curb entity) =>
+    public override Refusal? StateRefusal(Curb entity) =>
         entity.State == CurbState.InForce
             ? Refusal.Of("not-lifted", "跟踪检查在解除之后进行（限制生产停产整治办法第二十条），当事人尚未备案整改完成情况。")
             : null;
 
-    protected override Task<Refusal?> Not(Curb track, CaseWork work) => work.Uncertified();
+    protected override Task<Refusal?> Guard(Curb track, CaseWork work) => work.Uncertified();
 
-    protected override async Task<Refusal?> Do(Curb track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Curb track, Request request, CaseWork work)
     {
         if (request.On < track.EndedOn)
             return Refusal.OfField("measure-time", "on", "检查日期应在解除之后、今天之前，请核对。");

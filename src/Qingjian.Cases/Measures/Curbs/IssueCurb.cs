@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Measures.Curbs;
 [Issues("DOC34", "DOC35")]
 internal sealed class IssueCurb(CaseServices services) : ActOnTrack<Curb, Case>(services)
 {
-    protected override async Task<Refusal?> Do(Curb track, Case request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Curb track, Case request, CaseWork work)
     {
         var evidence = await work.Evidence();
         var paper = await track.Issued(work.Issue(track.Kind == CurbKind.Limit ? "DOC34" : "DOC35", head => CurbPapers.Order(work, track, evidence, head)));

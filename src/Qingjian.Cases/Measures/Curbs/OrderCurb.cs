@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Measures.Curbs;
 
 /// <summary>责令限产停产 (限停办法 arts 5, 6, 11): only what the decision of the case imposed, after notice, hearing and discussion.</summary>
 [Issues("DOC34", "DOC35")]
-internal sealed class OrderCurb(CaseServices services, MeasureLaw law, CurbTrust trust) : ActOnCase<OrderCurb.Request>(services)
+internal sealed class OrderCurb(CaseServices services, MeasureLaw law, CurbTrust trust) : CaseAction<OrderCurb.Request>(services)
 {
     private const string Articles = "限制生产停产整治办法第十一条，生态环境行政处罚办法第八条、第四十六条、第五十二条";
     private const string Undecided = "是行政处罚，须先告知陈述申辩和听证权利、经集体讨论并写入处罚决定。请在调查报告中建议该处罚种类。";
@@ -23,7 +23,7 @@ internal sealed class OrderCurb(CaseServices services, MeasureLaw law, CurbTrust
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override Task<bool> Useful(CaseWork work) => Task.FromResult(PenaltyKinds.CurbDue(work.Case));
+    protected override Task<bool> IsOffered(CaseWork work) => Task.FromResult(PenaltyKinds.CurbDue(work.Case));
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -56,7 +56,7 @@ internal sealed class OrderCurb(CaseServices services, MeasureLaw law, CurbTrust
             ),
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (file, ground, kind) = (work.Case, Ground(work, request)!, Kind(work, request));
         var curb = new Curb

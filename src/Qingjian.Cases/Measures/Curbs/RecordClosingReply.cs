@@ -14,9 +14,9 @@ internal sealed class RecordClosingReply(CaseServices services, FileStore files)
         [FormField("批复日期", Optional = true, NotFuture = true, Hint = EventDay.Hint)] DateOnly? On = null
     ) : IRequest, IHasReason;
 
-    protected override Task<Refusal?> Not(Curb track, CaseWork work) => work.Uncertified();
+    protected override Task<Refusal?> Guard(Curb track, CaseWork work) => work.Uncertified();
 
-    protected override async Task<Refusal?> Do(Curb track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Curb track, Request request, CaseWork work)
     {
         if (!(await files.Uploaded(request.FileIds, work)).Try(out var stored, out var why))
             return why;

@@ -12,11 +12,11 @@ internal sealed class RecordHalt(CaseServices services) : ActOnTrack<Curb, Recor
         long Version
     ) : IRequest, IHasReason;
 
-    protected override Task<bool> Useful(Curb track, CaseWork work) => Task.FromResult(track.HaltedOn is null);
+    protected override Task<bool> IsOffered(Curb track, CaseWork work) => Task.FromResult(track.HaltedOn is null);
 
-    protected override Task<Refusal?> Not(Curb track, CaseWork work) => work.Uncertified();
+    protected override Task<Refusal?> Guard(Curb track, CaseWork work) => work.Uncertified();
 
-    protected override Task<Refusal?> Do(Curb track, Request request, CaseWork work)
+    protected override Task<Refusal?> Execute(Curb track, Request request, CaseWork work)
     {
         if (request.On < BeijingTime.DayOf(track.InEffectAt!.Value))
             return Task.FromResult<Refusal?>(Refusal.OfField("measure-time", "on", "停止排污的日期应在决定书送达之后、今天之前，请核对。"));

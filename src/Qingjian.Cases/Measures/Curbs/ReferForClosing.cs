@@ -23,9 +23,9 @@ internal sealed class ReferForClosing(CaseServices services, MeasureLaw law, Cur
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override Task<Refusal?> Not(Curb track, CaseWork work) => work.Check([trust.Confirmed]);
+    protected override Task<Refusal?> Guard(Curb track, CaseWork work) => work.Check([trust.Confirmed]);
 
-    protected override async Task<Refusal?> Do(Curb track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Curb track, Request request, CaseWork work)
     {
         if (law.On(work.Today).Find(GroundFor.Closing, request.GroundId) is not { } ground)
             return Refusal.OfField("no-ground", "groundId", "报请停业、关闭须有法定情形（限制生产停产整治办法第八条），请从列表中选择。");

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Measures.DailyFines;
 
 /// <summary>安排暗查 (按日办法 art 10): the day lies before the two officers, and nothing that the party reads tells it.</summary>
-internal sealed class PlanReinspection(CaseServices services) : ActOnCase<PlanReinspection.Request>(services)
+internal sealed class PlanReinspection(CaseServices services) : CaseAction<PlanReinspection.Request>(services)
 {
     internal sealed record Request([FormField("暗查日期", Hint = "不通知当事人，企业账号看不到")] DateOnly On, long Version) : IRequest;
 
@@ -35,7 +35,7 @@ internal sealed class PlanReinspection(CaseServices services) : ActOnCase<PlanRe
             },
         ];
 
-    protected override Task<Refusal?> Do(CaseWork work, Request request)
+    protected override Task<Refusal?> Execute(CaseWork work, Request request)
     {
         work.Case.Rectification = work.Case.Rectification! with { PlannedOn = request.On };
         work.Say($"安排于{BeijingTime.InChinese(request.On)}暗查");

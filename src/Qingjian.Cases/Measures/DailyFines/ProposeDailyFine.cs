@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Measures.DailyFines;
 
 /// <summary>提请按日连续处罚 (按日办法 arts 5, 7, 15): a case of its own, which goes the whole ordinary way with an amount that the rounds fix.</summary>
-internal sealed class ProposeDailyFine(CaseServices services, DailyReckoning reckoning) : ActOnCase<ProposeDailyFine.Request>(services)
+internal sealed class ProposeDailyFine(CaseServices services, DailyReckoning reckoning) : CaseAction<ProposeDailyFine.Request>(services)
 {
     internal sealed record Request([FormField("立案理由", MaxLength = 2000)] string Reason, long Version) : IRequest, IHasReason
     {
@@ -12,7 +12,7 @@ internal sealed class ProposeDailyFine(CaseServices services, DailyReckoning rec
         public int? Violation { get; init; }
     }
 
-    protected override Task<bool> Useful(CaseWork work) =>
+    protected override Task<bool> IsOffered(CaseWork work) =>
         Task.FromResult(work.Case.Orders().Any(order => order.Finding is ReinspectionFinding.Continuing or ReinspectionFinding.Refused));
 
     protected override Rule<CaseWork>[] Rules =>
@@ -45,7 +45,7 @@ internal sealed class ProposeDailyFine(CaseServices services, DailyReckoning rec
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var original = work.Case;
         if (!(await reckoning.Fine(original, request.Violation, null, null, work.Cancellation)).Try(out var fine, out var why))

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Measures.DailyFines;
 
 /// <summary>重新计罚: takes in further rounds, a changed first fine, or the proof that the discharge ended earlier (按日办法 arts 17, 19, 20).</summary>
-internal sealed class RecountDailyFine(CaseServices services, DailyReckoning reckoning) : ActOnCase<RecountDailyFine.Request>(services)
+internal sealed class RecountDailyFine(CaseServices services, DailyReckoning reckoning) : CaseAction<RecountDailyFine.Request>(services)
 {
     internal sealed record Request(
         [FormField("理由", MaxLength = 1000, Hint = "按原案现有的各轮复查和原罚款数额重新计算")] string Reason,
@@ -31,7 +31,7 @@ internal sealed class RecountDailyFine(CaseServices services, DailyReckoning rec
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var daily = work.Case;
         var original = await work.Db.Set<Case>().AsNoTracking().SingleAsync(file => file.Id == daily.OriginalId, work.Cancellation);

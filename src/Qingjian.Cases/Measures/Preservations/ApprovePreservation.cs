@@ -10,9 +10,9 @@ internal sealed class ApprovePreservation(CaseServices services) : ActOnTrack<Pr
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override Task<Refusal?> Not(Preservation track, CaseWork work) => track.Over(work);
+    protected override Task<Refusal?> Guard(Preservation track, CaseWork work) => track.Over(work);
 
-    protected override async Task<Refusal?> Do(Preservation track, Ticked request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Preservation track, Ticked request, CaseWork work)
     {
         await work.Issue("DOC09A", _ => PreservationPapers.Approval(work, track, $"批准。{request.Reason.Trim()}"));
         await work.End(Preservation.Backfill, "已批准");

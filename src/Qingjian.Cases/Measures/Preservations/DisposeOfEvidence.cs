@@ -15,7 +15,7 @@ internal sealed class DisposeOfEvidence(CaseServices services, FileStore files) 
         [FormField("保全的材料或者鉴定委托书", Optional = true, Hint = "上传后列入本案证据")] IReadOnlyList<string>? FileIds = null
     ) : IRequest, IHasReason;
 
-    public override Refusal? Closed(Preservation entity) =>
+    public override Refusal? StateRefusal(Preservation entity) =>
         entity.State switch
         {
             PreservationState.Unapproved => Refusal.Of("not-approved", "当场登记保存尚未补办批准手续（生态环境行政处罚办法第三十二条），请先由负责人审批。"),
@@ -23,9 +23,9 @@ internal sealed class DisposeOfEvidence(CaseServices services, FileStore files) 
             _ => null,
         };
 
-    protected override async Task<Refusal?> Not(Preservation track, CaseWork work) => await work.Uncertified() ?? await track.Over(work);
+    protected override async Task<Refusal?> Guard(Preservation track, CaseWork work) => await work.Uncertified() ?? await track.Over(work);
 
-    protected override async Task<Refusal?> Do(Preservation track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Preservation track, Request request, CaseWork work)
     {
         var (file, way) = (work.Case, request.Disposal.InChinese());
         if (!(await files.Uploaded(request.FileIds, work)).Try(out var stored, out var why))

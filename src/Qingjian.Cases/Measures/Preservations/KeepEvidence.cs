@@ -17,9 +17,9 @@ internal sealed class KeepEvidence(CaseServices services) : ActOnTrack<Preservat
             string? Urgency = null
     ) : IRequest;
 
-    protected override Task<Refusal?> Not(Preservation track, CaseWork work) => work.Uncertified();
+    protected override Task<Refusal?> Guard(Preservation track, CaseWork work) => work.Uncertified();
 
-    protected override async Task<Refusal?> Do(Preservation track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Preservation track, Request request, CaseWork work)
     {
         var site = new OnSite(request.Presence, request.Attendee, request.Witness);
         if ((OnSite.Untimely(work, request.At) ?? site.Unsigned("生态环境行政处罚办法第三十二条")) is { } why)

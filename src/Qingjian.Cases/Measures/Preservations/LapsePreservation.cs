@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Measures.Preservations;
 /// <summary>自动解除 (办法30 art 33): nothing was decided in time.</summary>
 internal sealed class LapsePreservation(CaseServices services) : ActOnTrack<Preservation, TimeUp>(services)
 {
-    protected override async Task<Refusal?> Do(Preservation track, TimeUp request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Preservation track, TimeUp request, CaseWork work)
     {
         track.EndedOn = request.LastDay.AddDays(1);
         await work.End(Preservation.Term, "未作处理，自动解除", request.LastDay);

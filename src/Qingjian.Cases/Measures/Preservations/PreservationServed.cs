@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Measures.Preservations;
 /// <summary>A paper of a registration reached the party.</summary>
 internal sealed class PreservationServed(CaseServices services) : ActOnTrack<Preservation, PaperServed>(services)
 {
-    protected override Task<Refusal?> Do(Preservation track, PaperServed request, CaseWork work)
+    protected override Task<Refusal?> Execute(Preservation track, PaperServed request, CaseWork work)
     {
         track.Served(request.Paper);
         work.Say($"《{request.Paper.Title}》已送达");

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Measures.Preservations;
 
 /// <summary>提请先行登记保存 (办法30 art 32): which evidence, and why it may be lost.</summary>
-internal sealed class ProposePreservation(CaseServices services) : ActOnCase<ProposePreservation.Request>(services)
+internal sealed class ProposePreservation(CaseServices services) : CaseAction<ProposePreservation.Request>(services)
 {
     /// <param name="Reason">Why it may be lost or hard to get later.</param>
     /// <param name="Things">The list.</param>
@@ -17,7 +17,7 @@ internal sealed class ProposePreservation(CaseServices services) : ActOnCase<Pro
 
     private static Outcome<List<HeldThing>> Listed(Request request) => HeldThing.Listed(request.Things, "生态环境行政处罚办法第三十二条");
 
-    protected override Task<Refusal?> Do(CaseWork work, Request request)
+    protected override Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var things = Listed(request).Result();
         var preservation = new Preservation { Reason = request.Reason.Trim(), Things = things.ConvertAll(thing => thing with { Sort = null }) };

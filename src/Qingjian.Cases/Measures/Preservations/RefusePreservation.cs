@@ -10,9 +10,9 @@ internal sealed class RefusePreservation(CaseServices services) : ActOnTrack<Pre
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override Task<Refusal?> Not(Preservation track, CaseWork work) => track.Over(work);
+    protected override Task<Refusal?> Guard(Preservation track, CaseWork work) => track.Over(work);
 
-    protected override async Task<Refusal?> Do(Preservation track, Ticked request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Preservation track, Ticked request, CaseWork work)
     {
         await work.Issue("DOC09A", _ => PreservationPapers.Approval(work, track, $"不予批准。{request.Reason.Trim()}"));
         if (track.InEffectAt is null)

@@ -11,13 +11,13 @@ internal sealed class AnnounceClaim(CaseServices services) : ActOnTrack<Seizure,
         : IRequest,
             IHasReason;
 
-    protected override Task<bool> Useful(Seizure track, CaseWork work) => Task.FromResult(track.Kind == SeizureKind.Impounding);
+    protected override Task<bool> IsOffered(Seizure track, CaseWork work) => Task.FromResult(track.Kind == SeizureKind.Impounding);
 
-    protected override async Task<Refusal?> Not(Seizure track, CaseWork work) =>
+    protected override async Task<Refusal?> Guard(Seizure track, CaseWork work) =>
         await work.Uncertified()
         ?? (track.Kind == SeizureKind.Impounding ? null : Refusal.Of("nothing-to-claim", "就地查封的没有须领回的财物，不用公告（查封扣押办法第二十一条）。"));
 
-    protected override async Task<Refusal?> Do(Seizure track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Seizure track, Request request, CaseWork work)
     {
         await work.Start(Seizure.Claim, work.Today, await work.Issue("DOC33N", head => SeizurePapers.ClaimNotice(work, track, head)));
         work.Say($"在{request.Medium.Trim()}公告领回");

@@ -13,13 +13,13 @@ internal sealed class ApplyForRelease(CaseServices services, FileStore files) : 
         [FormField("收到日期", Optional = true, Hint = "仅执法人员登记书面申请时填写")] DateOnly? ReceivedOn = null
     ) : IRequest, IHasReason;
 
-    protected override Task<bool> Useful(Seizure track, CaseWork work) => Task.FromResult(track.Application is null);
+    protected override Task<bool> IsOffered(Seizure track, CaseWork work) => Task.FromResult(track.Application is null);
 
-    protected override async Task<Refusal?> Not(Seizure track, CaseWork work) =>
+    protected override async Task<Refusal?> Guard(Seizure track, CaseWork work) =>
         await work.NeitherPartyNorOfficer()
         ?? (track.Application is null ? null : Refusal.Of("release-asked", "解除申请正在核查（查封扣押办法第十九条），请等待答复。"));
 
-    protected override async Task<Refusal?> Do(Seizure track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Seizure track, Request request, CaseWork work)
     {
         if (!work.ReceivedOn(track, request.ReceivedOn).Try(out var on, out var why))
             return why;

@@ -10,10 +10,10 @@ internal sealed class ApproveSeizure(CaseServices services) : ActOnTrack<Seizure
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override async Task<Refusal?> Not(Seizure track, CaseWork work) =>
+    protected override async Task<Refusal?> Guard(Seizure track, CaseWork work) =>
         track.InEffectAt is null ? await SecondSeizure.OfHeldOrApproved(work, track.Things) : track.Over(work.Today);
 
-    protected override async Task<Refusal?> Do(Seizure track, Ticked request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Seizure track, Ticked request, CaseWork work)
     {
         await work.Issue("DOC29", _ => SeizurePapers.Approval(work, track, $"批准。{request.Reason.Trim()}"));
         await work.End(Seizure.Backfill, "已批准");

@@ -10,16 +10,16 @@ internal sealed class ExtendSeizure(CaseServices services, MeasureLaw law) : Act
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    public override Refusal? Closed(Seizure entity) => entity.State == SeizureState.Overdue ? entity.MustRelease() : null;
+    public override Refusal? StateRefusal(Seizure entity) => entity.State == SeizureState.Overdue ? entity.MustRelease() : null;
 
-    protected override Task<Refusal?> Not(Seizure track, CaseWork work) =>
+    protected override Task<Refusal?> Guard(Seizure track, CaseWork work) =>
         Task.FromResult(
             track.ExtendedOn is null
                 ? track.Over(work.Today)
                 : Refusal.Of("extended-once", "查封、扣押期限已经延长过一次，不得再次延长（行政强制法第二十五条、查封扣押办法第十五条），请在期满前解除。")
         );
 
-    protected override async Task<Refusal?> Do(Seizure track, Ticked request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Seizure track, Ticked request, CaseWork work)
     {
         if (await work.Clocks.Extend(track.Id, Seizure.Term, work.Caller.Name, request.Reason.Trim(), work.Today, work.Cancellation) is { } why)
             return why;

@@ -10,9 +10,9 @@ internal sealed class HandBack(CaseServices services) : ActOnTrack<Seizure, Hand
 
     public static Refusal WrongDay => Refusal.OfField("measure-time", "on", "领回日期应在解除之后、今天之前，请核对。");
 
-    protected override Task<Refusal?> Not(Seizure track, CaseWork work) => work.Uncertified();
+    protected override Task<Refusal?> Guard(Seizure track, CaseWork work) => work.Uncertified();
 
-    protected override async Task<Refusal?> Do(Seizure track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Seizure track, Request request, CaseWork work)
     {
         if (request.On > work.Today || request.On < track.EndedOn)
             return WrongDay;

@@ -6,9 +6,9 @@ namespace Qingjian.Cases.Measures.Seizures;
 /// <summary>登记部分领回 (强制法 art 28): what was released in part and served goes back, while the rest is held.</summary>
 internal sealed class HandBackPart(CaseServices services) : ActOnTrack<Seizure, HandBack.Request>(services)
 {
-    protected override Task<bool> Useful(Seizure track, CaseWork work) => Task.FromResult(track.Unreturned().Count > 0);
+    protected override Task<bool> IsOffered(Seizure track, CaseWork work) => Task.FromResult(track.Unreturned().Count > 0);
 
-    protected override async Task<Refusal?> Not(Seizure track, CaseWork work) =>
+    protected override async Task<Refusal?> Guard(Seizure track, CaseWork work) =>
         await work.Uncertified()
         ?? (
             track.Unreturned().Count == 0 ? Refusal.Of("nothing-to-claim", "没有已经解除而尚未退还的扣押财物（行政强制法第二十八条）。")
@@ -16,7 +16,7 @@ internal sealed class HandBackPart(CaseServices services) : ActOnTrack<Seizure, 
             : null
         );
 
-    protected override Task<Refusal?> Do(Seizure track, HandBack.Request request, CaseWork work)
+    protected override Task<Refusal?> Execute(Seizure track, HandBack.Request request, CaseWork work)
     {
         var parts = Served(track);
         if (request.On > work.Today || request.On < parts[^1].On)

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Papers;
 namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>提请查封扣押 (查封办法 art 4, 强制法 art 23): on a ground of today's law, only what belongs to the act, and nothing twice.</summary>
-internal sealed class ProposeSeizure(CaseServices services, MeasureLaw law) : ActOnCase<ProposeSeizure.Request>(services)
+internal sealed class ProposeSeizure(CaseServices services, MeasureLaw law) : CaseAction<ProposeSeizure.Request>(services)
 {
     /// <param name="Kind">查封 or 扣押.</param>
     /// <param name="GroundId">A ground of <c>law/measures</c>.</param>
@@ -72,7 +72,7 @@ internal sealed class ProposeSeizure(CaseServices services, MeasureLaw law) : Ac
 
     private static Outcome<List<HeldThing>> Listed(Request request) => HeldThing.Listed(request.Things, "行政强制法第二十四条");
 
-    protected override Task<Refusal?> Do(CaseWork work, Request request)
+    protected override Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var rules = law.On(work.Today);
         var (ground, things) = (rules.Find(GroundFor.Seizure, request.GroundId)!, Listed(request).Result());

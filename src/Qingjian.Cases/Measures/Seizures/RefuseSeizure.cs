@@ -27,7 +27,7 @@ internal sealed class RefuseSeizure(CaseServices services, MeasureLaw law) : Act
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override async Task<Refusal?> Do(Seizure track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Seizure track, Request request, CaseWork work)
     {
         var exemption = law.On(work.Today).Find(GroundFor.Exemption, request.ExemptionId);
         var twice = track.InEffectAt is null && await SecondSeizure.OfHeldOrApproved(work, track.Things, track.Id) is not null;

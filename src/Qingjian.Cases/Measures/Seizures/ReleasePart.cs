@@ -15,11 +15,11 @@ internal sealed class ReleasePart(CaseServices services) : ActOnTrack<Seizure, R
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    public override Refusal? Closed(Seizure entity) => entity.State == SeizureState.Overdue ? entity.MustRelease() : null;
+    public override Refusal? StateRefusal(Seizure entity) => entity.State == SeizureState.Overdue ? entity.MustRelease() : null;
 
-    protected override Task<Refusal?> Not(Seizure track, CaseWork work) => Task.FromResult(track.Over(work.Today));
+    protected override Task<Refusal?> Guard(Seizure track, CaseWork work) => Task.FromResult(track.Over(work.Today));
 
-    protected override async Task<Refusal?> Do(Seizure track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Seizure track, Request request, CaseWork work)
     {
         if (request.Ground is ReleaseGround.NoViolation or ReleaseGround.Expired)
             return Refusal.OfField("release-all", "ground", $"{request.Ground.InChinese()}的，应当全部解除（行政强制法第二十八条），请改用“解除”。");

@@ -33,7 +33,7 @@ internal sealed class ReleaseSeizure(CaseServices services) : ActOnTrack<Seizure
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override async Task<Refusal?> Do(Seizure track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Seizure track, Request request, CaseWork work)
     {
         await Lift(track, work, Why(track, request.Ground, request.Reason, "清单所列对象"), Basis(request.Ground));
         work.Say($"解除{track.Word}：{request.Ground.InChinese()}");

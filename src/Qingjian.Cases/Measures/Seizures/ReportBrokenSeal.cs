@@ -15,9 +15,9 @@ internal sealed class ReportBrokenSeal(CaseServices services, FileStore files) :
         [FormField("照片、录像", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest, IHasReason;
 
-    protected override Task<Refusal?> Not(Seizure track, CaseWork work) => work.Uncertified();
+    protected override Task<Refusal?> Guard(Seizure track, CaseWork work) => work.Uncertified();
 
-    protected override async Task<Refusal?> Do(Seizure track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Seizure track, Request request, CaseWork work)
     {
         if (request.On < BeijingTime.DayOf(track.InEffectAt!.Value))
             return Refusal.OfField("measure-time", "on", "发现日期应在实施之后、今天之前，请核对。");

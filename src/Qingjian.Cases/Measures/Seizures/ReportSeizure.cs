@@ -6,11 +6,11 @@ namespace Qingjian.Cases.Measures.Seizures;
 /// <summary>报请决定: the officers say what they found, also on an application, and lay it before the head.</summary>
 internal sealed class ReportSeizure(CaseServices services) : ActOnTrack<Seizure, ReasonRequest>(services)
 {
-    protected override Task<bool> Useful(Seizure track, CaseWork work) => Task.FromResult(track.Report is null);
+    protected override Task<bool> IsOffered(Seizure track, CaseWork work) => Task.FromResult(track.Report is null);
 
-    protected override Task<Refusal?> Not(Seizure track, CaseWork work) => work.Uncertified();
+    protected override Task<Refusal?> Guard(Seizure track, CaseWork work) => work.Uncertified();
 
-    protected override Task<Refusal?> Do(Seizure track, ReasonRequest request, CaseWork work)
+    protected override Task<Refusal?> Execute(Seizure track, ReasonRequest request, CaseWork work)
     {
         track.Report = request.Reason.Trim();
         work.Say(track.Application is null ? "报请负责人决定" : "核查解除申请，报请负责人决定");

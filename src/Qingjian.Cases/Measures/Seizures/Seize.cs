@@ -34,9 +34,9 @@ internal sealed class Seize(CaseServices services, MeasureLaw law) : ActOnTrack<
         [FormField("紧急情况", MaxLength = MostWords, Optional = true, Hint = "批准以前就已实施的才填")] string? Urgency = null
     ) : IRequest;
 
-    protected override Task<Refusal?> Not(Seizure track, CaseWork work) => work.Uncertified();
+    protected override Task<Refusal?> Guard(Seizure track, CaseWork work) => work.Uncertified();
 
-    protected override async Task<Refusal?> Do(Seizure track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Seizure track, Request request, CaseWork work)
     {
         var site = new OnSite(request.Presence, request.Attendee, request.Witness);
         if ((Unfit(track, request, work) ?? site.Unsigned("行政强制法第十八条") ?? await SecondSeizure.OfHeld(work, track.Things)) is { } why)

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Measures.Seizures;
 /// <summary>A paper of a seizure reached the party: told days of testing leave the term, a release takes its course.</summary>
 internal sealed class SeizureServed(CaseServices services, MeasureLaw law) : ActOnTrack<Seizure, PaperServed>(services)
 {
-    protected override async Task<Refusal?> Do(Seizure track, PaperServed request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Seizure track, PaperServed request, CaseWork work)
     {
         track.Served(request.Paper);
         work.Say($"《{request.Paper.Title}》已送达");

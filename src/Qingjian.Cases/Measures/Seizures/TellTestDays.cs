@@ -17,11 +17,11 @@ internal sealed class TellTestDays(CaseServices services) : ActOnTrack<Seizure, 
         long Version
     ) : IRequest;
 
-    public override Refusal? Closed(Seizure entity) => entity.State == SeizureState.Overdue ? entity.MustRelease() : null;
+    public override Refusal? StateRefusal(Seizure entity) => entity.State == SeizureState.Overdue ? entity.MustRelease() : null;
 
-    protected override async Task<Refusal?> Not(Seizure track, CaseWork work) => await work.Uncertified() ?? track.Over(work.Today);
+    protected override async Task<Refusal?> Guard(Seizure track, CaseWork work) => await work.Uncertified() ?? track.Over(work.Today);
 
-    protected override async Task<Refusal?> Do(Seizure track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Seizure track, Request request, CaseWork work)
     {
         if (request.From < BeijingTime.DayOf(track.InEffectAt!.Value) || request.From > track.EndsOn || request.To < request.From)
             return Refusal.OfField("test-days", "from", "检测、鉴定的期间应当明确，并在查封、扣押期间内开始（行政强制法第二十五条），请核对起止日期。");

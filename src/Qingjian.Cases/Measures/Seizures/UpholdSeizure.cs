@@ -10,17 +10,17 @@ internal sealed class UpholdSeizure(CaseServices services) : ActOnTrack<Seizure,
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    public override Refusal? Closed(Seizure entity) => entity.State == SeizureState.Overdue ? entity.MustRelease() : null;
+    public override Refusal? StateRefusal(Seizure entity) => entity.State == SeizureState.Overdue ? entity.MustRelease() : null;
 
-    protected override Task<bool> Useful(Seizure track, CaseWork work) => Task.FromResult((track.Application ?? track.Report) is not null);
+    protected override Task<bool> IsOffered(Seizure track, CaseWork work) => Task.FromResult((track.Application ?? track.Report) is not null);
 
-    protected override Task<Refusal?> Not(Seizure track, CaseWork work) =>
+    protected override Task<Refusal?> Guard(Seizure track, CaseWork work) =>
         Task.FromResult(
             track.Over(work.Today)
                 ?? (track.Report is null ? Refusal.Of("not-checked", "须先组织核查，再决定是否维持（查封扣押办法第十九条），请承办人核查后报请决定。") : null)
         );
 
-    protected override async Task<Refusal?> Do(Seizure track, Ticked request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Seizure track, Ticked request, CaseWork work)
     {
         if (track.Application is not null)
             await track.Issued(work.Issue("DOC33K", head => SeizurePapers.Upheld(work, track, request.Reason, head)));

@@ -1,37 +1,37 @@
 namespace Qingjian.Cases.Ordinary.Beside;
 
 /// <summary>One act on a side track. It works with the papers, roles and evidence of the case; the papers and clocks that it makes are the track's.</summary>
-internal abstract class ActOnTrack<T, TRequest>(CaseServices services) : ActOn<T, TRequest>
+internal abstract class ActOnTrack<T, TRequest>(CaseServices services) : EntityAction<T, TRequest>
     where T : SideTrack
 {
     /// <summary>The role in which the caller stands on the case from now on; somebody in a role that excludes it may not.</summary>
     protected virtual CaseRoleKind? Role => null;
 
     /// <summary>Whether there is anything to do it to yet.</summary>
-    protected virtual Task<bool> Useful(T track, CaseWork work) => Task.FromResult(true);
+    protected virtual Task<bool> IsOffered(T track, CaseWork work) => Task.FromResult(true);
 
     /// <summary>Why it cannot be done now, whatever is asked.</summary>
-    protected virtual Task<Refusal?> Not(T track, CaseWork work) => Task.FromResult<Refusal?>(null);
+    protected virtual Task<Refusal?> Guard(T track, CaseWork work) => Task.FromResult<Refusal?>(null);
 
     /// <summary>Does it, or says why not.</summary>
-    protected abstract Task<Refusal?> Do(T track, TRequest request, CaseWork work);
+    protected abstract Task<Refusal?> Execute(T track, TRequest request, CaseWork work);
 
-    public sealed override async Task<bool> Useful(T entity, Work work) => await Useful(entity, await OnCase(entity, work));
+    public sealed override async Task<bool> IsOffered(T entity, Work work) => await IsOffered(entity, await OnCase(entity, work));
 
-    public sealed override async Task<Refusal?> Not(T entity, Work work)
+    public sealed override async Task<Refusal?> Guard(T entity, Work work)
     {
         var onCase = await OnCase(entity, work);
         return Role is { } role && CaseSeparation.Check(onCase.Case.Roles, work.Caller, role) is { } same
             ? same
-            : await Not(entity, onCase) ?? await onCase.Check(PaperHeading.RulesFor(GetType()));
+            : await Guard(entity, onCase) ?? await onCase.Check(PaperHeading.RulesFor(GetType()));
     }
 
-    public sealed override async Task<Refusal?> Do(T entity, TRequest request, Work work)
+    public sealed override async Task<Refusal?> Execute(T entity, TRequest request, Work work)
     {
         var onCase = await OnCase(entity, work);
         if (Role is { } role && onCase.Enter(role) is { } same)
             return same;
-        if ((await onCase.Tick(request) ?? await Do(entity, request, onCase)) is { } why)
+        if ((await onCase.Tick(request) ?? await Execute(entity, request, onCase)) is { } why)
             return why;
         if (services.Clocks.LateNow(entity.Id) is { } late)
             work.Say($"{work.Act.Title}（{late}）");

@@ -15,7 +15,7 @@ internal static class TrackDoors
     /// <summary>A track that takes the house act <typeparamref name="TServed"/> whenever one of its papers is served.</summary>
     public static IServiceCollection AddTrack<T, TServed>(this IServiceCollection services, Life<T> life)
         where T : SideTrack
-        where TServed : ActOn<T, PaperServed> =>
+        where TServed : EntityAction<T, PaperServed> =>
         services
             .AddLife<MattersDb, T>(life)
             .AddSingleton(new TrackKind(life.Type, typeof(T), (work, track, served) => work.Along<T, TServed, PaperServed>((T)track, served)));

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>申请强制执行 (DOC40): after the demand, and once neither review nor suit can be sought any more.</summary>
 [Issues("DOC40")]
-internal sealed class ApplyToCourt(CaseServices services, Debts debts, Rulebook book) : ActOnCase<ApplyToCourt.Request>(services)
+internal sealed class ApplyToCourt(CaseServices services, Debts debts, Rulebook book) : CaseAction<ApplyToCourt.Request>(services)
 {
     internal sealed record Request([FormField("受理法院", Picker = Picker.Court)] string Court, long Version) : IRequest;
 
@@ -61,7 +61,7 @@ internal sealed class ApplyToCourt(CaseServices services, Debts debts, Rulebook 
             new("court-late", "在申请强制执行的期限以内", "行政强制法第五十三条", Late),
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var file = work.Case;
         var debt = (await debts.Of(file, work.Today, work.Cancellation))!;

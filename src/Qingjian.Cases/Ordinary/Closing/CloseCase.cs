@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>批准结案 (DOC41): by a head who did not propose it.</summary>
 [Issues("DOC41")]
-internal sealed class CloseCase(CaseServices services, Debts debts, ICrimeHints hints) : ActOnCase<EmptyRequest>(services)
+internal sealed class CloseCase(CaseServices services, Debts debts, ICrimeHints hints) : CaseAction<EmptyRequest>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.CloseApprover;
 
@@ -31,7 +31,7 @@ internal sealed class CloseCase(CaseServices services, Debts debts, ICrimeHints 
             ClosingGrounds.Fits(debts).For<CaseWork>(it => (it, it.Case.Closing!.Ground)),
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, EmptyRequest request)
+    protected override async Task<Refusal?> Execute(CaseWork work, EmptyRequest request)
     {
         var (file, closing) = (work.Case, work.Case.Closing!);
         var owners = file.Owners();

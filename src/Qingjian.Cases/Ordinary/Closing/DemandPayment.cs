@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>催告 (DOC39): once the time to pay is over and something is still owed.</summary>
 [Issues("DOC39")]
-internal sealed class DemandPayment(CaseServices services, Debts debts) : ActOnCase<EmptyRequest>(services)
+internal sealed class DemandPayment(CaseServices services, Debts debts) : CaseAction<EmptyRequest>(services)
 {
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -33,7 +33,7 @@ internal sealed class DemandPayment(CaseServices services, Debts debts) : ActOnC
             ),
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, EmptyRequest request)
+    protected override async Task<Refusal?> Execute(CaseWork work, EmptyRequest request)
     {
         var file = work.Case;
         var debt = (await debts.Of(file, work.Today, work.Cancellation))!;

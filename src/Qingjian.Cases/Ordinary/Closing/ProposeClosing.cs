@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>提请结案: by an officer, once everything owed is done, on a ground that fits the file.</summary>
-internal sealed class ProposeClosing(CaseServices services, Debts debts, Mandates mandates, ICrimeHints hints) : ActOnCase<ProposeClosing.Request>(services)
+internal sealed class ProposeClosing(CaseServices services, Debts debts, Mandates mandates, ICrimeHints hints) : CaseAction<ProposeClosing.Request>(services)
 {
     /// <param name="Ground">One of <see cref="Grounds"/>.</param>
     internal sealed record Request(
@@ -14,7 +14,7 @@ internal sealed class ProposeClosing(CaseServices services, Debts debts, Mandate
     public static IReadOnlyList<string> Grounds => ClosingGrounds.All;
 
     // A proposal whose ground has stopped fitting is made anew.
-    protected override async Task<bool> Useful(CaseWork work) =>
+    protected override async Task<bool> IsOffered(CaseWork work) =>
         work.Case.Closing is not { } closing || (await work.Check(Rules) ?? await work.Check([ClosingGrounds.Fits(debts)], (work, closing.Ground))) is not null;
 
     protected override Rule<CaseWork>[] Rules => [.. ClosingGrounds.Rules(debts), CaseRules.NoOpenHint(hints)];
@@ -29,7 +29,7 @@ internal sealed class ProposeClosing(CaseServices services, Debts debts, Mandate
 
     private async Task<IReadOnlyList<Mandate>> Open(CaseWork work) => mandates.Open(work.Case, await work.Tracks(), work.Today);
 
-    protected override Task<Refusal?> Do(CaseWork work, Request request)
+    protected override Task<Refusal?> Execute(CaseWork work, Request request)
     {
         work.Case.Closing = new Closing(request.Ground, request.Result.Trim(), work.Caller.PersonId, work.Caller.Name, work.Now);
         work.Say("提请结案", request.Ground);

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Accounts;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>登记缴款 with the late fee of 处罚法 art 72; also after a closing that left the debt to the court.</summary>
-internal sealed class RecordPayment(CaseServices services, Debts debts, IReceipts receipts) : ActOnCase<RecordPayment.Request>(services)
+internal sealed class RecordPayment(CaseServices services, Debts debts, IReceipts receipts) : CaseAction<RecordPayment.Request>(services)
 {
     /// <param name="On">Beijing day of the payment.</param>
     /// <param name="Principal">Of the fine, in yuan.</param>
@@ -19,7 +19,7 @@ internal sealed class RecordPayment(CaseServices services, Debts debts, IReceipt
         [FormField("没收的违法所得（元）", Optional = true)] Money? Confiscated = null
     ) : IRequest;
 
-    protected override async Task<bool> Useful(CaseWork work) => (await debts.Owed(work)).Yuan > 0;
+    protected override async Task<bool> IsOffered(CaseWork work) => (await debts.Owed(work)).Yuan > 0;
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -29,7 +29,7 @@ internal sealed class RecordPayment(CaseServices services, Debts debts, IReceipt
 
     protected override IEnumerable<RuleHeading> ResultRules => PaymentGuard.Rules;
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var file = work.Case;
         var payment = new Payment(request.On, request.Principal, request.LateFee, request.ReceiptNo.Trim(), request.Channel.Trim(), work.Caller.Name)

@@ -13,7 +13,7 @@ internal sealed class DecideCase(
     UnitHeads heads,
     DiscussionLaw discussion,
     ICrimeHints hints
-) : ActOnCase<DecideCase.Request>(services)
+) : CaseAction<DecideCase.Request>(services)
 {
     /// <param name="Fine">A lower fine than told, in yuan; null keeps the notice's amount.</param>
     /// <param name="Reason">Required when the penalty differs from the notice, and printed only then.</param>
@@ -158,7 +158,7 @@ internal sealed class DecideCase(
             new("same-decision", "被复议机关、法院撤销的，不以同一事实和理由作出基本相同的决定", "行政复议法第六十四条、行政诉讼法第七十一条", Repeated),
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (file, told) = (work.Case, work.Case.Notice!);
         if (!ProposedFines.Decided(told.Penalty, request.Fine, request.Fines).Try(out var penalty, out var why))

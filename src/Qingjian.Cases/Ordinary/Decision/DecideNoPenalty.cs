@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>作出不予处罚决定 (DOC26, 办法30 art 42): the party is taught instead. Where a notice was served, it is heard first all the same.</summary>
 [Issues("DOC26")]
-internal sealed class DecideNoPenalty(CaseServices services, ICrimeHints hints) : ActOnCase<DecideNoPenalty.Request>(services)
+internal sealed class DecideNoPenalty(CaseServices services, ICrimeHints hints) : CaseAction<DecideNoPenalty.Request>(services)
 {
     /// <param name="Basis">依据和理由 (办法30 art 42); may be empty where an item of pardon was shown, which the paper states by itself.</param>
     /// <param name="Education">教育内容和改正情况; must be recorded.</param>
@@ -48,7 +48,7 @@ internal sealed class DecideNoPenalty(CaseServices services, ICrimeHints hints) 
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var file = work.Case;
         var listed = CaseGround.Pardoning(file, await CaseGround.Of(work));

@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>集体讨论 (DOC24, 办法30 art 52): the heads vote, the investigators attend without a vote (评查细则 item 18).</summary>
 [Issues("DOC24")]
-internal sealed class DiscussCase(CaseServices services, HeadsMeeting meeting) : ActOnCase<DiscussCase.Request>(services)
+internal sealed class DiscussCase(CaseServices services, HeadsMeeting meeting) : CaseAction<DiscussCase.Request>(services)
 {
     /// <param name="On">Day of the meeting.</param>
     /// <param name="Votes">Those who voted, by person id.</param>
@@ -24,7 +24,7 @@ internal sealed class DiscussCase(CaseServices services, HeadsMeeting meeting) :
 
     internal sealed record VoteGiven(string PersonId, bool Agrees, string? Opinion);
 
-    protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.ToDiscuss());
+    protected override Task<bool> IsOffered(CaseWork work) => Task.FromResult(work.Case.ToDiscuss());
 
     protected override Rule<CaseWork>[] Rules => [CaseRules.BasisCurrent];
 
@@ -34,7 +34,7 @@ internal sealed class DiscussCase(CaseServices services, HeadsMeeting meeting) :
 
     public override bool Stands(Case file) => file.Discussion is not null;
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var file = work.Case;
         if (!(await meeting.Held(work, request, CaseText.PenaltyLine(file.Notice?.Penalty ?? file.Report!.Proposed))).Try(out var discussion, out var why))

@@ -3,7 +3,7 @@ using Qingjian.Matters.Deadlines;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>延长办案期限 (办法30 art 57): the head grants it once, the heads together a second time.</summary>
-internal sealed class ExtendDecision(CaseServices services, HeadsMeeting meeting) : ActOnCase<ExtendDecision.Request>(services)
+internal sealed class ExtendDecision(CaseServices services, HeadsMeeting meeting) : CaseAction<ExtendDecision.Request>(services)
 {
     /// <param name="On">Day of the collective discussion; it and the following only for the second extension.</param>
     /// <param name="Votes">Those who voted.</param>
@@ -53,7 +53,7 @@ internal sealed class ExtendDecision(CaseServices services, HeadsMeeting meeting
         Field = "votes",
     };
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (file, reason) = (work.Case, request.Reason.Trim());
         var clock = (await Clock(work))!;

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>法制审核 (DOC23, 办法30 arts 49-50): by a qualified legal reviewer who neither investigated nor reviewed.</summary>
 [Issues("DOC23")]
-internal sealed class PassLegalReview(CaseServices services, IOfficers people) : ActOnCase<PassLegalReview.Request>(services)
+internal sealed class PassLegalReview(CaseServices services, IOfficers people) : CaseAction<PassLegalReview.Request>(services)
 {
     /// <param name="Items">The seven items, each passed or not, with a note.</param>
     internal sealed record Request(
@@ -22,7 +22,7 @@ internal sealed class PassLegalReview(CaseServices services, IOfficers people) :
 
     protected override CaseRoleKind? Role => CaseRoleKind.LegalReviewer;
 
-    protected override async Task<bool> Useful(CaseWork work) =>
+    protected override async Task<bool> IsOffered(CaseWork work) =>
         !work.Case.LegalReviewStands() || await Doubts.Unreviewed(work.Db, work.Case, work.Cancellation) is not null;
 
     protected override Rule<CaseWork>[] Rules =>
@@ -57,7 +57,7 @@ internal sealed class PassLegalReview(CaseServices services, IOfficers people) :
 
     public override bool Stands(Case file) => file.LegalReview is not null;
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (file, items) = (work.Case, work.Approval!.Items);
         var card = (await people.Person(work.Caller.PersonId, work.Cancellation))!;

@@ -23,7 +23,7 @@ internal enum TimeNotCounted
 }
 
 /// <summary>扣除办案时间: from a day on, or for days that are over. Days that two grounds share count once (ruling U5).</summary>
-internal sealed class PauseDecision(CaseServices services) : ActOnCase<PauseDecision.Request>(services)
+internal sealed class PauseDecision(CaseServices services) : CaseAction<PauseDecision.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -68,7 +68,7 @@ internal sealed class PauseDecision(CaseServices services) : ActOnCase<PauseDeci
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (file, code, word) = (work.Case, CodeOf(request.Ground), request.Ground.InChinese());
         if (await work.Clocks.Pause(file.Id, "decision", request.From, request.Until?.AddDays(1), code, word, work.Cancellation) is { } why)

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>不同意延期: the time to decide stays as it is.</summary>
-internal sealed class RefuseExtension(CaseServices services) : ActOnCase<ReasonRequest>(services)
+internal sealed class RefuseExtension(CaseServices services) : CaseAction<ReasonRequest>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
@@ -19,7 +19,7 @@ internal sealed class RefuseExtension(CaseServices services) : ActOnCase<ReasonR
             },
         ];
 
-    protected override Task<Refusal?> Do(CaseWork work, ReasonRequest request)
+    protected override Task<Refusal?> Execute(CaseWork work, ReasonRequest request)
     {
         ExtendDecision.Answer(work, "不同意延期", request.Reason.Trim());
         work.Say("不同意延长办案期限");

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>申请延期 (办法30 art 57): an officer of the case asks for more time to decide, before it is over.</summary>
-internal sealed class RequestExtension(CaseServices services) : ActOnCase<ReasonRequest>(services)
+internal sealed class RequestExtension(CaseServices services) : CaseAction<ReasonRequest>(services)
 {
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -15,7 +15,7 @@ internal sealed class RequestExtension(CaseServices services) : ActOnCase<Reason
             ),
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, ReasonRequest request)
+    protected override async Task<Refusal?> Execute(CaseWork work, ReasonRequest request)
     {
         var clock = (await work.Clocks.Running(work.Case.Id, "decision", work.Cancellation))!;
         work.Case.Extension = new ExtensionRequest(request.Reason.Trim(), work.Caller.PersonId, work.Caller.Name, work.Today);

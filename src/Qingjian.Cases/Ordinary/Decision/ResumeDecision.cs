@@ -3,7 +3,7 @@ using Qingjian.Matters.Deadlines;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>扣除事由结束: the limit to decide runs on from the next day.</summary>
-internal sealed class ResumeDecision(CaseServices services) : ActOnCase<ResumeDecision.Request>(services)
+internal sealed class ResumeDecision(CaseServices services) : CaseAction<ResumeDecision.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -11,7 +11,7 @@ internal sealed class ResumeDecision(CaseServices services) : ActOnCase<ResumeDe
         [FormField("不计入的最后一天", Hint = "收到报告、公告期满或者送达的那一天。", NotFuture = true, Code = "pause-day")] DateOnly Until
     ) : IRequest;
 
-    protected override async Task<bool> Useful(CaseWork work) => (await Open(work)).Count > 0;
+    protected override async Task<bool> IsOffered(CaseWork work) => (await Open(work)).Count > 0;
 
     protected override Rule<CaseWork>[] Rules => [CaseRules.Handler];
 
@@ -32,7 +32,7 @@ internal sealed class ResumeDecision(CaseServices services) : ActOnCase<ResumeDe
     private static async Task<PausedDays?> Pause(CaseRequest<Request> it) =>
         (await Open(it.Work)).Find(each => each.ReasonCode == PauseDecision.CodeOf(it.Request.Ground));
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (code, word) = (PauseDecision.CodeOf(request.Ground), request.Ground.InChinese());
         work.Say($"{word}于{BeijingTime.InChinese(request.Until)}结束，办案期限继续计算");

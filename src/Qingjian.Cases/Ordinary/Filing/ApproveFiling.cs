@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>批准立案 (DOC12, 办法30 arts 18, 19): the agency head files the case, and the time to decide starts.</summary>
 [Issues("DOC12")]
-internal sealed class ApproveFiling(CaseServices services, UnitHeads heads) : ActOnCase<ApproveFiling.Request>(services)
+internal sealed class ApproveFiling(CaseServices services, UnitHeads heads) : CaseAction<ApproveFiling.Request>(services)
 {
     /// <param name="Linked">The filings against the responsible persons are approved too.</param>
     internal sealed record Request(
@@ -21,7 +21,7 @@ internal sealed class ApproveFiling(CaseServices services, UnitHeads heads) : Ac
     protected override Rule<CaseWork>[] Rules =>
         [FilingRules.Conditions.For<CaseWork>(it => it.Case.Filing.Conditions), CaseRules.InTime, heads.NotSentBack, heads.Endorsed];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var file = work.Case;
         file.Filing = file.Filing with { Opinion = request.Opinion.Trim(), DecidedByName = work.Caller.Name, DecidedAt = work.Now };

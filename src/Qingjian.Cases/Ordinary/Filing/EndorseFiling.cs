@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Responsible;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>签署机构意见: the head of the unit says what he thinks of a proposed filing, and it goes on to the agency head.</summary>
-internal sealed class EndorseFiling(CaseServices services) : ActOnCase<EndorseFiling.Request>(services)
+internal sealed class EndorseFiling(CaseServices services) : CaseAction<EndorseFiling.Request>(services)
 {
     internal sealed record Request(
         [FormField("机构意见", MaxLength = 500)] string Opinion,
@@ -21,7 +21,7 @@ internal sealed class EndorseFiling(CaseServices services) : ActOnCase<EndorseFi
 
     protected override Rule<CaseWork>[] Rules => [Awaited];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var given = new UnitOpinion(UnitStanding.Given)
         {

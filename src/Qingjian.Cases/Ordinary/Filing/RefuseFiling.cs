@@ -5,13 +5,13 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>不予立案 (DOC13, 办法30 art 19): the case ends before it began, and the clue with it.</summary>
 [Issues("DOC13")]
-internal sealed class RefuseFiling(CaseServices services, ICrimeHints hints) : ActOnCase<ReasonRequest>(services)
+internal sealed class RefuseFiling(CaseServices services, ICrimeHints hints) : CaseAction<ReasonRequest>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.FilingApprover;
 
     protected override Rule<CaseWork>[] Rules => [CaseRules.NoOpenHint(hints)];
 
-    protected override async Task<Refusal?> Do(CaseWork work, ReasonRequest request)
+    protected override async Task<Refusal?> Execute(CaseWork work, ReasonRequest request)
     {
         var (file, reason) = (work.Case, request.Reason.Trim());
         file.Filing = file.Filing with { Opinion = reason, DecidedByName = work.Caller.Name, DecidedAt = work.Now };

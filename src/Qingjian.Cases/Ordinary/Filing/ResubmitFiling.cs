@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Choosing;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>重新提请立案: an officer mends a proposal that the head of the unit sent back.</summary>
-internal sealed class ResubmitFiling(CaseServices services, CausePicks picks, CaseLaw law, UnitHeads heads) : ActOnCase<ResubmitFiling.Request>(services)
+internal sealed class ResubmitFiling(CaseServices services, CausePicks picks, CaseLaw law, UnitHeads heads) : CaseAction<ResubmitFiling.Request>(services)
 {
     /// <summary>What is left out stays as it is.</summary>
     internal sealed record Request([FormField("立案理由", MaxLength = FormFieldAttribute.Paragraphs)] string Reason, long Version) : IRequest, IHasReason, IPicksCause
@@ -45,7 +45,7 @@ internal sealed class ResubmitFiling(CaseServices services, CausePicks picks, Ca
 
     protected override IEnumerable<RuleHeading> ResultRules => [FilingRules.InTime, .. Finding.Rules];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (file, was) = (work.Case, work.Case.Violations()[0]);
         var mended = was with

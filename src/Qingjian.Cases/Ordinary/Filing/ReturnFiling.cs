@@ -1,11 +1,11 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>退回承办人: the head of the unit sends a proposed filing back. The time to decide on the filing keeps running.</summary>
-internal sealed class ReturnFiling(CaseServices services) : ActOnCase<ReasonRequest>(services)
+internal sealed class ReturnFiling(CaseServices services) : CaseAction<ReasonRequest>(services)
 {
     protected override Rule<CaseWork>[] Rules => [EndorseFiling.Awaited];
 
-    protected override Task<Refusal?> Do(CaseWork work, ReasonRequest request)
+    protected override Task<Refusal?> Execute(CaseWork work, ReasonRequest request)
     {
         var back = new UnitOpinion(UnitStanding.SentBack)
         {

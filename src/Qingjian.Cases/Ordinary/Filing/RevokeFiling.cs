@@ -4,13 +4,13 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>撤销立案 (DOC14, 办法30 art 20): new facts show that the conditions of filing are not met.</summary>
 [Issues("DOC14")]
-internal sealed class RevokeFiling(CaseServices services, ICrimeHints hints) : ActOnCase<ReasonRequest>(services)
+internal sealed class RevokeFiling(CaseServices services, ICrimeHints hints) : CaseAction<ReasonRequest>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.FilingApprover;
 
     protected override Rule<CaseWork>[] Rules => [CaseRules.NoOpenHint(hints)];
 
-    protected override async Task<Refusal?> Do(CaseWork work, ReasonRequest request)
+    protected override async Task<Refusal?> Execute(CaseWork work, ReasonRequest request)
     {
         var (file, reason) = (work.Case, request.Reason.Trim());
         await work.Issue("DOC14", _ => FilingApproval.Revoked(file, reason, work.Caller.Name, work.Today));

@@ -5,13 +5,13 @@ namespace Qingjian.Cases.Ordinary;
 /// <summary>The clues end where their case begins or is refused; the clock stops with them.</summary>
 internal static class SettleClue
 {
-    /// <typeparam name="TAct">What becomes of the clue.</typeparam>
+    /// <typeparam name="TAction">What becomes of the clue.</typeparam>
     /// <returns>Why the clue may not go that way; null when it did.</returns>
-    public static async Task<Refusal?> Settle<TAct>(this CaseWork work, string opinion, string result)
-        where TAct : ActOn<Clue, FilingDecision>
+    public static async Task<Refusal?> Settle<TAction>(this CaseWork work, string opinion, string result)
+        where TAction : EntityAction<Clue, FilingDecision>
     {
         foreach (var clue in await work.Db.Clues.Where(c => c.Id == work.Case.ClueId || c.CaseId == work.Case.Id).ToListAsync(work.Cancellation))
-            if (await work.Along<Clue, TAct, FilingDecision>(clue, new(opinion)) is { } why)
+            if (await work.Along<Clue, TAction, FilingDecision>(clue, new(opinion)) is { } why)
                 return why;
         await work.Clocks.End(work.Case.Id, "case_filing", work.Today, result, work.Cancellation);
         return null;

@@ -4,7 +4,7 @@ using Qingjian.Matters.Inquiry.Inspections;
 namespace Qingjian.Cases.Ordinary.Interviews;
 
 /// <summary>制作询问笔录: the two officers of the case begin one, with the questions that open every interview and no answer.</summary>
-internal sealed class BeginInterview(CaseServices services, QuestionBanks banks) : ActOnCase<BeginInterview.Request>(services)
+internal sealed class BeginInterview(CaseServices services, QuestionBanks banks) : CaseAction<BeginInterview.Request>(services)
 {
     // Certificates, rights and duties, and who he is.
     private const int OpeningQuestions = 3;
@@ -17,7 +17,7 @@ internal sealed class BeginInterview(CaseServices services, QuestionBanks banks)
 
     protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var opening = banks.On(work.Today).FirstOrDefault(bank => bank.ViolationCodes.Count == 0)?.Questions.Take(OpeningQuestions) ?? [];
         var known = await Known(work, UserInput.Line(request.Person));

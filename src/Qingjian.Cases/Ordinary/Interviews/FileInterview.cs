@@ -12,7 +12,7 @@ internal sealed class FileInterview(CaseServices services) : ActOnTrack<CaseInte
         [FormField("被询问人拒绝签名的情况", Optional = true, MaxLength = 500, Hint = "拒绝签名的才填：理由和见证人或者录像，并在笔录上注明")] string? Refused = null
     ) : IRequest;
 
-    protected override async Task<Refusal?> Not(CaseInterview track, CaseWork work) =>
+    protected override async Task<Refusal?> Guard(CaseInterview track, CaseWork work) =>
         await work.Uncertified()
         ?? (
             work.Case.State == CaseState.Investigating
@@ -20,7 +20,7 @@ internal sealed class FileInterview(CaseServices services) : ActOnTrack<CaseInte
                 : Refusal.Of("case-state", "本案不在调查取证阶段，不能增加证据。需要这份笔录的，请先退回补充调查；不需要的请作废。")
         );
 
-    protected override async Task<Refusal?> Do(CaseInterview track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(CaseInterview track, Request request, CaseWork work)
     {
         var (file, ids) = (work.Case, request.FileIds.Distinct().ToList());
         var stored = (await work.Files.Find(ids, work.Cancellation)).ToDictionary(each => each.Id);

@@ -11,9 +11,9 @@ internal sealed class FinishInterview(CaseServices services) : ActOnTrack<CaseIn
 {
     private const int CodeLength = 12;
 
-    protected override Task<Refusal?> Not(CaseInterview track, CaseWork work) => work.Uncertified();
+    protected override Task<Refusal?> Guard(CaseInterview track, CaseWork work) => work.Uncertified();
 
-    protected override async Task<Refusal?> Do(CaseInterview track, EmptyRequest request, CaseWork work)
+    protected override async Task<Refusal?> Execute(CaseInterview track, EmptyRequest request, CaseWork work)
     {
         var text = track.Text with
         {

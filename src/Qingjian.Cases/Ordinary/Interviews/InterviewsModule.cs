@@ -27,10 +27,10 @@ internal static class InterviewsModule
 
     private static readonly Life<CaseInterview, InterviewState> Life = new Life<CaseInterview, InterviewState>("interview", "询问笔录", topic: "cases")
         .AllSingly("询问笔录须逐件办理。")
-        .Act<FinishInterview, EmptyRequest>("finish", "定稿", Permission.InvestigateCases, From(Draft).To(Signing))
-        .Act<FileInterview, FileInterview.Request>("file", "上传签名的笔录", Permission.InvestigateCases, From(Signing).To(Filed))
-        .Act<UnfixInterview, ReasonRequest>("reopen", "退回修改", Permission.InvestigateCases, From(Signing).To(Draft))
-        .Act<UnfixInterview, ReasonRequest>("drop", "作废", Permission.InvestigateCases, From(Draft, Signing).To(Dropped));
+        .UserAction<FinishInterview, EmptyRequest>("finish", "定稿", Permission.InvestigateCases, From(Draft).To(Signing))
+        .UserAction<FileInterview, FileInterview.Request>("file", "上传签名的笔录", Permission.InvestigateCases, From(Signing).To(Filed))
+        .UserAction<UnfixInterview, ReasonRequest>("reopen", "退回修改", Permission.InvestigateCases, From(Signing).To(Draft))
+        .UserAction<UnfixInterview, ReasonRequest>("drop", "作废", Permission.InvestigateCases, From(Draft, Signing).To(Dropped));
 
     private static readonly Register<CaseInterview, Row> Register = new("询问笔录", Permission.ReadCases, each => each.BegunAt)
     {

@@ -5,9 +5,9 @@ namespace Qingjian.Cases.Ordinary.Interviews;
 /// <summary>退回修改, where the person wants something put right before he signs, or 作废: the printed sheet no longer counts.</summary>
 internal sealed class UnfixInterview(CaseServices services) : ActOnTrack<CaseInterview, ReasonRequest>(services)
 {
-    protected override Task<Refusal?> Not(CaseInterview track, CaseWork work) => work.Check([CaseRules.Handler]);
+    protected override Task<Refusal?> Guard(CaseInterview track, CaseWork work) => work.Check([CaseRules.Handler]);
 
-    protected override Task<Refusal?> Do(CaseInterview track, ReasonRequest request, CaseWork work)
+    protected override Task<Refusal?> Execute(CaseInterview track, ReasonRequest request, CaseWork work)
     {
         track.Sheet = null;
         return Task.FromResult<Refusal?>(null);

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>登记证据 (办法30 art 26): a file with its kind, its origin and what it proves. New evidence reopens a review.</summary>
-internal sealed class AddEvidence(CaseServices services) : ActOnCase<AddEvidence.Request>(services)
+internal sealed class AddEvidence(CaseServices services) : CaseAction<AddEvidence.Request>(services)
 {
     /// <param name="Kind">One of the eight kinds.</param>
     /// <param name="FileId">Stored file.</param>
@@ -38,7 +38,7 @@ internal sealed class AddEvidence(CaseServices services) : ActOnCase<AddEvidence
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request) => (await Keep(work, request)).Fault();
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request) => (await Keep(work, request)).Fault();
 
     /// <summary>Puts a stored file on the case as its next piece of evidence.</summary>
     public static async Task<Outcome<CaseEvidence>> Keep(CaseWork work, Request request)

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Choosing;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>增列违法行为 (办法30 art 55): a further violation of the same party, to be told and decided together with the others.</summary>
-internal sealed class AddViolation(CaseServices services, CaseLaw law, CausePicks picks) : ActOnCase<AddViolation.Request>(services)
+internal sealed class AddViolation(CaseServices services, CaseLaw law, CausePicks picks) : CaseAction<AddViolation.Request>(services)
 {
     private const int Most = 10;
 
@@ -58,7 +58,7 @@ internal sealed class AddViolation(CaseServices services, CaseLaw law, CausePick
 
     protected override IEnumerable<RuleHeading> ResultRules => [FilingRules.InTime, .. Finding.Rules];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var number = work.Case.Violations().Count + 1;
         var added = new Violation(number, request.CauseCode, "", request.Facts, request.Place, request.ActFrom, request.ActTo, request.FoundOn, request.Harm);

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>裁量 (办法30 art 41): the table suggests, a person confirms an amount and says why. Each calculation is frozen with its inputs.</summary>
-internal sealed class AssessFine(CaseServices services, IWeighing weighing) : ActOnCase<AssessFine.Request>(services)
+internal sealed class AssessFine(CaseServices services, IWeighing weighing) : CaseAction<AssessFine.Request>(services)
 {
     /// <param name="TableId">Discretion table; null when none is loaded for the violation.</param>
     /// <param name="Choices">Factor id to option and the evidence that proves it.</param>
@@ -104,7 +104,7 @@ internal sealed class AssessFine(CaseServices services, IWeighing weighing) : Ac
             Field = "confirmed",
         };
 
-    protected override async Task<bool> Useful(CaseWork work) => await work.FineBarred() is null;
+    protected override async Task<bool> IsOffered(CaseWork work) => await work.FineBarred() is null;
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -115,7 +115,7 @@ internal sealed class AssessFine(CaseServices services, IWeighing weighing) : Ac
 
     protected override IEnumerable<RuleHeading> ResultRules => WeighingRules;
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var file = work.Case;
         if (!file.Violation(request.Violation).Try(out var one, out var why))

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>开始调查: two officers whose certificates hold that day declare that nothing asks them to withdraw (办法30 arts 6, 10; 处罚法 art 42).</summary>
-internal sealed class BeginInvestigation(CaseServices services) : ActOnCase<BeginInvestigation.Request>(services)
+internal sealed class BeginInvestigation(CaseServices services) : CaseAction<BeginInvestigation.Request>(services)
 {
     /// <param name="NoConflict">Neither officer has a reason to withdraw.</param>
     internal sealed record Request([FormField("两名承办人均无应当回避的情形")] bool NoConflict, long Version) : IRequest;

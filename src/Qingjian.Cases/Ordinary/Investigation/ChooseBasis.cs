@@ -4,7 +4,7 @@ using Qingjian.Matters.Handbook;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>选定法律依据 (处罚法 art 37, 从旧兼从轻): every candidate is shown and kept, a person chooses and says why.</summary>
-internal sealed class ChooseBasis(CaseServices services, CaseLaw law, Statutes statutes) : ActOnCase<ChooseBasis.Request>(services)
+internal sealed class ChooseBasis(CaseServices services, CaseLaw law, Statutes statutes) : CaseAction<ChooseBasis.Request>(services)
 {
     /// <param name="Key">Key of the candidate, e.g. V003/code, or V040/code/plan#defied for a further tier.</param>
     /// <param name="Reason">选择理由.</param>
@@ -40,7 +40,7 @@ internal sealed class ChooseBasis(CaseServices services, CaseLaw law, Statutes s
 
     protected override IEnumerable<RuleHeading> ResultRules => [.. BasisRules.Choice, .. BasisRules.Reasons, BasisRules.DutyOfActDay];
 
-    protected override Task<Refusal?> Do(CaseWork work, Request request) => Task.FromResult(Choose(work, request));
+    protected override Task<Refusal?> Execute(CaseWork work, Request request) => Task.FromResult(Choose(work, request));
 
     private Refusal? Choose(CaseWork work, Request request)
     {

@@ -3,12 +3,12 @@ using Qingjian.Cases.Ordinary.Proving;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>撤回违法行为: an added one is not proven, or gets a case of its own. Those behind it move up; the time line keeps what it was.</summary>
-internal sealed class DropViolation(CaseServices services) : ActOnCase<DropViolation.Request>(services)
+internal sealed class DropViolation(CaseServices services) : CaseAction<DropViolation.Request>(services)
 {
     /// <param name="Violation">Its number, from 2.</param>
     internal sealed record Request(int Violation, [FormField("撤回的理由", MaxLength = FormFieldAttribute.Paragraphs)] string Reason, long Version) : IRequest, IHasReason;
 
-    protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.Further.Count > 0);
+    protected override Task<bool> IsOffered(CaseWork work) => Task.FromResult(work.Case.Further.Count > 0);
 
     protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
 
@@ -26,7 +26,7 @@ internal sealed class DropViolation(CaseServices services) : ActOnCase<DropViola
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (file, number) = (work.Case, request.Violation);
         if (!file.Violation(number).Try(out var dropped, out var why))

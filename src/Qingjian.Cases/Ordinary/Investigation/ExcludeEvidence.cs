@@ -17,7 +17,7 @@ internal enum Exclusion
 }
 
 /// <summary>排除证据: the piece stays in the file with the reason, and no further paper rests on it.</summary>
-internal sealed class ExcludeEvidence(CaseServices services) : ActOnCase<ExcludeEvidence.Request>(services)
+internal sealed class ExcludeEvidence(CaseServices services) : CaseAction<ExcludeEvidence.Request>(services)
 {
     /// <param name="EvidenceId">The piece.</param>
     /// <param name="Ground">The ground of the law.</param>
@@ -49,7 +49,7 @@ internal sealed class ExcludeEvidence(CaseServices services) : ActOnCase<Exclude
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var standing = await work.Db.Set<CaseEvidence>().Where(e => e.CaseId == work.Case.Id && e.Excluded == null).ToListAsync(work.Cancellation);
         if (standing.Find(e => e.Id == request.EvidenceId) is not { } piece)

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>An officer records why a step that the law orders is not taken. The heads read it in the report and in the form of closing.</summary>
-internal abstract class Forgo(CaseServices services, Mandates mandates, string step) : ActOnCase<ReasonRequest>(services)
+internal abstract class Forgo(CaseServices services, Mandates mandates, string step) : CaseAction<ReasonRequest>(services)
 {
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -14,7 +14,7 @@ internal abstract class Forgo(CaseServices services, Mandates mandates, string s
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, ReasonRequest request)
+    protected override async Task<Refusal?> Execute(CaseWork work, ReasonRequest request)
     {
         var mandate = (await Open(work))!;
         work.Forgo(step, mandate.Article, request.Reason);

@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>责令改正 (DOC15, 办法30 art 9): item, time and consequence. Not a penalty; may go out before the decision.</summary>
 [Issues("DOC15")]
-internal sealed class OrderRectification(CaseServices services, CaseLaw law, Quotation quotation) : ActOnCase<OrderRectification.Request>(services)
+internal sealed class OrderRectification(CaseServices services, CaseLaw law, Quotation quotation) : CaseAction<OrderRectification.Request>(services)
 {
     /// <param name="Due">改正期限, a Beijing day.</param>
     internal sealed record Request([FormField("改正内容", MaxLength = FormFieldAttribute.Paragraphs)] string Content, [FormField("改正期限")] DateOnly Due, long Version) : IRequest
@@ -15,7 +15,7 @@ internal sealed class OrderRectification(CaseServices services, CaseLaw law, Quo
     }
 
     // Once the decision is served, only where the breach was found to go on, or the term that the article asks for is still to be set.
-    protected override Task<bool> Useful(CaseWork work) =>
+    protected override Task<bool> IsOffered(CaseWork work) =>
         Task.FromResult(
             work.Case.State is CaseState.Served or CaseState.InExecution or CaseState.Demanded or CaseState.Court or CaseState.Revoked
                 ? work.Case.Rectification?.Finding is ReinspectionFinding.Continuing or ReinspectionFinding.Refused
@@ -59,7 +59,7 @@ internal sealed class OrderRectification(CaseServices services, CaseLaw law, Quo
             ),
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var file = work.Case;
         var basis = CaseText.Article(file.Joined(law.Violated));

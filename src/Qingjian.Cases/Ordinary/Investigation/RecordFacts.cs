@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Choosing;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>认定违法事实: time, place, act, circumstances. Taken over from the record at filing; changed here when the investigation shows more.</summary>
-internal sealed class RecordFacts(CaseServices services, CausePicks picks) : ActOnCase<RecordFacts.Request>(services)
+internal sealed class RecordFacts(CaseServices services, CausePicks picks) : CaseAction<RecordFacts.Request>(services)
 {
     /// <param name="ActFrom">First Beijing day of the act.</param>
     /// <param name="ActTo">Last Beijing day of the act; the law is chosen by it.</param>
@@ -35,7 +35,7 @@ internal sealed class RecordFacts(CaseServices services, CausePicks picks) : Act
 
     protected override IEnumerable<RuleHeading> ResultRules => Finding.Rules;
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         if (!work.Case.Violation(request.Violation).Try(out var was, out var why))
             return why;

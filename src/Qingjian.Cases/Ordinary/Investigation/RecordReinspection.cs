@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.SiteOrders;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>登记复查: what the re-inspection of an order to rectify found, within 30 days of its service (按日办法 art 10).</summary>
-internal sealed class RecordReinspection(CaseServices services, FileStore files) : ActOnCase<RecordReinspection.Request>(services)
+internal sealed class RecordReinspection(CaseServices services, FileStore files) : CaseAction<RecordReinspection.Request>(services)
 {
     /// <param name="On">Beijing day of the re-inspection.</param>
     internal sealed record Request(
@@ -58,7 +58,7 @@ internal sealed class RecordReinspection(CaseServices services, FileStore files)
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (file, order) = (work.Case, work.Case.Rectification!);
         if (request.FileIds is [_, ..] ids && await Attach(work, ids, request) is { } lost)

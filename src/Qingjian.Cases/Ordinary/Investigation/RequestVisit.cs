@@ -3,7 +3,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>申请再次检查: the handler has a task sent out for the case. It counts as no visit of the year; its record comes back by itself.</summary>
-internal sealed class RequestVisit(CaseServices services, MakeTask maker) : ActOnCase<RequestVisit.Request>(services)
+internal sealed class RequestVisit(CaseServices services, MakeTask maker) : CaseAction<RequestVisit.Request>(services)
 {
     internal sealed record Request(long Version, [FormField("目的")] VisitPurpose Purpose, [FormField("待查事项", MaxLength = 1000)] string Matter) : IRequest;
 
@@ -39,7 +39,7 @@ internal sealed class RequestVisit(CaseServices services, MakeTask maker) : ActO
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var file = work.Case;
         // A case of daily fines has no clue of its own.

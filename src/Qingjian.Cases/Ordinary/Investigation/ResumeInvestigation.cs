@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>恢复调查: the time to decide runs on from the day on which the ground of the suspension fell away.</summary>
-internal sealed class ResumeInvestigation(CaseServices services) : ActOnCase<ResumeInvestigation.Request>(services)
+internal sealed class ResumeInvestigation(CaseServices services) : CaseAction<ResumeInvestigation.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -9,7 +9,7 @@ internal sealed class ResumeInvestigation(CaseServices services) : ActOnCase<Res
         [FormField("中止情形消除的日期", Optional = true, NotFuture = true, Hint = EventDay.Hint)] DateOnly? On = null
     ) : IRequest, IHasReason;
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (suspension, on) = (work.Case.Suspension!, request.On ?? work.Today);
         if (EventDay.TooEarly(on, suspension.From, "中止调查的日期") is { } why)

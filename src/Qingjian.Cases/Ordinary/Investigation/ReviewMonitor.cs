@@ -9,7 +9,7 @@ internal sealed record MonitorReview(string Document, IReadOnlyList<string> Faul
 
 /// <summary>审核监控设备和记录 (处罚法 art 41): data of a monitor that fails it are excluded. Such a review can be made again, and then
 /// they count again unless it fails too.</summary>
-internal sealed class ReviewMonitor(CaseServices services) : ActOnCase<ReviewMonitor.Request>(services)
+internal sealed class ReviewMonitor(CaseServices services) : CaseAction<ReviewMonitor.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -19,7 +19,7 @@ internal sealed class ReviewMonitor(CaseServices services) : ActOnCase<ReviewMon
         [FormField("记录真实、清晰、完整、准确", Hint = "三项都要打开才算通过；有一项关着，自动监测数据就不再作为本案证据。填错了可以重新审核。")] bool Faithful
     ) : IRequest;
 
-    protected override async Task<bool> Useful(CaseWork work) => work.Case.MonitorReview is not { Faults.Count: 0 } && await Data(work).AnyAsync(work.Cancellation);
+    protected override async Task<bool> IsOffered(CaseWork work) => work.Case.MonitorReview is not { Faults.Count: 0 } && await Data(work).AnyAsync(work.Cancellation);
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -27,7 +27,7 @@ internal sealed class ReviewMonitor(CaseServices services) : ActOnCase<ReviewMon
             new("no-evidence", "本案以自动监测数据作为证据", "", async it => !await Data(it).AnyAsync(it.Cancellation), "本案没有以自动监测数据作为证据，无须审核。"),
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         (bool Holds, string Fault)[] items =
         [

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Ordinary;
 /// <summary>提交调查报告 (DOC16, 办法30 art 38): facts, evidence, basis and the confirmed amount go to review together.</summary>
 [Issues("DOC16")]
 internal sealed class SubmitReport(CaseServices services, CaseLaw law, Mandates mandates, PenaltyRules penalties, OneFine once, ICrimeHints hints)
-    : ActOnCase<SubmitReport.Request>(services)
+    : CaseAction<SubmitReport.Request>(services)
 {
     /// <param name="Warning">Whether a warning is proposed.</param>
     /// <param name="WithFine">Whether what was weighed is proposed as a fine; of several violations, the sum.</param>
@@ -167,7 +167,7 @@ internal sealed class SubmitReport(CaseServices services, CaseLaw law, Mandates 
             .. penalties.FinedOnce,
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var file = work.Case;
         var (evidence, grounds) = (await work.Evidence(), await CaseGround.Of(work));

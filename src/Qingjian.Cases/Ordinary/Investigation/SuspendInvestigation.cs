@@ -1,11 +1,11 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>中止调查 (办法30 art 35): the head decides; meanwhile the time to decide stands still.</summary>
-internal sealed class SuspendInvestigation(CaseServices services) : ActOnCase<ReasonRequest>(services)
+internal sealed class SuspendInvestigation(CaseServices services) : CaseAction<ReasonRequest>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override Task<Refusal?> Do(CaseWork work, ReasonRequest request)
+    protected override Task<Refusal?> Execute(CaseWork work, ReasonRequest request)
     {
         work.Case.Suspension = new Suspension(work.Today, request.Reason.Trim(), work.Caller.Name);
         return work.Clocks.Pause(work.Case.Id, "decision", work.Today, "suspension", "中止", work.Cancellation);

@@ -5,13 +5,13 @@ using Qingjian.Matters.Inquiry.Tasks;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>The officers are back from a further visit: record and photos enter the file. Before the decision that reopens every review.</summary>
-internal sealed class TakeVisit(CaseServices services, CaseOrigin origin) : ActOnCase<TakeVisit.Back>(services)
+internal sealed class TakeVisit(CaseServices services, CaseOrigin origin) : CaseAction<TakeVisit.Back>(services)
 {
     /// <param name="TaskId">The task that the case asked for.</param>
     /// <param name="Record">The record that is being sealed.</param>
     internal sealed record Back(string TaskId, Inspection Record);
 
-    protected override async Task<Refusal?> Do(CaseWork work, Back request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Back request)
     {
         var (file, record) = (work.Case, request.Record);
         var visit = file.Visits.Single(each => each.TaskId == request.TaskId);

@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>告知监测结果 (办法30 art 29): makes the notice (DOC08) of what a monitoring report found. The party is told on the day it is served.</summary>
 [Issues("DOC08")]
-internal sealed class TellResult(CaseServices services) : ActOnCase<TellResult.Request>(services)
+internal sealed class TellResult(CaseServices services) : CaseAction<TellResult.Request>(services)
 {
     /// <param name="EvidenceId">The monitoring report among the evidence.</param>
     internal sealed record Request(
@@ -42,7 +42,7 @@ internal sealed class TellResult(CaseServices services) : ActOnCase<TellResult.R
             ),
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var evidence = (CaseEvidence)work.Part!;
         var paper = await work.Issue("DOC08", _ =>

@@ -1,13 +1,13 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>终止调查 (办法30 art 36): there is nothing left to decide; the case is closed next.</summary>
-internal sealed class TerminateInvestigation(CaseServices services, ICrimeHints hints) : ActOnCase<ReasonRequest>(services)
+internal sealed class TerminateInvestigation(CaseServices services, ICrimeHints hints) : CaseAction<ReasonRequest>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
     protected override Rule<CaseWork>[] Rules => [CaseRules.NoOpenHint(hints)];
 
-    protected override async Task<Refusal?> Do(CaseWork work, ReasonRequest request)
+    protected override async Task<Refusal?> Execute(CaseWork work, ReasonRequest request)
     {
         await work.Clocks.End(work.Case.Id, "decision", work.Today, "终止调查", work.Cancellation);
         return null;

@@ -4,12 +4,12 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>复核陈述申辩 (DOC19, 办法30 art 45): each argument accepted, accepted in part or rejected, with the reason.</summary>
 [Issues("DOC19")]
-internal sealed class AnswerStatement(CaseServices services) : ActOnCase<AnswerStatement.Request>(services)
+internal sealed class AnswerStatement(CaseServices services) : CaseAction<AnswerStatement.Request>(services)
 {
     /// <param name="Findings">Each argument with the finding on it.</param>
     internal sealed record Request([FormField("逐条复核")] IReadOnlyList<ArgumentFinding> Findings, long Version) : IRequest;
 
-    protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.Defence?.Unanswered == true);
+    protected override Task<bool> IsOffered(CaseWork work) => Task.FromResult(work.Case.Defence?.Unanswered == true);
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -24,7 +24,7 @@ internal sealed class AnswerStatement(CaseServices services) : ActOnCase<AnswerS
 
     protected override Rule<CaseRequest<Request>>[] RequestRules => [CaseRules.Reasoned("findings").For<CaseRequest<Request>>(it => it.Request.Findings)];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (file, defence) = (work.Case, work.Case.Defence!);
         var paper = await work.Issue("DOC19", _ => StatementReview.Blocks(file, request.Findings, work.Caller.Name, work.Today));

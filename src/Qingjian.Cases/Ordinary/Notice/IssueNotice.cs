@@ -5,9 +5,9 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>制作事先告知书 (DOC18): the proposed penalty of the reviewed report; offers the hearing at and above the threshold of the area.</summary>
 [Issues("DOC18", "DOC18H")]
-internal sealed class IssueNotice(CaseServices services, CaseLaw law, PaperTrust trust, DiscussionLaw discussion) : ActOnCase<EmptyRequest>(services)
+internal sealed class IssueNotice(CaseServices services, CaseLaw law, PaperTrust trust, DiscussionLaw discussion) : CaseAction<EmptyRequest>(services)
 {
-    protected override async Task<bool> Useful(CaseWork work) =>
+    protected override async Task<bool> IsOffered(CaseWork work) =>
         work.Case.Notice is null && (work.Case.Report?.Proposed.Fine is null || await work.FineBarred() is null);
 
     protected override Rule<CaseWork>[] Rules =>
@@ -37,7 +37,7 @@ internal sealed class IssueNotice(CaseServices services, CaseLaw law, PaperTrust
 
     public override bool Stands(Case file) => file.Notice is { PaperId: not Elsewhere.Id };
 
-    protected override async Task<Refusal?> Do(CaseWork work, EmptyRequest request)
+    protected override async Task<Refusal?> Execute(CaseWork work, EmptyRequest request)
     {
         var file = work.Case;
         var penalty = OrderedPenalties.WithReferred(law, file, file.Report!.Proposed, work.Today);

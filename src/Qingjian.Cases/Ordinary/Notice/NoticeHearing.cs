@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>通知听证 (DOC20, 处罚法 art 64): in time, before people who did not investigate. The time to decide stands still until the hearing is recorded.</summary>
 [Issues("DOC20")]
-internal sealed class NoticeHearing(CaseServices services, Rulebook book, IOfficers people) : ActOnCase<NoticeHearing.Request>(services)
+internal sealed class NoticeHearing(CaseServices services, Rulebook book, IOfficers people) : CaseAction<NoticeHearing.Request>(services)
 {
     // The house's own limit.
     private const int MostAssessors = 4;
@@ -33,7 +33,7 @@ internal sealed class NoticeHearing(CaseServices services, Rulebook book, IOffic
         public string? SecretReason { get; init; }
     }
 
-    protected override Task<bool> Useful(CaseWork work) =>
+    protected override Task<bool> IsOffered(CaseWork work) =>
         Task.FromResult(work.Case is { Defence.HearingAskedAt: not null, Notice.ReceivedOn: not null, Hearing: not { RecordedAt: not null } });
 
     protected override Rule<CaseWork>[] Rules =>
@@ -96,7 +96,7 @@ internal sealed class NoticeHearing(CaseServices services, Rulebook book, IOffic
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var file = work.Case;
         var (ids, reason) = (request.AssessorIds ?? [], UserInput.Line(request.SecretReason));

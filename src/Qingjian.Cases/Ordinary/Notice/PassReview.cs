@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>案件审查 (DOC17, 办法30 arts 38-40): six items, by somebody who did not investigate.</summary>
 [Issues("DOC17")]
-internal sealed class PassReview(CaseServices services, PaperTrust trust) : ActOnCase<PassReview.Request>(services)
+internal sealed class PassReview(CaseServices services, PaperTrust trust) : CaseAction<PassReview.Request>(services)
 {
     /// <param name="Items">The six items of art 39, each passed or not, with a note.</param>
     internal sealed record Request(
@@ -16,13 +16,13 @@ internal sealed class PassReview(CaseServices services, PaperTrust trust) : ActO
 
     protected override CaseRoleKind? Role => CaseRoleKind.Reviewer;
 
-    protected override Task<bool> Useful(CaseWork work) => Task.FromResult(!work.Case.Stands(work.Case.Review));
+    protected override Task<bool> IsOffered(CaseWork work) => Task.FromResult(!work.Case.Stands(work.Case.Review));
 
     protected override Rule<CaseWork>[] Rules => [CaseRules.PaperFileEntered, CaseRules.BasisCurrent];
 
     public override bool Stands(Case file) => file.Review is not null;
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (file, items) = (work.Case, work.Approval!.Items);
         var paper = await work.Issue("DOC17", _ => ReviewOpinion.Blocks(file, items, request.Opinion, work.Caller.Name, work.Today));

@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>登记听证笔录 (DOC21, 处罚法 art 64): by the chair, once the hearing was held.</summary>
 [Issues("DOC21")]
-internal sealed class RecordHearing(CaseServices services) : ActOnCase<RecordHearing.Request>(services)
+internal sealed class RecordHearing(CaseServices services) : CaseAction<RecordHearing.Request>(services)
 {
     /// <param name="PartyAbsent">The party stayed away without good reason.</param>
     internal sealed record Request(
@@ -35,7 +35,7 @@ internal sealed class RecordHearing(CaseServices services) : ActOnCase<RecordHea
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (file, hearing) = (work.Case, work.Case.Hearing!);
         var held = hearing with { Course = request.Course.Trim(), Opinion = request.Opinion.Trim(), PartyAbsent = request.PartyAbsent, RecordedAt = work.Now };

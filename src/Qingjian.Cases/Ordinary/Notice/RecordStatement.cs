@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>陈述申辩 (办法30 arts 44, 45): by the party in its own account, or by an officer who received it on paper.</summary>
-internal sealed class RecordStatement(CaseServices services, FileStore files) : ActOnCase<RecordStatement.Request>(services)
+internal sealed class RecordStatement(CaseServices services, FileStore files) : CaseAction<RecordStatement.Request>(services)
 {
     /// <param name="Text">What the party says.</param>
     /// <param name="FileIds">What it hands in.</param>
@@ -13,14 +13,14 @@ internal sealed class RecordStatement(CaseServices services, FileStore files) : 
         [FormField("提出日期", Optional = true, Hint = "当面提交的填收到的日期，邮寄的填邮戳日期。")] DateOnly? On = null
     ) : IRequest;
 
-    protected override Task<bool> Useful(CaseWork work) => Allowed(work);
+    protected override Task<bool> IsOffered(CaseWork work) => Allowed(work);
 
     protected override Rule<CaseWork>[] Rules => [.. PartyWindow.ToState.Select(rule => rule.For<CaseWork>(PartyWindow.ToEnter))];
 
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [PartyWindow.DayFits.For<CaseRequest<Request>>(async it => (await PartyWindow.ToEnter(it.Work), it.Request.On))];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var file = work.Case;
         var day = (await PartyWindow.ToEnter(work)).MadeOn(request.On);

@@ -4,11 +4,11 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>听证报告 (DOC22): the chair tells the heads what was disputed and what he proposes. It lies in the 副卷.</summary>
 [Issues("DOC22")]
-internal sealed class ReportHearing(CaseServices services) : ActOnCase<ReportHearing.Request>(services)
+internal sealed class ReportHearing(CaseServices services) : CaseAction<ReportHearing.Request>(services)
 {
     internal sealed record Request(long Version, [FormField("争议焦点", MaxLength = 4000)] string Disputes, [FormField("处理意见", MaxLength = 4000)] string Opinion) : IRequest;
 
-    protected override Task<bool> Useful(CaseWork work) => Allowed(work);
+    protected override Task<bool> IsOffered(CaseWork work) => Allowed(work);
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -24,7 +24,7 @@ internal sealed class ReportHearing(CaseServices services) : ActOnCase<ReportHea
             ),
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (file, hearing) = (work.Case, work.Case.Hearing!);
         var paper = await work.Issue("DOC22", head => HearingPapers.Report(file, hearing, request.Disputes.Trim(), request.Opinion.Trim(), head.Day));

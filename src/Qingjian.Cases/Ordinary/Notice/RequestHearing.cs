@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>申请听证 (办法30 art 46): by the party in its own account, or by an officer who received it on paper.</summary>
-internal sealed class RequestHearing(CaseServices services, FileStore files) : ActOnCase<RequestHearing.Request>(services)
+internal sealed class RequestHearing(CaseServices services, FileStore files) : CaseAction<RequestHearing.Request>(services)
 {
     /// <param name="Reason">Why; may be empty, the party need not say.</param>
     /// <param name="On">Beijing day on which the paper was handed in or posted; null for today.</param>
@@ -13,7 +13,7 @@ internal sealed class RequestHearing(CaseServices services, FileStore files) : A
         [FormField("听证申请书", Optional = true)] string? FileId = null
     ) : IRequest;
 
-    protected override Task<bool> Useful(CaseWork work) => Allowed(work);
+    protected override Task<bool> IsOffered(CaseWork work) => Allowed(work);
 
     protected override Rule<CaseWork>[] Rules => [.. PartyWindow.ToAskHearing.Select(rule => rule.For<CaseWork>(PartyWindow.ToEnter))];
 
@@ -23,7 +23,7 @@ internal sealed class RequestHearing(CaseServices services, FileStore files) : A
             PartyWindow.AskedInTime.For<CaseRequest<Request>>(async it => (await PartyWindow.ToEnter(it.Work), it.Request.On)),
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var file = work.Case;
         var day = (await PartyWindow.ToEnter(work)).MadeOn(request.On);

@@ -6,13 +6,13 @@ namespace Qingjian.Cases.Ordinary;
 /// 退回补充调查 (办法30 art 40): by the reviewer, the legal reviewer or the head, whose stage it is. Later stages begin anew; their papers stay on the
 /// file, and so does what the party said and nobody answered. Notices that were not served are void.
 /// </summary>
-internal sealed class ReturnToInvestigation(CaseServices services) : ActOnCase<ReasonRequest>(services)
+internal sealed class ReturnToInvestigation(CaseServices services) : CaseAction<ReasonRequest>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Reviewer;
 
     protected override CaseRoleKind? RoleIn(Case file) => ChangedLaw.Returner(file.State).Role;
 
-    protected override Task<Refusal?> Do(CaseWork work, ReasonRequest request) => SendBack(work);
+    protected override Task<Refusal?> Execute(CaseWork work, ReasonRequest request) => SendBack(work);
 
     /// <summary>All that going back does, but for the state.</summary>
     public static async Task<Refusal?> SendBack(CaseWork work)

@@ -2,7 +2,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>放弃陈述申辩 (办法30 art 44): signed by the party in its own account, or on paper that an officer enters. Who has stated his case or waived that
 /// may still waive the hearing.</summary>
-internal sealed class WaiveStatement(CaseServices services, FileStore files) : ActOnCase<WaiveStatement.Request>(services)
+internal sealed class WaiveStatement(CaseServices services, FileStore files) : CaseAction<WaiveStatement.Request>(services)
 {
     /// <param name="Confirmed">The party has read what it gives up and agrees.</param>
     /// <param name="Hearing">The hearing is given up as well.</param>
@@ -14,7 +14,7 @@ internal sealed class WaiveStatement(CaseServices services, FileStore files) : A
         long Version
     ) : IRequest;
 
-    protected override async Task<bool> Useful(CaseWork work) =>
+    protected override async Task<bool> IsOffered(CaseWork work) =>
         await Allowed(work)
         && (work.Case.Defence is null or { Statement: null, WaivedAt: null } || PartyWindow.ToAskHearing.FirstBroken(await PartyWindow.Of(work)) is null);
 
@@ -42,7 +42,7 @@ internal sealed class WaiveStatement(CaseServices services, FileStore files) : A
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var file = work.Case;
         var before = file.Defence ?? new Defence();

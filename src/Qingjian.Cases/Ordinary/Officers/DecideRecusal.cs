@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>决定回避 (办法30 art 6): a head answers in writing. An officer who withdraws is replaced at once; a hearing is noticed anew without him.</summary>
 [Issues("RECUSAL")]
-internal sealed class DecideRecusal(CaseServices services, Successor successor) : ActOnCase<DecideRecusal.Request>(services)
+internal sealed class DecideRecusal(CaseServices services, Successor successor) : CaseAction<DecideRecusal.Request>(services)
 {
     /// <param name="Granted">He withdraws.</param>
     /// <param name="Reason">Why, or why not.</param>
@@ -39,7 +39,7 @@ internal sealed class DecideRecusal(CaseServices services, Successor successor) 
 
     protected override IEnumerable<RuleHeading> ResultRules => successor.Rules;
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var file = work.Case;
         var asked = file.Recusal! with { Granted = request.Granted, AnswerReason = request.Reason.Trim() };

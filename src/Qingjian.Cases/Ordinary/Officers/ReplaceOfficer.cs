@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>更换承办人: by a head, when an officer leaves, falls ill or loses his certificate.</summary>
-internal sealed class ReplaceOfficer(CaseServices services, Successor successor) : ActOnCase<ReplaceOfficer.Request>(services)
+internal sealed class ReplaceOfficer(CaseServices services, Successor successor) : CaseAction<ReplaceOfficer.Request>(services)
 {
     /// <param name="PersonId">Who leaves the case.</param>
     /// <param name="SuccessorId">Who takes over.</param>
@@ -39,7 +39,7 @@ internal sealed class ReplaceOfficer(CaseServices services, Successor successor)
 
     protected override IEnumerable<RuleHeading> ResultRules => successor.Rules;
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var leaves = work.Case.Investigators.First(each => each.PersonId == request.PersonId);
         if (!(await successor.Takes(work, leaves.PersonId, request.SuccessorId)).Try(out var comes, out var why))

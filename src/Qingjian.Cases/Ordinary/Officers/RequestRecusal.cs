@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>申请回避 (处罚法 art 43): by the party, or entered by an officer for it or for himself. The investigation goes on; the decision waits.</summary>
-internal sealed class RequestRecusal(CaseServices services) : ActOnCase<RequestRecusal.Request>(services)
+internal sealed class RequestRecusal(CaseServices services) : CaseAction<RequestRecusal.Request>(services)
 {
     /// <param name="Name">An officer of the case or somebody who is to sit in its hearing, as the papers name him.</param>
     /// <param name="Reason">Why.</param>
@@ -17,7 +17,7 @@ internal sealed class RequestRecusal(CaseServices services) : ActOnCase<RequestR
     public static IEnumerable<(string PersonId, string Name)> People(Case file) =>
         [.. file.Investigators.Select(each => (each.PersonId, each.Name)), .. file.Hearing is { RecordedAt: null } hearing ? hearing.Bench() : []];
 
-    protected override Task<bool> Useful(CaseWork work) => Allowed(work);
+    protected override Task<bool> IsOffered(CaseWork work) => Allowed(work);
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -51,7 +51,7 @@ internal sealed class RequestRecusal(CaseServices services) : ActOnCase<RequestR
             },
         ];
 
-    protected override Task<Refusal?> Do(CaseWork work, Request request) => Task.FromResult(Ask(work, request));
+    protected override Task<Refusal?> Execute(CaseWork work, Request request) => Task.FromResult(Ask(work, request));
 
     private static Refusal? Ask(CaseWork work, Request request)
     {

@@ -20,7 +20,7 @@ internal static class ReadCase
         string? ClockName,
         DateOnly? ClockDue,
         bool ClockProvisional,
-        IReadOnlyList<NextAct> Next,
+        IReadOnlyList<NextAction> Next,
         IReadOnlyList<EvidenceView> Evidence,
         IReadOnlyList<PaperView> Papers,
         IReadOnlyList<DeadlineInstance> Clocks,
@@ -176,7 +176,7 @@ internal static class ReadCase
     /// <param name="Evidence">The piece.</param>
     /// <param name="KindWord">Chinese word for its kind.</param>
     /// <param name="Next">What the caller may do with it.</param>
-    internal sealed record EvidenceView(CaseEvidence Evidence, string KindWord, IReadOnlyList<NextAct> Next)
+    internal sealed record EvidenceView(CaseEvidence Evidence, string KindWord, IReadOnlyList<NextAction> Next)
     {
         /// <summary>Why nothing may rest on it; null while it counts.</summary>
         public string? Excluded => Evidence.Excluded;
@@ -201,7 +201,7 @@ internal static class ReadCase
     )
     {
         /// <summary>What the caller may do with it.</summary>
-        public IReadOnlyList<NextAct> Next { get; init; } = [];
+        public IReadOnlyList<NextAction> Next { get; init; } = [];
 
         /// <summary>Of a decision that no longer stands as it was made: what became of it, e.g. 已撤销.</summary>
         public string? Undone { get; init; }

@@ -2,7 +2,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>补正当事人信息: completes or corrects what the papers say of the party. Papers that were served stay as they are. Another kind or identity is
 /// only proposed, for the head who filed the case filed it against the former one.</summary>
-internal sealed class CorrectParty(CaseServices services, ISources sources) : ActOnCase<CorrectParty.Request>(services)
+internal sealed class CorrectParty(CaseServices services, ISources sources) : CaseAction<CorrectParty.Request>(services)
 {
     /// <param name="Form">Its kind as the officer enters it.</param>
     /// <param name="CreditCode">统一社会信用代码 of an organisation.</param>
@@ -97,7 +97,7 @@ internal sealed class CorrectParty(CaseServices services, ISources sources) : Ac
         public Case Case => Work.Case;
     }
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (file, was) = (work.Case, work.Case.Party);
         if (!Read(request, was).Try(out var party, out var unfit))

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Serving;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>A head answers the proposal of another party.</summary>
-internal abstract class DecidePartyChange(CaseServices services) : ActOnCase<ReasonRequest>(services)
+internal abstract class DecidePartyChange(CaseServices services) : CaseAction<ReasonRequest>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.FilingApprover;
 
@@ -15,7 +15,7 @@ internal abstract class DecidePartyChange(CaseServices services) : ActOnCase<Rea
 /// notice offers the hearing by the new kind.</summary>
 internal sealed class ApprovePartyChange(CaseServices services) : DecidePartyChange(services)
 {
-    protected override async Task<Refusal?> Do(CaseWork work, ReasonRequest request)
+    protected override async Task<Refusal?> Execute(CaseWork work, ReasonRequest request)
     {
         var file = work.Case;
         var reported = file.Report is not null;
@@ -34,7 +34,7 @@ internal sealed class ApprovePartyChange(CaseServices services) : DecidePartyCha
 /// <summary>不同意更正当事人: the case goes on as it was.</summary>
 internal sealed class RefusePartyChange(CaseServices services) : DecidePartyChange(services)
 {
-    protected override Task<Refusal?> Do(CaseWork work, ReasonRequest request)
+    protected override Task<Refusal?> Execute(CaseWork work, ReasonRequest request)
     {
         work.Case.PartyChange = null;
         return Task.FromResult<Refusal?>(null);

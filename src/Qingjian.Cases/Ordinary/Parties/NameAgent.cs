@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>委托听证代理人 (处罚法 art 64 item 5): one or two, each with a power of attorney; by the party in its own account, or entered by an officer.</summary>
-internal sealed class NameAgent(CaseServices services, FileStore files) : ActOnCase<NameAgent.Request>(services)
+internal sealed class NameAgent(CaseServices services, FileStore files) : CaseAction<NameAgent.Request>(services)
 {
     private const int Most = 2;
 
@@ -14,7 +14,7 @@ internal sealed class NameAgent(CaseServices services, FileStore files) : ActOnC
         [FormField("不再委托的代理人", Optional = true, MaxLength = 40, Hint = "更换代理人的，填写原代理人的姓名。")] string? Replaces = null
     ) : IRequest;
 
-    protected override Task<bool> Useful(CaseWork work) => Allowed(work);
+    protected override Task<bool> IsOffered(CaseWork work) => Allowed(work);
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -47,7 +47,7 @@ internal sealed class NameAgent(CaseServices services, FileStore files) : ActOnC
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (defence, name, leaves) = (work.Case.Defence!, UserInput.Line(request.Name), UserInput.Line(request.Replaces));
         var staying = Staying(defence, request);

@@ -2,7 +2,7 @@ namespace Qingjian.Cases.Ordinary.Proving;
 
 /// <summary>登记采样情况: what the sampling record and the laboratory's certificate say of a monitoring report. A fault is kept as it is, and keeps a penalty
 /// from resting on the report.</summary>
-internal sealed partial class RecordSampling(CaseServices services, ElementLaw law) : ActOnCase<RecordSampling.Request>(services)
+internal sealed partial class RecordSampling(CaseServices services, ElementLaw law) : CaseAction<RecordSampling.Request>(services)
 {
     /// <param name="EvidenceId">The report.</param>
     /// <param name="FileId">The sampling record; null keeps the one that was entered before.</param>
@@ -33,7 +33,7 @@ internal sealed partial class RecordSampling(CaseServices services, ElementLaw l
     [GeneratedRegex(@"[、，,；;\s和]+")]
     private static partial Regex Between { get; }
 
-    protected override async Task<bool> Useful(CaseWork work) => (await work.Evidence()).Any(each => each.MonitoringReport);
+    protected override async Task<bool> IsOffered(CaseWork work) => (await work.Evidence()).Any(each => each.MonitoringReport);
 
     protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
 
@@ -92,7 +92,7 @@ internal sealed partial class RecordSampling(CaseServices services, ElementLaw l
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (row, evidence) = (await EvidenceLinks.Of(work), await work.Evidence());
         var report = evidence.Single(each => each.Id == request.EvidenceId);

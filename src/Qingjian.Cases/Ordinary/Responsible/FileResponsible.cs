@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Ordinary.Responsible;
 
 /// <summary>对责任人员立案: proposes a case against each, also when that of the firm is long closed. A head approves each, or all with the firm's.</summary>
-internal sealed class FileResponsible(CaseServices services, LinkedCases linked) : ActOnCase<FileResponsible.Request>(services)
+internal sealed class FileResponsible(CaseServices services, LinkedCases linked) : CaseAction<FileResponsible.Request>(services)
 {
     /// <param name="Reason">立案理由.</param>
     /// <param name="Version">Version of the case shown.</param>
@@ -11,7 +11,7 @@ internal sealed class FileResponsible(CaseServices services, LinkedCases linked)
 
     protected override bool AfterArchive => true;
 
-    protected override Task<bool> Useful(CaseWork work) => Task.FromResult(linked.Possible(work.Case));
+    protected override Task<bool> IsOffered(CaseWork work) => Task.FromResult(linked.Possible(work.Case));
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -19,7 +19,7 @@ internal sealed class FileResponsible(CaseServices services, LinkedCases linked)
             .. CaseRules.Officers,
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         work.Say($"提请对责任人员立案：{string.Join('、', request.Persons.Select(each => UserInput.Line(each.Name)))}");
         return await linked.Later(work, request.Persons, request.Reason);

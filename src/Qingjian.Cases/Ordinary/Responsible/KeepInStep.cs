@@ -2,7 +2,7 @@ namespace Qingjian.Cases.Ordinary.Responsible;
 
 /// <summary>After each act on a case of a firm or of its responsible persons: the others get its new evidence and lose what it excluded, and the persons'
 /// cases are told what became of the firm's. A file that has gone to review takes no new piece until it is sent back.</summary>
-internal sealed class KeepInStep(MattersDb db) : IAfterEachAct<Case>
+internal sealed class KeepInStep(MattersDb db) : IAfterEachAction<Case>
 {
     private static readonly CaseState[] Gathering = [CaseState.Filing, CaseState.Filed, CaseState.Investigating, CaseState.Suspended];
 
@@ -98,9 +98,9 @@ internal sealed class KeepInStep(MattersDb db) : IAfterEachAct<Case>
 }
 
 /// <summary>The line that a linked case gets when another of them moves.</summary>
-internal sealed class FollowLinked : ActOn<Case, string>
+internal sealed class FollowLinked : EntityAction<Case, string>
 {
-    public override Task<Refusal?> Do(Case entity, string ask, Work work)
+    public override Task<Refusal?> Execute(Case entity, string ask, Work work)
     {
         entity.ActedAt = work.Now;
         work.Say(ask);

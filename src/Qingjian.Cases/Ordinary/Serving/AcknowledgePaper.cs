@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary.Serving;
 
 /// <summary>确认收到: further proof of a service through the party's pages. The day of service stays that of the arrival.</summary>
-internal sealed class AcknowledgePaper(CaseServices services) : ActOnPaper<EmptyRequest>(services)
+internal sealed class AcknowledgePaper(CaseServices services) : PaperAction<EmptyRequest>(services)
 {
     protected override Rule<CaseWork>[] PaperRules =>
         [
@@ -14,7 +14,7 @@ internal sealed class AcknowledgePaper(CaseServices services) : ActOnPaper<Empty
             ),
         ];
 
-    protected override Task<Refusal?> Do(CaseWork work, Paper paper, EmptyRequest request)
+    protected override Task<Refusal?> Execute(CaseWork work, Paper paper, EmptyRequest request)
     {
         paper.Service = paper.Service! with { Portal = paper.Service.Portal! with { AcknowledgedBy = work.Caller.Name, AcknowledgedAt = work.Now } };
         work.Say($"当事人确认收到《{paper.Title}》{paper.Number}");

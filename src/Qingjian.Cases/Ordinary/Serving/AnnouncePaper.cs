@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Ordinary.Serving;
 
 /// <summary>发出送达公告 (民事诉讼法 art 95): the notice is a paper, its time runs from publication and is not counted in the time to decide (办法30 art 57).</summary>
 [Issues("ANNOUNCE")]
-internal sealed class AnnouncePaper(CaseServices services) : ActOnPaper<AnnouncePaper.Request>(services)
+internal sealed class AnnouncePaper(CaseServices services) : PaperAction<AnnouncePaper.Request>(services)
 {
     // Set by this system: a newspaper takes some days, and a later day would stop the case's clock by a slip of the pen.
     private const int FarthestDays = 14;
@@ -37,7 +37,7 @@ internal sealed class AnnouncePaper(CaseServices services) : ActOnPaper<Announce
             ),
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Paper paper, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Paper paper, Request request)
     {
         var (file, on, medium) = (work.Case, request.PublishedOn, UserInput.Line(request.Medium));
         var notice = await work.Issue("ANNOUNCE", head => ServicePapers.Announcement(file, paper, medium, on, work.Limits, head));

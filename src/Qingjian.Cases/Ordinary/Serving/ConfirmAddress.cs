@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Ordinary.Serving;
 
 /// <summary>制作送达地址确认书 (DOC37), for the party to sign.</summary>
 [Issues("DOC37")]
-internal sealed class ConfirmAddress(CaseServices services) : ActOnCase<ConfirmAddress.Request>(services)
+internal sealed class ConfirmAddress(CaseServices services) : CaseAction<ConfirmAddress.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -14,7 +14,7 @@ internal sealed class ConfirmAddress(CaseServices services) : ActOnCase<ConfirmA
         [FormField("同意电子送达的地址", Optional = true, MaxLength = 100, Hint = "传真、电子邮箱或者手机号码；当事人不同意电子送达的留空")] string? Electronic = null
     ) : IRequest;
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         await Issue(work, request, null);
         return null;

@@ -2,7 +2,7 @@ namespace Qingjian.Cases.Ordinary.Serving;
 
 /// <summary>The party makes its 送达地址确认书 (DOC37) itself. A later one changes the address or takes the consent back.</summary>
 [Issues("DOC37")]
-internal sealed class ConfirmOnline(CaseServices services) : ActOnCase<ConfirmOnline.Request>(services)
+internal sealed class ConfirmOnline(CaseServices services) : CaseAction<ConfirmOnline.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -26,7 +26,7 @@ internal sealed class ConfirmOnline(CaseServices services) : ActOnCase<ConfirmOn
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var who = work.Caller.Name == work.Case.Party.Name ? "当事人" : $"{work.Caller.Name}代表当事人";
         var signed = $"{who}登录企业端确认\n{PaperWords.Of(work.Now)}";

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary.Serving;
 
 /// <summary>The confirmation comes back with the party's signature; from that day electronic service may rest on it (处罚法 art 61).</summary>
-internal sealed class FileSignedAddress(CaseServices services, FileStore files) : ActOnCase<FileSignedAddress.Request>(services)
+internal sealed class FileSignedAddress(CaseServices services, FileStore files) : CaseAction<FileSignedAddress.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -37,7 +37,7 @@ internal sealed class FileSignedAddress(CaseServices services, FileStore files) 
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var address = (await ServiceAddress.Of(work))[0];
         var sheets = await files.Find([.. request.FileIds], work.Cancellation);

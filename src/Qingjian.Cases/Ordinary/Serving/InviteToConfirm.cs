@@ -1,9 +1,9 @@
 namespace Qingjian.Cases.Ordinary.Serving;
 
 /// <summary>请当事人网上确认送达方式. From then on the party finds the case in its own pages.</summary>
-internal sealed class InviteToConfirm(CaseServices services) : ActOnCase<EmptyRequest>(services)
+internal sealed class InviteToConfirm(CaseServices services) : CaseAction<EmptyRequest>(services)
 {
-    protected override async Task<bool> Useful(CaseWork work) =>
+    protected override async Task<bool> IsOffered(CaseWork work) =>
         await PortalService.Offered(work) && await PortalService.Consent(work.Db, work.Case, work.Cancellation) is null;
 
     protected override Rule<CaseWork>[] Rules =>
@@ -18,7 +18,7 @@ internal sealed class InviteToConfirm(CaseServices services) : ActOnCase<EmptyRe
             ),
         ];
 
-    protected override Task<Refusal?> Do(CaseWork work, EmptyRequest request)
+    protected override Task<Refusal?> Execute(CaseWork work, EmptyRequest request)
     {
         work.Case.ToldParty = true;
         return Task.FromResult<Refusal?>(null);

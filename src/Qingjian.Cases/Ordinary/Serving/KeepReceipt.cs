@@ -1,11 +1,11 @@
 namespace Qingjian.Cases.Ordinary.Serving;
 
 /// <summary>A receipt from a phone that does not become the proof of service lies in the file all the same, and the time line says why.</summary>
-internal sealed class KeepReceipt(CaseServices services) : ActOnCase<KeepReceipt.Further>(services)
+internal sealed class KeepReceipt(CaseServices services) : CaseAction<KeepReceipt.Further>(services)
 {
     internal sealed record Further(StoredFile Sheet, string Line);
 
-    protected override Task<Refusal?> Do(CaseWork work, Further request)
+    protected override Task<Refusal?> Execute(CaseWork work, Further request)
     {
         work.Act.TakeIn(request.Sheet.Id, request.Sheet.Sha256, request.Sheet.Size);
         work.Say(request.Line);

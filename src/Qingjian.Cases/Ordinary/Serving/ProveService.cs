@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Ordinary.Serving;
 
 /// <summary>上传送达凭证 (办法30 art 59): the signed receipt, or what proves the way of service, comes after the service was registered. One that is
 /// replaced stays in the file.</summary>
-internal sealed class ProveService(CaseServices services) : ActOnPaper<ProveService.Request>(services)
+internal sealed class ProveService(CaseServices services) : PaperAction<ProveService.Request>(services)
 {
     internal sealed record Request(long Version, [FormField("送达凭证")] string FileId, [FormField("更换的理由", Optional = true, MaxLength = 500)] string? Reason = null)
         : IRequest;
@@ -26,7 +26,7 @@ internal sealed class ProveService(CaseServices services) : ActOnPaper<ProveServ
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Paper paper, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Paper paper, Request request)
     {
         var service = paper.Service!;
         var replaces = service.ProofFileId is not null;

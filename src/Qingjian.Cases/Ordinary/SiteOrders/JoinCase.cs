@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary.SiteOrders;
 
 /// <summary>并入案件 by hand: the case names the party differently, or came of another visit, such as the re-inspection.</summary>
-internal sealed class JoinCase(MattersDb db) : ActOn<SiteOrder, JoinCase.Request>
+internal sealed class JoinCase(MattersDb db) : EntityAction<SiteOrder, JoinCase.Request>
 {
     internal sealed record Request(
         long Version,
@@ -9,9 +9,9 @@ internal sealed class JoinCase(MattersDb db) : ActOn<SiteOrder, JoinCase.Request
         [FormField("立案文号", Optional = true, Hint = "这个当事人有几个在办案件时才填")] string? CaseNumber = null
     ) : IRequest, IHasReason;
 
-    public override async Task<bool> Useful(SiteOrder entity, Work work) => await Cases(entity, work.Cancellation) is [_, ..];
+    public override async Task<bool> IsOffered(SiteOrder entity, Work work) => await Cases(entity, work.Cancellation) is [_, ..];
 
-    public override async Task<Refusal?> Do(SiteOrder entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(SiteOrder entity, Request request, Work work)
     {
         var (all, number) = (await Cases(entity, work.Cancellation), UserInput.Text(request.CaseNumber));
         if (all.Count == 0)

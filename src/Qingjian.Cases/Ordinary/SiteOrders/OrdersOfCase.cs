@@ -78,9 +78,9 @@ internal static class OrdersOfCase
 }
 
 /// <summary>The order reaches a case that is already filed.</summary>
-internal sealed class TakeSiteOrder(CaseServices services) : ActOnCase<SiteOrder>(services)
+internal sealed class TakeSiteOrder(CaseServices services) : CaseAction<SiteOrder>(services)
 {
-    protected override async Task<Refusal?> Do(CaseWork work, SiteOrder request)
+    protected override async Task<Refusal?> Execute(CaseWork work, SiteOrder request)
     {
         await OrdersOfCase.Add(work, request);
         work.Say($"现场作出的责令改正决定 {request.Number} 入卷，{BeijingTime.InChinese(request.ServedOn)}送达");
@@ -89,9 +89,9 @@ internal sealed class TakeSiteOrder(CaseServices services) : ActOnCase<SiteOrder
 }
 
 /// <summary>The order goes along with an act on its case.</summary>
-internal sealed class FollowCase : ActOn<SiteOrder, Case>
+internal sealed class FollowCase : EntityAction<SiteOrder, Case>
 {
-    public override Task<Refusal?> Do(SiteOrder entity, Case request, Work work)
+    public override Task<Refusal?> Execute(SiteOrder entity, Case request, Work work)
     {
         entity.CaseId = request.Id;
         work.Say($"并入案件 {request.Number}").At($"/cases/{request.Id}");

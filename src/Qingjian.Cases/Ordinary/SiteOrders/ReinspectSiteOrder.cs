@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary.SiteOrders;
 
 /// <summary>登记复查 of an order that has no case (按日办法 art 10).</summary>
-internal sealed class ReinspectSiteOrder(MattersDb db, FileStore files, Rulebook book) : ActOn<SiteOrder, ReinspectSiteOrder.Request>
+internal sealed class ReinspectSiteOrder(MattersDb db, FileStore files, Rulebook book) : EntityAction<SiteOrder, ReinspectSiteOrder.Request>
 {
     internal sealed record Request(
         long Version,
@@ -11,7 +11,7 @@ internal sealed class ReinspectSiteOrder(MattersDb db, FileStore files, Rulebook
         [FormField("复查笔录和照片", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
-    public override async Task<Refusal?> Do(SiteOrder entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(SiteOrder entity, Request request, Work work)
     {
         if (request.On < entity.ServedOn)
             return Refusal.OfField("reinspection-day", "on", $"复查日期不能早于送达的{BeijingTime.InChinese(entity.ServedOn)}。");
@@ -43,9 +43,9 @@ internal sealed class ReinspectSiteOrder(MattersDb db, FileStore files, Rulebook
 }
 
 /// <summary>A re-inspection that was entered wrongly is taken back. The time line keeps it.</summary>
-internal sealed class ReopenSiteOrder(Rulebook book) : ActOn<SiteOrder, ReasonRequest>
+internal sealed class ReopenSiteOrder(Rulebook book) : EntityAction<SiteOrder, ReasonRequest>
 {
-    public override Task<Refusal?> Do(SiteOrder entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(SiteOrder entity, ReasonRequest request, Work work)
     {
         (entity.ReinspectedOn, entity.Finding, entity.FindingNote, entity.ReinspectedBy, entity.FileIds) = (null, null, null, null, []);
         entity.SetDue(book);

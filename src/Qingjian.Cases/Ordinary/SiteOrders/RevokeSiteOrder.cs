@@ -2,9 +2,9 @@ namespace Qingjian.Cases.Ordinary.SiteOrders;
 
 /// <summary>撤销: the party holds the order, so it is told by a paper.</summary>
 [Issues("ORDER-REVOKE")]
-internal sealed class RevokeSiteOrder(MattersDb db) : ActOn<SiteOrder, ReasonRequest>
+internal sealed class RevokeSiteOrder(MattersDb db) : EntityAction<SiteOrder, ReasonRequest>
 {
-    public override async Task<Refusal?> Do(SiteOrder entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(SiteOrder entity, ReasonRequest request, Work work)
     {
         if (
             await db.Set<Case>().IgnoreQueryFilters().FirstOrDefaultAsync(each => each.Id == entity.CaseId, work.Cancellation) is { } file
@@ -29,9 +29,9 @@ internal sealed class RevokeSiteOrder(MattersDb db) : ActOn<SiteOrder, ReasonReq
 }
 
 /// <summary>Nothing in a case rests on a revoked order any more.</summary>
-internal sealed class DropSiteOrder(CaseServices services) : ActOnCase<SiteOrder>(services)
+internal sealed class DropSiteOrder(CaseServices services) : CaseAction<SiteOrder>(services)
 {
-    protected override async Task<Refusal?> Do(CaseWork work, SiteOrder request)
+    protected override async Task<Refusal?> Execute(CaseWork work, SiteOrder request)
     {
         var file = work.Case;
         var daily = await work.Db.Set<Case>().AsNoTracking().Where(each => each.OriginalId == file.Id).ToListAsync(work.Cancellation);

@@ -33,15 +33,15 @@ internal static class SiteOrdersModule
     );
 
     private static readonly Life<SiteOrder, SiteOrderState> Table = new Life<SiteOrder, SiteOrderState>("site-order", "现场责令改正")
-        .Act<ReviewSiteOrder, EmptyRequest>("review", "审核无误", Permission.TriageClues, Way.From(Open, Defied, InCase, Closed))
+        .UserAction<ReviewSiteOrder, EmptyRequest>("review", "审核无误", Permission.TriageClues, Way.From(Open, Defied, InCase, Closed))
         .Together()
-        .Act<ReinspectSiteOrder, ReinspectSiteOrder.Request>("reinspect", "登记复查", Permission.HandleTasks, Way.From(Open).Or(Defied, Closed))
+        .UserAction<ReinspectSiteOrder, ReinspectSiteOrder.Request>("reinspect", "登记复查", Permission.HandleTasks, Way.From(Open).Or(Defied, Closed))
         .Singly("每次复查有自己的情况和笔录，请逐件登记。")
-        .Act<ReasonRequest>("close", "另行处理后办结", Permission.TriageClues, Way.From(Defied).To(Closed))
-        .Act<ReopenSiteOrder, ReasonRequest>("reopen", "重新登记复查", Permission.TriageClues, Way.From(Defied, Closed).To(Open))
-        .Act<JoinCase, JoinCase.Request>("join", "并入案件", Permission.HandleTasks, Way.From(Open, Defied, Closed).To(InCase))
-        .House<FollowCase, Case>("follow", "并入案件", Way.From(Open, Defied, Closed).To(InCase))
-        .Act<RevokeSiteOrder, ReasonRequest>("revoke", "撤销决定", Permission.DecideCases, Way.From(Open, Defied, InCase, Closed).To(Revoked));
+        .UserAction<ReasonRequest>("close", "另行处理后办结", Permission.TriageClues, Way.From(Defied).To(Closed))
+        .UserAction<ReopenSiteOrder, ReasonRequest>("reopen", "重新登记复查", Permission.TriageClues, Way.From(Defied, Closed).To(Open))
+        .UserAction<JoinCase, JoinCase.Request>("join", "并入案件", Permission.HandleTasks, Way.From(Open, Defied, Closed).To(InCase))
+        .SystemAction<FollowCase, Case>("follow", "并入案件", Way.From(Open, Defied, Closed).To(InCase))
+        .UserAction<RevokeSiteOrder, ReasonRequest>("revoke", "撤销决定", Permission.DecideCases, Way.From(Open, Defied, InCase, Closed).To(Revoked));
 
     private static readonly Register<SiteOrder, Row> Register = new("现场责令改正", Permission.ReadCases, each => each.MadeAt)
     {

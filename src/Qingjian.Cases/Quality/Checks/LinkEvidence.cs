@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Proving;
 namespace Qingjian.Cases.Quality.Checks;
 
 /// <summary>对应证据: the officers say which evidence proves which element of the violation. What they said before is replaced.</summary>
-internal sealed class LinkEvidence(CaseServices services, ElementLaw law) : ActOnCase<LinkEvidence.Request>(services)
+internal sealed class LinkEvidence(CaseServices services, ElementLaw law) : CaseAction<LinkEvidence.Request>(services)
 {
     /// <param name="Version">Version of the case shown.</param>
     /// <param name="Links">Every tick of the table.</param>
@@ -27,7 +27,7 @@ internal sealed class LinkEvidence(CaseServices services, ElementLaw law) : ActO
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var elements = law.For(work.Case);
         var evidence = (await work.Evidence()).ToDictionary(each => each.Id, each => each.Ordinal);

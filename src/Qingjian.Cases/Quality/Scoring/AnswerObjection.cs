@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Quality.Scoring;
 
 /// <summary>答复异议, by somebody who neither handled the case nor scored it. An objection that is upheld has the file scored anew.</summary>
-internal sealed class AnswerObjection : ActOn<FileReview, AnswerObjection.Request>
+internal sealed class AnswerObjection : EntityAction<FileReview, AnswerObjection.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Upheld">The officers are right.</param>
@@ -12,13 +12,13 @@ internal sealed class AnswerObjection : ActOn<FileReview, AnswerObjection.Reques
         [FormField("答复", MaxLength = 2000)] string Answer
     ) : IRequest;
 
-    public override Task<Refusal?> Not(FileReview entity, Work work) =>
+    public override Task<Refusal?> Guard(FileReview entity, Work work) =>
         Task.FromResult(
             entity.Partial(work.Caller)
                 ?? (work.Caller.Is(entity.Scoring?.ById) ? Refusal.OfCaller("review-own-score", "这份案卷由您评分，异议请由其他人员答复。") : null)
         );
 
-    public override Task<Refusal?> Do(FileReview entity, Request request, Work work)
+    public override Task<Refusal?> Execute(FileReview entity, Request request, Work work)
     {
         var answered = entity.Objections[^1] with { Upheld = request.Upheld, Answer = request.Answer.Trim(), AnsweredByName = work.Caller.Name };
         entity.Objections = [.. entity.Objections.SkipLast(1), answered];

@@ -6,20 +6,20 @@ using Qingjian.Platform.Secrets;
 namespace Qingjian.Cases.Quality.Scoring;
 
 /// <summary>抽取案卷 by the method of the random inspections, so that the same tool draws it again.</summary>
-internal sealed class DrawFiles(MattersDb db, FileReader reader, SecretBox secrets) : ActOn<ReviewRound, DrawFiles.Request>
+internal sealed class DrawFiles(MattersDb db, FileReader reader, SecretBox secrets) : EntityAction<ReviewRound, DrawFiles.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Value">The public value as it was published.</param>
     internal sealed record Request(long Version, [FormField("公开随机数", Hint = "照公告录入，各数之间空一格；抽取后不能更改")] string Value) : IRequest;
 
-    public override Task<Refusal?> Not(ReviewRound entity, Work work) =>
+    public override Task<Refusal?> Guard(ReviewRound entity, Work work) =>
         Task.FromResult(
             work.Today < entity.ValueOn
                 ? Refusal.Of("round-value-unknown", $"{entity.ValueName}在{BeijingTime.InChinese(entity.ValueOn)}公布，到时再抽取。")
                 : null
         );
 
-    public override async Task<Refusal?> Do(ReviewRound entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(ReviewRound entity, Request request, Work work)
     {
         entity.Value = EnterValue.Plain(request.Value);
         var pool = await db.Set<ReviewPool>().AsNoTracking().SingleAsync(each => each.Id == entity.Id, work.Cancellation);

@@ -3,7 +3,7 @@ using Qingjian.Cases.Quality.Checks;
 namespace Qingjian.Cases.Quality.Scoring;
 
 /// <summary>评分: somebody who had no part in the case scores its file. No defect that a rule sees can be passed over in silence.</summary>
-internal sealed class ScoreFile(FileReader reader, ScoringLaw law) : ActOn<FileReview, ScoreFile.Request>
+internal sealed class ScoreFile(FileReader reader, ScoringLaw law) : EntityAction<FileReview, ScoreFile.Request>
 {
     private const int LongestText = 1000;
 
@@ -20,9 +20,9 @@ internal sealed class ScoreFile(FileReader reader, ScoringLaw law) : ActOn<FileR
         IReadOnlyList<DefectReason> Dismissed
     ) : IRequest;
 
-    public override Task<Refusal?> Not(FileReview entity, Work work) => Task.FromResult(entity.Partial(work.Caller));
+    public override Task<Refusal?> Guard(FileReview entity, Work work) => Task.FromResult(entity.Partial(work.Caller));
 
-    public override async Task<Refusal?> Do(FileReview entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(FileReview entity, Request request, Work work)
     {
         if (await reader.Read(entity.CaseId, work.Cancellation) is not { } file)
             return Refusal.Of("review-no-file", "您不能查看这个案件，请由其他人员评查。");

@@ -7,13 +7,13 @@ namespace Qingjian.Cases.Quality.Scoring;
 internal static class ScoringLives
 {
     public static readonly Life<ReviewRound, ReviewRoundState> Round = new Life<ReviewRound, ReviewRoundState>("review-round", "评查批次")
-        .Act<DrawFiles, DrawFiles.Request>("draw", "抽取案卷", Permission.ScoreFiles, From(ReviewRoundState.Sealed).To(ReviewRoundState.Drawn))
-        .Act<ReasonRequest>("void", "作废", Permission.ScoreFiles, From(ReviewRoundState.Sealed).To(ReviewRoundState.Void));
+        .UserAction<DrawFiles, DrawFiles.Request>("draw", "抽取案卷", Permission.ScoreFiles, From(ReviewRoundState.Sealed).To(ReviewRoundState.Drawn))
+        .UserAction<ReasonRequest>("void", "作废", Permission.ScoreFiles, From(ReviewRoundState.Sealed).To(ReviewRoundState.Void));
 
     public static readonly Life<FileReview, FileReviewState> File = new Life<FileReview, FileReviewState>("file-review", "案卷评查")
-        .Act<ScoreFile, ScoreFile.Request>("score", "评分", Permission.ScoreFiles, From(Waiting).To(Scored))
-        .Act<EmptyRequest>("accept", "确认结果", Permission.InvestigateCases, From(Scored).To(Settled), not: (review, caller) => review.NotHandler(caller))
-        .Act<ObjectToScore, ReasonRequest>("object", "提出异议", Permission.InvestigateCases, From(Scored).To(Objected))
-        .Act<AnswerObjection, AnswerObjection.Request>("answer", "答复异议", Permission.ScoreFiles, From(Objected).To(Settled).Or(Waiting))
-        .House<LetScoreStand, EmptyRequest>("lapse", "异议期满，结果确定", From(Scored).To(Settled));
+        .UserAction<ScoreFile, ScoreFile.Request>("score", "评分", Permission.ScoreFiles, From(Waiting).To(Scored))
+        .UserAction<EmptyRequest>("accept", "确认结果", Permission.InvestigateCases, From(Scored).To(Settled), guard: (review, caller) => review.NotHandler(caller))
+        .UserAction<ObjectToScore, ReasonRequest>("object", "提出异议", Permission.InvestigateCases, From(Scored).To(Objected))
+        .UserAction<AnswerObjection, AnswerObjection.Request>("answer", "答复异议", Permission.ScoreFiles, From(Objected).To(Settled).Or(Waiting))
+        .SystemAction<LetScoreStand, EmptyRequest>("lapse", "异议期满，结果确定", From(Scored).To(Settled));
 }

@@ -6,10 +6,10 @@ namespace Qingjian.Cases.Transfers.Crime;
 /// <summary>批准先行决定 (ruling U9): the head, warned by the refused decision, says why the agency does not wait for the criminal result.</summary>
 internal sealed class AllowEarlyDecision(CaseServices services) : ByApprover<CrimeTransfer, Ticked>(services)
 {
-    protected override Task<bool> Useful(CrimeTransfer track, CaseWork work) =>
+    protected override Task<bool> IsOffered(CrimeTransfer track, CaseWork work) =>
         Task.FromResult(track.FineAllowed is null && CaseLife.Undecided.Contains(work.Case.State));
 
-    protected override Task<Refusal?> Do(CrimeTransfer track, Ticked request, CaseWork work)
+    protected override Task<Refusal?> Execute(CrimeTransfer track, Ticked request, CaseWork work)
     {
         track.FineAllowed = $"{work.Caller.Name}：{request.Reason.Trim()}";
         work.Say("批准在刑事结果作出前先行决定（处理规则U9）");

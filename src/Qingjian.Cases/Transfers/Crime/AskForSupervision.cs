@@ -8,9 +8,9 @@ namespace Qingjian.Cases.Transfers.Crime;
 [Issues("CRIME-WATCH")]
 internal sealed class AskForSupervision(CaseServices services) : ActOnTrack<CrimeTransfer, ReasonRequest>(services)
 {
-    protected override async Task<bool> Useful(CrimeTransfer track, CaseWork work) => await Waiting(track, work) is null;
+    protected override async Task<bool> IsOffered(CrimeTransfer track, CaseWork work) => await Waiting(track, work) is null;
 
-    protected override async Task<Refusal?> Not(CrimeTransfer track, CaseWork work) =>
+    protected override async Task<Refusal?> Guard(CrimeTransfer track, CaseWork work) =>
         work.NotHandler()
         ?? (
             await Waiting(track, work) is { } clock
@@ -18,7 +18,7 @@ internal sealed class AskForSupervision(CaseServices services) : ActOnTrack<Crim
                 : null
         );
 
-    protected override async Task<Refusal?> Do(CrimeTransfer track, ReasonRequest request, CaseWork work)
+    protected override async Task<Refusal?> Execute(CrimeTransfer track, ReasonRequest request, CaseWork work)
     {
         var paper = await work.Issue("CRIME-WATCH", head => CrimePapers.Supervision(work.Case, track, request.Reason, head));
         track.Wrote(work, request.Reason, [Enclosure.Of(TransferMaterial.Other, paper)]);

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Crime;
 
 /// <summary>要求补正 (衔接办法 art 8): missing materials within the police's hours, with a time for the agency; further investigation at any time, without.</summary>
-internal sealed class AskToComplete(CaseServices services, FileStore files) : ActOnReply<CrimeTransfer, Replying>(services, files)
+internal sealed class AskToComplete(CaseServices services, FileStore files) : ReplyAction<CrimeTransfer, Replying>(services, files)
 {
     protected override async Task<Refusal?> Follow(CrimeTransfer track, Replying request, TransferReply reply, CaseWork work)
     {

@@ -7,13 +7,13 @@ namespace Qingjian.Cases.Transfers.Crime;
 [Issues("CRIME-AGAIN")]
 internal sealed class AskToReconsider(CaseServices services) : ActOnTrack<CrimeTransfer, ReasonRequest>(services)
 {
-    public override Refusal? Closed(CrimeTransfer entity) =>
+    public override Refusal? StateRefusal(CrimeTransfer entity) =>
         Refusal.Of(
             "not-declined",
             $"只有对公安机关不予立案的决定才能申请复议，且以一次为限；对复议决定有异议的，建议立案监督（{TransferLaw.Link}第十一条、第十二条）。"
         );
 
-    protected override async Task<Refusal?> Not(CrimeTransfer track, CaseWork work) =>
+    protected override async Task<Refusal?> Guard(CrimeTransfer track, CaseWork work) =>
         work.NotHandler()
         ?? (
             await work.Clocks.Running(track.Id, "crime_reconsider", work.Cancellation) is { } window && work.Today > window.DueOn
@@ -21,7 +21,7 @@ internal sealed class AskToReconsider(CaseServices services) : ActOnTrack<CrimeT
                 : null
         );
 
-    protected override async Task<Refusal?> Do(CrimeTransfer track, ReasonRequest request, CaseWork work)
+    protected override async Task<Refusal?> Execute(CrimeTransfer track, ReasonRequest request, CaseWork work)
     {
         var paper = await work.Issue("CRIME-AGAIN", head => CrimePapers.Reconsideration(work.Case, track, request.Reason, work.Limits, head));
         track.Wrote(work, request.Reason, [Enclosure.Of(TransferMaterial.Other, paper)]);

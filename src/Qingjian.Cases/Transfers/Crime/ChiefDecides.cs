@@ -16,7 +16,7 @@ internal sealed record ChiefsWord(
 [Issues("DOC44")]
 internal abstract class ChiefDecides(CaseServices services, IOfficers officers) : ByApprover<CrimeTransfer, ChiefsWord>(services)
 {
-    protected override async Task<Refusal?> Do(CrimeTransfer track, ChiefsWord request, CaseWork work)
+    protected override async Task<Refusal?> Execute(CrimeTransfer track, ChiefsWord request, CaseWork work)
     {
         var title = (await officers.Person(work.Caller.PersonId, work.Cancellation))?.JobTitle ?? work.Caller.PostTitle;
         if (title.Contains('副', StringComparison.Ordinal) && !request.Presides)
@@ -31,23 +31,23 @@ internal abstract class ChiefDecides(CaseServices services, IOfficers officers) 
 
 internal sealed class RefuseCrimeTransfer(CaseServices services, IOfficers officers, HintsOfCase hints) : ChiefDecides(services, officers)
 {
-    protected override async Task<Refusal?> Not(CrimeTransfer track, CaseWork work) =>
-        await base.Not(track, work) ?? (await TransferDemand.OpenOn(work))?.Forbids("不批准移送");
+    protected override async Task<Refusal?> Guard(CrimeTransfer track, CaseWork work) =>
+        await base.Guard(track, work) ?? (await TransferDemand.OpenOn(work))?.Forbids("不批准移送");
 
     // His reason answers the hints that show now, and no later one.
-    protected override async Task<Refusal?> Do(CrimeTransfer track, ChiefsWord request, CaseWork work)
+    protected override async Task<Refusal?> Execute(CrimeTransfer track, ChiefsWord request, CaseWork work)
     {
         var found = HintDismissal.Of((await hints.Of(work.Case, work.Cancellation)).Hints, request.Reason, work.Caller.Name, work.Today);
         (await hints.Check(work.Case, work.Cancellation)).Dismissal = found with { ApprovedByName = work.Caller.Name };
-        return await base.Do(track, request, work);
+        return await base.Execute(track, request, work);
     }
 }
 
 internal sealed class ApproveCrimeTransfer(CaseServices services, IOfficers officers) : ChiefDecides(services, officers)
 {
-    protected override async Task<Refusal?> Do(CrimeTransfer track, ChiefsWord request, CaseWork work)
+    protected override async Task<Refusal?> Execute(CrimeTransfer track, ChiefsWord request, CaseWork work)
     {
-        if (await base.Do(track, request, work) is { } why)
+        if (await base.Execute(track, request, work) is { } why)
             return why;
         await work.Start("crime_deliver", work.Now);
         await work.OwesEntry(track);

@@ -14,7 +14,7 @@ internal sealed class DeliverCrimeTransfer(CaseServices services, Materials mate
         [FormField("移送案发地的县级机关", Optional = true, Hint = "不选则移送本局的同级机关；选了的，请核对上面的名称")] bool ToCounty
     ) : IRequest;
 
-    public override Refusal? Closed(CrimeTransfer entity) =>
+    public override Refusal? StateRefusal(CrimeTransfer entity) =>
         entity.State is CrimeState.Proposed or CrimeState.Refused
             ? Refusal.Of("not-approved", $"须经正职负责人批准才能移送（{TransferLaw.Crimes}第五条）。")
             : null;

@@ -12,12 +12,12 @@ internal sealed class EnterOnPlatform(CaseServices services) : ActOnTrack<CrimeT
         [FormField("录入或通报的日期", Optional = true, NotFuture = true, Hint = EventDay.Hint)] DateOnly? On = null
     ) : IRequest;
 
-    protected override Task<bool> Useful(CrimeTransfer track, CaseWork work) => Task.FromResult(track.ToEnter);
+    protected override Task<bool> IsOffered(CrimeTransfer track, CaseWork work) => Task.FromResult(track.ToEnter);
 
-    protected override Task<Refusal?> Not(CrimeTransfer track, CaseWork work) =>
+    protected override Task<Refusal?> Guard(CrimeTransfer track, CaseWork work) =>
         Task.FromResult(work.NotHandler() ?? (track.ToEnter ? null : Refusal.Of("nothing-to-enter", "没有待录入的决定。")));
 
-    protected override async Task<Refusal?> Do(CrimeTransfer track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(CrimeTransfer track, Request request, CaseWork work)
     {
         if (await work.DoneOn("crime_platform", "已录入", request.On ?? work.Today) is { } early)
             return early;

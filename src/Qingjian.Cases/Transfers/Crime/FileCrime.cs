@@ -3,9 +3,9 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Crime;
 
 /// <summary>决定立案 (衔接办法 art 9): the goods follow.</summary>
-internal sealed class FileCrime(CaseServices services, FileStore files) : ActOnReply<CrimeTransfer, Replying>(services, files)
+internal sealed class FileCrime(CaseServices services, FileStore files) : ReplyAction<CrimeTransfer, Replying>(services, files)
 {
-    public override Refusal? Closed(CrimeTransfer entity) =>
+    public override Refusal? StateRefusal(CrimeTransfer entity) =>
         entity.State == CrimeState.Delivered ? Refusal.Of("not-received", $"须先签收、出具回执（{TransferLaw.Link}第七条）。") : null;
 
     protected override async Task<Refusal?> Follow(CrimeTransfer track, Replying request, TransferReply reply, CaseWork work)

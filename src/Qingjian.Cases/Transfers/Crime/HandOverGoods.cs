@@ -14,10 +14,10 @@ internal sealed class HandOverGoods(CaseServices services, FileStore files) : By
         [FormField("移交日期", Optional = true, NotFuture = true, Hint = EventDay.Hint)] DateOnly? On = null
     ) : IRequest;
 
-    public override Refusal? Closed(CrimeTransfer entity) =>
+    public override Refusal? StateRefusal(CrimeTransfer entity) =>
         entity.TakenOver() ? null : Refusal.Of("not-filed", $"接到公安机关的立案通知以后才移交涉案物品（{TransferLaw.Link}第十条）。");
 
-    protected override async Task<Refusal?> Do(CrimeTransfer track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(CrimeTransfer track, Request request, CaseWork work)
     {
         if (!(await files.Uploaded(request.FileIds, work)).Try(out var found, out var why))
             return why;

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Crime;
 
 /// <summary>The procuratorate tells the police to file: upon the agency's suggestion, or of its own accord (衔接办法 arts 12, 15).</summary>
-internal sealed class OrderFiling(CaseServices services, FileStore files) : ActOnReply<CrimeTransfer, Replying>(services, files)
+internal sealed class OrderFiling(CaseServices services, FileStore files) : ReplyAction<CrimeTransfer, Replying>(services, files)
 {
     protected override async Task<Refusal?> Follow(CrimeTransfer track, Replying request, TransferReply reply, CaseWork work)
     {

@@ -6,7 +6,7 @@ using Qingjian.Cases.Transfers.Hints;
 namespace Qingjian.Cases.Transfers.Crime;
 
 /// <summary>The task group of two or more has checked the facts and reports in writing (移送规定 art 5).</summary>
-internal sealed class ProposeCrimeTransfer(CaseServices services, HintsOfCase hints) : ActOnCase<ProposeCrimeTransfer.Request>(services)
+internal sealed class ProposeCrimeTransfer(CaseServices services, HintsOfCase hints) : CaseAction<ProposeCrimeTransfer.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -51,7 +51,7 @@ internal sealed class ProposeCrimeTransfer(CaseServices services, HintsOfCase hi
             ),
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var track = new CrimeTransfer
         {

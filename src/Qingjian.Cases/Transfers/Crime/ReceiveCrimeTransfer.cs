@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Crime;
 
 /// <summary>签收 (衔接办法 art 7). There is no act to refuse it: missing materials are no ground (art 8).</summary>
-internal sealed class ReceiveCrimeTransfer(CaseServices services, FileStore files) : ActOnReply<CrimeTransfer, Receiving>(services, files)
+internal sealed class ReceiveCrimeTransfer(CaseServices services, FileStore files) : ReplyAction<CrimeTransfer, Receiving>(services, files)
 {
     protected override async Task<Refusal?> Follow(CrimeTransfer track, Receiving request, TransferReply reply, CaseWork work)
     {

@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Transfers.Crime;
 [Issues("CRIME-REPORT")]
 internal sealed class ReportCrime(CaseServices services) : ActOnTrack<CrimeTransfer, EmptyRequest>(services)
 {
-    protected override async Task<Refusal?> Do(CrimeTransfer track, EmptyRequest request, CaseWork work)
+    protected override async Task<Refusal?> Execute(CrimeTransfer track, EmptyRequest request, CaseWork work)
     {
         var evidence = await work.Evidence();
         await work.Issue("CRIME-REPORT", head => CrimePapers.Report(work.Case, track, evidence, head.Day));

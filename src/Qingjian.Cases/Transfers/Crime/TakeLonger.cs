@@ -14,7 +14,7 @@ internal enum LongerReview
 }
 
 /// <summary>One of the longer times to decide takes the place of the short one (衔接办法 art 9).</summary>
-internal sealed class TakeLonger(CaseServices services, FileStore files, Rulebook book) : ActOnReply<CrimeTransfer, TakeLonger.Request>(services, files)
+internal sealed class TakeLonger(CaseServices services, FileStore files, Rulebook book) : ReplyAction<CrimeTransfer, TakeLonger.Request>(services, files)
 {
     internal sealed record Request(
         long Version,

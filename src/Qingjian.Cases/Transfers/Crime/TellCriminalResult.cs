@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Crime;
 
 /// <summary>How the criminal case ended. Without a criminal penalty the agency decides on its own (衔接办法 arts 16, 18).</summary>
-internal sealed class TellCriminalResult(CaseServices services, FileStore files) : ActOnReply<CrimeTransfer, TellCriminalResult.Request>(services, files)
+internal sealed class TellCriminalResult(CaseServices services, FileStore files) : ReplyAction<CrimeTransfer, TellCriminalResult.Request>(services, files)
 {
     internal sealed record Request(
         long Version,
@@ -15,7 +15,7 @@ internal sealed class TellCriminalResult(CaseServices services, FileStore files)
         [FormField("文书", Optional = true, Hint = ReplyHints.Files)] IReadOnlyList<string>? FileIds
     ) : IReplying;
 
-    public override Refusal? Closed(CrimeTransfer entity) =>
+    public override Refusal? StateRefusal(CrimeTransfer entity) =>
         entity.State == CrimeState.Filed ? Refusal.Of("goods-first", $"涉案物品和材料尚未移交公安机关（{TransferLaw.Link}第十条）。") : null;
 
     protected override Task<Refusal?> Follow(CrimeTransfer track, Request request, TransferReply reply, CaseWork work)

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Approving;
 namespace Qingjian.Cases.Transfers.Damage;
 
 /// <summary>验收, by somebody who did not handle it.</summary>
-internal sealed class AcceptRepair(CaseServices services, FileStore files) : ActOnDamage<AcceptRepair.Request>(services, files, DamageStep.Acceptance)
+internal sealed class AcceptRepair(CaseServices services, FileStore files) : DamageAction<AcceptRepair.Request>(services, files, DamageStep.Acceptance)
 {
     internal sealed record Request(
         long Version,
@@ -14,11 +14,11 @@ internal sealed class AcceptRepair(CaseServices services, FileStore files) : Act
         [FormField(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
     ) : IDamageNote, ITicked;
 
-    protected override Task<Refusal?> Not(DamageClaim track, CaseWork work) => Task.FromResult(work.OwnCase());
+    protected override Task<Refusal?> Guard(DamageClaim track, CaseWork work) => Task.FromResult(work.OwnCase());
 }
 
 /// <summary>The repair falls short, and goes on.</summary>
 internal sealed class RejectRepair(CaseServices services) : ByApprover<DamageClaim, Ticked>(services)
 {
-    protected override Task<Refusal?> Do(DamageClaim track, Ticked request, CaseWork work) => TransferGuards.Done;
+    protected override Task<Refusal?> Execute(DamageClaim track, Ticked request, CaseWork work) => TransferGuards.Done;
 }

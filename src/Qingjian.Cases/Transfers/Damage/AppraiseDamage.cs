@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Damage;
 
 /// <summary>鉴定评估: the amount on which the talks rest.</summary>
-internal sealed class AppraiseDamage(CaseServices services, FileStore files) : ActOnDamage<AppraiseDamage.Request>(services, files, DamageStep.Appraisal)
+internal sealed class AppraiseDamage(CaseServices services, FileStore files) : DamageAction<AppraiseDamage.Request>(services, files, DamageStep.Appraisal)
 {
     internal sealed record Request(
         long Version,

@@ -9,10 +9,10 @@ namespace Qingjian.Cases.Transfers.Damage;
 internal abstract class DecideClaim<TRequest>(CaseServices services) : ByApprover<DamageClaim, TRequest>(services)
     where TRequest : IHasReason
 {
-    public override Refusal? Closed(DamageClaim entity) =>
+    public override Refusal? StateRefusal(DamageClaim entity) =>
         entity.State == DamageState.Raised ? Refusal.Of("not-screened", $"须先初步核查，再决定是否启动索赔（{DamageLife.Rules}）。") : null;
 
-    protected override async Task<Refusal?> Do(DamageClaim track, TRequest request, CaseWork work)
+    protected override async Task<Refusal?> Execute(DamageClaim track, TRequest request, CaseWork work)
     {
         var (file, word, screening) = (work.Case, work.Act.Title, track.Entries.Last(entry => entry.Step == DamageStep.Screening));
         var paper = await work.Issue("DOC47", head =>
@@ -43,9 +43,9 @@ internal sealed class StartClaim(CaseServices services) : DecideClaim<StartClaim
         [FormField(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
     ) : ITicked, IHasReason;
 
-    protected override Task<Refusal?> Do(DamageClaim track, Request request, CaseWork work)
+    protected override Task<Refusal?> Execute(DamageClaim track, Request request, CaseWork work)
     {
         track.Negotiator = request.Negotiator.Trim();
-        return base.Do(track, request, work);
+        return base.Execute(track, request, work);
     }
 }

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Accounts;
 namespace Qingjian.Cases.Transfers.Damage;
 
 /// <summary>A payment on what is owed.</summary>
-internal sealed class PayDamage(CaseServices services, FileStore files, IReceipts receipts) : ActOnDamage<PayDamage.Request>(services, files, DamageStep.Payment)
+internal sealed class PayDamage(CaseServices services, FileStore files, IReceipts receipts) : DamageAction<PayDamage.Request>(services, files, DamageStep.Payment)
 {
     internal sealed record Request(
         long Version,
@@ -17,7 +17,7 @@ internal sealed class PayDamage(CaseServices services, FileStore files, IReceipt
         string IDamageNote.Text => $"{PaperWords.Figures(Amount)}元，票据号{Receipt.Trim()}";
     }
 
-    protected override Task<bool> Useful(DamageClaim track, CaseWork work) => Task.FromResult(track.Unpaid() > Money.Zero);
+    protected override Task<bool> IsOffered(DamageClaim track, CaseWork work) => Task.FromResult(track.Unpaid() > Money.Zero);
 
     protected override async Task<Refusal?> Follow(DamageClaim claim, Request request, CaseWork work)
     {

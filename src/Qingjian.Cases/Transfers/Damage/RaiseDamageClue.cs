@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Transfers.Damage;
 
 /// <summary>登记损害赔偿线索: the case shows harm to the environment.</summary>
-internal sealed class RaiseDamageClue(CaseServices services) : ActOnCase<RaiseDamageClue.Request>(services)
+internal sealed class RaiseDamageClue(CaseServices services) : CaseAction<RaiseDamageClue.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -14,7 +14,7 @@ internal sealed class RaiseDamageClue(CaseServices services) : ActOnCase<RaiseDa
 
     protected override Rule<CaseWork>[] Rules => [CaseRules.Handler with { OfCaller = true }];
 
-    protected override Task<Refusal?> Do(CaseWork work, Request request)
+    protected override Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var claim = new DamageClaim
         {
@@ -29,7 +29,7 @@ internal sealed class RaiseDamageClue(CaseServices services) : ActOnCase<RaiseDa
 /// <summary>The time to screen runs from the day of the clue.</summary>
 internal sealed class AwaitScreening(CaseServices services) : ActOnTrack<DamageClaim, DateOnly>(services)
 {
-    protected override async Task<Refusal?> Do(DamageClaim track, DateOnly request, CaseWork work)
+    protected override async Task<Refusal?> Execute(DamageClaim track, DateOnly request, CaseWork work)
     {
         await work.Start("damage_screening", request);
         return null;

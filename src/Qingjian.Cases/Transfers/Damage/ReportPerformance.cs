@@ -3,9 +3,9 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Damage;
 
 /// <summary>提请验收: all is paid, and what was to be repaired has been assessed.</summary>
-internal sealed class ReportPerformance(CaseServices services, FileStore files) : ActOnDamage<DamageNote>(services, files, DamageStep.Performance)
+internal sealed class ReportPerformance(CaseServices services, FileStore files) : DamageAction<DamageNote>(services, files, DamageStep.Performance)
 {
-    protected override Task<Refusal?> Not(DamageClaim track, CaseWork work) =>
+    protected override Task<Refusal?> Guard(DamageClaim track, CaseWork work) =>
         Task.FromResult(
             work.NotHandler()
                 ?? (

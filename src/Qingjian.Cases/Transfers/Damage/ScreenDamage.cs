@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Damage;
 
 /// <summary>初步核查: whether there is damage, and what the officers propose.</summary>
-internal sealed class ScreenDamage(CaseServices services, FileStore files) : ActOnDamage<DamageNote>(services, files, DamageStep.Screening)
+internal sealed class ScreenDamage(CaseServices services, FileStore files) : DamageAction<DamageNote>(services, files, DamageStep.Screening)
 {
     protected override async Task<Refusal?> Follow(DamageClaim claim, DamageNote request, CaseWork work)
     {

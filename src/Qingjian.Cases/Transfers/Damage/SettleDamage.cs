@@ -13,7 +13,7 @@ internal sealed record DamageTerms(
 ) : IDamageNote;
 
 /// <summary>Agreement or judgment says what is owed, and by when.</summary>
-internal abstract class SettleDamage(CaseServices services, FileStore files, DamageStep step) : ActOnDamage<DamageTerms>(services, files, step)
+internal abstract class SettleDamage(CaseServices services, FileStore files, DamageStep step) : DamageAction<DamageTerms>(services, files, step)
 {
     /// <summary>What it means that nothing is owed.</summary>
     protected abstract Refusal? Nothing(DamageClaim claim);
@@ -36,7 +36,7 @@ internal abstract class SettleDamage(CaseServices services, FileStore files, Dam
 /// <summary>赔偿协议, after at least one round of talks.</summary>
 internal sealed class AgreeOnDamage(CaseServices services, FileStore files) : SettleDamage(services, files, DamageStep.Agreement)
 {
-    protected override Task<Refusal?> Not(DamageClaim track, CaseWork work) =>
+    protected override Task<Refusal?> Guard(DamageClaim track, CaseWork work) =>
         Task.FromResult(work.NotHandler() ?? (track.Has(DamageStep.Talks) ? null : Refusal.Of("no-talks", $"须先登记磋商（{DamageLife.Code}）。")));
 
     protected override Refusal? Nothing(DamageClaim claim) => Refusal.OfField("nothing-agreed", "amount", "协议须载明赔偿金或者修复内容。");

@@ -3,11 +3,11 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Damage;
 
 /// <summary>起诉: the talks failed, or an agreement that no court confirmed is not kept.</summary>
-internal sealed class SueForDamage(CaseServices services, FileStore files) : ActOnDamage<DamageNote>(services, files, DamageStep.Suit)
+internal sealed class SueForDamage(CaseServices services, FileStore files) : DamageAction<DamageNote>(services, files, DamageStep.Suit)
 {
-    protected override Task<bool> Useful(DamageClaim track, CaseWork work) => Task.FromResult(!track.Enforceable());
+    protected override Task<bool> IsOffered(DamageClaim track, CaseWork work) => Task.FromResult(!track.Enforceable());
 
-    protected override Task<Refusal?> Not(DamageClaim track, CaseWork work) =>
+    protected override Task<Refusal?> Guard(DamageClaim track, CaseWork work) =>
         Task.FromResult(
             work.NotHandler()
                 ?? (

@@ -7,9 +7,9 @@ internal static class DemandLife
 {
     public static readonly Life<TransferDemand, DemandState> Table = new Life<TransferDemand, DemandState>("transfer-demand", "检察意见")
         .AllSingly("检察意见须逐件办理。")
-        .House<ReceiveDemand, Replying>("receive", "建议移送", From(Open))
-        .House<MeetDemand, Transfer>("meet", "已移送公安机关", From(Open).To(Met))
-        .Act<AnswerDemand, AnswerDemand.Request>("answer", "回复检察院", Permission.InvestigateCases, From(Met).To(Answered))
-        .Act<WithdrawDemand, Replying>("withdraw", "撤回检察意见", Permission.SuperviseTransfers, From(Open).To(Withdrawn))
+        .SystemAction<ReceiveDemand, Replying>("receive", "建议移送", From(Open))
+        .SystemAction<MeetDemand, Transfer>("meet", "已移送公安机关", From(Open).To(Met))
+        .UserAction<AnswerDemand, AnswerDemand.Request>("answer", "回复检察院", Permission.InvestigateCases, From(Met).To(Answered))
+        .UserAction<WithdrawDemand, Replying>("withdraw", "撤回检察意见", Permission.SuperviseTransfers, From(Open).To(Withdrawn))
         .Under(TransferDemand.Article);
 }

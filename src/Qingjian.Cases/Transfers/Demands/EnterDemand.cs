@@ -4,7 +4,7 @@ using Qingjian.Cases.Transfers.Crime;
 namespace Qingjian.Cases.Transfers.Demands;
 
 /// <summary>The opinion comes to the case, however far that has got: from the prosecutor himself, or entered by an officer from its paper.</summary>
-internal sealed class EnterDemand(CaseServices services) : ActOnCase<EnterDemand.Request>(services)
+internal sealed class EnterDemand(CaseServices services) : CaseAction<EnterDemand.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -19,7 +19,7 @@ internal sealed class EnterDemand(CaseServices services) : ActOnCase<EnterDemand
     // A penalty in the place of a transfer is found when the file is long closed.
     protected override bool AfterArchive => true;
 
-    protected override Task<bool> Useful(CaseWork work) => Allowed(work);
+    protected override Task<bool> IsOffered(CaseWork work) => Allowed(work);
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -44,7 +44,7 @@ internal sealed class EnterDemand(CaseServices services) : ActOnCase<EnterDemand
             ),
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var demand = new TransferDemand
         {

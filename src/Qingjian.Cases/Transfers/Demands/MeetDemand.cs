@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Transfers.Demands;
 /// <summary>The transfer that was demanded has gone out.</summary>
 internal sealed class MeetDemand(CaseServices services) : ActOnTrack<TransferDemand, Transfer>(services)
 {
-    protected override async Task<Refusal?> Do(TransferDemand track, Transfer request, CaseWork work)
+    protected override async Task<Refusal?> Execute(TransferDemand track, Transfer request, CaseWork work)
     {
         track.TransferId = request.Id;
         await work.End(TransferDemand.Term, "已移送");

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Demands;
 
 /// <summary>The procuratorate takes its opinion back. The agency has no act of its own to set one aside.</summary>
-internal sealed class WithdrawDemand(CaseServices services, FileStore files) : ActOnReply<TransferDemand, Replying>(services, files)
+internal sealed class WithdrawDemand(CaseServices services, FileStore files) : ReplyAction<TransferDemand, Replying>(services, files)
 {
     protected override async Task<Refusal?> Follow(TransferDemand track, Replying request, TransferReply reply, CaseWork work)
     {

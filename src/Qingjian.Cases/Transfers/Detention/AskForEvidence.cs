@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Detention;
 
 /// <summary>要求补证 (拘留办法 art 13), within its time; after it the police gather the evidence themselves.</summary>
-internal sealed class AskForEvidence(CaseServices services, FileStore files) : ActOnReply<DetentionTransfer, Replying>(services, files)
+internal sealed class AskForEvidence(CaseServices services, FileStore files) : ReplyAction<DetentionTransfer, Replying>(services, files)
 {
     protected override async Task<Refusal?> Follow(DetentionTransfer track, Replying request, TransferReply reply, CaseWork work)
     {

@@ -17,7 +17,7 @@ internal sealed class CheckDetention(CaseServices services) : ByApprover<Detenti
         public bool Refuses() => Result is DetentionFinding.Opposed or DetentionFinding.SentBack;
     }
 
-    protected override Task<Refusal?> Do(DetentionTransfer track, Request request, CaseWork work)
+    protected override Task<Refusal?> Execute(DetentionTransfer track, Request request, CaseWork work)
     {
         track.LegalOpinion = new(request.Reason.Trim(), work.Caller.Name, work.Today) { Result = request.Result };
         if (request.Result == DetentionFinding.SentBack)

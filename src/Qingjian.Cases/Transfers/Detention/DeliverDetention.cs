@@ -12,7 +12,7 @@ internal sealed class DeliverDetention(CaseServices services, Materials material
         [FormField("移送案发地的县级机关", Optional = true, Hint = "不选则移送本局的同级机关；选了的，请核对上面的名称")] bool ToCounty
     ) : IRequest;
 
-    public override Refusal? Closed(DetentionTransfer entity) =>
+    public override Refusal? StateRefusal(DetentionTransfer entity) =>
         entity.State is DetentionState.Proposed or DetentionState.SentBack or DetentionState.Checked or DetentionState.Refused
             ? Refusal.Of("not-approved", $"须经本部门负责人批准才能移送（{TransferLaw.Detention}第十条）。")
             : null;

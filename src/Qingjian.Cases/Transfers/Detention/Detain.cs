@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Detention;
 
 /// <summary>决定拘留, of which the agency gets a copy (拘留办法 art 14).</summary>
-internal sealed class Detain(CaseServices services, FileStore files) : ActOnReply<DetentionTransfer, Detain.Request>(services, files)
+internal sealed class Detain(CaseServices services, FileStore files) : ReplyAction<DetentionTransfer, Detain.Request>(services, files)
 {
     // No article that leads here allows more.
     private const int MostDays = 15;
@@ -20,7 +20,7 @@ internal sealed class Detain(CaseServices services, FileStore files) : ActOnRepl
         [FormField("拘留决定书", Optional = true)] IReadOnlyList<string>? FileIds
     ) : IReplying;
 
-    public override Refusal? Closed(DetentionTransfer entity) =>
+    public override Refusal? StateRefusal(DetentionTransfer entity) =>
         entity.State == DetentionState.Delivered ? Refusal.Of("not-received", $"须先受理（{TransferLaw.Detention}第十二条）。") : null;
 
     protected override async Task<Refusal?> Follow(DetentionTransfer track, Request request, TransferReply reply, CaseWork work)

@@ -6,7 +6,7 @@ using Qingjian.Cases.Transfers.Demands;
 namespace Qingjian.Cases.Transfers.Detention;
 
 /// <summary>提请移送行政拘留: on a ground of the law of the act's day, where it is no crime, as a rule after the decision (拘留办法 art 2).</summary>
-internal sealed class ProposeDetention(CaseServices services, TransferLaw law, CaseLaw causes, ICrimeHints hints) : ActOnCase<ProposeDetention.Request>(services)
+internal sealed class ProposeDetention(CaseServices services, TransferLaw law, CaseLaw causes, ICrimeHints hints) : CaseAction<ProposeDetention.Request>(services)
 {
     /// <param name="Ground">Code of one of the case's grounds.</param>
     internal sealed record Request(
@@ -93,7 +93,7 @@ internal sealed class ProposeDetention(CaseServices services, TransferLaw law, C
 
     private DetentionGround? Ground(Case file, Request request) => Open(law, causes, file).FirstOrDefault(each => each.Code == request.Ground);
 
-    protected override Task<Refusal?> Do(CaseWork work, Request request) => Task.FromResult(Propose(work, request));
+    protected override Task<Refusal?> Execute(CaseWork work, Request request) => Task.FromResult(Propose(work, request));
 
     private Refusal? Propose(CaseWork work, Request request)
     {

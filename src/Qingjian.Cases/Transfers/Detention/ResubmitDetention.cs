@@ -7,7 +7,7 @@ internal sealed class ResubmitDetention(CaseServices services) : ByHandler<Deten
 {
     internal sealed record Request(long Version, [FormField<DetentionTransfer>] string Persons, [FormField("补正情况", MaxLength = 2000)] string Text) : IRequest;
 
-    protected override Task<Refusal?> Do(DetentionTransfer track, Request request, CaseWork work)
+    protected override Task<Refusal?> Execute(DetentionTransfer track, Request request, CaseWork work)
     {
         (track.Persons, track.LegalOpinion) = (request.Persons.Trim(), null);
         work.Say(work.Act.Title, request.Text);

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Detention;
 
 /// <summary>退回 with reasons: the conditions of detention are not met (拘留办法 art 15).</summary>
-internal sealed class ReturnDetention(CaseServices services, FileStore files) : ActOnReply<DetentionTransfer, Replying>(services, files)
+internal sealed class ReturnDetention(CaseServices services, FileStore files) : ReplyAction<DetentionTransfer, Replying>(services, files)
 {
     protected override async Task<Refusal?> Follow(DetentionTransfer track, Replying request, TransferReply reply, CaseWork work)
     {

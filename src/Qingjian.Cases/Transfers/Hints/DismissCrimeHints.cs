@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Hints;
 
 /// <summary>认定不涉嫌犯罪: an officer says why the hints that show point to no crime. They stay open until a head approves.</summary>
-internal sealed class DismissCrimeHints(CaseServices services, HintsOfCase hints) : ActOnCase<ReasonRequest>(services)
+internal sealed class DismissCrimeHints(CaseServices services, HintsOfCase hints) : CaseAction<ReasonRequest>(services)
 {
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -23,7 +23,7 @@ internal sealed class DismissCrimeHints(CaseServices services, HintsOfCase hints
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, ReasonRequest request)
+    protected override async Task<Refusal?> Execute(CaseWork work, ReasonRequest request)
     {
         var found = await hints.Of(work.Case, work.Cancellation);
         (await hints.Check(work.Case, work.Cancellation)).Dismissal = HintDismissal.Of(found.Hints, request.Reason, work.Caller.Name, work.Today);

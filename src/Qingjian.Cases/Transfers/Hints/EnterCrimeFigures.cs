@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Hints;
 
 /// <summary>An officer enters what the file does not know in figures. Other figures are judged anew.</summary>
-internal sealed class EnterCrimeFigures(CaseServices services, HintsOfCase hints) : ActOnCase<EnterCrimeFigures.Request>(services)
+internal sealed class EnterCrimeFigures(CaseServices services, HintsOfCase hints) : CaseAction<EnterCrimeFigures.Request>(services)
 {
     private const decimal Least = 0.000001m,
         Most = 1_000_000_000_000m;
@@ -42,7 +42,7 @@ internal sealed class EnterCrimeFigures(CaseServices services, HintsOfCase hints
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         (string Field, decimal? Figure)[] numbers =
         [

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Hints;
 
 /// <summary>A head who does not handle the case answers the officer's finding that the hints point to no crime (移送规定 art 5).</summary>
-internal abstract class ReviewDismissal(CaseServices services, HintsOfCase hints, bool approves) : ActOnCase<ReasonRequest>(services)
+internal abstract class ReviewDismissal(CaseServices services, HintsOfCase hints, bool approves) : CaseAction<ReasonRequest>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
@@ -21,7 +21,7 @@ internal abstract class ReviewDismissal(CaseServices services, HintsOfCase hints
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, ReasonRequest request)
+    protected override async Task<Refusal?> Execute(CaseWork work, ReasonRequest request)
     {
         var check = await hints.Check(work.Case, work.Cancellation);
         check.Dismissal = approves ? check.Dismissal! with { ApprovedByName = work.Caller.Name } : null;

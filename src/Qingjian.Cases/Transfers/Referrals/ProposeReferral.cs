@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Referrals;
 
 /// <summary>提请移送其他机关. Who got the case by a transfer passes it on only as the common superior says (办法30 art 16).</summary>
-internal sealed class ProposeReferral(CaseServices services, CaseLaw law) : ActOnCase<ProposeReferral.Request>(services)
+internal sealed class ProposeReferral(CaseServices services, CaseLaw law) : CaseAction<ProposeReferral.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -52,7 +52,7 @@ internal sealed class ProposeReferral(CaseServices services, CaseLaw law) : ActO
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var file = work.Case;
         var designation = UserInput.Optional(request.Designation);

@@ -4,7 +4,7 @@ namespace Qingjian.Insight.Evaluation.Concluding;
 
 /// <summary>Gives a weak spot to somebody. An owner in a county answers for the figure of his county.</summary>
 internal sealed class AssignImprovement(InsightDb db, IPersonnel personnel, IPostHolders holders, IDivisions divisions, ImprovementFigures figures)
-    : ActOn<ConcludedEvaluation, AssignImprovement.Request>
+    : EntityAction<ConcludedEvaluation, AssignImprovement.Request>
 {
     internal sealed record Request(
         long Version,
@@ -16,9 +16,9 @@ internal sealed class AssignImprovement(InsightDb db, IPersonnel personnel, IPos
         [FormField("目标值", Optional = true)] decimal? Target = null
     ) : IRequest;
 
-    public override Task<Refusal?> Not(ConcludedEvaluation entity, Work work) => Task.FromResult(entity.FromAbove(work.Caller));
+    public override Task<Refusal?> Guard(ConcludedEvaluation entity, Work work) => Task.FromResult(entity.FromAbove(work.Caller));
 
-    public override async Task<Refusal?> Do(ConcludedEvaluation entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(ConcludedEvaluation entity, Request request, Work work)
     {
         var sheet = (await db.Set<KeptSheet>().AsNoTracking().SingleAsync(kept => kept.Id == entity.Id, work.Cancellation)).Sheet;
         if (sheet.Gauges.FirstOrDefault(each => each.Head.Key == request.Gauge) is not { } gauge)

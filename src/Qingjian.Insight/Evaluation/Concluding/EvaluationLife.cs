@@ -6,6 +6,6 @@ namespace Qingjian.Insight.Evaluation.Concluding;
 internal static class EvaluationLife
 {
     public static readonly Life<ConcludedEvaluation, EvaluationState> Table = new Life<ConcludedEvaluation, EvaluationState>("evaluation", "效能评估")
-        .Act<AssignImprovement, AssignImprovement.Request>("assign", "交办改进事项", Permission.ApproveReports, From(Concluded, Assigned).To(Assigned))
-        .Act<ReasonRequest>("withdraw", "作废", Permission.ApproveReports, From(Concluded).To(Withdrawn), not: (evaluation, caller) => evaluation.FromAbove(caller));
+        .UserAction<AssignImprovement, AssignImprovement.Request>("assign", "交办改进事项", Permission.ApproveReports, From(Concluded, Assigned).To(Assigned))
+        .UserAction<ReasonRequest>("withdraw", "作废", Permission.ApproveReports, From(Concluded).To(Withdrawn), guard: (evaluation, caller) => evaluation.FromAbove(caller));
 }

@@ -1,11 +1,11 @@
 namespace Qingjian.Insight.Evaluation.Improving;
 
 /// <summary>Ends an item and keeps the figure that it has come to. A missed target does not stand in the way: whoever accepts gives his reason.</summary>
-internal sealed class AcceptImprovement(ImprovementFigures figures) : ActOn<Improvement, ReasonRequest>
+internal sealed class AcceptImprovement(ImprovementFigures figures) : EntityAction<Improvement, ReasonRequest>
 {
-    public override Task<Refusal?> Not(Improvement entity, Work work) => Task.FromResult(entity.OwnWork(work.Caller));
+    public override Task<Refusal?> Guard(Improvement entity, Work work) => Task.FromResult(entity.OwnWork(work.Caller));
 
-    public override async Task<Refusal?> Do(Improvement entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(Improvement entity, ReasonRequest request, Work work)
     {
         if (!(await figures.Since(entity, work.Today, work.Cancellation)).Try(out var reached, out var why))
             return why;

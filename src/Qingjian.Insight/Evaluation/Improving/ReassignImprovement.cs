@@ -1,14 +1,14 @@
 namespace Qingjian.Insight.Evaluation.Improving;
 
-internal sealed class ReassignImprovement(IPersonnel personnel, IPostHolders holders) : ActOn<Improvement, ReassignImprovement.Request>
+internal sealed class ReassignImprovement(IPersonnel personnel, IPostHolders holders) : EntityAction<Improvement, ReassignImprovement.Request>
 {
     internal sealed record Request(long Version, [FormField("责任人")] string OwnerId, [FormField("完成期限")] DateOnly DueOn, [FormField("理由", MaxLength = 500)] string Reason)
         : IRequest,
             IHasReason;
 
-    public override Task<Refusal?> Not(Improvement entity, Work work) => Task.FromResult(entity.OwnWork(work.Caller));
+    public override Task<Refusal?> Guard(Improvement entity, Work work) => Task.FromResult(entity.OwnWork(work.Caller));
 
-    public override async Task<Refusal?> Do(Improvement entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Improvement entity, Request request, Work work)
     {
         var owner = await personnel.Find(request.OwnerId, work.Cancellation);
         if (await Improvement.Unfit(owner, entity.Division, request.DueOn, holders, work) is { } unfit)

@@ -1,13 +1,13 @@
 namespace Qingjian.Insight.Evaluation.Improving;
 
-internal sealed class ReportImprovement : ActOn<Improvement, ReportImprovement.Request>
+internal sealed class ReportImprovement : EntityAction<Improvement, ReportImprovement.Request>
 {
     internal sealed record Request(long Version, [FormField("采取的措施和效果", MaxLength = 2000)] string Report) : IRequest;
 
-    public override Task<Refusal?> Not(Improvement entity, Work work) =>
+    public override Task<Refusal?> Guard(Improvement entity, Work work) =>
         Task.FromResult(work.Caller.Is(entity.OwnerId) ? null : Refusal.OfCaller("improvement-not-owner", $"改进情况由责任人{entity.OwnerName}报告。"));
 
-    public override Task<Refusal?> Do(Improvement entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Improvement entity, Request request, Work work)
     {
         (entity.Report, entity.ReportedAt) = (UserInput.Text(request.Report), work.Now);
         work.Say(work.Now > entity.DueAt ? "逾期报告改进情况" : "报告改进情况").Because(entity.Report);

@@ -4,12 +4,12 @@ namespace Qingjian.Matters.Command.Sessions;
 
 /// <summary>形成记录: the paper is issued, and each decision goes to its owner; one that needs a visit begins a task too.</summary>
 [Issues("JOINT-SESSION")]
-internal sealed class ConcludeSession(MattersDb db, Attendees attendees, ISources sources, MakeTask maker) : ActOn<JointSession, EmptyRequest>
+internal sealed class ConcludeSession(MattersDb db, Attendees attendees, ISources sources, MakeTask maker) : EntityAction<JointSession, EmptyRequest>
 {
-    public override async Task<Refusal?> Not(JointSession entity, Work work) =>
+    public override async Task<Refusal?> Guard(JointSession entity, Work work) =>
         entity.Remarks.Count == 0 ? Refusal.Of("session-empty", "还没有记录发言，请先记录。") : await ConveneSession.Sealed(db, entity.AboutId, work.Cancellation);
 
-    public override async Task<Refusal?> Do(JointSession entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(JointSession entity, EmptyRequest request, Work work)
     {
         entity.Number = (await work.Issue("JOINT-SESSION", head => Blocks(entity, head))).Number;
         foreach (var (at, motion) in entity.Motions.Index())

@@ -2,11 +2,11 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Command.Sessions;
 
-internal sealed class FinishResolution(MattersDb db) : ActOn<Resolution, FinishResolution.Request>
+internal sealed class FinishResolution(MattersDb db) : EntityAction<Resolution, FinishResolution.Request>
 {
     internal sealed record Request(long Version, [FormField<Resolution>] string Result) : IRequest;
 
-    public override async Task<Refusal?> Not(Resolution entity, Work work)
+    public override async Task<Refusal?> Guard(Resolution entity, Work work)
     {
         if (!work.Caller.Is(entity.OwnerId))
             return Refusal.OfCaller("resolution-of-other", $"这一项由{entity.Owner}负责，由他报告完成。");
@@ -16,7 +16,7 @@ internal sealed class FinishResolution(MattersDb db) : ActOn<Resolution, FinishR
             : null;
     }
 
-    public override Task<Refusal?> Do(Resolution entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Resolution entity, Request request, Work work)
     {
         (entity.Result, entity.EndedAt) = (request.Result.Trim(), work.Now);
         work.Because(entity.Result);

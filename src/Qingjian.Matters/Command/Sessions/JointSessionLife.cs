@@ -6,10 +6,10 @@ namespace Qingjian.Matters.Command.Sessions;
 internal static class JointSessionLife
 {
     public static readonly Life<JointSession, JointSessionState> Table = new Life<JointSession, JointSessionState>("joint-session", "会商")
-        .Act<NoteRemark, NoteRemark.Request>("remark", "记录发言", Permission.TriageClues, From(Open))
-        .Act<NoteMotion, NoteMotion.Request>("decide", "记录议定事项", Permission.TriageClues, From(Open))
-        .Act<ConcludeSession, EmptyRequest>("conclude", "形成记录", Permission.TriageClues, From(Open).To(Concluded))
-        .Act<SeatAttendees, SeatAttendees.Request>("seat", "调整参加人员", Permission.TriageClues, From(Open))
-        .Act<StrikeLine, StrikeLine.Request>("strike", "删去", Permission.TriageClues, From(Open))
-        .Act<ReasonRequest>("cancel", "取消会商", Permission.TriageClues, From(Open).To(Cancelled));
+        .UserAction<NoteRemark, NoteRemark.Request>("remark", "记录发言", Permission.TriageClues, From(Open))
+        .UserAction<NoteMotion, NoteMotion.Request>("decide", "记录议定事项", Permission.TriageClues, From(Open))
+        .UserAction<ConcludeSession, EmptyRequest>("conclude", "形成记录", Permission.TriageClues, From(Open).To(Concluded))
+        .UserAction<SeatAttendees, SeatAttendees.Request>("seat", "调整参加人员", Permission.TriageClues, From(Open))
+        .UserAction<StrikeLine, StrikeLine.Request>("strike", "删去", Permission.TriageClues, From(Open))
+        .UserAction<ReasonRequest>("cancel", "取消会商", Permission.TriageClues, From(Open).To(Cancelled));
 }

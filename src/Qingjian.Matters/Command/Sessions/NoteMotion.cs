@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Command.Sessions;
 
 /// <summary>A decision is written down. Nobody is given it before the record is made.</summary>
-internal sealed class NoteMotion(Attendees attendees, ISources sources, IListings listings) : ActOn<JointSession, NoteMotion.Request>
+internal sealed class NoteMotion(Attendees attendees, ISources sources, IListings listings) : EntityAction<JointSession, NoteMotion.Request>
 {
     internal sealed record Request(
         long Version,
@@ -11,7 +11,7 @@ internal sealed class NoteMotion(Attendees attendees, ISources sources, IListing
         [FormField("需要现场检查", Optional = true, Hint = "同时发起对涉及企业的检查任务，计入它的年度检查频次")] bool Visit = false
     ) : IRequest;
 
-    public override async Task<Refusal?> Do(JointSession entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(JointSession entity, Request request, Work work)
     {
         if (!(await attendees.Owner(request.OwnerId, request.DueOn, work.Cancellation)).Try(out var owner, out var why))
             return why;

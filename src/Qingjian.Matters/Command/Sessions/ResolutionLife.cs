@@ -9,8 +9,8 @@ internal static class ResolutionLife
     public const Permission Owns = Permission.ReadDuty;
 
     public static readonly Life<Resolution, ResolutionState> Table = new Life<Resolution, ResolutionState>("resolution", "议定事项")
-        .Act<FinishResolution, FinishResolution.Request>("finish", "报告完成", Owns, From(Open).To(Done))
+        .UserAction<FinishResolution, FinishResolution.Request>("finish", "报告完成", Owns, From(Open).To(Done))
         .ForGuests()
-        .Act<ChangeResolution, ChangeResolution.Request>("change", "调整负责人或期限", Permission.TriageClues, From(Open))
-        .Act<DropResolution, ReasonRequest>("drop", "不再办理", Permission.TriageClues, From(Open).To(Dropped));
+        .UserAction<ChangeResolution, ChangeResolution.Request>("change", "调整负责人或期限", Permission.TriageClues, From(Open))
+        .UserAction<DropResolution, ReasonRequest>("drop", "不再办理", Permission.TriageClues, From(Open).To(Dropped));
 }

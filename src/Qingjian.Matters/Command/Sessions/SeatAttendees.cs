@@ -1,8 +1,8 @@
 namespace Qingjian.Matters.Command.Sessions;
 
-internal sealed class SeatAttendees(Attendees attendees) : ActOn<JointSession, SeatAttendees.Request>
+internal sealed class SeatAttendees(Attendees attendees) : EntityAction<JointSession, SeatAttendees.Request>
 {
     internal sealed record Request(long Version, IReadOnlyList<string> People, [FormField<JointSession>(Optional = true)] string? Others = null) : IRequest;
 
-    public override Task<Refusal?> Do(JointSession entity, Request request, Work work) => attendees.Seat(entity, request.People, request.Others, work.Cancellation);
+    public override Task<Refusal?> Execute(JointSession entity, Request request, Work work) => attendees.Seat(entity, request.People, request.Others, work.Cancellation);
 }

@@ -1,11 +1,11 @@
 namespace Qingjian.Matters.Command.Sessions;
 
 /// <summary>A remark or a decision that was written wrongly leaves the draft; the time line keeps its words.</summary>
-internal sealed class StrikeLine : ActOn<JointSession, StrikeLine.Request>
+internal sealed class StrikeLine : EntityAction<JointSession, StrikeLine.Request>
 {
     internal sealed record Request(long Version, string LineId) : IRequest;
 
-    public override Task<Refusal?> Do(JointSession entity, Request request, Work work)
+    public override Task<Refusal?> Execute(JointSession entity, Request request, Work work)
     {
         var text = entity.Remarks.FirstOrDefault(each => each.Id == request.LineId)?.Text ?? entity.Motions.FirstOrDefault(each => each.Id == request.LineId)?.Text;
         if (text is null)

@@ -8,6 +8,6 @@ internal sealed class LapseRewards(MattersDb db, Workflow<Reward> workflow) : IR
     {
         var today = db.Today;
         var late = await db.Set<Reward>().Where(each => each.State == RewardState.Approved && each.ClaimBy < today).Select(each => each.Id).ToListAsync(ct);
-        await workflow.RunOnEach<Moves<Reward, EmptyRequest>, EmptyRequest>(late, each => new EmptyRequest(each.Version), ct);
+        await workflow.RunOnEach<StateChange<Reward, EmptyRequest>, EmptyRequest>(late, each => new EmptyRequest(each.Version), ct);
     }
 }

@@ -7,10 +7,10 @@ namespace Qingjian.Matters.Complaints.Rewards;
 internal static class RewardLife
 {
     public static readonly Life<Reward, RewardState> Table = new Life<Reward, RewardState>("reward", "举报奖励")
-        .Act<ApproveReward, EmptyRequest>("approve", "批准", Permission.ApproveFiling, From(Proposed).To(Approved))
-        .Act<ReasonRequest>("refuse", "不予批准", Permission.ApproveFiling, From(Proposed).To(Refused), NotHis)
-        .Act<PayReward, PayReward.Request>("pay", "发放", Permission.CloseCases, From(Approved).To(Paid))
-        .House<Moves<Reward, EmptyRequest>, EmptyRequest>("lapse", "逾期失效", From(Approved).To(Lapsed));
+        .UserAction<ApproveReward, EmptyRequest>("approve", "批准", Permission.ApproveFiling, From(Proposed).To(Approved))
+        .UserAction<ReasonRequest>("refuse", "不予批准", Permission.ApproveFiling, From(Proposed).To(Refused), NotHis)
+        .UserAction<PayReward, PayReward.Request>("pay", "发放", Permission.CloseCases, From(Approved).To(Paid))
+        .SystemAction<StateChange<Reward, EmptyRequest>, EmptyRequest>("lapse", "逾期失效", From(Approved).To(Lapsed));
 
     /// <summary>Nobody decides on what he proposed.</summary>
     internal static Refusal? NotHis(Reward reward, Caller caller) =>

@@ -7,13 +7,13 @@ namespace Qingjian.Matters.CrossChecks.Hits;
 
 /// <summary>转为线索. The rows are written into a sheet that goes with the clue, so they stay as they were whatever happens to their imports.</summary>
 internal sealed class RaiseCrossHit(MattersDb db, CrossLaw law, HitRows rows, ISources sources, FileStore files, EnterClue entry)
-    : ActOn<CrossHit, RaiseCrossHit.Request>
+    : EntityAction<CrossHit, RaiseCrossHit.Request>
 {
     private const int LongestAddress = 60;
 
     internal sealed record Request(long Version, [FormField("补充情况", Optional = true, MaxLength = 500)] string? Remark = null) : IRequest;
 
-    public override async Task<Refusal?> Do(CrossHit entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(CrossHit entity, Request request, Work work)
     {
         var (check, proof) = (
             (await law.InForce(db, work.Cancellation)).Find(each => each.Check.Id == entity.CheckCode)?.Check,
@@ -66,9 +66,9 @@ internal sealed class RaiseCrossHit(MattersDb db, CrossLaw law, HitRows rows, IS
 }
 
 /// <summary>属正常. A later export does not list it again, unless each row is a breach by itself and a later one has come.</summary>
-internal sealed class SettleCrossHit : ActOn<CrossHit, ReasonRequest>
+internal sealed class SettleCrossHit : EntityAction<CrossHit, ReasonRequest>
 {
-    public override Task<Refusal?> Do(CrossHit entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(CrossHit entity, ReasonRequest request, Work work)
     {
         (entity.Remark, entity.DecidedAt) = (UserInput.Text(request.Reason), work.Now);
         return Task.FromResult<Refusal?>(null);
@@ -76,17 +76,17 @@ internal sealed class SettleCrossHit : ActOn<CrossHit, ReasonRequest>
 }
 
 /// <summary>重新核实: it was settled by mistake, or its clue was withdrawn.</summary>
-internal sealed class ReopenCrossHit(MattersDb db) : ActOn<CrossHit, ReasonRequest>
+internal sealed class ReopenCrossHit(MattersDb db) : EntityAction<CrossHit, ReasonRequest>
 {
-    public override async Task<bool> Useful(CrossHit entity, Work work) => await Not(entity, work) is null;
+    public override async Task<bool> IsOffered(CrossHit entity, Work work) => await Guard(entity, work) is null;
 
-    public override async Task<Refusal?> Not(CrossHit entity, Work work) =>
+    public override async Task<Refusal?> Guard(CrossHit entity, Work work) =>
         entity.State == CrossHitState.Raised
         && await db.Clues.IgnoreQueryFilters().AnyAsync(clue => clue.Id == entity.ClueId && !db.Withdrawals.Any(mark => mark.Id == clue.Id), work.Cancellation)
             ? Refusal.Of("cross-clue", "已经转为线索。转错了的，请先在线索上撤回。")
             : null;
 
-    public override Task<Refusal?> Do(CrossHit entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(CrossHit entity, ReasonRequest request, Work work)
     {
         (entity.Remark, entity.DecidedAt, entity.ClueId) = (null, null, null);
         return Task.FromResult<Refusal?>(null);
@@ -94,16 +94,16 @@ internal sealed class ReopenCrossHit(MattersDb db) : ActOn<CrossHit, ReasonReque
 }
 
 /// <summary>对应到企业: the name or account is that of a registered source. The checks are then run again.</summary>
-internal sealed class IdentifyCrossParty(MattersDb db, ISources sources) : ActOn<CrossHit, IdentifyCrossParty.Request>
+internal sealed class IdentifyCrossParty(MattersDb db, ISources sources) : EntityAction<CrossHit, IdentifyCrossParty.Request>
 {
     internal sealed record Request(
         long Version,
         [FormField("企业", Optional = true, Hint = "以后导入的表也照此对应。先前对应错了的，留空即取消")] string? EnterpriseId = null
     ) : IRequest;
 
-    public override Task<bool> Useful(CrossHit entity, Work work) => Task.FromResult(entity.Proof.Names.Count > 0);
+    public override Task<bool> IsOffered(CrossHit entity, Work work) => Task.FromResult(entity.Proof.Names.Count > 0);
 
-    public override async Task<Refusal?> Do(CrossHit entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(CrossHit entity, Request request, Work work)
     {
         var (names, id) = (entity.Proof.Names, UserInput.Optional(request.EnterpriseId));
         var (firm, said) = (
@@ -126,11 +126,11 @@ internal sealed class IdentifyCrossParty(MattersDb db, ISources sources) : ActOn
 }
 
 /// <summary>A run gives it with other figures, or gives it again.</summary>
-internal sealed class RenewCrossHit : ActOn<CrossHit, RenewCrossHit.As>
+internal sealed class RenewCrossHit : EntityAction<CrossHit, RenewCrossHit.As>
 {
     internal sealed record As(FoundHit Found, CrossCheck Check);
 
-    public override Task<Refusal?> Do(CrossHit entity, As request, Work work)
+    public override Task<Refusal?> Execute(CrossHit entity, As request, Work work)
     {
         if (entity.DecidedAt is not null)
             (entity.FoundAt, entity.DecidedAt, entity.ClueId) = (work.Now, null, null);
@@ -139,9 +139,9 @@ internal sealed class RenewCrossHit : ActOn<CrossHit, RenewCrossHit.As>
     }
 }
 
-internal sealed class LapseCrossHit : ActOn<CrossHit, EmptyRequest>
+internal sealed class LapseCrossHit : EntityAction<CrossHit, EmptyRequest>
 {
-    public override Task<Refusal?> Do(CrossHit entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(CrossHit entity, EmptyRequest request, Work work)
     {
         work.Say("按现在的表格和规则不再成立，自动撤回");
         return Task.FromResult<Refusal?>(null);

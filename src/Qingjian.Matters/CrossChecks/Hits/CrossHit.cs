@@ -27,13 +27,13 @@ internal sealed class CrossHit : ILiving<CrossHitState>
     public const string Pages = "/cross-checks?hit=";
 
     public static readonly Life<CrossHit, CrossHitState> Life = new Life<CrossHit, CrossHitState>("cross-hit", "碰撞结果")
-        .Act<RaiseCrossHit, RaiseCrossHit.Request>("raise", "转为线索", Permission.CheckOrders, From(Open).To(Raised))
-        .Act<SettleCrossHit, ReasonRequest>("settle", "属正常", Permission.CheckOrders, From(Open).To(Usual))
-        .Act<IdentifyCrossParty, IdentifyCrossParty.Request>("identify", "对应到企业", Permission.CheckOrders, From(Open, Usual, Lapsed))
+        .UserAction<RaiseCrossHit, RaiseCrossHit.Request>("raise", "转为线索", Permission.CheckOrders, From(Open).To(Raised))
+        .UserAction<SettleCrossHit, ReasonRequest>("settle", "属正常", Permission.CheckOrders, From(Open).To(Usual))
+        .UserAction<IdentifyCrossParty, IdentifyCrossParty.Request>("identify", "对应到企业", Permission.CheckOrders, From(Open, Usual, Lapsed))
         .Singly("每一家对应的企业不同，请逐家办理。")
-        .Act<ReopenCrossHit, ReasonRequest>("reopen", "重新核实", Permission.CheckOrders, From(Usual, Raised).To(Open))
-        .House<RenewCrossHit, RenewCrossHit.As>("renew", "重新比对", From(Open, Usual, Raised, Lapsed).To(Open))
-        .House<LapseCrossHit, EmptyRequest>("lapse", "撤回", From(Open).To(Lapsed));
+        .UserAction<ReopenCrossHit, ReasonRequest>("reopen", "重新核实", Permission.CheckOrders, From(Usual, Raised).To(Open))
+        .SystemAction<RenewCrossHit, RenewCrossHit.As>("renew", "重新比对", From(Open, Usual, Raised, Lapsed).To(Open))
+        .SystemAction<LapseCrossHit, EmptyRequest>("lapse", "撤回", From(Open).To(Lapsed));
 
     /// <summary>Made of its check, party and period, so each run gives the same.</summary>
     public required string Id { get; init; }

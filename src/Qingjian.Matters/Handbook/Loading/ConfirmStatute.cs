@@ -4,11 +4,11 @@ namespace Qingjian.Matters.Handbook.Loading;
 /// all others of its law and first day.</summary>
 internal sealed class ConfirmStatute(MattersDb db, IInstallationArea area) : StatuteAct<EmptyRequest>(area)
 {
-    public override async Task<Refusal?> Not(StatuteText entity, Work work)
+    public override async Task<Refusal?> Guard(StatuteText entity, Work work)
     {
         if (!StatuteText.Confirming.Any(permission => work.Caller.May(permission)))
             return Refusal.OfCaller("no-duty", "法规文本由法制审核人员或者局领导核对后启用。");
-        if (await base.Not(entity, work) is { } beyond)
+        if (await base.Guard(entity, work) is { } beyond)
             return beyond;
         if (entity.Faults() is [var fault, ..])
             return Refusal.Of("statute-incomplete", fault);
@@ -17,14 +17,14 @@ internal sealed class ConfirmStatute(MattersDb db, IInstallationArea area) : Sta
             : null;
     }
 
-    public override async Task<Refusal?> Do(StatuteText entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(StatuteText entity, EmptyRequest request, Work work)
     {
         var (corrects, name, day, whole) = (entity.CorrectsId, entity.Name, entity.FirstDay, entity.Whole);
         var before = await db.Set<StatuteText>()
             .Where(each => each.State == StatuteTextState.InUse && (each.Id == corrects || (whole && each.Name == name && each.FirstDay == day)))
             .ToListAsync(work.Cancellation);
         foreach (var old in before)
-            if (await work.Along<StatuteText, Moves<StatuteText, EmptyRequest>, EmptyRequest>(old, new(old.Version)) is { } why)
+            if (await work.Along<StatuteText, StateChange<StatuteText, EmptyRequest>, EmptyRequest>(old, new(old.Version)) is { } why)
                 return why;
         (entity.ConfirmedByName, entity.ConfirmedAt) = (work.Caller.Name, work.Now);
         var words = JsonSerializer.SerializeToUtf8Bytes(entity.Articles, HouseJson.Options);

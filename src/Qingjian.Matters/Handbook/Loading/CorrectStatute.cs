@@ -4,15 +4,15 @@ namespace Qingjian.Matters.Handbook.Loading;
 /// that was withdrawn by mistake comes back.</summary>
 internal sealed class CorrectStatute(MattersDb db, IInstallationArea area) : StatuteAct<ReasonRequest>(area)
 {
-    public override async Task<Refusal?> Not(StatuteText entity, Work work) =>
-        await base.Not(entity, work)
+    public override async Task<Refusal?> Guard(StatuteText entity, Work work) =>
+        await base.Guard(entity, work)
         ?? (
             await db.Set<StatuteText>().AnyAsync(each => each.CorrectsId == entity.Id && each.State == StatuteTextState.Drafted, work.Cancellation)
                 ? Refusal.Of("statute-being-corrected", "已经有一份更正稿在等待核对。请在“导入记录”里接着修改那一份，或者先撤回它。")
                 : null
         );
 
-    public override Task<Refusal?> Do(StatuteText entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(StatuteText entity, ReasonRequest request, Work work)
     {
         var copy = new StatuteText
         {

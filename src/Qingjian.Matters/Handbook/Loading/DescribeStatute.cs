@@ -20,7 +20,7 @@ internal sealed class DescribeStatute(Statutes statutes, IInstallationArea area)
         : last < first || last?.Year > 2200 ? Refusal.OfField("statute-days", "lastDay", "最后有效日不能早于施行日期，年份也要正确，请改正。")
         : null;
 
-    public override Task<Refusal?> Do(StatuteText entity, Request request, Work work)
+    public override Task<Refusal?> Execute(StatuteText entity, Request request, Work work)
     {
         if (Unfit(request.FirstDay, request.LastDay) is { } why)
             return Task.FromResult<Refusal?>(why);

@@ -10,7 +10,7 @@ internal sealed class MendArticles(IInstallationArea area) : StatuteAct<MendArti
         [FormField("要删去的条", Optional = true, Example = "例如：第5条、第九条之一")] string? Remove = null
     ) : IRequest;
 
-    public override Task<Refusal?> Do(StatuteText entity, Request request, Work work) => Task.FromResult(Mend(entity, request, work));
+    public override Task<Refusal?> Execute(StatuteText entity, Request request, Work work) => Task.FromResult(Mend(entity, request, work));
 
     private static Refusal? Mend(StatuteText entity, Request request, Work work)
     {

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Help.Audits;
 
 /// <summary>登记整改 of one problem; the last one ends the list.</summary>
-internal sealed class MendProblem(FileStore files) : ActOn<SelfAudit, MendProblem.Request>
+internal sealed class MendProblem(FileStore files) : EntityAction<SelfAudit, MendProblem.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="ItemId">The question whose answer was no.</param>
@@ -9,7 +9,7 @@ internal sealed class MendProblem(FileStore files) : ActOn<SelfAudit, MendProble
     /// <param name="FileIds">Photos and papers.</param>
     internal sealed record Request(long Version, string ItemId, [SignerLabel("整改情况")] string Mended, [SignerLabel("附件")] IReadOnlyList<string> FileIds) : IRequest;
 
-    public override async Task<Refusal?> Do(SelfAudit entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(SelfAudit entity, Request request, Work work)
     {
         if (entity.Problems.FirstOrDefault(each => each.ItemId == request.ItemId && each.Mended is null) is not { } problem)
             return Refusal.OfField("audit-problem", "itemId", "请选择一个还没有整改的问题。");

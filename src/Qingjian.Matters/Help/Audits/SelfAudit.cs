@@ -68,7 +68,7 @@ internal sealed class SelfAudit : ILiving<AuditState>, IOfEnterprise
 /// <summary>From the answers to the last mended problem.</summary>
 internal static class AuditLife
 {
-    public static readonly Life<SelfAudit, AuditState> Table = new Life<SelfAudit, AuditState>("self-audit", "企业自查").Act<MendProblem, MendProblem.Request>(
+    public static readonly Life<SelfAudit, AuditState> Table = new Life<SelfAudit, AuditState>("self-audit", "企业自查").UserAction<MendProblem, MendProblem.Request>(
         "mend",
         "登记整改",
         Permission.AnswerOrders,

@@ -7,6 +7,6 @@ namespace Qingjian.Matters.Help.Lessons;
 internal static class LessonLife
 {
     public static readonly Life<Lesson, LessonState> Table = new Life<Lesson, LessonState>("lesson", "培训", topic: "lessons")
-        .Act<ConfirmLesson, EmptyRequest>("confirm", "确认已学", Permission.TakeLessons, From(Waiting, Read).To(Read))
-        .Act<ReasonRequest>("withdraw", "撤回", Permission.CheckOrders, From(Waiting).To(Withdrawn));
+        .UserAction<ConfirmLesson, EmptyRequest>("confirm", "确认已学", Permission.TakeLessons, From(Waiting, Read).To(Read))
+        .UserAction<ReasonRequest>("withdraw", "撤回", Permission.CheckOrders, From(Waiting).To(Withdrawn));
 }

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Help.Requests;
 
 /// <summary>约定日期: when somebody comes, and who. A day may be changed the same way.</summary>
-internal sealed class AgreeOnDay : ActOn<HelpRequest, AgreeOnDay.Request>
+internal sealed class AgreeOnDay : EntityAction<HelpRequest, AgreeOnDay.Request>
 {
     internal sealed record Request(
         long Version,
@@ -9,7 +9,7 @@ internal sealed class AgreeOnDay : ActOn<HelpRequest, AgreeOnDay.Request>
         [FormField<HelpRequest>("前往人员", Hint = "姓名和单位，企业凭此接待")] string Visitors
     ) : IRequest;
 
-    public override Task<Refusal?> Do(HelpRequest entity, Request request, Work work)
+    public override Task<Refusal?> Execute(HelpRequest entity, Request request, Work work)
     {
         (entity.Day, entity.Visitors) = (request.Day, request.Visitors.Trim());
         work.Say($"约定{request.Day:yyyy-MM-dd}上门，{entity.Visitors}");

@@ -3,11 +3,11 @@ using Qingjian.Platform.Messages;
 namespace Qingjian.Matters.Help.Requests;
 
 /// <summary>答复 in writing.</summary>
-internal sealed class AnswerHelp : ActOn<HelpRequest, AnswerHelp.Request>
+internal sealed class AnswerHelp : EntityAction<HelpRequest, AnswerHelp.Request>
 {
     internal sealed record Request(long Version, [FormField<HelpRequest>("答复", Hint = "企业能看到全文；涉及法规的请写明条款")] string Advice) : IRequest;
 
-    public override Task<Refusal?> Do(HelpRequest entity, Request request, Work work)
+    public override Task<Refusal?> Execute(HelpRequest entity, Request request, Work work)
     {
         entity.Advice = request.Advice.Trim();
         work.Tell(

@@ -7,9 +7,9 @@ namespace Qingjian.Matters.Help.Requests;
 internal static class HelpLife
 {
     public static readonly Life<HelpRequest, HelpState> Table = new Life<HelpRequest, HelpState>("help", "咨询帮扶", topic: "help-requests")
-        .Act<AnswerHelp, AnswerHelp.Request>("answer", "答复", Permission.CheckOrders, From(Waiting).To(Answered))
-        .Act<AgreeOnDay, AgreeOnDay.Request>("agree", "约定日期", Permission.CheckOrders, From(Waiting, Agreed).To(Agreed))
-        .Act<HoldHelp, HoldHelp.Request>("hold", "登记帮扶", Permission.CheckOrders, From(Agreed).To(Held))
-        .Act<ReasonRequest>("decline", "不予受理", Permission.CheckOrders, From(Waiting, Agreed).To(Declined))
-        .Act<ReasonRequest>("withdraw", "撤回", Permission.AnswerOrders, From(Waiting, Agreed).To(Withdrawn));
+        .UserAction<AnswerHelp, AnswerHelp.Request>("answer", "答复", Permission.CheckOrders, From(Waiting).To(Answered))
+        .UserAction<AgreeOnDay, AgreeOnDay.Request>("agree", "约定日期", Permission.CheckOrders, From(Waiting, Agreed).To(Agreed))
+        .UserAction<HoldHelp, HoldHelp.Request>("hold", "登记帮扶", Permission.CheckOrders, From(Agreed).To(Held))
+        .UserAction<ReasonRequest>("decline", "不予受理", Permission.CheckOrders, From(Waiting, Agreed).To(Declined))
+        .UserAction<ReasonRequest>("withdraw", "撤回", Permission.AnswerOrders, From(Waiting, Agreed).To(Withdrawn));
 }

@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Inquiry.Alerts;
 
 internal static class AlertLife
 {
-    public static readonly Life<AlertMode, AlertState> Table = new Life<AlertMode, AlertState>("alert-mode", "战时").Act<LiftAlert, ReasonRequest>(
+    public static readonly Life<AlertMode, AlertState> Table = new Life<AlertMode, AlertState>("alert-mode", "战时").UserAction<LiftAlert, ReasonRequest>(
         "lift",
         "解除",
         Permission.TriageClues,
@@ -95,12 +95,12 @@ internal sealed class AlertsInForce(MattersDb db)
 }
 
 /// <summary>转入战时: the priority rises, and the present step has less time left.</summary>
-internal sealed class HurryTask(AlertClock clock) : ActOn<FieldTask, HurryTask.For>
+internal sealed class HurryTask(AlertClock clock) : EntityAction<FieldTask, HurryTask.For>
 {
     /// <param name="Alert">The alert.</param>
     internal sealed record For(string Alert);
 
-    public override Task<Refusal?> Do(FieldTask entity, For request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, For request, Work work)
     {
         clock.Turn(entity, alert: true, work.Now);
         work.Say($"转入战时：{request.Alert}；优先级为{entity.Priority.Raised(alert: true).InChinese()}，时限缩短");

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>并入举报: whoever is yet to look into the clue reads what a further complaint says. Once it was looked into, the time line alone keeps that.</summary>
-internal sealed class AddToClue(MattersDb db) : ActOn<Clue, AddToClue.Further>
+internal sealed class AddToClue(MattersDb db) : EntityAction<Clue, AddToClue.Further>
 {
     /// <param name="Number">Number of the complaint.</param>
     /// <param name="Matter">What it is about, in words that do not lead to the informant.</param>
@@ -12,7 +12,7 @@ internal sealed class AddToClue(MattersDb db) : ActOn<Clue, AddToClue.Further>
     /// <summary>What the clue said before others' complaints were added to it.</summary>
     public static string Reported(string content) => content.Split(Added)[0];
 
-    public override async Task<Refusal?> Do(Clue entity, Further request, Work work)
+    public override async Task<Refusal?> Execute(Clue entity, Further request, Work work)
     {
         work.Because(request.Matter).Say($"并入群众举报{request.Number}");
         if (

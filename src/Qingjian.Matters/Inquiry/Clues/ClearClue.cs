@@ -1,9 +1,9 @@
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>查无: the inspection found no violation.</summary>
-internal sealed class ClearClue : ActOn<Clue, Findings>
+internal sealed class ClearClue : EntityAction<Clue, Findings>
 {
-    public override Task<Refusal?> Do(Clue entity, Findings request, Work work)
+    public override Task<Refusal?> Execute(Clue entity, Findings request, Work work)
     {
         request.Enter(entity, found: false, work);
         work.Say("线索经现场检查未发现违法行为");

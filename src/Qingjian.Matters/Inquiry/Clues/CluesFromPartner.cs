@@ -95,7 +95,7 @@ internal sealed class CluesFromPartner(
 }
 
 /// <summary>The partner's parcel says that it has the clue, or what has become of it. A later result takes the place of an earlier one.</summary>
-internal sealed class HearFromPartner : ActOn<Clue, HearFromPartner.Told>
+internal sealed class HearFromPartner : EntityAction<Clue, HearFromPartner.Told>
 {
     /// <param name="Outcome">Empty while it has none.</param>
     internal sealed record Told(DateOnly ReceivedOn, string Outcome)
@@ -103,7 +103,7 @@ internal sealed class HearFromPartner : ActOn<Clue, HearFromPartner.Told>
         public bool IsNewTo(Clue clue) => clue.TransferReceivedOn is null || (Outcome.Length > 0 && Outcome != clue.TransferOutcome);
     }
 
-    public override Task<Refusal?> Do(Clue entity, Told request, Work work)
+    public override Task<Refusal?> Execute(Clue entity, Told request, Work work)
     {
         entity.TransferReceivedOn ??= request.ReceivedOn;
         if (request.Outcome.Length > 0)

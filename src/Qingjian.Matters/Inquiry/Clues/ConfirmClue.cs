@@ -16,9 +16,9 @@ internal sealed record Findings(string Text, IReadOnlyList<string> By)
 }
 
 /// <summary>查实: the inspection found a violation.</summary>
-internal sealed class ConfirmClue : ActOn<Clue, Findings>
+internal sealed class ConfirmClue : EntityAction<Clue, Findings>
 {
-    public override Task<Refusal?> Do(Clue entity, Findings request, Work work)
+    public override Task<Refusal?> Execute(Clue entity, Findings request, Work work)
     {
         request.Enter(entity, found: true, work);
         work.Say("线索经现场检查查实");

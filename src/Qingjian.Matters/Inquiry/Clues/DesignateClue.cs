@@ -10,13 +10,13 @@ internal enum Designation
 }
 
 /// <summary>指定管辖: by the arbiter, or as its letter says. The clue comes back, or goes to the other body.</summary>
-internal sealed class DesignateClue(TransferClue transfer) : ActOn<Clue, DesignateClue.Request>
+internal sealed class DesignateClue(TransferClue transfer) : EntityAction<Clue, DesignateClue.Request>
 {
     internal sealed record Request(long Version, [FormField("管辖单位")] Designation To, [FormField("理由或者指定管辖的文号", MaxLength = 2000)] string Reason)
         : IRequest,
             IHasReason;
 
-    public override Task<bool> Useful(Clue entity, Work work) => Task.FromResult(entity.Dispute is { Outcome: null });
+    public override Task<bool> IsOffered(Clue entity, Work work) => Task.FromResult(entity.Dispute is { Outcome: null });
 
     private static readonly Rule<(Clue Clue, Work Work)>[] Rules =
     [
@@ -29,9 +29,9 @@ internal sealed class DesignateClue(TransferClue transfer) : ActOn<Clue, Designa
         ClueRules.NotInCase.For<(Clue Clue, Work Work)>(it => it.Clue),
     ];
 
-    public override Task<Refusal?> Not(Clue entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(Clue entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Do(Clue entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Clue entity, Request request, Work work)
     {
         var dispute = entity.Dispute!;
         entity.Dispute = dispute with { Outcome = request.To == Designation.Theirs ? dispute.With : "登记线索的单位" };

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>排除: the initial review ends without a task. The reason is kept, and so is the reply to whoever gave the clue.</summary>
-internal sealed class DismissClue(ClueRegister register) : ActOn<Clue, DismissClue.Request>
+internal sealed class DismissClue(ClueRegister register) : EntityAction<Clue, DismissClue.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Reason">Why.</param>
@@ -12,9 +12,9 @@ internal sealed class DismissClue(ClueRegister register) : ActOn<Clue, DismissCl
         [FormField<Clue>(Optional = true, Hint = "可以以后再补。")] string? Reply
     ) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Not(Clue entity, Work work) => work.Check([ClueRules.NotInCase], entity);
+    public override Task<Refusal?> Guard(Clue entity, Work work) => work.Check([ClueRules.NotInCase], entity);
 
-    public override async Task<Refusal?> Do(Clue entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Clue entity, Request request, Work work)
     {
         entity.Review(request.Reason, work);
         entity.Tell(request.Reply, work);

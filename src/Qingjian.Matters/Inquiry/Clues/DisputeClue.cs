@@ -9,7 +9,7 @@ namespace Qingjian.Matters.Inquiry.Clues;
 internal sealed record Dispute(string With, string Arbiter, string? ArbiterDivision, DateTimeOffset At, string? Outcome = null);
 
 /// <summary>报请指定管辖 (办法30 arts 13 to 16): the level above decides. The time to decide on filing runs on.</summary>
-internal sealed class DisputeClue(IOfficers officers) : ActOn<Clue, DisputeClue.Request>
+internal sealed class DisputeClue(IOfficers officers) : EntityAction<Clue, DisputeClue.Request>
 {
     internal sealed record Request(
         long Version,
@@ -18,7 +18,7 @@ internal sealed class DisputeClue(IOfficers officers) : ActOn<Clue, DisputeClue.
         [FormField("报请的机关", Picker = Picker.Unit, MaxLength = 60, Optional = true, Hint = "不填为本系统中的上一级生态环境局")] string? Arbiter = null
     ) : IRequest, IHasReason;
 
-    public override Task<bool> Useful(Clue entity, Work work) => Task.FromResult(entity is { Dispute: null, TransferReceivedOn: null });
+    public override Task<bool> IsOffered(Clue entity, Work work) => Task.FromResult(entity is { Dispute: null, TransferReceivedOn: null });
 
     private static readonly Rule<Clue>[] Rules =
     [
@@ -29,9 +29,9 @@ internal sealed class DisputeClue(IOfficers officers) : ActOn<Clue, DisputeClue.
         new("dispute-known", "只报请一次", "", it => it.Dispute is { } known ? $"已经报请{known.Arbiter}指定管辖，不能再次报请。" : null),
     ];
 
-    public override Task<Refusal?> Not(Clue entity, Work work) => work.Check(Rules, entity);
+    public override Task<Refusal?> Guard(Clue entity, Work work) => work.Check(Rules, entity);
 
-    public override async Task<Refusal?> Do(Clue entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Clue entity, Request request, Work work)
     {
         var (named, area) = (UserInput.Text(request.Arbiter), work.Caller.Division);
         var above =

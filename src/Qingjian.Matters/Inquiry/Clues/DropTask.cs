@@ -1,13 +1,13 @@
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>撤销任务: the task was dismissed before anybody went. The clue can still be filed, handed on or given another task.</summary>
-internal sealed class DropTask : ActOn<Clue, DropTask.Dropped>
+internal sealed class DropTask : EntityAction<Clue, DropTask.Dropped>
 {
     /// <param name="Task">Number of the task.</param>
     /// <param name="Reason">Why it was dismissed.</param>
     internal sealed record Dropped(string Task, string Reason) : IHasReason;
 
-    public override Task<Refusal?> Do(Clue entity, Dropped request, Work work)
+    public override Task<Refusal?> Execute(Clue entity, Dropped request, Work work)
     {
         entity.TaskId = null;
         entity.CallOff(work);

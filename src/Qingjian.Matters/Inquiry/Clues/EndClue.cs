@@ -1,12 +1,12 @@
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>结束: the visit found no violation, and the task that looked is closed.</summary>
-internal sealed class EndClue : ActOn<Clue, EndClue.Unfounded>
+internal sealed class EndClue : EntityAction<Clue, EndClue.Unfounded>
 {
     /// <param name="Task">Number of the task.</param>
     internal sealed record Unfounded(string Task);
 
-    public override Task<Refusal?> Do(Clue entity, Unfounded request, Work work)
+    public override Task<Refusal?> Execute(Clue entity, Unfounded request, Work work)
     {
         entity.FilingDone = work.Today;
         work.Say($"任务 {request.Task} 办结，线索结束").Ends(entity, $"经现场检查未发现违法行为：{entity.Findings}");

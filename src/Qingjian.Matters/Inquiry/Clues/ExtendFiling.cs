@@ -3,7 +3,7 @@ using Qingjian.Matters.Deadlines;
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>延长立案期限: once, with the head's approval, before the time is over (办法30 art 18).</summary>
-internal sealed class ExtendFiling(FilingClock clock, Clocks clocks, IPostHolders holders) : ActOn<Clue, ReasonRequest>
+internal sealed class ExtendFiling(FilingClock clock, Clocks clocks, IPostHolders holders) : EntityAction<Clue, ReasonRequest>
 {
     private Rule<(Clue Clue, Work Work)>[] Rules =>
         [
@@ -16,9 +16,9 @@ internal sealed class ExtendFiling(FilingClock clock, Clocks clocks, IPostHolder
             ),
         ];
 
-    public override Task<Refusal?> Not(Clue entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(Clue entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Do(Clue entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(Clue entity, ReasonRequest request, Work work)
     {
         (entity.FilingExtended, entity.FilingExtendedOn, entity.FilingExtensionReason) = (true, work.Today, request.Reason.Trim());
         (entity.FilingWarn, entity.FilingDue) = clock.Extended(entity.FilingFrom, work.Today);

@@ -5,9 +5,9 @@ namespace Qingjian.Matters.Inquiry.Clues;
 internal sealed record FilingDecision(string Reason) : IHasReason;
 
 /// <summary>立案: the clue is a case from now on.</summary>
-internal sealed class FileClue : ActOn<Clue, FilingDecision>
+internal sealed class FileClue : EntityAction<Clue, FilingDecision>
 {
-    public override Task<Refusal?> Do(Clue entity, FilingDecision request, Work work)
+    public override Task<Refusal?> Execute(Clue entity, FilingDecision request, Work work)
     {
         entity.FilingDone = work.Today;
         entity.Forestall(found: true, work);

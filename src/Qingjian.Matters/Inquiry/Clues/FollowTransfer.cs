@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>登记签收: the other authority has the clue.</summary>
-internal sealed class ReceiptOfClue : ActOn<Clue, ReceiptOfClue.Request>
+internal sealed class ReceiptOfClue : EntityAction<Clue, ReceiptOfClue.Request>
 {
     internal sealed record Request(
         long Version,
@@ -21,9 +21,9 @@ internal sealed class ReceiptOfClue : ActOn<Clue, ReceiptOfClue.Request>
         Field = "on",
     };
 
-    public override Task<Refusal?> Not(Clue entity, Work work) => work.Check(Rules, entity);
+    public override Task<Refusal?> Guard(Clue entity, Work work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Do(Clue entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Clue entity, Request request, Work work)
     {
         if (work.CheckNow([AfterTransfer], (entity, request.On)) is { } why)
             return Task.FromResult<Refusal?>(why);
@@ -34,15 +34,15 @@ internal sealed class ReceiptOfClue : ActOn<Clue, ReceiptOfClue.Request>
 }
 
 /// <summary>登记对方办理结果.</summary>
-internal sealed class OutcomeOfClue : ActOn<Clue, OutcomeOfClue.Request>
+internal sealed class OutcomeOfClue : EntityAction<Clue, OutcomeOfClue.Request>
 {
     internal sealed record Request(long Version, [FormField<Clue>("办理结果", Property = nameof(Clue.TransferOutcome))] string Outcome) : IRequest;
 
     private static readonly Rule<Clue>[] Rules = [new("transfer-ended", "还没有登记办理结果", "", it => it.TransferOutcome is not null, "办理结果已经登记。")];
 
-    public override Task<Refusal?> Not(Clue entity, Work work) => work.Check(Rules, entity);
+    public override Task<Refusal?> Guard(Clue entity, Work work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Do(Clue entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Clue entity, Request request, Work work)
     {
         entity.TransferOutcome = request.Outcome.Trim();
         entity.TransferReceivedOn ??= work.Today;

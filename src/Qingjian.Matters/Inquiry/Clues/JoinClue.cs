@@ -3,14 +3,14 @@ using Qingjian.Matters.Inquiry.Tasks;
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>一并核实: a double goes into the task of the clue that is being verified, and hears what the one visit finds.</summary>
-internal sealed class JoinClue(ClueRegister register) : ActOn<Clue, JoinClue.Into>
+internal sealed class JoinClue(ClueRegister register) : EntityAction<Clue, JoinClue.Into>
 {
     /// <param name="Task">The task.</param>
     /// <param name="Clue">Number of the clue that was verified.</param>
     /// <param name="Reason">The opinion on both.</param>
     internal sealed record Into(FieldTask Task, string Clue, string Reason) : IHasReason;
 
-    public override async Task<Refusal?> Do(Clue entity, Into request, Work work)
+    public override async Task<Refusal?> Execute(Clue entity, Into request, Work work)
     {
         (entity.TaskId, entity.ThreadId) = (request.Task.Id, request.Task.ThreadId);
         request.Task.Heed(entity);

@@ -3,7 +3,7 @@ using Qingjian.Platform.Masking;
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>查看举报人 of a clue that was entered with him in its text: for a stated purpose, on the time line for good.</summary>
-internal sealed class LookAtReporter(MattersDb db) : ActOn<Clue, ReasonRequest>
+internal sealed class LookAtReporter(MattersDb db) : EntityAction<Clue, ReasonRequest>
 {
     public static Rule<(string? ClueId, CancellationToken Stop)> NotInvestigator(MattersDb db) =>
         new("informant-investigator", "不由承办该事项的执法人员查看", "生态环境法典第一百四十六条", async it =>
@@ -42,9 +42,9 @@ internal sealed class LookAtReporter(MattersDb db) : ActOn<Clue, ReasonRequest>
             NotInvestigator(db),
         ];
 
-    public override Task<Refusal?> Not(Clue entity, Work work) => work.Check(Rules, (entity.Id, work.Cancellation));
+    public override Task<Refusal?> Guard(Clue entity, Work work) => work.Check(Rules, (entity.Id, work.Cancellation));
 
-    public override async Task<Refusal?> Do(Clue entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(Clue entity, ReasonRequest request, Work work)
     {
         var words = await db.Originals(entity.Id, work.Cancellation);
         work.Because(InformantMask.Of("", "", words.Select(each => each.Text)).Hide(request.Reason)).Makes(new Opened(words));

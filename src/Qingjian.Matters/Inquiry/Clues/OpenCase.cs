@@ -1,12 +1,12 @@
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>提出立案: a case takes the clue over, and from now on its life decides.</summary>
-internal sealed class OpenCase : ActOn<Clue, OpenCase.Into>
+internal sealed class OpenCase : EntityAction<Clue, OpenCase.Into>
 {
     /// <param name="Begin">Lets the case begin with this act and says its id, or why there is none.</param>
     internal sealed record Into(Func<Clue, Work, Task<Outcome<string>>> Begin);
 
-    public override Refusal? Closed(Clue entity) =>
+    public override Refusal? StateRefusal(Clue entity) =>
         ClueRules.NotInCase.WhyNow(entity)
         ?? Refusal.Of(
             "clue-state",
@@ -15,9 +15,9 @@ internal sealed class OpenCase : ActOn<Clue, OpenCase.Into>
                 : $"线索现在是“{entity.State.InChinese()}”，不能提请立案。"
         );
 
-    public override Task<Refusal?> Not(Clue entity, Work work) => work.Check([ClueRules.NotInCase], entity);
+    public override Task<Refusal?> Guard(Clue entity, Work work) => work.Check([ClueRules.NotInCase], entity);
 
-    public override async Task<Refusal?> Do(Clue entity, Into request, Work work)
+    public override async Task<Refusal?> Execute(Clue entity, Into request, Work work)
     {
         if (!(await request.Begin(entity, work)).Try(out var id, out var why))
             return why;

@@ -1,16 +1,16 @@
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>当场处罚: the clue is settled without a case, and its filing clock stops.</summary>
-internal sealed class PunishOnSpot : ActOn<Clue, PunishOnSpot.Decided>
+internal sealed class PunishOnSpot : EntityAction<Clue, PunishOnSpot.Decided>
 {
     /// <param name="Id">Id of the penalty.</param>
     /// <param name="Number">Number of the decision.</param>
     /// <param name="Path">Its page.</param>
     internal sealed record Decided(string Id, string Number, string Path);
 
-    public override Task<Refusal?> Not(Clue entity, Work work) => work.Check([ClueRules.NotInCase], entity);
+    public override Task<Refusal?> Guard(Clue entity, Work work) => work.Check([ClueRules.NotInCase], entity);
 
-    public override Task<Refusal?> Do(Clue entity, Decided request, Work work)
+    public override Task<Refusal?> Execute(Clue entity, Decided request, Work work)
     {
         (entity.FilingDone, entity.SpotPenaltyId) = (work.Today, request.Id);
         entity.Forestall(found: true, work);

@@ -74,7 +74,7 @@ internal static class ReadClue
         IReadOnlyList<StepView> Steps,
         IReadOnlyList<string> Acts,
         IReadOnlyList<PaperLink> Papers,
-        IReadOnlyList<NextAct> Next,
+        IReadOnlyList<NextAction> Next,
         PatrolRound? Patrol,
         TaskPriority Priority,
         IReadOnlyList<Weight> Weights,

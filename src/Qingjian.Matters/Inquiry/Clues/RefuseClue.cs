@@ -1,9 +1,9 @@
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>不予立案.</summary>
-internal sealed class RefuseClue : ActOn<Clue, FilingDecision>
+internal sealed class RefuseClue : EntityAction<Clue, FilingDecision>
 {
-    public override Task<Refusal?> Do(Clue entity, FilingDecision request, Work work)
+    public override Task<Refusal?> Execute(Clue entity, FilingDecision request, Work work)
     {
         entity.FilingDone = work.Today;
         entity.Forestall(found: false, work);

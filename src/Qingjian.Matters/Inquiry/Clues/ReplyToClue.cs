@@ -1,13 +1,13 @@
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>答复: records what the person or unit that gave the clue was told.</summary>
-internal sealed class ReplyToClue : ActOn<Clue, ReplyToClue.Request>
+internal sealed class ReplyToClue : EntityAction<Clue, ReplyToClue.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Reply">What he was told.</param>
     internal sealed record Request(long Version, [FormField<Clue>("答复内容", Code = "reply-missing")] string Reply) : IRequest;
 
-    public override Task<Refusal?> Do(Clue entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Clue entity, Request request, Work work)
     {
         entity.Tell(request.Reply, work);
         // What came as a row of a table is answered in one, without a letter.

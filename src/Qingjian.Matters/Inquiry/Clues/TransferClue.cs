@@ -2,7 +2,7 @@ namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>移送: the clue belongs to another authority.</summary>
 [Issues("CLUEMOVE")]
-internal sealed class TransferClue(ClueRegister register, InquiryLaw law, IOfficers officers, IUnits units, EnterClue entry) : ActOn<Clue, TransferClue.Request>
+internal sealed class TransferClue(ClueRegister register, InquiryLaw law, IOfficers officers, IUnits units, EnterClue entry) : EntityAction<Clue, TransferClue.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="To">The authority that receives it.</param>
@@ -25,9 +25,9 @@ internal sealed class TransferClue(ClueRegister register, InquiryLaw law, IOffic
         ),
     ];
 
-    public override Task<Refusal?> Not(Clue entity, Work work) => work.Check(Rules, entity);
+    public override Task<Refusal?> Guard(Clue entity, Work work) => work.Check(Rules, entity);
 
-    public override async Task<Refusal?> Do(Clue entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Clue entity, Request request, Work work)
     {
         if ((await units.Book(work.Cancellation)).Unknown("to", request.To, entity.Division, work) is { } unknown)
             return unknown;

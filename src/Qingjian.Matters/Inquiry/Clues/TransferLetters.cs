@@ -2,13 +2,13 @@ namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>改送: the clue went to the wrong unit. A new letter replaces the first, which stays as it was issued.</summary>
 [Issues("CLUEMOVE")]
-internal sealed class RedirectClue(MattersDb db, IUnits units, TransferClue transfer) : ActOn<Clue, RedirectClue.Request>
+internal sealed class RedirectClue(MattersDb db, IUnits units, TransferClue transfer) : EntityAction<Clue, RedirectClue.Request>
 {
     internal sealed record Request(long Version, [FormField("改送给", MaxLength = 60, Picker = Picker.Unit)] string To, [FormField("更正的理由", MaxLength = 500)] string Reason)
         : IRequest,
             IHasReason;
 
-    public override Task<bool> Useful(Clue entity, Work work) => Task.FromResult(entity.TransferOutcome is null);
+    public override Task<bool> IsOffered(Clue entity, Work work) => Task.FromResult(entity.TransferOutcome is null);
 
     private Rule<(Clue Clue, Work Work)>[] Rules =>
         [
@@ -20,9 +20,9 @@ internal sealed class RedirectClue(MattersDb db, IUnits units, TransferClue tran
             ),
         ];
 
-    public override Task<Refusal?> Not(Clue entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(Clue entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Do(Clue entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Clue entity, Request request, Work work)
     {
         var (book, to) = (await units.Book(work.Cancellation), UserInput.Line(request.To));
         if (book.Unknown("to", to, entity.Division, work) is { } unknown)
@@ -43,11 +43,11 @@ internal sealed class RedirectClue(MattersDb db, IUnits units, TransferClue tran
 }
 
 /// <summary>The agency that handed it over has sent it elsewhere, before anybody here looked at it.</summary>
-internal sealed class RecallClue : ActOn<Clue, RecallClue.For>
+internal sealed class RecallClue : EntityAction<Clue, RecallClue.For>
 {
     internal sealed record For(string Reason) : IHasReason;
 
-    public override Task<Refusal?> Do(Clue entity, For request, Work work)
+    public override Task<Refusal?> Execute(Clue entity, For request, Work work)
     {
         entity.Review($"移送单位收回：{request.Reason}", work);
         entity.FilingDone = work.Today;
@@ -56,7 +56,7 @@ internal sealed class RecallClue : ActOn<Clue, RecallClue.For>
 }
 
 /// <summary>更正签收和结果: what was entered of the other department's receipt and reply.</summary>
-internal sealed class AmendTransfer : ActOn<Clue, AmendTransfer.Request>
+internal sealed class AmendTransfer : EntityAction<Clue, AmendTransfer.Request>
 {
     internal sealed record Request(
         long Version,
@@ -65,7 +65,7 @@ internal sealed class AmendTransfer : ActOn<Clue, AmendTransfer.Request>
         [FormField<Clue>("办理结果", Property = nameof(Clue.TransferOutcome), Optional = true, Hint = "对方其实还没有反馈的，清空")] string? Outcome = null
     ) : IRequest, IHasReason;
 
-    public override Task<bool> Useful(Clue entity, Work work) => Task.FromResult(entity.TransferReceivedOn is not null);
+    public override Task<bool> IsOffered(Clue entity, Work work) => Task.FromResult(entity.TransferReceivedOn is not null);
 
     private static readonly Rule<(Clue Clue, DateOnly? On, string? Outcome)>[] Rules =
     [
@@ -76,7 +76,7 @@ internal sealed class AmendTransfer : ActOn<Clue, AmendTransfer.Request>
         new("transfer-day", "有办理结果的有签收日期", "", it => it is (_, null, not null), "有办理结果的必须填写签收日期。") { Field = "receivedOn" },
     ];
 
-    public override Task<Refusal?> Do(Clue entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Clue entity, Request request, Work work)
     {
         var outcome = UserInput.Text(request.Outcome) is { Length: > 0 } text ? text : null;
         if (work.CheckNow(Rules, (entity, request.ReceivedOn, outcome)) is { } why)
@@ -89,7 +89,7 @@ internal sealed class AmendTransfer : ActOn<Clue, AmendTransfer.Request>
 }
 
 /// <summary>登记来函 of the department that sent the clue; entered once more, it corrects what stood there.</summary>
-internal sealed class LogLetter(InquiryLaw law, IUnits units) : ActOn<Clue, LogLetter.Request>
+internal sealed class LogLetter(InquiryLaw law, IUnits units) : EntityAction<Clue, LogLetter.Request>
 {
     internal sealed record Request(
         long Version,
@@ -100,7 +100,7 @@ internal sealed class LogLetter(InquiryLaw law, IUnits units) : ActOn<Clue, LogL
         [FormField("更正的理由", MaxLength = 500, Optional = true, Hint = "改动已经登记的来函时填写")] string? Reason = null
     ) : IRequest;
 
-    public override Task<bool> Useful(Clue entity, Work work) => Task.FromResult(IsFromOutside(entity));
+    public override Task<bool> IsOffered(Clue entity, Work work) => Task.FromResult(IsFromOutside(entity));
 
     private static readonly Rule<Clue>[] Rules =
     [
@@ -112,9 +112,9 @@ internal sealed class LogLetter(InquiryLaw law, IUnits units) : ActOn<Clue, LogL
         new("transfer-day", "答复期限不早于签收", "", it => it.AnswerBy < it.ReceivedOn, "答复期限不能早于签收日期。") { Field = "answerBy" },
     ];
 
-    public override Task<Refusal?> Not(Clue entity, Work work) => work.Check(Rules, entity);
+    public override Task<Refusal?> Guard(Clue entity, Work work) => work.Check(Rules, entity);
 
-    public override async Task<Refusal?> Do(Clue entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Clue entity, Request request, Work work)
     {
         var book = await units.Book(work.Cancellation);
         if ((book.Unknown("from", request.From, entity.Division, work) ?? work.CheckNow(RequestRules, request)) is { } why)
@@ -147,17 +147,17 @@ internal sealed class LogLetter(InquiryLaw law, IUnits units) : ActOn<Clue, LogL
 
 /// <summary>函复 to the department that sent the clue. A further letter may follow, or correct the first.</summary>
 [Issues("CLUEREPLY")]
-internal sealed class AnswerLetter : ActOn<Clue, AnswerLetter.Request>
+internal sealed class AnswerLetter : EntityAction<Clue, AnswerLetter.Request>
 {
     internal sealed record Request(long Version, [FormField("办理情况", MaxLength = 2000)] string Outcome) : IRequest;
 
-    public override Task<bool> Useful(Clue entity, Work work) => Task.FromResult(entity is { SentBy: not null, CameFrom: null });
+    public override Task<bool> IsOffered(Clue entity, Work work) => Task.FromResult(entity is { SentBy: not null, CameFrom: null });
 
     private static readonly Rule<Clue>[] Rules = [new("transfer-no-letter", "已经登记来函", "", it => it.SentBy is null, "请先登记来函。")];
 
-    public override Task<Refusal?> Not(Clue entity, Work work) => work.Check(Rules, entity);
+    public override Task<Refusal?> Guard(Clue entity, Work work) => work.Check(Rules, entity);
 
-    public override async Task<Refusal?> Do(Clue entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Clue entity, Request request, Work work)
     {
         entity.AnsweredOn ??= work.Today;
         if (entity is { SourceCode: Clue.FromAbove } or { ParcelKey: not null })

@@ -3,7 +3,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>核实: the clue is worth a look. Makes a task, or joins the task that is already out for the same outlet.</summary>
-internal sealed class VerifyClue(MattersDb db, MakeTask maker, ClueRegister register) : ActOn<Clue, VerifyClue.Request>
+internal sealed class VerifyClue(MattersDb db, MakeTask maker, ClueRegister register) : EntityAction<Clue, VerifyClue.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Opinion">处理意见.</param>
@@ -23,9 +23,9 @@ internal sealed class VerifyClue(MattersDb db, MakeTask maker, ClueRegister regi
         return TypedResults.Ok(await sent.Select(task => new Answer(task.Id, task.Number)).SingleAsync(ct));
     }
 
-    public override Task<Refusal?> Not(Clue entity, Work work) => work.Check([ClueRules.NotInCase], entity);
+    public override Task<Refusal?> Guard(Clue entity, Work work) => work.Check([ClueRules.NotInCase], entity);
 
-    public override async Task<Refusal?> Do(Clue entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Clue entity, Request request, Work work)
     {
         if (string.IsNullOrWhiteSpace(request.Opinion))
             return Refusal.OfField("opinion-missing", "opinion", "请写明处理意见，例如：情况具体，建议现场核查。");

@@ -2,7 +2,7 @@ namespace Qingjian.Matters.Inquiry.Inspections;
 
 /// <summary>补正: a correction beside a sealed record, numbered, with its own digest. The record itself stays as it was signed.</summary>
 [Issues("COR-IN")]
-internal sealed class AmendInspection(MattersDb db, Rulebook book) : ActOn<Inspection, AmendInspection.Request>
+internal sealed class AmendInspection(MattersDb db, Rulebook book) : EntityAction<Inspection, AmendInspection.Request>
 {
     /// <param name="Reason">Why.</param>
     /// <param name="Text">Which place of the record, and what it should say.</param>
@@ -26,15 +26,15 @@ internal sealed class AmendInspection(MattersDb db, Rulebook book) : ActOn<Inspe
         return TypedResults.Ok(new Answer(made.Id, made.Ordinal, made.Sha256));
     }
 
-    public override Refusal? Closed(Inspection entity) =>
+    public override Refusal? StateRefusal(Inspection entity) =>
         Refusal.Of(
             "record-not-sealed",
             entity.State == InspectionState.Draft ? "笔录还没有封存，直接修改即可，不用补正。" : $"笔录 {entity.Number} 已作废，不用补正。"
         );
 
-    public override Task<Refusal?> Not(Inspection entity, Work work) => Task.FromResult(entity.NotOfCrew(work.Caller));
+    public override Task<Refusal?> Guard(Inspection entity, Work work) => Task.FromResult(entity.NotOfCrew(work.Caller));
 
-    public override async Task<Refusal?> Do(Inspection entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Inspection entity, Request request, Work work)
     {
         if (string.IsNullOrWhiteSpace(request.Text))
             return Refusal.OfField("amendment-empty", "text", "请写明补正的内容：原文哪一处，改为什么。");

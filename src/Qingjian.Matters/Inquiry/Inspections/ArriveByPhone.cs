@@ -3,7 +3,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 namespace Qingjian.Matters.Inquiry.Inspections;
 
 /// <summary>到达现场 as a phone tells it, perhaps days later: the record gets its number now, and the phone goes on writing it.</summary>
-internal sealed class ArriveByPhone(MattersDb db, IOfficers officers, BlankRecord blank, VisitApproval approval) : ActOn<FieldTask, ArriveByPhone.Arrival>
+internal sealed class ArriveByPhone(MattersDb db, IOfficers officers, BlankRecord blank, VisitApproval approval) : EntityAction<FieldTask, ArriveByPhone.Arrival>
 {
     /// <summary>States in which the two officers are expected on site.</summary>
     public static readonly TaskState[] Expected = [TaskState.Dispatched, TaskState.Accepted, TaskState.Rework];
@@ -38,7 +38,7 @@ internal sealed class ArriveByPhone(MattersDb db, IOfficers officers, BlankRecor
         return await Unfit(task, arrival, ct);
     }
 
-    public override async Task<Refusal?> Do(FieldTask entity, Arrival request, Work work)
+    public override async Task<Refusal?> Execute(FieldTask entity, Arrival request, Work work)
     {
         if (await Unfit(entity, request, work.Cancellation) is { } unfit)
             return unfit;

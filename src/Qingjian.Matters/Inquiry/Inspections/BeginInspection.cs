@@ -11,7 +11,7 @@ internal sealed class BeginInspection(
     CombinedChecklist checklists,
     BlankRecord blank,
     VisitApproval approval
-) : ActOn<FieldTask, BeginInspection.Request>
+) : EntityAction<FieldTask, BeginInspection.Request>
 {
     /// <param name="Version">Version of the task the page was shown.</param>
     /// <param name="Longitude">Where the device says it is, degrees; null when it cannot say.</param>
@@ -31,7 +31,7 @@ internal sealed class BeginInspection(
         return TypedResults.Created($"/api/inspections/{record.Id}", new Answer(record.Id, record.Number));
     }
 
-    public override async Task<Refusal?> Not(FieldTask entity, Work work)
+    public override async Task<Refusal?> Guard(FieldTask entity, Work work)
     {
         if (entity.NotOfCrew(work.Caller) is { } stranger)
             return stranger;
@@ -46,7 +46,7 @@ internal sealed class BeginInspection(
         return await OnePlaceAtATime.Unfinished(db, entity.LeadPersonId!, entity.SecondPersonId!, work.Cancellation);
     }
 
-    public override async Task<Refusal?> Do(FieldTask entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(FieldTask entity, Request request, Work work)
     {
         if (!(await Fit(entity, work)).Try(out var crew, out var unfit))
             return unfit;

@@ -3,13 +3,13 @@ using Qingjian.Matters.Inquiry.Tasks;
 namespace Qingjian.Matters.Inquiry.Inspections;
 
 /// <summary>作废 an open record that was begun by mistake; it stays readable, and the task waits for the visit again.</summary>
-internal sealed class DiscardInspection(MattersDb db) : ActOn<Inspection, ReasonRequest>
+internal sealed class DiscardInspection(MattersDb db) : EntityAction<Inspection, ReasonRequest>
 {
-    public override Refusal? Closed(Inspection entity) => entity.Closed();
+    public override Refusal? StateRefusal(Inspection entity) => entity.Closed();
 
-    public override Task<Refusal?> Not(Inspection entity, Work work) => Task.FromResult(entity.NotOfCrew(work.Caller));
+    public override Task<Refusal?> Guard(Inspection entity, Work work) => Task.FromResult(entity.NotOfCrew(work.Caller));
 
-    public override async Task<Refusal?> Do(Inspection entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(Inspection entity, ReasonRequest request, Work work)
     {
         entity.DiscardReason = work.Act.Reason;
         work.Say("作废笔录");

@@ -24,7 +24,7 @@ internal static class InspectionLife
     /// <summary>Its acts.</summary>
     public static readonly Life<Inspection, InspectionState> Table = new Life<Inspection, InspectionState>("inspection", "笔录")
         .AllSingly("检查笔录须逐件办理。")
-        .Act<SignInspection, SignInspection.Request, SignInspection.Answer>(
+        .UserAction<SignInspection, SignInspection.Request, SignInspection.Answer>(
             "sign",
             "签名",
             Permission.Inspect,
@@ -32,9 +32,9 @@ internal static class InspectionLife
             SignInspection.Signed,
             path: "signatures"
         )
-        .Act<SealInspection, SealInspection.Request, SealInspection.Answer>("seal", "封存", Permission.Inspect, From(Draft).To(Sealed), SealInspection.Fixed)
-        .Act<DiscardInspection, ReasonRequest>("discard", "作废", Permission.Inspect, From(Draft).To(Discarded))
-        .House<SealFromPhone, SealFromPhone.Signed>("seal-signed", "封存", From(Draft).To(Sealed))
-        .House<ContinueInOffice, PhoneRecord>("continue", "转到电脑续写", From(Draft))
-        .House<AmendInspection, AmendInspection.Request>("amend", "补正", From(Sealed), Permission.Inspect);
+        .UserAction<SealInspection, SealInspection.Request, SealInspection.Answer>("seal", "封存", Permission.Inspect, From(Draft).To(Sealed), SealInspection.Fixed)
+        .UserAction<DiscardInspection, ReasonRequest>("discard", "作废", Permission.Inspect, From(Draft).To(Discarded))
+        .SystemAction<SealFromPhone, SealFromPhone.Signed>("seal-signed", "封存", From(Draft).To(Sealed))
+        .SystemAction<ContinueInOffice, PhoneRecord>("continue", "转到电脑续写", From(Draft))
+        .SystemAction<AmendInspection, AmendInspection.Request>("amend", "补正", From(Sealed), Permission.Inspect);
 }

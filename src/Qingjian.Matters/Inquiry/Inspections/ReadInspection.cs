@@ -69,7 +69,7 @@ internal static class ReadInspection
         IReadOnlyList<StepView> Steps,
         bool MayWrite,
         bool MayAmend,
-        IReadOnlyList<NextAct> Next,
+        IReadOnlyList<NextAction> Next,
         bool ByPhone,
         bool OnPhone
     );

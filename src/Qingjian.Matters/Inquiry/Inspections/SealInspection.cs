@@ -3,7 +3,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 namespace Qingjian.Matters.Inquiry.Inspections;
 
 /// <summary>封存: fixes the record by its digest and sends the findings back to the task and its clues. After this only amendments.</summary>
-internal sealed class SealInspection(MattersDb db, IOfficers officers) : ActOn<Inspection, SealInspection.Request>
+internal sealed class SealInspection(MattersDb db, IOfficers officers) : EntityAction<Inspection, SealInspection.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     internal sealed record Request(long Version) : IRequest;
@@ -29,9 +29,9 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : ActOn<I
                 )
             );
 
-    public override Refusal? Closed(Inspection entity) => entity.Closed();
+    public override Refusal? StateRefusal(Inspection entity) => entity.Closed();
 
-    public override async Task<Refusal?> Not(Inspection entity, Work work) => entity.NotOfCrew(work.Caller) ?? entity.Closed() ?? await Lacks(entity, work);
+    public override async Task<Refusal?> Guard(Inspection entity, Work work) => entity.NotOfCrew(work.Caller) ?? entity.Closed() ?? await Lacks(entity, work);
 
     /// <summary>What stands in the way whoever seals it.</summary>
     public async Task<Refusal?> Lacks(Inspection entity, Work work) =>
@@ -39,7 +39,7 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : ActOn<I
         ?? await Unqualified(entity, work.Cancellation)
         ?? await OnePlaceAtATime.Overlap(db, entity.Id, entity.LeadPersonId, entity.SecondPersonId, entity.StartedAt, entity.EndedAt!.Value, work.Cancellation);
 
-    public override async Task<Refusal?> Do(Inspection entity, Request request, Work work) => await work.Check([Interviews], entity) ?? await Seal(entity, work);
+    public override async Task<Refusal?> Execute(Inspection entity, Request request, Work work) => await work.Check([Interviews], entity) ?? await Seal(entity, work);
 
     /// <summary>Seals a record that lacks nothing.</summary>
     public async Task<Refusal?> Seal(Inspection entity, Work work)

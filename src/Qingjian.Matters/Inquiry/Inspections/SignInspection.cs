@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Inquiry.Inspections;
 
 /// <summary>签名: a signature on exactly the present content, or the note that the party refused (办法30 art 28).</summary>
-internal sealed class SignInspection(MattersDb db, FileStore files) : ActOn<Inspection, SignInspection.Request>
+internal sealed class SignInspection(MattersDb db, FileStore files) : EntityAction<Inspection, SignInspection.Request>
 {
     /// <param name="Version">Version of the record that the signer has read.</param>
     /// <param name="Role">officer, party, witness or interviewee.</param>
@@ -24,11 +24,11 @@ internal sealed class SignInspection(MattersDb db, FileStore files) : ActOn<Insp
 
     internal sealed record Answer(long Version);
 
-    public override Refusal? Closed(Inspection entity) => entity.Closed();
+    public override Refusal? StateRefusal(Inspection entity) => entity.Closed();
 
-    public override Task<Refusal?> Not(Inspection entity, Work work) => Task.FromResult(entity.NotOfCrew(work.Caller) ?? entity.Closed());
+    public override Task<Refusal?> Guard(Inspection entity, Work work) => Task.FromResult(entity.NotOfCrew(work.Caller) ?? entity.Closed());
 
-    public override async Task<Refusal?> Do(Inspection entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Inspection entity, Request request, Work work)
     {
         var file = string.IsNullOrEmpty(request.FileId) ? null : (await files.Find([request.FileId], work.Cancellation)).SingleOrDefault();
         var digest = RecordText.ContentDigest(entity, await db.Photos(entity.Id, work.Cancellation));

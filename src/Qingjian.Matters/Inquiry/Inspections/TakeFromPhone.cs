@@ -12,9 +12,9 @@ internal sealed record PhoneRecord(DateTimeOffset StartedAt, DateTimeOffset? End
 }
 
 /// <summary>转到电脑续写: the phone is lost or its record unfit; the two officers go on in the office pages and have it signed there.</summary>
-internal sealed class ContinueInOffice(MattersDb db) : ActOn<Inspection, PhoneRecord>
+internal sealed class ContinueInOffice(MattersDb db) : EntityAction<Inspection, PhoneRecord>
 {
-    public override Task<Refusal?> Do(Inspection entity, PhoneRecord request, Work work)
+    public override Task<Refusal?> Execute(Inspection entity, PhoneRecord request, Work work)
     {
         request.Into(entity, db);
         return Task.FromResult<Refusal?>(null);
@@ -22,13 +22,13 @@ internal sealed class ContinueInOffice(MattersDb db) : ActOn<Inspection, PhoneRe
 }
 
 /// <summary>封存 of a record that was signed on a phone: it has to pass all that any other has to.</summary>
-internal sealed class SealFromPhone(MattersDb db, SealInspection sealing) : ActOn<Inspection, SealFromPhone.Signed>
+internal sealed class SealFromPhone(MattersDb db, SealInspection sealing) : EntityAction<Inspection, SealFromPhone.Signed>
 {
     /// <param name="Sheet">Text of the <see cref="SignedSheet"/>.</param>
     /// <param name="Signatures">Each on the digest of that text.</param>
     internal sealed record Signed(PhoneRecord Record, string Sheet, IReadOnlyList<Signature> Signatures);
 
-    public override async Task<Refusal?> Do(Inspection entity, Signed request, Work work)
+    public override async Task<Refusal?> Execute(Inspection entity, Signed request, Work work)
     {
         request.Record.Into(entity, db);
         (entity.Sheet, entity.SheetSha256, entity.Signatures) = (request.Sheet, RecordText.Digest(request.Sheet), [.. request.Signatures]);

@@ -45,11 +45,11 @@ internal static class AskForMaterial
 }
 
 /// <summary>提交材料 by the enterprise.</summary>
-internal sealed class GiveMaterial(FileStore files) : ActOn<MaterialRequest, GiveMaterial.Request>
+internal sealed class GiveMaterial(FileStore files) : EntityAction<MaterialRequest, GiveMaterial.Request>
 {
     internal sealed record Request(long Version, [FormField("说明", MaxLength = 1000)] string Answer, [FormField("材料")] IReadOnlyList<string> FileIds) : IRequest;
 
-    public override async Task<Refusal?> Do(MaterialRequest entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(MaterialRequest entity, Request request, Work work)
     {
         if (await files.Lacking(request.FileIds, work.Cancellation) is { } lacking)
             return lacking;

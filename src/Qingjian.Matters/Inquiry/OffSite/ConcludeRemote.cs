@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Inquiry.OffSite;
 
 /// <summary>作出结论: what was looked at is frozen into the record; a suspicion becomes a clue.</summary>
 [Issues("REMOTE")]
-internal sealed class ConcludeRemote(MattersDb db, WhatCanBeSeen seen, ISources sources, EnterClue entry) : ActOn<RemoteCheck, ConcludeRemote.Request>
+internal sealed class ConcludeRemote(MattersDb db, WhatCanBeSeen seen, ISources sources, EnterClue entry) : EntityAction<RemoteCheck, ConcludeRemote.Request>
 {
     internal sealed record Request(
         long Version,
@@ -13,7 +13,7 @@ internal sealed class ConcludeRemote(MattersDb db, WhatCanBeSeen seen, ISources 
         [FormField("建议到现场检查", Optional = true)] bool Visit = false
     ) : IRequest;
 
-    public override async Task<Refusal?> Do(RemoteCheck entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(RemoteCheck entity, Request request, Work work)
     {
         (entity.Seen, entity.Findings, entity.DoneBy, entity.DoneAt) = (await seen.Of(entity, work.Cancellation), request.Findings.Trim(), work.Caller.Name, work.Now);
         if (request.Visit)

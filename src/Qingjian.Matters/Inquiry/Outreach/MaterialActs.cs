@@ -45,13 +45,13 @@ internal static class AddMaterial
 }
 
 /// <summary>入库.</summary>
-internal sealed class RestockMaterial : ActOn<OutreachMaterial, RestockMaterial.Request>
+internal sealed class RestockMaterial : EntityAction<OutreachMaterial, RestockMaterial.Request>
 {
     internal sealed record Request(long Version, [FormField("入库份数", Min = 1, Max = 1_000_000)] int Copies) : IRequest;
 
-    public override Task<Refusal?> Not(OutreachMaterial entity, Work work) => Task.FromResult(entity.NotKeptBy(work.Caller));
+    public override Task<Refusal?> Guard(OutreachMaterial entity, Work work) => Task.FromResult(entity.NotKeptBy(work.Caller));
 
-    public override Task<Refusal?> Do(OutreachMaterial entity, Request request, Work work)
+    public override Task<Refusal?> Execute(OutreachMaterial entity, Request request, Work work)
     {
         entity.Copies += request.Copies;
         work.Say($"入库{request.Copies}份，累计{entity.Copies}份");
@@ -60,7 +60,7 @@ internal sealed class RestockMaterial : ActOn<OutreachMaterial, RestockMaterial.
 }
 
 /// <summary>修改: the time line keeps what stood there.</summary>
-internal sealed class EditMaterial(FileStore files) : ActOn<OutreachMaterial, EditMaterial.Request>
+internal sealed class EditMaterial(FileStore files) : EntityAction<OutreachMaterial, EditMaterial.Request>
 {
     internal sealed record Request(
         long Version,
@@ -71,9 +71,9 @@ internal sealed class EditMaterial(FileStore files) : ActOn<OutreachMaterial, Ed
         [FormField("更换文件", Optional = true, Hint = "不上传就保留原有的")] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
-    public override Task<Refusal?> Not(OutreachMaterial entity, Work work) => Task.FromResult(entity.NotKeptBy(work.Caller));
+    public override Task<Refusal?> Guard(OutreachMaterial entity, Work work) => Task.FromResult(entity.NotKeptBy(work.Caller));
 
-    public override async Task<Refusal?> Do(OutreachMaterial entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(OutreachMaterial entity, Request request, Work work)
     {
         if (await files.Lacking(request.FileIds, work.Cancellation) is { } lacking)
             return lacking;

@@ -73,10 +73,10 @@ internal static class OutreachMaterialLife
         "outreach-material",
         "普法材料"
     )
-        .Act<RestockMaterial, RestockMaterial.Request>("restock", "入库", Permission.HandleTasks, InUse)
-        .Act<EditMaterial, EditMaterial.Request>("edit", "修改", Permission.HandleTasks, InUse)
-        .Act<ReasonRequest>("retire", "停用", Permission.HandleTasks, InUse.To(OutreachMaterialState.Retired), (material, caller) => material.NotKeptBy(caller))
-        .Act<ReasonRequest>("restore", "恢复使用", Permission.HandleTasks, Way.From(OutreachMaterialState.Retired).To(OutreachMaterialState.InUse), (material, caller) =>
+        .UserAction<RestockMaterial, RestockMaterial.Request>("restock", "入库", Permission.HandleTasks, InUse)
+        .UserAction<EditMaterial, EditMaterial.Request>("edit", "修改", Permission.HandleTasks, InUse)
+        .UserAction<ReasonRequest>("retire", "停用", Permission.HandleTasks, InUse.To(OutreachMaterialState.Retired), (material, caller) => material.NotKeptBy(caller))
+        .UserAction<ReasonRequest>("restore", "恢复使用", Permission.HandleTasks, Way.From(OutreachMaterialState.Retired).To(OutreachMaterialState.InUse), (material, caller) =>
             material.NotKeptBy(caller)
         );
 }

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>接受 by one of the two officers.</summary>
-internal sealed class AcceptTask(MattersDb db) : ActOn<FieldTask, EmptyRequest>
+internal sealed class AcceptTask(MattersDb db) : EntityAction<FieldTask, EmptyRequest>
 {
     private Rule<(FieldTask Task, Work Work)>[] Rules =>
         [
@@ -14,9 +14,9 @@ internal sealed class AcceptTask(MattersDb db) : ActOn<FieldTask, EmptyRequest>
             ),
         ];
 
-    public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Do(FieldTask entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, EmptyRequest request, Work work)
     {
         work.Say("接受任务");
         return Task.FromResult<Refusal?>(null);

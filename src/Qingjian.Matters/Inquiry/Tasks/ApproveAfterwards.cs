@@ -2,9 +2,9 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>Gives the task of a visit that was made at once its 行政检查审批表, where the case file looks for it. No notice is issued for a past day.</summary>
 [Issues("DOC02")]
-internal sealed class ApproveAfterwards : ActOn<FieldTask, ApproveAfterwards.Form>
+internal sealed class ApproveAfterwards : EntityAction<FieldTask, ApproveAfterwards.Form>
 {
     internal sealed record Form(IReadOnlyList<Field> Facts);
 
-    public override Task<Refusal?> Do(FieldTask entity, Form request, Work work) => work.Issue("DOC02", request.Facts);
+    public override Task<Refusal?> Execute(FieldTask entity, Form request, Work work) => work.Issue("DOC02", request.Facts);
 }

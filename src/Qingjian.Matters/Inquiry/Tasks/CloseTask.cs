@@ -3,11 +3,11 @@ using Qingjian.Matters.Inquiry.Clues;
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>办结 by the side that initiated. A clue that the visit did not bear out ends with the task; what was found waits for its case.</summary>
-internal sealed class CloseTask(MattersDb db) : ActOn<FieldTask, Remarked>
+internal sealed class CloseTask(MattersDb db) : EntityAction<FieldTask, Remarked>
 {
-    public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check([TaskRules.NotOwn, .. TaskRules.Step], (entity, work));
+    public override Task<Refusal?> Guard(FieldTask entity, Work work) => work.Check([TaskRules.NotOwn, .. TaskRules.Step], (entity, work));
 
-    public override Task<Refusal?> Do(FieldTask entity, Remarked request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, Remarked request, Work work)
     {
         work.Because(request.Remark).Say("办结任务");
         return End(db, entity, work);

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>批准超频次检查: by a second person.</summary>
-internal sealed class ApproveExtraVisit : ActOn<FieldTask, EmptyRequest>
+internal sealed class ApproveExtraVisit : EntityAction<FieldTask, EmptyRequest>
 {
     public static readonly Rule<(FieldTask Task, Work Work)>[] Rules =
     [
@@ -9,11 +9,11 @@ internal sealed class ApproveExtraVisit : ActOn<FieldTask, EmptyRequest>
         new("extra-own", "不由申请人批准", "", it => it.Work.Caller.Is(it.Task.ExtraAskedBy), "申请由您提出，请由另一人批准。") { OfCaller = true },
     ];
 
-    public override Task<bool> Useful(FieldTask entity, Work work) => Task.FromResult(entity.WaitsForExtra);
+    public override Task<bool> IsOffered(FieldTask entity, Work work) => Task.FromResult(entity.WaitsForExtra);
 
-    public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Do(FieldTask entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, EmptyRequest request, Work work)
     {
         entity.ExtraApprovedBy = work.Caller.Name;
         work.Say("批准超频次检查");
@@ -22,13 +22,13 @@ internal sealed class ApproveExtraVisit : ActOn<FieldTask, EmptyRequest>
 }
 
 /// <summary>不批准: the visit waits for the next year, or is dismissed.</summary>
-internal sealed class DenyExtraVisit : ActOn<FieldTask, ReasonRequest>
+internal sealed class DenyExtraVisit : EntityAction<FieldTask, ReasonRequest>
 {
-    public override Task<bool> Useful(FieldTask entity, Work work) => Task.FromResult(entity.WaitsForExtra);
+    public override Task<bool> IsOffered(FieldTask entity, Work work) => Task.FromResult(entity.WaitsForExtra);
 
-    public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(ApproveExtraVisit.Rules, (entity, work));
+    public override Task<Refusal?> Guard(FieldTask entity, Work work) => work.Check(ApproveExtraVisit.Rules, (entity, work));
 
-    public override Task<Refusal?> Do(FieldTask entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, ReasonRequest request, Work work)
     {
         (entity.ExtraReason, entity.ExtraAskedBy) = (null, null);
         return Task.FromResult<Refusal?>(null);

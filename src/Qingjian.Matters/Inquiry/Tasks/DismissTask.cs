@@ -3,9 +3,9 @@ using Qingjian.Matters.Inquiry.Clues;
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>撤销: the task ends before anybody went, a notice that was not handed over is void, and its clues are free again.</summary>
-internal sealed class DismissTask(MattersDb db) : ActOn<FieldTask, ReasonRequest>
+internal sealed class DismissTask(MattersDb db) : EntityAction<FieldTask, ReasonRequest>
 {
-    public override async Task<Refusal?> Do(FieldTask entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(FieldTask entity, ReasonRequest request, Work work)
     {
         entity.ClosedAt = work.Now;
         work.Say("撤销任务");

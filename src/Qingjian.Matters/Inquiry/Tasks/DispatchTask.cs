@@ -14,7 +14,7 @@ internal sealed class DispatchTask(
     Rulebook book,
     VisitBudget budget,
     CrewFitness fitness
-) : ActOn<FieldTask, DispatchTask.Request>
+) : EntityAction<FieldTask, DispatchTask.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Lead">主办人.</param>
@@ -74,9 +74,9 @@ internal sealed class DispatchTask(
             Field = field,
         };
 
-    public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Do(FieldTask entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(FieldTask entity, Request request, Work work)
     {
         if (work.CheckNow(RequestRules, (entity, request)) is { } why)
             return why;

@@ -1,14 +1,14 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>撤销 of a drawn task before anybody went: its draw is void, or another object was drawn in its place.</summary>
-internal sealed class CallOffDrawnTask(DismissTask dismiss) : ActOn<FieldTask, ReasonRequest>
+internal sealed class CallOffDrawnTask(DismissTask dismiss) : EntityAction<FieldTask, ReasonRequest>
 {
     /// <summary>States in which a visit is still to come.</summary>
     public static readonly TaskState[] Coming = [TaskState.Triaged, TaskState.Returned, TaskState.Dispatched, TaskState.Accepted];
 
-    public override async Task<Refusal?> Do(FieldTask entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(FieldTask entity, ReasonRequest request, Work work)
     {
-        if (await dismiss.Do(entity, request, work) is { } why)
+        if (await dismiss.Execute(entity, request, work) is { } why)
             return why;
         work.Say("撤销任务");
         return null;
@@ -16,13 +16,13 @@ internal sealed class CallOffDrawnTask(DismissTask dismiss) : ActOn<FieldTask, R
 }
 
 /// <summary>收回重排: a drawn task gets a substitute for an inspector, or needs another day. It waits to be sent out again, with a new approval.</summary>
-internal sealed class RecallDrawnTask : ActOn<FieldTask, RecallDrawnTask.Request>
+internal sealed class RecallDrawnTask : EntityAction<FieldTask, RecallDrawnTask.Request>
 {
     /// <param name="Crew">Ids of the inspectors who are drawn for it from now on.</param>
     /// <param name="Line">For the time line.</param>
     internal sealed record Request(IReadOnlyList<string> Crew, string Line);
 
-    public override Task<Refusal?> Do(FieldTask entity, Request request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, Request request, Work work)
     {
         entity.DrawnCrew = request.Crew;
         (entity.Crew, entity.LeadPersonId, entity.SecondPersonId, entity.VisitOn) = ([], null, null, null);
@@ -32,9 +32,9 @@ internal sealed class RecallDrawnTask : ActOn<FieldTask, RecallDrawnTask.Request
 }
 
 /// <summary>上门无人: the officers of a drawn task came and met nobody. It counts as no visit, and waits for another day.</summary>
-internal sealed class FindNobodyIn : ActOn<FieldTask, ReasonRequest>
+internal sealed class FindNobodyIn : EntityAction<FieldTask, ReasonRequest>
 {
-    public override Task<bool> Useful(FieldTask entity, Work work) => Task.FromResult(entity.DrawId is not null && entity.VisitOn <= work.Today);
+    public override Task<bool> IsOffered(FieldTask entity, Work work) => Task.FromResult(entity.DrawId is not null && entity.VisitOn <= work.Today);
 
     private static readonly Rule<(FieldTask Task, Work Work)>[] Rules =
     [
@@ -42,9 +42,9 @@ internal sealed class FindNobodyIn : ActOn<FieldTask, ReasonRequest>
         new("visit-to-come", "已经到批准的检查日期", "", it => it.Task.VisitOn > it.Work.Today, "还没有到批准的检查日期；不能去的，请退回任务。"),
     ];
 
-    public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Do(FieldTask entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, ReasonRequest request, Work work)
     {
         entity.NobodyInOn = [.. entity.NobodyInOn, work.Today];
         entity.ReturnReason = $"上门无人：{work.Act.Reason}";

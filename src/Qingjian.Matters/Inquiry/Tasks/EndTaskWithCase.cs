@@ -1,12 +1,12 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>随案办结: the visit behind a closed case is over, whether or not somebody still had to verify it.</summary>
-internal sealed class EndTaskWithCase(MattersDb db) : ActOn<FieldTask, EndTaskWithCase.CaseClosed>
+internal sealed class EndTaskWithCase(MattersDb db) : EntityAction<FieldTask, EndTaskWithCase.CaseClosed>
 {
     /// <param name="Number">Number of the case.</param>
     internal sealed record CaseClosed(string Number);
 
-    public override Task<Refusal?> Do(FieldTask entity, CaseClosed request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, CaseClosed request, Work work)
     {
         work.Say($"案件{request.Number}结案，任务随之办结");
         return CloseTask.End(db, entity, work);

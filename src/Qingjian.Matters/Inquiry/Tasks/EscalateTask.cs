@@ -1,12 +1,12 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>督促: the time line tells how much of its time the step has used up.</summary>
-internal sealed class EscalateTask : ActOn<FieldTask, EscalateTask.Late>
+internal sealed class EscalateTask : EntityAction<FieldTask, EscalateTask.Late>
 {
     /// <param name="Percent">Mark reached: 80, 100 or 150 per cent of the time.</param>
     internal sealed record Late(int Percent);
 
-    public override Task<Refusal?> Do(FieldTask entity, Late request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, Late request, Work work)
     {
         entity.Escalated = request.Percent;
         var words =

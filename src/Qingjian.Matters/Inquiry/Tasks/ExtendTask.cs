@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>延期: the present step may last longer; never granted to oneself.</summary>
-internal sealed class ExtendTask : ActOn<FieldTask, ExtendTask.Request>
+internal sealed class ExtendTask : EntityAction<FieldTask, ExtendTask.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Until">New end of the present step.</param>
@@ -30,9 +30,9 @@ internal sealed class ExtendTask : ActOn<FieldTask, ExtendTask.Request>
         },
     ];
 
-    public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check([TaskRules.NotOwn], (entity, work));
+    public override Task<Refusal?> Guard(FieldTask entity, Work work) => work.Check([TaskRules.NotOwn], (entity, work));
 
-    public override Task<Refusal?> Do(FieldTask entity, Request request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, Request request, Work work)
     {
         if (work.CheckNow(Rules, (entity, request.Until, work.Now)) is { } why)
             return Task.FromResult<Refusal?>(why);

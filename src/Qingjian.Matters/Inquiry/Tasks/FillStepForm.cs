@@ -5,11 +5,11 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 internal sealed record FilledForm(string Title, string By, DateTimeOffset At, IReadOnlyList<string> Lines);
 
 /// <summary>填写环节表单: what a bureau asks of its own before a step is taken (<c>form</c> in <c>law/task-steps</c>).</summary>
-internal sealed class FillStepForm : ActOn<FieldTask, FillStepForm.Request>
+internal sealed class FillStepForm : EntityAction<FieldTask, FillStepForm.Request>
 {
     internal sealed record Request(long Version, IReadOnlyList<FormAnswer> Answers) : IRequest;
 
-    public override Task<bool> Useful(FieldTask entity, Work work) => Task.FromResult(entity.StepForm is not null);
+    public override Task<bool> IsOffered(FieldTask entity, Work work) => Task.FromResult(entity.StepForm is not null);
 
     private static readonly Rule<(FieldTask Task, Work Work)>[] Rules =
     [
@@ -24,9 +24,9 @@ internal sealed class FillStepForm : ActOn<FieldTask, FillStepForm.Request>
         && !caller.IsAmong(turn.Except)
         && (turn.People.Count == 0 || caller.IsAmong(turn.People));
 
-    public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Do(FieldTask entity, Request request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, Request request, Work work)
     {
         var (form, answers) = (entity.StepForm!, request.Answers.DistinctBy(each => each.ItemId).ToList());
         if (answers.Exists(each => each.Answer.Length + each.Note.Length > 2000))

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>协同或抄送: somebody of any unit of the city comes along, takes samples, or is kept informed.</summary>
-internal sealed class InviteToTask(MattersDb db, IOfficers officers) : ActOn<FieldTask, InviteToTask.Request>
+internal sealed class InviteToTask(MattersDb db, IOfficers officers) : EntityAction<FieldTask, InviteToTask.Request>
 {
     internal sealed record Request(long Version, string PersonId, Joining Joining) : IRequest;
 
@@ -17,7 +17,7 @@ internal sealed class InviteToTask(MattersDb db, IOfficers officers) : ActOn<Fie
             )
             : Problems.NotFound();
 
-    public override async Task<Refusal?> Do(FieldTask entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(FieldTask entity, Request request, Work work)
     {
         if ((await Free(entity, work.Cancellation)).Find(each => each.PersonId == request.PersonId) is not { } person)
             return Refusal.OfField("companion-unknown", "personId", "请从列表中选择：本市在岗、没有申报回避、还不在这项任务里的人员。");

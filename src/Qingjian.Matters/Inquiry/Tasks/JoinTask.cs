@@ -3,15 +3,15 @@ using Qingjian.Matters.Inquiry.Clues;
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>并入: a further clue on the same matter is looked into with the task that is out already.</summary>
-internal sealed class JoinTask : ActOn<FieldTask, JoinTask.Further>
+internal sealed class JoinTask : EntityAction<FieldTask, JoinTask.Further>
 {
     /// <param name="Clue">The clue.</param>
     internal sealed record Further(Clue Clue);
 
-    public override Refusal? Closed(FieldTask entity) =>
+    public override Refusal? StateRefusal(FieldTask entity) =>
         Refusal.Of("task-beyond-joining", $"任务 {entity.Number} 现在是“{entity.State.InChinese()}”，不能再并入，请发起新任务。");
 
-    public override Task<Refusal?> Do(FieldTask entity, Further request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, Further request, Work work)
     {
         if (entity.ThreadId != request.Clue.ThreadId)
             entity.Facts += $"\n{request.Clue.Content}";

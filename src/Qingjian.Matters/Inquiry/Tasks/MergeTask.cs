@@ -3,13 +3,13 @@ using Qingjian.Matters.Inquiry.Clues;
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>综合查一次: another task at the same enterprise is done on the same visit. Its clues, and whoever waits for it, hear what this visit found.</summary>
-internal sealed class MergeTask(MattersDb db) : ActOn<FieldTask, MergeTask.Request>
+internal sealed class MergeTask(MattersDb db) : EntityAction<FieldTask, MergeTask.Request>
 {
     internal sealed record Request(long Version, [FormField("一并检查的任务", Hint = "填任务编号；这家企业其他待派发的任务列在页面上")] string Number) : IRequest;
 
-    public override Task<bool> Useful(FieldTask entity, Work work) => Others(entity).AnyAsync(work.Cancellation);
+    public override Task<bool> IsOffered(FieldTask entity, Work work) => Others(entity).AnyAsync(work.Cancellation);
 
-    public override async Task<Refusal?> Do(FieldTask entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(FieldTask entity, Request request, Work work)
     {
         var number = DocumentNumber.Read(request.Number);
         if (await Others(entity).FirstOrDefaultAsync(each => each.Number == number, work.Cancellation) is not { } other)
@@ -36,11 +36,11 @@ internal sealed class MergeTask(MattersDb db) : ActOn<FieldTask, MergeTask.Reque
 }
 
 /// <summary>The other task ends here; the visit it joined speaks for it.</summary>
-internal sealed class JoinVisit : ActOn<FieldTask, JoinVisit.With>
+internal sealed class JoinVisit : EntityAction<FieldTask, JoinVisit.With>
 {
     internal sealed record With(FieldTask Task);
 
-    public override Task<Refusal?> Do(FieldTask entity, With request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, With request, Work work)
     {
         (entity.MergedInto, entity.ClosedAt) = (request.Task.Id, work.Now);
         work.Say($"并入{request.Task.Number}，一次检查").At($"/tasks/{request.Task.Id}");

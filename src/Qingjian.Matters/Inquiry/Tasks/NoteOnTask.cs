@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>登记协同情况: what a partner found, or what the sampling team took. The record of the two officers stays theirs.</summary>
-internal sealed class NoteOnTask : ActOn<FieldTask, NoteOnTask.Request>
+internal sealed class NoteOnTask : EntityAction<FieldTask, NoteOnTask.Request>
 {
     internal sealed record Request(long Version, [FormField("情况", MaxLength = 2000, Hint = "协同检查的写查了什么、发现什么；采样的写点位、因子、样品编号")] string Note)
         : IRequest;
@@ -16,9 +16,9 @@ internal sealed class NoteOnTask : ActOn<FieldTask, NoteOnTask.Request>
         },
     ];
 
-    public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Do(FieldTask entity, Request request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, Request request, Work work)
     {
         entity.Companions = [.. entity.Companions.Select(each => work.Caller.Is(each.PersonId) ? each with { Note = request.Note.Trim() } : each)];
         work.Because(request.Note);
@@ -27,9 +27,9 @@ internal sealed class NoteOnTask : ActOn<FieldTask, NoteOnTask.Request>
 }
 
 /// <summary>The same of an officer of another city, who says it at the point of his campaign.</summary>
-internal sealed class NoteOfGuest : ActOn<FieldTask, Companion>
+internal sealed class NoteOfGuest : EntityAction<FieldTask, Companion>
 {
-    public override Task<Refusal?> Do(FieldTask entity, Companion request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, Companion request, Work work)
     {
         entity.Companions = [.. entity.Companions.Where(each => each.PersonId != request.PersonId), request];
         work.Say($"{request.Unit}{request.Name}登记协同情况").Because(request.Note);

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>Enters the government's 检查码 of a visit and the departments that checked with it. Entered once more, it corrects both.</summary>
-internal sealed class NoteVisit(MattersDb db) : ActOn<FieldTask, NoteVisit.Request>
+internal sealed class NoteVisit(MattersDb db) : EntityAction<FieldTask, NoteVisit.Request>
 {
     internal sealed record Request(
         long Version,
@@ -9,10 +9,10 @@ internal sealed class NoteVisit(MattersDb db) : ActOn<FieldTask, NoteVisit.Reque
         [FormField("联合检查的部门", MaxLength = 200, Optional = true, Picker = Picker.Units, Hint = "同一次入企、各查各的事项的其他部门")] string? JointWith = null
     ) : IRequest;
 
-    public override Task<Refusal?> Not(FieldTask entity, Work work) =>
+    public override Task<Refusal?> Guard(FieldTask entity, Work work) =>
         Task.FromResult(work.Caller.May(Permission.DispatchTasks) ? null : entity.NotOfCrew(work.Caller));
 
-    public override async Task<Refusal?> Do(FieldTask entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(FieldTask entity, Request request, Work work)
     {
         var (code, joint) = (UserInput.Optional(UserInput.Narrow(UserInput.Filled(request.OfficialCode))), UserInput.Optional(UserInput.Line(UserInput.Filled(request.JointWith))));
         if ((code, joint) == (entity.OfficialCode, entity.JointWith))

@@ -64,7 +64,7 @@ internal static class PlanCheck
         }
         var work = workflow.BeginCreate(task, "plan", "发起日常检查", ct);
         if (request.OffSite)
-            await remotely.Do(task, new(task.Version), work);
+            await remotely.Execute(task, new(task.Version), work);
         await workflow.Commit(task, work);
         return TypedResults.Ok(new Planned(task.Id, task.Number));
     }

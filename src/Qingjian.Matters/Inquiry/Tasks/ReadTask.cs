@@ -61,7 +61,7 @@ internal static class ReadTask
         IReadOnlyList<StepView> Steps,
         IReadOnlyList<string> Acts,
         IReadOnlyList<PaperLink> Papers,
-        IReadOnlyList<NextAct> Next,
+        IReadOnlyList<NextAction> Next,
         IReadOnlyList<StageTimes.Stage> Stages,
         string? Partners,
         string? Samplers,

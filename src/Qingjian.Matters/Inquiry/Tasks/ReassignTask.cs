@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>改派: other officers go, or the same on another day, before anybody was on site. It is a dispatch like the first, with a reason and an
 /// approval of its own.</summary>
 [Issues("DOC02", "DOC03")]
-internal sealed class ReassignTask(DispatchTask dispatch, CrewFitness fitness, TaskClock clock) : ActOn<FieldTask, ReassignTask.Request>
+internal sealed class ReassignTask(DispatchTask dispatch, CrewFitness fitness, TaskClock clock) : EntityAction<FieldTask, ReassignTask.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Lead">主办人.</param>
@@ -15,7 +15,7 @@ internal sealed class ReassignTask(DispatchTask dispatch, CrewFitness fitness, T
         : IRequest,
             IHasReason;
 
-    public override async Task<Refusal?> Do(FieldTask entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(FieldTask entity, Request request, Work work)
     {
         var same = entity.LeadPersonId == request.Lead && entity.SecondPersonId == request.Second;
         if (same && (request.VisitOn ?? entity.VisitOn) == entity.VisitOn)

@@ -3,7 +3,7 @@ using Qingjian.Matters.Inquiry.Outreach;
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>登记普法 (谁执法谁普法): what was explained on the visit, with what, to how many.</summary>
-internal sealed class RecordOutreach(MattersDb db) : ActOn<FieldTask, RecordOutreach.Request>
+internal sealed class RecordOutreach(MattersDb db) : EntityAction<FieldTask, RecordOutreach.Request>
 {
     internal sealed record Request(
         long Version,
@@ -12,9 +12,9 @@ internal sealed class RecordOutreach(MattersDb db) : ActOn<FieldTask, RecordOutr
         IReadOnlyList<HandedMaterial>? Materials = null
     ) : IRequest;
 
-    public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check([TaskRules.OfCrew], (entity, work));
+    public override Task<Refusal?> Guard(FieldTask entity, Work work) => work.Check([TaskRules.OfCrew], (entity, work));
 
-    public override async Task<Refusal?> Do(FieldTask entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(FieldTask entity, Request request, Work work)
     {
         if (!(await Handouts.Replace(db, entity.Id, request.Materials ?? [], work.Cancellation)).Try(out var handed, out var why))
             return why;

@@ -4,14 +4,14 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// 重新派发 after a correction of what was approved. Where a head makes or approves the correction, that is the new approval of the visit, and its
 /// officers accept it anew. Otherwise the task waits for him again.
 /// </summary>
-internal sealed class ResendTask(MattersDb db, IOfficers officers, DispatchTask dispatch, TaskClock clock) : ActOn<FieldTask, ResendTask.Visit>
+internal sealed class ResendTask(MattersDb db, IOfficers officers, DispatchTask dispatch, TaskClock clock) : EntityAction<FieldTask, ResendTask.Visit>
 {
     /// <param name="Lead">主办人.</param>
     /// <param name="Second">协办人.</param>
     /// <param name="Day">Beijing day of the visit.</param>
     internal sealed record Visit(string Lead, string Second, DateOnly Day);
 
-    public override async Task<Refusal?> Do(FieldTask entity, Visit request, Work work)
+    public override async Task<Refusal?> Execute(FieldTask entity, Visit request, Work work)
     {
         if (work.Caller.HeadsVisits)
         {

@@ -1,9 +1,9 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>重算期限: a step that was stored with too early a deadline gets the right one, and is no longer escalated for the wrong one.</summary>
-internal sealed class RetimeTask(TaskClock clock) : ActOn<FieldTask, EmptyRequest>
+internal sealed class RetimeTask(TaskClock clock) : EntityAction<FieldTask, EmptyRequest>
 {
-    public override Task<Refusal?> Do(FieldTask entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, EmptyRequest request, Work work)
     {
         var form = entity.StepForm;
         clock.Start(entity, entity.StepSince);

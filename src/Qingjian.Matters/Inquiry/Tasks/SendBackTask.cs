@@ -3,7 +3,7 @@ using Qingjian.Matters.Inquiry.Clues;
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>退回返工: what was found is open again, and the clues wait for the second visit.</summary>
-internal sealed class SendBackTask(MattersDb db) : ActOn<FieldTask, ReasonRequest>
+internal sealed class SendBackTask(MattersDb db) : EntityAction<FieldTask, ReasonRequest>
 {
     private static readonly ClueState[] Judged = [ClueState.Confirmed, ClueState.Unfounded];
 
@@ -17,9 +17,9 @@ internal sealed class SendBackTask(MattersDb db) : ActOn<FieldTask, ReasonReques
             ),
         ];
 
-    public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Do(FieldTask entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(FieldTask entity, ReasonRequest request, Work work)
     {
         entity.Reworks++;
         entity.ReturnReason = work.Act.Reason;

@@ -3,14 +3,14 @@ using Qingjian.Matters.Inquiry.Inspections;
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>补充反馈 after a rework that needs no second visit: measures or an explanation; the sealed record stands as it is.</summary>
-internal sealed class SupplementFeedback(MattersDb db) : ActOn<FieldTask, SupplementFeedback.Request>
+internal sealed class SupplementFeedback(MattersDb db) : EntityAction<FieldTask, SupplementFeedback.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Findings">What is added.</param>
     /// <param name="Measures">Measures; null leaves those of the record.</param>
     internal sealed record Request(long Version, string Findings, string? Measures) : IRequest;
 
-    public override Refusal? Closed(FieldTask entity) =>
+    public override Refusal? StateRefusal(FieldTask entity) =>
         entity.State == TaskState.OnSite ? Refusal.Of("feedback-by-record", "现场检查的反馈随笔录封存一并提交，请先完成并封存笔录。") : null;
 
     private Rule<(FieldTask Task, Work Work)>[] Rules =>
@@ -21,9 +21,9 @@ internal sealed class SupplementFeedback(MattersDb db) : ActOn<FieldTask, Supple
             ),
         ];
 
-    public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Do(FieldTask entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(FieldTask entity, Request request, Work work)
     {
         if (string.IsNullOrWhiteSpace(request.Findings))
             return Refusal.OfField("findings-missing", "findings", "请写明补充的情况。");

@@ -10,9 +10,9 @@ internal interface IAfterVisit
 }
 
 /// <summary>反馈: the sealed record brings the findings. What a visit without a clue finds becomes one, so that a case can follow.</summary>
-internal sealed class TakeFeedback(MattersDb db, EnterClue entry, IEnumerable<IAfterVisit> after) : ActOn<FieldTask, Visit>
+internal sealed class TakeFeedback(MattersDb db, EnterClue entry, IEnumerable<IAfterVisit> after) : EntityAction<FieldTask, Visit>
 {
-    public override async Task<Refusal?> Do(FieldTask entity, Visit request, Work work)
+    public override async Task<Refusal?> Execute(FieldTask entity, Visit request, Work work)
     {
         work.Say($"反馈：{(request.Found ? "查实" : "未发现违法行为")}");
         if (await CarryFindings.Back(db, entity, request, work) is { } why)

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>转办 to another unit, which sends officers of its own.</summary>
-internal sealed class TransferTask(IOfficers officers, TaskClock clock) : ActOn<FieldTask, TransferTask.Request>
+internal sealed class TransferTask(IOfficers officers, TaskClock clock) : EntityAction<FieldTask, TransferTask.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="OrganisationId">The unit that takes over.</param>
@@ -24,7 +24,7 @@ internal sealed class TransferTask(IOfficers officers, TaskClock clock) : ActOn<
         },
     ];
 
-    public override async Task<Refusal?> Do(FieldTask entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(FieldTask entity, Request request, Work work)
     {
         if (await officers.Organisation(request.OrganisationId, work.Cancellation) is not { } unit)
             return Refusal.OfField("unit-unknown", "organisationId", "没有找到这个单位，请重新选择。");

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>研判 (统筹调度): priority, alert mode, limit and what to look at.</summary>
-internal sealed class TriageTask(TaskRules rules) : ActOn<FieldTask, TriageTask.Request>
+internal sealed class TriageTask(TaskRules rules) : EntityAction<FieldTask, TriageTask.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Priority">normal, urgent or critical; the latter shorten the steps.</param>
@@ -10,9 +10,9 @@ internal sealed class TriageTask(TaskRules rules) : ActOn<FieldTask, TriageTask.
     /// <param name="Instruction">What to look at.</param>
     internal sealed record Request(long Version, TaskPriority Priority, bool Alert, DateOnly? DueOn, string? Instruction) : IRequest;
 
-    public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(TaskRules.Step, (entity, work));
+    public override Task<Refusal?> Guard(FieldTask entity, Work work) => work.Check(TaskRules.Step, (entity, work));
 
-    public override Task<Refusal?> Do(FieldTask entity, Request request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, Request request, Work work)
     {
         DateTimeOffset? due = request.DueOn is { } last ? BeijingTime.StartOf(last.AddDays(1)) : null;
         if (work.CheckNow([rules.DueAhead("dueOn")], due) is { } why)

@@ -1,9 +1,9 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>督办: the task stands in the box of that name of whoever has it.</summary>
-internal sealed class UrgeTask : ActOn<FieldTask, ReasonRequest>
+internal sealed class UrgeTask : EntityAction<FieldTask, ReasonRequest>
 {
-    public override Task<Refusal?> Do(FieldTask entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, ReasonRequest request, Work work)
     {
         entity.Urged++;
         entity.UrgedAt = work.Now;

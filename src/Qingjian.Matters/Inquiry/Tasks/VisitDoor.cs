@@ -97,11 +97,11 @@ internal static class VisitDoor
 }
 
 /// <summary>The enterprise scanned the code for the first time.</summary>
-internal sealed class ScanVisit : ActOn<FieldTask, ScanVisit.Seen>
+internal sealed class ScanVisit : EntityAction<FieldTask, ScanVisit.Seen>
 {
     internal sealed record Seen;
 
-    public override Task<Refusal?> Do(FieldTask entity, Seen request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, Seen request, Work work)
     {
         entity.ScannedAt = work.Now;
         work.Say("企业扫码核验了检查人员");
@@ -110,15 +110,15 @@ internal sealed class ScanVisit : ActOn<FieldTask, ScanVisit.Seen>
 }
 
 /// <summary>评价 of the visit by the enterprise; once, when it is over.</summary>
-internal sealed class RateVisit : ActOn<FieldTask, RateVisit.Request>
+internal sealed class RateVisit : EntityAction<FieldTask, RateVisit.Request>
 {
     internal sealed record Request(VisitRating Rating, [FormField("说明", MaxLength = 500, Optional = true)] string? Remark = null);
 
     private static readonly Rule<FieldTask>[] Rules = [new("visit-rated", "只评价一次", "", it => it.Rating is not null, "已经评价过了，谢谢。")];
 
-    public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(Rules, entity);
+    public override Task<Refusal?> Guard(FieldTask entity, Work work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Do(FieldTask entity, Request request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, Request request, Work work)
     {
         (entity.Rating, entity.RatingRemark) = (request.Rating, UserInput.Text(request.Remark) is { Length: > 0 } said ? said : null);
         work.Because(entity.RatingRemark).Say($"企业评价本次检查：{request.Rating.InChinese()}");

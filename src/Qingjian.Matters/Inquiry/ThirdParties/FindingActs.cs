@@ -60,7 +60,7 @@ internal static class ReportThirdPartyFinding
 }
 
 /// <summary>更正 by the third party. The clue is told of it, and the bureau decides what follows.</summary>
-internal sealed class AmendThirdPartyFinding : ActOn<ThirdPartyFinding, AmendThirdPartyFinding.Request>
+internal sealed class AmendThirdPartyFinding : EntityAction<ThirdPartyFinding, AmendThirdPartyFinding.Request>
 {
     internal sealed record Request(
         long Version,
@@ -70,7 +70,7 @@ internal sealed class AmendThirdPartyFinding : ActOn<ThirdPartyFinding, AmendThi
         [FormField("理由", MaxLength = 500)] string Reason
     ) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Do(ThirdPartyFinding entity, Request request, Work work)
+    public override Task<Refusal?> Execute(ThirdPartyFinding entity, Request request, Work work)
     {
         (string Label, string Old, string Now)[] fields =
         [
@@ -88,9 +88,9 @@ internal sealed class AmendThirdPartyFinding : ActOn<ThirdPartyFinding, AmendThi
 }
 
 /// <summary>撤回 by the third party. It cannot end the clue: the firm that it reported might ask it to.</summary>
-internal sealed class WithdrawThirdPartyFinding : ActOn<ThirdPartyFinding, ReasonRequest>
+internal sealed class WithdrawThirdPartyFinding : EntityAction<ThirdPartyFinding, ReasonRequest>
 {
-    public override Task<Refusal?> Do(ThirdPartyFinding entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(ThirdPartyFinding entity, ReasonRequest request, Work work)
     {
         work.Tell(new ThirdPartyReported(entity.Id, "撤回了这项上报，是否继续核实由本局决定", request.Reason.Trim()));
         return Task.FromResult<Refusal?>(null);

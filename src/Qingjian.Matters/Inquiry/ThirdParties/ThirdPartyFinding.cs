@@ -61,6 +61,6 @@ internal static class ThirdPartyFindingLife
         "third-party-finding",
         "第三方上报"
     )
-        .Act<AmendThirdPartyFinding, AmendThirdPartyFinding.Request>("amend", "更正", Permission.ReportFindings, Reported)
-        .Act<WithdrawThirdPartyFinding, ReasonRequest>("withdraw", "撤回", Permission.ReportFindings, Reported.To(ThirdPartyFindingState.Withdrawn));
+        .UserAction<AmendThirdPartyFinding, AmendThirdPartyFinding.Request>("amend", "更正", Permission.ReportFindings, Reported)
+        .UserAction<WithdrawThirdPartyFinding, ReasonRequest>("withdraw", "撤回", Permission.ReportFindings, Reported.To(ThirdPartyFindingState.Withdrawn));
 }

@@ -7,11 +7,11 @@ namespace Qingjian.Matters.Mobile.Notebooks;
 /// 采用入卷: whoever dispatches takes a visit that the task did not expect any more. Where the task can still hear of it, it does; else the record stands
 /// beside it. What the law asks of a record is not decided away.
 /// </summary>
-internal sealed class AdoptNotebook(MattersDb db, FileNotebook filing, ArriveByPhone arriving) : ActOn<Notebook, ReasonRequest>
+internal sealed class AdoptNotebook(MattersDb db, FileNotebook filing, ArriveByPhone arriving) : EntityAction<Notebook, ReasonRequest>
 {
-    public override async Task<Refusal?> Not(Notebook entity, Work work) => entity.Writes ? FileNotebook.Unsigned(await Noted.Of(db, entity, work.Cancellation)) : null;
+    public override async Task<Refusal?> Guard(Notebook entity, Work work) => entity.Writes ? FileNotebook.Unsigned(await Noted.Of(db, entity, work.Cancellation)) : null;
 
-    public override Task<Refusal?> Do(Notebook entity, ReasonRequest request, Work work) => db.DoneBy(entity.Writer(), () => TakeIn(entity, work));
+    public override Task<Refusal?> Execute(Notebook entity, ReasonRequest request, Work work) => db.DoneBy(entity.Writer(), () => TakeIn(entity, work));
 
     private async Task<Refusal?> TakeIn(Notebook entity, Work work)
     {

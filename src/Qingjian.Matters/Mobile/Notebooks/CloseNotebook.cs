@@ -3,11 +3,11 @@ using Qingjian.Matters.Inquiry.Inspections;
 namespace Qingjian.Matters.Mobile.Notebooks;
 
 /// <summary>现场结束: the officers are free for the next visit while the files of this one are on their way.</summary>
-internal sealed class CloseNotebook(MattersDb db, Intake intake) : ActOn<Notebook, CloseNotebook.Closing>
+internal sealed class CloseNotebook(MattersDb db, Intake intake) : EntityAction<Notebook, CloseNotebook.Closing>
 {
     internal sealed record Closing;
 
-    public override async Task<Refusal?> Do(Notebook entity, Closing request, Work work)
+    public override async Task<Refusal?> Execute(Notebook entity, Closing request, Work work)
     {
         entity.Closed = true;
         var noted = await Noted.Of(db, entity, work.Cancellation);

@@ -5,12 +5,12 @@ namespace Qingjian.Matters.Mobile.Notebooks;
 
 /// <summary>入卷: a notebook that is here whole becomes the sealed record, after the server has checked the steps of the law again.</summary>
 internal sealed class FileNotebook(MattersDb db, Intake intake, CloseNotebook closing, TakeSighting sightings, IPostHolders holders)
-    : ActOn<Notebook, FileNotebook.Whole>
+    : EntityAction<Notebook, FileNotebook.Whole>
 {
     /// <param name="Hindrance">Why its record could not be begun.</param>
     internal sealed record Whole(Refusal? Hindrance);
 
-    public override Task<Refusal?> Do(Notebook entity, Whole request, Work work) => db.DoneBy(entity.Writer(), () => TakeIn(entity, request, work));
+    public override Task<Refusal?> Execute(Notebook entity, Whole request, Work work) => db.DoneBy(entity.Writer(), () => TakeIn(entity, request, work));
 
     private async Task<Refusal?> TakeIn(Notebook entity, Whole request, Work work)
     {

@@ -7,11 +7,11 @@ namespace Qingjian.Matters.Mobile.Notebooks;
 internal static class NotebookLife
 {
     public static readonly Life<Notebook, NotebookState> Table = new Life<Notebook, NotebookState>("notebook", "现场记录")
-        .Act<AdoptNotebook, ReasonRequest>("adopt", "采用入卷", Permission.DispatchTasks, From(Parked).To(Filed))
-        .Act<ReasonRequest>("set-aside", "留存不入卷", Permission.DispatchTasks, From(Parked).To(SetAside))
-        .Act<TakeOverNotebook, ReasonRequest>("take-over", "转到电脑续写", Permission.Inspect, From(Recording, Submitted, Parked, SetAside).To(TakenOver))
-        .House<CloseNotebook, CloseNotebook.Closing>("close", "现场结束", From(Recording, TakenOver).To(Submitted))
-        .House<FileNotebook, FileNotebook.Whole>("file", "入卷", From(Recording, Submitted, TakenOver).To(Filed).Or(SetAside, Unapproved, Reported))
-        .House<AdoptNotebook, ReasonRequest>("file-approved", "入卷", From(Unapproved).To(Filed))
-        .House<ParkNotebook, ParkNotebook.Unfit>("park", "未能入卷", From(Recording, Submitted, TakenOver, Unapproved).To(Parked));
+        .UserAction<AdoptNotebook, ReasonRequest>("adopt", "采用入卷", Permission.DispatchTasks, From(Parked).To(Filed))
+        .UserAction<ReasonRequest>("set-aside", "留存不入卷", Permission.DispatchTasks, From(Parked).To(SetAside))
+        .UserAction<TakeOverNotebook, ReasonRequest>("take-over", "转到电脑续写", Permission.Inspect, From(Recording, Submitted, Parked, SetAside).To(TakenOver))
+        .SystemAction<CloseNotebook, CloseNotebook.Closing>("close", "现场结束", From(Recording, TakenOver).To(Submitted))
+        .SystemAction<FileNotebook, FileNotebook.Whole>("file", "入卷", From(Recording, Submitted, TakenOver).To(Filed).Or(SetAside, Unapproved, Reported))
+        .SystemAction<AdoptNotebook, ReasonRequest>("file-approved", "入卷", From(Unapproved).To(Filed))
+        .SystemAction<ParkNotebook, ParkNotebook.Unfit>("park", "未能入卷", From(Recording, Submitted, TakenOver, Unapproved).To(Parked));
 }

@@ -1,11 +1,11 @@
 namespace Qingjian.Matters.Mobile.Notebooks;
 
 /// <summary>未能入卷: the notebook is whole and gets its receipt; a person decides what becomes of it.</summary>
-internal sealed class ParkNotebook(MattersDb db, Intake intake) : ActOn<Notebook, ParkNotebook.Unfit>
+internal sealed class ParkNotebook(MattersDb db, Intake intake) : EntityAction<Notebook, ParkNotebook.Unfit>
 {
     internal sealed record Unfit(string Reason) : IHasReason;
 
-    public override async Task<Refusal?> Do(Notebook entity, Unfit request, Work work)
+    public override async Task<Refusal?> Execute(Notebook entity, Unfit request, Work work)
     {
         (entity.Closed, entity.CompleteAt, entity.Obstacle) = (true, entity.CompleteAt ?? work.Now, request.Reason);
         // Without an end the record would keep both officers from beginning another.

@@ -3,14 +3,14 @@ using Qingjian.Matters.Inquiry.Inspections;
 namespace Qingjian.Matters.Mobile.Notebooks;
 
 /// <summary>转到电脑续写: all that the phone had sent goes into the record, which the office pages write from now on.</summary>
-internal sealed class TakeOverNotebook(MattersDb db, Intake intake) : ActOn<Notebook, ReasonRequest>
+internal sealed class TakeOverNotebook(MattersDb db, Intake intake) : EntityAction<Notebook, ReasonRequest>
 {
-    public override async Task<bool> Useful(Notebook entity, Work work) => await Held(entity, work) is not null;
+    public override async Task<bool> IsOffered(Notebook entity, Work work) => await Held(entity, work) is not null;
 
-    public override async Task<Refusal?> Not(Notebook entity, Work work) =>
+    public override async Task<Refusal?> Guard(Notebook entity, Work work) =>
         await Held(entity, work) is { } record ? record.NotOfCrew(work.Caller) : Refusal.Of("notebook-no-record", "这份记录没有正在制作的笔录，不用转。");
 
-    public override async Task<Refusal?> Do(Notebook entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(Notebook entity, ReasonRequest request, Work work)
     {
         var (record, noted) = ((await Held(entity, work))!, await Noted.Of(db, entity, work.Cancellation));
         var content = noted.Content();

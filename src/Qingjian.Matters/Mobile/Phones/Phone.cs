@@ -14,8 +14,8 @@ internal enum PhoneState
 internal sealed class Phone : ILiving<PhoneState>
 {
     public static readonly Life<Phone, PhoneState> Table = new Life<Phone, PhoneState>("phone", "执法手机")
-        .Act<ReasonRequest>("lose", "报失", Permission.HandleTasks, Way.From(PhoneState.InUse).To(PhoneState.Lost), NotHis)
-        .Act<ReasonRequest>("find", "已找回", Permission.DispatchTasks, Way.From(PhoneState.Lost).To(PhoneState.InUse));
+        .UserAction<ReasonRequest>("lose", "报失", Permission.HandleTasks, Way.From(PhoneState.InUse).To(PhoneState.Lost), NotHis)
+        .UserAction<ReasonRequest>("find", "已找回", Permission.DispatchTasks, Way.From(PhoneState.Lost).To(PhoneState.InUse));
 
     public required string Id { get; init; }
     public required string Division { get; init; }

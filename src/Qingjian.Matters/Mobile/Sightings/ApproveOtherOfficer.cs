@@ -5,16 +5,16 @@ namespace Qingjian.Matters.Mobile.Sightings;
 
 /// <summary>批准更正检查人员: the visit was approved with the wrong second officer, so a second approval names the one who was there.</summary>
 [Issues("DOC02")]
-internal sealed class ApproveOtherOfficer(MattersDb db, ApproveSighting approval) : ActOn<Sighting, EmptyRequest>
+internal sealed class ApproveOtherOfficer(MattersDb db, ApproveSighting approval) : EntityAction<Sighting, EmptyRequest>
 {
-    public override Task<bool> Useful(Sighting entity, Work work) => Task.FromResult(entity.SecondChanged);
+    public override Task<bool> IsOffered(Sighting entity, Work work) => Task.FromResult(entity.SecondChanged);
 
-    public override Task<Refusal?> Not(Sighting entity, Work work) =>
+    public override Task<Refusal?> Guard(Sighting entity, Work work) =>
         Task.FromResult(
             entity.NotToDecide(work.Caller) ?? (entity.SecondChanged ? null : Refusal.Of("nothing-corrected", "检查人员与审批表相同，不需要再批准。"))
         );
 
-    public override async Task<Refusal?> Do(Sighting entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(Sighting entity, EmptyRequest request, Work work)
     {
         var taskId = Notebook.TaskIdAfter(entity.NotebookId);
         if (

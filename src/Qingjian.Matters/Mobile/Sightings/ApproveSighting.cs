@@ -9,9 +9,9 @@ namespace Qingjian.Matters.Mobile.Sightings;
 /// back: the paper shows when the officers began, when they reported and when it was approved.
 /// </summary>
 [Issues("DOC02")]
-internal sealed class ApproveSighting(MattersDb db, TakeSighting sightings, SightedClue clues, MakeTask maker, Rulebook law) : ActOn<Sighting, EmptyRequest>
+internal sealed class ApproveSighting(MattersDb db, TakeSighting sightings, SightedClue clues, MakeTask maker, Rulebook law) : EntityAction<Sighting, EmptyRequest>
 {
-    public override async Task<Refusal?> Not(Sighting entity, Work work)
+    public override async Task<Refusal?> Guard(Sighting entity, Work work)
     {
         if (entity.NotToDecide(work.Caller) is { } stranger)
             return stranger;
@@ -22,7 +22,7 @@ internal sealed class ApproveSighting(MattersDb db, TakeSighting sightings, Sigh
             : Refusal.Of(why.Code, $"{string.Concat(why.Fields!.Values.SelectMany(each => each))}这次检查不能批准，可以不予批准后另派人员核查。");
     }
 
-    public override async Task<Refusal?> Do(Sighting entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(Sighting entity, EmptyRequest request, Work work)
     {
         if (!(await sightings.Crew(entity, work.Cancellation)).Try(out var crew, out var unfit))
             return unfit;

@@ -1,9 +1,9 @@
 namespace Qingjian.Matters.Mobile.Sightings;
 
 /// <summary>No record will come of it, and what was seen goes to the initial review like any clue.</summary>
-internal sealed class KeepAsClue(SightedClue clues) : ActOn<Sighting, ReasonRequest>
+internal sealed class KeepAsClue(SightedClue clues) : EntityAction<Sighting, ReasonRequest>
 {
-    public override async Task<Refusal?> Do(Sighting entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(Sighting entity, ReasonRequest request, Work work)
     {
         work.Begins(await clues.Make(entity, work.Cancellation), "register", SightedClue.FirstLine);
         return null;

@@ -5,12 +5,12 @@ using Qingjian.Matters.Rectification;
 namespace Qingjian.Matters.Mobile.Sightings;
 
 /// <summary>关联已有档案: it is a registered source after all, or another than was thought. What came of it moves into that file; no signed word changes.</summary>
-internal sealed class LinkSighted(MattersDb db, ISources sources, ICasesOfClue cases) : ActOn<Sighting, LinkSighted.Request>
+internal sealed class LinkSighted(MattersDb db, ISources sources, ICasesOfClue cases) : EntityAction<Sighting, LinkSighted.Request>
 {
     internal sealed record Request(long Version, [FormField("企业", Optional = true, Hint = "原来关联错了、又没有它的档案的，留空")] string? EnterpriseId = null)
         : IRequest;
 
-    public override async Task<Refusal?> Not(Sighting entity, Work work) =>
+    public override async Task<Refusal?> Guard(Sighting entity, Work work) =>
         entity.NotToRegister(work.Caller)
         ?? (
             await db.Clues.AnyAsync(clue => clue.Id == entity.ClueId && (clue.CaseId ?? clue.SpotPenaltyId) != null, work.Cancellation)
@@ -19,7 +19,7 @@ internal sealed class LinkSighted(MattersDb db, ISources sources, ICasesOfClue c
                 : null
         );
 
-    public override async Task<Refusal?> Do(Sighting entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Sighting entity, Request request, Work work)
     {
         var firm = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.Enterprise(request.EnterpriseId, work.Cancellation);
         if (firm is null && (entity.EnterpriseId is null || !string.IsNullOrEmpty(request.EnterpriseId)))

@@ -3,7 +3,7 @@ using Qingjian.Matters.Campaigns;
 namespace Qingjian.Matters.Mobile.Sightings;
 
 /// <summary>建立污染源档案 from what was noted on site. Industry and outlets are left to those who keep the register.</summary>
-internal sealed class RegisterSighted(MattersDb db, ISources sources, LinkSighted linking) : ActOn<Sighting, RegisterSighted.Request>
+internal sealed class RegisterSighted(MattersDb db, ISources sources, LinkSighted linking) : EntityAction<Sighting, RegisterSighted.Request>
 {
     internal sealed record Request(
         long Version,
@@ -15,15 +15,15 @@ internal sealed class RegisterSighted(MattersDb db, ISources sources, LinkSighte
         [FormField("是已登记单位的另一个厂区", Optional = true)] bool AnotherPlant = false
     ) : IRequest;
 
-    public override Task<bool> Useful(Sighting entity, Work work) => Task.FromResult(entity.EnterpriseId is null);
+    public override Task<bool> IsOffered(Sighting entity, Work work) => Task.FromResult(entity.EnterpriseId is null);
 
-    public override Task<Refusal?> Not(Sighting entity, Work work) =>
+    public override Task<Refusal?> Guard(Sighting entity, Work work) =>
         Task.FromResult(
             entity.NotToRegister(work.Caller)
                 ?? (entity.EnterpriseId is null ? null : Refusal.Of("sighting-registered", "已经有档案了。关联错了的，请用“关联已有档案”改正。"))
         );
 
-    public override async Task<Refusal?> Do(Sighting entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Sighting entity, Request request, Work work)
     {
         string? code = null;
         if (!string.IsNullOrWhiteSpace(request.CreditCode))

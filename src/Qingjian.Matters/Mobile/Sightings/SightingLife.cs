@@ -9,15 +9,15 @@ internal static class SightingLife
     private static readonly SightingState[] Any = Enum.GetValues<SightingState>();
 
     public static readonly Life<Sighting, SightingState> Table = new Life<Sighting, SightingState>("sighting", "现场发现")
-        .Act<ApproveSighting, EmptyRequest>("approve", "补办审批", Permission.ApproveFiling, From(Unapproved, Refused).To(Approved))
+        .UserAction<ApproveSighting, EmptyRequest>("approve", "补办审批", Permission.ApproveFiling, From(Unapproved, Refused).To(Approved))
         .Singly("审批前要看每次检查的照片和笔录，请逐件办理。")
-        .Act<RefuseSighting, ReasonRequest>("refuse", "不予批准", Permission.ApproveFiling, From(Unapproved).To(Refused))
-        .Act<ApproveOtherOfficer, EmptyRequest>("approve-officer", "批准更正检查人员", Permission.ApproveFiling, From(Approved))
-        .Act<RegisterSighted, RegisterSighted.Request>("register", "建立污染源档案", Permission.ReadClues, From(Any))
+        .UserAction<RefuseSighting, ReasonRequest>("refuse", "不予批准", Permission.ApproveFiling, From(Unapproved).To(Refused))
+        .UserAction<ApproveOtherOfficer, EmptyRequest>("approve-officer", "批准更正检查人员", Permission.ApproveFiling, From(Approved))
+        .UserAction<RegisterSighted, RegisterSighted.Request>("register", "建立污染源档案", Permission.ReadClues, From(Any))
         .Singly("每一处的名称不同，请逐件建档。")
-        .Act<LinkSighted, LinkSighted.Request>("link", "关联已有档案", Permission.ReadClues, From(Any))
-        .Act<LeaveUnregistered, ReasonRequest>("no-file", "不需建档", Permission.ReadClues, From(Approved))
-        .House<KeepAsClue, ReasonRequest>("keep-as-clue", "笔录作废，转为线索", From(Unapproved).To(Reported));
+        .UserAction<LinkSighted, LinkSighted.Request>("link", "关联已有档案", Permission.ReadClues, From(Any))
+        .UserAction<LeaveUnregistered, ReasonRequest>("no-file", "不需建档", Permission.ReadClues, From(Approved))
+        .SystemAction<KeepAsClue, ReasonRequest>("keep-as-clue", "笔录作废，转为线索", From(Unapproved).To(Reported));
 
     /// <summary>A refusal for a leader who made this visit himself.</summary>
     public static Refusal? NotToDecide(this Sighting sighting, Caller caller) =>

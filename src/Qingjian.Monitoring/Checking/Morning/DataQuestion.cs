@@ -85,11 +85,11 @@ internal sealed class DataQuestion : ILiving<DataQuestionState>, IOfEnterprise
 internal static class DataQuestionLife
 {
     public static readonly Life<DataQuestion, DataQuestionState> Table = new Life<DataQuestion, DataQuestionState>("data-question", "数据问询")
-        .Act<AnswerQuestion, AnswerQuestion.Request>("answer", "答复", Permission.AnswerOrders, Way.From(DataQuestionState.Asked).To(DataQuestionState.Answered))
-        .Act<ReasonRequest>("withdraw", "撤回", Permission.ReviewData, Way.From(DataQuestionState.Asked).To(DataQuestionState.Withdrawn));
+        .UserAction<AnswerQuestion, AnswerQuestion.Request>("answer", "答复", Permission.AnswerOrders, Way.From(DataQuestionState.Asked).To(DataQuestionState.Answered))
+        .UserAction<ReasonRequest>("withdraw", "撤回", Permission.ReviewData, Way.From(DataQuestionState.Asked).To(DataQuestionState.Withdrawn));
 }
 
-internal sealed class AnswerQuestion(FileStore files) : ActOn<DataQuestion, AnswerQuestion.Request>
+internal sealed class AnswerQuestion(FileStore files) : EntityAction<DataQuestion, AnswerQuestion.Request>
 {
     internal sealed record Request(
         long Version,
@@ -98,7 +98,7 @@ internal sealed class AnswerQuestion(FileStore files) : ActOn<DataQuestion, Answ
         [FormField("证明材料", Optional = true)] IReadOnlyList<string>? FileIds
     ) : IRequest;
 
-    public override async Task<Refusal?> Do(DataQuestion entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(DataQuestion entity, Request request, Work work)
     {
         if (await files.Lacking(request.FileIds, work.Cancellation) is { } lacking)
             return lacking;

@@ -1,12 +1,12 @@
 namespace Qingjian.Monitoring.Devices.Samplers;
 
 /// <summary>What happens to a sample that nobody takes: it is past keeping, or its bottle is filled again.</summary>
-internal class NoteSample : ActOn<Sample, string>
+internal class NoteSample : EntityAction<Sample, string>
 {
     /// <param name="entity">The sample.</param>
     /// <param name="ask">What happened, Chinese.</param>
     /// <param name="work">The act.</param>
-    public override Task<Refusal?> Do(Sample entity, string ask, Work work)
+    public override Task<Refusal?> Execute(Sample entity, string ask, Work work)
     {
         entity.Custody = [.. entity.Custody, new(work.Now, "系统", ask, null, null, null, [])];
         work.Say(ask);

@@ -25,7 +25,7 @@ internal static class ReadSampler
         string? ReportNo,
         IReadOnlyList<StepView> Custody,
         long Version,
-        IReadOnlyList<NextAct> Next
+        IReadOnlyList<NextAction> Next
     );
 
     internal sealed record TaskView(

@@ -57,11 +57,11 @@ internal static class SampleLife
 
     /// <summary>Its acts.</summary>
     public static readonly Life<Sample, SampleState> Table = new Life<Sample, SampleState>("sample", "样品", refusal: "sample-moved", topic: "samplers")
-        .Act<TakeSample, Request>("take", "取样封存", Permission.CheckOrders, From(Full, Expired).To(Taken))
-        .Act<HandOverSample, Request>("hand-over", "交接", Permission.CheckOrders, From(Taken))
-        .Act<ReceiveSample, Request>("receive", "实验室接收", Permission.CheckOrders, From(Taken).To(Received))
-        .Act<EnterResult, Request>("result", "出具检测结果", Permission.CheckOrders, From(Received).To(Analysed))
-        .Act<DiscardSample, Request>("discard", "弃样", Permission.CheckOrders, From(Full, Expired, Taken).To(Discarded))
-        .House<NoteSample, string>("expire", "过保存期", From(Full).To(Expired))
-        .House<OverwriteSample, string>("overwrite", "覆盖", From(Full, Expired).To(Overwritten));
+        .UserAction<TakeSample, Request>("take", "取样封存", Permission.CheckOrders, From(Full, Expired).To(Taken))
+        .UserAction<HandOverSample, Request>("hand-over", "交接", Permission.CheckOrders, From(Taken))
+        .UserAction<ReceiveSample, Request>("receive", "实验室接收", Permission.CheckOrders, From(Taken).To(Received))
+        .UserAction<EnterResult, Request>("result", "出具检测结果", Permission.CheckOrders, From(Received).To(Analysed))
+        .UserAction<DiscardSample, Request>("discard", "弃样", Permission.CheckOrders, From(Full, Expired, Taken).To(Discarded))
+        .SystemAction<NoteSample, string>("expire", "过保存期", From(Full).To(Expired))
+        .SystemAction<OverwriteSample, string>("overwrite", "覆盖", From(Full, Expired).To(Overwritten));
 }

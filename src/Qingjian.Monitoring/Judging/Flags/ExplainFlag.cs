@@ -3,7 +3,7 @@ using Qingjian.Monitoring.Line.Readings;
 namespace Qingjian.Monitoring.Judging.Flags;
 
 /// <summary>登记含义: holds for all values of the logger that bear the flag, the stored ones too.</summary>
-internal sealed class ExplainFlag : ActOn<DeviceFlag, ExplainFlag.Request>
+internal sealed class ExplainFlag : EntityAction<DeviceFlag, ExplainFlag.Request>
 {
     internal sealed record Request(
         long Version,
@@ -11,7 +11,7 @@ internal sealed class ExplainFlag : ActOn<DeviceFlag, ExplainFlag.Request>
         [FormField("依据", MaxLength = 500, Example = "例如：厂家通讯协议说明书第12页")] string Basis
     ) : IRequest;
 
-    public override Task<Refusal?> Do(DeviceFlag entity, Request request, Work work)
+    public override Task<Refusal?> Execute(DeviceFlag entity, Request request, Work work)
     {
         entity.Rejudging |= entity.Meaning != request.Meaning;
         (entity.Meaning, entity.Basis) = (request.Meaning, request.Basis.Trim());

@@ -1,7 +1,7 @@
 namespace Qingjian.Monitoring.Judging.Marks;
 
 /// <summary>修改 by the enterprise: a further mark in place of this one. One that comes late waits for review, and meanwhile the earlier stands.</summary>
-internal sealed class ChangeMark(OutletMarks outlets, PlaceMark place) : ActOn<Mark, ChangeMark.Request>
+internal sealed class ChangeMark(OutletMarks outlets, PlaceMark place) : EntityAction<Mark, ChangeMark.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Kind">Code of the catalogue.</param>
@@ -20,9 +20,9 @@ internal sealed class ChangeMark(OutletMarks outlets, PlaceMark place) : ActOn<M
         [SignerLabel("附件")] IReadOnlyList<string>? FileIds = null
     ) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Not(Mark entity, Work work) => MarkLife.NotOfOrder(entity);
+    public override Task<Refusal?> Guard(Mark entity, Work work) => MarkLife.NotOfOrder(entity);
 
-    public override async Task<Refusal?> Do(Mark entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Mark entity, Request request, Work work)
     {
         var wish = new MarkWish(request.Kind, request.From, request.To, request.Factors, request.Reason, request.FileIds);
         if (await outlets.Find(entity.OutletId, null, DateOnly.FromDateTime(wish.Wanted.From), work.Cancellation) is not { } outlet)

@@ -1,12 +1,12 @@
 namespace Qingjian.Monitoring.Judging.Marks;
 
 /// <summary>A mark that took effect ends in favour of the one made in its place.</summary>
-internal sealed class GiveWay : ActOn<Mark, GiveWay.To>
+internal sealed class GiveWay : EntityAction<Mark, GiveWay.To>
 {
     /// <param name="Later">The mark that stands from now on.</param>
     internal sealed record To(Mark Later);
 
-    public override Task<Refusal?> Do(Mark entity, To request, Work work)
+    public override Task<Refusal?> Execute(Mark entity, To request, Work work)
     {
         work.Say($"由“{request.Later.Name}” {request.Later.Span}代替").Because(request.Later.Note).Keep(entity.Kept()).Ends(entity);
         return Task.FromResult<Refusal?>(null);

@@ -32,11 +32,11 @@ internal static class MarkLife
 {
     /// <summary>Its acts.</summary>
     public static readonly Life<Mark, MarkState> Table = new Life<Mark, MarkState>("mark", "标记", refusal: "mark-act-not-allowed")
-        .Act<ChangeMark, ChangeMark.Request, MakeMark.Made>("change", "修改", Permission.MarkData, From(MarkState.Standing, Waiting).Or(Replaced), ChangeMark.Answer)
-        .Act<WithdrawMark, ReasonRequest>("withdraw", "撤回", Permission.MarkData, From(MarkState.Standing, Waiting).To(Withdrawn))
-        .Act<AcceptMark, ReasonRequest>("accept", "采纳", Permission.ReviewData, From(MarkState.Standing, Waiting).To(MarkState.Standing))
-        .Act<RefuseMark, ReasonRequest>("refuse", "不予采纳", Permission.ReviewData, From(MarkState.Standing, Waiting).To(Refused))
-        .House<GiveWay, GiveWay.To>("replaced", "代替", From(MarkState.Standing).To(Replaced));
+        .UserAction<ChangeMark, ChangeMark.Request, MakeMark.Made>("change", "修改", Permission.MarkData, From(MarkState.Standing, Waiting).Or(Replaced), ChangeMark.Answer)
+        .UserAction<WithdrawMark, ReasonRequest>("withdraw", "撤回", Permission.MarkData, From(MarkState.Standing, Waiting).To(Withdrawn))
+        .UserAction<AcceptMark, ReasonRequest>("accept", "采纳", Permission.ReviewData, From(MarkState.Standing, Waiting).To(MarkState.Standing))
+        .UserAction<RefuseMark, ReasonRequest>("refuse", "不予采纳", Permission.ReviewData, From(MarkState.Standing, Waiting).To(Refused))
+        .SystemAction<GiveWay, GiveWay.To>("replaced", "代替", From(MarkState.Standing).To(Replaced));
 
     /// <summary>Why the enterprise may not change what an officer accepted with its answer.</summary>
     public static Task<Refusal?> NotOfOrder(Mark mark) =>

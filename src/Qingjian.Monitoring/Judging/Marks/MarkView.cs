@@ -36,14 +36,14 @@ internal sealed record MarkView(
     string? Replaces,
     long Version,
     [property: PagesOnly] IReadOnlyList<string> Acts,
-    [property: PagesOnly] IReadOnlyList<NextAct> Next
+    [property: PagesOnly] IReadOnlyList<NextAction> Next
 )
 {
     /// <summary>Something that does not fit.</summary>
     [StableSchema("MarkDoubt")]
     internal sealed record Doubt(string Code, bool Doubtful, string Say);
 
-    public static MarkView Of(Mark mark, IReadOnlyList<NextAct> next) =>
+    public static MarkView Of(Mark mark, IReadOnlyList<NextAction> next) =>
         new(
             mark.Id,
             mark.OutletId,

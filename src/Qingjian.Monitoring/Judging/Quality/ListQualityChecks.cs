@@ -44,7 +44,7 @@ internal static class ListQualityChecks
         string? ReviewedBy,
         string? ReviewReason,
         long Version,
-        IReadOnlyList<NextAct> Next
+        IReadOnlyList<NextAction> Next
     )
     {
         /// <summary>When the check after this one is due. Only the list gives it.</summary>

@@ -28,6 +28,6 @@ internal static class QualityLife
         topic: "quality",
         trail: "quality"
     )
-        .Act<AcceptCheck, ReasonRequest>("accept", "采纳", Permission.ReviewData, From(QualityState.Waiting).To(QualityState.Standing))
-        .Act<RefuseCheck, ReasonRequest>("refuse", "不予采纳", Permission.ReviewData, From(QualityState.Waiting, QualityState.Standing).To(QualityState.Refused));
+        .UserAction<AcceptCheck, ReasonRequest>("accept", "采纳", Permission.ReviewData, From(QualityState.Waiting).To(QualityState.Standing))
+        .UserAction<RefuseCheck, ReasonRequest>("refuse", "不予采纳", Permission.ReviewData, From(QualityState.Waiting, QualityState.Standing).To(QualityState.Refused));
 }

@@ -1,9 +1,9 @@
 namespace Qingjian.Monitoring.Judging.Quality;
 
 /// <summary>不予采纳质控记录; one that had taken effect loses it.</summary>
-internal sealed class RefuseCheck(QualityEffect effect) : ActOn<QualityCheck, ReasonRequest>
+internal sealed class RefuseCheck(QualityEffect effect) : EntityAction<QualityCheck, ReasonRequest>
 {
-    public override async Task<Refusal?> Do(QualityCheck entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(QualityCheck entity, ReasonRequest request, Work work)
     {
         (entity.EndedAt, entity.ReviewedBy, entity.ReviewReason) = (work.Now, work.Caller.Name, work.Act.Reason);
         if (entity.State == QualityState.Standing)

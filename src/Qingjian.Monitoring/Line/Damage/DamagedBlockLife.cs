@@ -3,7 +3,7 @@ namespace Qingjian.Monitoring.Line.Damage;
 internal static class DamagedBlockLife
 {
     public static readonly Life<DamagedBlock, DamagedBlockState> Table = new Life<DamagedBlock, DamagedBlockState>("damaged-block", "数据损坏")
-        .Act<ReasonRequest>("acknowledge", "确认已处理", Permission.ManageSettings, Way.From(DamagedBlockState.Found).To(DamagedBlockState.Acknowledged))
-        .Act<ReasonRequest>("reopen", "改回待处理", Permission.ManageSettings, Way.From(DamagedBlockState.Acknowledged).To(DamagedBlockState.Found))
-        .House<EndDamage, EmptyRequest>("end", "恢复", Way.From(DamagedBlockState.Acknowledged).To(DamagedBlockState.Readable));
+        .UserAction<ReasonRequest>("acknowledge", "确认已处理", Permission.ManageSettings, Way.From(DamagedBlockState.Found).To(DamagedBlockState.Acknowledged))
+        .UserAction<ReasonRequest>("reopen", "改回待处理", Permission.ManageSettings, Way.From(DamagedBlockState.Acknowledged).To(DamagedBlockState.Found))
+        .SystemAction<EndDamage, EmptyRequest>("end", "恢复", Way.From(DamagedBlockState.Acknowledged).To(DamagedBlockState.Readable));
 }

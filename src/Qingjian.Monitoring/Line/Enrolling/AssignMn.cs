@@ -4,7 +4,7 @@ using Qingjian.Registry.Contract;
 namespace Qingjian.Monitoring.Line.Enrolling;
 
 /// <summary>An engineer says which registered logger the applicant is. The gateway that holds its connection then sends the MN.</summary>
-internal sealed class AssignMn(MonitoringDb db, IStations stations, VisibleStations visible, LinkBoard links) : ActOn<LoggerEnrolment, AssignMn.Request>
+internal sealed class AssignMn(MonitoringDb db, IStations stations, VisibleStations visible, LinkBoard links) : EntityAction<LoggerEnrolment, AssignMn.Request>
 {
     internal sealed record Request(
         long Version,
@@ -12,14 +12,14 @@ internal sealed class AssignMn(MonitoringDb db, IStations stations, VisibleStati
             string? Mn = null
     ) : IRequest;
 
-    public override Task<Refusal?> Not(LoggerEnrolment entity, Work work) => Task.FromResult(OfOtherArea(entity, stations, visible));
+    public override Task<Refusal?> Guard(LoggerEnrolment entity, Work work) => Task.FromResult(OfOtherArea(entity, stations, visible));
 
     public static Refusal? OfOtherArea(LoggerEnrolment entity, IStations stations, VisibleStations visible) =>
         entity.Mn is { } mn && stations.Find(mn) is { } station && !visible.MaySee(station)
             ? Refusal.OfCaller("enrolment-foreign", "这台数采仪已由其他地区受理，请联系该地区的工程师。")
             : null;
 
-    public override async Task<Refusal?> Do(LoggerEnrolment entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(LoggerEnrolment entity, Request request, Work work)
     {
         var mn = string.IsNullOrWhiteSpace(request.Mn) ? entity.Mn ?? entity.ProposedMn : request.Mn.Trim();
         if (visible.OfMn(mn) is not { State: MonitorState.Active } station)

@@ -1,9 +1,9 @@
 namespace Qingjian.Monitoring.Line.Enrolling;
 
 /// <summary>The logger has taken its MN. The request says how that is known.</summary>
-internal sealed class FinishEnrolment : ActOn<LoggerEnrolment, string>
+internal sealed class FinishEnrolment : EntityAction<LoggerEnrolment, string>
 {
-    public override Task<Refusal?> Do(LoggerEnrolment entity, string ask, Work work)
+    public override Task<Refusal?> Execute(LoggerEnrolment entity, string ask, Work work)
     {
         entity.Trouble = null;
         work.Say(ask);

@@ -2,9 +2,9 @@ namespace Qingjian.Monitoring.Line.Enrolling;
 
 /// <summary>An enrolled logger asks again, from the address in the request. It was reset and may stand at another plant now, so a person
 /// decides anew.</summary>
-internal sealed class ReopenEnrolment : ActOn<LoggerEnrolment, string>
+internal sealed class ReopenEnrolment : EntityAction<LoggerEnrolment, string>
 {
-    public override Task<Refusal?> Do(LoggerEnrolment entity, string ask, Work work)
+    public override Task<Refusal?> Execute(LoggerEnrolment entity, string ask, Work work)
     {
         work.Say($"从 {ask} 再次申请，原来的 MN 为 {entity.Mn}");
         (entity.Peer, entity.AskedAt) = (ask, work.Now);

@@ -1,9 +1,9 @@
 namespace Qingjian.Monitoring.Line.Forwarding;
 
 /// <summary>The new terms hold for what still waits, too.</summary>
-internal sealed class ChangeRelay(CheckTerms check) : ActOn<Relay, RelayTerms>
+internal sealed class ChangeRelay(CheckTerms check) : EntityAction<Relay, RelayTerms>
 {
-    public override Task<Refusal?> Do(Relay entity, RelayTerms request, Work work)
+    public override Task<Refusal?> Execute(Relay entity, RelayTerms request, Work work)
     {
         var why = check.Apply(request, entity);
         work.Say($"修改设置，转发到{entity.Name}（{entity.Address}:{entity.Port}）").Keep(request);

@@ -3,7 +3,7 @@ using Qingjian.Registry.Contract;
 namespace Qingjian.Monitoring.Line.Forwarding;
 
 /// <summary>补发: the packets of a past span enter the queue again, a few monitors at a time.</summary>
-internal sealed class ResendSpan(MonitoringDb db, IStations stations) : ActOn<Relay, ResendSpan.Request>
+internal sealed class ResendSpan(MonitoringDb db, IStations stations) : EntityAction<Relay, ResendSpan.Request>
 {
     private const int MostDays = 31;
 
@@ -17,10 +17,10 @@ internal sealed class ResendSpan(MonitoringDb db, IStations stations) : ActOn<Re
     public static async Task<bool> IsGoingOn(Relay relay, MonitoringDb db, CancellationToken ct) =>
         (await db.Set<RelayProgress>().AsNoTracking().FirstOrDefaultAsync(row => row.RelayId == relay.Id, ct))?.IsOn(relay.Errand) == true;
 
-    public override async Task<Refusal?> Not(Relay entity, Work work) =>
+    public override async Task<Refusal?> Guard(Relay entity, Work work) =>
         await IsGoingOn(entity, db, work.Cancellation) ? Refusal.Of("relay-resending", "上一次补发还没有全部排入队列。请等它完成，或者先停止补发。") : null;
 
-    public override Task<Refusal?> Do(Relay entity, Request request, Work work) => Task.FromResult(Order(entity, request, work));
+    public override Task<Refusal?> Execute(Relay entity, Request request, Work work) => Task.FromResult(Order(entity, request, work));
 
     private Refusal? Order(Relay entity, Request request, Work work)
     {

@@ -1,7 +1,7 @@
 namespace Qingjian.Monitoring.Line.Outages;
 
 /// <summary>Gives an outage other times. The days of the old and of the new times are counted again.</summary>
-internal sealed class CorrectOutage(OutageGuards guards, OutageRecounts recounts) : ActOn<Outage, CorrectOutage.Request>
+internal sealed class CorrectOutage(OutageGuards guards, OutageRecounts recounts) : EntityAction<Outage, CorrectOutage.Request>
 {
     internal sealed record Request(
         long Version,
@@ -10,13 +10,13 @@ internal sealed class CorrectOutage(OutageGuards guards, OutageRecounts recounts
         [FormField("恢复时间", Optional = true, Hint = "尚未恢复的留空")] DateTimeOffset? EndedAt = null
     ) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Not(Outage entity, Work work) =>
+    public override Task<Refusal?> Guard(Outage entity, Work work) =>
         Task.FromResult(
             guards.OfArea()
                 ?? (entity is { Cause: not OutageCause.Entered, EndedAt: null } ? Refusal.Of("outage-lasts", "系统测得的中断仍在持续，请在恢复后修改。") : null)
         );
 
-    public override async Task<Refusal?> Do(Outage entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Outage entity, Request request, Work work)
     {
         if (request.EndedAt is null && entity.Cause != OutageCause.Entered)
             return Refusal.OfField("outage-end", "endedAt", "这次中断已经恢复，请填写恢复时间。");

@@ -1,11 +1,11 @@
 namespace Qingjian.Monitoring.Line.Outages;
 
 /// <summary>What was missing is there again: a gateway, or a packet.</summary>
-internal sealed class EndOutage(OutageRecounts recounts) : ActOn<Outage, EndOutage.Until>
+internal sealed class EndOutage(OutageRecounts recounts) : EntityAction<Outage, EndOutage.Until>
 {
     internal sealed record Until(DateTimeOffset At);
 
-    public override Task<Refusal?> Do(Outage entity, Until request, Work work)
+    public override Task<Refusal?> Execute(Outage entity, Until request, Work work)
     {
         recounts.Ask(entity.Since, entity.EndedAt > request.At ? entity.EndedAt : request.At);
         entity.EndedAt = request.At;

@@ -43,11 +43,11 @@ internal static class CardLife
 
     /// <summary>Its acts.</summary>
     public static readonly Life<Card, CardState> Table = new Life<Card, CardState>("card", "黄红牌", refusal: "card-moved")
-        .Act<Request>("approve", "审定", Permission.DecideCases, From(Candidate).To(Approved), not: (card, _) => card.Running())
-        .Act<Request>("drop", "不列入", Permission.DecideCases, From(Candidate).To(Dropped))
-        .Act<PublishCard, Request>("publish", "公布", Permission.Publish, From(Approved).To(Published))
-        .Act<OrderCorrection, Request>("order-correction", "责令整改", Permission.CheckOrders, From(Approved, Published))
-        .Act<VerifyCorrection, Request>("verify", "核查解除", Permission.CheckOrders, From(Published).To(Released));
+        .UserAction<Request>("approve", "审定", Permission.DecideCases, From(Candidate).To(Approved), guard: (card, _) => card.Running())
+        .UserAction<Request>("drop", "不列入", Permission.DecideCases, From(Candidate).To(Dropped))
+        .UserAction<PublishCard, Request>("publish", "公布", Permission.Publish, From(Approved).To(Published))
+        .UserAction<OrderCorrection, Request>("order-correction", "责令整改", Permission.CheckOrders, From(Approved, Published))
+        .UserAction<VerifyCorrection, Request>("verify", "核查解除", Permission.CheckOrders, From(Published).To(Released));
 
     private static Refusal? Running(this Card card) =>
         card.Preview ? Refusal.Of("card-preview", "季度还没有结束，预测算的结果只供查看；季度结束后请重新测算再审定。") : null;

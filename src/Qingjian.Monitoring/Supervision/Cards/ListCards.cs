@@ -35,7 +35,7 @@ internal static class ListCards
         IReadOnlyList<string> Working,
         IReadOnlyList<CardDay> Days,
         IReadOnlyList<CardStep> Steps,
-        IReadOnlyList<NextAct> Next
+        IReadOnlyList<NextAction> Next
     );
 
     /// <param name="By">Who, with his post.</param>

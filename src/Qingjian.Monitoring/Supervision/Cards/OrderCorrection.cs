@@ -4,9 +4,9 @@ using Qingjian.Monitoring.Contract;
 namespace Qingjian.Monitoring.Supervision.Cards;
 
 /// <summary>责令限期整改, where need be with a stop or limit of production until that day.</summary>
-internal sealed class OrderCorrection(Rulebook book) : ActOn<Card, CardLife.Request>
+internal sealed class OrderCorrection(Rulebook book) : EntityAction<Card, CardLife.Request>
 {
-    public override Task<Refusal?> Do(Card entity, CardLife.Request request, Work work) => Task.FromResult(Order(entity, request, work));
+    public override Task<Refusal?> Execute(Card entity, CardLife.Request request, Work work) => Task.FromResult(Order(entity, request, work));
 
     private Refusal? Order(Card card, CardLife.Request request, Work work)
     {

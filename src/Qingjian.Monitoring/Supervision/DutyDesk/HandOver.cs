@@ -59,7 +59,7 @@ internal static class HandOver
         handovers.MapPost("/{id}/take", TakeOver).Requires(Permission.StandDuty).WithSummary("接班");
     }
 
-    private static async Task<Results<Ok<RosterActs.Changed>, ProblemHttpResult>> GiveOver(
+    private static async Task<Results<Ok<RosterActions.Changed>, ProblemHttpResult>> GiveOver(
         Give request,
         MonitoringDb db,
         LiveSignals live,
@@ -114,10 +114,10 @@ internal static class HandOver
             ct
         );
         live.Raise("duty");
-        return TypedResults.Ok(new RosterActs.Changed(handover.Id, handover.Version));
+        return TypedResults.Ok(new RosterActions.Changed(handover.Id, handover.Version));
     }
 
-    private static async Task<Results<Ok<RosterActs.Changed>, ProblemHttpResult>> TakeOver(
+    private static async Task<Results<Ok<RosterActions.Changed>, ProblemHttpResult>> TakeOver(
         string id,
         Take request,
         MonitoringDb db,
@@ -155,7 +155,7 @@ internal static class HandOver
             ct
         );
         live.Raise("duty");
-        return TypedResults.Ok(new RosterActs.Changed(id, handover.Version));
+        return TypedResults.Ok(new RosterActions.Changed(id, handover.Version));
     }
 
     /// <summary>Pure: why a shift cannot be handed over now by this person; null when it can.</summary>

@@ -5,9 +5,9 @@ using Qingjian.Monitoring.Judging.Marks;
 namespace Qingjian.Monitoring.Supervision.Orders;
 
 /// <summary>采纳: the explanation holds and the order is closed. Accepted marks take effect, so that their hours are judged anew.</summary>
-internal sealed class AcceptOrder(MonitoringDb db, Rulebook book) : ActOn<SupervisionOrder, CheckOrder.Request>
+internal sealed class AcceptOrder(MonitoringDb db, Rulebook book) : EntityAction<SupervisionOrder, CheckOrder.Request>
 {
-    public override async Task<Refusal?> Do(SupervisionOrder entity, CheckOrder.Request request, Work work)
+    public override async Task<Refusal?> Execute(SupervisionOrder entity, CheckOrder.Request request, Work work)
     {
         var answer = await db.Settle(entity, "accepted", work);
         (entity.ClosedAt, entity.CloseNote) = (work.Now, work.Act.Reason);

@@ -3,7 +3,7 @@ using Qingjian.Judgement;
 namespace Qingjian.Monitoring.Supervision.Orders;
 
 /// <summary>反馈: the enterprise says what happened, marks the time, and attaches what proves it.</summary>
-internal sealed class AnswerOrder(MonitoringDb db, Rulebook book, FileStore files) : ActOn<SupervisionOrder, AnswerOrder.Request>
+internal sealed class AnswerOrder(MonitoringDb db, Rulebook book, FileStore files) : EntityAction<SupervisionOrder, AnswerOrder.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Cause">Cause code of the supervision rules.</param>
@@ -32,7 +32,7 @@ internal sealed class AnswerOrder(MonitoringDb db, Rulebook book, FileStore file
     );
 
     // An early warning shows why it needs none.
-    public override Task<Refusal?> Not(SupervisionOrder entity, Work work) =>
+    public override Task<Refusal?> Guard(SupervisionOrder entity, Work work) =>
         Task.FromResult(
             book.SupervisionOn(work.Today) is null ? Refusal.Of("no-supervision-rule", "没有载入电子督办规则，请联系系统管理员。")
             : entity.State == OrderState.Reminded
@@ -40,7 +40,7 @@ internal sealed class AnswerOrder(MonitoringDb db, Rulebook book, FileStore file
             : null
         );
 
-    public override async Task<Refusal?> Do(SupervisionOrder entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(SupervisionOrder entity, Request request, Work work)
     {
         var rule = book.SupervisionOn(work.Today)!;
         if (!Decide(entity, request, rule, work.Now).Try(out var marks, out var why))

@@ -4,13 +4,13 @@ using Qingjian.Monitoring.Contract;
 namespace Qingjian.Monitoring.Supervision.Orders;
 
 /// <summary>逾期升级: an order whose answer is late climbs the levels of the supervision rules; at the last one it is told as unanswered.</summary>
-internal sealed class EscalateOrder(MonitoringDb db, DeliverOrder deliver) : ActOn<SupervisionOrder, EscalateOrder.Late>
+internal sealed class EscalateOrder(MonitoringDb db, DeliverOrder deliver) : EntityAction<SupervisionOrder, EscalateOrder.Late>
 {
     /// <param name="Level">The level it climbs to.</param>
     /// <param name="Last">There is none above.</param>
     internal sealed record Late(OrderLevel Level, bool Last);
 
-    public override async Task<Refusal?> Do(SupervisionOrder entity, Late request, Work work)
+    public override async Task<Refusal?> Execute(SupervisionOrder entity, Late request, Work work)
     {
         await db.Deliveries.Where(delivery => delivery.OrderId == entity.Id).LoadAsync(work.Cancellation);
         for (var step = entity.Level + 1; step <= request.Level.Level; step++)

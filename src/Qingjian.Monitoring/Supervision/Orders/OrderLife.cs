@@ -48,16 +48,16 @@ internal static class OrderLife
         "督办单",
         refusal: "order-act-not-allowed"
     )
-        .Act<AnswerOrder, AnswerOrder.Request>("answer", "反馈", Permission.AnswerOrders, From(Reminded, OrderState.Issued, SentBack).To(Answered))
-        .Act<AcceptOrder, CheckOrder.Request>("accept", "采纳", Permission.CheckOrders, From(Answered).To(OrderState.Accepted))
-        .Act<SendBackOrder, CheckOrder.Request>("send-back", "退回", Permission.CheckOrders, From(Answered).To(SentBack))
-        .Act<UpholdOrder, CheckOrder.Request>("uphold", "核实为超标", Permission.CheckOrders, From(OrderState.Issued, SentBack, Answered).To(Upheld))
-        .Act<UrgeOrder, UrgeOrder.Request>("urge", "催办", Permission.CheckOrders, From(OrderState.Issued, SentBack, Answered), closed: "nothing-to-urge")
-        .Act<WithdrawOrder, CheckOrder.Request>("withdraw", "撤销", Permission.CheckOrders, From(Reminded, OrderState.Issued, SentBack, Answered).To(Withdrawn))
-        .House<EscalateOrder, EscalateOrder.Late>("escalate", "升级", From(OrderState.Issued, SentBack))
-        .House<UrgeCheck, UrgeCheck.Late>("urge", "催办核查", From(Answered))
-        .House<ReissueOrder, ReissueOrder.Again>("reissue", "重新下发", From(Withdrawn).To(OrderState.Issued).Or(Reminded))
-        .House<CloseOrder, CloseOrder.Result>("close", "办结", From(Reminded, Upheld, Closed).To(Closed));
+        .UserAction<AnswerOrder, AnswerOrder.Request>("answer", "反馈", Permission.AnswerOrders, From(Reminded, OrderState.Issued, SentBack).To(Answered))
+        .UserAction<AcceptOrder, CheckOrder.Request>("accept", "采纳", Permission.CheckOrders, From(Answered).To(OrderState.Accepted))
+        .UserAction<SendBackOrder, CheckOrder.Request>("send-back", "退回", Permission.CheckOrders, From(Answered).To(SentBack))
+        .UserAction<UpholdOrder, CheckOrder.Request>("uphold", "核实为超标", Permission.CheckOrders, From(OrderState.Issued, SentBack, Answered).To(Upheld))
+        .UserAction<UrgeOrder, UrgeOrder.Request>("urge", "催办", Permission.CheckOrders, From(OrderState.Issued, SentBack, Answered), closed: "nothing-to-urge")
+        .UserAction<WithdrawOrder, CheckOrder.Request>("withdraw", "撤销", Permission.CheckOrders, From(Reminded, OrderState.Issued, SentBack, Answered).To(Withdrawn))
+        .SystemAction<EscalateOrder, EscalateOrder.Late>("escalate", "升级", From(OrderState.Issued, SentBack))
+        .SystemAction<UrgeCheck, UrgeCheck.Late>("urge", "催办核查", From(Answered))
+        .SystemAction<ReissueOrder, ReissueOrder.Again>("reissue", "重新下发", From(Withdrawn).To(OrderState.Issued).Or(Reminded))
+        .SystemAction<CloseOrder, CloseOrder.Result>("close", "办结", From(Reminded, Upheld, Closed).To(Closed));
 
     /// <summary>States that wait for the enterprise.</summary>
     public static readonly OrderState[] Waiting = [OrderState.Issued, SentBack];

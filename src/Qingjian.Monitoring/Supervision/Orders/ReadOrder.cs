@@ -95,7 +95,7 @@ internal static class ReadOrder
         IReadOnlyList<DeliveryView> Deliveries,
         IReadOnlyList<StepView> Steps,
         IReadOnlyList<string> Acts,
-        IReadOnlyList<NextAct> Next,
+        IReadOnlyList<NextAction> Next,
         IReadOnlyList<string> ImportedFileIds
     );
 

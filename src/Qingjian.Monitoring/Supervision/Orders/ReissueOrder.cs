@@ -3,14 +3,14 @@ using Qingjian.Judgement;
 namespace Qingjian.Monitoring.Supervision.Orders;
 
 /// <summary>An order that was withdrawn because its imported values were gone has a ground again. There is one order for a day, so it begins anew.</summary>
-internal sealed class ReissueOrder(Rulebook book) : ActOn<SupervisionOrder, ReissueOrder.Again>
+internal sealed class ReissueOrder(Rulebook book) : EntityAction<SupervisionOrder, ReissueOrder.Again>
 {
     /// <summary>The reason of such a withdrawal. An order that a person withdrew stays so.</summary>
     public const string Groundless = "所依据的导入数据已经更正或者撤销，不再超标";
 
     internal sealed record Again(OrderClass Kind, DateTimeOffset DueAt, List<string> Levels);
 
-    public override Task<Refusal?> Do(SupervisionOrder entity, Again request, Work work)
+    public override Task<Refusal?> Execute(SupervisionOrder entity, Again request, Work work)
     {
         entity.State = request.Kind.NeedsAnswer ? OrderState.Issued : OrderState.Reminded;
         (entity.IssuedAt, entity.DueAt, entity.FirstDueAt) = (work.Now, request.DueAt, request.Kind.NeedsAnswer ? request.DueAt : null);

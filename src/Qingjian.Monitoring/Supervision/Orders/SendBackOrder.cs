@@ -3,9 +3,9 @@ using Qingjian.Judgement;
 namespace Qingjian.Monitoring.Supervision.Orders;
 
 /// <summary>退回: the enterprise is to answer again; its time begins anew by the supervision rule of the day.</summary>
-internal sealed class SendBackOrder(MonitoringDb db, Rulebook book) : ActOn<SupervisionOrder, CheckOrder.Request>
+internal sealed class SendBackOrder(MonitoringDb db, Rulebook book) : EntityAction<SupervisionOrder, CheckOrder.Request>
 {
-    public override async Task<Refusal?> Do(SupervisionOrder entity, CheckOrder.Request request, Work work)
+    public override async Task<Refusal?> Execute(SupervisionOrder entity, CheckOrder.Request request, Work work)
     {
         await db.Settle(entity, "sentBack", work);
         entity.Returns++;

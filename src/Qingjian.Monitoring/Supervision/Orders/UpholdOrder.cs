@@ -4,9 +4,9 @@ using Qingjian.Monitoring.Contract;
 namespace Qingjian.Monitoring.Supervision.Orders;
 
 /// <summary>核实为超标: the exceedance stands and becomes a clue.</summary>
-internal sealed class UpholdOrder(MonitoringDb db) : ActOn<SupervisionOrder, CheckOrder.Request>
+internal sealed class UpholdOrder(MonitoringDb db) : EntityAction<SupervisionOrder, CheckOrder.Request>
 {
-    public override async Task<Refusal?> Not(SupervisionOrder entity, Work work)
+    public override async Task<Refusal?> Guard(SupervisionOrder entity, Work work)
     {
         if (Blocked(entity, work.Now) is { } why)
             return why;
@@ -17,7 +17,7 @@ internal sealed class UpholdOrder(MonitoringDb db) : ActOn<SupervisionOrder, Che
             : Refusal.Of("no-exceedance", "本单所依据的判定尚未作出（日终后判定），现在不能核实为超标；请待判定后再核实，急需查处的请登记线索。");
     }
 
-    public override async Task<Refusal?> Do(SupervisionOrder entity, CheckOrder.Request request, Work work)
+    public override async Task<Refusal?> Execute(SupervisionOrder entity, CheckOrder.Request request, Work work)
     {
         await db.Settle(entity, "upheld", work);
         var standing = entity.Standing;

@@ -3,12 +3,12 @@ using Qingjian.Judgement;
 namespace Qingjian.Monitoring.Supervision.Orders;
 
 /// <summary>催办核查: by itself, level by level, when a bureau has not checked an answer in time.</summary>
-internal sealed class UrgeCheck(MonitoringDb db, DeliverOrder deliver) : ActOn<SupervisionOrder, UrgeCheck.Late>
+internal sealed class UrgeCheck(MonitoringDb db, DeliverOrder deliver) : EntityAction<SupervisionOrder, UrgeCheck.Late>
 {
     /// <param name="Level">The level that urges.</param>
     internal sealed record Late(OrderLevel Level);
 
-    public override async Task<Refusal?> Do(SupervisionOrder entity, Late request, Work work)
+    public override async Task<Refusal?> Execute(SupervisionOrder entity, Late request, Work work)
     {
         entity.Level = request.Level.Level;
         (entity.Urged, entity.UrgedAt) = (entity.Urged + 1, work.Now);

@@ -1,9 +1,9 @@
 namespace Qingjian.Monitoring.Supervision.Orders;
 
 /// <summary>撤销: the order should not have been, or has lost its ground.</summary>
-internal sealed class WithdrawOrder(MonitoringDb db) : ActOn<SupervisionOrder, CheckOrder.Request>
+internal sealed class WithdrawOrder(MonitoringDb db) : EntityAction<SupervisionOrder, CheckOrder.Request>
 {
-    public override async Task<Refusal?> Do(SupervisionOrder entity, CheckOrder.Request request, Work work)
+    public override async Task<Refusal?> Execute(SupervisionOrder entity, CheckOrder.Request request, Work work)
     {
         await db.Settle(entity, "withdrawn", work);
         (entity.ClosedAt, entity.CloseNote) = (work.Now, work.Act.Reason);

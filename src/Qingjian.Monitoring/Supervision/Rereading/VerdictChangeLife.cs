@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Supervision.Rereading;
 internal static class VerdictChangeLife
 {
     public static readonly Life<VerdictChange, VerdictChangeState> Table = new Life<VerdictChange, VerdictChangeState>("verdict-change", "判定变更")
-        .Act<ReasonRequest>("review", "复核", Permission.CheckOrders, Way.From(Open).To(Reviewed))
+        .UserAction<ReasonRequest>("review", "复核", Permission.CheckOrders, Way.From(Open).To(Reviewed))
         .Singly("涉及督办单，可能已经立案，请打开后逐件复核。", change => change.Orders.Count > 0)
-        .Act<ReasonRequest>("reopen", "重新复核", Permission.CheckOrders, Way.From(Reviewed).To(Open));
+        .UserAction<ReasonRequest>("reopen", "重新复核", Permission.CheckOrders, Way.From(Reviewed).To(Open));
 }

@@ -275,7 +275,7 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
     // What holds for every act on the thing holds here too: a complaint hides its informant in the new texts and in the reason.
     private static async Task Screen(Correcting<T> slip, CorrectionRun run)
     {
-        if (run.IsPreview || run.Services.GetService<IAfterEachAct<T>>() is not { } after)
+        if (run.IsPreview || run.Services.GetService<IAfterEachAction<T>>() is not { } after)
             return;
         await after.Run(slip.Entity, slip.Work);
         run.Reason = slip.Work.Act.Reason ?? "";
@@ -321,5 +321,5 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
         yield return Rules.WhyNotWithdrawn;
     }
 
-    private string Words(List<string> acts) => string.Join("、", life!.Acts.Where(row => acts.Contains(row.Name)).Select(row => row.Word).Distinct());
+    private string Words(List<string> acts) => string.Join("、", life!.Actions.Where(row => acts.Contains(row.Name)).Select(row => row.Word).Distinct());
 }

@@ -11,9 +11,9 @@ internal static class CorrectionLife
 {
     public static readonly Life<Correction, CorrectionState> Table = new Life<Correction, CorrectionState>("correction", "更正申请")
         // Its route takes it on the context of the thing.
-        .House<ApproveCorrection, EmptyRequest>("approve", "批准", Way.From(Waiting).To(Done), Permission.ReadCases)
-        .Act<RefuseCorrection, ReasonRequest>("refuse", "不予批准", Permission.ReadCases, Way.From(Waiting).To(Refused))
-        .Act<EmptyRequest>("take-back", "取消申请", Permission.SignedIn, Way.From(Waiting).To(TakenBack), (request, caller) =>
+        .SystemAction<ApproveCorrection, EmptyRequest>("approve", "批准", Way.From(Waiting).To(Done), Permission.ReadCases)
+        .UserAction<RefuseCorrection, ReasonRequest>("refuse", "不予批准", Permission.ReadCases, Way.From(Waiting).To(Refused))
+        .UserAction<EmptyRequest>("take-back", "取消申请", Permission.SignedIn, Way.From(Waiting).To(TakenBack), (request, caller) =>
             request.IsAskedBy(caller) ? null : Refusal.OfCaller("correction-asker", "申请由申请人取消；不同意的请选不予批准。")
         );
 
@@ -22,11 +22,11 @@ internal static class CorrectionLife
 }
 
 /// <summary>不予批准: nothing changes.</summary>
-internal sealed class RefuseCorrection : ActOn<Correction, ReasonRequest>
+internal sealed class RefuseCorrection : EntityAction<Correction, ReasonRequest>
 {
-    public override Task<Refusal?> Not(Correction entity, Work work) => Task.FromResult(CorrectionLife.NotBefore(entity, work.Caller));
+    public override Task<Refusal?> Guard(Correction entity, Work work) => Task.FromResult(CorrectionLife.NotBefore(entity, work.Caller));
 
-    public override Task<Refusal?> Do(Correction entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(Correction entity, ReasonRequest request, Work work)
     {
         entity.DecidedAt = work.Now;
         return Task.FromResult<Refusal?>(null);
@@ -34,7 +34,7 @@ internal sealed class RefuseCorrection : ActOn<Correction, ReasonRequest>
 }
 
 /// <summary>批准: the correction is made anew on things as they stand now, and all of it is committed with the approval.</summary>
-internal sealed class ApproveCorrection(CorrectionKinds kinds, IServiceProvider services) : ActOn<Correction, EmptyRequest>
+internal sealed class ApproveCorrection(CorrectionKinds kinds, IServiceProvider services) : EntityAction<Correction, EmptyRequest>
 {
     public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
         string id,
@@ -51,11 +51,11 @@ internal sealed class ApproveCorrection(CorrectionKinds kinds, IServiceProvider 
         return answer.Try(out _, out var problem) ? TypedResults.NoContent() : problem;
     }
 
-    public override async Task<Refusal?> Not(Correction entity, Work work) =>
+    public override async Task<Refusal?> Guard(Correction entity, Work work) =>
         CorrectionLife.NotBefore(entity, work.Caller)
         ?? (kinds.Of(entity.ObjectType) is { } kind && await kind.Stale(services, entity, work.Cancellation) is { } why ? Stale(why) : null);
 
-    public override async Task<Refusal?> Do(Correction entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(Correction entity, EmptyRequest request, Work work)
     {
         if (kinds.Of(entity.ObjectType) is not { } kind || kind.DeskOf(services).Db != work.Db)
             return Refusal.Of("correction-singly", "请打开这项申请，看过牵动的事项后逐件批准。");

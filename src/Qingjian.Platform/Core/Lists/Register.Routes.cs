@@ -93,7 +93,7 @@ public sealed partial class Register<T, TRow>
 
     private List<Permission>? ManyDuties(IServiceProvider services)
     {
-        var acts = services.GetServices<ActsOnRows>().FirstOrDefault(each => each.Thing == (RowsOf ?? typeof(T)));
+        var acts = services.GetServices<RowActions>().FirstOrDefault(each => each.Thing == (RowsOf ?? typeof(T)));
         return RowId is not null && acts?.Duties.Distinct().ToList() is [_, ..] permissions ? permissions : null;
     }
 

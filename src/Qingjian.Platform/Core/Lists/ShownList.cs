@@ -24,7 +24,7 @@ public sealed record ShownList(
 }
 
 /// <summary>The duties with which acts are taken on many things of a type.</summary>
-internal sealed record ActsOnRows(Type Thing, IEnumerable<Permission> Duties);
+internal sealed record RowActions(Type Thing, IEnumerable<Permission> Duties);
 
 /// <summary>A <see cref="ListColumn{TRow}"/> as the pages get it.</summary>
 /// <param name="Key">Its name in an export's <c>columns</c>.</param>

@@ -37,7 +37,7 @@ public sealed class Way<TState>
 /// <param name="Permission">Of whoever may take it; null for the program itself.</param>
 /// <param name="From">The states that allow it.</param>
 /// <param name="Also">A further duty that may take it.</param>
-public sealed record LifeAct(string Kind, string Word, Type Class, Permission? Permission, IReadOnlyList<Enum> From, Permission? Also);
+public sealed record ActionSummary(string Kind, string Word, Type Class, Permission? Permission, IReadOnlyList<Enum> From, Permission? Also);
 
 /// <summary>A state machine of any entity type, for code that goes through all of them.</summary>
 public interface ILife
@@ -78,14 +78,14 @@ public abstract class Life<T> : ILife
     /// <summary>How the names of its acts begin, e.g. <c>order</c> in <c>order.accept</c>.</summary>
     public string Trail { get; }
 
-    internal List<ActRow<T>> Acts { get; } = [];
+    internal List<ActionDefinition<T>> Actions { get; } = [];
 
     /// <summary>Its acts in the order of their declaration, for code that describes them.</summary>
-    public IEnumerable<LifeAct> Declared =>
-        Acts.Select(row => new LifeAct($"{Trail}.{row.Name}", row.Word, row.Act, row.Permission, [.. row.Starts.Cast<Enum>()], row.Also));
+    public IEnumerable<ActionSummary> Declared =>
+        Actions.Select(row => new ActionSummary($"{Trail}.{row.Name}", row.Word, row.Act, row.Permission, [.. row.Starts.Cast<Enum>()], row.Also));
 
     // Acts that are one act on many, and why all acts are taken singly (ManyRules).
-    internal List<(string Name, string Word, List<ActRow<T>> Rows)> Chains { get; } = [];
+    internal List<(string Name, string Word, List<ActionDefinition<T>> Rows)> Chains { get; } = [];
     internal string? Singly { get; set; }
 
     // What starts when the thing comes into a state.
@@ -98,20 +98,20 @@ public abstract class Life<T> : ILife
     internal abstract object StateOf(T entity);
 
     // The row of an act class that is open now; else the first, whose refusal then says why not.
-    internal ActRow<T> Row(Type act, T entity)
+    internal ActionDefinition<T> FindAction(Type act, T entity)
     {
-        var rows = Acts.Where(row => row.Act == act).ToList();
-        return rows.Find(row => row.Opens(entity))
+        var rows = Actions.Where(row => row.Act == act).ToList();
+        return rows.Find(row => row.IsAllowedFor(entity))
             ?? rows.FirstOrDefault()
             ?? throw new InvalidOperationException($"{act.Name} is not declared in the life of {Type}.");
     }
 
     // Why the state does not allow it, with the words of what the caller may do instead.
-    internal Refusal Closed(ActRow<T> row, T entity, IReadOnlyList<string> open) =>
+    internal Refusal StateRefusal(ActionDefinition<T> row, T entity, IReadOnlyList<string> open) =>
         Vocabulary.Refusal.Of(
             row.Refusal ?? Refusal,
             $"{Word}现在是“{WordOf(entity)}”，"
-                + (Acts.Exists(each => each.Opens(entity)) ? "" : "不再变动，")
+                + (Actions.Exists(each => each.IsAllowedFor(entity)) ? "" : "不再变动，")
                 + $"不能{row.Word}{(row.Article is null ? "" : $"（{row.Article}）")}。"
                 + Order?.Invoke(entity, row.Starts)
                 + (open.Count == 0 ? "" : $"您现在可以：{string.Join("、", open)}。")
@@ -149,11 +149,11 @@ public sealed class Life<T, TState> : Life<T>
     /// <param name="path">Last part of the route, where it is not the name; empty for <c>PUT /{id}</c>, which edits the thing itself.</param>
     /// <param name="closed">Code of the refusal in other states, where it is not that of the life.</param>
     /// <param name="also">A further duty that may do it too, at the address where <see cref="LivesModule"/> maps it for that duty.</param>
-    public Life<T, TState> Act<TAct, TRequest>(string name, string word, Permission permission, Way<TState> way, string? path = null, string? closed = null, Permission? also = null)
-        where TAct : ActOn<T, TRequest>
+    public Life<T, TState> UserAction<TAction, TRequest>(string name, string word, Permission permission, Way<TState> way, string? path = null, string? closed = null, Permission? also = null)
+        where TAction : EntityAction<T, TRequest>
         where TRequest : IRequest
     {
-        Acts.Add(new AskedRow<T, TState, TAct, TRequest>(this, name, word, permission, way, path ?? name) { Refusal = closed, Also = also });
+        Actions.Add(new UserActionDefinition<T, TState, TAction, TRequest>(this, name, word, permission, way, path ?? name) { Refusal = closed, Also = also });
         return this;
     }
 
@@ -162,16 +162,16 @@ public sealed class Life<T, TState> : Life<T>
     /// <param name="word">Chinese word.</param>
     /// <param name="permission">Duty of whoever may do it.</param>
     /// <param name="way">From where to where.</param>
-    /// <param name="not">Why this caller cannot do it now; null when he can.</param>
-    public Life<T, TState> Act<TRequest>(string name, string word, Permission permission, Way<TState> way, Func<T, Caller, Refusal?>? not = null)
+    /// <param name="guard">Why this caller cannot do it now; null when he can.</param>
+    public Life<T, TState> UserAction<TRequest>(string name, string word, Permission permission, Way<TState> way, Func<T, Caller, Refusal?>? guard = null)
         where TRequest : IRequest
     {
-        Acts.Add(new AskedRow<T, TState, Moves<T, TRequest>, TRequest>(this, name, word, permission, way, name) { Blocks = not });
+        Actions.Add(new UserActionDefinition<T, TState, StateChange<T, TRequest>, TRequest>(this, name, word, permission, way, name) { Blocks = guard });
         return this;
     }
 
     /// <summary>An act for people that answers something of its own instead of what the other acts answer.</summary>
-    public Life<T, TState> Act<TAct, TRequest, TAnswer>(
+    public Life<T, TState> UserAction<TAction, TRequest, TAnswer>(
         string name,
         string word,
         Permission permission,
@@ -179,20 +179,20 @@ public sealed class Life<T, TState> : Life<T>
         Func<T, Work, Task<TAnswer>> answer,
         string? path = null
     )
-        where TAct : ActOn<T, TRequest>
+        where TAction : EntityAction<T, TRequest>
         where TRequest : IRequest
     {
-        Acts.Add(new AnsweringRow<T, TState, TAct, TRequest, TAnswer>(this, name, word, permission, way, path ?? name, answer));
+        Actions.Add(new AnsweringActionDefinition<T, TState, TAction, TRequest, TAnswer>(this, name, word, permission, way, path ?? name, answer));
         return this;
     }
 
     /// <summary>An act for people on a part of the thing, e.g. a paper of a case. A route made by hand finds the part and takes the act through
     /// <see cref="Workflow{T}"/>; it is offered beside the part.</summary>
-    public Life<T, TState> OnPart<TAct, TRequest>(string name, string word, Permission permission, Way<TState> way)
-        where TAct : ActOn<T, TRequest>
+    public Life<T, TState> OnPart<TAction, TRequest>(string name, string word, Permission permission, Way<TState> way)
+        where TAction : EntityAction<T, TRequest>
         where TRequest : IRequest
     {
-        Acts.Add(new ActRow<T, TState, TAct, TRequest>(name, word, permission, way) { OfPart = true });
+        Actions.Add(new ActionDefinition<T, TState, TAction, TRequest>(name, word, permission, way) { OfPart = true });
         return this;
     }
 
@@ -201,24 +201,24 @@ public sealed class Life<T, TState> : Life<T>
     /// <param name="word">Chinese word.</param>
     /// <param name="way">From where to where.</param>
     /// <param name="permission">For an act of people whose route is made by hand and takes it through <see cref="Workflow{T}"/>: whom to offer it.</param>
-    public Life<T, TState> House<TAct, TRequest>(string name, string word, Way<TState> way, Permission? permission = null)
-        where TAct : ActOn<T, TRequest>
+    public Life<T, TState> SystemAction<TAction, TRequest>(string name, string word, Way<TState> way, Permission? permission = null)
+        where TAction : EntityAction<T, TRequest>
     {
-        Acts.Add(new ActRow<T, TState, TAct, TRequest>(name, word, permission, way));
+        Actions.Add(new ActionDefinition<T, TState, TAction, TRequest>(name, word, permission, way));
         return this;
     }
 
     /// <summary>The act before this may be taken by the guests of an <see cref="Storage.IShared"/> thing too; all others they only watch.</summary>
     public Life<T, TState> ForGuests()
     {
-        Acts[^1].ForGuests = true;
+        Actions[^1].ForGuests = true;
         return this;
     }
 
     /// <summary>The act before this is as good as a signature: where the policy says so, password or code are asked again.</summary>
     public Life<T, TState> RequiresReauthentication()
     {
-        Acts[^1].RequiresReauthentication = true;
+        Actions[^1].RequiresReauthentication = true;
         return this;
     }
 
@@ -226,7 +226,7 @@ public sealed class Life<T, TState> : Life<T>
     /// <param name="article">As people read it, e.g. 行政强制法第二十八条.</param>
     public Life<T, TState> Under(string article)
     {
-        foreach (var row in Acts)
+        foreach (var row in Actions)
             row.Article ??= article;
         return this;
     }
@@ -237,7 +237,7 @@ public sealed class Life<T, TState> : Life<T>
     public Life<T, TState> AlsoWhile(Func<T, bool> holds, params IEnumerable<string> names)
     {
         foreach (var name in names)
-            Acts.Single(row => row.Name == name).AlsoWhile.Add(holds);
+            Actions.Single(row => row.Name == name).AlsoWhile.Add(holds);
         return this;
     }
 

@@ -10,7 +10,7 @@ namespace Qingjian.Platform.Lives;
 /// <param name="Steps">Its time line, newest first.</param>
 /// <param name="Next">What the caller may do now.</param>
 /// <param name="Papers">The papers that its acts issued, oldest first; none for a caller who may not open them.</param>
-public sealed record LifeFile<TRow>(TRow Thing, long Version, IReadOnlyList<StepView> Steps, IReadOnlyList<NextAct> Next, IReadOnlyList<PaperLink> Papers)
+public sealed record LifeFile<TRow>(TRow Thing, long Version, IReadOnlyList<StepView> Steps, IReadOnlyList<NextAction> Next, IReadOnlyList<PaperLink> Papers)
 {
     /// <summary>Its deadline is running: as its list says, or where that shows none, while a step with a deadline waits.</summary>
     public bool Running { get; init; }

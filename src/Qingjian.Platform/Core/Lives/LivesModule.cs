@@ -21,17 +21,17 @@ public static class LivesModule
         where T : class, ILiving
     {
         ArgumentNullException.ThrowIfNull(life);
-        foreach (var row in life.Acts)
+        foreach (var row in life.Actions)
             row.Register(services);
         services
             .AddSingleton(life)
             .AddSingleton<ILife>(life)
             .AddSingleton(new LifeStore(typeof(T), life.Type, life.Word, scope => scope.GetRequiredService<TDb>()))
             .AddSingleton(new KindWord(life.Type, life.Word))
-            .AddSingleton(PreviewAct.Of(life))
+            .AddSingleton(PreviewAction.Of(life))
             .AddSingleton(EntityLookup.CreateFor(life))
             .AddSingleton<IManyActs>(new ManyActs<T>(life))
-            .AddSingleton(new ActsOnRows(typeof(T), new ManyActs<T>(life).Duties))
+            .AddSingleton(new RowActions(typeof(T), new ManyActs<T>(life).Duties))
             .AddSingleton(new TurnsOf((scope, ct) => WriteMissingTurns.Turns<T>(scope.GetRequiredService<TDb>(), ct)));
         return services.AddScoped(scope => new Workflow<T>(
             scope.GetRequiredService<TDb>(),
@@ -50,7 +50,7 @@ public static class LivesModule
         where T : class, ILiving
     {
         ArgumentNullException.ThrowIfNull(life);
-        foreach (var row in life.Acts)
+        foreach (var row in life.Actions)
             row.Map(group, row.Permission, answer);
     }
 
@@ -108,7 +108,7 @@ public static class LivesModule
         where T : class, ILiving
     {
         ArgumentNullException.ThrowIfNull(life);
-        foreach (var row in life.Acts.Where(row => row.Also == also))
+        foreach (var row in life.Actions.Where(row => row.Also == also))
             row.Map(group, also, answer);
     }
 
@@ -117,7 +117,7 @@ public static class LivesModule
         where T : class, ILiving
     {
         ArgumentNullException.ThrowIfNull(life);
-        foreach (var row in life.Acts)
+        foreach (var row in life.Actions)
             row.Map<object>(group, row.Permission, null);
     }
 }

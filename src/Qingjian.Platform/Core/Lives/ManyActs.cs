@@ -15,7 +15,7 @@ public static class ManyRules
         where TState : struct, Enum
     {
         ArgumentNullException.ThrowIfNull(life);
-        life.Acts[^1].Singly = entity => holds is null || holds(entity) ? why : null;
+        life.Actions[^1].Singly = entity => holds is null || holds(entity) ? why : null;
         return life;
     }
 
@@ -40,7 +40,7 @@ public static class ManyRules
         where TState : struct, Enum
     {
         ArgumentNullException.ThrowIfNull(life);
-        life.Acts[^1].Reviews = true;
+        life.Actions[^1].Reviews = true;
         return life;
     }
 
@@ -54,7 +54,7 @@ public static class ManyRules
         where TState : struct, Enum
     {
         ArgumentNullException.ThrowIfNull(life);
-        life.Chains.Add((name, word, [.. acts.Select(act => life.Acts.Single(row => row.Name == act))]));
+        life.Chains.Add((name, word, [.. acts.Select(act => life.Actions.Single(row => row.Name == act))]));
         return life;
     }
 }
@@ -110,7 +110,7 @@ internal sealed class ManyActs<T>(Life<T> life) : IManyActs
 
     /// <summary>Whoever holds one of these can take some act on many.</summary>
     public IEnumerable<Permission> Duties =>
-        life.Acts.Where(row => !row.OfPart && (row.Singly is not null || Always(row) is null)).SelectMany(row => new[] { row.Permission, row.Also }).OfType<Permission>();
+        life.Actions.Where(row => !row.OfPart && (row.Singly is not null || Always(row) is null)).SelectMany(row => new[] { row.Permission, row.Also }).OfType<Permission>();
 
     public bool? Suits(string act, Caller caller) => All().Find(each => each.Name == act).Rows?.Exists(row => row.Suits(caller));
 
@@ -131,7 +131,7 @@ internal sealed class ManyActs<T>(Life<T> life) : IManyActs
             var (barred, open) = (new Dictionary<string, Refusal?>(), false);
             foreach (var entity in entities)
             {
-                var row = rows.Find(each => each.Opens(entity) && each.Suits(caller));
+                var row = rows.Find(each => each.IsAllowedFor(entity) && each.Suits(caller));
                 var (useful, why) = row is null ? (false, null) : await workflow.CheckGuard(row, entity, ct);
                 barred[entity.Id] = useful ? why ?? Singly(chain ? rows.SkipWhile(each => each != row) : [row!], entity) : Closed(entity, word);
                 open |= useful;
@@ -149,7 +149,7 @@ internal sealed class ManyActs<T>(Life<T> life) : IManyActs
         var caller = scope.GetRequiredService<CallerContext>().Current;
         if (await Found(scope.GetRequiredService<Workflow<T>>(), [id], ct) is not [var entity])
             return new(null, word, 0, 0, Missing);
-        var rest = rows.TakeLast(left).SkipWhile(row => !row.Opens(entity) || !(chain || row.Suits(caller))).Take(chain ? left : 1).ToList();
+        var rest = rows.TakeLast(left).SkipWhile(row => !row.IsAllowedFor(entity) || !(chain || row.Suits(caller))).Take(chain ? left : 1).ToList();
         var why = rest.Count == 0 ? Closed(entity, word) : Singly(rest, entity);
         return why is null ? new(rest[0], rest[0].Word, entity.Version, rest.Count - 1, null) : new(null, word, entity.Version, 0, why);
     }
@@ -162,32 +162,32 @@ internal sealed class ManyActs<T>(Life<T> life) : IManyActs
             return entities;
         var known = await workflow.Db.OwnEntities().Select(entity => entity.Id).Where(id => ids.Contains(id)).ToHashSetAsync(ct);
         foreach (var entity in entities)
-        foreach (var row in life.Acts.Where(row => !row.OfPart && row.Suits(caller) && row.Opens(entity)))
+        foreach (var row in life.Actions.Where(row => !row.OfPart && row.Suits(caller) && row.IsAllowedFor(entity)))
             if (!known.Contains(entity.Id) && await workflow.CheckGuard(row, entity, ct) is (true, null))
                 known.Add(entity.Id);
         return entities.FindAll(entity => known.Contains(entity.Id));
     }
 
-    private static bool IsUsual(ActRow<T> row) => row.MovesOn && !typeof(IHasReason).IsAssignableFrom(row.Request);
+    private static bool IsUsual(ActionDefinition<T> row) => row.MovesOn && !typeof(IHasReason).IsAssignableFrom(row.Request);
 
     // Chains first. Lines of one name are one act, which is open in the states of all of them.
-    private List<(string Name, string Word, List<ActRow<T>> Rows, bool Chain)> All() =>
+    private List<(string Name, string Word, List<ActionDefinition<T>> Rows, bool Chain)> All() =>
         [
             .. life.Chains.Select(chain => (Workflow<T>.Camel(chain.Name), chain.Word, chain.Rows, true)),
             .. life
-                .Acts.Where(row => row is { OfPart: false, Permission: not null })
+                .Actions.Where(row => row is { OfPart: false, Permission: not null })
                 .GroupBy(row => Workflow<T>.Camel(row.Name))
                 .Select(rows => (rows.Key, rows.First().Word, rows.ToList(), false)),
         ];
 
     private Refusal Closed(T entity, string word) => Refusal.Of(life.Refusal, $"现在是“{life.WordOf(entity)}”，不能{word}。");
 
-    private Refusal? Singly(IEnumerable<ActRow<T>> rows, T entity) =>
+    private Refusal? Singly(IEnumerable<ActionDefinition<T>> rows, T entity) =>
         rows.Select(row => row is { Singly: { } own, IsPosted: true } ? own(entity) : Always(row)).FirstOrDefault(why => why is not null) is { } said
             ? Refusal.Of("taken-singly", said)
             : null;
 
-    private string? Always(ActRow<T> row) =>
+    private string? Always(ActionDefinition<T> row) =>
         life.Singly
         ?? (
             row.RequiresReauthentication ? $"“{row.Word}”等同于签字，须逐件办理。"
@@ -198,5 +198,5 @@ internal sealed class ManyActs<T>(Life<T> life) : IManyActs
         );
 
     // A form that leaves the state as it is edits the thing, or notes what happened to it.
-    private static bool RecordsFacts(ActRow<T> row) => row is { Asks: InputKind.Form, MovesOn: false } && !typeof(IHasReason).IsAssignableFrom(row.Request);
+    private static bool RecordsFacts(ActionDefinition<T> row) => row is { Asks: InputKind.Form, MovesOn: false } && !typeof(IHasReason).IsAssignableFrom(row.Request);
 }

@@ -24,7 +24,7 @@ public sealed record SigningBrief(string Id, long Version, string Title, string 
     public string? Warning { get; init; }
 
     /// <summary>How it is signed from its row; null for what is opened first, as every decision and compulsory measure is.</summary>
-    public RoutineAct? Routine { get; init; }
+    public RoutineAction? Routine { get; init; }
 
     /// <summary>Its section and deadline, where they follow from another thing and are newer here than in its inbox item.</summary>
     public WorkGroup? Group { get; init; }
@@ -49,7 +49,7 @@ public sealed record SigningBrief(string Id, long Version, string Title, string 
 /// <param name="Word">Chinese word for the button.</param>
 /// <param name="Paper">What is signed, e.g. 立案审批表.</param>
 /// <param name="Follows">What follows from it, in a few words.</param>
-public sealed record RoutineAct(string Act, string Word, string Paper, string Follows)
+public sealed record RoutineAction(string Act, string Word, string Paper, string Follows)
 {
     /// <summary>The act records an opinion. Signing from the row records the word of the button as that.</summary>
     public bool TakesOpinion { get; init; }

@@ -6,7 +6,7 @@ namespace Qingjian.Platform.Lives;
 public sealed partial class Workflow<T>
 {
     /// <summary>Whether there is anything to do an open act to, and what stands in the caller's way.</summary>
-    internal async Task<(bool Useful, Refusal? Why)> CheckGuard(ActRow<T> row, T entity, CancellationToken ct)
+    internal async Task<(bool Useful, Refusal? Why)> CheckGuard(ActionDefinition<T> row, T entity, CancellationToken ct)
     {
         var looking = db.Caller;
         db.StandFor(entity);
@@ -24,7 +24,7 @@ public sealed partial class Workflow<T>
     }
 
     // Asks the guard in each of the caller's posts that has the duty, until one lets him act. What bars the person bars him in all of them.
-    private async Task<Prospect> BestPost(ActRow<T> row, T entity, object? part, CancellationToken ct)
+    private async Task<Prospect> BestPost(ActionDefinition<T> row, T entity, object? part, CancellationToken ct)
     {
         var (looking, best) = (db.Caller, (Prospect?)null);
         try
@@ -33,7 +33,7 @@ public sealed partial class Workflow<T>
             {
                 db.Caller = post;
                 var work = WorkOn(entity, row.Name, row.Word, ct, part);
-                Prospect tried = await row.Useful(services, entity, work) ? new(post, true, await row.Not(services, entity, work)) : new(post, false, null);
+                Prospect tried = await row.Useful(services, entity, work) ? new(post, true, await row.Guard(services, entity, work)) : new(post, false, null);
                 if (best is null || tried.Distance < best.Distance)
                     best = tried;
                 if (best.Distance == 0)
@@ -56,9 +56,9 @@ public sealed partial class Workflow<T>
             : 1;
     }
 
-    private async Task TakePost(ActRow<T> row, T entity, object? part, CancellationToken ct)
+    private async Task TakePost(ActionDefinition<T> row, T entity, object? part, CancellationToken ct)
     {
-        if (db.Caller.Posts.Count > 0 && row.Opens(entity))
+        if (db.Caller.Posts.Count > 0 && row.IsAllowedFor(entity))
             db.Caller = (await BestPost(row, entity, part, ct)).Post;
     }
 }

@@ -12,7 +12,7 @@ namespace Qingjian.Platform.Lives;
 /// <param name="Word">Chinese word for the button.</param>
 /// <param name="Blocked">Why it cannot be done yet; null when it can.</param>
 /// <param name="Asks">What has to be filled in for it.</param>
-public sealed record NextAct(string Act, string Word, string? Blocked, InputKind Asks)
+public sealed record NextAction(string Act, string Word, string? Blocked, InputKind Asks)
 {
     /// <summary>Console address of the form in which what stands in the way is mended; null where there is none.</summary>
     public string? MendPath { get; init; }
@@ -57,26 +57,26 @@ public sealed partial class Workflow<T>
     /// <summary>Runs and commits an act that the program itself asks for, such as a listener or another module, on a row that is already loaded.</summary>
     /// <returns>Why it may not be done; null when it was. A refusal forgets every pending change of the module's context.</returns>
     /// <exception cref="DbUpdateConcurrencyException">Somebody else changed the thing meanwhile; nothing was written.</exception>
-    public async Task<Refusal?> Run<TAct, TRequest>(T entity, TRequest request, CancellationToken ct)
-        where TAct : ActOn<T, TRequest>
-        where TRequest : notnull => (await RunAndCommit(life.Row(typeof(TAct), entity), entity, null, request, ct)).Refused;
+    public async Task<Refusal?> Run<TAction, TRequest>(T entity, TRequest request, CancellationToken ct)
+        where TAction : EntityAction<T, TRequest>
+        where TRequest : notnull => (await RunAndCommit(life.FindAction(typeof(TAction), entity), entity, null, request, ct)).Refused;
 
     /// <summary>Checks the state only: says why it does not allow the act, or null when it does. Call it before storing something that the act needs.</summary>
-    public async Task<Refusal?> StateRefusal<TAct>(T entity, CancellationToken ct) =>
-        life.Row(typeof(TAct), entity) is var row && row.Opens(entity) ? null : await Closed(row, entity, ct);
+    public async Task<Refusal?> StateRefusal<TAction>(T entity, CancellationToken ct) =>
+        life.FindAction(typeof(TAction), entity) is var row && row.IsAllowedFor(entity) ? null : await Closed(row, entity, ct);
 
     /// <summary>One act on many things, each in a commit of its own. What another process took meanwhile, or what is refused, is left out.</summary>
     /// <param name="ids">Ids of the things.</param>
     /// <param name="request">What is asked of each; null leaves it alone.</param>
     /// <param name="ct">Cancels.</param>
     /// <returns>How many were done.</returns>
-    public Task<int> RunOnEach<TAct, TRequest>(IEnumerable<string> ids, Func<T, TRequest?> request, CancellationToken ct)
-        where TAct : ActOn<T, TRequest>
-        where TRequest : class => RunOnEach<TAct, TRequest>(db.Set<T>(), ids, request, ct);
+    public Task<int> RunOnEach<TAction, TRequest>(IEnumerable<string> ids, Func<T, TRequest?> request, CancellationToken ct)
+        where TAction : EntityAction<T, TRequest>
+        where TRequest : class => RunOnEach<TAction, TRequest>(db.Set<T>(), ids, request, ct);
 
     /// <summary>The same on things that are found among other rows than those the caller may know of.</summary>
-    public Task<int> RunOnEach<TAct, TRequest>(IQueryable<T> among, IEnumerable<string> ids, Func<T, TRequest?> request, CancellationToken ct)
-        where TAct : ActOn<T, TRequest>
+    public Task<int> RunOnEach<TAction, TRequest>(IQueryable<T> among, IEnumerable<string> ids, Func<T, TRequest?> request, CancellationToken ct)
+        where TAction : EntityAction<T, TRequest>
         where TRequest : class
     {
         ArgumentNullException.ThrowIfNull(ids);
@@ -84,7 +84,7 @@ public sealed partial class Workflow<T>
         return OneByOne(ids, async id =>
             await among.FirstOrDefaultAsync(each => each.Id == id, ct) is { } entity
             && request(entity) is { } asked
-            && await Run<TAct, TRequest>(entity, asked, ct) is null
+            && await Run<TAction, TRequest>(entity, asked, ct) is null
         );
     }
 
@@ -148,12 +148,12 @@ public sealed partial class Workflow<T>
     }
 
     /// <summary>What the caller may do with the thing now. What he may not do, or the state does not allow, is not offered.</summary>
-    public Task<IReadOnlyList<NextAct>> NextActions(T entity, CancellationToken ct) => NextActions(entity, null, ct);
+    public Task<IReadOnlyList<NextAction>> NextActions(T entity, CancellationToken ct) => NextActions(entity, null, ct);
 
     /// <summary>What the caller may do next with a part of the thing.</summary>
-    public async Task<IReadOnlyList<NextAct>> NextActions(T entity, object? part, CancellationToken ct)
+    public async Task<IReadOnlyList<NextAction>> NextActions(T entity, object? part, CancellationToken ct)
     {
-        var next = new List<NextAct>();
+        var next = new List<NextAction>();
         if (entity is IWithdrawable && db.OpenedId == entity.Id && await db.Withdrawals.AnyAsync(mark => mark.Id == entity.Id, ct))
             return next;
         var looking = db.Caller;
@@ -162,7 +162,7 @@ public sealed partial class Workflow<T>
         try
         {
             foreach (
-                var row in life.Acts.Where(row => row.OfPart == (part is not null) && row.Suits(db.Caller) && row.Opens(entity) && !OnlyWatches(row, entity))
+                var row in life.Actions.Where(row => row.OfPart == (part is not null) && row.Suits(db.Caller) && row.IsAllowedFor(entity) && !OnlyWatches(row, entity))
             )
             {
                 var (_, useful, blocked) = await BestPost(row, entity, part, ct);
@@ -188,23 +188,23 @@ public sealed partial class Workflow<T>
     /// <param name="id">Id of the thing; one beyond the caller's area is a 404.</param>
     /// <param name="request">What is asked; the version counts where it is an <see cref="IRequest"/>.</param>
     /// <param name="ct">Cancels.</param>
-    public Task<Answer> RunForUser<TAct, TRequest>(string id, TRequest request, CancellationToken ct)
-        where TAct : ActOn<T, TRequest>
-        where TRequest : notnull => RunForUser<TAct, TRequest>(id, null, request, ct);
+    public Task<Answer> RunForUser<TAction, TRequest>(string id, TRequest request, CancellationToken ct)
+        where TAction : EntityAction<T, TRequest>
+        where TRequest : notnull => RunForUser<TAction, TRequest>(id, null, request, ct);
 
     /// <summary>The same on a part of the thing; null where there is no such part, which the act then says.</summary>
-    public async Task<Answer> RunForUser<TAct, TRequest>(string id, object? part, TRequest request, CancellationToken ct)
-        where TAct : ActOn<T, TRequest>
-        where TRequest : notnull => await Find(id, ct) is { } entity ? await RunForUser(life.Row(typeof(TAct), entity), entity, part, request, ct) : new(Problems.NotFound());
+    public async Task<Answer> RunForUser<TAction, TRequest>(string id, object? part, TRequest request, CancellationToken ct)
+        where TAction : EntityAction<T, TRequest>
+        where TRequest : notnull => await Find(id, ct) is { } entity ? await RunForUser(life.FindAction(typeof(TAction), entity), entity, part, request, ct) : new(Problems.NotFound());
 
-    internal async Task<Answer> RunForUser(ActRow<T> row, string id, IRequest request, CancellationToken ct) =>
+    internal async Task<Answer> RunForUser(ActionDefinition<T> row, string id, IRequest request, CancellationToken ct) =>
         await Find(id, ct) is { } entity ? await RunForUser(row, entity, null, request, ct) : new(Problems.NotFound());
 
-    private async Task<Answer> RunForUser(ActRow<T> row, T entity, object? part, object request, CancellationToken ct)
+    private async Task<Answer> RunForUser(ActionDefinition<T> row, T entity, object? part, object request, CancellationToken ct)
     {
         db.StandFor(entity);
         var shown = db.IsSigning ? entity.Version : (request as IRequest)?.Version ?? entity.Version;
-        if (!row.Opens(entity))
+        if (!row.IsAllowedFor(entity))
             return new((await Closed(row, entity, ct)).ToProblem());
         if (entity.Version != shown)
             return new(Problems.ChangedByOther());
@@ -216,7 +216,7 @@ public sealed partial class Workflow<T>
 
     /// <summary>The papers that an act would issue now. It runs whole, and everything it changed is forgotten: no number is taken.</summary>
     /// <param name="id">Id of the thing; one beyond the caller's area is a 404.</param>
-    /// <param name="act">Name of the act as <see cref="NextAct"/> has it.</param>
+    /// <param name="act">Name of the act as <see cref="NextAction"/> has it.</param>
     /// <param name="body">What would be sent with the act.</param>
     /// <param name="json">How bodies are read.</param>
     /// <param name="ct">Cancels.</param>
@@ -228,8 +228,8 @@ public sealed partial class Workflow<T>
         CancellationToken ct
     )
     {
-        var rows = life.Acts.Where(row => row.Previews && Camel(row.Name) == act && row.Suits(db.Caller.InAllPosts())).ToList();
-        if (await Find(id, ct) is not { } entity || (rows.Find(row => row.Opens(entity)) ?? rows.FirstOrDefault()) is not { } row)
+        var rows = life.Actions.Where(row => row.Previews && Camel(row.Name) == act && row.Suits(db.Caller.InAllPosts())).ToList();
+        if (await Find(id, ct) is not { } entity || (rows.Find(row => row.IsAllowedFor(entity)) ?? rows.FirstOrDefault()) is not { } row)
             return Problems.NotFound();
         await TakePost(row, entity, null, ct);
         var work = WorkOn(entity, row.Name, row.Word, ct);
@@ -255,10 +255,10 @@ public sealed partial class Workflow<T>
     }
 
     /// <summary>Moves a thing as part of another's act; the other's commit writes it.</summary>
-    internal async Task<Refusal?> Join<TAct, TRequest>(Work with, T entity, TRequest request, object? part = null)
-        where TAct : ActOn<T, TRequest>
+    internal async Task<Refusal?> Join<TAction, TRequest>(Work with, T entity, TRequest request, object? part = null)
+        where TAction : EntityAction<T, TRequest>
     {
-        var row = life.Row(typeof(TAct), entity);
+        var row = life.FindAction(typeof(TAction), entity);
         var work = WorkOn(entity, row.Name, row.Word, with.Cancellation, part);
         if (await Try(row, entity, request!, work) is { } why)
             return why;
@@ -300,7 +300,7 @@ public sealed partial class Workflow<T>
         return work.Topics;
     }
 
-    private async Task<(Work Work, Refusal? Refused)> RunAndCommit(ActRow<T> row, T entity, object? part, object request, CancellationToken ct)
+    private async Task<(Work Work, Refusal? Refused)> RunAndCommit(ActionDefinition<T> row, T entity, object? part, object request, CancellationToken ct)
     {
         var work = WorkOn(entity, row.Name, row.Word, ct, part);
         if (await Try(row, entity, request, work) is { } why)
@@ -314,9 +314,9 @@ public sealed partial class Workflow<T>
         return (work, null);
     }
 
-    private async Task<Refusal?> Try(ActRow<T> row, T entity, object request, Work work)
+    private async Task<Refusal?> Try(ActionDefinition<T> row, T entity, object request, Work work)
     {
-        if (!row.Opens(entity))
+        if (!row.IsAllowedFor(entity))
             return await Closed(row, entity, work.Cancellation);
         if (OnlyWatches(row, entity))
             return Watches(row);
@@ -326,31 +326,31 @@ public sealed partial class Workflow<T>
                 return Refusal.OfField("reason-missing", "reason", $"请写明{row.Word}的理由，理由会留在经过里。");
             work.Because(reason);
         }
-        if (await row.Not(services, entity, work) is { } blocked)
+        if (await row.Guard(services, entity, work) is { } blocked)
             return blocked;
         if (FormFields.Validate(request, work.Today) is { } unfit)
             return unfit;
         var was = life.StateOf(entity);
-        if (await row.Do(services, entity, request, work) is { } refused)
+        if (await row.Execute(services, entity, request, work) is { } refused)
             return refused;
-        if (services.GetService<IAfterEachAct<T>>() is { } after)
+        if (services.GetService<IAfterEachAction<T>>() is { } after)
             await after.Run(entity, work);
         row.Lead(entity, was);
         Note(entity, work, was, life.StateOf(entity));
         return null;
     }
 
-    private string? PreviewPath(ActRow<T> row, T entity) =>
-        row.Previews && db.Caller.May(ReadPaper.Reads) ? PreviewAct.PathOf(life.Type, entity.Id, Camel(row.Name)) : null;
+    private string? PreviewPath(ActionDefinition<T> row, T entity) =>
+        row.Previews && db.Caller.May(ReadPaper.Reads) ? PreviewAction.PathOf(life.Type, entity.Id, Camel(row.Name)) : null;
 
-    private Refusal Watches(ActRow<T> row) => Refusal.OfCaller("guest-watches", $"这个{life.Word}由其他单位主办，您可以查看，不能{row.Word}。");
+    private Refusal Watches(ActionDefinition<T> row) => Refusal.OfCaller("guest-watches", $"这个{life.Word}由其他单位主办，您可以查看，不能{row.Word}。");
 
-    private bool OnlyWatches(ActRow<T> row, T entity) =>
+    private bool OnlyWatches(ActionDefinition<T> row, T entity) =>
         entity is IShared && !row.ForGuests && !entity.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal);
 
-    private async Task<Refusal> Closed(ActRow<T> row, T entity, CancellationToken ct) =>
+    private async Task<Refusal> Closed(ActionDefinition<T> row, T entity, CancellationToken ct) =>
         row.Closed(services, entity)
-        ?? life.Closed(row, entity, [.. (await NextActions(entity, ct)).Where(next => next.Blocked is null).Select(next => next.Word).Distinct()]);
+        ?? life.StateRefusal(row, entity, [.. (await NextActions(entity, ct)).Where(next => next.Blocked is null).Select(next => next.Word).Distinct()]);
 
     private void Note(T entity, Work work, object? from, object to)
     {

@@ -48,7 +48,7 @@ internal static class CheckMany
         db.Caller = db.Caller.InAllPosts();
         var (services, ids) = (http.RequestServices, request.Ids.Distinct().ToList());
         var types = await db.Set<TurnRow>().Where(row => ids.Contains(row.ObjectId)).Select(row => row.ObjectType).Distinct().ToListAsync(ct);
-        var (routes, read) = (services.GetRequiredService<ActRoutes>(), services.GetRequiredService<IOptions<ManyOptions>>().Value.ReadFirst);
+        var (routes, read) = (services.GetRequiredService<ActionRoutes>(), services.GetRequiredService<IOptions<ManyOptions>>().Value.ReadFirst);
         var (versions, offers) = (new Dictionary<string, long>(), new List<Offer>());
         foreach (var kind in services.GetServices<IManyActs>().Where(each => types.Contains(each.Life.Type)))
         {

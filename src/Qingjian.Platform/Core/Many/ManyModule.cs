@@ -26,7 +26,7 @@ internal static class ManyModule
     public static void AddMany(this IServiceCollection services)
     {
         services.AddOptions<ManyOptions>().BindConfiguration(Section);
-        services.AddSetting<ManyOptions>(Group).AddSingleton<InnerCalls>().AddSingleton<ActRoutes>();
+        services.AddSetting<ManyOptions>(Group).AddSingleton<InnerCalls>().AddSingleton<ActionRoutes>();
     }
 
     public static void MapMany(this IEndpointRouteBuilder app)

@@ -63,7 +63,7 @@ internal static class TakeMany
     private static async Task<(int Status, Refusal? Why)> One(IManyActs kind, Request request, Target entity, HttpContext http, CancellationToken ct)
     {
         var services = http.RequestServices;
-        var (routes, caller) = (services.GetRequiredService<ActRoutes>(), services.GetRequiredService<CallerContext>().Current);
+        var (routes, caller) = (services.GetRequiredService<ActionRoutes>(), services.GetRequiredService<CallerContext>().Current);
         var (done, left) = ("", int.MaxValue);
         while (true)
         {

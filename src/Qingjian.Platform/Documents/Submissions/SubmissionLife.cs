@@ -8,17 +8,17 @@ internal static class SubmissionLife
 {
     public static readonly Life<Submission, SubmissionState> Table = new Life<Submission, SubmissionState>("submission", "报送件")
         // Its route takes the request that was kept (TakeStatements).
-        .House<Moves<Submission, EmptyRequest>, EmptyRequest>("sign", "签署", Way.From(Waiting).To(Signed), Permission.SignStatements)
-        .Act<SendBack, ReasonRequest>("send-back", "退回", Permission.SignStatements, Way.From(Waiting).To(SentBack))
+        .SystemAction<StateChange<Submission, EmptyRequest>, EmptyRequest>("sign", "签署", Way.From(Waiting).To(Signed), Permission.SignStatements)
+        .UserAction<SendBack, ReasonRequest>("send-back", "退回", Permission.SignStatements, Way.From(Waiting).To(SentBack))
         // To take it back states nothing: it needs no signature itself.
-        .Act<EmptyRequest>("withdraw", "撤回", Permission.SignedIn, Way.From(Waiting).To(Withdrawn), (submission, caller) =>
+        .UserAction<EmptyRequest>("withdraw", "撤回", Permission.SignedIn, Way.From(Waiting).To(Withdrawn), (submission, caller) =>
             caller.Is(submission.FilledById) ? null : Refusal.OfCaller("submission-filler", "报送件由填报人撤回；不同意的请退回。")
         );
 
     /// <summary>退回: the reason goes to whoever filled it in.</summary>
-    internal sealed class SendBack : ActOn<Submission, ReasonRequest>
+    internal sealed class SendBack : EntityAction<Submission, ReasonRequest>
     {
-        public override Task<Refusal?> Do(Submission entity, ReasonRequest request, Work work)
+        public override Task<Refusal?> Execute(Submission entity, ReasonRequest request, Work work)
         {
             entity.DecidedAt = work.Now;
             return Task.FromResult<Refusal?>(null);

@@ -27,10 +27,10 @@ internal static class MessagesModule
     public static void MapMessages(this IEndpointRouteBuilder app)
     {
         var messages = app.MapGroup("/api/messages").WithTags("messages");
-        ChannelActs.Map(messages.MapGroup("/channels").ForWholeInstallation());
+        ChannelActions.Map(messages.MapGroup("/channels").ForWholeInstallation());
         TestChannel.Map(messages.MapGroup("/channels"));
-        TemplateActs.Map(messages.MapGroup("/templates").ForWholeInstallation());
-        SubscriptionActs.Map(messages.MapGroup("/subscriptions"));
+        TemplateActions.Map(messages.MapGroup("/templates").ForWholeInstallation());
+        SubscriptionActions.Map(messages.MapGroup("/subscriptions"));
         MessageRecords.Map(messages.MapGroup("/records"));
         Receipts.Map(messages.MapGroup("/receipts"));
     }

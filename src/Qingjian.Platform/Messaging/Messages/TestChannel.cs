@@ -33,8 +33,8 @@ internal static class TestChannel
     {
         if (await db.Channels.AsNoTracking().FirstOrDefaultAsync(c => c.Id == id, ct) is not { } channel)
             return Problems.NotFound();
-        if (SubscriptionActs.AddressFor(channel.Kind, request.Address) is not { } address)
-            return SubscriptionActs.NoAddress(channel.Kind).ToProblem();
+        if (SubscriptionActions.AddressFor(channel.Kind, request.Address) is not { } address)
+            return SubscriptionActions.NoAddress(channel.Kind).ToProblem();
         var template = request.Kind is { } kind ? (await db.Templates.AsNoTracking().FirstOrDefaultAsync(t => t.Kind == kind, ct))?.Text : null;
         var notice = new OutsideNotice("test", "", "测试", db.Caller.Division, null, []);
         // A text service judges each value, so only those of a real message prove anything.

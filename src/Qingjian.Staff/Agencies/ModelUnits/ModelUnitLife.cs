@@ -7,11 +7,11 @@ namespace Qingjian.Staff.Agencies.ModelUnits;
 internal static class ModelUnitLife
 {
     public static readonly Life<ModelUnitReview, ModelUnitState> Table = new Life<ModelUnitReview, ModelUnitState>("model-unit", "示范单位申报")
-        .Act<AcceptModelUnit, EmptyRequest>("accept", "认定", Permission.DecideCases, From(Scored).To(ModelUnitState.Accepted))
-        .Act<ScoreModelUnit, ScoreModelUnit.Request>("score", "评审", Permission.KeepStaffFiles, From(Applied, Scored).To(Scored))
-        .Act<ReasonRequest>("refuse", "不予认定", Permission.DecideCases, From(Applied, Scored).To(Refused), not: (review, caller) => review.Partial(caller))
-        .Act<EmptyRequest>("take-back", "撤回申报", Permission.KeepStaffFiles, From(Applied, Scored).To(TakenBack), not: (review, caller) =>
+        .UserAction<AcceptModelUnit, EmptyRequest>("accept", "认定", Permission.DecideCases, From(Scored).To(ModelUnitState.Accepted))
+        .UserAction<ScoreModelUnit, ScoreModelUnit.Request>("score", "评审", Permission.KeepStaffFiles, From(Applied, Scored).To(Scored))
+        .UserAction<ReasonRequest>("refuse", "不予认定", Permission.DecideCases, From(Applied, Scored).To(Refused), guard: (review, caller) => review.Partial(caller))
+        .UserAction<EmptyRequest>("take-back", "撤回申报", Permission.KeepStaffFiles, From(Applied, Scored).To(TakenBack), guard: (review, caller) =>
             review.OrganisationId == caller.OrganisationId ? null : Refusal.OfCaller("model-unit-other", "申报只能由申报单位撤回。")
         )
-        .Act<WithdrawModelUnit, ReasonRequest>("withdraw", "撤销称号", Permission.DecideCases, From(ModelUnitState.Accepted).To(Withdrawn));
+        .UserAction<WithdrawModelUnit, ReasonRequest>("withdraw", "撤销称号", Permission.DecideCases, From(ModelUnitState.Accepted).To(Withdrawn));
 }

@@ -1,13 +1,13 @@
 namespace Qingjian.Staff.Agencies.ModelUnits;
 
 /// <summary>评审, item by item. The figures of the day are kept with the points, since they move on.</summary>
-internal sealed class ScoreModelUnit(UnitGauges gauges) : ActOn<ModelUnitReview, ScoreModelUnit.Request>
+internal sealed class ScoreModelUnit(UnitGauges gauges) : EntityAction<ModelUnitReview, ScoreModelUnit.Request>
 {
     internal sealed record Request(long Version, IReadOnlyList<ModelUnitMark> Marks) : IRequest;
 
-    public override Task<Refusal?> Not(ModelUnitReview entity, Work work) => Task.FromResult(entity.Partial(work.Caller));
+    public override Task<Refusal?> Guard(ModelUnitReview entity, Work work) => Task.FromResult(entity.Partial(work.Caller));
 
-    public override async Task<Refusal?> Do(ModelUnitReview entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(ModelUnitReview entity, Request request, Work work)
     {
         if (!ModelUnitMark.For([.. entity.Lines.Select(line => line.Item)], request.Marks, explained: true).Try(out var marks, out var why))
             return why;

@@ -1,11 +1,11 @@
 namespace Qingjian.Staff.Agencies.ModelUnits;
 
 /// <summary>撤销称号; the agency may apply anew.</summary>
-internal sealed class WithdrawModelUnit : ActOn<ModelUnitReview, ReasonRequest>
+internal sealed class WithdrawModelUnit : EntityAction<ModelUnitReview, ReasonRequest>
 {
-    public override Task<Refusal?> Not(ModelUnitReview entity, Work work) => Task.FromResult(entity.Partial(work.Caller));
+    public override Task<Refusal?> Guard(ModelUnitReview entity, Work work) => Task.FromResult(entity.Partial(work.Caller));
 
-    public override Task<Refusal?> Do(ModelUnitReview entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(ModelUnitReview entity, ReasonRequest request, Work work)
     {
         entity.WithdrawnOn = work.Today;
         return Task.FromResult<Refusal?>(null);

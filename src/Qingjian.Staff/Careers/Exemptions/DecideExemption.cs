@@ -1,13 +1,13 @@
 namespace Qingjian.Staff.Careers.Exemptions;
 
 /// <summary>认定.</summary>
-internal sealed class DecideExemption : ActOn<Exemption, DecideExemption.Request>
+internal sealed class DecideExemption : EntityAction<Exemption, DecideExemption.Request>
 {
     internal sealed record Request(long Version, [FormField("结论")] ExemptionResult Result, [FormField("依据和理由", MaxLength = 2000)] string Grounds) : IRequest;
 
-    public override Task<Refusal?> Not(Exemption entity, Work work) => Task.FromResult(entity.Involved(work.Caller));
+    public override Task<Refusal?> Guard(Exemption entity, Work work) => Task.FromResult(entity.Involved(work.Caller));
 
-    public override Task<Refusal?> Do(Exemption entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Exemption entity, Request request, Work work)
     {
         entity.Grounds = UserInput.Text(request.Grounds);
         entity.State = request.Result switch

@@ -7,9 +7,9 @@ namespace Qingjian.Staff.Careers.Exemptions;
 internal static class ExemptionLife
 {
     public static readonly Life<Exemption, ExemptionState> Table = new Life<Exemption, ExemptionState>("exemption", "尽职免责申请")
-        .Act<ReviewExemption, ReviewExemption.Request>("review", "核查", Permission.LegalReview, From(Applied).To(Reviewed))
-        .Act<DecideExemption, DecideExemption.Request>("decide", "认定", Permission.DecideCases, From(Reviewed).To(Exempted).Or(Lessened, Denied))
-        .Act<EmptyRequest>("withdraw", "撤回", Permission.HandleTasks, From(Applied, Reviewed).To(Withdrawn), not: (exemption, caller) =>
+        .UserAction<ReviewExemption, ReviewExemption.Request>("review", "核查", Permission.LegalReview, From(Applied).To(Reviewed))
+        .UserAction<DecideExemption, DecideExemption.Request>("decide", "认定", Permission.DecideCases, From(Reviewed).To(Exempted).Or(Lessened, Denied))
+        .UserAction<EmptyRequest>("withdraw", "撤回", Permission.HandleTasks, From(Applied, Reviewed).To(Withdrawn), guard: (exemption, caller) =>
             caller.Is(exemption.PersonId) ? null : Refusal.OfCaller("not-applicant", "申请只能由申请人撤回。")
         );
 }

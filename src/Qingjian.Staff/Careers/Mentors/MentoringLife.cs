@@ -7,9 +7,9 @@ namespace Qingjian.Staff.Careers.Mentors;
 internal static class MentoringLife
 {
     public static readonly Life<Mentoring, MentoringState> Table = new Life<Mentoring, MentoringState>("mentoring", "结对")
-        .Act<ReachGoal, ReachGoal.Request>("reach", "确认目标达成", Permission.ReadPeople, From(Running))
-        .Act<SumUpMentoring, SumUpMentoring.Request>("sum-up", "提交总结", Permission.ReadPeople, From(Running).To(Summed))
-        .Act<PassMentoring, PassMentoring.Request>("pass", "考核合格", Permission.KeepStaffFiles, From(Summed).To(Passed))
-        .Act<ProlongMentoring, ProlongMentoring.Request>("prolong", "延长带教", Permission.KeepStaffFiles, From(Running, Summed).To(Running))
-        .Act<ReasonRequest>("dissolve", "解除结对", Permission.KeepStaffFiles, From(Running, Summed).To(Dissolved));
+        .UserAction<ReachGoal, ReachGoal.Request>("reach", "确认目标达成", Permission.ReadPeople, From(Running))
+        .UserAction<SumUpMentoring, SumUpMentoring.Request>("sum-up", "提交总结", Permission.ReadPeople, From(Running).To(Summed))
+        .UserAction<PassMentoring, PassMentoring.Request>("pass", "考核合格", Permission.KeepStaffFiles, From(Summed).To(Passed))
+        .UserAction<ProlongMentoring, ProlongMentoring.Request>("prolong", "延长带教", Permission.KeepStaffFiles, From(Running, Summed).To(Running))
+        .UserAction<ReasonRequest>("dissolve", "解除结对", Permission.KeepStaffFiles, From(Running, Summed).To(Dissolved));
 }

@@ -1,11 +1,11 @@
 namespace Qingjian.Staff.Careers.Mentors;
 
 /// <summary>考核合格.</summary>
-internal sealed class PassMentoring : ActOn<Mentoring, PassMentoring.Request>
+internal sealed class PassMentoring : EntityAction<Mentoring, PassMentoring.Request>
 {
     internal sealed record Request(long Version, [FormField("考核意见", MaxLength = 1000)] string Review) : IRequest;
 
-    public override Task<Refusal?> Not(Mentoring entity, Work work) =>
+    public override Task<Refusal?> Guard(Mentoring entity, Work work) =>
         Task.FromResult(
             entity.OwnPair(work.Caller)
                 ?? (
@@ -15,7 +15,7 @@ internal sealed class PassMentoring : ActOn<Mentoring, PassMentoring.Request>
                 )
         );
 
-    public override Task<Refusal?> Do(Mentoring entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Mentoring entity, Request request, Work work)
     {
         entity.Review = UserInput.Text(request.Review);
         return Task.FromResult<Refusal?>(null);

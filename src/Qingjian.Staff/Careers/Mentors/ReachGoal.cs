@@ -1,7 +1,7 @@
 namespace Qingjian.Staff.Careers.Mentors;
 
 /// <summary>确认目标达成.</summary>
-internal sealed class ReachGoal : ActOn<Mentoring, ReachGoal.Request>
+internal sealed class ReachGoal : EntityAction<Mentoring, ReachGoal.Request>
 {
     internal sealed record Request(
         long Version,
@@ -9,11 +9,11 @@ internal sealed class ReachGoal : ActOn<Mentoring, ReachGoal.Request>
         [FormField("达成情况", MaxLength = 300, Example = "例如：在哪次任务中独立完成")] string Shown
     ) : IRequest;
 
-    public override Task<bool> Useful(Mentoring entity, Work work) => Task.FromResult(entity.Goals.Any(goal => goal.ReachedOn is null));
+    public override Task<bool> IsOffered(Mentoring entity, Work work) => Task.FromResult(entity.Goals.Any(goal => goal.ReachedOn is null));
 
-    public override Task<Refusal?> Not(Mentoring entity, Work work) => Task.FromResult(entity.NotMentor(work.Caller));
+    public override Task<Refusal?> Guard(Mentoring entity, Work work) => Task.FromResult(entity.NotMentor(work.Caller));
 
-    public override Task<Refusal?> Do(Mentoring entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Mentoring entity, Request request, Work work)
     {
         if (!entity.Goals.Any(goal => goal.Text == request.Goal && goal.ReachedOn is null))
             return Task.FromResult<Refusal?>(Refusal.OfField("goal-unknown", "goal", "请选择一个还没有达成的目标。"));

@@ -1,13 +1,13 @@
 namespace Qingjian.Staff.Careers.Mentors;
 
 /// <summary>提交总结, whether all goals were reached or not.</summary>
-internal sealed class SumUpMentoring : ActOn<Mentoring, SumUpMentoring.Request>
+internal sealed class SumUpMentoring : EntityAction<Mentoring, SumUpMentoring.Request>
 {
     internal sealed record Request(long Version, [FormField("带教总结", MaxLength = 2000)] string Summary) : IRequest;
 
-    public override Task<Refusal?> Not(Mentoring entity, Work work) => Task.FromResult(entity.NotMentor(work.Caller));
+    public override Task<Refusal?> Guard(Mentoring entity, Work work) => Task.FromResult(entity.NotMentor(work.Caller));
 
-    public override Task<Refusal?> Do(Mentoring entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Mentoring entity, Request request, Work work)
     {
         (entity.Summary, entity.SummedAt) = (UserInput.Text(request.Summary), work.Now);
         return Task.FromResult<Refusal?>(null);

@@ -17,7 +17,7 @@ internal sealed class Candidacy(StaffDb db)
     }
 
     /// <summary>Why the examination is not for him, whatever the time; null when it is.</summary>
-    public async Task<Refusal?> Not(Exam exam, CancellationToken ct)
+    public async Task<Refusal?> Guard(Exam exam, CancellationToken ct)
     {
         var (caller, person) = (db.Caller, db.Caller.PersonId);
         if (exam.SetById == person || Centre.IsOf(exam.Division, caller))
@@ -50,7 +50,7 @@ internal sealed class Candidacy(StaffDb db)
             .ToListAsync(ct);
         List<(Exam, bool)> facing = [];
         foreach (var each in open)
-            if (each.Begun || await Not(each.Exam, ct) is null)
+            if (each.Begun || await Guard(each.Exam, ct) is null)
                 facing.Add((each.Exam, each.Begun));
         return facing;
     }

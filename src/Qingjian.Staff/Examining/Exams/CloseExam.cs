@@ -3,16 +3,16 @@ using Qingjian.Staff.Examining.Sittings;
 namespace Qingjian.Staff.Examining.Exams;
 
 /// <summary>提前结束. From its end on the examinees see the right answers, so it waits for the last paper.</summary>
-internal sealed class CloseExam(StaffDb db) : ActOn<Exam, ReasonRequest>
+internal sealed class CloseExam(StaffDb db) : EntityAction<Exam, ReasonRequest>
 {
     public static async Task<Refusal?> StillWriting(Exam exam, StaffDb db, CancellationToken ct) =>
         await db.Sittings.CountAsync(s => s.ExamId == exam.Id && s.State == SittingState.Writing, ct) is > 0 and var writing
             ? Refusal.Of("exam-writing", $"还有{writing}人正在答题，请等他们交卷或者时间用完。")
             : null;
 
-    public override Task<Refusal?> Not(Exam entity, Work work) => StillWriting(entity, db, work.Cancellation);
+    public override Task<Refusal?> Guard(Exam entity, Work work) => StillWriting(entity, db, work.Cancellation);
 
-    public override Task<Refusal?> Do(Exam entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(Exam entity, ReasonRequest request, Work work)
     {
         if (work.Now < entity.ClosesAt)
             entity.ClosesAt = work.Now;

@@ -70,7 +70,7 @@ internal static class ShowOwnTraining
             return Problems.NotFound();
         if (await candidacy.Sittings.Where(s => s.ExamId == id).Select(AsResult).FirstOrDefaultAsync(ct) is { } sat)
             return TypedResults.Ok(new Chance(null, null, sat));
-        var (barred, now) = (await candidacy.Not(exam, ct), db.Now);
+        var (barred, now) = (await candidacy.Guard(exam, ct), db.Now);
         var waits = barred is null && exam.State == ExamState.Open && now < exam.OpensAt;
         return TypedResults.Ok(new Chance((barred ?? BeginSitting.NotNow(exam, now))?.Message, waits ? (exam.OpensAt - now).TotalMilliseconds : null, null));
     }

@@ -28,7 +28,7 @@ internal static class BeginSitting
         if (await earlier.FirstOrDefaultAsync(ct) is { } begun)
             return TypedResults.Ok(begun);
         var now = db.Now;
-        if ((await candidacy.Not(exam, ct) ?? NotNow(exam, now)) is { } why)
+        if ((await candidacy.Guard(exam, ct) ?? NotNow(exam, now)) is { } why)
             return why.ToProblem();
         var questions = await Draw(exam, db, ct);
         if (questions.Count < exam.Parts.Sum(part => part.Count))

@@ -1,9 +1,9 @@
 namespace Qingjian.Staff.Examining.Sittings;
 
 /// <summary>Time is up: the house hands in what was saved.</summary>
-internal sealed class CollectSitting(Grading grading) : ActOn<Sitting, EmptyRequest>
+internal sealed class CollectSitting(Grading grading) : EntityAction<Sitting, EmptyRequest>
 {
-    public override async Task<Refusal?> Do(Sitting entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(Sitting entity, EmptyRequest request, Work work)
     {
         await grading.Collect(entity, work);
         return null;

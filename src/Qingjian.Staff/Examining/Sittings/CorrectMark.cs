@@ -1,7 +1,7 @@
 namespace Qingjian.Staff.Examining.Sittings;
 
 /// <summary>更正评分: the points of one question. The result follows, and with it certificate and qualification.</summary>
-internal sealed class CorrectMark(Grading grading, Markers markers) : ActOn<Sitting, CorrectMark.Request>
+internal sealed class CorrectMark(Grading grading, Markers markers) : EntityAction<Sitting, CorrectMark.Request>
 {
     internal sealed record Request(
         long Version,
@@ -10,9 +10,9 @@ internal sealed class CorrectMark(Grading grading, Markers markers) : ActOn<Sitt
         [FormField("更正的理由", MaxLength = 300, Hint = "考生看得到。由合格改为不合格的，证书随即作废，资格随即撤销。")] string Reason
     ) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Not(Sitting entity, Work work) => markers.Not(entity, work);
+    public override Task<Refusal?> Guard(Sitting entity, Work work) => markers.Guard(entity, work);
 
-    public override async Task<Refusal?> Do(Sitting entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Sitting entity, Request request, Work work)
     {
         var (place, before) = (request.Question - 1, entity.Score);
         if (entity.Questions.ElementAtOrDefault(place) is not { } question)

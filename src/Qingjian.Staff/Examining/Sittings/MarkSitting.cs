@@ -1,15 +1,15 @@
 namespace Qingjian.Staff.Examining.Sittings;
 
 /// <summary>阅卷: points for each case analysis.</summary>
-internal sealed class MarkSitting(Grading grading, Markers markers) : ActOn<Sitting, MarkSitting.Request>
+internal sealed class MarkSitting(Grading grading, Markers markers) : EntityAction<Sitting, MarkSitting.Request>
 {
     internal sealed record Mark(int Place, double Points, string? Comment = null);
 
     internal sealed record Request(long Version, IReadOnlyList<Mark> Marks) : IRequest;
 
-    public override Task<Refusal?> Not(Sitting entity, Work work) => markers.Not(entity, work);
+    public override Task<Refusal?> Guard(Sitting entity, Work work) => markers.Guard(entity, work);
 
-    public override async Task<Refusal?> Do(Sitting entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Sitting entity, Request request, Work work)
     {
         var questions = entity.Questions.ToList();
         foreach (var (place, question) in entity.Questions.Index().Where(each => each.Item.Earned is null))

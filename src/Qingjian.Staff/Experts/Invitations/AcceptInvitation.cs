@@ -1,16 +1,16 @@
 namespace Qingjian.Staff.Experts.Invitations;
 
 /// <summary>接受邀请: only together with the declaration that he has no interest in the matter.</summary>
-internal sealed class AcceptInvitation : ActOn<ExpertInvitation, AcceptInvitation.Request>
+internal sealed class AcceptInvitation : EntityAction<ExpertInvitation, AcceptInvitation.Request>
 {
     internal sealed record Request(
         long Version,
         [FormField("声明没有利害关系", Hint = "专家与当事人没有亲属、任职、投资关系，也没有为其提供过与此事有关的咨询、评价、运维或者代理服务。")] bool Impartial
     ) : IRequest;
 
-    public override Task<Refusal?> Not(ExpertInvitation entity, Work work) => Task.FromResult(entity.NotAnswering(work.Caller));
+    public override Task<Refusal?> Guard(ExpertInvitation entity, Work work) => Task.FromResult(entity.NotAnswering(work.Caller));
 
-    public override Task<Refusal?> Do(ExpertInvitation entity, Request request, Work work)
+    public override Task<Refusal?> Execute(ExpertInvitation entity, Request request, Work work)
     {
         work.Say($"专家{entity.ExpertName}接受邀请，声明没有利害关系");
         return Task.FromResult(

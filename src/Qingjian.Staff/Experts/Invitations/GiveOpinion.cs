@@ -5,7 +5,7 @@ namespace Qingjian.Staff.Experts.Invitations;
 
 /// <summary>出具意见: it becomes a paper, and is never changed. For an expert from outside the inviter enters it, with the sheet that he signed.</summary>
 [Issues("EXPERT-OPINION")]
-internal sealed class GiveOpinion(GuideFiles guideFiles, IEnumerable<IAdvisable> matters) : ActOn<ExpertInvitation, GiveOpinion.Request>
+internal sealed class GiveOpinion(GuideFiles guideFiles, IEnumerable<IAdvisable> matters) : EntityAction<ExpertInvitation, GiveOpinion.Request>
 {
     internal sealed record Request(
         long Version,
@@ -13,7 +13,7 @@ internal sealed class GiveOpinion(GuideFiles guideFiles, IEnumerable<IAdvisable>
         [FormField("附件", Optional = true, Hint = "外聘专家的意见须附本人签名的原件扫描件。")] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
-    public override async Task<Refusal?> Not(ExpertInvitation entity, Work work)
+    public override async Task<Refusal?> Guard(ExpertInvitation entity, Work work)
     {
         if (entity.NotAnswering(work.Caller) is { } other)
             return other;
@@ -23,7 +23,7 @@ internal sealed class GiveOpinion(GuideFiles guideFiles, IEnumerable<IAdvisable>
         return null;
     }
 
-    public override async Task<Refusal?> Do(ExpertInvitation entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(ExpertInvitation entity, Request request, Work work)
     {
         if (!(await guideFiles.Take(request.FileIds, [], "fileIds", work.Cancellation)).Try(out var files, out var why))
             return why;

@@ -6,13 +6,13 @@ internal static class InvitationLife
         Accepted = InvitationState.Accepted;
 
     public static readonly Life<ExpertInvitation, InvitationState> Table = new Life<ExpertInvitation, InvitationState>("expert-invitation", "专家咨询")
-        .Act<AcceptInvitation, AcceptInvitation.Request>("accept", "接受邀请", Permission.ReadCases, Way.From(Invited).To(Accepted))
+        .UserAction<AcceptInvitation, AcceptInvitation.Request>("accept", "接受邀请", Permission.ReadCases, Way.From(Invited).To(Accepted))
         .ForGuests()
-        .Act<GiveOpinion, GiveOpinion.Request>("opine", "出具意见", Permission.ReadCases, Way.From(Accepted).To(InvitationState.Given))
+        .UserAction<GiveOpinion, GiveOpinion.Request>("opine", "出具意见", Permission.ReadCases, Way.From(Accepted).To(InvitationState.Given))
         .ForGuests()
-        .Act<DeclineInvitation, ReasonRequest>("decline", "谢绝", Permission.ReadCases, Way.From(Invited, Accepted).To(InvitationState.Declined))
+        .UserAction<DeclineInvitation, ReasonRequest>("decline", "谢绝", Permission.ReadCases, Way.From(Invited, Accepted).To(InvitationState.Declined))
         .ForGuests()
-        .Act<DeclareConflict, ReasonRequest>("recuse", "申明回避", Permission.ReadCases, Way.From(Invited, Accepted).To(InvitationState.Recused))
+        .UserAction<DeclareConflict, ReasonRequest>("recuse", "申明回避", Permission.ReadCases, Way.From(Invited, Accepted).To(InvitationState.Recused))
         .ForGuests()
-        .Act<WithdrawInvitation, ReasonRequest>("withdraw", "撤回邀请", Permission.ReadCases, Way.From(Invited, Accepted).To(InvitationState.Withdrawn));
+        .UserAction<WithdrawInvitation, ReasonRequest>("withdraw", "撤回邀请", Permission.ReadCases, Way.From(Invited, Accepted).To(InvitationState.Withdrawn));
 }

@@ -28,7 +28,7 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
     }
 
     /// <summary>Why the caller invites nobody to it.</summary>
-    public Refusal? Not(AdvisedMatter matter)
+    public Refusal? Guard(AdvisedMatter matter)
     {
         var caller = db.Caller;
         var leads = caller.May(Permission.DispatchTasks) || caller.May(Permission.DecideCases) || caller.May(Permission.LegalReview);
@@ -42,7 +42,7 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
     {
         if (await Matter(request.MatterId, ct) is not { } matter)
             return Problems.NotFound();
-        if ((Not(matter) ?? FormFields.Validate(request, db.Today)) is { } fault)
+        if ((Guard(matter) ?? FormFields.Validate(request, db.Today)) is { } fault)
             return fault.ToProblem();
         var today = db.Today;
         if (await db.Set<Expert>().AsNoTracking().FirstOrDefaultAsync(e => e.Id == request.ExpertId && e.State == ExpertState.Listed, ct) is not { } expert)

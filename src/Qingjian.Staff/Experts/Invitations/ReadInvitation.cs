@@ -51,7 +51,7 @@ internal static class ReadInvitation
         if (await inviting.Matter(id, ct) is not { } matter)
             return Problems.NotFound();
         var found = await db.Set<ExpertInvitation>().AsNoTracking().Where(each => each.MatterId == id).OrderBy(each => each.InvitedAt).ToListAsync(ct);
-        return TypedResults.Ok(new OfMatter(inviting.Not(matter) is null, found.ConvertAll(Of)));
+        return TypedResults.Ok(new OfMatter(inviting.Guard(matter) is null, found.ConvertAll(Of)));
     }
 
     public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> File(

@@ -1,6 +1,6 @@
 namespace Qingjian.Staff.Practice.Bases;
 
-internal sealed class AmendBase(StaffDb db) : ActOn<TrainingBase, AmendBase.Request>
+internal sealed class AmendBase(StaffDb db) : EntityAction<TrainingBase, AmendBase.Request>
 {
     internal sealed record Request(
         long Version,
@@ -9,7 +9,7 @@ internal sealed class AmendBase(StaffDb db) : ActOn<TrainingBase, AmendBase.Requ
         [FormField("可以练什么", Optional = true, MaxLength = 500)] string? About = null
     ) : IRequest;
 
-    public override async Task<Refusal?> Do(TrainingBase entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(TrainingBase entity, Request request, Work work)
     {
         if (TrainingBase.Unfit(request.Seats) is { } unfit)
             return unfit;

@@ -6,7 +6,7 @@ internal static class BaseLife
         Closed = TrainingBaseState.Closed;
 
     public static readonly Life<TrainingBase, TrainingBaseState> Table = new Life<TrainingBase, TrainingBaseState>("training-base", "实训基地")
-        .Act<AmendBase, AmendBase.Request>("amend", "修改", Permission.RunTraining, Way.From(Open))
-        .Act<CloseBase, ReasonRequest>("close", "停用", Permission.RunTraining, Way.From(Open).To(Closed))
-        .Act<EmptyRequest>("reopen", "重新开放", Permission.RunTraining, Way.From(Closed).To(Open));
+        .UserAction<AmendBase, AmendBase.Request>("amend", "修改", Permission.RunTraining, Way.From(Open))
+        .UserAction<CloseBase, ReasonRequest>("close", "停用", Permission.RunTraining, Way.From(Open).To(Closed))
+        .UserAction<EmptyRequest>("reopen", "重新开放", Permission.RunTraining, Way.From(Closed).To(Open));
 }

@@ -1,13 +1,13 @@
 namespace Qingjian.Staff.Practice.Runs;
 
 /// <summary>An answer may be changed until the end; nothing says before then whether it is right.</summary>
-internal sealed class AnswerSpot : ActOn<SceneRun, AnswerSpot.Request>
+internal sealed class AnswerSpot : EntityAction<SceneRun, AnswerSpot.Request>
 {
     internal sealed record Request(long Version, int Place, int Option) : IRequest;
 
-    public override Task<Refusal?> Not(SceneRun entity, Work work) => Task.FromResult(entity.NotPlaying(work));
+    public override Task<Refusal?> Guard(SceneRun entity, Work work) => Task.FromResult(entity.NotPlaying(work));
 
-    public override Task<Refusal?> Do(SceneRun entity, Request request, Work work)
+    public override Task<Refusal?> Execute(SceneRun entity, Request request, Work work)
     {
         if (entity.Spots.ElementAtOrDefault(request.Place) is not { Found: true } played || request.Option < 0 || request.Option >= played.Spot.Options.Count)
             return Task.FromResult<Refusal?>(Refusal.Of("run-answer", "没有这道题或者这个选项，请刷新后再答。"));

@@ -1,8 +1,8 @@
 namespace Qingjian.Staff.Practice.Runs;
 
-internal sealed class CollectRun : ActOn<SceneRun, EmptyRequest>
+internal sealed class CollectRun : EntityAction<SceneRun, EmptyRequest>
 {
-    public override Task<Refusal?> Do(SceneRun entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(SceneRun entity, EmptyRequest request, Work work)
     {
         entity.Settle(work.Now);
         return Task.FromResult<Refusal?>(null);

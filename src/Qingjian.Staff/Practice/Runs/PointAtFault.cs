@@ -3,11 +3,11 @@ using Qingjian.Staff.Practice.Scenes;
 namespace Qingjian.Staff.Practice.Runs;
 
 /// <summary>A click on the picture. Only the server knows where the faults are.</summary>
-internal sealed class PointAtFault : ActOn<SceneRun, PointAtFault.Request>
+internal sealed class PointAtFault : EntityAction<SceneRun, PointAtFault.Request>
 {
     internal sealed record Request(long Version, string Picture, double X, double Y) : IRequest;
 
-    public override Task<Refusal?> Not(SceneRun entity, Work work) =>
+    public override Task<Refusal?> Guard(SceneRun entity, Work work) =>
         Task.FromResult(
             entity.NotPlaying(work)
                 ?? (
@@ -17,7 +17,7 @@ internal sealed class PointAtFault : ActOn<SceneRun, PointAtFault.Request>
                 )
         );
 
-    public override Task<Refusal?> Do(SceneRun entity, Request request, Work work)
+    public override Task<Refusal?> Execute(SceneRun entity, Request request, Work work)
     {
         var point = new ScenePoint(request.Picture, request.X, request.Y);
         if (!point.IsOn(entity.Pictures))

@@ -1,6 +1,6 @@
 namespace Qingjian.Staff.Practice.Scenes;
 
-internal sealed class AmendScene(ScenePictures pictures) : ActOn<Scene, AmendScene.Request>
+internal sealed class AmendScene(ScenePictures pictures) : EntityAction<Scene, AmendScene.Request>
 {
     internal sealed record Request(
         long Version,
@@ -10,7 +10,7 @@ internal sealed class AmendScene(ScenePictures pictures) : ActOn<Scene, AmendSce
         [FormField("添加照片", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
-    public override async Task<Refusal?> Do(Scene entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Scene entity, Request request, Work work)
     {
         (entity.Title, entity.Brief, entity.Minutes) = (UserInput.Line(request.Title), UserInput.Text(request.Brief), request.Minutes);
         work.Say(request.FileIds is { Count: > 0 } added ? $"添加{added.Count}张照片" : "修改");

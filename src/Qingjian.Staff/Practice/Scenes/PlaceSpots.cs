@@ -1,13 +1,13 @@
 namespace Qingjian.Staff.Practice.Scenes;
 
 /// <summary>保存热点: all of them at once, with the pictures that are kept.</summary>
-internal sealed class PlaceSpots : ActOn<Scene, PlaceSpots.Request>
+internal sealed class PlaceSpots : EntityAction<Scene, PlaceSpots.Request>
 {
     private const int Most = 40;
 
     internal sealed record Request(long Version, IReadOnlyList<string> Pictures, IReadOnlyList<HotSpot> Spots) : IRequest;
 
-    public override Task<Refusal?> Do(Scene entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Scene entity, Request request, Work work)
     {
         (entity.Pictures, entity.Spots) = ([.. entity.Pictures.Intersect(request.Pictures)], [.. request.Spots.OfType<HotSpot>().Select(spot => spot.Tidy())]);
         work.Say($"保存{entity.Spots.Count}个热点");

@@ -6,10 +6,10 @@ internal static class SceneLife
         Published = SceneState.Published;
 
     public static readonly Life<Scene, SceneState> Table = new Life<Scene, SceneState>("scene", "模拟场景")
-        .Act<EmptyRequest>("publish", "发布", Permission.RunTraining, Way.From(Draft).To(Published), (scene, _) =>
+        .UserAction<EmptyRequest>("publish", "发布", Permission.RunTraining, Way.From(Draft).To(Published), (scene, _) =>
             scene.Spots.Count > 0 ? null : Refusal.Of("scene-empty", "请先在照片上点出热点并保存，再发布。")
         )
-        .Act<PlaceSpots, PlaceSpots.Request>("place-spots", "保存热点", Permission.RunTraining, Way.From(Draft))
-        .Act<AmendScene, AmendScene.Request>("amend", "修改或添加照片", Permission.RunTraining, Way.From(Draft))
-        .Act<EmptyRequest>("withdraw", "撤回为草稿", Permission.RunTraining, Way.From(Published).To(Draft));
+        .UserAction<PlaceSpots, PlaceSpots.Request>("place-spots", "保存热点", Permission.RunTraining, Way.From(Draft))
+        .UserAction<AmendScene, AmendScene.Request>("amend", "修改或添加照片", Permission.RunTraining, Way.From(Draft))
+        .UserAction<EmptyRequest>("withdraw", "撤回为草稿", Permission.RunTraining, Way.From(Published).To(Draft));
 }

@@ -3,7 +3,7 @@ using Qingjian.Staff.Qualifying;
 namespace Qingjian.Staff.Training.Courses;
 
 /// <summary>修改: examinations that are set already give what the course gave then.</summary>
-internal sealed class ChangeCourse(CourseForm form) : ActOn<Course, ChangeCourse.Request>
+internal sealed class ChangeCourse(CourseForm form) : EntityAction<Course, ChangeCourse.Request>
 {
     internal sealed record Request(
         long Version,
@@ -17,5 +17,5 @@ internal sealed class ChangeCourse(CourseForm form) : ActOn<Course, ChangeCourse
         [FormField("资料和视频", Optional = true, Hint = CourseForm.FilesHint)] IReadOnlyList<string>? FileIds = null
     ) : IRequest, ICourseFacts;
 
-    public override Task<Refusal?> Do(Course entity, Request request, Work work) => form.Fill(entity, request, work.Cancellation);
+    public override Task<Refusal?> Execute(Course entity, Request request, Work work) => form.Fill(entity, request, work.Cancellation);
 }

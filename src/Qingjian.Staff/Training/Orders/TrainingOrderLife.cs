@@ -5,24 +5,24 @@ namespace Qingjian.Staff.Training.Orders;
 internal static class TrainingOrderLife
 {
     public static readonly Life<TrainingOrder, TrainingOrderState> Table = new Life<TrainingOrder, TrainingOrderState>("training-order", "培训点单")
-        .Act<ReasonRequest>("decline", "不予安排", Permission.RunTraining, Way.From(TrainingOrderState.Ordered).To(TrainingOrderState.Declined), (order, caller) =>
+        .UserAction<ReasonRequest>("decline", "不予安排", Permission.RunTraining, Way.From(TrainingOrderState.Ordered).To(TrainingOrderState.Declined), (order, caller) =>
             Centre.Only(order.CentreDivision, caller)
         )
-        .Act<ReasonRequest>("withdraw", "撤回", Permission.KeepStaffFiles, Way.From(TrainingOrderState.Ordered).To(TrainingOrderState.Withdrawn), (order, caller) =>
+        .UserAction<ReasonRequest>("withdraw", "撤回", Permission.KeepStaffFiles, Way.From(TrainingOrderState.Ordered).To(TrainingOrderState.Withdrawn), (order, caller) =>
             order.Division == caller.DivisionCode ? null : Refusal.OfCaller("training-order-own", "点单由提出的单位撤回。")
         )
-        .House<ServeOrder, TrainingSession>("plan", "安排培训", Way.From(TrainingOrderState.Ordered).To(TrainingOrderState.Planned))
-        .House<ReopenOrder, TrainingSession>("reopen", "重新等待安排", Way.From(TrainingOrderState.Planned).To(TrainingOrderState.Ordered))
-        .House<Moves<TrainingOrder, TrainingSession>, TrainingSession>(
+        .SystemAction<ServeOrder, TrainingSession>("plan", "安排培训", Way.From(TrainingOrderState.Ordered).To(TrainingOrderState.Planned))
+        .SystemAction<ReopenOrder, TrainingSession>("reopen", "重新等待安排", Way.From(TrainingOrderState.Planned).To(TrainingOrderState.Ordered))
+        .SystemAction<StateChange<TrainingOrder, TrainingSession>, TrainingSession>(
             "fulfil",
             "培训已举办",
             Way.From(TrainingOrderState.Planned).To(TrainingOrderState.Fulfilled)
         );
 }
 
-internal sealed class ServeOrder : ActOn<TrainingOrder, TrainingSession>
+internal sealed class ServeOrder : EntityAction<TrainingOrder, TrainingSession>
 {
-    public override Task<Refusal?> Do(TrainingOrder entity, TrainingSession request, Work work)
+    public override Task<Refusal?> Execute(TrainingOrder entity, TrainingSession request, Work work)
     {
         entity.SessionId = request.Id;
         work.Say($"安排在{PaperWords.Of(request.StartsAt)}开班").At($"/training-sessions/{request.Id}");
@@ -30,9 +30,9 @@ internal sealed class ServeOrder : ActOn<TrainingOrder, TrainingSession>
     }
 }
 
-internal sealed class ReopenOrder : ActOn<TrainingOrder, TrainingSession>
+internal sealed class ReopenOrder : EntityAction<TrainingOrder, TrainingSession>
 {
-    public override Task<Refusal?> Do(TrainingOrder entity, TrainingSession request, Work work)
+    public override Task<Refusal?> Execute(TrainingOrder entity, TrainingSession request, Work work)
     {
         entity.SessionId = null;
         work.Say("培训班取消，重新等待安排").At($"/training-sessions/{request.Id}");

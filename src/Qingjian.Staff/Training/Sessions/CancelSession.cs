@@ -3,9 +3,9 @@ using Qingjian.Staff.Training.Orders;
 namespace Qingjian.Staff.Training.Sessions;
 
 /// <summary>取消培训班: its orders wait again.</summary>
-internal sealed class CancelSession(StaffDb db) : ActOn<TrainingSession, ReasonRequest>
+internal sealed class CancelSession(StaffDb db) : EntityAction<TrainingSession, ReasonRequest>
 {
-    public override async Task<Refusal?> Do(TrainingSession entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(TrainingSession entity, ReasonRequest request, Work work)
     {
         foreach (var order in await db.TrainingOrders.Where(o => o.SessionId == entity.Id).ToListAsync(work.Cancellation))
             if (await work.Along<TrainingOrder, ReopenOrder, TrainingSession>(order, entity) is { } why)

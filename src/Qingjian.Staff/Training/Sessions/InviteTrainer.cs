@@ -1,7 +1,7 @@
 namespace Qingjian.Staff.Training.Sessions;
 
 /// <summary>另请讲师: those who enrolled keep their seats.</summary>
-internal sealed class InviteTrainer(Trainers trainers) : ActOn<TrainingSession, InviteTrainer.Request>
+internal sealed class InviteTrainer(Trainers trainers) : EntityAction<TrainingSession, InviteTrainer.Request>
 {
     internal sealed record Request(
         long Version,
@@ -9,7 +9,7 @@ internal sealed class InviteTrainer(Trainers trainers) : ActOn<TrainingSession, 
         [FormField("外请讲师", Optional = true, MaxLength = 60, Hint = Trainers.OutsideHint)] string? Outsider = null
     ) : IRequest;
 
-    public override async Task<Refusal?> Do(TrainingSession entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(TrainingSession entity, Request request, Work work)
     {
         var why = await trainers.Invite(entity, request.TrainerId, request.Outsider, work.Cancellation);
         work.Say($"改请{entity.TrainerName}授课");

@@ -1,16 +1,16 @@
 namespace Qingjian.Staff.Training.Sessions;
 
 /// <summary>评价: once, by somebody who was there. The time line says that he rated, not how.</summary>
-internal sealed class RateSession(StaffDb db) : ActOn<TrainingSession, RateSession.Request>
+internal sealed class RateSession(StaffDb db) : EntityAction<TrainingSession, RateSession.Request>
 {
     internal sealed record Request(long Version, int Content, int Trainer, int Use, string? Remark = null) : IRequest;
 
-    public override async Task<Refusal?> Not(TrainingSession entity, Work work) =>
+    public override async Task<Refusal?> Guard(TrainingSession entity, Work work) =>
         await Enrolment.Own(db, entity.Id, work.Cancellation) is { Present: true, Feedback: null }
             ? null
             : Refusal.OfCaller("training-rater", "到场的学员可以评价一次。");
 
-    public override async Task<Refusal?> Do(TrainingSession entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(TrainingSession entity, Request request, Work work)
     {
         foreach (var (field, mark) in new[] { ("content", request.Content), ("trainer", request.Trainer), ("use", request.Use) })
             if (mark is < 1 or > 5)

@@ -8,20 +8,20 @@ internal static class TrainingSessionLife
         Held = TrainingSessionState.Held;
 
     public static readonly Life<TrainingSession, TrainingSessionState> Table = new Life<TrainingSession, TrainingSessionState>("training-session", "培训班")
-        .Act<EmptyRequest>("accept", "接受授课", Permission.ReadPeople, Way.From(Proposed).To(Enrolling), NotTrainer)
+        .UserAction<EmptyRequest>("accept", "接受授课", Permission.ReadPeople, Way.From(Proposed).To(Enrolling), NotTrainer)
         .ForGuests()
-        .Act<ReasonRequest>("decline", "谢绝", Permission.ReadPeople, Way.From(Proposed).To(Declined), NotTrainer)
+        .UserAction<ReasonRequest>("decline", "谢绝", Permission.ReadPeople, Way.From(Proposed).To(Declined), NotTrainer)
         .ForGuests()
-        .Act<EnrolInSession, EmptyRequest>("enrol", "报名", Permission.ReadPeople, Way.From(Enrolling))
+        .UserAction<EnrolInSession, EmptyRequest>("enrol", "报名", Permission.ReadPeople, Way.From(Enrolling))
         .ForGuests()
-        .Act<LeaveSession, EmptyRequest>("leave", "取消报名", Permission.ReadPeople, Way.From(Enrolling))
+        .UserAction<LeaveSession, EmptyRequest>("leave", "取消报名", Permission.ReadPeople, Way.From(Enrolling))
         .ForGuests()
-        .Act<RateSession, RateSession.Request>("rate", "评价", Permission.ReadPeople, Way.From(Held))
+        .UserAction<RateSession, RateSession.Request>("rate", "评价", Permission.ReadPeople, Way.From(Held))
         .ForGuests()
-        .Act<RecordAttendance, RecordAttendance.Request>("attend", "登记出勤", Permission.ReadPeople, Way.From(Enrolling, Held).To(Held))
+        .UserAction<RecordAttendance, RecordAttendance.Request>("attend", "登记出勤", Permission.ReadPeople, Way.From(Enrolling, Held).To(Held))
         .ForGuests()
-        .Act<InviteTrainer, InviteTrainer.Request>("invite", "另请讲师", Permission.RunTraining, Way.From(Proposed, Declined, Enrolling).To(Proposed))
-        .Act<CancelSession, ReasonRequest>("cancel", "取消培训班", Permission.RunTraining, Way.From(Proposed, Declined, Enrolling).To(TrainingSessionState.Cancelled));
+        .UserAction<InviteTrainer, InviteTrainer.Request>("invite", "另请讲师", Permission.RunTraining, Way.From(Proposed, Declined, Enrolling).To(Proposed))
+        .UserAction<CancelSession, ReasonRequest>("cancel", "取消培训班", Permission.RunTraining, Way.From(Proposed, Declined, Enrolling).To(TrainingSessionState.Cancelled));
 
     private static Refusal? NotTrainer(TrainingSession session, Caller caller) =>
         (session.TrainerId is null ? Centre.IsOf(session.Division, caller) : caller.Is(session.TrainerId))

@@ -12,7 +12,7 @@ using Xunit;
 namespace Qingjian.Tests.Cases.Ordinary;
 
 /// <summary>Labels of cases, and labels of sources that choose what belongs to them.</summary>
-[Drives(typeof(CaseLabelActs), typeof(LabelActs), typeof(RegisterForLabel))]
+[Drives(typeof(CaseLabelActions), typeof(LabelActions), typeof(RegisterForLabel))]
 public abstract class CaseLabelTests(HostFixture host)
 {
     [Fact]

@@ -43,12 +43,12 @@ public class CaseLifeTests
 
     private static readonly Life<Case, CaseState> Life = CaseLife.Ordinary();
 
-    private static List<string> Open(CaseState state) => [.. Life.Acts.Where(act => act.Opens(In(state))).Select(act => act.Name)];
+    private static List<string> Open(CaseState state) => [.. Life.Actions.Where(act => act.IsAllowedFor(In(state))).Select(act => act.Name)];
 
     private static CaseState After(CaseState state, string act)
     {
         var file = In(state);
-        Life.Acts.First(row => row.Name == act && row.Opens(file)).Lead(file, state);
+        Life.Actions.First(row => row.Name == act && row.IsAllowedFor(file)).Lead(file, state);
         return file.State;
     }
 
@@ -154,8 +154,8 @@ public class CaseLifeTests
     {
         var life = Qingjian.Cases.CasesModule.Life;
         foreach (var file in Enum.GetValues<CaseState>().Select(In))
-        foreach (var act in life.Acts.Where(act => !act.Opens(file)))
-            life.Closed(act, file, []).Message.ShouldMatch("(办法|处罚法)第[一二三四五六七八九十]+条", $"{act.Name} in {file.State}");
+        foreach (var act in life.Actions.Where(act => !act.IsAllowedFor(file)))
+            life.StateRefusal(act, file, []).Message.ShouldMatch("(办法|处罚法)第[一二三四五六七八九十]+条", $"{act.Name} in {file.State}");
     }
 
     [Fact]

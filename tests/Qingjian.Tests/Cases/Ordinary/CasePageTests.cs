@@ -14,7 +14,7 @@ using Xunit;
 namespace Qingjian.Tests.Cases.Ordinary;
 
 /// <summary>What the page of a case shows beside the case itself, and the whole file in one click.</summary>
-[Drives(typeof(PreviewAct))]
+[Drives(typeof(PreviewAction))]
 public abstract class CasePageTests(HostFixture host)
 {
     [Fact]

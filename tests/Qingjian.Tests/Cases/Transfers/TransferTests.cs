@@ -108,7 +108,7 @@ public sealed partial class TransferTests(SqliteHost host) : IClassFixture<Sqlit
         without.ShouldBe(["curb.end"]);
 
         static IEnumerable<string> Without<T>(Life<T> life)
-            where T : class, ILiving => life.Acts.Where(row => row is { Permission: not null, Article: null }).Select(row => $"{life.Type}.{row.Name}");
+            where T : class, ILiving => life.Actions.Where(row => row is { Permission: not null, Article: null }).Select(row => $"{life.Type}.{row.Name}");
     }
 
     private async Task<CaseStory> Investigating()

@@ -244,7 +244,7 @@ public sealed partial class JurisdictionMatrixTests(CountiesHost host, ITestOutp
         var (holdings, entities) = (await Holdings.Read(host), new Dictionary<string, Held>());
         foreach (var shelf in Door.All(host).Where(door => door is { Duty: not null, Shelf: not null }).GroupBy(door => door.Shelf!))
         {
-            var acts = shelf.Select(door => door.Endpoint.Metadata.GetMetadata<DeclaredAct>()?.Kind).OfType<string>().ToList();
+            var acts = shelf.Select(door => door.Endpoint.Metadata.GetMetadata<DeclaredAction>()?.Kind).OfType<string>().ToList();
             var bare = born.FirstOrDefault(life => acts.Exists(act => act.StartsWith($"{life.Key}.", StringComparison.Ordinal))).Value;
             var (real, made) = (holdings.Below(shelf.Key), holdings.Rows.FirstOrDefault(row => row.Id == bare));
             if ((made is null || real?.Table == made.Table ? real : made) is { } entity)

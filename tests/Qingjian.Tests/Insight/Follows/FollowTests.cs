@@ -12,7 +12,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Insight.Follows;
 
-[Drives(typeof(FollowActs))]
+[Drives(typeof(FollowActions))]
 public abstract partial class FollowTests(HostFixture host) : MessageScenes(host)
 {
     [Fact]

@@ -68,7 +68,7 @@ public sealed class EveryCorrectionTests(SqliteHost host) : IClassFixture<Sqlite
     {
         if (RulesOf<T>() is not { } rules)
             return Task.FromResult<List<string>>([$"declare services.Corrects<{typeof(T).Name}>(…)"]);
-        var unknown = rules.CorrectingActs.Concat(rules.WithdrawingActs).Except(life.Acts.Where(row => row.Permission is not null).Select(row => row.Name));
+        var unknown = rules.CorrectingActs.Concat(rules.WithdrawingActs).Except(life.Actions.Where(row => row.Permission is not null).Select(row => row.Name));
         var values = rules.Fields.Count + rules.PartSources.Count;
         (bool Fails, string Fault)[] checks =
         [

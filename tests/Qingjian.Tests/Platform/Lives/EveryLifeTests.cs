@@ -223,8 +223,8 @@ public sealed class EveryLifeTests(SqliteHost host) : IClassFixture<SqliteHost>,
                     continue;
                 }
                 var open = life
-                    .Acts.Where(row => $"{life.Trail}.{row.Name}" == route.Act && (row.Permission == route.Duty || row.Also == route.Duty))
-                    .Any(row => row.Opens(entity));
+                    .Actions.Where(row => $"{life.Trail}.{row.Name}" == route.Act && (row.Permission == route.Duty || row.Also == route.Duty))
+                    .Any(row => row.IsAllowedFor(entity));
                 if (!open)
                 {
                     // Acts times states grow with the square: the short run asks an act in the first state that forbids it, and in every third;
@@ -258,7 +258,7 @@ public sealed class EveryLifeTests(SqliteHost host) : IClassFixture<SqliteHost>,
             if ((int)answer.StatusCode != expected.Status || (expected.Code is not null && code != expected.Code))
                 surprises.Add($"{route.Act} ({situation}): {(int)answer.StatusCode} {said[..Math.Min(300, said.Length)]}");
             // A step of the law that is taken out of its order names its article.
-            else if (expected is (422, null) && life.Acts.Exists(row => $"{life.Trail}.{row.Name}" == route.Act && row.Article is not null))
+            else if (expected is (422, null) && life.Actions.Exists(row => $"{life.Trail}.{row.Name}" == route.Act && row.Article is not null))
                 if (!Regex.IsMatch(Regex.Unescape(said), "第[零一二三四五六七八九十百千]+条"))
                     surprises.Add($"{route.Act} ({situation}) names no article: {said}");
         }
@@ -285,7 +285,7 @@ public sealed class EveryLifeTests(SqliteHost host) : IClassFixture<SqliteHost>,
             var entity = (T)BareThings.Filled(typeof(T));
             entity.State = state;
             life.Entered?.Invoke(host.Services, entity, host.Clock.GetUtcNow());
-            var acts = life.Acts.Where(row => row.Permission is not null && row.Opens(entity)).Select(row => row.Name).ToList();
+            var acts = life.Actions.Where(row => row.Permission is not null && row.IsAllowedFor(entity)).Select(row => row.Name).ToList();
             var somebody = Should
                 .NotThrow(entity.Standing, $"this {life.Type} is {state} with every nullable field empty, and Standing() has to bear that: LentAt ?? AskedAt")
                 .Turns.Any(turn => turn.Box is not (InboxBox.Done or InboxBox.Returned));
@@ -299,7 +299,7 @@ public sealed class EveryLifeTests(SqliteHost host) : IClassFixture<SqliteHost>,
     private List<Route> Routes(string trail) =>
         [
             .. from endpoint in host.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
-            let act = endpoint.Metadata.GetMetadata<DeclaredAct>()
+            let act = endpoint.Metadata.GetMetadata<DeclaredAction>()
             where act?.Kind.StartsWith(trail + ".", StringComparison.Ordinal) == true
             select new Route(
                 act.Kind,

@@ -11,7 +11,7 @@ using Xunit;
 namespace Qingjian.Tests.Platform.Messages;
 
 /// <summary>What an administrator enters for a channel, and its test button.</summary>
-[Drives(typeof(ChannelActs), typeof(TemplateActs), typeof(TestChannel))]
+[Drives(typeof(ChannelActions), typeof(TemplateActions), typeof(TestChannel))]
 public abstract class ChannelSettingsTests(HostFixture host) : MessageScenes(host)
 {
     [Fact]

@@ -10,7 +10,7 @@ using Xunit;
 namespace Qingjian.Tests.Platform.Messages;
 
 /// <summary>From a notice to a real receiver, through HTTP.</summary>
-[Drives(typeof(SubscriptionActs))]
+[Drives(typeof(SubscriptionActions))]
 public abstract class SendingTests(HostFixture host) : MessageScenes(host)
 {
     [Fact]

@@ -18,7 +18,7 @@ public sealed class ServiceSignatureTests
     [InlineData("１３８-0000-0000", "13800000000")]
     [InlineData("13800000000 13900000000", null)]
     public void A_mobile_number_is_taken_as_people_write_it(string typed, string? used) =>
-        SubscriptionActs.AddressFor(ChannelKind.TencentSms, typed).ShouldBe(used);
+        SubscriptionActions.AddressFor(ChannelKind.TencentSms, typed).ShouldBe(used);
 
     // 阿里云, V3版本请求体&签名机制, 固定参数示例.
     [Fact]
@@ -63,7 +63,7 @@ public sealed class ServiceSignatureTests
 }
 
 /// <summary>Text services that keep the words as templates and ask for a signed call.</summary>
-[Drives(typeof(ChannelActs))]
+[Drives(typeof(ChannelActions))]
 public abstract class TemplateServiceTests(HostFixture host) : MessageScenes(host)
 {
     private const string TakenByAliyun = """{"Code":"OK","BizId":"900619746936498440^0","Message":"OK","RequestId":"F655A8D5"}""";

@@ -7,7 +7,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Registry.Disclosures;
 
-[Drives(typeof(KeepDisclosures), typeof(GridActs), typeof(PatrolActs))]
+[Drives(typeof(KeepDisclosures), typeof(GridActions), typeof(PatrolActions))]
 public abstract class DisclosureTests(HostFixture host)
 {
     private static readonly string[] Items = ["basic", "management", "discharge", "carbon", "emergency", "violation", "temporary", "other"];

@@ -8,7 +8,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Registry.Entries;
 
-[Drives(typeof(EntryActs), typeof(ReadEntries))]
+[Drives(typeof(EntryActions), typeof(ReadEntries))]
 public abstract class EntryTests(HostFixture host)
 {
     [Fact]

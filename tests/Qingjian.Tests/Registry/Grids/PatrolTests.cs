@@ -6,7 +6,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Registry.Grids;
 
-[Drives(typeof(PatrolActs))]
+[Drives(typeof(PatrolActions))]
 public abstract class PatrolTests(HostFixture host)
 {
     [Fact]

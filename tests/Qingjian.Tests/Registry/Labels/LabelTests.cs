@@ -9,7 +9,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Registry.Labels;
 
-[Drives(typeof(LabelActs))]
+[Drives(typeof(LabelActions))]
 public abstract class LabelTests(HostFixture host)
 {
     [Fact]

@@ -11,7 +11,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Registry.People;
 
-[Drives(typeof(CertificateActs), typeof(OrganisationActs), typeof(PersonActs))]
+[Drives(typeof(CertificateActions), typeof(OrganisationActions), typeof(PersonActions))]
 public abstract class PeopleTests(HostFixture host)
 {
     private static readonly DateTimeOffset Noon = new(2026, 11, 18, 12, 0, 0, TimeSpan.FromHours(8));

@@ -15,7 +15,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Registry.Sources;
 
-[Drives(typeof(EnterpriseActs), typeof(MonitorActs), typeof(OutletActs))]
+[Drives(typeof(EnterpriseActions), typeof(MonitorActions), typeof(OutletActions))]
 public abstract class SourceTests(HostFixture host)
 {
     [Fact]

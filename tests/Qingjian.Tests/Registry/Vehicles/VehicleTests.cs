@@ -7,7 +7,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Registry.Vehicles;
 
-[Drives(typeof(VehicleImport), typeof(VehicleActs))]
+[Drives(typeof(VehicleImport), typeof(VehicleActions))]
 public abstract class VehicleTests(HostFixture host)
 {
     [Fact]

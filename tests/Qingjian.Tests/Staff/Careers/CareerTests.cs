@@ -18,7 +18,7 @@ namespace Qingjian.Tests.Staff.Careers;
 /// <summary>Files of officers, and the agencies that count them. Today is 2026-11-18.</summary>
 [Drives(
     typeof(KeepStaffFile),
-    typeof(CareerNoteActs),
+    typeof(CareerNoteActions),
     typeof(IssueUniform),
     typeof(SetEstablishment),
     typeof(PairOfficers),

@@ -30,9 +30,9 @@ internal static class DraftLife
         topic: "rules",
         trail: "draft"
     )
-        .House<TryDraft, TryDraft.Request>("try", "试算", From(Draft), Permission.ConfirmRules)
-        .House<EnactDraft, ReasonRequest>("enact", "施行", From(Draft).To(Enacted), Permission.ReadDrafts)
-        .Act<WithdrawDraft, ReasonRequest>("withdraw", "撤回", Permission.ReadDrafts, From(Draft).To(Withdrawn));
+        .SystemAction<TryDraft, TryDraft.Request>("try", "试算", From(Draft), Permission.ConfirmRules)
+        .SystemAction<EnactDraft, ReasonRequest>("enact", "施行", From(Draft).To(Enacted), Permission.ReadDrafts)
+        .UserAction<WithdrawDraft, ReasonRequest>("withdraw", "撤回", Permission.ReadDrafts, From(Draft).To(Withdrawn));
 
     /// <summary>Keeps who ended the draft, when and on what decision.</summary>
     public static void End(this RuleDraft draft, Work work) =>

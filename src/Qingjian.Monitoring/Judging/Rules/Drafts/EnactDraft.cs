@@ -6,11 +6,11 @@ namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 
 /// <summary>施行: a draft becomes law from its first day on. By another person than wrote it. One that was
 /// not uploaded as a sheet needs a trial, and its day must lie ahead.</summary>
-internal sealed class EnactDraft(MonitoringDb db, ILawInForce law, RuleArea area) : ActOn<RuleDraft, ReasonRequest>
+internal sealed class EnactDraft(MonitoringDb db, ILawInForce law, RuleArea area) : EntityAction<RuleDraft, ReasonRequest>
 {
     public static void Map(RouteGroupBuilder drafts) => drafts.MapPost("/{id}/enact", Handle).Requires(Permission.ReadDrafts).WithSummary("使规则草案生效");
 
-    public override async Task<Refusal?> Not(RuleDraft entity, Work work)
+    public override async Task<Refusal?> Guard(RuleDraft entity, Work work)
     {
         if (!RuleDraft.MayEnact(work.Caller))
             return Refusal.OfCaller("no-duty", "草案由法制审核人员或者局领导核对后施行。");
@@ -29,7 +29,7 @@ internal sealed class EnactDraft(MonitoringDb db, ILawInForce law, RuleArea area
             : Refusal.Of("day-passed", $"施行日期{entity.InForceFrom:yyyy-MM-dd}已到或已过，不能倒签。请撤回，改用以后的日期另起草案。");
     }
 
-    public override Task<Refusal?> Do(RuleDraft entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(RuleDraft entity, ReasonRequest request, Work work)
     {
         // Another draft of the same rule may have been put in force since.
         if (!law.With(entity.File).Try(out _, out var why))

@@ -35,7 +35,7 @@ internal static class ListDrafts
         int NoLonger
     );
 
-    internal sealed record File(Row Draft, string Text, IReadOnlyList<Trial> Trials, bool Mine, IReadOnlyList<StepView> Steps, IReadOnlyList<NextAct> Next)
+    internal sealed record File(Row Draft, string Text, IReadOnlyList<Trial> Trials, bool Mine, IReadOnlyList<StepView> Steps, IReadOnlyList<NextAction> Next)
     {
         /// <summary>It came as a sheet, and is checked against its source instead of being tried.</summary>
         public bool Uploaded { get; init; }

@@ -2,7 +2,7 @@ namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 
 /// <summary>试算: asks for a draft to be held against the rules in force over a stretch of past days. The work goes on in the background and shows how far it
 /// is.</summary>
-internal sealed class TryDraft(MonitoringDb db) : ActOn<RuleDraft, TryDraft.Request>
+internal sealed class TryDraft(MonitoringDb db) : EntityAction<RuleDraft, TryDraft.Request>
 {
     private const int MostDays = 366;
 
@@ -26,13 +26,13 @@ internal sealed class TryDraft(MonitoringDb db) : ActOn<RuleDraft, TryDraft.Requ
             ? TypedResults.Ok(new Asked(db.Set<DraftTrial>().Local.Single().Id))
             : problem;
 
-    public override async Task<Refusal?> Not(RuleDraft entity, Work work) =>
+    public override async Task<Refusal?> Guard(RuleDraft entity, Work work) =>
         entity is { Uploaded: true, Kind: not "limits" } ? Refusal.OfCaller("nothing-to-try", "这种规则不影响超标判定，不需要试算。")
         : await db.Set<DraftTrial>().AnyAsync(trial => trial.DraftId == entity.Id && trial.DoneAt == null, work.Cancellation)
             ? Refusal.Of("trial-running", "该草案正在试算，请等它完成。")
         : null;
 
-    public override Task<Refusal?> Do(RuleDraft entity, Request request, Work work)
+    public override Task<Refusal?> Execute(RuleDraft entity, Request request, Work work)
     {
         if (Fault(request, work.Today) is { } fault)
             return Task.FromResult<Refusal?>(fault);

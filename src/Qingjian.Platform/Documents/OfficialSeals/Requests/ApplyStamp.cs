@@ -5,11 +5,11 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.OfficialSeals;
 
 /// <summary>盖章. Whatever fails, nothing is written: the approval stays and the keeper tries again.</summary>
-internal sealed class ApplyStamp(PlatformDb db, StampRouting routing, Stamper stamper, PdfConverter converter) : ActOn<StampRequest, EmptyRequest>
+internal sealed class ApplyStamp(PlatformDb db, StampRouting routing, Stamper stamper, PdfConverter converter) : EntityAction<StampRequest, EmptyRequest>
 {
     public const int ConvertedTogether = 20;
 
-    public override async Task<Refusal?> Not(StampRequest entity, Work work) =>
+    public override async Task<Refusal?> Guard(StampRequest entity, Work work) =>
         await Barred(entity, work)
         ?? (
             (await stamper.KeysOf((await db.SealOf(entity, work.Cancellation))!, work.Cancellation))?.Both.Min(key => key.Certificate?.NotAfter) < work.Now
@@ -26,7 +26,7 @@ internal sealed class ApplyStamp(PlatformDb db, StampRouting routing, Stamper st
                 : Refusal.Of("seal-suspended", "印章已停用。批准仍然有效，请在局领导重新启用后盖章。")
         );
 
-    public override async Task<Refusal?> Do(StampRequest entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(StampRequest entity, EmptyRequest request, Work work)
     {
         var (seal, paper) = ((await db.SealOf(entity, work.Cancellation))!, (await db.PaperOf(entity.PaperId, work.Cancellation))!);
         var docx = (await db.Set<PaperFile>().AsNoTracking().SingleAsync(each => each.PaperId == paper.Id, work.Cancellation)).Docx;

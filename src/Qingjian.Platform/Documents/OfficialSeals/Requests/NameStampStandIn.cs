@@ -3,14 +3,14 @@ using Qingjian.Platform.Lives;
 namespace Qingjian.Platform.OfficialSeals;
 
 /// <summary>指定盖章人 for one paper, where the keepers are away or may not read it.</summary>
-internal sealed class NameStampStandIn(StampRouting routing) : ActOn<StampRequest, NameStampStandIn.Request>
+internal sealed class NameStampStandIn(StampRouting routing) : EntityAction<StampRequest, NameStampStandIn.Request>
 {
     internal sealed record Request(long Version, string PersonId) : IRequest;
 
-    public override Task<Refusal?> Not(StampRequest entity, Work work) =>
+    public override Task<Refusal?> Guard(StampRequest entity, Work work) =>
         Task.FromResult(entity.IsUnder(work.Caller) ? null : Refusal.OfCaller("not-own-seal", "这是上级机关的印章，盖章人由该机关的负责人指定。"));
 
-    public override async Task<Refusal?> Do(StampRequest entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(StampRequest entity, Request request, Work work)
     {
         entity.StandInId = request.PersonId;
         await routing.Route(entity, work.Cancellation);

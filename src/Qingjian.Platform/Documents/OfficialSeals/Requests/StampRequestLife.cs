@@ -8,26 +8,26 @@ namespace Qingjian.Platform.OfficialSeals;
 internal static class StampRequestLife
 {
     public static readonly Life<StampRequest, StampRequestState> Table = new Life<StampRequest, StampRequestState>("stamp-request", "用印申请")
-        .Act<ApproveStamp, EmptyRequest>("approve", "批准用印", Permission.ReadCases, Way.From(Asked).To(Approved))
+        .UserAction<ApproveStamp, EmptyRequest>("approve", "批准用印", Permission.ReadCases, Way.From(Asked).To(Approved))
         .RequiresReauthentication()
         .Together()
-        .Act<ApplyStamp, EmptyRequest>("stamp", "盖章", Permission.ReadCases, Way.From(Approved).To(Stamped))
+        .UserAction<ApplyStamp, EmptyRequest>("stamp", "盖章", Permission.ReadCases, Way.From(Approved).To(Stamped))
         .RequiresReauthentication()
         .Together()
-        .Act<RefuseStamp, ReasonRequest>("send-back", "退回", Permission.ReadCases, Way.From(Asked, Approved).To(Refused))
-        .Act<AskStampAgain, ReasonRequest>("ask-again", "重新申请", Permission.ReadCases, Way.From(Refused).To(Asked))
-        .Act<NameStampStandIn, NameStampStandIn.Request>("name-stand-in", "指定盖章人", Permission.ManageSeals, Way.From(Approved))
-        .Act<DropStamp, ReasonRequest>("take-back", "撤回申请", Permission.ReadCases, Way.From(Asked, Approved, Refused).To(Dropped))
-        .Act<AnnulStamp, ReasonRequest>("annul", "作废盖章", Permission.ReadCases, Way.From(Stamped).To(Annulled));
+        .UserAction<RefuseStamp, ReasonRequest>("send-back", "退回", Permission.ReadCases, Way.From(Asked, Approved).To(Refused))
+        .UserAction<AskStampAgain, ReasonRequest>("ask-again", "重新申请", Permission.ReadCases, Way.From(Refused).To(Asked))
+        .UserAction<NameStampStandIn, NameStampStandIn.Request>("name-stand-in", "指定盖章人", Permission.ManageSeals, Way.From(Approved))
+        .UserAction<DropStamp, ReasonRequest>("take-back", "撤回申请", Permission.ReadCases, Way.From(Asked, Approved, Refused).To(Dropped))
+        .UserAction<AnnulStamp, ReasonRequest>("annul", "作废盖章", Permission.ReadCases, Way.From(Stamped).To(Annulled));
 }
 
 /// <summary>批准用印.</summary>
-internal sealed class ApproveStamp(StampRouting routing) : ActOn<StampRequest, EmptyRequest>
+internal sealed class ApproveStamp(StampRouting routing) : EntityAction<StampRequest, EmptyRequest>
 {
-    public override async Task<Refusal?> Not(StampRequest entity, Work work) =>
+    public override async Task<Refusal?> Guard(StampRequest entity, Work work) =>
         await routing.NotApprover(entity, work) ?? await routing.NoLonger(entity, work.Cancellation);
 
-    public override async Task<Refusal?> Do(StampRequest entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(StampRequest entity, EmptyRequest request, Work work)
     {
         (entity.ApprovedById, entity.ApprovedBy, entity.ApprovedAt) = (work.Caller.PersonId, work.Caller.Name, work.Now);
         await routing.Route(entity, work.Cancellation);
@@ -36,12 +36,12 @@ internal sealed class ApproveStamp(StampRouting routing) : ActOn<StampRequest, E
 }
 
 /// <summary>退回: by an approver, also after he has approved, or by the keeper.</summary>
-internal sealed class RefuseStamp(StampRouting routing) : ActOn<StampRequest, ReasonRequest>
+internal sealed class RefuseStamp(StampRouting routing) : EntityAction<StampRequest, ReasonRequest>
 {
-    public override async Task<Refusal?> Not(StampRequest entity, Work work) =>
+    public override async Task<Refusal?> Guard(StampRequest entity, Work work) =>
         entity.State == Approved && await routing.NotKeeper(entity, work) is null ? null : await routing.NotApprover(entity, work);
 
-    public override Task<Refusal?> Do(StampRequest entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(StampRequest entity, ReasonRequest request, Work work)
     {
         (entity.ApprovedById, entity.ApprovedBy, entity.ApprovedAt, entity.StandInId, entity.Reason) = (null, null, null, null, request.Reason.Trim());
         return Task.FromResult<Refusal?>(null);
@@ -49,12 +49,12 @@ internal sealed class RefuseStamp(StampRouting routing) : ActOn<StampRequest, Re
 }
 
 /// <summary>重新申请, by whoever could have asked in the first place.</summary>
-internal sealed class AskStampAgain(StampRouting routing) : ActOn<StampRequest, ReasonRequest>
+internal sealed class AskStampAgain(StampRouting routing) : EntityAction<StampRequest, ReasonRequest>
 {
-    public override async Task<Refusal?> Not(StampRequest entity, Work work) =>
+    public override async Task<Refusal?> Guard(StampRequest entity, Work work) =>
         work.Caller.Role == Role.SuperiorReader ? AskForStamp.OnlyReads : await routing.NoLonger(entity, work.Cancellation);
 
-    public override async Task<Refusal?> Do(StampRequest entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(StampRequest entity, ReasonRequest request, Work work)
     {
         (entity.AskedById, entity.AskedBy, entity.AskedAt, entity.Reason) = (work.Caller.PersonId, work.Caller.Name, work.Now, null);
         await routing.Route(entity, work.Cancellation);
@@ -63,14 +63,14 @@ internal sealed class AskStampAgain(StampRouting routing) : ActOn<StampRequest, 
 }
 
 /// <summary>撤回申请. The program does the same where the paper needs no stamp any more.</summary>
-internal sealed class DropStamp : ActOn<StampRequest, ReasonRequest>
+internal sealed class DropStamp : EntityAction<StampRequest, ReasonRequest>
 {
-    public override Task<Refusal?> Not(StampRequest entity, Work work) =>
+    public override Task<Refusal?> Guard(StampRequest entity, Work work) =>
         Task.FromResult(
             work.Caller.Is(entity.AskedById) || work.Caller.May(Permission.ManageSeals) ? null : Refusal.OfCaller("not-asker", "用印申请由申请人或者局领导撤回。")
         );
 
-    public override Task<Refusal?> Do(StampRequest entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(StampRequest entity, ReasonRequest request, Work work)
     {
         entity.Reason = request.Reason.Trim();
         return Task.FromResult<Refusal?>(null);

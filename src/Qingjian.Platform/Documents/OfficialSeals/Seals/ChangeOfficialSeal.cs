@@ -3,11 +3,11 @@ using Qingjian.Platform.Lives;
 namespace Qingjian.Platform.OfficialSeals;
 
 /// <summary>修改: other people, another picture or issued seal, or the key of a renewed certificate. What was stamped stays as it is.</summary>
-internal sealed class ChangeOfficialSeal(OfficialSealForm form, Stamper stamper) : ActOn<OfficialSeal, ChangeOfficialSeal.Request>
+internal sealed class ChangeOfficialSeal(OfficialSealForm form, Stamper stamper) : EntityAction<OfficialSeal, ChangeOfficialSeal.Request>
 {
     internal sealed record Request(long Version, OfficialSealFields Seal) : IRequest;
 
-    public override async Task<Refusal?> Do(OfficialSeal entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(OfficialSeal entity, Request request, Work work)
     {
         var (keys, picture, issued) = ((entity.KeyId, entity.PdfKeyId), entity.Picture, entity.IssuedFile);
         if (await form.Fill(entity, request.Seal, work.Cancellation) is { } why)

@@ -8,13 +8,13 @@ internal static class OfficialSealLife
 {
     public static readonly Life<OfficialSeal, OfficialSealState> Table = new Life<OfficialSeal, OfficialSealState>("official-seal", "电子印章")
         .AllSingly("印章须逐枚办理。")
-        .Act<EnableOfficialSeal, EmptyRequest>("enable", "启用", Permission.ManageSeals, Way.From(Draft, Suspended).To(InUse))
+        .UserAction<EnableOfficialSeal, EmptyRequest>("enable", "启用", Permission.ManageSeals, Way.From(Draft, Suspended).To(InUse))
         .RequiresReauthentication()
-        .Act<TryOfficialSeal, EmptyRequest>("try", "试盖样张", Permission.ReadCases, Way.From(Draft, InUse, Suspended))
-        .Act<ChangeOfficialSeal, ChangeOfficialSeal.Request>("change", "修改", Permission.ManageSeals, Way.From(Draft, InUse, Suspended))
+        .UserAction<TryOfficialSeal, EmptyRequest>("try", "试盖样张", Permission.ReadCases, Way.From(Draft, InUse, Suspended))
+        .UserAction<ChangeOfficialSeal, ChangeOfficialSeal.Request>("change", "修改", Permission.ManageSeals, Way.From(Draft, InUse, Suspended))
         .RequiresReauthentication()
-        .Act<ReasonRequest>("suspend", "停用", Permission.ReadCases, Way.From(InUse).To(Suspended), NotInCharge)
-        .Act<RetireOfficialSeal, ReasonRequest>("retire", "注销", Permission.ManageSeals, Way.From(Draft, InUse, Suspended).To(Retired))
+        .UserAction<ReasonRequest>("suspend", "停用", Permission.ReadCases, Way.From(InUse).To(Suspended), NotInCharge)
+        .UserAction<RetireOfficialSeal, ReasonRequest>("retire", "注销", Permission.ManageSeals, Way.From(Draft, InUse, Suspended).To(Retired))
         .RequiresReauthentication();
 
     public static Refusal? NotInCharge(OfficialSeal seal, Caller caller) =>
@@ -22,17 +22,17 @@ internal static class OfficialSealLife
 }
 
 /// <summary>试盖样张: shows that picture, key and certificate work together.</summary>
-internal sealed class TryOfficialSeal(Stamper stamper) : ActOn<OfficialSeal, EmptyRequest>
+internal sealed class TryOfficialSeal(Stamper stamper) : EntityAction<OfficialSeal, EmptyRequest>
 {
-    public override Task<Refusal?> Not(OfficialSeal entity, Work work) => Task.FromResult(OfficialSealLife.NotInCharge(entity, work.Caller));
+    public override Task<Refusal?> Guard(OfficialSeal entity, Work work) => Task.FromResult(OfficialSealLife.NotInCharge(entity, work.Caller));
 
-    public override Task<Refusal?> Do(OfficialSeal entity, EmptyRequest request, Work work) => stamper.Sample(entity, work);
+    public override Task<Refusal?> Execute(OfficialSeal entity, EmptyRequest request, Work work) => stamper.Sample(entity, work);
 }
 
 /// <summary>启用: only a seal that has just stamped a sample comes into use.</summary>
-internal sealed class EnableOfficialSeal(Stamper stamper, SealableTemplates templates) : ActOn<OfficialSeal, EmptyRequest>
+internal sealed class EnableOfficialSeal(Stamper stamper, SealableTemplates templates) : EntityAction<OfficialSeal, EmptyRequest>
 {
-    public override async Task<Refusal?> Do(OfficialSeal entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(OfficialSeal entity, EmptyRequest request, Work work)
     {
         entity.EnabledAt ??= work.Now;
         return await templates.Refuse(entity, work.Cancellation) ?? await stamper.Sample(entity, work);
@@ -40,9 +40,9 @@ internal sealed class EnableOfficialSeal(Stamper stamper, SealableTemplates temp
 }
 
 /// <summary>注销: what it has stamped stays valid, and its open requests lapse.</summary>
-internal sealed class RetireOfficialSeal : ActOn<OfficialSeal, ReasonRequest>
+internal sealed class RetireOfficialSeal : EntityAction<OfficialSeal, ReasonRequest>
 {
-    public override Task<Refusal?> Do(OfficialSeal entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(OfficialSeal entity, ReasonRequest request, Work work)
     {
         work.Tell(new StampingChanged(entity.Id));
         return Task.FromResult<Refusal?>(null);

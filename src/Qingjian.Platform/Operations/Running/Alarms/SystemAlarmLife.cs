@@ -8,7 +8,7 @@ namespace Qingjian.Platform.Running.Alarms;
 internal static class SystemAlarmLife
 {
     public static readonly Life<SystemAlarm, SystemAlarmState> Table = new Life<SystemAlarm, SystemAlarmState>("system-alarm", "系统告警")
-        .Act<EmptyRequest>("take", "接手", Permission.ManageSettings, Way.From(Raised).To(Taken))
-        .House<WidenAlarm, Trouble>("widen", "扩大", Way.From(Raised, Taken).To(Raised))
-        .House<EndAlarm, EmptyRequest>("end", "解除", Way.From(Raised, Taken).To(Over));
+        .UserAction<EmptyRequest>("take", "接手", Permission.ManageSettings, Way.From(Raised).To(Taken))
+        .SystemAction<WidenAlarm, Trouble>("widen", "扩大", Way.From(Raised, Taken).To(Raised))
+        .SystemAction<EndAlarm, EmptyRequest>("end", "解除", Way.From(Raised, Taken).To(Over));
 }

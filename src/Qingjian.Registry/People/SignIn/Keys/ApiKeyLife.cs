@@ -5,12 +5,12 @@ internal static class ApiKeyLife
     private static readonly Way<ApiKeyState> InUse = Way.From(ApiKeyState.InUse);
 
     public static readonly Life<ApiKey, ApiKeyState> Table = new Life<ApiKey, ApiKeyState>("api-key", "接口密钥")
-        .Act<LimitApiKey, LimitApiKey.Request>("limit", "调整限额", Permission.ManagePeople, InUse)
-        .Act<RenewApiKey, RenewApiKey.Request>("renew", "续期", Permission.ManagePeople, InUse)
-        .Act<RotateApiKey, RotateApiKey.Request>("rotate", "轮换", Permission.ManagePeople, InUse)
-        .Act<DrawApiKey, DrawApiKey.Request, DrawApiKey.Drawn>("draw", "领取密钥", Permission.ManageSettings, InUse, (key, _) =>
+        .UserAction<LimitApiKey, LimitApiKey.Request>("limit", "调整限额", Permission.ManagePeople, InUse)
+        .UserAction<RenewApiKey, RenewApiKey.Request>("renew", "续期", Permission.ManagePeople, InUse)
+        .UserAction<RotateApiKey, RotateApiKey.Request>("rotate", "轮换", Permission.ManagePeople, InUse)
+        .UserAction<DrawApiKey, DrawApiKey.Request, DrawApiKey.Drawn>("draw", "领取密钥", Permission.ManageSettings, InUse, (key, _) =>
             Task.FromResult(new DrawApiKey.Drawn(key.Id, key.Secret!))
         )
-        .Act<RevokeApiKey, ReasonRequest>("revoke", "吊销", Permission.ManagePeople, InUse.To(ApiKeyState.Revoked))
-        .House<Moves<ApiKey, EmptyRequest>, EmptyRequest>("expire", "到期", InUse.To(ApiKeyState.Expired));
+        .UserAction<RevokeApiKey, ReasonRequest>("revoke", "吊销", Permission.ManagePeople, InUse.To(ApiKeyState.Revoked))
+        .SystemAction<StateChange<ApiKey, EmptyRequest>, EmptyRequest>("expire", "到期", InUse.To(ApiKeyState.Expired));
 }

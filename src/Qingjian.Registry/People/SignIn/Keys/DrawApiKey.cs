@@ -1,17 +1,17 @@
 namespace Qingjian.Registry.People.SignIn;
 
 /// <summary>领取密钥, once for each issue or rotation. One administrator grants the rights and another draws the secret: neither gets a key by himself.</summary>
-internal sealed class DrawApiKey : ActOn<ApiKey, DrawApiKey.Request>
+internal sealed class DrawApiKey : EntityAction<ApiKey, DrawApiKey.Request>
 {
     internal sealed record Request(long Version, [FormField("交给谁", MaxLength = 100, Hint = "密钥只显示一次，请准备好再领取")] string Receiver) : IRequest;
 
     /// <param name="Secret">Shown this once.</param>
     internal sealed record Drawn(string Id, string Secret);
 
-    public override Task<Refusal?> Not(ApiKey entity, Work work) =>
+    public override Task<Refusal?> Guard(ApiKey entity, Work work) =>
         Task.FromResult(entity.AwaitsDrawing ? null : Refusal.Of("key-drawn", "密钥已经领取。需要新的，请安全管理员先轮换。"));
 
-    public override Task<Refusal?> Do(ApiKey entity, Request request, Work work)
+    public override Task<Refusal?> Execute(ApiKey entity, Request request, Work work)
     {
         entity.MakeSecret();
         work.Say($"领取密钥，尾号{entity.Ending}").Because($"交给{UserInput.Line(request.Receiver)}");

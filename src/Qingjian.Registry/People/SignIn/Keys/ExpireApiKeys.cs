@@ -8,6 +8,6 @@ internal sealed class ExpireApiKeys(RegistryDb db, Workflow<ApiKey> workflow) : 
     {
         var today = db.Today;
         var over = await db.ApiKeys.Where(key => key.State == ApiKeyState.InUse && key.LastDay < today).Select(key => key.Id).ToListAsync(ct);
-        await workflow.RunOnEach<Moves<ApiKey, EmptyRequest>, EmptyRequest>(over, key => key.LastDay < today ? new(key.Version) : null, ct);
+        await workflow.RunOnEach<StateChange<ApiKey, EmptyRequest>, EmptyRequest>(over, key => key.LastDay < today ? new(key.Version) : null, ct);
     }
 }

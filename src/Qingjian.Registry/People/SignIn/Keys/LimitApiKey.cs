@@ -1,7 +1,7 @@
 namespace Qingjian.Registry.People.SignIn;
 
 /// <summary>调整限额: how often and from where a key may call.</summary>
-internal sealed class LimitApiKey : ActOn<ApiKey, LimitApiKey.Request>
+internal sealed class LimitApiKey : EntityAction<ApiKey, LimitApiKey.Request>
 {
     private const int MostPerMinute = 60_000,
         MostPerDay = 50_000_000;
@@ -14,7 +14,7 @@ internal sealed class LimitApiKey : ActOn<ApiKey, LimitApiKey.Request>
             string? Networks
     ) : IRequest;
 
-    public override Task<Refusal?> Do(ApiKey entity, Request request, Work work)
+    public override Task<Refusal?> Execute(ApiKey entity, Request request, Work work)
     {
         var why = Set(entity, request.Networks, request.PerMinute, request.PerDay);
         work.Say($"限额调整为每分钟{request.PerMinute}次、每天{request.PerDay}次").Because($"来源地址：{(entity.Networks.Length > 0 ? entity.Networks : "不限")}");

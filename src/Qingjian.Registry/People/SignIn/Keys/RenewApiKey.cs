@@ -1,13 +1,13 @@
 namespace Qingjian.Registry.People.SignIn;
 
 /// <summary>续期: another last day for the same secret.</summary>
-internal sealed class RenewApiKey : ActOn<ApiKey, RenewApiKey.Request>
+internal sealed class RenewApiKey : EntityAction<ApiKey, RenewApiKey.Request>
 {
     private const int MostYears = 2;
 
     internal sealed record Request(long Version, [FormField("有效期至", Hint = "最长两年")] DateOnly LastDay) : IRequest;
 
-    public override Task<Refusal?> Do(ApiKey entity, Request request, Work work)
+    public override Task<Refusal?> Execute(ApiKey entity, Request request, Work work)
     {
         work.Say($"有效期改至{BeijingTime.InChinese(request.LastDay)}");
         return Task.FromResult(Set(entity, request.LastDay, work.Today));

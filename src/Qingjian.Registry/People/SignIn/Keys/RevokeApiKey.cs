@@ -4,9 +4,9 @@ namespace Qingjian.Registry.People.SignIn;
 internal sealed record ApiKeyRevoked(string KeyId);
 
 /// <summary>吊销.</summary>
-internal sealed class RevokeApiKey : ActOn<ApiKey, ReasonRequest>
+internal sealed class RevokeApiKey : EntityAction<ApiKey, ReasonRequest>
 {
-    public override Task<Refusal?> Do(ApiKey entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(ApiKey entity, ReasonRequest request, Work work)
     {
         work.Tell(new ApiKeyRevoked(entity.Id));
         return Task.FromResult<Refusal?>(null);

@@ -1,7 +1,7 @@
 namespace Qingjian.Registry.People.SignIn;
 
 /// <summary>轮换: a new secret may be drawn. The old one works on for some hours, so that the other system changes over without a gap.</summary>
-internal sealed class RotateApiKey : ActOn<ApiKey, RotateApiKey.Request>
+internal sealed class RotateApiKey : EntityAction<ApiKey, RotateApiKey.Request>
 {
     private const int MostHours = 168;
 
@@ -10,7 +10,7 @@ internal sealed class RotateApiKey : ActOn<ApiKey, RotateApiKey.Request>
         [FormField("旧密钥再用几小时", Hint = "从现在算起，留给系统管理员领取、对方更换，最多168；已经泄露的填0")] int Hours
     ) : IRequest;
 
-    public override Task<Refusal?> Do(ApiKey entity, Request request, Work work)
+    public override Task<Refusal?> Execute(ApiKey entity, Request request, Work work)
     {
         if (request.Hours is < 0 or > MostHours)
             return Task.FromResult<Refusal?>(Refusal.OfField("key-hours", "hours", $"小时数应在0到{MostHours}之间，请改正。"));

@@ -17,7 +17,7 @@ using Xunit;
 namespace Qingjian.Tests.Monitoring.Supervision.DutyDesk;
 
 /// <summary>Roster, alarms and handover of the desk, through HTTP.</summary>
-[Drives(typeof(AnswerAlarm), typeof(HandOver), typeof(RosterActs))]
+[Drives(typeof(AnswerAlarm), typeof(HandOver), typeof(RosterActions))]
 public abstract class DutyDeskTests(HostFixture host)
 {
     [Fact]

@@ -125,7 +125,7 @@ public abstract class ApiKeyTests(HostFixture host)
             from method in endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods ?? []
             let call = ActObserver.NameOf(method, endpoint)
             where KeyRights.For(key, call, endpoint.Metadata.GetMetadata<AccessRule>()?.Permission) is not null
-            select (Call: call, Reads: method == "GET", Moves: endpoint.Metadata.GetMetadata<DeclaredAct>() is not null)
+            select (Call: call, Reads: method == "GET", Moves: endpoint.Metadata.GetMetadata<DeclaredAction>() is not null)
         ).ToList();
         KeyRights.Named.Except(calls.Select(each => each.Call)).ShouldBeEmpty();
         calls.Where(each => each.Moves || !(each.Reads || KeyRights.Named.Contains(each.Call))).ShouldBeEmpty();

@@ -46,16 +46,16 @@ internal static class ReplyHints
 }
 
 /// <summary>What the other authority writes: it does so here, or an officer of the case enters it from its paper.</summary>
-internal abstract class ActOnReply<T, TRequest>(CaseServices services, FileStore files) : ActOnTrack<T, TRequest>(services)
+internal abstract class ReplyAction<T, TRequest>(CaseServices services, FileStore files) : ActOnTrack<T, TRequest>(services)
     where T : Correspondence
     where TRequest : IReplying
 {
     /// <summary>What follows from it.</summary>
     protected abstract Task<Refusal?> Follow(T track, TRequest request, TransferReply reply, CaseWork work);
 
-    protected override Task<Refusal?> Not(T track, CaseWork work) => Task.FromResult(work.Caller.IsOutside ? null : work.NotHandler());
+    protected override Task<Refusal?> Guard(T track, CaseWork work) => Task.FromResult(work.Caller.IsOutside ? null : work.NotHandler());
 
-    protected sealed override async Task<Refusal?> Do(T track, TRequest request, CaseWork work)
+    protected sealed override async Task<Refusal?> Execute(T track, TRequest request, CaseWork work)
     {
         var fromPaper = !work.Caller.IsOutside;
         var told = fromPaper ? request.ToldOn ?? work.Today : work.Today;

@@ -21,7 +21,7 @@ internal sealed record CaseRequest<TRequest>(CaseWork Work, TRequest Request)
 }
 
 /// <summary>One act on a case. What it is given and what it leaves behind is the same for all: rules, papers, clocks, roles, evidence.</summary>
-internal abstract class ActOnCase<TRequest>(CaseServices services) : ActOn<Case, TRequest>, ICaseStep
+internal abstract class CaseAction<TRequest>(CaseServices services) : EntityAction<Case, TRequest>, ICaseStep
 {
     /// <summary>The role in which the caller stands on the case from now on; somebody in a role that excludes it may not (办法30 arts 38, 47).</summary>
     protected virtual CaseRoleKind? Role => null;
@@ -38,7 +38,7 @@ internal abstract class ActOnCase<TRequest>(CaseServices services) : ActOn<Case,
     /// <summary>What must be true of the request. It is tested after <see cref="Rules"/> and before anything is changed.</summary>
     protected virtual Rule<CaseRequest<TRequest>>[] RequestRules => [];
 
-    /// <summary>The lists that <see cref="Do(CaseWork, TRequest)"/> tests itself, on what it has worked out.</summary>
+    /// <summary>The lists that <see cref="Execute(CaseWork, TRequest)"/> tests itself, on what it has worked out.</summary>
     protected virtual IEnumerable<RuleHeading> ResultRules => [];
 
     public IEnumerable<RuleHeading> Conditions =>
@@ -47,13 +47,13 @@ internal abstract class ActOnCase<TRequest>(CaseServices services) : ActOn<Case,
     public virtual bool Stands(Case file) => true;
 
     /// <summary>Whether there is anything to do it to yet.</summary>
-    protected virtual Task<bool> Useful(CaseWork work) => Task.FromResult(true);
+    protected virtual Task<bool> IsOffered(CaseWork work) => Task.FromResult(true);
 
     /// <summary>Whether its own rules hold, for an act that is offered only then.</summary>
     protected async Task<bool> Allowed(CaseWork work) => await work.Check(Rules) is null;
 
     /// <summary>Does it. It refuses only what it cannot find or read, and what breaks its <see cref="ResultRules"/>.</summary>
-    protected virtual Task<Refusal?> Do(CaseWork work, TRequest request) => Task.FromResult<Refusal?>(null);
+    protected virtual Task<Refusal?> Execute(CaseWork work, TRequest request) => Task.FromResult<Refusal?>(null);
 
     private Rule<CaseWork>[] AllRules =>
         [
@@ -64,21 +64,21 @@ internal abstract class ActOnCase<TRequest>(CaseServices services) : ActOn<Case,
             .. PaperHeading.RulesFor(GetType()),
         ];
 
-    public sealed override async Task<bool> Useful(Case entity, Work work)
+    public sealed override async Task<bool> IsOffered(Case entity, Work work)
     {
         var onCase = new CaseWork(services, entity, work);
-        return await onCase.Check(AllRules.Where(rule => rule.Hides)) is null && await Useful(onCase);
+        return await onCase.Check(AllRules.Where(rule => rule.Hides)) is null && await IsOffered(onCase);
     }
 
-    public sealed override Task<Refusal?> Not(Case entity, Work work) => new CaseWork(services, entity, work).Check(AllRules);
+    public sealed override Task<Refusal?> Guard(Case entity, Work work) => new CaseWork(services, entity, work).Check(AllRules);
 
-    public sealed override async Task<Refusal?> Do(Case entity, TRequest request, Work work)
+    public sealed override async Task<Refusal?> Execute(Case entity, TRequest request, Work work)
     {
         var onCase = new CaseWork(services, entity, work);
         if (RoleIn(entity) is { } role && onCase.Enter(role) is { } same)
             return same;
         services.Name(entity);
-        if ((await onCase.Tick(request) ?? await work.Check(RequestRules, new(onCase, request)) ?? await Do(onCase, request)) is { } why)
+        if ((await onCase.Tick(request) ?? await work.Check(RequestRules, new(onCase, request)) ?? await Execute(onCase, request)) is { } why)
             return why;
         await services.UnitHeads.AskForNew(work);
         if (services.Clocks.LateNow(entity.Id) is { } late)

@@ -20,7 +20,7 @@ internal sealed record DamageNote(
 ) : IDamageNote;
 
 /// <summary>An act that enters what happened, with its papers, into a claim.</summary>
-internal abstract class ActOnDamage<TRequest>(CaseServices services, FileStore files, DamageStep step) : ByHandler<DamageClaim, TRequest>(services)
+internal abstract class DamageAction<TRequest>(CaseServices services, FileStore files, DamageStep step) : ByHandler<DamageClaim, TRequest>(services)
     where TRequest : IDamageNote
 {
     /// <summary>The paper without which it is not entered; null where none is needed.</summary>
@@ -29,7 +29,7 @@ internal abstract class ActOnDamage<TRequest>(CaseServices services, FileStore f
     /// <summary>What follows from it.</summary>
     protected virtual Task<Refusal?> Follow(DamageClaim claim, TRequest request, CaseWork work) => TransferGuards.Done;
 
-    protected sealed override async Task<Refusal?> Do(DamageClaim track, TRequest request, CaseWork work)
+    protected sealed override async Task<Refusal?> Execute(DamageClaim track, TRequest request, CaseWork work)
     {
         if (request.On > work.Today || request.On < work.Case.FoundOn)
             return Refusal.OfField("damage-day", "on", "日期应在发现线索之后、今天之前。");

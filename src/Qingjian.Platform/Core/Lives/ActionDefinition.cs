@@ -10,7 +10,7 @@ namespace Qingjian.Platform.Lives;
 /// <param name="name">Name in the trail, behind the type.</param>
 /// <param name="word">Chinese word.</param>
 /// <param name="permission">Duty of whoever may do it; null for the house itself.</param>
-internal abstract class ActRow<T>(Type act, string name, string word, Permission? permission)
+internal abstract class ActionDefinition<T>(Type act, string name, string word, Permission? permission)
     where T : class, ILiving
 {
     public Type Act => act;
@@ -70,7 +70,7 @@ internal abstract class ActRow<T>(Type act, string name, string word, Permission
     public abstract IEnumerable<object> Starts { get; }
 
     /// <summary>Whether the state allows it.</summary>
-    public abstract bool Opens(T entity);
+    public abstract bool IsAllowedFor(T entity);
 
     /// <summary>What the act itself says in a state that does not allow it; null for the words of the life.</summary>
     public abstract Vocabulary.Refusal? Closed(IServiceProvider services, T entity);
@@ -82,10 +82,10 @@ internal abstract class ActRow<T>(Type act, string name, string word, Permission
     public abstract Task<bool> Useful(IServiceProvider services, T entity, Work work);
 
     /// <summary>What stands in the way although the state allows it.</summary>
-    public abstract Task<Vocabulary.Refusal?> Not(IServiceProvider services, T entity, Work work);
+    public abstract Task<Vocabulary.Refusal?> Guard(IServiceProvider services, T entity, Work work);
 
     /// <summary>Does it, or says why not.</summary>
-    public abstract Task<Vocabulary.Refusal?> Do(IServiceProvider services, T entity, object request, Work work);
+    public abstract Task<Vocabulary.Refusal?> Execute(IServiceProvider services, T entity, object request, Work work);
 
     /// <summary>What is asked, read from a body whose act is known by its name alone.</summary>
     /// <exception cref="BadHttpRequestException">The body is not what the act asks for.</exception>
@@ -99,10 +99,10 @@ internal abstract class ActRow<T>(Type act, string name, string word, Permission
 }
 
 /// <summary>An act that the house takes by itself, or that has a route of its own.</summary>
-internal class ActRow<T, TState, TAct, TRequest>(string name, string word, Permission? permission, Way<TState> way) : ActRow<T>(typeof(TAct), name, word, permission)
+internal class ActionDefinition<T, TState, TAction, TRequest>(string name, string word, Permission? permission, Way<TState> way) : ActionDefinition<T>(typeof(TAction), name, word, permission)
     where T : class, ILiving<TState>
     where TState : struct, Enum
-    where TAct : ActOn<T, TRequest>
+    where TAction : EntityAction<T, TRequest>
 {
     public override InputKind Asks { get; } =
         typeof(TRequest) == typeof(EmptyRequest) ? InputKind.Nothing
@@ -115,9 +115,9 @@ internal class ActRow<T, TState, TAct, TRequest>(string name, string word, Permi
 
     public override IEnumerable<object> Starts => way.Starts.Cast<object>();
 
-    public override bool Opens(T entity) => way.Starts.Contains(entity.State) || AlsoWhile.Exists(holds => holds(entity));
+    public override bool IsAllowedFor(T entity) => way.Starts.Contains(entity.State) || AlsoWhile.Exists(holds => holds(entity));
 
-    public override Vocabulary.Refusal? Closed(IServiceProvider services, T entity) => services.GetRequiredService<TAct>().Closed(entity);
+    public override Vocabulary.Refusal? Closed(IServiceProvider services, T entity) => services.GetRequiredService<TAction>().StateRefusal(entity);
 
     public override void Lead(T entity, object was)
     {
@@ -128,13 +128,13 @@ internal class ActRow<T, TState, TAct, TRequest>(string name, string word, Permi
             throw new InvalidOperationException($"{Act.Name} leads to {chosen}, which its way does not name.");
     }
 
-    public override Task<bool> Useful(IServiceProvider services, T entity, Work work) => services.GetRequiredService<TAct>().Useful(entity, work);
+    public override Task<bool> Useful(IServiceProvider services, T entity, Work work) => services.GetRequiredService<TAction>().IsOffered(entity, work);
 
-    public override Task<Vocabulary.Refusal?> Not(IServiceProvider services, T entity, Work work) =>
-        Blocks is null ? services.GetRequiredService<TAct>().Not(entity, work) : Task.FromResult(Blocks(entity, work.Caller));
+    public override Task<Vocabulary.Refusal?> Guard(IServiceProvider services, T entity, Work work) =>
+        Blocks is null ? services.GetRequiredService<TAction>().Guard(entity, work) : Task.FromResult(Blocks(entity, work.Caller));
 
-    public override Task<Vocabulary.Refusal?> Do(IServiceProvider services, T entity, object request, Work work) =>
-        services.GetRequiredService<TAct>().Do(entity, (TRequest)request, work);
+    public override Task<Vocabulary.Refusal?> Execute(IServiceProvider services, T entity, object request, Work work) =>
+        services.GetRequiredService<TAction>().Execute(entity, (TRequest)request, work);
 
     public override object Read(JsonElement body, JsonSerializerOptions options)
     {
@@ -148,15 +148,15 @@ internal class ActRow<T, TState, TAct, TRequest>(string name, string word, Permi
         }
     }
 
-    public override void Register(IServiceCollection services) => services.TryAddScoped<TAct>();
+    public override void Register(IServiceCollection services) => services.TryAddScoped<TAction>();
 }
 
 /// <summary>An act for people, with its route.</summary>
-internal class AskedRow<T, TState, TAct, TRequest>(Life<T> life, string name, string word, Permission permission, Way<TState> way, string path)
-    : ActRow<T, TState, TAct, TRequest>(name, word, permission, way)
+internal class UserActionDefinition<T, TState, TAction, TRequest>(Life<T> life, string name, string word, Permission permission, Way<TState> way, string path)
+    : ActionDefinition<T, TState, TAction, TRequest>(name, word, permission, way)
     where T : class, ILiving<TState>
     where TState : struct, Enum
-    where TAct : ActOn<T, TRequest>
+    where TAction : EntityAction<T, TRequest>
     where TRequest : IRequest
 {
     public override bool IsPosted => path.Length > 0;
@@ -184,7 +184,7 @@ internal class AskedRow<T, TState, TAct, TRequest>(Life<T> life, string name, st
                         ? TypedResults.Ok(await answer(done.Thing, done.Work))
                         : problem
             );
-        route.Requires(permission).WithMetadata(new DeclaredAct($"{life.Trail}.{Name}", Act)).WithSummary($"{life.Word}：{Word}");
+        route.Requires(permission).WithMetadata(new DeclaredAction($"{life.Trail}.{Name}", Act)).WithSummary($"{life.Word}：{Word}");
         if (IsPosted)
             route.WithMetadata(new RouteOfRow(this));
         if (RequiresReauthentication)
@@ -193,7 +193,7 @@ internal class AskedRow<T, TState, TAct, TRequest>(Life<T> life, string name, st
 }
 
 /// <summary>An act for people that answers something of its own.</summary>
-internal sealed class AnsweringRow<T, TState, TAct, TRequest, TOwn>(
+internal sealed class AnsweringActionDefinition<T, TState, TAction, TRequest, TOwn>(
     Life<T> life,
     string name,
     string word,
@@ -201,10 +201,10 @@ internal sealed class AnsweringRow<T, TState, TAct, TRequest, TOwn>(
     Way<TState> way,
     string path,
     Func<T, Work, Task<TOwn>> own
-) : AskedRow<T, TState, TAct, TRequest>(life, name, word, permission, way, path)
+) : UserActionDefinition<T, TState, TAction, TRequest>(life, name, word, permission, way, path)
     where T : class, ILiving<TState>
     where TState : struct, Enum
-    where TAct : ActOn<T, TRequest>
+    where TAction : EntityAction<T, TRequest>
     where TRequest : IRequest
 {
     // Among many its answer would be lost.
@@ -219,4 +219,4 @@ internal sealed record RouteOfRow(object Row);
 /// <summary>On the endpoint of an act that stands in the table of a life.</summary>
 /// <param name="Kind">The act, e.g. <c>order.accept</c>.</param>
 /// <param name="Act">Its class.</param>
-public sealed record DeclaredAct(string Kind, Type Act);
+public sealed record DeclaredAction(string Kind, Type Act);

@@ -9,7 +9,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Messages;
 
 /// <summary>消息通道: an administrator keeps the ways out. Secrets go in and never come out again.</summary>
-internal static class ChannelActs
+internal static class ChannelActions
 {
     /// <param name="Version">Version the page was shown; 0 for a new one.</param>
     /// <param name="Kind">How it speaks; a channel keeps its kind.</param>

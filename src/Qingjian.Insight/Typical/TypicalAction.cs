@@ -22,13 +22,13 @@ internal sealed class TypicalSource(InsightDb db, IDecisions decisions)
 }
 
 /// <summary>An act that works on the words of a typical case, and so needs its decision.</summary>
-internal abstract class ActOnTypical<TRequest>(TypicalSource source) : ActOn<TypicalCase, TRequest>
+internal abstract class TypicalAction<TRequest>(TypicalSource source) : EntityAction<TypicalCase, TRequest>
 {
-    public override async Task<Refusal?> Not(TypicalCase entity, Work work) =>
+    public override async Task<Refusal?> Guard(TypicalCase entity, Work work) =>
         (await source.Of(entity.PublicationId, work.Cancellation)).Try(out _, out var why) ? null : why;
 
-    public sealed override async Task<Refusal?> Do(TypicalCase entity, TRequest request, Work work) =>
-        (await source.Of(entity.PublicationId, work.Cancellation)).Try(out var text, out var why) ? await Do(entity, request, text, work) : why;
+    public sealed override async Task<Refusal?> Execute(TypicalCase entity, TRequest request, Work work) =>
+        (await source.Of(entity.PublicationId, work.Cancellation)).Try(out var text, out var why) ? await Execute(entity, request, text, work) : why;
 
-    protected abstract Task<Refusal?> Do(TypicalCase entity, TRequest request, DecisionText text, Work work);
+    protected abstract Task<Refusal?> Execute(TypicalCase entity, TRequest request, DecisionText text, Work work);
 }

@@ -5,7 +5,7 @@ using Qingjian.Registry.Sources;
 namespace Qingjian.Registry.People;
 
 /// <summary>机构: list, register, edit.</summary>
-internal static class OrganisationActs
+internal static class OrganisationActions
 {
     internal sealed record Row(
         string Id,

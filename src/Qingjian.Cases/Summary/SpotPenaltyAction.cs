@@ -3,11 +3,11 @@ using Qingjian.Matters.Deadlines;
 namespace Qingjian.Cases.Summary;
 
 /// <summary>One act that only a penalty on the spot has; for those that it shares with cases see <see cref="AsOnCase{TRequest, TCaseRequest}"/>.</summary>
-internal abstract class ActOnSpotPenalty<TRequest>(Clocks clocks) : ActOn<SpotPenalty, TRequest>
+internal abstract class SpotPenaltyAction<TRequest>(Clocks clocks) : EntityAction<SpotPenalty, TRequest>
 {
     protected Clocks Clocks => clocks;
 
-    public sealed override async Task<Refusal?> Do(SpotPenalty entity, TRequest request, Work work)
+    public sealed override async Task<Refusal?> Execute(SpotPenalty entity, TRequest request, Work work)
     {
         if (await Change(entity, request, work) is { } why)
             return why;

@@ -4,7 +4,7 @@ using Qingjian.Registry.Sources;
 namespace Qingjian.Registry.Labels;
 
 /// <summary>标签: make, change and remove them, and see how many sources bear each.</summary>
-internal static class LabelActs
+internal static class LabelActions
 {
     /// <summary>More would make the hourly look at all sources long.</summary>
     private const int Most = 200;

@@ -6,7 +6,7 @@ using Qingjian.Registry.Stations;
 namespace Qingjian.Registry.Sources;
 
 /// <summary>登记、修改数采仪，绑定排放口.</summary>
-internal static class MonitorActs
+internal static class MonitorActions
 {
     /// <summary>A new logger, with the outlet it speaks for from a day on.</summary>
     internal sealed record NewMonitor(MonitorForm Monitor, string? OutletId, DateOnly? From);

@@ -3,7 +3,7 @@ using Qingjian.Registry.Contract;
 namespace Qingjian.Monitoring.Supervision.DutyDesk;
 
 /// <summary>排班: shifts made from a pattern, and single ones changed by hand.</summary>
-internal static class RosterActs
+internal static class RosterActions
 {
     /// <param name="OrganisationId">Whose desk.</param>
     /// <param name="From">First day.</param>

@@ -5,7 +5,7 @@ using Qingjian.Registry.Sources;
 namespace Qingjian.Registry.Grids;
 
 /// <summary>网格: keep them, and see which were not walked in time.</summary>
-internal static class GridActs
+internal static class GridActions
 {
     /// <param name="Walks">Rounds in the last <see cref="Recent"/> days.</param>
     /// <param name="Problems">Problems found in them.</param>

@@ -5,7 +5,7 @@ using Qingjian.Platform.Secrets;
 namespace Qingjian.Insight.Follows;
 
 /// <summary>关注: ask for mails, confirm by the link in the first one, end by the link in any. The answer never tells whether an address is known.</summary>
-internal static class FollowActs
+internal static class FollowActions
 {
     /// <summary>Asked for one address and not confirmed; more would fill the mailbox of somebody who never asked.</summary>
     private const int MostAsked = 3;

@@ -1,7 +1,7 @@
 namespace Qingjian.Staff.Careers;
 
 /// <summary>Adds a line to a file, gives it its last day, takes a wrong one out.</summary>
-internal static class CareerNoteActs
+internal static class CareerNoteActions
 {
     internal sealed record Request(
         [FormField("类别")] CareerNoteKind Kind,

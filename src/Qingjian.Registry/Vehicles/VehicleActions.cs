@@ -1,7 +1,7 @@
 namespace Qingjian.Registry.Vehicles;
 
 /// <summary>One vehicle by hand, checked as a row of a list is.</summary>
-internal static class VehicleActs
+internal static class VehicleActions
 {
     internal sealed record Request(
         [FormField("号牌号码", MaxLength = 30, Hint = "非道路移动机械填写环保登记号码；已经登记的，按所填内容更正")] string Plate,

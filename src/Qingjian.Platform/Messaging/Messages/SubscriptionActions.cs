@@ -6,7 +6,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Messages;
 
 /// <summary>消息订阅: each person chooses for the post in force what is sent where; an administrator lets the robot of a work group watch an area.</summary>
-internal static partial class SubscriptionActs
+internal static partial class SubscriptionActions
 {
     /// <param name="ChannelId">Over which channel.</param>
     /// <param name="Address">Mail address or number; not asked of a robot.</param>
@@ -84,7 +84,7 @@ internal static partial class SubscriptionActs
         );
     }
 
-    private static async Task<Results<Ok<ChannelActs.Changed>, ProblemHttpResult>> Create(
+    private static async Task<Results<Ok<ChannelActions.Changed>, ProblemHttpResult>> Create(
         Request request,
         PlatformDb db,
         IEnumerable<MessageKind> kinds,
@@ -131,7 +131,7 @@ internal static partial class SubscriptionActs
         };
         db.Subscriptions.Add(subscription);
         await db.Commit(new Act("message.subscribe", "message-subscription", subscription.Id, $"订阅消息：{subscription.Contact}，{channel.Name}"), ct);
-        return TypedResults.Ok(new ChannelActs.Changed(subscription.Id, 1));
+        return TypedResults.Ok(new ChannelActions.Changed(subscription.Id, 1));
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, PlatformDb db, CancellationToken ct)

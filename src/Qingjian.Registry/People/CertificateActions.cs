@@ -4,7 +4,7 @@ using Qingjian.Registry.Sources;
 namespace Qingjian.Registry.People;
 
 /// <summary>登记、修改、暂扣、吊销执法证.</summary>
-internal static class CertificateActs
+internal static class CertificateActions
 {
     /// <summary>A certificate as entered. Suspension and revocation need the reason.</summary>
     internal sealed record Form(

@@ -31,36 +31,36 @@ public sealed record EmptyRequest(long Version) : IRequest;
 public sealed record ReasonRequest(long Version, string Reason) : IRequest, IHasReason;
 
 /// <summary>
-/// A command on an entity that has a state machine: its guard (<see cref="Not"/>) and its effect (<see cref="Do"/>). The same class serves a person, a
+/// A command on an entity that has a state machine: its guard (<see cref="Guard"/>) and its effect (<see cref="Execute"/>). The same class serves a person, a
 /// scheduled job and another module, and gets its services through its constructor. It changes tracked rows but does not save them: <see cref="Workflow{T}"/>
 /// commits once.
 /// </summary>
 /// <typeparam name="T">The thing.</typeparam>
 /// <typeparam name="TRequest">What is asked.</typeparam>
-public abstract class ActOn<T, TRequest>
+public abstract class EntityAction<T, TRequest>
     where T : class, ILiving
 {
     /// <summary>Whether there is anything to do it to yet. Where not, it is not offered; whoever asks all the same is answered by the act.</summary>
-    public virtual Task<bool> Useful(T entity, Work work) => Task.FromResult(true);
+    public virtual Task<bool> IsOffered(T entity, Work work) => Task.FromResult(true);
 
     /// <summary>
     /// The guard: says why the act cannot be done now, whatever the request holds, or null when it can. The page shows this beside the button.
     /// </summary>
-    public virtual Task<Refusal?> Not(T entity, Work work) => Task.FromResult<Refusal?>(null);
+    public virtual Task<Refusal?> Guard(T entity, Work work) => Task.FromResult<Refusal?>(null);
 
     /// <summary>The effect: changes the rows, or returns a refusal, in which case the changes are discarded.</summary>
-    public abstract Task<Refusal?> Do(T entity, TRequest request, Work work);
+    public abstract Task<Refusal?> Execute(T entity, TRequest request, Work work);
 
     /// <summary>What it says in a state that does not allow it, where the words of the life do not say enough.</summary>
-    public virtual Refusal? Closed(T entity) => null;
+    public virtual Refusal? StateRefusal(T entity) => null;
 }
 
 /// <summary>An act that does no more than move the thing, with its reason.</summary>
-public sealed class Moves<T, TRequest> : ActOn<T, TRequest>
+public sealed class StateChange<T, TRequest> : EntityAction<T, TRequest>
     where T : class, ILiving
 {
     /// <inheritdoc/>
-    public override Task<Refusal?> Do(T entity, TRequest request, Work work) => Task.FromResult<Refusal?>(null);
+    public override Task<Refusal?> Execute(T entity, TRequest request, Work work) => Task.FromResult<Refusal?>(null);
 }
 
 /// <summary>The unit of work of one running command: who acts, when, and what else is written in the same transaction.</summary>
@@ -261,17 +261,17 @@ public sealed class Work
     }
 
     /// <summary>What the caller may do next with a thing, for the answer of a route.</summary>
-    public Task<IReadOnlyList<NextAct>> Next<TOther>(TOther entity)
+    public Task<IReadOnlyList<NextAction>> Next<TOther>(TOther entity)
         where TOther : class, ILiving => services.GetRequiredService<Workflow<TOther>>().NextActions(entity, Cancellation);
 
     /// <summary>Another thing moves with this one: its own table decides, its own line, entry and record are written, all in the same commit.</summary>
     /// <returns>Why it may not move; null when it did.</returns>
-    public Task<Refusal?> Along<TOther, TAct, TRequest>(TOther other, TRequest request)
+    public Task<Refusal?> Along<TOther, TAction, TRequest>(TOther other, TRequest request)
         where TOther : class, ILiving
-        where TAct : ActOn<TOther, TRequest> => services.GetRequiredService<Workflow<TOther>>().Join<TAct, TRequest>(this, other, request);
+        where TAction : EntityAction<TOther, TRequest> => services.GetRequiredService<Workflow<TOther>>().Join<TAction, TRequest>(this, other, request);
 
     /// <summary>The same on a part of the other thing.</summary>
-    public Task<Refusal?> Along<TOther, TAct, TRequest>(TOther other, object part, TRequest request)
+    public Task<Refusal?> Along<TOther, TAction, TRequest>(TOther other, object part, TRequest request)
         where TOther : class, ILiving
-        where TAct : ActOn<TOther, TRequest> => services.GetRequiredService<Workflow<TOther>>().Join<TAct, TRequest>(this, other, request, part);
+        where TAction : EntityAction<TOther, TRequest> => services.GetRequiredService<Workflow<TOther>>().Join<TAction, TRequest>(this, other, request, part);
 }

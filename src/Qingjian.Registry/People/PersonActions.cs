@@ -5,7 +5,7 @@ using Qingjian.Registry.Sources;
 namespace Qingjian.Registry.People;
 
 /// <summary>登记、修改人员，登记缺勤.</summary>
-internal static class PersonActs
+internal static class PersonActions
 {
     /// <summary>A person as entered; a null phone or legal standing leaves the stored one as it is.</summary>
     internal sealed record Form(

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Drafting;
 
-internal static class ActInReach
+internal static class ReachableAction
 {
     /// <summary>A draft is written only for somebody who could now take the act whose form it fills. Null when he could.</summary>
     public static async Task<Refusal?> NotOpen<T>(this Workflow<T> workflow, T entity, string act, CancellationToken ct)

@@ -5,7 +5,7 @@ using Qingjian.Platform.Papers;
 namespace Qingjian.Platform.Lives;
 
 /// <summary>文书预览: one address at which the papers of any act on a thing with a life are read before the act is taken.</summary>
-internal static class PreviewAct
+internal static class PreviewAction
 {
     /// <summary>How the desk of one kind of thing is asked, with the id of the thing, the name of the act and its body.</summary>
     internal sealed record Kind(

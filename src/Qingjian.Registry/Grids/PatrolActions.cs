@@ -3,7 +3,7 @@ using Qingjian.Registry.Sources;
 namespace Qingjian.Registry.Grids;
 
 /// <summary>巡查: the rounds through a grid.</summary>
-internal static class PatrolActs
+internal static class PatrolActions
 {
     internal sealed record Walk(
         [FormField("巡查时间")] DateTimeOffset At,

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary.Labels;
 
 /// <summary>案件标签: conditions made and removed, and labels set by hand on one case.</summary>
-internal static class CaseLabelActs
+internal static class CaseLabelActions
 {
     /// <summary>More would make the hourly look at all cases long, and a case hard to read.</summary>
     private const int Most = 200,

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>An act on a paper of a case, offered beside the paper where the paper itself allows it.</summary>
-internal abstract class ActOnPaper<TRequest>(CaseServices services) : ActOnCase<TRequest>(services)
+internal abstract class PaperAction<TRequest>(CaseServices services) : CaseAction<TRequest>(services)
 {
     /// <summary>Whether it is the act for this kind of paper.</summary>
     protected virtual bool Fits(Paper paper) => true;
@@ -10,14 +10,14 @@ internal abstract class ActOnPaper<TRequest>(CaseServices services) : ActOnCase<
     protected abstract Rule<CaseWork>[] PaperRules { get; }
 
     /// <summary>Does it, or says why not.</summary>
-    protected abstract Task<Refusal?> Do(CaseWork work, Paper paper, TRequest request);
+    protected abstract Task<Refusal?> Execute(CaseWork work, Paper paper, TRequest request);
 
-    protected sealed override async Task<bool> Useful(CaseWork work) => work.Part is Paper paper && Fits(paper) && await Allowed(work);
+    protected sealed override async Task<bool> IsOffered(CaseWork work) => work.Part is Paper paper && Fits(paper) && await Allowed(work);
 
     protected sealed override Rule<CaseWork>[] Rules =>
         [new("no-paper", "文书属于本案", "", it => it.Part is not Paper, "没有找到这份文书，请刷新后再试。"), .. PaperRules];
 
-    protected sealed override Task<Refusal?> Do(CaseWork work, TRequest request) => Do(work, (Paper)work.Part!, request);
+    protected sealed override Task<Refusal?> Execute(CaseWork work, TRequest request) => Execute(work, (Paper)work.Part!, request);
 }
 
 /// <summary>Kinds of papers that lead the case on.</summary>

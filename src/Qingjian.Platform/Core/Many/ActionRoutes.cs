@@ -5,7 +5,7 @@ using Qingjian.Platform.Lives;
 namespace Qingjian.Platform.Many;
 
 /// <summary>Finds the route of an act among the endpoints of the program.</summary>
-internal sealed class ActRoutes(EndpointDataSource endpoints)
+internal sealed class ActionRoutes(EndpointDataSource endpoints)
 {
     private readonly Lazy<ILookup<object, RouteEndpoint>> routes = new(() =>
         (

@@ -5,7 +5,7 @@ using Qingjian.Registry.Sources;
 namespace Qingjian.Registry.Entries;
 
 /// <summary>登记、更改、删除档案条目.</summary>
-internal static class EntryActs
+internal static class EntryActions
 {
     /// <param name="Reason">Why it never was right.</param>
     /// <param name="Version">The version shown.</param>

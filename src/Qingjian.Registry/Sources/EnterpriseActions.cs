@@ -9,7 +9,7 @@ namespace Qingjian.Registry.Sources;
 internal sealed record Saved(string Id, long Version, IReadOnlyList<FormNote> Notes);
 
 /// <summary>新增企业、修改企业.</summary>
-internal static class EnterpriseActs
+internal static class EnterpriseActions
 {
     public static void Map(RouteGroupBuilder sources)
     {

@@ -5,7 +5,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Messages;
 
 /// <summary>Words of each kind of message; the usual ones until an administrator changes them.</summary>
-internal static class TemplateActs
+internal static class TemplateActions
 {
     /// <param name="Version">Version the page was shown; 0 while the usual words hold.</param>
     /// <param name="Text">The words with their places.</param>
@@ -45,7 +45,7 @@ internal static class TemplateActs
             );
     }
 
-    private static async Task<Results<Ok<ChannelActs.Changed>, ProblemHttpResult>> Edit(
+    private static async Task<Results<Ok<ChannelActions.Changed>, ProblemHttpResult>> Edit(
         string kind,
         Request request,
         PlatformDb db,
@@ -71,6 +71,6 @@ internal static class TemplateActs
             db.Entry(template).Property(t => t.Version).OriginalValue = request.Version;
         (template.Text, template.ChangedBy, template.ChangedAt) = (text, db.Caller.Name, db.Now);
         await db.Commit(new Act("message.template", "message-template", kind, $"修改消息模板“{known.Name}”"), ct);
-        return TypedResults.Ok(new ChannelActs.Changed(kind, template.Version));
+        return TypedResults.Ok(new ChannelActions.Changed(kind, template.Version));
     }
 }

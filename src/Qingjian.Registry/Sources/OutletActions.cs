@@ -5,7 +5,7 @@ using Qingjian.Registry.Stations;
 namespace Qingjian.Registry.Sources;
 
 /// <summary>新增、修改排放口；登记因子、标准与限值.</summary>
-internal static class OutletActs
+internal static class OutletActions
 {
     public static void Map(RouteGroupBuilder sources, RouteGroupBuilder outlets)
     {
