@@ -25,14 +25,14 @@ namespace Qingjian.Cases;
 public static class CasesModule
 {
     /// <summary>Every act on a case.</summary>
-    internal static readonly Life<Case, CaseState> Life = Acts();
+    internal static readonly StateMachine<Case, CaseState> StateMachine = Acts();
 
     /// <summary>Registers the module; after that of matters, in whose tables' company its own lie.</summary>
     public static IServiceCollection AddCases(this IServiceCollection services)
     {
         services.AddSingleton(new MigrationSource("cases", typeof(CasesModule).Assembly));
         services
-            .AddLife<MattersDb, Case>(Life)
+            .AddWorkflow<MattersDb, Case>(StateMachine)
             .Corrects<Case>(it =>
                 it.By(Permission.ServeDocuments, Permission.ExecuteDecisions)
                     .NotWhen(x => x.ClosedElsewhere(), "历史导入的已办结案件，请在历史数据里更正或者撤回。")
@@ -74,7 +74,7 @@ public static class CasesModule
     {
         app.MapBinding();
         app.MapArchiving();
-        app.MapOrdinary(Life);
+        app.MapOrdinary(StateMachine);
         app.MapCatalogue();
         app.MapMeasures();
         app.MapWeighing();
@@ -92,18 +92,18 @@ public static class CasesModule
         app.MapPaperChecks();
     }
 
-    private static Life<Case, CaseState> Acts()
+    private static StateMachine<Case, CaseState> Acts()
     {
-        var life = CaseLife.Ordinary();
-        life.WithMeasures();
-        life.Weigh();
-        life.AddQualityActs();
-        TransfersModule.Acts(life);
-        SpecialModule.Acts(life);
-        CollectionModule.Acts(life);
-        ArchivingModule.Acts(life);
-        RedressModule.Acts(life);
-        life.WithPast();
-        return life;
+        var stateMachine = CaseStateMachine.Ordinary();
+        stateMachine.WithMeasures();
+        stateMachine.Weigh();
+        stateMachine.AddQualityActs();
+        TransfersModule.Acts(stateMachine);
+        SpecialModule.Acts(stateMachine);
+        CollectionModule.Acts(stateMachine);
+        ArchivingModule.Acts(stateMachine);
+        RedressModule.Acts(stateMachine);
+        stateMachine.WithPast();
+        return stateMachine;
     }
 }

@@ -36,18 +36,18 @@ internal static class UpwardModule
             .AddScoped<UndoRule, UndoAnsweredBatches>()
             .AddScoped<UndoRule, UndoAnsweredRows>()
             .AddScoped<UndoRule, UndoReturnedRows>()
-            .AddLife<ExchangeDb, UpwardBatch>(UpwardBatchLife.Table)
+            .AddWorkflow<ExchangeDb, UpwardBatch>(UpwardBatchStateMachine.Table)
             .Corrects<UpwardBatch>(it =>
                 it.CorrectedBy("recheck").NotCorrected("批次的内容取自业务记录。请更正那条记录，变更会列入下一批。").WithdrawnBy("drop")
             )
-            .AddLife<ExchangeDb, ReturnedRow>(ReturnedRowLife.Table)
+            .AddWorkflow<ExchangeDb, ReturnedRow>(ReturnedRowStateMachine.Table)
             .Corrects<ReturnedRow>(it => it.CorrectedBy("mend").WithdrawnBy("waive"))
             .AddScoped<CopySheets>()
             .AddRecurring<KeepEntries>(TimeSpan.FromSeconds(15))
-            .AddLife<ExchangeDb, OutsideEntry>(OutsideEntry.Life)
+            .AddWorkflow<ExchangeDb, OutsideEntry>(OutsideEntry.StateMachine)
             .Corrects<OutsideEntry>(it => it.CorrectedBy("renumber").WithdrawnBy("reopen"))
             .AddAttachments<ExchangeDb, OutsideEntry>(nameof(OutsideEntry.FileIds), Permission.MendReturns)
-            .AddLife<ExchangeDb, Parcel>(Parcel.Life)
+            .AddWorkflow<ExchangeDb, Parcel>(Parcel.StateMachine)
             .Corrects<Parcel>(it => it.NotCorrected("交换包由对方签名后发来，只能由它重新发送。").NotWithdrawn("收到的交换包按序号留存，缺一个就对不上。"))
             .AddAttachments<ExchangeDb>(Permission.ReportUpward, (db, file) => db.Set<Parcel>().Where(row => row.FileId == file));
 
@@ -61,7 +61,7 @@ internal static class UpwardModule
 
         var batches = app.MapGroup("/api/upward-batches").WithTags(Tag);
         batches.MapPost("/", MakeUpwardBatch.Handle).Requires(Permission.ReportUpward).WithSummary("生成上报批次");
-        batches.MapLife(UpwardBatchLife.Table, ReadUpwardBatches.Register);
+        batches.MapWorkflow(UpwardBatchStateMachine.Table, ReadUpwardBatches.Register);
         batches.MapGet("/{id}/file", ReadUpwardBatches.Download).Requires(Permission.ReportUpward).WithSummary("下载批次的上报文件");
         batches.MapGet("/{id}/parcel", HandOutParcel.Handle).Requires(Permission.ReportUpward).WithSummary("下载批次的交换包");
         batches.MapGet("/{id}/rows", ReadUpwardRows.OfBatch).Requires(Permission.ReadCases).WithSummary("列出批次的各行");
@@ -71,7 +71,7 @@ internal static class UpwardModule
         rows.MapPost("/{id}/supply", SupplyUpwardRow.Handle).Requires(Permission.MendReturns).WithSummary("补填本系统没有的列");
 
         var returned = app.MapGroup("/api/returned-rows").WithTags(Tag);
-        returned.MapLife(ReturnedRowLife.Table, ListReturnedRows.Register);
+        returned.MapWorkflow(ReturnedRowStateMachine.Table, ListReturnedRows.Register);
         returned.MapGet("/of/{matterId}", ListReturnedRows.OfMatter).Requires(Permission.ReadReports).WithSummary("列出一个事项被退回的记录");
 
         var systems = app.MapGroup("/api/outside-systems").WithTags(Tag);
@@ -80,14 +80,14 @@ internal static class UpwardModule
 
         var entries = app.MapGroup("/api/outside-entries").WithTags(Tag);
         ListOutsideEntries.Map(entries);
-        entries.MapLife(OutsideEntry.Life);
+        entries.MapWorkflow(OutsideEntry.StateMachine);
         entries.MapGet("/{id}/sheet", ReadCopySheet.Handle).Requires(Permission.MendReturns).WithSummary("按对方系统的栏目查看事项");
         entries.MapPost("/{id}/personal", ReadCopySheet.Personal).Requires(Permission.MendReturns).WithSummary("复制证件号码等栏目的全文，留下记录");
         entries.MapPost("/{id}/supply", ReadCopySheet.Supply).Requires(Permission.MendReturns).WithSummary("补填本系统没有的栏目");
 
         var parcels = app.MapGroup("/api/parcels").WithTags(Tag);
         parcels.MapPost("/", ReceiveParcel.Handle).Requires(Permission.ReportUpward).WithSummary("接收交换包");
-        parcels.MapLife(Parcel.Life, ReadParcels.Register);
+        parcels.MapWorkflow(Parcel.StateMachine, ReadParcels.Register);
         parcels.MapGet("/{id}/rows", ReadParcels.Rows).Requires(Permission.ReportUpward).WithSummary("查看交换包的各行");
         parcels.MapGet("/{id}/table", ReadParcels.Table).Requires(Permission.ReportUpward).WithSummary("下载交换包中待导入的表格");
         parcels.MapGet("/{id}/receipt", ReadParcels.Receipt).Requires(Permission.ReportUpward).WithSummary("下载交换包的回执");

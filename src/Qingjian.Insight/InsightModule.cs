@@ -39,15 +39,15 @@ public static class InsightModule
         services.AddCounting().AddSingleton<IndicatorLaw>().AddScoped<CountIndicators>();
         services.AddRuleSheet<TargetSheet>().AddScoped<IOpeningSource, OwnTargets>();
         services
-            .AddLife<InsightDb, Publication>(PublicationLife.Table)
+            .AddWorkflow<InsightDb, Publication>(PublicationStateMachine.Table)
             .Corrects<Publication>(it => it.CorrectedBy("withdraw", "edit").WithdrawnBy("withdraw"))
             .AddPublicationDues()
-            .AddLife<InsightDb, Report>(ReportLife.Table)
+            .AddWorkflow<InsightDb, Report>(ReportStateMachine.Table)
             .Corrects<Report>(it =>
                 it.CorrectedBy("edit", "recount", "send-back").NotCorrected("已经审批的报告不改写。").NotWithdrawn("每个时段只有一份报告，有误的请退回修改。")
             );
         services
-            .AddLife<InsightDb, FigureDoubt>(DoubtLife.Table)
+            .AddWorkflow<InsightDb, FigureDoubt>(DoubtStateMachine.Table)
             .Corrects<FigureDoubt>(it => it.By(Permission.ReviewData).Later(x => x.Answer).ReliedOn(_ => true, "质疑人已经看到答复").WithdrawnBy("dismiss"))
             .AddSingleton<PublicSources>()
             .AddSingleton<ExceedingMonths>();
@@ -55,19 +55,19 @@ public static class InsightModule
         services.AddKeyedScoped<IDataMigration, SetMissingTerms>(DataMigration.PublicationTerms);
         services.AddSingleton<ShowingTerms>().AddRecurring<TakeDownInTime>(TakeDownInTime.Every);
         services
-            .AddLife<InsightDb, Announcement>(AnnouncementLife.Table)
+            .AddWorkflow<InsightDb, Announcement>(AnnouncementStateMachine.Table)
             .Corrects<Announcement>(it => it.NotCorrected("公告的是已经出具的文书，不能改写。请撤下，补正文书后重新公告。").WithdrawnBy("take-down"))
             .AddScoped<PostAnnouncement>()
             .AddRecurring<WatchAnnouncements>(TakeDownInTime.Every);
         services
-            .AddLife<InsightDb, CreditRepair>(RepairLife.Table)
+            .AddWorkflow<InsightDb, CreditRepair>(RepairStateMachine.Table)
             .Corrects<CreditRepair>(it => it.By(Permission.Publish).Later(x => x.Answer).ReliedOn(_ => true, "企业已经看到答复").WithdrawnBy("refuse"))
             .AddDue<CreditRepair, ApplyForRepair>("答复期限", r => r.State == CreditRepairState.Asked, r => r.DueAt, (r, apply) => apply.SetDue(r))
             .AddAttachments<InsightDb, CreditRepair>(nameof(CreditRepair.FileIds), Permission.ReadPublicity)
             .AddScoped<RepairConditions>()
             .AddScoped<ApplyForRepair>();
         services
-            .AddLife<InsightDb, CreditBatch>(BatchLife.Table)
+            .AddWorkflow<InsightDb, CreditBatch>(BatchStateMachine.Table)
             .Corrects<CreditBatch>(it =>
                 it.By(Permission.Publish)
                     .Later(x => x.Receipt)
@@ -77,7 +77,7 @@ public static class InsightModule
             .AddSingleton<CreditFormats>()
             .AddScoped<ISentRows, SentDecisions>();
         services
-            .AddLife<InsightDb, JointLetter>(LetterLife.Table)
+            .AddWorkflow<InsightDb, JointLetter>(LetterStateMachine.Table)
             .Corrects<JointLetter>(it =>
                 it.By(Permission.Publish)
                     .Field(x => x.Recipient)
@@ -91,7 +91,7 @@ public static class InsightModule
             )
             .AddAttachments<InsightDb, JointLetter>(nameof(JointLetter.FileIds), Permission.ReadPublicity);
         services
-            .AddLife<InsightDb, TypicalCase>(TypicalLife.Table)
+            .AddWorkflow<InsightDb, TypicalCase>(TypicalStateMachine.Table)
             .Corrects<TypicalCase>(it => it.CorrectedBy("edit", "send-back").WithdrawnBy("withdraw"))
             .AddScoped<TypicalSource>();
         services.AddScoped<IDataset, PublicationSet>();
@@ -129,15 +129,15 @@ public static class InsightModule
         app.MapIndicators();
         var publications = app.MapGroup("/api/publications").WithTags("publications");
         ReadPublications.Map(publications);
-        publications.MapLife<Publication>(PublicationLife.Table);
+        publications.MapWorkflow<Publication>(PublicationStateMachine.Table);
         publications.MapPost("/{id}/letters", DraftLetter.Handle).Requires(Permission.Publish).WithSummary("起草联合惩戒函");
         publications.MapPost("/{id}/typical", PromoteCase.Handle).Requires(Permission.Publish).WithSummary("把公开的决定编为典型案例");
         PartyPenalties.Map(app.MapGroup("/api/my/penalties").WithTags("my-cases"), publications);
-        app.MapGroup("/api/credit-repairs").WithTags("publications").MapLife(RepairLife.Table, ReadRepairs.Register);
+        app.MapGroup("/api/credit-repairs").WithTags("publications").MapWorkflow(RepairStateMachine.Table, ReadRepairs.Register);
         ReadBatches.Map(app.MapGroup("/api/credit-batches").WithTags("publications"));
-        app.MapGroup("/api/joint-letters").WithTags("publications").MapLife(LetterLife.Table, ListLetters.Register);
+        app.MapGroup("/api/joint-letters").WithTags("publications").MapWorkflow(LetterStateMachine.Table, ListLetters.Register);
         ListTypical.Map(app.MapGroup("/api/typical-cases").WithTags("publications"));
-        app.MapGroup("/api/announcements").WithTags("publications").MapLife(AnnouncementLife.Table, ReadAnnouncements.Register);
+        app.MapGroup("/api/announcements").WithTags("publications").MapWorkflow(AnnouncementStateMachine.Table, ReadAnnouncements.Register);
         var ofCase = app.MapGroup("/api/case-publicity").WithTags("publications");
         ofCase.MapGet("/{id}", PublicityOfCase.Read).Requires(Permission.ReadCases).WithSummary("一个案件已公开的内容和可发的公告");
         PostAnnouncement.Map(ofCase);
@@ -159,12 +159,12 @@ public static class InsightModule
         var reports = app.MapGroup("/api/reports").WithTags("reports");
         ReadReports.Map(reports);
         MakeReport.Map(reports);
-        reports.MapLife(ReportLife.Table, (report, _) => Task.FromResult(new MakeReport.Changed(report.Id, report.Version)));
+        reports.MapWorkflow(ReportStateMachine.Table, (report, _) => Task.FromResult(new MakeReport.Changed(report.Id, report.Version)));
 
         PublicSources.Map(app.MapGroup("/api/public/sources").WithTags("public"));
         ExceedingMonths.Map(app.MapGroup("/api/public/exceedances").WithTags("public"));
         RaiseDoubt.Map(app.MapGroup("/api/public/doubts").WithTags("public"));
-        app.MapGroup("/api/doubts").WithTags("public").MapLife(DoubtLife.Table, ListDoubts.Register);
+        app.MapGroup("/api/doubts").WithTags("public").MapWorkflow(DoubtStateMachine.Table, ListDoubts.Register);
         FollowActions.Map(app.MapGroup("/api/public/follows").WithTags("public"));
         PublicDecisions.Map(app.MapGroup("/api/public/decisions").WithTags("public"));
     }

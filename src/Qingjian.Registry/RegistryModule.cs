@@ -69,7 +69,7 @@ public static class RegistryModule
             .AddSingleton<RiskLaw>()
             .AddSingleton<DisclosureLaw>();
         services
-            .AddLife<RegistryDb, Listings.Listing>(ListingLife.Table)
+            .AddWorkflow<RegistryDb, Listings.Listing>(ListingStateMachine.Table)
             .Corrects<Listings.Listing>(it =>
                 it.By(Permission.EditSources, Permission.DispatchTasks)
                     .Field(x => x.Reason)
@@ -89,7 +89,7 @@ public static class RegistryModule
             .AddAttachments<RegistryDb, Entry>(nameof(Entry.Files), Permission.ReadSources)
             .AddAttachments<RegistryDb, Patrol>(nameof(Patrol.Files), Permission.ReadOwnReports);
         services
-            .AddLife<RegistryDb, CreditRating>(CreditLife.Table)
+            .AddWorkflow<RegistryDb, CreditRating>(CreditStateMachine.Table)
             .Corrects<CreditRating>(it =>
                 it.CorrectedBy("object", "untell", "withdraw-objection", "review")
                     .NotCorrected("扣分取自处罚和督办记录，请先更正那些记录。")
@@ -99,7 +99,7 @@ public static class RegistryModule
             .AddScoped<Rate>();
         services.AddScoped<IConduct, CreditConduct>().AddScoped<ICredit, CreditQuestions>();
         services
-            .AddLife<RegistryDb, ThirdParty>(ThirdPartyLife.Table)
+            .AddWorkflow<RegistryDb, ThirdParty>(ThirdPartyStateMachine.Table)
             .Corrects<ThirdParty>(it =>
                 it.CorrectedBy("edit", "readmit").By(Permission.EditSources).Withdraws().KeptWhen(x => x.BarredOn is not null, "列入过禁入的机构不能撤回。")
             )
@@ -187,17 +187,17 @@ public static class RegistryModule
         listings.MapPost("/", ProposeListing.Handle).Requires(Permission.EditSources).WithSummary("提请列入名单");
         listings.MapGet("/lists", (ListLaw law) => TypedResults.Ok(law.Now)).Requires(Permission.ReadSources).WithSummary("名单的种类");
         listings.MapGet("/{id}/grounds", ShowGrounds.Handle).Requires(Permission.ReadSources).WithSummary("名单的排除情形及该企业的情况");
-        listings.MapLife(ListingLife.Table, ListListings.Register);
+        listings.MapWorkflow(ListingStateMachine.Table, ListListings.Register);
         var ratings = app.MapGroup("/api/credit-ratings").WithTags("sources");
         ratings.MapPost("/", RateEnterprises.Handle).Requires(Permission.EditSources).WithSummary("评定企业环境信用");
-        ratings.MapLife(CreditLife.Table, ListRatings.Register);
+        ratings.MapWorkflow(CreditStateMachine.Table, ListRatings.Register);
         sources.MapGet("/{id}/credit", ShowCredit.Handle).Requires(Permission.ReadSources).WithSummary("企业的环境信用");
         var bodies = app.MapGroup("/api/third-parties").WithTags("people");
         bodies.MapPost("/", RegisterThirdParty.Handle).Requires(Permission.EditSources).WithSummary("登记第三方机构");
         bodies.MapGet("/offers", OfferThirdParties.Handle).Requires(Permission.SignedIn).WithSummary("可选的第三方机构");
         bodies.MapPost("/{id}/contact", ShowContact.Handle).Requires(Permission.ReadPeople).WithSummary("查看第三方机构的完整联系方式");
         bodies.MapGet("/{id}/customers", ListCustomers.Handle).Requires(Permission.ReadCases).WithSummary("第三方机构服务的企业");
-        bodies.MapLife(ThirdPartyLife.Table, ListThirdParties.Register);
+        bodies.MapWorkflow(ThirdPartyStateMachine.Table, ListThirdParties.Register);
         app.MapGet("/api/public/barred", PublicBars.Handle).Open().WithTags("public").WithSummary("列出禁入的第三方机构");
         ListDisclosures.Map(app.MapGroup("/api/disclosures").WithTags("sources"));
         var grids = app.MapGroup("/api/grids").WithTags("people");

@@ -46,7 +46,7 @@ public static class SignInModule
         services.AddScoped<IInboxSource, GraceInbox>();
         services.AddRecurring<SumFailedSignIns>(FailedSignIns.Window);
         services
-            .AddLife<RegistryDb, ApiKey>(ApiKeyLife.Table)
+            .AddWorkflow<RegistryDb, ApiKey>(ApiKeyStateMachine.Table)
             .Corrects<ApiKey>(it =>
                 it.By(Permission.ManagePeople)
                     .Field(x => x.Contact)

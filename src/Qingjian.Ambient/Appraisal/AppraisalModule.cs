@@ -13,9 +13,9 @@ internal static class AppraisalModule
             .AddSingleton<AppraisalLaw>()
             .AddScoped<PlanCompletion>()
             .AddScoped<ScoreCounties>()
-            .AddLife<AmbientDb, MonitoringPlan>(MonitoringPlanLife.Table)
+            .AddWorkflow<AmbientDb, MonitoringPlan>(MonitoringPlanStateMachine.Table)
             .Corrects<MonitoringPlan>(it => it.CorrectedBy("plan-site", "drop-site", "send-back").NotWithdrawn("一个地区一年只有一份方案，有误的请退回修改。"))
-            .AddLife<AmbientDb, BlindRound>(BlindRoundLife.Table)
+            .AddWorkflow<AmbientDb, BlindRound>(BlindRoundStateMachine.Table)
             .Corrects<BlindRound>(it =>
                 it.By(Permission.WriteReports)
                     .NotFor((x, caller) => !caller.Is(x.OrganiserId), "盲样考核由组织者更正。")
@@ -25,7 +25,7 @@ internal static class AppraisalModule
                     .NotCorrected("标准值和允许误差在发样时定下，事后改动会让考核失去意义；填错的请作废重发。")
                     .WithdrawnBy("void")
             )
-            .AddLife<AmbientDb, StationAudit>(StationAuditLife.Table)
+            .AddWorkflow<AmbientDb, StationAudit>(StationAuditStateMachine.Table)
             .Corrects<StationAudit>(it =>
                 it.By(Permission.WriteReports)
                     .NotFor((x, caller) => !caller.Is(x.AuditorId), "核查的内容由核查人更正。")
@@ -37,7 +37,7 @@ internal static class AppraisalModule
                     .ReliedOn(x => x.State != StationAuditState.Auditing, "已经反馈给监测站")
                     .WithdrawnBy("cancel")
             )
-            .AddLife<AmbientDb, YearAppraisal>(YearAppraisalLife.Table)
+            .AddWorkflow<AmbientDb, YearAppraisal>(YearAppraisalStateMachine.Table)
             .Corrects<YearAppraisal>(it => it.NotCorrected("得分由记录算出。请先更正那些记录，撤回后重新提交。").WithdrawnBy("withdraw"))
             .AddAttachments<AmbientDb, StationAudit>(nameof(StationAudit.Mendings), Permission.ReadReports);
 
@@ -56,19 +56,19 @@ internal static class AppraisalModule
         var plans = app.MapGroup("/api/monitoring-plans").WithTags("appraisal");
         plans.MapPost("/", BeginMonitoringPlan.Handle).Requires(Permission.WriteReports).WithSummary("编制监测方案");
         plans.MapGet("/{id}/completion", ReadPlanCompletion.Handle).Requires(Permission.ReadReports).WithSummary("监测方案的完成情况");
-        plans.MapLife(MonitoringPlanLife.Table, ListMonitoringPlans.Register);
+        plans.MapWorkflow(MonitoringPlanStateMachine.Table, ListMonitoringPlans.Register);
 
         var rounds = app.MapGroup("/api/blind-rounds").WithTags("appraisal");
         rounds.MapPost("/", SendBlindSamples.Handle).Requires(Permission.WriteReports).WithSummary("发放盲样");
-        rounds.MapLife(BlindRoundLife.Table, ListBlindRounds.Register);
+        rounds.MapWorkflow(BlindRoundStateMachine.Table, ListBlindRounds.Register);
 
         var audits = app.MapGroup("/api/station-audits").WithTags("appraisal");
         audits.MapPost("/", BeginStationAudit.Handle).Requires(Permission.WriteReports).WithSummary("发起监测站质量核查");
-        audits.MapLife(StationAuditLife.Table, ListStationAudits.Register);
+        audits.MapWorkflow(StationAuditStateMachine.Table, ListStationAudits.Register);
 
         var appraisals = app.MapGroup("/api/monitoring-appraisals").WithTags("appraisal");
         ReadCountyScores.Map(appraisals);
         appraisals.MapPost("/", SubmitAppraisal.Handle).Requires(Permission.WriteReports).WithSummary("提交监测绩效评估");
-        appraisals.MapLife(YearAppraisalLife.Table, ListYearAppraisals.Register);
+        appraisals.MapWorkflow(YearAppraisalStateMachine.Table, ListYearAppraisals.Register);
     }
 }

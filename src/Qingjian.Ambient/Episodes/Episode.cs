@@ -19,7 +19,7 @@ internal enum EpisodeState
 }
 
 /// <summary>重污染天气应急 of one area. The areas below it watch.</summary>
-internal sealed class Episode : ILiving<EpisodeState>, INumbered, IShared
+internal sealed class Episode : IStateful<EpisodeState>, INumbered, IShared
 {
     /// <summary>Set by this project, against a slip in a date.</summary>
     public const int LongestDays = 30;

@@ -15,7 +15,7 @@ internal enum ForecastWarningState
 }
 
 /// <summary>预报提醒: the forecast air of an area meets the criteria of a warning.</summary>
-internal sealed class ForecastWarning : ILiving<ForecastWarningState>
+internal sealed class ForecastWarning : IStateful<ForecastWarningState>
 {
     public required string Id { get; init; }
     public required string Division { get; init; }
@@ -62,7 +62,7 @@ internal sealed class ForecastWarning : ILiving<ForecastWarningState>
         );
 }
 
-internal static class ForecastWarningLife
+internal static class ForecastWarningStateMachine
 {
     internal sealed record Row(
         string Id,
@@ -76,9 +76,9 @@ internal static class ForecastWarningLife
         ForecastWarningState State
     );
 
-    public static readonly Life<ForecastWarning, ForecastWarningState> Table = new Life<ForecastWarning, ForecastWarningState>("forecast-warning", "预报提醒")
-        .UserAction<ReasonRequest>("weigh", "研判", Permission.ReviewData, Way.From(ForecastWarningState.Open).To(ForecastWarningState.Weighed))
-        .SystemAction<LapseWarning, EmptyRequest>("lapse", "失效", Way.From(ForecastWarningState.Open).To(ForecastWarningState.Lapsed));
+    public static readonly StateMachine<ForecastWarning, ForecastWarningState> Table = new StateMachine<ForecastWarning, ForecastWarningState>("forecast-warning", "预报提醒")
+        .UserAction<ReasonRequest>("weigh", "研判", Permission.ReviewData, Transition.From(ForecastWarningState.Open).To(ForecastWarningState.Weighed))
+        .SystemAction<LapseWarning, EmptyRequest>("lapse", "失效", Transition.From(ForecastWarningState.Open).To(ForecastWarningState.Lapsed));
 
     public static readonly Register<ForecastWarning, Row> Register = new("预报提醒", Permission.ReadReports, w => w.RaisedAt)
     {

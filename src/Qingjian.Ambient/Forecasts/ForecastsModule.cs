@@ -16,14 +16,14 @@ internal static class ForecastsModule
             .AddSingleton(new KindWord(Forecast.Type, "预报"))
             .AddSingleton<Grading>()
             .AddScoped<IDataset, ForecastSet>()
-            .AddLife<AmbientDb, ForecastWarning>(ForecastWarningLife.Table)
+            .AddWorkflow<AmbientDb, ForecastWarning>(ForecastWarningStateMachine.Table)
             .Corrects<ForecastWarning>(it => it.NotCorrected("提醒由预报算出，没有人工填写的内容。").WithdrawnBy("weigh"))
             .AddScoped<ForecastReader>()
             .AddScoped<OfficialOutlook>()
             .AddScoped<CompareForecasts>()
             .AddScoped<IImportKind, ImportOfficialForecasts>()
             .AddScoped<UndoRule, UndoOfficialForecasts>()
-            .AddLife<AmbientDb, OfficialForecast>(OfficialForecastLife.Table)
+            .AddWorkflow<AmbientDb, OfficialForecast>(OfficialForecastStateMachine.Table)
             .Corrects<OfficialForecast>(it => it.CorrectedBy("revise").WithdrawnBy("withdraw"))
             .AddRecurring<WatchOfficialForecasts>(WatchOfficialForecasts.Every);
 
@@ -46,10 +46,10 @@ internal static class ForecastsModule
         forecasts.MapGet("/comparison", CompareForecasts.Handle).Requires(Permission.ReadReports).WithSummary("正式预报与实况对照");
         forecasts.MapGet("/outlook", Outlook).Requires(Permission.ReadReports).WithSummary("现行的正式预报");
         forecasts.MapGet("/{id}", ReadForecast.Handle).Requires(Permission.ReadReports).WithSummary("预报详情");
-        app.MapGroup("/api/forecast-warnings").WithTags("forecasts").MapLife(ForecastWarningLife.Table, ForecastWarningLife.Register);
+        app.MapGroup("/api/forecast-warnings").WithTags("forecasts").MapWorkflow(ForecastWarningStateMachine.Table, ForecastWarningStateMachine.Register);
         var official = app.MapGroup("/api/official-forecasts").WithTags("forecasts");
         official.MapPost("/", EnterOfficialForecast.Handle).Requires(Permission.WriteReports).WithSummary("录入正式预报");
-        official.MapLife(OfficialForecastLife.Table, OfficialForecastLife.Register);
+        official.MapWorkflow(OfficialForecastStateMachine.Table, OfficialForecastStateMachine.Register);
         app.MapGet("/api/screen/forecast", Outlook).Requires(Permission.ReadDuty).WithTags("screen").WithSummary("驾驶舱：空气质量预报");
     }
 

@@ -10,7 +10,7 @@ internal enum OfficialForecastState
 }
 
 /// <summary>正式预报: what the province or a joint consultation expects of the air of one area on one day.</summary>
-internal sealed class OfficialForecast : ILiving<OfficialForecastState>, IShared
+internal sealed class OfficialForecast : IStateful<OfficialForecastState>, IShared
 {
     public const string Type = "official-forecast";
     public const string Topic = "official-forecasts";

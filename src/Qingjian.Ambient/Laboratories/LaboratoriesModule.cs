@@ -19,7 +19,7 @@ internal static class LaboratoriesModule
             .AddScoped<IImportKind, ImportAccreditation>()
             .AddScoped<IDataset, LabAnalysisSet>()
             .AddScoped<ILaboratoryRecords, RecordsOfInspections>()
-            .AddLife<AmbientDb, LabSample>(LabSampleLife.Table)
+            .AddWorkflow<AmbientDb, LabSample>(LabSampleStateMachine.Table)
             .Corrects<LabSample>(it =>
                 it.CorrectedBy("strike", "send-back", "correct").NotCorrected("接样记录是原始记录，登记错的请作废后重新接收。").WithdrawnBy("void")
             )
@@ -48,6 +48,6 @@ internal static class LaboratoriesModule
         samples.MapGet("/bottles", ReceiveLabSample.Bottles).Requires(Permission.ReviewData).WithSummary("实验室可接收的执法样品");
         samples.MapPost("/", ReceiveLabSample.OfSite).Requires(Permission.ReviewData).WithSummary("实验室接收点位的样品");
         samples.MapPost("/of-bottle", ReceiveLabSample.OfBottle).Requires(Permission.ReviewData).WithSummary("实验室接收执法样品");
-        samples.MapLife(LabSampleLife.Table, ListLabSamples.Register);
+        samples.MapWorkflow(LabSampleStateMachine.Table, ListLabSamples.Register);
     }
 }

@@ -10,7 +10,7 @@ internal enum DustPeriodState
 }
 
 /// <summary>沙尘天气: days on which the particles of an area's stations are left out of its means. The values themselves stay valid.</summary>
-internal sealed class DustPeriod : ILiving<DustPeriodState>
+internal sealed class DustPeriod : IStateful<DustPeriodState>
 {
     public required string Id { get; init; }
     public required string Division { get; init; }
@@ -32,7 +32,7 @@ internal sealed class DustPeriod : ILiving<DustPeriodState>
     public Standing Standing() => new("dust-period", "沙尘天气", $"{Said()}沙尘天气", "", State.InChinese(), $"/dust-periods/{Id}", []);
 }
 
-internal static class DustPeriodLife
+internal static class DustPeriodStateMachine
 {
     internal sealed record Row(
         string Id,
@@ -45,11 +45,11 @@ internal static class DustPeriodLife
         DustPeriodState State
     );
 
-    public static readonly Life<DustPeriod, DustPeriodState> Table = new Life<DustPeriod, DustPeriodState>("dust-period", "沙尘天气").UserAction<ReasonRequest>(
+    public static readonly StateMachine<DustPeriod, DustPeriodState> Table = new StateMachine<DustPeriod, DustPeriodState>("dust-period", "沙尘天气").UserAction<ReasonRequest>(
         "cancel",
         "撤销扣除",
         Permission.ReviewData,
-        Way.From(DustPeriodState.Deducted).To(DustPeriodState.Cancelled)
+        Transition.From(DustPeriodState.Deducted).To(DustPeriodState.Cancelled)
     );
 
     public static readonly Register<DustPeriod, Row> Register = new("沙尘天气", Permission.ReadReports, period => period.EnteredAt)

@@ -14,7 +14,7 @@ internal static class QualityModule
             .AddScoped<AirScreening>()
             .AddScoped<SuspectMatters>()
             .AddSingleton<AreaAir>()
-            .AddLife<AmbientDb, DustPeriod>(DustPeriodLife.Table)
+            .AddWorkflow<AmbientDb, DustPeriod>(DustPeriodStateMachine.Table)
             .Corrects<DustPeriod>(it => it.NotCorrected("日期、范围或者依据有误的，请撤销扣除后重新登记。").WithdrawnBy("cancel"));
         return services.AddScoped<IDataset, AirDaySet>().AddScoped<IDataset, WaterMonthSet>().AddRecurring<KeepSiteDays>(KeepSiteDays.Every);
     }
@@ -39,7 +39,7 @@ internal static class QualityModule
         suspects.MapPost("/{id}/undo", DecideSuspects.Undo).Requires(Permission.ReviewData).WithSummary("撤销对可疑数据的核实");
         var dust = app.MapGroup("/api/dust-periods").WithTags("ambient-quality");
         dust.MapPost("/", DeductDust.Handle).Requires(Permission.ReviewData).WithSummary("登记沙尘天气并扣除");
-        dust.MapLife(DustPeriodLife.Table, DustPeriodLife.Register);
+        dust.MapWorkflow(DustPeriodStateMachine.Table, DustPeriodStateMachine.Register);
         PublicQuality.Map(app.MapGroup("/api/public/quality").WithTags("public"));
         app.MapGet("/api/screen/quality", ScreenQuality.Handle).Requires(Permission.ReadDuty).WithTags("screen").WithSummary("驾驶舱：环境质量");
     }

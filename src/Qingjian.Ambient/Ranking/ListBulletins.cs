@@ -43,8 +43,8 @@ internal static class ListBulletins
 
     public static void Map(RouteGroupBuilder bulletins)
     {
-        bulletins.MapRegister(BulletinLife.Table, Register);
-        bulletins.MapFile(Permission.ReadReports, (QualityBulletin b) =>
+        bulletins.MapRegister(BulletinStateMachine.Table, Register);
+        bulletins.MapDetails(Permission.ReadReports, (QualityBulletin b) =>
             new Whole(b.Id, b.Division, b.Title, b.Period, b.Number, b.State, b.DraftedByName, b.CountedAt, b.IssuedAt, b.WithdrawnReason, b.Remarks, b.Figures)
         );
     }

@@ -20,7 +20,7 @@ internal enum QualityBulletinState
 }
 
 /// <summary>环境质量通报 of a month or a year. Its figures stay as they were counted, whatever comes in later.</summary>
-internal sealed class QualityBulletin : ILiving<QualityBulletinState>, IShared
+internal sealed class QualityBulletin : IStateful<QualityBulletinState>, IShared
 {
     public required string Id { get; init; }
     public required string Division { get; init; }
@@ -56,7 +56,7 @@ internal sealed class QualityBulletin : ILiving<QualityBulletinState>, IShared
 
     public Standing Standing() =>
         new(
-            BulletinLife.Type,
+            BulletinStateMachine.Type,
             "环境质量通报",
             Title,
             DraftedByName,

@@ -10,7 +10,7 @@ internal static class RankingModule
         services.AddSingleton<AirTracking>().AddSingleton<WaterTracking>().AddScoped<TrackTargets>().AddScoped<RankCounties>();
         services.AddMessageKind(IssueBulletin.Warned, "环境质量预警通报", "环境质量预警");
         return services
-            .AddLife<AmbientDb, QualityBulletin>(BulletinLife.Table)
+            .AddWorkflow<AmbientDb, QualityBulletin>(BulletinStateMachine.Table)
             .Corrects<QualityBulletin>(it => it.CorrectedBy("edit", "recount", "send-back").WithdrawnBy("drop", "withdraw"));
     }
 
@@ -38,7 +38,7 @@ internal static class RankingModule
         var bulletins = all.MapGroup("/quality-bulletins");
         bulletins.MapPost("/", DraftBulletin.Handle).Requires(Permission.WriteReports).WithSummary("起草环境质量通报");
         ListBulletins.Map(bulletins);
-        bulletins.MapLife(BulletinLife.Table);
+        bulletins.MapWorkflow(BulletinStateMachine.Table);
         PublicBulletins.Map(app.MapGroup("/api/public/quality-bulletins").WithTags("public"));
     }
 }

@@ -18,7 +18,7 @@ internal enum DataReleaseState
 }
 
 /// <summary>统一发布: the figures of one month and area, one for each place and factor.</summary>
-internal sealed class DataRelease : ILiving<DataReleaseState>
+internal sealed class DataRelease : IStateful<DataReleaseState>
 {
     /// <param name="Key">Of the <see cref="PlaceFigures"/>.</param>
     /// <param name="Seen">Its figures when it was explained.</param>

@@ -10,7 +10,7 @@ internal static class ReleaseModule
             .AddSingleton<ToleranceLaw>()
             .AddScoped<ComparePlaces>()
             .AddScoped<UndoRule, UndoValues>()
-            .AddLife<AmbientDb, DataRelease>(ReleaseLife.Table)
+            .AddWorkflow<AmbientDb, DataRelease>(ReleaseStateMachine.Table)
             .Corrects<DataRelease>(it => it.CorrectedBy("explain", "send-back").WithdrawnBy("drop", "withdraw"));
 
     public static void MapRelease(this ModelBuilder model)
@@ -26,6 +26,6 @@ internal static class ReleaseModule
         releases.MapPost("/", DraftRelease.Handle).Requires(Permission.WriteReports).WithSummary("起草一个月的统一发布");
         releases.MapGet("/{id}/lines", ListReleases.Lines).Requires(Permission.ReadReports).WithSummary("统一发布的各项数据");
         releases.MapGet("/{id}/lines/export", ListReleases.Export).Requires(Permission.ReadReports);
-        releases.MapLife(ReleaseLife.Table, ListReleases.Register);
+        releases.MapWorkflow(ReleaseStateMachine.Table, ListReleases.Register);
     }
 }

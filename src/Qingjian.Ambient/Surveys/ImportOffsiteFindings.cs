@@ -67,7 +67,7 @@ internal sealed class ImportOffsiteFindings(AmbientDb db, ISources sources, IEle
 
     public Task Taken(CancellationToken ct)
     {
-        live.Raise(OffsiteLife.Table.Topic);
+        live.Raise(OffsiteStateMachine.Table.Topic);
         live.Raise("inbox");
         return Task.CompletedTask;
     }

@@ -53,7 +53,7 @@ internal enum OffsiteElement
 }
 
 /// <summary>非现场发现: what was seen of a source without going there. The bureau's alone: it is a suspicion.</summary>
-internal sealed class OffsiteFinding : ILiving<OffsiteState>
+internal sealed class OffsiteFinding : IStateful<OffsiteState>
 {
     public const string Pages = "/offsite-findings/";
 

@@ -23,7 +23,7 @@ internal enum SurveyCraft
 }
 
 /// <summary>走航: one mission of a vehicle, a drone or a boat that measured on its way.</summary>
-internal sealed class Survey : ILiving<SurveyState>
+internal sealed class Survey : IStateful<SurveyState>
 {
     public required string Id { get; init; }
 

@@ -13,9 +13,9 @@ internal static class SurveysModule
             .AddScoped<IDataset, OffsiteSet>()
             .AddScoped<IImportKind, ImportOffsiteFindings>()
             .AddScoped<ISourceHappenings, OffsiteHappenings>()
-            .AddLife<AmbientDb, Survey>(SurveyLife.Table)
+            .AddWorkflow<AmbientDb, Survey>(SurveyStateMachine.Table)
             .Corrects<Survey>(it => it.By(Permission.CheckOrders).Field(x => x.Name).Field(x => x.Craft).Field(x => x.Device).WithdrawnBy("withdraw"))
-            .AddLife<AmbientDb, OffsiteFinding>(OffsiteLife.Table)
+            .AddWorkflow<AmbientDb, OffsiteFinding>(OffsiteStateMachine.Table)
             .Corrects<OffsiteFinding>(it =>
                 it.By(Permission.CheckOrders, Permission.TriageClues)
                     .NotWhen(x => x.State != OffsiteState.Open, "已经发起任务或者排除，请在它的线索上办理。")
@@ -27,8 +27,8 @@ internal static class SurveysModule
                     .Meets([new("correction-value", "发现不晚于登记", "", x => x.FoundAt > x.EnteredAt ? "发现时间不能晚于登记时间。" : null)])
                     .WithdrawnBy("dismiss")
             )
-            .AddEnteredFiles(SurveyLife.Table.Type, Permission.ReadReports)
-            .AddEnteredFiles(OffsiteLife.Table.Type, Permission.ReadReports)
+            .AddEnteredFiles(SurveyStateMachine.Table.Type, Permission.ReadReports)
+            .AddEnteredFiles(OffsiteStateMachine.Table.Type, Permission.ReadReports)
             .AddAttachments<AmbientDb, OffsiteFinding>(nameof(OffsiteFinding.FileIds), Permission.ReadReports)
             .Hears<ResponseAnswered, HearFindingResult>()
             .Hears<ResponseCalledOff, HearFindingResult>();
@@ -50,13 +50,13 @@ internal static class SurveysModule
         surveys.MapPost("/preview", PreviewSurvey.Handle).Requires(Permission.CheckOrders).WithSummary("登记走航之前，查看各列读作什么和轨迹");
         surveys.MapGet("/{id}/track", ReadSurvey.Handle).Requires(Permission.ReadReports).WithSummary("走航的轨迹和高值点");
         surveys.MapPost("/{id}/findings", FindAtSpot.Handle).Requires(Permission.CheckOrders).WithSummary("把走航的高值点登记为发现");
-        surveys.MapLife(SurveyLife.Table, SurveyLife.Register);
+        surveys.MapWorkflow(SurveyStateMachine.Table, SurveyStateMachine.Register);
 
         var findings = app.MapGroup("/api/offsite-findings").WithTags("surveys");
         ListOffsiteFindings.Map(findings);
         findings.MapPost("/", EnterOffsiteFinding.Handle).Requires(Permission.CheckOrders).WithSummary("登记非现场发现");
         findings.MapGet("/{id}/beside", ReadOffsiteFinding.Handle).Requires(Permission.ReadReports).WithSummary("与非现场发现相关的情况");
-        findings.MapFile<OffsiteFinding, ReadOffsiteFinding.View>(Permission.ReadReports, ReadOffsiteFinding.Of);
-        findings.MapLife(OffsiteLife.Table);
+        findings.MapDetails<OffsiteFinding, ReadOffsiteFinding.View>(Permission.ReadReports, ReadOffsiteFinding.Of);
+        findings.MapWorkflow(OffsiteStateMachine.Table);
     }
 }

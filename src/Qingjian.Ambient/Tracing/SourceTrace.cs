@@ -21,7 +21,7 @@ internal enum TraceState
 }
 
 /// <summary>溯源: a rise at a site, and who may stand behind it. Its report stays as it is once somebody has acted on it.</summary>
-internal sealed class SourceTrace : ILiving<TraceState>, INumbered
+internal sealed class SourceTrace : IStateful<TraceState>, INumbered
 {
     public const string Pages = "/tracings/";
 

@@ -13,7 +13,7 @@ internal enum ArchiveTransferState
 }
 
 /// <summary>移交: packages that go to an archive together, and its one receipt for them.</summary>
-internal sealed class ArchiveTransfer : ILiving<ArchiveTransferState>
+internal sealed class ArchiveTransfer : IStateful<ArchiveTransferState>
 {
     public const string TooEarly = "接收日期不能早于档案包制成的日期，请改正。";
 

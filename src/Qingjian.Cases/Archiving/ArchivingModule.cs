@@ -8,24 +8,24 @@ internal static class ArchivingModule
 {
     public const string Topic = "case-volumes";
 
-    private static readonly Life<CaseVolume, VolumeState> VolumeLife = new Life<CaseVolume, VolumeState>(ArchivePackage.ObjectType, "档案", topic: Topic)
-        .UserAction<ArchiveVolume, ArchiveCase.Request>("archive", "归档并打包", Permission.CloseCases, Way.From(VolumeState.Waiting).To(VolumeState.Packing))
+    private static readonly StateMachine<CaseVolume, VolumeState> VolumeStateMachine = new StateMachine<CaseVolume, VolumeState>(ArchivePackage.ObjectType, "档案", topic: Topic)
+        .UserAction<ArchiveVolume, ArchiveCase.Request>("archive", "归档并打包", Permission.CloseCases, Transition.From(VolumeState.Waiting).To(VolumeState.Packing))
         .UserAction<PackVolume, EmptyRequest>(
             "pack",
             "制作档案包",
             Permission.CloseCases,
-            Way.From(VolumeState.Archived, VolumeState.Failed, VolumeState.Packed, VolumeState.Returned, VolumeState.Outdated).To(VolumeState.Packing)
+            Transition.From(VolumeState.Archived, VolumeState.Failed, VolumeState.Packed, VolumeState.Returned, VolumeState.Outdated).To(VolumeState.Packing)
         )
-        .UserAction<ReturnVolume, ReasonRequest>("send-back", "登记退回", Permission.CloseCases, Way.From(VolumeState.Sent, VolumeState.Received).To(VolumeState.Returned))
+        .UserAction<ReturnVolume, ReasonRequest>("send-back", "登记退回", Permission.CloseCases, Transition.From(VolumeState.Sent, VolumeState.Received).To(VolumeState.Returned))
         .UserAction<UndoVolumeReturn, ReasonRequest>(
             "undo-return",
             "撤销退回登记",
             Permission.CloseCases,
-            Way.From(VolumeState.Returned).Or(VolumeState.Packed, VolumeState.Sent, VolumeState.Received)
+            Transition.From(VolumeState.Returned).Or(VolumeState.Packed, VolumeState.Sent, VolumeState.Received)
         )
-        .SystemAction<MoveVolume, MoveVolume.To>("follow", "档案有进展", Way.From(Enum.GetValues<VolumeState>()).Or(Enum.GetValues<VolumeState>()));
+        .SystemAction<MoveVolume, MoveVolume.To>("follow", "档案有进展", Transition.From(Enum.GetValues<VolumeState>()).Or(Enum.GetValues<VolumeState>()));
 
-    private static readonly Life<ArchiveTransfer, ArchiveTransferState> TransferLife = new Life<ArchiveTransfer, ArchiveTransferState>(
+    private static readonly StateMachine<ArchiveTransfer, ArchiveTransferState> TransferStateMachine = new StateMachine<ArchiveTransfer, ArchiveTransferState>(
         "archive-transfer",
         "档案移交",
         topic: Topic
@@ -35,19 +35,19 @@ internal static class ArchivingModule
             "receive",
             "登记签收",
             Permission.CloseCases,
-            Way.From(ArchiveTransferState.Open).To(ArchiveTransferState.Received)
+            Transition.From(ArchiveTransferState.Open).To(ArchiveTransferState.Received)
         )
-        .UserAction<ReopenArchiveTransfer, ReasonRequest>("reopen", "撤回签收登记", Permission.CloseCases, Way.From(ArchiveTransferState.Received).To(ArchiveTransferState.Open))
-        .UserAction<CancelArchiveTransfer, ReasonRequest>("cancel", "撤销移交", Permission.CloseCases, Way.From(ArchiveTransferState.Open).To(ArchiveTransferState.Cancelled));
+        .UserAction<ReopenArchiveTransfer, ReasonRequest>("reopen", "撤回签收登记", Permission.CloseCases, Transition.From(ArchiveTransferState.Received).To(ArchiveTransferState.Open))
+        .UserAction<CancelArchiveTransfer, ReasonRequest>("cancel", "撤销移交", Permission.CloseCases, Transition.From(ArchiveTransferState.Open).To(ArchiveTransferState.Cancelled));
 
-    public static void Acts(Life<Case, CaseState> life) =>
-        life.UserAction<ArchiveCase, ArchiveCase.Request>("archive", "归档", Permission.CloseCases, Way.From(CaseState.Closed));
+    public static void Acts(StateMachine<Case, CaseState> stateMachine) =>
+        stateMachine.UserAction<ArchiveCase, ArchiveCase.Request>("archive", "归档", Permission.CloseCases, Transition.From(CaseState.Closed));
 
     public static IServiceCollection AddArchiving(this IServiceCollection services)
     {
         services
             .AddRows(Map)
-            .AddLife<MattersDb, CaseVolume>(VolumeLife)
+            .AddWorkflow<MattersDb, CaseVolume>(VolumeStateMachine)
             .Corrects<CaseVolume>(it =>
                 it.By(Permission.CloseCases)
                     .NotWhen(x => x.State == VolumeState.Waiting, "还没有归档。档号和保管期限在归档时填写。")
@@ -59,7 +59,7 @@ internal static class ArchivingModule
                     .Then(slip => slip.Get<CorrectVolume>().Correct(slip))
                     .NotWithdrawn("案卷归档后不得抽取材料（生态环境行政处罚办法第八十条）。有错的请更正，或者写入备考说明。")
             )
-            .AddLife<MattersDb, ArchiveTransfer>(TransferLife)
+            .AddWorkflow<MattersDb, ArchiveTransfer>(TransferStateMachine)
             .Corrects<ArchiveTransfer>(it =>
                 it.By(Permission.CloseCases)
                     .NotWhen(x => x.State == ArchiveTransferState.Cancelled, "这次移交已经撤销。")
@@ -85,11 +85,11 @@ internal static class ArchivingModule
         fonds.MapGet("/", SetFonds.Read).Requires(Permission.ReadCases).WithSummary("本单位的全宗号");
         fonds.MapPost("/", SetFonds.Handle).Requires(Permission.DispatchTasks).WithSummary("设置全宗号");
         var volumes = app.MapGroup("/api/case-volumes").WithTags("cases");
-        volumes.MapLife(VolumeLife, ListVolumes.Register);
+        volumes.MapWorkflow(VolumeStateMachine, ListVolumes.Register);
         ReadVolume.Map(app, volumes);
         var transfers = app.MapGroup("/api/archive-transfers").WithTags("cases");
         transfers.MapPost("/", BeginArchiveTransfer.Handle).Requires(Permission.CloseCases).WithSummary("编制档案移交清单");
-        transfers.MapLife(TransferLife, ListArchiveTransfers.Register);
+        transfers.MapWorkflow(TransferStateMachine, ListArchiveTransfers.Register);
         ReadArchiveTransfer.Map(transfers);
     }
 

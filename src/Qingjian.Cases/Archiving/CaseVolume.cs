@@ -35,7 +35,7 @@ internal enum VolumeState
 
 /// <summary>档案: the file of one closed case or penalty on the spot, on its way to the archive (一案一卷, 办法30 art 78).</summary>
 [SearchIndex(nameof(Number), nameof(CaseNumber), nameof(Title))]
-internal sealed class CaseVolume : ILiving<VolumeState>
+internal sealed class CaseVolume : IStateful<VolumeState>
 {
     public static readonly IReadOnlyList<VolumeState> WithPackage = [VolumeState.Packed, VolumeState.Sent, VolumeState.Received, VolumeState.Returned];
 

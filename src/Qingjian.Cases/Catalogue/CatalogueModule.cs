@@ -12,7 +12,7 @@ internal static class CatalogueModule
             .AddScoped<ReadCause>()
             .AddScoped<IInboxSource, ChangedCauseInbox>()
             .AddRows(model => model.Entity<CauseDraft>())
-            .AddLife<MattersDb, CauseDraft>(CauseDraftLife.Table)
+            .AddWorkflow<MattersDb, CauseDraft>(CauseDraftStateMachine.Table)
             .Corrects<CauseDraft>(it => it.CorrectedBy("recall", "send-back").WithdrawnBy("withdraw"));
 
     public static void MapCatalogue(this IEndpointRouteBuilder app)
@@ -26,6 +26,6 @@ internal static class CatalogueModule
         drafts.MapGet("/selection", ReadSelection.Handle).Requires(Permission.ConfirmRules).WithSummary("从选中的条文读出罚款幅度、条件和其他处罚");
         drafts.MapPut("/{id}", EditCause.Save).Requires(Permission.ConfirmRules).WithSummary("保存案由草案");
         drafts.MapPost("/{id}/check", EditCause.Check).Requires(Permission.ConfirmRules).WithSummary("核对正在填写的案由，不保存");
-        drafts.MapLife(CauseDraftLife.Table);
+        drafts.MapWorkflow(CauseDraftStateMachine.Table);
     }
 }

@@ -19,7 +19,7 @@ internal enum CauseDraftState
 }
 
 /// <summary>One version of a cause as the legal desk writes it. Once it is confirmed it never changes, and a law file is made of it.</summary>
-internal sealed class CauseDraft : ILiving<CauseDraftState>, IOfHouse
+internal sealed class CauseDraft : IStateful<CauseDraftState>, IOfHouse
 {
     public required string Id { get; init; }
     public required string Code { get; init; }
@@ -71,7 +71,7 @@ internal sealed class CauseDraft : ILiving<CauseDraftState>, IOfHouse
 
     public void WrittenBy(Caller caller) => Writers = NameList.Of(NameList.In(Writers).Union([caller.PersonId]));
 
-    Standing ILiving.Standing() =>
+    Standing IStateful.Standing() =>
         new("cause-draft", "案由草案", $"{Code} {(Name.Length > 0 ? Name : "新案由")}", DraftedByName, State.InChinese(), $"/causes/{Code}", [.. Turns()]);
 
     private IEnumerable<Turn> Turns()

@@ -24,7 +24,7 @@ internal sealed class ChangedCauseInbox(MattersDb db, Rulebook book) : IInboxSou
         var (codes, catalogue) = (changed.Keys.ToList(), book.Causes(db.Today));
         var cases = await db.Set<Case>()
             .AsNoTracking()
-            .Where(file => CaseLife.Undecided.Contains(file.State) || file.State == CaseState.Suspended)
+            .Where(file => CaseStateMachine.Undecided.Contains(file.State) || file.State == CaseState.Suspended)
             .Where(file => codes.Contains(file.CauseCode) || (string)(object)file.Further != "[]")
             .ToListAsync(ct);
         var lines = new List<InboxItem>();

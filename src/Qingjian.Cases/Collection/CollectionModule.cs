@@ -4,15 +4,15 @@ using Qingjian.Cases.Ordinary.Accounts;
 using Qingjian.Cases.Ordinary.Approving;
 using Qingjian.Registry.Contract.Imports;
 using static Qingjian.Cases.Ordinary.CaseState;
-using static Qingjian.Platform.Lives.Way;
+using static Qingjian.Platform.Lives.Transition;
 
 namespace Qingjian.Cases.Collection;
 
 /// <summary>What follows a served decision: instalments, the court, refunds, and the ledger of all fines.</summary>
 internal static class CollectionModule
 {
-    public static void Acts(Life<Case, CaseState> life) =>
-        life.UserAction<ApplyForDeferral, ApplyForDeferral.Request>(
+    public static void Acts(StateMachine<Case, CaseState> stateMachine) =>
+        stateMachine.UserAction<ApplyForDeferral, ApplyForDeferral.Request>(
                 "apply-for-deferral",
                 "申请延期（分期）缴纳",
                 Permission.ExecuteDecisions,
@@ -31,7 +31,7 @@ internal static class CollectionModule
             .UserAction<RecordAcceptance, RecordAcceptance.Request>("record-acceptance", "登记法院受理", Permission.ExecuteDecisions, From(Demanded, Court).To(Court))
             .UserAction<RecordRejection, RecordRejection.Request>("record-rejection", "登记不予受理", Permission.ExecuteDecisions, From(Court).To(Demanded))
             .UserAction<RecordRuling, RecordRuling.Request>("record-ruling", "登记法院裁定", Permission.ExecuteDecisions, From(Court, Closed))
-            .UserAction<RecordRefund, RecordRefund.Request>("record-refund", "登记退款", Permission.ExecuteDecisions, From([.. CaseLife.Underway, Terminated, Closed]))
+            .UserAction<RecordRefund, RecordRefund.Request>("record-refund", "登记退款", Permission.ExecuteDecisions, From([.. CaseStateMachine.Underway, Terminated, Closed]))
             .SystemAction<OpenCourtWindow, EmptyRequest>("open-court-window", "起算申请强制执行的期限", From(Served, InExecution, Demanded));
 
     public static IServiceCollection AddCollection(this IServiceCollection services)

@@ -44,7 +44,7 @@ internal sealed class CorrectCase(CaseServices services, Debts debts)
 
     // The state is moved by whoever knows the life; he is told whether money is owed that no court has taken over.
     private async Task<Refusal?> Correct<T>(Correcting<T> slip, Case file, Func<bool, Task<Refusal?>> move)
-        where T : class, ILiving
+        where T : class, IStateful
     {
         var (work, ct) = (new CaseWork(services, file, slip.Work), slip.Work.Cancellation);
         var (before, payments) = ((await debts.Book(file, ct)).On(work.Today), file.Execution?.Payments);

@@ -24,7 +24,7 @@ internal static class CorrectPayment
     }
 
     public static async Task<Refusal?> Correct<T>(Correcting<T> slip, CaseWork work, Debts debts)
-        where T : class, ILiving
+        where T : class, IStateful
     {
         var file = work.Case;
         var all = (file.Execution?.Payments ?? []).Select((was, at) => (Was: was, Now: Entered(slip, Key(file, at), was))).ToList();
@@ -56,7 +56,7 @@ internal static class CorrectPayment
     private static string Key(Case file, int at) => $"payment.{file.Decision?.PaperId}.{at}.";
 
     private static Payment? Entered<T>(Correcting<T> slip, string key, Payment was)
-        where T : class, ILiving =>
+        where T : class, IStateful =>
         slip.Part($"{key}withdrawn", false)
             ? null
             : was with

@@ -24,7 +24,7 @@ internal sealed class CorrectReplies(MattersDb db, Rulebook book)
     }
 
     public async Task<Refusal?> Correct<T>(Correcting<T> slip)
-        where T : Correspondence, ILiving
+        where T : Correspondence, IStateful
     {
         if (!slip.HasPart("reply."))
             return null;
@@ -67,7 +67,7 @@ internal sealed class CorrectReplies(MattersDb db, Rulebook book)
     private static (DateOnly, DateOnly) Days(TransferReply reply) => (reply.On, reply.ToldOn);
 
     private static TransferReply Entered<T>(Correcting<T> slip, string key, TransferReply was)
-        where T : class, ILiving =>
+        where T : class, IStateful =>
         was with
         {
             On = slip.Part($"{key}on", was.On),

@@ -63,7 +63,7 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
     }
 
     public async Task<Refusal?> Correct<T>(Correcting<T> slip, CaseWork work)
-        where T : class, ILiving
+        where T : class, IStateful
     {
         var (file, owners) = (work.Case, work.Case.Owners());
         var papers = await work.Db.Set<Paper>().Where(paper => owners.Contains(paper.OwnerId) && paper.CancelledReason == null).ToListAsync(work.Cancellation);
@@ -89,7 +89,7 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
 
     /// <summary>Enters what a signed receipt says, as if somebody had typed it.</summary>
     public static void Enter<T>(Correcting<T> slip, string paperId, Service signed)
-        where T : class, ILiving
+        where T : class, IStateful
     {
         (string Name, object? Value)[] parts =
         [
@@ -109,7 +109,7 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
     private static string Key(string paperId) => $"service.{paperId}.";
 
     private async Task<Outcome<Service>> Entered<T>(Correcting<T> slip, CaseWork work, Paper paper, Service was)
-        where T : class, ILiving
+        where T : class, IStateful
     {
         var key = Key(paper.Id);
         var now = was with
@@ -158,7 +158,7 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
     }
 
     private async Task<Refusal?> Follow<T>(Correcting<T> slip, CaseWork work, Paper paper, DateOnly was, List<DeadlineInstance> clocks)
-        where T : class, ILiving
+        where T : class, IStateful
     {
         var (file, now, days) = (work.Case, paper.Service!.ReceivedOn, new Redating(work.Db, book, slip.Follows));
         if (paper.IsDecision() && file.Decision?.PaperId != paper.Id)
@@ -206,7 +206,7 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
     }
 
     private async Task<Refusal?> OnTrack<T>(Correcting<T> slip, CaseWork work, Paper paper, DateOnly was, List<DeadlineInstance> clocks, Redating days)
-        where T : class, ILiving
+        where T : class, IStateful
     {
         var (track, now) = (await services.Tracks.Find(new(paper.OwnerType, paper.OwnerId), work.Cancellation), paper.Service!.ReceivedOn);
         var (label, old, told) = ($"《{paper.Title}》的收到日期", BeijingTime.InChinese(was), BeijingTime.InChinese(now));

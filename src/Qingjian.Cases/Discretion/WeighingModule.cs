@@ -4,7 +4,7 @@ using Qingjian.Cases.Discretion.Sheets;
 using Qingjian.Cases.Discretion.Tables;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Platform.Guide;
-using static Qingjian.Platform.Lives.Way;
+using static Qingjian.Platform.Lives.Transition;
 
 namespace Qingjian.Cases.Discretion;
 
@@ -18,13 +18,13 @@ internal static class WeighingModule
             .AddScoped<GatherKnown>()
             .AddScoped<LikeCases>()
             .AddScoped<IOpeningSource, TableOpening>()
-            .AddLife<MattersDb, OwnTable>(OwnTableLife.Table)
+            .AddWorkflow<MattersDb, OwnTable>(OwnTableStateMachine.Table)
             .Corrects<OwnTable>(it => it.CorrectedBy("amend").WithdrawnBy("withdraw", "retire"))
             .AddAttachments<MattersDb>(Permission.ReadCases, (db, file) => db.Set<OwnTable>().Where(row => row.FileId == file));
 
     /// <summary>Adds its acts to the life of a case.</summary>
-    public static void Weigh(this Life<Case, CaseState> life) =>
-        life.UserAction<ClaimGround, ClaimGround.Request>("claim-ground", "适用清单事项", Permission.InvestigateCases, From(CaseState.Investigating))
+    public static void Weigh(this StateMachine<Case, CaseState> stateMachine) =>
+        stateMachine.UserAction<ClaimGround, ClaimGround.Request>("claim-ground", "适用清单事项", Permission.InvestigateCases, From(CaseState.Investigating))
             .UserAction<DropGround, DropGround.Request>("drop-ground", "撤回清单事项", Permission.InvestigateCases, From(CaseState.Investigating))
             .UserAction<ApproveDeviation, ReasonRequest>("approve-deviation", "批准偏离", Permission.DecideCases, From(CaseState.Investigating))
             .UserAction<RefuseDeviation, ReasonRequest>("refuse-deviation", "不批准偏离", Permission.DecideCases, From(CaseState.Investigating));
@@ -35,7 +35,7 @@ internal static class WeighingModule
         var own = app.MapGroup("/api/discretion-tables").WithTags("discretion");
         own.MapPost("/", ImportTable.Handle).Requires(Permission.DispatchTasks).WithSummary("导入裁量表");
         own.MapPost("/sheets", ImportSheets.Handle).Requires(Permission.ReadDrafts).WithSummary("预览或者导入省里原样的裁量表和不予处罚目录");
-        own.MapLife(OwnTableLife.Table, ShowTables.Register);
+        own.MapWorkflow(OwnTableStateMachine.Table, ShowTables.Register);
         ShowTables.Map(own, app.MapGroup("/api/shipped-discretion-tables").WithTags("discretion"));
         var grounds = app.MapGroup("/api/case-grounds").WithTags("discretion");
         ListGrounds.Map(grounds);

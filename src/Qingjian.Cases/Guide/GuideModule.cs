@@ -9,7 +9,7 @@ internal static class GuideModule
     public static IServiceCollection AddGuide(this IServiceCollection services) =>
         services
             .AddRows(model => model.Entity<Rehearsal>().Property(each => each.Roles).AsJson())
-            .AddLife<MattersDb, Rehearsal>(RehearsalLife.Table)
+            .AddWorkflow<MattersDb, Rehearsal>(RehearsalStateMachine.Table)
             .Corrects<Rehearsal>(it => it.NotCorrected("演练只是试走一遍，不留业务数据。").WithdrawnBy("abandon"))
             .AddSingleton<IHeadTitles>(all => all.GetRequiredService<Ordinary.Heads>())
             .AddScoped<OpeningParts>()
@@ -25,6 +25,6 @@ internal static class GuideModule
 
         var rehearsals = app.MapGroup("/api/rehearsals").WithTags("开通向导");
         rehearsals.MapPost("/", BeginRehearsal.Handle).Requires(Permission.ManagePeople).WithSummary("开始演练一个案件");
-        rehearsals.MapLife(RehearsalLife.Table, ListRehearsals.Register);
+        rehearsals.MapWorkflow(RehearsalStateMachine.Table, ListRehearsals.Register);
     }
 }

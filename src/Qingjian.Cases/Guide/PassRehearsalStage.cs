@@ -8,7 +8,7 @@ internal sealed class PassRehearsalStage(CaseServices services, IOfficers office
 {
     public override async Task<Refusal?> Guard(Rehearsal entity, Work work)
     {
-        var (stage, person) = (RehearsalLife.DeskOf(entity.State)!, work.Caller.PersonId);
+        var (stage, person) = (RehearsalStateMachine.DeskOf(entity.State)!, work.Caller.PersonId);
         if (stage.Role is { } role && CaseSeparation.Check(entity.Roles, person, role) is { } same)
             return same;
         if (entity.State == RehearsalState.Investigation && entity.Officers().Contains(person))
@@ -33,7 +33,7 @@ internal sealed class PassRehearsalStage(CaseServices services, IOfficers office
     public override Task<Refusal?> Execute(Rehearsal entity, EmptyRequest request, Work work)
     {
         var caller = work.Caller;
-        if (RehearsalLife.DeskOf(entity.State)!.Role is { } role && !entity.Roles.Exists(each => caller.Is(each.PersonId) && each.Role == role))
+        if (RehearsalStateMachine.DeskOf(entity.State)!.Role is { } role && !entity.Roles.Exists(each => caller.Is(each.PersonId) && each.Role == role))
             entity.Roles = [.. entity.Roles, new(caller.PersonId, caller.Name, role, null, caller.PostTitle, work.Today)];
         entity.ActedAt = work.Now;
         return Task.FromResult<Refusal?>(null);

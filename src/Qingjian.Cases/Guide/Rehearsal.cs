@@ -44,7 +44,7 @@ internal enum RehearsalState
 
 /// <summary>演练: an invented case that goes from inbox to inbox, so that each person has signed in and been admitted to his stage before a real one comes.
 /// It is no row of the cases: it takes no number, and no list or statistic counts it.</summary>
-internal sealed class Rehearsal : ILiving<RehearsalState>
+internal sealed class Rehearsal : IStateful<RehearsalState>
 {
     public required string Id { get; init; }
     public required string Division { get; init; }
@@ -64,7 +64,7 @@ internal sealed class Rehearsal : ILiving<RehearsalState>
     public List<string> Officers() => [.. Roles.Where(each => each.Role == CaseRoleKind.Investigator).Select(each => each.PersonId)];
 
     public Standing Standing() =>
-        new("rehearsal", "演练", Title, BegunBy, State.InChinese(), $"/rehearsals/{Id}", RehearsalLife.DeskOf(State) is { } stage ? [TurnAt(stage)] : []);
+        new("rehearsal", "演练", Title, BegunBy, State.InChinese(), $"/rehearsals/{Id}", RehearsalStateMachine.DeskOf(State) is { } stage ? [TurnAt(stage)] : []);
 
     private Turn TurnAt(RehearsalStage stage) =>
         new(stage.Word, ActedAt)

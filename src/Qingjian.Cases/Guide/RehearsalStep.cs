@@ -17,6 +17,6 @@ internal sealed class RehearsalStep(MattersDb db) : IOpeningSource
             _ => $"正在等“{furthest.State.InChinese()}”",
         };
         // The list, because the furthest may lie in a county that the reader cannot open.
-        return [new(OpeningStep.Rehearsal, (int)(furthest?.State ?? 0), RehearsalLife.Desks.Length, "个环节", summary, "/rehearsals", Permission.ManagePeople, [])];
+        return [new(OpeningStep.Rehearsal, (int)(furthest?.State ?? 0), RehearsalStateMachine.Desks.Length, "个环节", summary, "/rehearsals", Permission.ManagePeople, [])];
     }
 }

@@ -6,7 +6,7 @@ using Qingjian.Cases.Measures.Preservations;
 using Qingjian.Cases.Measures.Seizures;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Beside;
-using static Qingjian.Platform.Lives.Way;
+using static Qingjian.Platform.Lives.Transition;
 
 namespace Qingjian.Cases.Measures;
 
@@ -24,7 +24,7 @@ internal static class MeasuresModule
             .AddSingleton<CountedKinds>()
             .AddScoped<IBriefs, Seizures.SeizureBriefs>();
         services
-            .AddTrack<Preservation, PreservationServed>(PreservationLife.Table)
+            .AddTrack<Preservation, PreservationServed>(PreservationStateMachine.Table)
             .Corrects<Preservation>(it =>
                 it.By(Permission.InvestigateCases)
                     .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
@@ -34,7 +34,7 @@ internal static class MeasuresModule
                     .WithdrawnBy("refuse", "withdraw")
             );
         services
-            .AddTrack<Seizure, SeizureServed>(SeizureLife.Table)
+            .AddTrack<Seizure, SeizureServed>(SeizureStateMachine.Table)
             .Corrects<Seizure>(it =>
                 it.By(Permission.InvestigateCases)
                     .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
@@ -46,7 +46,7 @@ internal static class MeasuresModule
                     .WithdrawnBy("refuse", "release")
             );
         services
-            .AddTrack<Curb, CurbServed>(CurbLife.Table)
+            .AddTrack<Curb, CurbServed>(CurbStateMachine.Table)
             .Corrects<Curb>(it => it.NotCorrected("限产停产以决定书为准。文字有误的，请在案件里补正文书。").WithdrawnBy("end"));
         services.AddSingleton(CountedKind.DailyFines);
         services.AddSingleton(CountedKind.Of<Seizure>("seizure", "查封扣押", "已实施的查封、扣押，按实施日期", nameof(Measure.InEffectAt)));
@@ -57,8 +57,8 @@ internal static class MeasuresModule
     }
 
     /// <summary>The acts on a case by which measures begin.</summary>
-    public static void WithMeasures(this Life<Case, CaseState> life) =>
-        life.UserAction<ProposePreservation, ProposePreservation.Request>(
+    public static void WithMeasures(this StateMachine<Case, CaseState> stateMachine) =>
+        stateMachine.UserAction<ProposePreservation, ProposePreservation.Request>(
                 "propose-preservation",
                 "提请先行登记保存",
                 Permission.InvestigateCases,
@@ -68,19 +68,19 @@ internal static class MeasuresModule
                 "propose-seizure",
                 "提请查封扣押",
                 Permission.InvestigateCases,
-                From([CaseState.Filing, .. CaseLife.Underway])
+                From([CaseState.Filing, .. CaseStateMachine.Underway])
             )
-            .UserAction<OrderCurb, OrderCurb.Request>("order-curb", "责令限产停产", Permission.DecideCases, From(CaseLife.Underway))
-            .UserAction<ForgoCurb, ReasonRequest>("forgo-curb", "说明不限产停产的理由", Permission.InvestigateCases, From(CaseLife.Underway))
-            .UserAction<PlanReinspection, PlanReinspection.Request>("plan-reinspection", "安排暗查", Permission.InvestigateCases, From(CaseLife.Underway))
-            .UserAction<ProposeDailyFine, ProposeDailyFine.Request>("propose-daily-fine", "提请按日连续处罚", Permission.InvestigateCases, From(CaseLife.Underway))
+            .UserAction<OrderCurb, OrderCurb.Request>("order-curb", "责令限产停产", Permission.DecideCases, From(CaseStateMachine.Underway))
+            .UserAction<ForgoCurb, ReasonRequest>("forgo-curb", "说明不限产停产的理由", Permission.InvestigateCases, From(CaseStateMachine.Underway))
+            .UserAction<PlanReinspection, PlanReinspection.Request>("plan-reinspection", "安排暗查", Permission.InvestigateCases, From(CaseStateMachine.Underway))
+            .UserAction<ProposeDailyFine, ProposeDailyFine.Request>("propose-daily-fine", "提请按日连续处罚", Permission.InvestigateCases, From(CaseStateMachine.Underway))
             .UserAction<RecountDailyFine, RecountDailyFine.Request>("recount-daily-fine", "重新计罚", Permission.InvestigateCases, From(CaseState.Investigating));
 
     public static void MapMeasures(this IEndpointRouteBuilder app)
     {
-        Group("preservations").MapLife(PreservationLife.Table, ListPreservations.Register);
-        Group("seizures").MapLife(SeizureLife.Table, ListSeizures.Register);
-        Group("curbs").MapLife(CurbLife.Table, ListCurbs.Register);
+        Group("preservations").MapWorkflow(PreservationStateMachine.Table, ListPreservations.Register);
+        Group("seizures").MapWorkflow(SeizureStateMachine.Table, ListSeizures.Register);
+        Group("curbs").MapWorkflow(CurbStateMachine.Table, ListCurbs.Register);
         ListDailyFines.Map(Group("daily-fines"));
         Group("cases").MapGet("/{id}/rounds", ReadRounds.Handle).Requires(Permission.ReadCases).WithSummary("历次责令改正及按日连续处罚");
 
@@ -93,8 +93,8 @@ internal static class MeasuresModule
         ListCounted.Map(measures);
 
         Group("my/cases").MapGet("/{id}/measures", PartyMeasures.Read).Requires(Permission.StateDefence).WithSummary("本企业案件中被采取的措施");
-        Group("my/seizures").MapLife<Seizure, PartyMeasures.Moved>(SeizureLife.Table, Permission.StateDefence, PartyMeasures.Done);
-        Group("my/curbs").MapLife<Curb, PartyMeasures.Moved>(CurbLife.Table, Permission.StateDefence, PartyMeasures.Done);
+        Group("my/seizures").MapWorkflow<Seizure, PartyMeasures.Moved>(SeizureStateMachine.Table, Permission.StateDefence, PartyMeasures.Done);
+        Group("my/curbs").MapWorkflow<Curb, PartyMeasures.Moved>(CurbStateMachine.Table, Permission.StateDefence, PartyMeasures.Done);
         Group("public/seizures").MapGet("/", PublicRestraints.List<Seizure>).Open().WithSummary("列出公开的查封扣押决定");
         Group("public/curbs").MapGet("/", PublicRestraints.List<Curb>).Open().WithSummary("列出公开的限产停产决定");
 

@@ -39,7 +39,7 @@ internal sealed class CorrectByReceipt(MattersDb db)
             : await slip.Get<CorrectCase>().Correct(Entered(file));
 
         Correcting<T> Entered<T>(T owner)
-            where T : class, ILiving
+            where T : class, IStateful
         {
             var other = slip.With(owner).Tell($"《{paper.Title}》的送达", FileReceipt.Told(was), FileReceipt.Told(signed));
             CorrectService.Enter(other, paper.Id, signed);

@@ -13,7 +13,7 @@ internal enum PhoneServiceState
 }
 
 /// <summary>手机送达: a receipt that was signed on a phone. It is kept whatever has happened to its paper meanwhile.</summary>
-internal sealed class PhoneService : ILiving<PhoneServiceState>, IHoldsFiles
+internal sealed class PhoneService : IStateful<PhoneServiceState>, IHoldsFiles
 {
     public required string Id { get; init; }
     public long Version { get; set; }

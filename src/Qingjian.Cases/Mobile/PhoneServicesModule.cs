@@ -29,10 +29,10 @@ internal static class PhoneServicesModule
         string? Obstacle
     );
 
-    private static readonly Life<PhoneService, PhoneServiceState> Table = new Life<PhoneService, PhoneServiceState>("phone-service", "手机送达")
-        .UserAction<FileReceipt, EmptyRequest>("file", "重新入卷", Permission.ServeDocuments, Way.From(Waiting, SetAside).To(Filed))
-        .UserAction<ReasonRequest>("set-aside", "留存不采用", Permission.TriageClues, Way.From(Waiting).To(SetAside))
-        .SystemAction<PreferReceipt, EmptyRequest>("prefer", "以手机回证为准", Way.From(Waiting, SetAside).To(Filed));
+    private static readonly StateMachine<PhoneService, PhoneServiceState> Table = new StateMachine<PhoneService, PhoneServiceState>("phone-service", "手机送达")
+        .UserAction<FileReceipt, EmptyRequest>("file", "重新入卷", Permission.ServeDocuments, Transition.From(Waiting, SetAside).To(Filed))
+        .UserAction<ReasonRequest>("set-aside", "留存不采用", Permission.TriageClues, Transition.From(Waiting).To(SetAside))
+        .SystemAction<PreferReceipt, EmptyRequest>("prefer", "以手机回证为准", Transition.From(Waiting, SetAside).To(Filed));
 
     private static readonly Register<PhoneService, Row> Register = new("手机送达", Permission.ReadCases, each => each.ArrivedAt)
     {
@@ -50,7 +50,7 @@ internal static class PhoneServicesModule
     public static IServiceCollection AddPhoneServices(this IServiceCollection services) =>
         services
             .AddRows(model => model.Entity<PhoneService>())
-            .AddLife<MattersDb, PhoneService>(Table)
+            .AddWorkflow<MattersDb, PhoneService>(Table)
             .Corrects<PhoneService>(it =>
                 it.By(Permission.ServeDocuments)
                     .NotWhen(x => x.State == PhoneServiceState.Filed && x.IsOfCase(), "已经入卷，送达的记录请在案件里更正。")
@@ -87,7 +87,7 @@ internal static class PhoneServicesModule
             .MapPost("/exported", (ReceiveExported.Request request, ReceiveExported receive, CancellationToken ct) => receive.Handle(request, ct))
             .Requires(Permission.ServeDocuments)
             .WithSummary("收入手机导出文件里的送达回证或者责令改正决定书");
-        services.MapLife(Table, Register);
+        services.MapWorkflow(Table, Register);
         OfferSourceFile.Map(app);
     }
 }

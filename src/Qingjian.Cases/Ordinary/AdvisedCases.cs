@@ -13,7 +13,7 @@ internal sealed class AdvisedCases(MattersDb db) : IAdvisable
                 file.Division,
                 $"{file.Number} {file.Title}".Trim(),
                 $"/cases/{id}",
-                file.State == CaseState.Filing || CaseLife.Underway.Contains(file.State),
+                file.State == CaseState.Filing || CaseStateMachine.Underway.Contains(file.State),
                 [.. file.Roles.Select(role => role.PersonId)],
                 [.. (await db.Recused(file.EnterpriseId, ct)).Keys]
             )

@@ -12,7 +12,7 @@ namespace Qingjian.Cases.Ordinary;
 /// registry knows is typed again. Papers, evidence and deadlines are rows of their own.
 /// </summary>
 [SearchIndex(nameof(Number), nameof(ClueNumber), nameof(Title))]
-internal sealed class Case : ILiving<CaseState>, INumbered, IOfEnterprise
+internal sealed class Case : IStateful<CaseState>, INumbered, IOfEnterprise
 {
     [UnderSeal]
     public required string Id { get; init; }
@@ -235,7 +235,7 @@ internal sealed class Case : ILiving<CaseState>, INumbered, IOfEnterprise
 
     /// <summary>After a court's fine it ends, unless the officers have proposed something else than a fine.</summary>
     public bool EndsByTransfer() =>
-        FinedByCourt && CaseLife.Undecided.Contains(State) && (State is CaseState.Filed or CaseState.Investigating || Report?.Proposed.Fine is not null);
+        FinedByCourt && CaseStateMachine.Undecided.Contains(State) && (State is CaseState.Filed or CaseState.Investigating || Report?.Proposed.Fine is not null);
 
     /// <summary>The two officers who investigate.</summary>
     public IEnumerable<CaseRole> Investigators => Roles.Where(r => r.Role == CaseRoleKind.Investigator);
@@ -268,7 +268,7 @@ internal sealed class Case : ILiving<CaseState>, INumbered, IOfEnterprise
             State = CaseState.Notified;
     }
 
-    Standing ILiving.Standing() =>
+    Standing IStateful.Standing() =>
         new("case", "案件", Number.Length > 0 ? $"{Number} {Title}" : Title, Agency.ShortName, State.InChinese(), $"/cases/{Id}", [.. CaseTurns.Of(this)])
         {
             Group = WorkGroup.Cases,

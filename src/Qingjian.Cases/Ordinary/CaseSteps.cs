@@ -58,7 +58,7 @@ internal enum CaseStage
 }
 
 /// <summary>The steps of a case with their rules, for the page 办案条件 and for the check of the file.</summary>
-internal sealed class CaseSteps(Life<Case> life, IEnumerable<FirstStep> openings, Workflow<Case> workflow, CaseServices caseServices, IServiceProvider services)
+internal sealed class CaseSteps(StateMachine<Case> stateMachine, IEnumerable<FirstStep> openings, Workflow<Case> workflow, CaseServices caseServices, IServiceProvider services)
 {
     /// <summary>The steps at which the stage changes in the declaration of the state machine. Every other has that of the step before it.</summary>
     internal static readonly Dictionary<string, CaseStage> StageFrom = new()
@@ -118,7 +118,7 @@ internal sealed class CaseSteps(Life<Case> life, IEnumerable<FirstStep> openings
             .. openings.Select(each => Described(each.Stage, new(each.Kind, each.Word, each.Class, Permission.InvestigateCases, [], null))),
         ];
         var stage = CaseStage.Filing;
-        foreach (var act in life.Declared)
+        foreach (var act in stateMachine.Declared)
         {
             stage = StageFrom.GetValueOrDefault(act.Kind, stage);
             if (act.Permission is not null)
@@ -137,8 +137,8 @@ internal sealed class CaseSteps(Life<Case> life, IEnumerable<FirstStep> openings
             each => each.StepId,
             each => each.Code
         );
-        var acts = life
-            .Declared.Select(act => (act.Kind, act.Word, act.Class))
+        var acts = stateMachine
+            .Declared.Select(act => (act.Kind, act.Label, act.Class))
             .Concat(openings.Select(each => (each.Kind, each.Word, each.Class)))
             .Distinct()
             .ToLookup(act => act.Kind);
@@ -163,7 +163,7 @@ internal sealed class CaseSteps(Life<Case> life, IEnumerable<FirstStep> openings
     private StepConditions Described(CaseStage stage, ActionSummary act) =>
         new(
             act.Kind,
-            act.Word,
+            act.Label,
             stage,
             [.. Enum.GetValues<Role>().Where(role => Permissions.Of(role).Any(permission => permission == act.Permission || permission == act.Also))],
             [.. act.From.Cast<CaseState>().Distinct().Order()],

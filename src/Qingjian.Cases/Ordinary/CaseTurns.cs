@@ -19,14 +19,14 @@ internal static class CaseTurns
 
     public static IEnumerable<Turn> Of(Case file)
     {
-        if (file.Extension is { Open: true } && CaseLife.Undecided.Contains(file.State))
+        if (file.Extension is { Open: true } && CaseStateMachine.Undecided.Contains(file.State))
             yield return file.Approves(Permission.DecideCases, CaseRoleKind.Decider, "审批延期");
-        if (file.Recusal is { Granted: null } recusal && CaseLife.Underway.Contains(file.State))
+        if (file.Recusal is { Granted: null } recusal && CaseStateMachine.Underway.Contains(file.State))
             yield return file.Approves(Permission.DecideCases, CaseRoleKind.FilingApprover, "决定回避", recusal.PersonId);
         if (file.PartyChange is not null && PartyChange.Open.Contains(file.State))
             yield return file.Approves(Permission.ApproveFiling, CaseRoleKind.FilingApprover, "审批更正当事人");
         // A statement falls to the officers of the case wherever it reaches the file.
-        if (file.Defence?.Unanswered == true && CaseLife.Answers.Contains(file.State))
+        if (file.Defence?.Unanswered == true && CaseStateMachine.Answers.Contains(file.State))
             yield return file.ByOfficers("复核陈述申辩");
         // The hearing is held whatever the agency does meanwhile; its chair records it.
         if (file is { Hearing: { RecordedAt: null } hearing, State: CaseState.Notified or CaseState.Hearing or CaseState.LegalReview or CaseState.Collective })
@@ -36,9 +36,9 @@ internal static class CaseTurns
                 People = [hearing.ChairId],
                 ShowsFrom = hearing.At,
             };
-        if (CaseLife.Underway.Contains(file.State) && PenaltyKinds.CurbDue(file))
+        if (CaseStateMachine.Underway.Contains(file.State) && PenaltyKinds.CurbDue(file))
             yield return file.By(Permission.DecideCases, CaseRoleKind.Decider, PenaltyKinds.CurbStep);
-        if (CaseLife.Underway.Contains(file.State) && file.Rectification is { PlannedOn: { } planned, ReinspectedOn: null })
+        if (CaseStateMachine.Underway.Contains(file.State) && file.Rectification is { PlannedOn: { } planned, ReinspectedOn: null })
             yield return file.ByOfficers("暗查、登记复查", WorkGroup.Visit) with
             {
                 ShowsFrom = BeijingTime.StartOf(planned),
@@ -58,7 +58,7 @@ internal static class CaseTurns
             yield return file.ByOfficers("登记原案卷的证据、依据和裁量");
         foreach (var turn in OfStage(file).Concat(OfCourtWindow(file)))
             yield return turn;
-        if (CaseLife.Underway.Contains(file.State) && file.Rectification is { ServedOn: not null, PlannedOn: null, ReinspectedOn: null })
+        if (CaseStateMachine.Underway.Contains(file.State) && file.Rectification is { ServedOn: not null, PlannedOn: null, ReinspectedOn: null })
             yield return file.ByOfficers("登记复查", WorkGroup.Visit);
         foreach (var turn in OfParty(file))
             yield return turn;

@@ -80,7 +80,7 @@ internal sealed class CaseWork(CaseServices services, Case file, Work work, Side
 
     /// <summary>Another thing moves with the case.</summary>
     public Task<Refusal?> Along<TOther, TAction, TRequest>(TOther other, TRequest request)
-        where TOther : class, ILiving
+        where TOther : class, IStateful
         where TAction : EntityAction<TOther, TRequest> => work.Along<TOther, TAction, TRequest>(other, request);
 
     /// <summary>The refusal of the first broken rule that binds the caller, or null.</summary>

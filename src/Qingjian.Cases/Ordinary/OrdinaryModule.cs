@@ -74,7 +74,7 @@ internal static class OrdinaryModule
         return services.AddScoped<ISourceSearch, FindCases>().AddScoped<IBundleSource, CaseBundle>().AddScoped<IKeptEvidence, KeptCaseEvidence>();
     }
 
-    public static void MapOrdinary(this IEndpointRouteBuilder app, Life<Case, CaseState> life)
+    public static void MapOrdinary(this IEndpointRouteBuilder app, StateMachine<Case, CaseState> stateMachine)
     {
         var clues = app.MapGroup("/api/clues").WithTags("cases");
         ProposeFiling.Map(clues);
@@ -94,8 +94,8 @@ internal static class OrdinaryModule
         ReadLinked.Map(cases);
         SuggestFine.Map(cases);
         CaseLabelActions.Map(cases, app.MapGroup("/api/case-labels").WithTags("cases"));
-        cases.MapLife(life, Done);
-        cases.MapPreview(life, Permission.ReadCases);
+        cases.MapWorkflow(stateMachine, Done);
+        cases.MapPreview(stateMachine, Permission.ReadCases);
         PartRoutes.Map(cases);
         ReadBlankReceipt.Map(app.MapGroup("/api/papers").WithTags("papers"));
         app.MapInterviews();
@@ -113,7 +113,7 @@ internal static class OrdinaryModule
         PartyPapers.Map(mine);
         PartRoutes.MapOfParty(mine);
         ReadPlainPage.Map(app.MapGroup("/api/papers").WithTags("papers"), mine);
-        mine.MapLife(life, Permission.StateDefence, Done);
+        mine.MapWorkflow(stateMachine, Permission.StateDefence, Done);
 
         static Task<CaseDone> Done(Case file, Work work) => Task.FromResult(CaseDone.Of(file, work));
     }

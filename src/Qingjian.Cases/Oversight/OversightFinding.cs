@@ -49,7 +49,7 @@ internal enum OversightFindingState
 }
 
 /// <summary>稽查问题: what an agency did wrong, until it is put right.</summary>
-internal sealed class OversightFinding : ILiving<OversightFindingState>, IOverseen
+internal sealed class OversightFinding : IStateful<OversightFindingState>, IOverseen
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -9,7 +9,7 @@ internal static class OversightModule
     {
         services.AddRows(Tables).AddScoped<AgencyWork>().AddRecurring<WatchFindings>(TimeSpan.FromHours(1));
         services
-            .AddLife<MattersDb, OversightRound>(OversightLives.OfRound)
+            .AddWorkflow<MattersDb, OversightRound>(OversightStateMachines.OfRound)
             .Corrects<OversightRound>(it =>
                 it.By(Permission.ScoreFiles)
                     .NotFor((x, caller) => !x.ByDivision.StartsWith(caller.Division, StringComparison.Ordinal), "稽查由组织它的机关更正。")
@@ -19,7 +19,7 @@ internal static class OversightModule
                     .CorrectedBy("send-back")
                     .WithdrawnBy("void")
             )
-            .AddLife<MattersDb, OversightFinding>(OversightLives.OfFinding)
+            .AddWorkflow<MattersDb, OversightFinding>(OversightStateMachines.OfFinding)
             .Corrects<OversightFinding>(it =>
                 it.NotCorrected("问题写在稽查意见书里，被稽查单位据此整改。记错的请撤销后重新记录。").CorrectedBy("assign", "send-back").WithdrawnBy("drop")
             )
@@ -31,13 +31,13 @@ internal static class OversightModule
     {
         var rounds = app.MapGroup("/api/oversights").WithTags("oversight");
         rounds.MapPost("/", PlanOversight.Handle).Requires(Permission.ScoreFiles).WithSummary("计划执法稽查");
-        rounds.MapLife(OversightLives.OfRound, ListOversights.Register);
+        rounds.MapWorkflow(OversightStateMachines.OfRound, ListOversights.Register);
         ReadOversight.Map(rounds);
 
         var findings = app.MapGroup("/api/oversight-findings").WithTags("oversight");
         ListFindings.Map(findings);
-        findings.MapFile<OversightFinding, ListFindings.Row>(Permission.ReadCases, ListFindings.Row.Of, ListFindings.Runs);
-        findings.MapLife(OversightLives.OfFinding);
+        findings.MapDetails<OversightFinding, ListFindings.Row>(Permission.ReadCases, ListFindings.Row.Of, ListFindings.Runs);
+        findings.MapWorkflow(OversightStateMachines.OfFinding);
     }
 
     private static void Tables(ModelBuilder model)

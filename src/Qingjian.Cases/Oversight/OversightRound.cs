@@ -62,7 +62,7 @@ internal static class OversightSides
 }
 
 /// <summary>执法稽查 of one agency, in whose area it lies: from the plan to the last finding that is put right.</summary>
-internal sealed class OversightRound : ILiving<OversightState>, IOverseen
+internal sealed class OversightRound : IStateful<OversightState>, IOverseen
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -15,12 +15,12 @@ internal static class PastCasesModule
             .AddPastImport<ImportOpenCases>();
 
     /// <summary>Adds its act to the life of a case, and opens those by which the paper file is entered. After all other acts.</summary>
-    public static void WithPast(this Life<Case, CaseState> life) =>
-        life.UserAction<RecordService, RecordService.Request>(
+    public static void WithPast(this StateMachine<Case, CaseState> stateMachine) =>
+        stateMachine.UserAction<RecordService, RecordService.Request>(
                 "record-service",
                 "登记送达日期",
                 Permission.ServeDocuments,
-                Way.From(CaseState.Decided, CaseState.NoPenalty).To(CaseState.Served)
+                Transition.From(CaseState.Decided, CaseState.NoPenalty).To(CaseState.Served)
             )
             .AlsoWhile(
                 ImportedCase.TakesPaperFile,
@@ -34,7 +34,7 @@ internal static class PastCasesModule
                 "approve-deviation",
                 "refuse-deviation"
             )
-            .AlsoWhile(file => file.DecidedElsewhere() && CaseLife.Underway.Contains(file.State), "choose-basis");
+            .AlsoWhile(file => file.DecidedElsewhere() && CaseStateMachine.Underway.Contains(file.State), "choose-basis");
 
     public static void MapPastCases(this IEndpointRouteBuilder app) => ListOldDecisions.Map(app.MapGroup("/api/old-decisions").WithTags("discretion"));
 }

@@ -10,8 +10,8 @@ namespace Qingjian.Cases.Quality;
 /// <summary>The quality of cases: what a file lacks, its scoring, and figures over all.</summary>
 internal static class QualityModule
 {
-    public static void AddQualityActs(this Life<Case, CaseState> life) =>
-        life.UserAction<LinkEvidence, LinkEvidence.Request>("link-evidence", "对应证据", Permission.InvestigateCases, Way.From(CaseState.Investigating));
+    public static void AddQualityActs(this StateMachine<Case, CaseState> stateMachine) =>
+        stateMachine.UserAction<LinkEvidence, LinkEvidence.Request>("link-evidence", "对应证据", Permission.InvestigateCases, Transition.From(CaseState.Investigating));
 
     public static IServiceCollection AddQuality(this IServiceCollection services)
     {
@@ -21,9 +21,9 @@ internal static class QualityModule
         services.AddScoped<IDataset, KindSet>().AddScoped<IDataset, FineSet>().AddScoped<IDataset, RemedySet>();
         services.AddScoped<IDataset, DiscretionSet>().AddScoped<IDataset, ScoreSet>();
         services
-            .AddLife<MattersDb, ReviewRound>(ScoringLives.Round)
+            .AddWorkflow<MattersDb, ReviewRound>(ScoringStateMachines.Round)
             .Corrects<ReviewRound>(it => it.NotCorrected("批次封存后才能证明抽取没有被干预。范围选错的，请作废后重新封存。").WithdrawnBy("void"))
-            .AddLife<MattersDb, FileReview>(ScoringLives.File)
+            .AddWorkflow<MattersDb, FileReview>(ScoringStateMachines.File)
             .Corrects<FileReview>(it => it.CorrectedBy("object", "answer").NotWithdrawn("案卷是随机抽中的，撤回就等于挑卷。"));
         services.AddKeyedScoped<IDataMigration, ClearFilingDays>(DataMigration.FilingDays);
         services.AddRecurring<SettleScores>(TimeSpan.FromHours(1)).AddRecurring<KeepTallies>(TimeSpan.FromMinutes(5));
@@ -43,15 +43,15 @@ internal static class QualityModule
 
         var rounds = Group("/api/review-rounds");
         rounds.MapPost("/", SealRound.Handle).Requires(Permission.ScoreFiles).WithSummary("建立案卷评查批次");
-        rounds.MapLife(ScoringLives.Round, ListRounds.Register);
+        rounds.MapWorkflow(ScoringStateMachines.Round, ListRounds.Register);
         ListRounds.Map(rounds);
 
         var reviews = Group("/api/file-reviews");
         ListFileReviews.Map(reviews);
         ScoresByCounty.Map(reviews);
         ReadScoreSheet.Map(reviews);
-        reviews.MapFile<FileReview, ListFileReviews.Row>(Permission.ReadCases, ListFileReviews.Row.Of);
-        reviews.MapLife(ScoringLives.File);
+        reviews.MapDetails<FileReview, ListFileReviews.Row>(Permission.ReadCases, ListFileReviews.Row.Of);
+        reviews.MapWorkflow(ScoringStateMachines.File);
 
         RouteGroupBuilder Group(string path) => app.MapGroup(path).WithTags("case-quality");
     }

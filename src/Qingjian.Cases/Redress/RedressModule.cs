@@ -2,14 +2,14 @@ using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Beside;
 using static Qingjian.Cases.Ordinary.CaseState;
 using static Qingjian.Cases.Redress.RemedyState;
-using static Qingjian.Platform.Lives.Way;
+using static Qingjian.Platform.Lives.Transition;
 
 namespace Qingjian.Cases.Redress;
 
 /// <summary>Review and suit against a decision, and what becomes of a case whose decision does not stand.</summary>
 internal static class RedressModule
 {
-    public static readonly Life<Remedy, RemedyState> Life = new Life<Remedy, RemedyState>("remedy", "复议诉讼", topic: "cases")
+    public static readonly StateMachine<Remedy, RemedyState> StateMachine = new StateMachine<Remedy, RemedyState>("remedy", "复议诉讼", topic: "cases")
         .AllSingly("复议诉讼须逐件办理。")
         .SystemAction<AwaitAnswer, EmptyRequest>("await-answer", "起算答复期限", From(Answering))
         .UserAction<AnswerRemedy, AnswerRemedy.Request>("answer", "提交答复", Permission.LegalReview, From(Answering).To(Pending))
@@ -18,9 +18,9 @@ internal static class RedressModule
         .UserAction<ConcludeRemedy, ConcludeRemedy.Request>("conclude", "登记结果", Permission.LegalReview, From(Answering, Pending).To(Ended))
         .SystemAction<ReopenRemedy, EmptyRequest>("reopen", "撤回登记错的结果", From(Ended).Or(Answering, Pending));
 
-    private static readonly Way<ReviewApplicationState> Waiting = From(ReviewApplicationState.Received);
+    private static readonly Transition<ReviewApplicationState> Waiting = From(ReviewApplicationState.Received);
 
-    private static readonly Life<ReviewApplication, ReviewApplicationState> Applications = new Life<ReviewApplication, ReviewApplicationState>(
+    private static readonly StateMachine<ReviewApplication, ReviewApplicationState> Applications = new StateMachine<ReviewApplication, ReviewApplicationState>(
         "review-application",
         "复议申请转送",
         topic: "cases"
@@ -30,10 +30,10 @@ internal static class RedressModule
         .UserAction<RecordOwnCorrection, RecordOwnCorrection.Request>("correct", "登记自行纠正", Permission.LegalReview, Waiting.To(ReviewApplicationState.Corrected))
         .UserAction<WithdrawReviewApplication, ReasonRequest>("withdraw", "登记撤回", Permission.LegalReview, Waiting.To(ReviewApplicationState.Withdrawn));
 
-    public static void Acts(Life<Case, CaseState> life)
+    public static void Acts(StateMachine<Case, CaseState> stateMachine)
     {
         CaseState[] standing = [Served, InExecution, Demanded, Court, Closed];
-        life.UserAction<BeginReview, BeginReview.Request>("begin-review", "登记行政复议", Permission.LegalReview, From(standing))
+        stateMachine.UserAction<BeginReview, BeginReview.Request>("begin-review", "登记行政复议", Permission.LegalReview, From(standing))
             .UserAction<ReceiveReview, ReceiveReview.Request>("receive-review", "收到复议申请", Permission.LegalReview, From(standing))
             .UserAction<BeginSuit, BeginSuit.Request>("begin-suit", "登记行政诉讼", Permission.LegalReview, From(standing))
             .UserAction<RevokeDecision, RevokeDecision.Request>("revoke-decision", "撤销决定", Permission.DecideCases, From([Decided, .. standing]).To(Revoked))
@@ -51,7 +51,7 @@ internal static class RedressModule
             .AddRows(model => model.Entity<Remedy>().Property(r => r.FileIds).AsJson())
             .AddScoped<Undoing>()
             .AddAttachments<MattersDb, Remedy>(nameof(Remedy.FileIds), Permission.ReadCases)
-            .AddTrack(Life)
+            .AddTrack(StateMachine)
             .Corrects<Remedy>(it =>
                 it.By(Permission.LegalReview)
                     .Field(x => x.Body)
@@ -78,7 +78,7 @@ internal static class RedressModule
 
     public static void MapRedress(this IEndpointRouteBuilder app)
     {
-        app.MapGroup("/api/remedies").WithTags("cases").MapLife(Life, ListRemedies.Register);
-        app.MapGroup("/api/review-applications").WithTags("cases").MapLife(Applications, ListReviewApplications.Register);
+        app.MapGroup("/api/remedies").WithTags("cases").MapWorkflow(StateMachine, ListRemedies.Register);
+        app.MapGroup("/api/review-applications").WithTags("cases").MapWorkflow(Applications, ListReviewApplications.Register);
     }
 }

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Redress;
 
 /// <summary>行政复议 or 行政诉讼 against a decision. It runs beside the execution, which it does not stop (处罚法 art 73).</summary>
-internal sealed class Remedy : SideTrack, ILiving<RemedyState>
+internal sealed class Remedy : SideTrack, IStateful<RemedyState>
 {
     /// <summary>Key of the party's time to sue once a review is decided, in <c>law/deadlines</c>.</summary>
     public const string SuitAfterReview = "suit_after_review";

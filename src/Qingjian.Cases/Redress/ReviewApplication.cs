@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Redress;
 
 /// <summary>An application for review that the party handed in at the bureau (行政复议法 art 32). The bureau passes it on or corrects its decision;
 /// once the review body admits it, it is a <see cref="Remedy"/>.</summary>
-internal sealed class ReviewApplication : SideTrack, ILiving<ReviewApplicationState>
+internal sealed class ReviewApplication : SideTrack, IStateful<ReviewApplicationState>
 {
     /// <summary>Keys of the times to pass it on and to correct, in <c>law/deadlines</c>.</summary>
     public static readonly string[] Limits = ["review_forward", "review_self_correct"];

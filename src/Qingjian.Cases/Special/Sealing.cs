@@ -9,7 +9,7 @@ namespace Qingjian.Cases.Special;
 internal static class Sealing
 {
     /// <summary>Where a case can be sealed: what is decided has been told to other desks already.</summary>
-    public static readonly CaseState[] Open = [.. CaseLife.Undecided, CaseState.Suspended];
+    public static readonly CaseState[] Open = [.. CaseStateMachine.Undecided, CaseState.Suspended];
 
     /// <summary>Why a case takes no seal of its own, or null: it would hide the shared evidence from those who handle the other cases.</summary>
     public static Refusal? Forbids(Case file) =>
@@ -40,7 +40,7 @@ internal static class Sealing
         laid.ForEach(seal => seal.Readers = readers);
         var evidence = await work.Db.Set<CaseEvidence>().AsNoTracking().Where(piece => cases.Contains(piece.CaseId)).ToListAsync(work.Cancellation);
         List<object> rows = [.. evidence, .. await work.Tracks(), .. visits.Rows];
-        var ids = rows.OfType<ILiving>().Select(entity => entity.Id).Concat(rows.OfType<IHoldsFiles>().SelectMany(holder => holder.Files()));
+        var ids = rows.OfType<IStateful>().Select(entity => entity.Id).Concat(rows.OfType<IHoldsFiles>().SelectMany(holder => holder.Files()));
         var advice = await work.Advice.On([.. cases, .. rows.OfType<FieldTask>().Select(task => task.Id)], work.Cancellation);
         var advised = advice.SelectMany(each => each.MaterialIds.Concat(each.EnclosureIds).Append(each.Id));
         var analysed = await work.Laboratory.Of([.. rows.OfType<Inspection>().Select(record => record.Id)], work.Cancellation);

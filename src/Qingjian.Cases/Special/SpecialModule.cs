@@ -2,14 +2,14 @@ using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Beside;
 using Qingjian.Platform.Inbox;
 using static Qingjian.Cases.Special.SpecialState;
-using static Qingjian.Platform.Lives.Way;
+using static Qingjian.Platform.Lives.Transition;
 
 namespace Qingjian.Cases.Special;
 
 /// <summary>Teams for special cases, and the seal on their files.</summary>
 internal static class SpecialModule
 {
-    private static readonly Life<SpecialCase, SpecialState> Life = new Life<SpecialCase, SpecialState>("special-case", "专案")
+    private static readonly StateMachine<SpecialCase, SpecialState> StateMachine = new StateMachine<SpecialCase, SpecialState>("special-case", "专案")
         .AllSingly("专案须逐件办理。")
         .UserAction<PlanSpecialTask, PlanSpecialTask.Request>("plan", "安排任务", Permission.ReadCases, From(Working))
         .UserAction<FinishSpecialTask, FinishSpecialTask.Request>("finish", "登记任务结果", Permission.ReadCases, From(Working))
@@ -24,18 +24,18 @@ internal static class SpecialModule
             .AddScoped<LeaderlessCases>()
             .AddScoped<IInboxSource, LeaderlessCases>()
             .AddRows(Map)
-            .AddTrack(Life)
+            .AddTrack(StateMachine)
             .Corrects<SpecialCase>(it =>
                 it.By(Permission.DecideCases).Field(x => x.Name).Field(x => x.Aim).Later(x => x.Result).CorrectedBy("add-member", "remove-member").WithdrawnBy("end")
             );
 
-    public static void Acts(Life<Case, CaseState> life) =>
-        life.UserAction<BeginSpecialCase, BeginSpecialCase.Request>("begin-special", "成立专案组", Permission.DecideCases, From(Sealing.Open));
+    public static void Acts(StateMachine<Case, CaseState> stateMachine) =>
+        stateMachine.UserAction<BeginSpecialCase, BeginSpecialCase.Request>("begin-special", "成立专案组", Permission.DecideCases, From(Sealing.Open));
 
     public static void MapSpecial(this IEndpointRouteBuilder app)
     {
         var specials = app.MapGroup("/api/special-cases").WithTags("transfers");
-        specials.MapLife(Life, ListSpecialCases.Register);
+        specials.MapWorkflow(StateMachine, ListSpecialCases.Register);
         AddSpecialMember.Map(specials);
         TakeOverSpecialCase.Map(app);
     }

@@ -313,7 +313,7 @@ internal sealed class DecideOnSpot(
         {
             Place = spot.Place,
         };
-        var owner = new ClockOwner(SummaryModule.Life.Type, spot.Id, spot.Division);
+        var owner = new ClockOwner(SummaryModule.StateMachine.Type, spot.Id, spot.Division);
         await clocks.Start(owner, "summary_filing", work.Today, null, null, work.Cancellation);
         if (spot.Cash is { } cash)
             await clocks.Start(owner, "cash_handover", cash.LandsOn ?? work.Today, null, null, work.Cancellation);

@@ -7,7 +7,7 @@ using Qingjian.Platform.Secrets;
 namespace Qingjian.Cases.Summary;
 
 /// <summary>当场处罚: a penalty of the summary procedure (处罚法 arts 51-53, 办法30 arts 67, 68). No case is filed for it.</summary>
-internal sealed class SpotPenalty : ILiving<SpotState>, INumbered, IOfEnterprise, IAccompanied
+internal sealed class SpotPenalty : IStateful<SpotState>, INumbered, IOfEnterprise, IAccompanied
 {
     public required string Id { get; init; }
     public long Version { get; set; }

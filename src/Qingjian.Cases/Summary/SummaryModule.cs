@@ -6,7 +6,7 @@ using Qingjian.Cases.Ordinary.Approving;
 using Qingjian.Cases.Ordinary.Serving;
 using Qingjian.Cases.Redress;
 using static Qingjian.Cases.Summary.SpotState;
-using static Qingjian.Platform.Lives.Way;
+using static Qingjian.Platform.Lives.Transition;
 
 namespace Qingjian.Cases.Summary;
 
@@ -16,7 +16,7 @@ internal static class SummaryModule
     private static readonly SpotState[] Open = [SpotState.Issued, Filed, Demanded, Court];
     private static readonly SpotState[] InForce = [.. Open, Closed];
 
-    public static readonly Life<SpotPenalty, SpotState> Life = new Life<SpotPenalty, SpotState>("spot-penalty", "当场处罚", topic: "cases")
+    public static readonly StateMachine<SpotPenalty, SpotState> StateMachine = new StateMachine<SpotPenalty, SpotState>("spot-penalty", "当场处罚", topic: "cases")
         .AllSingly("当场处罚须逐件办理。")
         .UserAction<FileSpotPenalty, EmptyRequest>("file", "报机关备案", Permission.ExecuteDecisions, From(SpotState.Issued).To(Filed))
         .UserAction<ReceiveCash, ReceiveCash.Request>("receive-cash", "收到交来的罚款", Permission.ExecuteDecisions, From(SpotState.Issued, Filed, Revoked))
@@ -53,7 +53,7 @@ internal static class SummaryModule
         services
             .AddRows(Map)
             .AddSingleton<SummaryLaw>()
-            .AddLife<MattersDb, SpotPenalty>(Life)
+            .AddWorkflow<MattersDb, SpotPenalty>(StateMachine)
             .Corrects<SpotPenalty>(it =>
                 it.By(Permission.ExecuteDecisions)
                     .Parts<CorrectCase>((finder, x, ct) => finder.Parts(x, ct))
@@ -73,7 +73,7 @@ internal static class SummaryModule
     {
         DecideOnSpot.Map(app.MapGroup("/api/clues").WithTags("cases"));
         var penalties = app.MapGroup("/api/spot-penalties").WithTags("cases");
-        penalties.MapLife(Life, ListSpotPenalties.Register);
+        penalties.MapWorkflow(StateMachine, ListSpotPenalties.Register);
         SpotPenaltyParts.Map(penalties);
     }
 

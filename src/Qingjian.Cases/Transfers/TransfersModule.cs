@@ -10,7 +10,7 @@ using Qingjian.Cases.Transfers.Detention;
 using Qingjian.Cases.Transfers.Hints;
 using Qingjian.Cases.Transfers.Referrals;
 using Qingjian.Platform.Inbox;
-using static Qingjian.Platform.Lives.Way;
+using static Qingjian.Platform.Lives.Transition;
 
 namespace Qingjian.Cases.Transfers;
 
@@ -34,7 +34,7 @@ internal static class TransfersModule
                 CountedKind.Of<DetentionTransfer>("detention", "移送行政拘留", "已移送公安机关的行政拘留案件，按移送日期", nameof(Transfer.DeliveredAt))
             )
             .AddSingleton(CountedKind.Of<CrimeTransfer>("crime", "移送涉嫌犯罪", "已移送公安机关的涉嫌犯罪案件，按移送日期", nameof(Transfer.DeliveredAt)))
-            .AddTrack(CrimeLife.Table)
+            .AddTrack(CrimeStateMachine.Table)
             .Corrects<CrimeTransfer>(it =>
                 it.By(Permission.InvestigateCases)
                     .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
@@ -53,7 +53,7 @@ internal static class TransfersModule
                     .CorrectedBy("enclose", "supplement")
                     .WithdrawnBy("refuse")
             )
-            .AddTrack(DemandLife.Table)
+            .AddTrack(DemandStateMachine.Table)
             .Corrects<TransferDemand>(it =>
                 it.By(Permission.InvestigateCases)
                     .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
@@ -64,7 +64,7 @@ internal static class TransfersModule
                     .ReliedOn(_ => true, "检察意见是案卷的一部分")
                     .WithdrawnBy("withdraw")
             )
-            .AddTrack(DetentionLife.Table)
+            .AddTrack(DetentionStateMachine.Table)
             .Corrects<DetentionTransfer>(it =>
                 it.By(Permission.InvestigateCases)
                     .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
@@ -83,7 +83,7 @@ internal static class TransfersModule
                     .CorrectedBy("resubmit", "supplement")
                     .WithdrawnBy("refuse")
             )
-            .AddTrack(ReferralLife.Table)
+            .AddTrack(ReferralStateMachine.Table)
             .Corrects<Referral>(it =>
                 it.By(Permission.InvestigateCases)
                     .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
@@ -96,7 +96,7 @@ internal static class TransfersModule
                     .NotCorrected($"受移送机关选错的，请不批准移送后重新提请。{Answered}")
                     .WithdrawnBy("refuse")
             )
-            .AddTrack(DamageLife.Table)
+            .AddTrack(DamageStateMachine.Table)
             .Corrects<DamageClaim>(it =>
                 it.By(Permission.InvestigateCases)
                     .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
@@ -109,19 +109,19 @@ internal static class TransfersModule
                     .WithdrawnBy("decline")
             );
 
-    public static void Acts(Life<Case, CaseState> life)
+    public static void Acts(StateMachine<Case, CaseState> stateMachine)
     {
-        CaseState[] open = [.. CaseLife.Underway, CaseState.Terminated, CaseState.Transferred],
+        CaseState[] open = [.. CaseStateMachine.Underway, CaseState.Terminated, CaseState.Transferred],
             any = [.. open, .. ProposeCrimeTransfer.OnDemand],
-            undecided = [.. CaseLife.Undecided, CaseState.Suspended];
-        life.UserAction<EnterCrimeFigures, EnterCrimeFigures.Request>("enter-crime-figures", "核对是否涉嫌犯罪", Permission.InvestigateCases, From(HintsOfCase.Answered))
+            undecided = [.. CaseStateMachine.Undecided, CaseState.Suspended];
+        stateMachine.UserAction<EnterCrimeFigures, EnterCrimeFigures.Request>("enter-crime-figures", "核对是否涉嫌犯罪", Permission.InvestigateCases, From(HintsOfCase.Answered))
             .UserAction<DismissCrimeHints, ReasonRequest>("dismiss-crime-hints", "认定不涉嫌犯罪", Permission.InvestigateCases, From(HintsOfCase.Answered))
             .UserAction<ApproveNoCrime, ReasonRequest>("approve-no-crime", "批准不移送涉嫌犯罪", Permission.DecideCases, From(HintsOfCase.Answered))
             .UserAction<RejectNoCrime, ReasonRequest>("reject-no-crime", "退回不涉嫌犯罪的认定", Permission.DecideCases, From(HintsOfCase.Answered))
             .UserAction<ProposeCrimeTransfer, ProposeCrimeTransfer.Request>("propose-crime-transfer", "提请移送涉嫌犯罪", Permission.InvestigateCases, From(any))
             .UserAction<EnterDemand, EnterDemand.Request>("enter-demand", "登记检察意见", Permission.InvestigateCases, From(any))
             .UserAction<ProposeDetention, ProposeDetention.Request>("propose-detention", "移送行政拘留", Permission.InvestigateCases, From(open))
-            .UserAction<ForgoDetention, ReasonRequest>("forgo-detention", "说明不移送拘留的理由", Permission.InvestigateCases, From(CaseLife.Underway))
+            .UserAction<ForgoDetention, ReasonRequest>("forgo-detention", "说明不移送拘留的理由", Permission.InvestigateCases, From(CaseStateMachine.Underway))
             .UserAction<ProposeReferral, ProposeReferral.Request>("propose-referral", "移送其他机关", Permission.InvestigateCases, From(open))
             .UserAction<RaiseDamageClue, RaiseDamageClue.Request>("raise-damage-clue", "登记损害赔偿线索", Permission.InvestigateCases, From(open))
             .UserAction<EndByTransfer, Ticked>(EndByTransfer.Name, "移送后不再处罚", Permission.DecideCases, From(undecided).To(CaseState.Transferred))
@@ -135,26 +135,26 @@ internal static class TransfersModule
         ProposeDetention.Map(cases);
 
         var crimes = app.MapGroup("/api/crime-transfers").WithTags("transfers");
-        crimes.MapLife(CrimeLife.Table, ListCrimeTransfers.Register);
+        crimes.MapWorkflow(CrimeStateMachine.Table, ListCrimeTransfers.Register);
         ReadTransfer.Map<CrimeTransfer>(crimes, Permission.ReadTransfers);
         ReadTransfer.MapAddressees<CrimeTransfer>(crimes);
 
         var demands = app.MapGroup("/api/transfer-demands").WithTags("transfers");
-        demands.MapLife(DemandLife.Table, ListDemands.Register);
+        demands.MapWorkflow(DemandStateMachine.Table, ListDemands.Register);
         SendDemand.Map(demands);
         ReadTransfer.MapEnclosures<TransferDemand>(demands, Permission.ReadTransfers);
 
         var detentions = app.MapGroup("/api/detention-transfers").WithTags("transfers");
-        detentions.MapLife(DetentionLife.Table, ListDetentions.Register);
+        detentions.MapWorkflow(DetentionStateMachine.Table, ListDetentions.Register);
         ReadTransfer.Map<DetentionTransfer>(detentions, Permission.ReadTransfers);
         ReadTransfer.MapAddressees<DetentionTransfer>(detentions);
 
         var referrals = app.MapGroup("/api/referrals").WithTags("transfers");
-        referrals.MapLife(ReferralLife.Table, ListReferrals.Register);
+        referrals.MapWorkflow(ReferralStateMachine.Table, ListReferrals.Register);
         ReadTransfer.Map<Referral>(referrals, Permission.ReadCases);
 
         var claims = app.MapGroup("/api/damage-claims").WithTags("transfers");
-        claims.MapLife(DamageLife.Table, ListDamageClaims.Register);
+        claims.MapWorkflow(DamageStateMachine.Table, ListDamageClaims.Register);
         claims.MapGet("/{id}/files/{file}", ListDamageClaims.Open).Requires(Permission.ReadCases).WithSummary("下载损害赔偿的材料");
     }
 

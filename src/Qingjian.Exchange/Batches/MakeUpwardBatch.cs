@@ -31,7 +31,7 @@ internal static class MakeUpwardBatch
             return Refusal.Of("nothing-to-report", $"没有新增或者变更的{form.Subject}，不用{(form.Partner is null ? "上报" : "发送")}。").ToProblem();
         // Only now: others wait for a number until the commit.
         var year = db.Today.Year;
-        batch.Number = $"上报〔{year}〕{await db.NextNumber(UpwardBatchLife.Type, "", year, ct)}号";
+        batch.Number = $"上报〔{year}〕{await db.NextNumber(UpwardBatchStateMachine.Type, "", year, ct)}号";
         await workflow.Commit(batch, workflow.BeginCreate(batch, "make", $"生成批次：可上报{batch.Count}条，有缺项{batch.Held}条", ct));
         return TypedResults.Ok(new Made(batch.Id));
     }

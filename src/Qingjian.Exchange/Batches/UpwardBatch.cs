@@ -1,6 +1,6 @@
 using Qingjian.Exchange.Forms;
 using static Qingjian.Exchange.Batches.UpwardBatchState;
-using static Qingjian.Platform.Lives.Way;
+using static Qingjian.Platform.Lives.Transition;
 
 namespace Qingjian.Exchange.Batches;
 
@@ -20,7 +20,7 @@ internal enum UpwardBatchState
 }
 
 /// <summary>上报批次: what is new or changed in an area since its rows last left in one form.</summary>
-internal sealed class UpwardBatch : ILiving<UpwardBatchState>
+internal sealed class UpwardBatch : IStateful<UpwardBatchState>
 {
     /// <summary>Most rows that leave with one batch, and most that it shows as held back.</summary>
     public const int Most = 5_000;
@@ -61,7 +61,7 @@ internal sealed class UpwardBatch : ILiving<UpwardBatchState>
 
     public Standing Standing() =>
         new(
-            UpwardBatchLife.Type,
+            UpwardBatchStateMachine.Type,
             "上报批次",
             $"{Number} {FormName}",
             Maker,
@@ -86,11 +86,11 @@ internal sealed class UpwardBatch : ILiving<UpwardBatchState>
 }
 
 /// <summary>From the check of its rows until they have left.</summary>
-internal static class UpwardBatchLife
+internal static class UpwardBatchStateMachine
 {
     public const string Type = "upward-batch";
 
-    public static readonly Life<UpwardBatch, UpwardBatchState> Table = new Life<UpwardBatch, UpwardBatchState>(Type, "上报批次")
+    public static readonly StateMachine<UpwardBatch, UpwardBatchState> Table = new StateMachine<UpwardBatch, UpwardBatchState>(Type, "上报批次")
         .UserAction<SealUpwardBatch, EmptyRequest>("seal", "定稿", Permission.ReportUpward, From(Draft).To(Sealed))
         .UserAction<RecheckUpwardBatch, EmptyRequest>("recheck", "重新核对", Permission.ReportUpward, From(Draft))
         .UserAction<SendUpwardBatch, EmptyRequest>("send", "登记上报", Permission.ReportUpward, From(Sealed).To(Sent))

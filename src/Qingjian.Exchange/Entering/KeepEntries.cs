@@ -62,7 +62,7 @@ internal sealed class KeepEntries(ExchangeDb db, UpwardForms forms, IWorkingDays
             if (fresh > 0)
             {
                 await db.Commit(new Act("outside-entry.list", OutsideEntry.Type, "list", $"{fresh}个事项要录入“{form.Name}”"), ct);
-                live.Raise(OutsideEntry.Life.Topic);
+                live.Raise(OutsideEntry.StateMachine.Topic);
                 live.Raise("inbox");
             }
             // One that a person has entered meanwhile was queued again by that.

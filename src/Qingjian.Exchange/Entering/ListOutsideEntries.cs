@@ -32,7 +32,7 @@ internal static class ListOutsideEntries
     )
     {
         Show = Of,
-        Topic = OutsideEntry.Life.Topic,
+        Topic = OutsideEntry.StateMachine.Topic,
         Numbers = [one => one.OutsideNumber],
         Texts = [one => one.Title, one => one.FormName, one => one.Persons],
         At = one => one.ListedAt,
@@ -64,7 +64,7 @@ internal static class ListOutsideEntries
     public static void Map(RouteGroupBuilder entries)
     {
         Register.Map<Filter>(entries).WithSummary("列出要录入外部系统的事项");
-        entries.MapFile<OutsideEntry, Row>(Permission.ReadCases, Of, one => one.State is OutsideEntryState.Waiting or OutsideEntryState.Changed);
+        entries.MapDetails<OutsideEntry, Row>(Permission.ReadCases, Of, one => one.State is OutsideEntryState.Waiting or OutsideEntryState.Changed);
     }
 
     private static IQueryable<OutsideEntry> Rows(ExchangeDb db, Filter filter)

@@ -2,7 +2,7 @@ using Qingjian.Exchange.Returns;
 using Qingjian.Platform.Secrets;
 using Qingjian.Platform.Upward;
 using static Qingjian.Exchange.Entering.OutsideEntryState;
-using static Qingjian.Platform.Lives.Way;
+using static Qingjian.Platform.Lives.Transition;
 
 namespace Qingjian.Exchange.Entering;
 
@@ -27,11 +27,11 @@ internal enum OutsideEntryState
 }
 
 /// <summary>外部系统录入: one matter that has to be entered into one system from above.</summary>
-internal sealed class OutsideEntry : ILiving<OutsideEntryState>
+internal sealed class OutsideEntry : IStateful<OutsideEntryState>
 {
     public const string Type = "outside-entry";
 
-    public static readonly Life<OutsideEntry, OutsideEntryState> Life = new Life<OutsideEntry, OutsideEntryState>(Type, "录入事项", topic: "outside-entries")
+    public static readonly StateMachine<OutsideEntry, OutsideEntryState> StateMachine = new StateMachine<OutsideEntry, OutsideEntryState>(Type, "录入事项", topic: "outside-entries")
         .UserAction<EnterOutside, EnterOutside.Request>("enter", "登记已录入", Permission.MendReturns, From(Waiting, Changed).To(Entered))
         .UserAction<RenumberOutside, RenumberOutside.Request>("renumber", "更正对方编号", Permission.MendReturns, From(Entered, Changed))
         .Singly("每个事项有自己的编号，请逐个更正。")

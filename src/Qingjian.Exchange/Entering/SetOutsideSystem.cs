@@ -73,7 +73,7 @@ internal static class SetOutsideSystem
         (system.PersonId, system.PersonName, system.TakesFile, system.Stopped) = (person?.PersonId, person?.Name, request.TakesFile, request.Stopped);
         var title = request.Stopped ? $"停用“{request.Form}”" : $"设定“{request.Form}”：{request.DayField}后{request.WorkingDays}个工作日内录入";
         await db.Commit(new Act("outside-system.set", "outside-system", system.Id, title).Enter("config", request), ct);
-        live.Raise(OutsideEntry.Life.Topic);
+        live.Raise(OutsideEntry.StateMachine.Topic);
         return TypedResults.NoContent();
     }
 

@@ -22,10 +22,10 @@ internal static class HandOutParcel
             return Refusal.Of("not-packed", "这一批没有制成交换包。").ToProblem();
         if (
             !(await BatchTable.Of(batch, db, ct)).Try(out var table, out var why)
-            || !(await attestations.Of(new(UpwardBatchLife.Type, id), digest, ct)).Try(out var attestation, out why)
+            || !(await attestations.Of(new(UpwardBatchStateMachine.Type, id), digest, ct)).Try(out var attestation, out why)
         )
             return why.ToProblem();
-        await trail.Note(new Act("upward-batch.export", UpwardBatchLife.Type, id, $"下载{batch.Number}的交换包 {batch.Count} 条"), ct);
+        await trail.Note(new Act("upward-batch.export", UpwardBatchStateMachine.Type, id, $"下载{batch.Number}的交换包 {batch.Count} 条"), ct);
         var zip = new ParcelZip(Encoding.UTF8.GetBytes(manifest), table.Csv(byCodes: false), attestation)
         {
             Attached = (await db.Attached(batch, files, ct)).ConvertAll(each =>

@@ -12,13 +12,13 @@ internal enum ParcelState
 }
 
 /// <summary>交换包: a batch of a lower house or of a partner that came as a file and passed every check.</summary>
-internal sealed class Parcel : ILiving<ParcelState>
+internal sealed class Parcel : IStateful<ParcelState>
 {
-    public static readonly Life<Parcel, ParcelState> Life = new Life<Parcel, ParcelState>("parcel", "交换包").UserAction<EmptyRequest>(
+    public static readonly StateMachine<Parcel, ParcelState> StateMachine = new StateMachine<Parcel, ParcelState>("parcel", "交换包").UserAction<EmptyRequest>(
         "finish",
         "办结",
         Permission.ReportUpward,
-        Way.From(ParcelState.Arrived).To(ParcelState.Finished)
+        Transition.From(ParcelState.Arrived).To(ParcelState.Finished)
     );
 
     public required string Id { get; init; }

@@ -66,7 +66,7 @@ internal static class ReceiveParcel
         var senders = await db.Senders.AsNoTracking().Where(one => one.Division == division).ToListAsync(ct);
         if (senders.Find(one => one.SenderDivision == said.Sender) is not { } sender)
             return Refusal.Of("parcel-sender", "这个交换包的发送方没有登记。请先通过其他途径取得对方的公钥，登记发送方或者协作单位。");
-        var attested = Attestations.Check(zip.Attestation, sender.PublicKeys, UpwardBatchLife.Type, zip.ManifestBytes);
+        var attested = Attestations.Check(zip.Attestation, sender.PublicKeys, UpwardBatchStateMachine.Type, zip.ManifestBytes);
         if (attested == Attested.ByOtherKey)
             return Refusal.Of("parcel-key", $"这个交换包不是用{sender.Name}登记的密钥签名的。请向对方核实；对方换过密钥的，重新登记公钥。");
         if (attested != Attested.Proved || !said.Files.Zip(zip.Attached.Prepend(zip.Rows)).All(file => file.First.Describes(file.Second)))

@@ -86,8 +86,8 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
 
     public Task Taken(CancellationToken ct)
     {
-        live.Raise(UpwardBatchLife.Table.Topic);
-        live.Raise(ReturnedRowLife.Table.Topic);
+        live.Raise(UpwardBatchStateMachine.Table.Topic);
+        live.Raise(ReturnedRowStateMachine.Table.Topic);
         live.Raise("inbox");
         return Task.CompletedTask;
     }

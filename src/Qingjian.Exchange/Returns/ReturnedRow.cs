@@ -1,6 +1,6 @@
 using Qingjian.Platform.Upward;
 using static Qingjian.Exchange.Returns.ReturnedRowState;
-using static Qingjian.Platform.Lives.Way;
+using static Qingjian.Platform.Lives.Transition;
 
 namespace Qingjian.Exchange.Returns;
 
@@ -20,7 +20,7 @@ internal enum ReturnedRowState
 }
 
 /// <summary>上报退回: a row that a platform has refused, before whoever can mend its matter.</summary>
-internal sealed class ReturnedRow : ILiving<ReturnedRowState>
+internal sealed class ReturnedRow : IStateful<ReturnedRowState>
 {
     public required string Id { get; init; }
     public required string Division { get; init; }
@@ -57,9 +57,9 @@ internal sealed class ReturnedRow : ILiving<ReturnedRowState>
 }
 
 /// <summary>From the receipt to the next batch.</summary>
-internal static class ReturnedRowLife
+internal static class ReturnedRowStateMachine
 {
-    public static readonly Life<ReturnedRow, ReturnedRowState> Table = new Life<ReturnedRow, ReturnedRowState>("returned-row", "退回事项")
+    public static readonly StateMachine<ReturnedRow, ReturnedRowState> Table = new StateMachine<ReturnedRow, ReturnedRowState>("returned-row", "退回事项")
         .UserAction<MendReturnedRow, EmptyRequest>("mend", "更正后再报", Permission.MendReturns, From(Open).To(Mended).Or(Resent))
         .UserAction<ReasonRequest>("waive", "不再上报", Permission.ReportUpward, From(Open).To(Waived), guard: (row, caller) => row.Matter.NotFor(caller))
         .SystemAction<CloseReturnedRow, string>("resend", "再报", From(Open, Mended).To(Resent));

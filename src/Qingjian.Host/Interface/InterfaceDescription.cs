@@ -38,7 +38,7 @@ internal static class InterfaceDescription
     {
         Add(document.Extensions ??= new Dictionary<string, IOpenApiExtension>(), "x-kinds", context.ApplicationServices.GetRequiredService<ObjectWords>().All);
         Add(document.Extensions, "x-files", new { FileKinds.Most, FileKinds.Endings });
-        Add(document.Extensions, "x-topics", LiveTopics.With(context.ApplicationServices.GetServices<ILife>().Select(life => life.Topic)));
+        Add(document.Extensions, "x-topics", LiveTopics.With(context.ApplicationServices.GetServices<IStateMachine>().Select(stateMachine => stateMachine.Topic)));
         return Task.CompletedTask;
     }
 

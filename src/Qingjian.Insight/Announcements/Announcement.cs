@@ -1,5 +1,5 @@
 using static Qingjian.Insight.Announcements.AnnouncementState;
-using static Qingjian.Platform.Lives.Way;
+using static Qingjian.Platform.Lives.Transition;
 
 namespace Qingjian.Insight.Announcements;
 
@@ -29,7 +29,7 @@ internal enum AnnouncementState
 }
 
 /// <summary>公告: what the public is told while a case runs. Its words are the house's own and hold no facts of the case.</summary>
-internal sealed class Announcement : ILiving<AnnouncementState>
+internal sealed class Announcement : IStateful<AnnouncementState>
 {
     public required string Id { get; init; }
     public required string CaseId { get; init; }
@@ -65,9 +65,9 @@ internal sealed class Announcement : ILiving<AnnouncementState>
 }
 
 /// <summary>A notice runs its time, unless its occasion goes first.</summary>
-internal static class AnnouncementLife
+internal static class AnnouncementStateMachine
 {
-    public static readonly Life<Announcement, AnnouncementState> Table = new Life<Announcement, AnnouncementState>("announcement", "公告")
+    public static readonly StateMachine<Announcement, AnnouncementState> Table = new StateMachine<Announcement, AnnouncementState>("announcement", "公告")
         .UserAction<ReasonRequest>("take-down", "撤下", Permission.ServeDocuments, From(Shown).To(TakenDown))
         .SystemAction<EndAnnouncement, EndAnnouncement.Why>("end", "公告结束", From(Shown, Ran).To(Ended).Or(Ran, TakenDown));
 }

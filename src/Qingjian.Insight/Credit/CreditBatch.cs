@@ -1,5 +1,5 @@
 using static Qingjian.Insight.Credit.CreditBatchState;
-using static Qingjian.Platform.Lives.Way;
+using static Qingjian.Platform.Lives.Transition;
 
 namespace Qingjian.Insight.Credit;
 
@@ -30,7 +30,7 @@ internal enum CreditPurpose
 }
 
 /// <summary>报送批次: what one agency has to tell one credit platform. It fills by itself until a person seals it.</summary>
-internal sealed class CreditBatch : ILiving<CreditBatchState>
+internal sealed class CreditBatch : IStateful<CreditBatchState>
 {
     /// <summary>Most decisions of one batch; the next one opens another.</summary>
     public const int Most = 500;
@@ -122,9 +122,9 @@ internal sealed record CreditFacts(
 );
 
 /// <summary>From the first decision of a batch to the receipt of the platform.</summary>
-internal static class BatchLife
+internal static class BatchStateMachine
 {
-    public static readonly Life<CreditBatch, CreditBatchState> Table = new Life<CreditBatch, CreditBatchState>("credit-batch", "报送批次")
+    public static readonly StateMachine<CreditBatch, CreditBatchState> Table = new StateMachine<CreditBatch, CreditBatchState>("credit-batch", "报送批次")
         .UserAction<SealBatch, EmptyRequest>("seal", "定稿", Permission.Publish, From(Collecting).To(Sealed))
         .UserAction<RecordSending, RecordSending.Request>("send", "登记报送", Permission.Publish, From(Sealed).To(Sent))
         .SystemAction<TakeOutOfBatch, CreditEntry>("take-out", "撤出", From(Collecting).Or(Emptied));

@@ -13,7 +13,7 @@ internal enum CreditRepairState
 }
 
 /// <summary>信用修复: a party asks that its decision be shown no longer.</summary>
-internal sealed class CreditRepair : ILiving<CreditRepairState>, IOfEnterprise
+internal sealed class CreditRepair : IStateful<CreditRepairState>, IOfEnterprise
 {
     public required string Id { get; init; }
     public required string PublicationId { get; init; }
@@ -57,9 +57,9 @@ internal sealed class CreditRepair : ILiving<CreditRepairState>, IOfEnterprise
 }
 
 /// <summary>From the application to the answer.</summary>
-internal static class RepairLife
+internal static class RepairStateMachine
 {
-    public static readonly Life<CreditRepair, CreditRepairState> Table = new Life<CreditRepair, CreditRepairState>("credit-repair", "信用修复申请")
-        .UserAction<GrantRepair, EmptyRequest>("grant", "准予修复", Permission.Publish, Way.From(CreditRepairState.Asked).To(CreditRepairState.Granted))
-        .UserAction<RefuseRepair, ReasonRequest>("refuse", "不予修复", Permission.Publish, Way.From(CreditRepairState.Asked).To(CreditRepairState.Refused));
+    public static readonly StateMachine<CreditRepair, CreditRepairState> Table = new StateMachine<CreditRepair, CreditRepairState>("credit-repair", "信用修复申请")
+        .UserAction<GrantRepair, EmptyRequest>("grant", "准予修复", Permission.Publish, Transition.From(CreditRepairState.Asked).To(CreditRepairState.Granted))
+        .UserAction<RefuseRepair, ReasonRequest>("refuse", "不予修复", Permission.Publish, Transition.From(CreditRepairState.Asked).To(CreditRepairState.Refused));
 }

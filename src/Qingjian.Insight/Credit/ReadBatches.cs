@@ -39,7 +39,7 @@ internal static class ReadBatches
 
     public static void Map(RouteGroupBuilder batches)
     {
-        batches.MapLife(BatchLife.Table, Register);
+        batches.MapWorkflow(BatchStateMachine.Table, Register);
         batches.MapGet("/{id}/entries", Entries).Requires(Permission.ReadPublicity).WithSummary("信用报送批次的条目");
         batches.MapGet("/{id}/file", Download).Requires(Permission.Publish).WithSummary("下载信用报送文件");
     }

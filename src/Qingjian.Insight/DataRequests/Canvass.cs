@@ -3,7 +3,7 @@ using Qingjian.Platform.Datasets;
 namespace Qingjian.Insight.DataRequests;
 
 /// <summary>调度表: a question of a bureau to the areas below it. Each has its <see cref="CanvassReply"/>, and sees no other.</summary>
-internal sealed class Canvass : ILiving<CanvassState>, IShared
+internal sealed class Canvass : IStateful<CanvassState>, IShared
 {
     public required string Id { get; init; }
     public long Version { get; set; }

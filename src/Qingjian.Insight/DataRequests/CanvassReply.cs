@@ -3,7 +3,7 @@ using Qingjian.Platform.Messages;
 namespace Qingjian.Insight.DataRequests;
 
 /// <summary>The row of one area in a <see cref="Canvass"/>.</summary>
-internal sealed class CanvassReply : ILiving<CanvassReplyState>
+internal sealed class CanvassReply : IStateful<CanvassReplyState>
 {
     public required string Id { get; init; }
     public long Version { get; set; }

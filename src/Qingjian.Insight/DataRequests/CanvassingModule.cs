@@ -7,17 +7,17 @@ internal static class CanvassingModule
 {
     public static IServiceCollection AddCanvassing(this IServiceCollection services) =>
         services
-            .AddLife<InsightDb, Canvass>(CanvassLife.Table)
+            .AddWorkflow<InsightDb, Canvass>(CanvassStateMachine.Table)
             .Corrects<Canvass>(it =>
                 it.By(Permission.DispatchTasks)
                     .Field(x => x.Note)
                     .NotCorrected("名称、列和期限已经发到各单位的填报表上。设错的请截止后重新发出。")
                     .WithdrawnBy("close")
             )
-            .AddLife<InsightDb, CanvassReply>(CanvassLife.Replies)
+            .AddWorkflow<InsightDb, CanvassReply>(CanvassStateMachine.Replies)
             .Corrects<CanvassReply>(it => it.CorrectedBy("answer", "send-back").NotWithdrawn("填报表随调度表发出，每个单位一份；填错的请重新填报。"))
-            .AddMessageKind(CanvassLife.Asked, "调度表待填报")
-            .AddMessageKind(CanvassLife.Urged, "调度表催报")
+            .AddMessageKind(CanvassStateMachine.Asked, "调度表待填报")
+            .AddMessageKind(CanvassStateMachine.Urged, "调度表催报")
             .AddScoped<AskCounties>()
             .AddScoped<Prefill>()
             .AddRecurring<UrgeLateReplies>(UrgeLateReplies.Every);
@@ -36,9 +36,9 @@ internal static class CanvassingModule
         canvasses.MapGet("/areas", AskCounties.Areas).Requires(Permission.DispatchTasks).WithSummary("可以下发调度表的地区");
         canvasses.MapGet("/{id}/table", MergeReplies.Read).Requires(Permission.ReadReports).WithSummary("调度表的汇总表");
         canvasses.MapGet("/{id}/table/export", MergeReplies.Export).Requires(Permission.ReadReports);
-        canvasses.MapLife(CanvassLife.Table, ListCanvasses.Register);
+        canvasses.MapWorkflow(CanvassStateMachine.Table, ListCanvasses.Register);
         var replies = app.MapGroup("/api/canvass-replies").WithTags("canvasses");
-        replies.MapFile<CanvassReply, ListCanvasses.Reply>(Permission.ReadReports, ListCanvasses.Show);
-        replies.MapLife<CanvassReply>(CanvassLife.Replies);
+        replies.MapDetails<CanvassReply, ListCanvasses.Reply>(Permission.ReadReports, ListCanvasses.Show);
+        replies.MapWorkflow<CanvassReply>(CanvassStateMachine.Replies);
     }
 }

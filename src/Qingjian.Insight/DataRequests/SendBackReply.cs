@@ -11,7 +11,7 @@ internal sealed class SendBackReply : EntityAction<CanvassReply, ReasonRequest>
     public override Task<Refusal?> Execute(CanvassReply entity, ReasonRequest request, Work work)
     {
         (entity.StandsSince, entity.UrgedAt) = (work.Now, null);
-        work.Tell(entity.Notice(CanvassLife.Asked));
+        work.Tell(entity.Notice(CanvassStateMachine.Asked));
         return Task.FromResult<Refusal?>(null);
     }
 }

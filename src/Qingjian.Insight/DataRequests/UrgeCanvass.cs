@@ -26,7 +26,7 @@ internal sealed class UrgeReply : EntityAction<CanvassReply, EmptyRequest>
     public override Task<Refusal?> Execute(CanvassReply entity, EmptyRequest request, Work work)
     {
         entity.UrgedAt = work.Now;
-        work.Tell(entity.Notice(CanvassLife.Urged));
+        work.Tell(entity.Notice(CanvassStateMachine.Urged));
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -2,7 +2,7 @@ namespace Qingjian.Insight.Disclosure;
 
 /// <summary>公开: the masked text of one decision on its way to the public site. The published copy is a row of its own.</summary>
 [SearchIndex(nameof(Number), nameof(Title), nameof(ConfirmedByName))]
-internal sealed class Publication : ILiving<PublicationState>
+internal sealed class Publication : IStateful<PublicationState>
 {
     public required string Id { get; init; }
     public required string CaseId { get; init; }
@@ -83,7 +83,7 @@ internal sealed class Publication : ILiving<PublicationState>
     public DateOnly UndoBy(Rulebook book, DateOnly today) =>
         WithdrawBy ?? book.Calendar.WorkdaysAfter(today, book.DeadlinesOn(today)!["disclosure_withdraw"].Limit).Day;
 
-    Standing ILiving.Standing() => new("publication", "决定公开", $"{Number} {Title}", "处罚决定", State.InChinese(), $"/publication/{Id}", [.. Turns()]);
+    Standing IStateful.Standing() => new("publication", "决定公开", $"{Number} {Title}", "处罚决定", State.InChinese(), $"/publication/{Id}", [.. Turns()]);
 
     private IEnumerable<Turn> Turns()
     {

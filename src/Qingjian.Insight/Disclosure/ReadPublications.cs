@@ -68,7 +68,7 @@ internal static class ReadPublications
 
     public static void Map(RouteGroupBuilder publications)
     {
-        publications.MapRegister(PublicationLife.Table, Register);
+        publications.MapRegister(PublicationStateMachine.Table, Register);
         publications.MapGet("/{id}", Read).Requires(Permission.ReadPublicity).WithSummary("决定公开的详情");
     }
 

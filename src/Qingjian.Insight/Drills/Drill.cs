@@ -23,7 +23,7 @@ internal sealed record DrillItem(string Title, decimal Points, string? Measure =
 internal sealed record DrillParticipant(string Id, string Name, string Division, string UnitId, string Unit);
 
 /// <summary>大练兵 or a contest: people are ranked by their work of some days, and by scores that are entered.</summary>
-internal sealed class Drill : ILiving<DrillState>, IShared
+internal sealed class Drill : IStateful<DrillState>, IShared
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -1,14 +1,14 @@
 using Qingjian.Platform.Undo;
 using Qingjian.Registry.Contract.Imports;
 using static Qingjian.Insight.Drills.DrillState;
-using static Qingjian.Platform.Lives.Way;
+using static Qingjian.Platform.Lives.Transition;
 
 namespace Qingjian.Insight.Drills;
 
 /// <summary>大练兵 and contests.</summary>
 internal static class DrillsModule
 {
-    public static readonly Life<Drill, DrillState> Life = new Life<Drill, DrillState>("drill", "练兵比武")
+    public static readonly StateMachine<Drill, DrillState> StateMachine = new StateMachine<Drill, DrillState>("drill", "练兵比武")
         .UserAction<EnterDrillScore, EnterDrillScore.Request>("score", "录入成绩", Permission.RunTraining, From(Running))
         .UserAction<CloseDrill, CloseDrill.Request>("close", "公布名次", Permission.RunTraining, From(Running).To(Closed))
         .UserAction<AmendDrill, AmendDrill.Request>("amend", "修改方案", Permission.RunTraining, From(Running))
@@ -16,7 +16,7 @@ internal static class DrillsModule
 
     public static void AddDrills(this IServiceCollection services) =>
         services
-            .AddLife<InsightDb, Drill>(Life)
+            .AddWorkflow<InsightDb, Drill>(StateMachine)
             .Corrects<Drill>(it => it.CorrectedBy("amend", "score").WithdrawnBy("cancel"))
             .AddScoped<DrillForm>()
             .AddScoped<RankDrill>()
@@ -27,7 +27,7 @@ internal static class DrillsModule
     {
         var drills = app.MapGroup("/api/drills").WithTags("drills");
         drills.MapPost("/", BeginDrill.Handle).Requires(Permission.RunTraining).WithSummary("发起练兵比武");
-        drills.MapLife(Life, ReadDrills.Register);
+        drills.MapWorkflow(StateMachine, ReadDrills.Register);
         ReadDrills.Map(drills);
     }
 

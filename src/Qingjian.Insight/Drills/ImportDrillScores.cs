@@ -73,7 +73,7 @@ internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImpor
 
     public Task Taken(CancellationToken ct)
     {
-        live.Raise(DrillsModule.Life.Topic);
+        live.Raise(DrillsModule.StateMachine.Topic);
         return Task.CompletedTask;
     }
 

@@ -10,9 +10,9 @@ internal static class EvaluationModule
     {
         services.AddSingleton<EvaluationLaw>().AddScoped<Reckoner>().AddScoped<DrawUpSheet>().AddScoped<IntegrityHints>().AddSingleton<ImprovementFigures>();
         services
-            .AddLife<InsightDb, ConcludedEvaluation>(EvaluationLife.Table)
+            .AddWorkflow<InsightDb, ConcludedEvaluation>(EvaluationStateMachine.Table)
             .Corrects<ConcludedEvaluation>(it => it.NotCorrected("结论和当时的指标一起存档。写错的请作废后重新作出。").WithdrawnBy("withdraw"))
-            .AddLife<InsightDb, Improvement>(ImprovementLife.Table)
+            .AddWorkflow<InsightDb, Improvement>(ImprovementStateMachine.Table)
             .Corrects<Improvement>(it =>
                 it.By(Permission.ApproveReports)
                     .NotFor((x, caller) => !x.ByDivision.StartsWith(caller.Division, StringComparison.Ordinal), "改进事项由交办的机关更正。")
@@ -31,11 +31,11 @@ internal static class EvaluationModule
 
         var concluded = Group("/api/evaluations");
         concluded.MapPost("/", ConcludeEvaluation.Handle).Requires(Permission.ApproveReports).WithSummary("作出评估结论");
-        concluded.MapLife(EvaluationLife.Table, ReadConcluded.Register);
+        concluded.MapWorkflow(EvaluationStateMachine.Table, ReadConcluded.Register);
         ReadConcluded.Map(concluded);
 
         var improvements = Group("/api/improvements");
-        improvements.MapLife(ImprovementLife.Table, ReadImprovements.Register);
+        improvements.MapWorkflow(ImprovementStateMachine.Table, ReadImprovements.Register);
         ReadImprovements.Map(improvements);
 
         RouteGroupBuilder Group(string path) => app.MapGroup(path).WithTags("evaluation");

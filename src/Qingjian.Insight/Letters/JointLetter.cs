@@ -1,5 +1,5 @@
 using static Qingjian.Insight.Letters.JointLetterState;
-using static Qingjian.Platform.Lives.Way;
+using static Qingjian.Platform.Lives.Transition;
 
 namespace Qingjian.Insight.Letters;
 
@@ -26,7 +26,7 @@ internal enum JointLetterState
 }
 
 /// <summary>联合惩戒建议函: one other authority is told of a published decision and asked to act on it.</summary>
-internal sealed class JointLetter : ILiving<JointLetterState>
+internal sealed class JointLetter : IStateful<JointLetterState>
 {
     public required string Id { get; init; }
     public required string PublicationId { get; init; }
@@ -85,9 +85,9 @@ internal sealed class JointLetter : ILiving<JointLetterState>
 }
 
 /// <summary>From the draft to the reply, and back when the decision no longer bears it.</summary>
-internal static class LetterLife
+internal static class LetterStateMachine
 {
-    public static readonly Life<JointLetter, JointLetterState> Table = new Life<JointLetter, JointLetterState>("joint-letter", "联合惩戒函")
+    public static readonly StateMachine<JointLetter, JointLetterState> Table = new StateMachine<JointLetter, JointLetterState>("joint-letter", "联合惩戒函")
         .UserAction<SignLetter, EmptyRequest>("sign", "签发", Permission.DecideCases, From(Drafted).To(Sent))
         .UserAction<ReasonRequest>("drop", "不予签发", Permission.DecideCases, From(Drafted).To(Dropped))
         .UserAction<RecordReply, RecordReply.Request>("reply", "登记回复", Permission.Publish, From(Sent).To(Answered))

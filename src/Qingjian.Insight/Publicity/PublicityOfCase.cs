@@ -42,7 +42,7 @@ internal static class PublicityOfCase
         {
             var of = publication.Id;
             var batches = db.Set<CreditEntry>().Where(e => e.PublicationId == of).Select(e => e.BatchId);
-            ILiving[] entities =
+            IStateful[] entities =
             [
                 publication,
                 .. await db.Set<CreditBatch>()
@@ -68,7 +68,7 @@ internal static class PublicityOfCase
         bool Runs(AnnouncementKind kind, string paperId) =>
             notices.Exists(a => a.Kind == kind && a.PaperId == paperId && a.State is AnnouncementState.Shown or AnnouncementState.Ran);
 
-        Line LineOf(ILiving entity, string? publicationId)
+        Line LineOf(IStateful entity, string? publicationId)
         {
             var standing = entity.Standing();
             return new(

@@ -19,7 +19,7 @@ internal enum ReportKind
 internal sealed record ReportSection(string Heading, string Text);
 
 /// <summary>日预警, 周研判 or 月通报 of one area.</summary>
-internal sealed class Report : ILiving<ReportState>
+internal sealed class Report : IStateful<ReportState>
 {
     public required string Id { get; init; }
     public long Version { get; set; }
@@ -83,7 +83,7 @@ internal sealed class Report : ILiving<ReportState>
     /// <summary>Who answers for its words, and so does not approve them.</summary>
     public IReadOnlyList<string> Writers => SubmittedBy is { } by && by != MadeBy ? [MadeBy, by] : [MadeBy];
 
-    Standing ILiving.Standing() => new("report", "报告", $"{Number} {Title}", MadeByName, State.InChinese(), $"/reports/{Id}", [.. Turns()]);
+    Standing IStateful.Standing() => new("report", "报告", $"{Number} {Title}", MadeByName, State.InChinese(), $"/reports/{Id}", [.. Turns()]);
 
     private IEnumerable<Turn> Turns()
     {

@@ -13,7 +13,7 @@ internal enum DoubtState
 }
 
 /// <summary>公众质疑: somebody says that a public figure is wrong. Its number, which only he knows, shows him the answer.</summary>
-internal sealed class FigureDoubt : ILiving<DoubtState>
+internal sealed class FigureDoubt : IStateful<DoubtState>
 {
     public required string Id { get; init; }
 
@@ -69,9 +69,9 @@ internal sealed class FigureDoubt : ILiving<DoubtState>
 }
 
 /// <summary>From the question to the answer.</summary>
-internal static class DoubtLife
+internal static class DoubtStateMachine
 {
-    public static readonly Life<FigureDoubt, DoubtState> Table = new Life<FigureDoubt, DoubtState>("doubt", "公众质疑")
-        .UserAction<AnswerDoubt, AnswerDoubt.Request>("answer", "答复", Permission.ReviewData, Way.From(DoubtState.Raised).To(DoubtState.Answered))
-        .UserAction<ReasonRequest>("dismiss", "不予答复", Permission.ReviewData, Way.From(DoubtState.Raised).To(DoubtState.Dismissed));
+    public static readonly StateMachine<FigureDoubt, DoubtState> Table = new StateMachine<FigureDoubt, DoubtState>("doubt", "公众质疑")
+        .UserAction<AnswerDoubt, AnswerDoubt.Request>("answer", "答复", Permission.ReviewData, Transition.From(DoubtState.Raised).To(DoubtState.Answered))
+        .UserAction<ReasonRequest>("dismiss", "不予答复", Permission.ReviewData, Transition.From(DoubtState.Raised).To(DoubtState.Dismissed));
 }

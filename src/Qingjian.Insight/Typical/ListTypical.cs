@@ -29,8 +29,8 @@ internal static class ListTypical
 
     public static void Map(RouteGroupBuilder typical)
     {
-        typical.MapRegister(TypicalLife.Table, Register);
-        typical.MapFile(Permission.ReadPublicity, (TypicalCase t) => new Text(t.Id, t.PublicationId, t.Title, t.Number, t.Fields, t.State));
-        typical.MapLife<TypicalCase>(TypicalLife.Table);
+        typical.MapRegister(TypicalStateMachine.Table, Register);
+        typical.MapDetails(Permission.ReadPublicity, (TypicalCase t) => new Text(t.Id, t.PublicationId, t.Title, t.Number, t.Fields, t.State));
+        typical.MapWorkflow<TypicalCase>(TypicalStateMachine.Table);
     }
 }

@@ -2,7 +2,7 @@ using Qingjian.Insight.Disclosure;
 using Qingjian.Matters.Contract;
 using Qingjian.Platform.Masking;
 using static Qingjian.Insight.Typical.TypicalCaseState;
-using static Qingjian.Platform.Lives.Way;
+using static Qingjian.Platform.Lives.Transition;
 
 namespace Qingjian.Insight.Typical;
 
@@ -22,7 +22,7 @@ internal enum TypicalCaseState
 }
 
 /// <summary>典型案例: a decided case retold for others to learn from. It names neither the party nor anybody else.</summary>
-internal sealed class TypicalCase : ILiving<TypicalCaseState>
+internal sealed class TypicalCase : IStateful<TypicalCaseState>
 {
     public required string Id { get; init; }
     public required string PublicationId { get; init; }
@@ -86,9 +86,9 @@ internal sealed class PublicTypicalCase
 }
 
 /// <summary>From the first draft to the public site, and off it.</summary>
-internal static class TypicalLife
+internal static class TypicalStateMachine
 {
-    public static readonly Life<TypicalCase, TypicalCaseState> Table = new Life<TypicalCase, TypicalCaseState>("typical-case", "典型案例")
+    public static readonly StateMachine<TypicalCase, TypicalCaseState> Table = new StateMachine<TypicalCase, TypicalCaseState>("typical-case", "典型案例")
         .UserAction<EditTypical, EditTypical.Request>("edit", "编写", Permission.Publish, From(Drafted, Withdrawn).To(Drafted))
         .UserAction<DecideTypicalDoubt, DecideDoubt.Request>("decide", "决定存疑处", Permission.Publish, From(Drafted))
         .UserAction<SubmitTypical, SubmitTypical.Request>("submit", "提交审定", Permission.Publish, From(Drafted).To(Submitted))

@@ -44,7 +44,7 @@ internal sealed record YearTable(string Title, string Note, IReadOnlyList<YearFi
 }
 
 /// <summary>行政执法统计年报 of one bureau and year. Its figures stay as they were counted until somebody counts them again.</summary>
-internal sealed class YearlyReport : ILiving<YearlyState>
+internal sealed class YearlyReport : IStateful<YearlyState>
 {
     public const string Type = "yearly-report",
         Word = "执法统计年报";

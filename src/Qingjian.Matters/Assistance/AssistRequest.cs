@@ -37,7 +37,7 @@ internal sealed record Custody(
 );
 
 /// <summary>协助调查 (办法30 art 22): another bureau obtains evidence in its own area, and it comes back with its custody.</summary>
-internal sealed class AssistRequest : ILiving<AssistState>, IShared
+internal sealed class AssistRequest : IStateful<AssistState>, IShared
 {
     public required string Id { get; init; }
     public required string Number { get; init; }

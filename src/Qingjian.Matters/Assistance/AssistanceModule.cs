@@ -56,7 +56,7 @@ internal static class AssistanceModule
     public static IServiceCollection AddAssistance(this IServiceCollection services) =>
         services
             .AddRows(Map)
-            .AddLife<MattersDb, AssistRequest>(AssistLife.Table)
+            .AddWorkflow<MattersDb, AssistRequest>(AssistStateMachine.Table)
             .Corrects<AssistRequest>(it =>
                 it.By(Permission.HandleTasks)
                     .NotWhen(x => x.State != AssistState.Asked, "对方已经签收。内容有误的，请撤回后重新发函，或者请求补充。")
@@ -72,7 +72,7 @@ internal static class AssistanceModule
         var requests = app.MapGroup("/api/assist-requests").WithTags("clues");
         AskForAssist.Map(requests);
         requests.MapGet("/{id}/exhibits/{file}", Open).Requires(Permission.ReadCases).WithSummary("下载协助调查的证据材料");
-        requests.MapLife(AssistLife.Table, Register);
+        requests.MapWorkflow(AssistStateMachine.Table, Register);
     }
 
     private static void Map(ModelBuilder model) => model.Entity<AssistRequest>().Property(request => request.Custodies).AsJson();

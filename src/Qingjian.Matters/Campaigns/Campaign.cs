@@ -52,7 +52,7 @@ internal sealed record CampaignGroup(string Name, string Duty, string Members)
 }
 
 /// <summary>专项行动, or a round of 监督帮扶: points that are looked at between two days, by groups, with their figures.</summary>
-internal sealed class Campaign : ILiving<CampaignState>, IShared, IWithdrawable
+internal sealed class Campaign : IStateful<CampaignState>, IShared, IWithdrawable
 {
     /// <summary>The kinds that are 专项检查.</summary>
     public static readonly CampaignKind[] Inspecting = [CampaignKind.Special, CampaignKind.Joint];

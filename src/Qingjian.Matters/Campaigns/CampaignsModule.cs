@@ -14,7 +14,7 @@ internal static class CampaignsModule
             .AddScoped<IInboxSource, ExamInbox>()
             .AddScoped<IAfterVisit, AfterVisit>()
             .Hears<SourcesMerged, DropDoubledPoints>()
-            .AddLife<MattersDb, Campaign>(CampaignLife.Table)
+            .AddWorkflow<MattersDb, Campaign>(CampaignStateMachine.Table)
             .Corrects<Campaign>(it =>
                 it.By(Permission.DispatchTasks)
                     .Field(c => c.Title)
@@ -29,7 +29,7 @@ internal static class CampaignsModule
                     .Then(CorrectCampaign.FollowCampaign)
                     .Withdraws(CorrectCampaign.WithdrawCampaign)
             )
-            .AddLife<MattersDb, CampaignPoint>(CampaignLife.Points)
+            .AddWorkflow<MattersDb, CampaignPoint>(CampaignStateMachine.Points)
             .Corrects<CampaignPoint>(it =>
                 it.By(Permission.DispatchTasks, Permission.CheckOrders)
                     .Field(p => p.Name)
@@ -40,7 +40,7 @@ internal static class CampaignsModule
                     .CorrectedBy("reopen", "regroup")
                     .WithdrawnBy("remove")
             )
-            .AddLife<MattersDb, ExamSite>(CampaignLife.Sites)
+            .AddWorkflow<MattersDb, ExamSite>(CampaignStateMachine.Sites)
             .Corrects<ExamSite>(it =>
                 it.By(Permission.DispatchTasks)
                     .Field(s => s.Name)
@@ -67,11 +67,11 @@ internal static class CampaignsModule
         app.MapGroup("/api/public/campaigns").WithTags("public").MapGet("/", ReadCampaignPlan.Public).Open().WithSummary("列出公布的专项检查");
         GuestPoints.Map(app);
         campaigns.MapPost("/{id}/rechecks", RecheckProblem.Handle).Requires(Permission.DispatchTasks).WithSummary("派人复查专项行动发现的问题");
-        campaigns.MapLife(CampaignLife.Table, ListCampaigns.Register);
+        campaigns.MapWorkflow(CampaignStateMachine.Table, ListCampaigns.Register);
         var points = app.MapGroup("/api/campaign-points").WithTags("campaigns");
         ListCampaigns.Map(points);
-        points.MapLife(CampaignLife.Points);
-        app.MapGroup("/api/exam-sites").WithTags("campaigns").MapLife(CampaignLife.Sites, ListCampaigns.Sites);
+        points.MapWorkflow(CampaignStateMachine.Points);
+        app.MapGroup("/api/exam-sites").WithTags("campaigns").MapWorkflow(CampaignStateMachine.Sites, ListCampaigns.Sites);
     }
 
     private static void Map(ModelBuilder model)

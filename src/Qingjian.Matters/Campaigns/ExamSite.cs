@@ -10,7 +10,7 @@ internal enum ExamSiteState
 }
 
 /// <summary>考点 of 绿色护考: a ring within which it has to be quiet at certain hours.</summary>
-internal sealed class ExamSite : ILiving<ExamSiteState>, IWithdrawable
+internal sealed class ExamSite : IStateful<ExamSiteState>, IWithdrawable
 {
     public const int UsualRadius = 500;
 

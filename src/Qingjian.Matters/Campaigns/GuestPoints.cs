@@ -33,7 +33,7 @@ internal static class GuestPoints
     {
         var points = app.MapGroup("/api/guest-points").WithTags("campaigns");
         points.MapGet("/", Read).Requires(Permission.JoinCampaigns).WithSummary("外地参加人员今天参加的行动和点位");
-        points.MapLife(CampaignLife.Points, Permission.JoinCampaigns, (point, _) => Task.FromResult(new Entered(point.Id, point.State)));
+        points.MapWorkflow(CampaignStateMachine.Points, Permission.JoinCampaigns, (point, _) => Task.FromResult(new Entered(point.Id, point.State)));
         points.MapPost("/{id}/accompany", Accompany).Requires(Permission.JoinCampaigns).WithSummary("点位：登记协同情况");
     }
 

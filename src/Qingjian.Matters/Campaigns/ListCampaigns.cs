@@ -102,7 +102,7 @@ internal static class ListCampaigns
     {
         Points.Map<Filter>(points);
         points.MapGet("/{id}/photos/{file}", Photo).Requires(Permission.ReadCases).WithSummary("下载行动点位的照片");
-        points.MapFile<CampaignPoint, Point>(Permission.ReadCases, View);
+        points.MapDetails<CampaignPoint, Point>(Permission.ReadCases, View);
     }
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Photo(

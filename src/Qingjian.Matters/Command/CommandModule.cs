@@ -13,7 +13,7 @@ internal static class CommandModule
             .AddScoped<Sites>()
             .AddScoped<FreeOfficers>()
             .AddScoped<Attendees>()
-            .AddLife<MattersDb, JointSession>(JointSessionLife.Table)
+            .AddWorkflow<MattersDb, JointSession>(JointSessionStateMachine.Table)
             .Corrects<JointSession>(it =>
                 it.By(Permission.TriageClues)
                     .NotWhen(x => x.State != JointSessionState.Open, "会商记录已经形成或取消，不再改写。议定事项可以逐项更正。")
@@ -23,7 +23,7 @@ internal static class CommandModule
                     .CorrectedBy("seat", "strike")
                     .WithdrawnBy("cancel")
             )
-            .AddLife<MattersDb, Resolution>(ResolutionLife.Table)
+            .AddWorkflow<MattersDb, Resolution>(ResolutionStateMachine.Table)
             .Corrects<Resolution>(it =>
                 it.By(Permission.TriageClues)
                     .Field(x => x.Text)
@@ -47,8 +47,8 @@ internal static class CommandModule
         var sessions = app.MapGroup("/api/joint-sessions").WithTags("joint-sessions");
         ConveneSession.Map(sessions);
         ListJointSessions.Map(sessions);
-        sessions.MapLife(JointSessionLife.Table, ListJointSessions.Register);
-        app.MapGroup("/api/resolutions").WithTags("joint-sessions").MapLife(ResolutionLife.Table, ListResolutions.Register);
+        sessions.MapWorkflow(JointSessionStateMachine.Table, ListJointSessions.Register);
+        app.MapGroup("/api/resolutions").WithTags("joint-sessions").MapWorkflow(ResolutionStateMachine.Table, ListResolutions.Register);
     }
 
     private static void Map(ModelBuilder model)

@@ -45,7 +45,7 @@ internal sealed class AcceptComplaint(MattersDb db, ISources sources, ReceiveCom
             if (work.CheckNow(JoinRules, (other, joined, entity.ReceivedAt)) is { } ended)
                 return ended;
             if (
-                ClueLife.Open.Contains(joined.State)
+                ClueStateMachine.Open.Contains(joined.State)
                 && await work.Along<Clue, AddToClue, AddToClue.Further>(joined, new(entity.Number, request.Matter.Trim())) is { } why
             )
                 return why;

@@ -125,7 +125,7 @@ internal enum Satisfaction
     nameof(Remark),
     nameof(CalledBack)
 )]
-internal sealed class Complaint : ILiving<ComplaintState>, INumbered, IWithdrawable
+internal sealed class Complaint : IStateful<ComplaintState>, INumbered, IWithdrawable
 {
     public required string Id { get; init; }
 

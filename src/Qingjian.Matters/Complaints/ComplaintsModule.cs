@@ -33,11 +33,11 @@ internal static class ComplaintsModule
             .AddScoped<Platform.Upward.IReportable, ReportableComplaints>()
             .AddScoped<IMapLayer, ComplaintsOnMap>()
             .AddScoped<INuisances, ReportedNuisances>()
-            .AddLife<MattersDb, Complaint>(ComplaintLife.Table)
+            .AddWorkflow<MattersDb, Complaint>(ComplaintStateMachine.Table)
             .Corrects<Complaint>(CorrectComplaint.Declare)
             .AddComplaintDues()
             .AddAttachments<MattersDb, Complaint>(nameof(Complaint.FileIds), Permission.ReadCases)
-            .AddLife<MattersDb, Reward>(RewardLife.Table)
+            .AddWorkflow<MattersDb, Reward>(RewardStateMachine.Table)
             .Corrects<Reward>(it => it.CorrectedBy("refuse").NotCorrected("奖励金额按等级和罚款算出。等级选错的，不予批准后重新提出。").WithdrawnBy("refuse"))
             .AddRecurring<LapseRewards>(TimeSpan.FromHours(6));
 
@@ -54,8 +54,8 @@ internal static class ComplaintsModule
         ProposeDispatch.Map(complaints);
         ComplaintProgress.Map(complaints);
         ComplaintTable.Map(complaints);
-        complaints.MapLife(ComplaintLife.Table);
-        app.MapGroup("/api/rewards").WithTags("complaints").MapLife(RewardLife.Table, ListRewards.Register);
+        complaints.MapWorkflow(ComplaintStateMachine.Table);
+        app.MapGroup("/api/rewards").WithTags("complaints").MapWorkflow(RewardStateMachine.Table, ListRewards.Register);
         var open = app.MapGroup("/api/public/complaints").WithTags("public");
         SendComplaint.Map(open);
         FollowComplaint.Map(open);

@@ -166,7 +166,7 @@ internal static class ListComplaints
     public static void Map(RouteGroupBuilder complaints)
     {
         Register.Map<Filter>(complaints).WithSummary("列出信访举报");
-        complaints.MapFile(Permission.ReadCases, (Complaint one) => Plain.Value(one), one => Register.Runs(Plain.Value(one)));
+        complaints.MapDetails(Permission.ReadCases, (Complaint one) => Plain.Value(one), one => Register.Runs(Plain.Value(one)));
         complaints.MapGet("/{id}/beside", Around).Requires(Permission.ReadCases).WithSummary("举报件的附件、相似举报、线索和奖励");
         complaints.MapGet("/rates", Sum).Requires(Permission.ReadCases).WithSummary("信访举报的办理比率");
     }

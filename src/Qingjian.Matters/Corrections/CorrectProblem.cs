@@ -22,7 +22,7 @@ internal sealed class CorrectProblem(MattersDb db, ISources sources, IUnits unit
         it.Field(one => one.FoundOn);
         it.Later(one => one.Owner);
         it.Later(one => one.Demand);
-        it.Later(one => one.MendBy).While(one => ProblemLife.Open.Contains(one.State));
+        it.Later(one => one.MendBy).While(one => ProblemStateMachine.Open.Contains(one.State));
         it.Later(one => one.Mending).While(one => one.EnterpriseId is null || one.FollowedIn is not null);
         it.Meets<ProblemRules>((rules, _) => rules.Stored);
         it.ReliedOn(one => one.State != ProblemState.Listed, "问题已经交办");
@@ -94,7 +94,7 @@ internal sealed class CorrectProblem(MattersDb db, ISources sources, IUnits unit
     {
         var one = slip.Entity;
         var printed = slip.Changed(nameof(one.Owner), nameof(one.Demand), nameof(one.MendBy), nameof(one.Target), nameof(one.Place), nameof(one.Matter));
-        if (!printed || !ProblemLife.Open.Contains(one.State) || one is not { Demand: { } demand, MendBy: { } last })
+        if (!printed || !ProblemStateMachine.Open.Contains(one.State) || one is not { Demand: { } demand, MendBy: { } last })
             return null;
         var papers = db.Set<Paper>().Where(paper => paper.OwnerId == one.Id && paper.Code == "PROBLEM");
         if (!await papers.AnyAsync(slip.Work.Cancellation) || !slip.Decide("交办单", "已经发出的交办单写的是原来的内容", "另出一份交办单"))

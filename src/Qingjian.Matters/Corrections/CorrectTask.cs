@@ -32,7 +32,7 @@ internal sealed class CorrectTask(
         it.Later(task => task.SecondPersonId).Among(Officers).While(task => IsSent(task) && task.DrawId is null);
         it.Later(task => task.Instruction).Guarded().While(IsComing);
         it.Field(task => task.Priority).While(task => IsComing(task) && task.State != TaskState.Initiated);
-        it.Later(task => task.DueAt).While(task => !TaskLife.Ended.Contains(task.State) && task.DrawId is null);
+        it.Later(task => task.DueAt).While(task => !TaskStateMachine.Ended.Contains(task.State) && task.DrawId is null);
         it.Meets<TaskRules>((rules, _) => rules.Stored);
         it.Then(slip => slip.Get<CorrectTask>().Correct(slip));
         it.NotCorrected("随线索发起的任务，对象请在线索或举报件上更正。到场以后的内容以笔录为准，请补正笔录。");

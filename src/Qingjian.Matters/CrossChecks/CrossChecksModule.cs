@@ -43,7 +43,7 @@ internal static class CrossChecksModule
             .AddScoped<ReadCrossHits>()
             .AddScoped<ISourceDoubts, ReadCrossHits>()
             .AddRecurring<RunCrossChecks>(TimeSpan.FromSeconds(15))
-            .AddLife<MattersDb, CrossHit>(CrossHit.Life)
+            .AddWorkflow<MattersDb, CrossHit>(CrossHit.StateMachine)
             .Corrects<CrossHit>(it => it.CorrectedBy("reopen", "identify").WithdrawnBy("settle"));
         return services;
     }

@@ -4,7 +4,7 @@ internal static class ReachableAction
 {
     /// <summary>A draft is written only for somebody who could now take the act whose form it fills. Null when he could.</summary>
     public static async Task<Refusal?> NotOpen<T>(this Workflow<T> workflow, T entity, string act, CancellationToken ct)
-        where T : class, ILiving
+        where T : class, IStateful
     {
         var offered = (await workflow.NextActions(entity, ct)).FirstOrDefault(next => next.Act == act);
         return offered is { Blocked: null }

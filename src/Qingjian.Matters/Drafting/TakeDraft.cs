@@ -51,7 +51,7 @@ internal static class TakeDraft
         Workflow<T> workflow,
         CancellationToken ct
     )
-        where T : class, ILiving
+        where T : class, IStateful
     {
         if (await db.Set<T>().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } entity)
             return Problems.NotFound();

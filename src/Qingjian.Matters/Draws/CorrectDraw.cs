@@ -11,7 +11,7 @@ internal static class CorrectDraw
         if (!slip.Changed(nameof(Draw.PublishBy)))
             return null;
         var (id, was, now) = (slip.Entity.Id, BeijingTime.EndOf(slip.Was(draw => draw.PublishBy)), BeijingTime.EndOf(slip.Entity.PublishBy));
-        var open = slip.Get<MattersDb>().Tasks.Where(task => task.DrawId == id && task.DueAt == was && !TaskLife.Ended.Contains(task.State));
+        var open = slip.Get<MattersDb>().Tasks.Where(task => task.DrawId == id && task.DueAt == was && !TaskStateMachine.Ended.Contains(task.State));
         var tasks = await open.ToListAsync(slip.Work.Cancellation);
         foreach (var task in tasks)
         {

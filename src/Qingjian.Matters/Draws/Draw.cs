@@ -34,7 +34,7 @@ internal sealed record Quota(string Code, string Name, int Objects, int Least, i
 internal sealed record DrawMatter(string Code, string Name, string? Basis);
 
 /// <summary>双随机抽查 of one quarter. What may be known before its last visit; the lists lie apart (<see cref="DrawLists"/>).</summary>
-internal sealed class Draw : ILiving<DrawState>
+internal sealed class Draw : IStateful<DrawState>
 {
     public required string Id { get; init; }
 
@@ -95,7 +95,7 @@ internal sealed class Draw : ILiving<DrawState>
 
     public DateOnly LastVisitDay() => VisitBy ?? PublishBy;
 
-    Standing ILiving.Standing() =>
+    Standing IStateful.Standing() =>
         new("draw", "抽查", Number, Agency, State.InChinese(), $"/draws/{Id}", [.. Turns()]) { Matter = $"双随机抽查{State.InChinese()}" };
 
     private IEnumerable<Turn> Turns()

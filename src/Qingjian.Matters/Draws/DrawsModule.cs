@@ -16,7 +16,7 @@ internal static class DrawsModule
             .AddScoped<MakeDrawnTask>()
             .AddScoped<IInboxSource, DrawInbox>()
             .AddScoped<IDataset, KeyCheckSet>()
-            .AddLife<MattersDb, Draw>(DrawLife.Table)
+            .AddWorkflow<MattersDb, Draw>(DrawStateMachine.Table)
             .Corrects<Draw>(it =>
                 it.By(Permission.DispatchTasks)
                     .Field(draw => draw.VisitBy)
@@ -43,7 +43,7 @@ internal static class DrawsModule
         SendDrawn.Map(draws);
         ListDraws.Map(draws);
         ReadDrawProgress.Map(draws);
-        draws.MapLife(DrawLife.Table, ListDraws.Register);
+        draws.MapWorkflow(DrawStateMachine.Table, ListDraws.Register);
         PublicDraws.Map(app.MapGroup("/api/public/draws").WithTags("public"));
     }
 

@@ -133,6 +133,6 @@ internal static class ListDraws
     internal static string ResultOf(FieldTask task) =>
         task.CaseId is not null ? "已立案"
         : task.Found is { } found ? $"{(found ? "发现问题" : "未发现问题")}{(task is { InspectionId: null, MergedInto: null } ? "（非现场）" : "")}"
-        : TaskLife.Ended.Contains(task.State) ? "没有检查"
+        : TaskStateMachine.Ended.Contains(task.State) ? "没有检查"
         : "尚未检查";
 }

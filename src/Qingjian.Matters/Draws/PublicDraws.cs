@@ -62,7 +62,7 @@ internal static class PublicDraws
         if (await All(db).SingleOrDefaultAsync(draw => draw.Id == id, ct) is not { } draw)
             return Problems.NotFound();
         var visits = draw.State == DrawState.Published || draw.PartlyAt is not null ? await ListDraws.Results(db, id, ct) : [];
-        var pending = draw.State == DrawState.Published ? 0 : visits.RemoveAll(each => !TaskLife.Ended.Contains(each.Task.State));
+        var pending = draw.State == DrawState.Published ? 0 : visits.RemoveAll(each => !TaskStateMachine.Ended.Contains(each.Task.State));
         var drawn = draw.Quotas.Sum(quota => quota.Count);
         return TypedResults.Ok(
             new File(

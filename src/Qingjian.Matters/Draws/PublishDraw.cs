@@ -9,9 +9,9 @@ internal sealed class PublishDraw(MattersDb db) : EntityAction<Draw, EmptyReques
     /// <summary>A drawn task that was merged into another is over when that one is.</summary>
     public static Task<int> OpenVisits(MattersDb db, string drawId, CancellationToken ct)
     {
-        var open = db.Tasks.Where(task => !TaskLife.Ended.Contains(task.State));
+        var open = db.Tasks.Where(task => !TaskStateMachine.Ended.Contains(task.State));
         var drawn = db.Tasks.IgnoreQueryFilters().Where(task => task.DrawId == drawId);
-        return drawn.CountAsync(task => !TaskLife.Ended.Contains(task.State) || open.Any(host => host.Id == task.MergedInto), ct);
+        return drawn.CountAsync(task => !TaskStateMachine.Ended.Contains(task.State) || open.Any(host => host.Id == task.MergedInto), ct);
     }
 
     public override async Task<Refusal?> Guard(Draw entity, Work work) =>
@@ -62,7 +62,7 @@ internal sealed class PublishFinished(MattersDb db) : EntityAction<Draw, EmptyRe
         if (entity.PartlyAt is not null)
             return Refusal.Of("draw-partly-public", "已办结的已经公开，其余的办结一家、公开一家。");
         var visits = await ListDraws.Results(db, entity.Id, work.Cancellation);
-        var open = visits.Count(each => !TaskLife.Ended.Contains(each.Task.State));
+        var open = visits.Count(each => !TaskStateMachine.Ended.Contains(each.Task.State));
         entity.PartlyAt = work.Now;
         work.Say($"先公开已办结的{visits.Count - open}家；其余{open}家办结后公开，随机种子随最后一家公开");
         return null;

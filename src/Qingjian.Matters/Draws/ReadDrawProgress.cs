@@ -184,7 +184,7 @@ internal static class ReadDrawProgress
     {
         var inspectors = await db.Set<DrawLists>().Where(each => each.Id == drawId).Select(each => each.Inspectors).SingleAsync(ct);
         var names = inspectors.ToDictionary(each => each.PersonId, each => each.Name);
-        var tasks = db.Tasks.AsNoTracking().Where(task => task.DrawId == drawId && !TaskLife.Ended.Contains(task.State));
+        var tasks = db.Tasks.AsNoTracking().Where(task => task.DrawId == drawId && !TaskStateMachine.Ended.Contains(task.State));
         return (await tasks.OrderBy(task => task.Id).ToListAsync(ct)).ConvertAll(task => new Open(
             task.Id,
             task.Target,

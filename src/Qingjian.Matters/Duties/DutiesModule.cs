@@ -9,7 +9,7 @@ internal static class DutiesModule
             .AddSingleton<DutyLists>()
             .AddScoped<CountDuty>()
             .AddRecurring<WatchDuties>(TimeSpan.FromHours(1))
-            .AddLife<MattersDb, DutyItem>(DutyLife.Table)
+            .AddWorkflow<MattersDb, DutyItem>(DutyStateMachine.Table)
             .Corrects<DutyItem>(it =>
                 it.By(Permission.TriageClues)
                     .Field(x => x.Task)
@@ -26,7 +26,7 @@ internal static class DutiesModule
     {
         var duties = app.MapGroup("/api/duties").WithTags("duties");
         BeginDuties.Map(duties);
-        duties.MapLife(DutyLife.Table, ListDuties.Register);
+        duties.MapWorkflow(DutyStateMachine.Table, ListDuties.Register);
     }
 
     private static void Map(ModelBuilder model) =>

@@ -16,7 +16,7 @@ internal enum DutyState
 }
 
 /// <summary>责任清单: one task of a list, with who leads, who supports, by when, and how far it is.</summary>
-internal sealed class DutyItem : ILiving<DutyState>, IWithdrawable
+internal sealed class DutyItem : IStateful<DutyState>, IWithdrawable
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

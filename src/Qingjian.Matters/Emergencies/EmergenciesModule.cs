@@ -11,7 +11,7 @@ internal static class EmergenciesModule
             .AddSingleton<EmergencyLaw>()
             .AddSingleton<EmergencyLimits>()
             .AddScoped<IDataset, EmergencySet>()
-            .AddLife<MattersDb, Emergency>(EmergencyLife.Table)
+            .AddWorkflow<MattersDb, Emergency>(EmergencyStateMachine.Table)
             .Corrects<Emergency>(it =>
                 it.By(Permission.StandDuty)
                     .Field(x => x.Title)
@@ -33,7 +33,7 @@ internal static class EmergenciesModule
         var emergencies = app.MapGroup("/api/emergencies").WithTags("emergencies");
         BeginEmergency.Map(emergencies);
         ListEmergencies.Map(emergencies);
-        emergencies.MapLife(EmergencyLife.Table, ListEmergencies.Register);
+        emergencies.MapWorkflow(EmergencyStateMachine.Table, ListEmergencies.Register);
     }
 
     private static void Map(ModelBuilder model) =>

@@ -37,7 +37,7 @@ internal enum EmergencyLevel
 internal sealed record ResponseStep(string Name, DateTimeOffset DueAt, DateTimeOffset? DoneAt, string? By, string? Note);
 
 /// <summary>突发环境事件, or a drill of one: steps with their clocks, monitoring points and rounds, reports, what was learned.</summary>
-internal sealed class Emergency : ILiving<EmergencyState>, IWithdrawable
+internal sealed class Emergency : IStateful<EmergencyState>, IWithdrawable
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

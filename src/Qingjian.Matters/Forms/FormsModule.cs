@@ -9,7 +9,7 @@ internal static class FormsModule
             .AddSingleton<QuestionBanks>()
             .AddScoped<ChecklistsInForce>()
             .AddScoped<ChecklistDrafts>()
-            .AddLife<MattersDb, OwnChecklist>(ChecklistLife.Table)
+            .AddWorkflow<MattersDb, OwnChecklist>(ChecklistStateMachine.Table)
             .Corrects<OwnChecklist>(it => it.CorrectedBy("edit", "reopen").WithdrawnBy("withdraw", "retire"))
             .AddAttachments<MattersDb>(Permission.ReadClues, (db, file) => db.Set<OwnChecklist>().Where(row => row.FileId == file))
             .AddRecurring<WatchChecklists>(TimeSpan.FromMinutes(10));
@@ -23,7 +23,7 @@ internal static class FormsModule
         var own = app.MapGroup("/api/checklists").WithTags("checklists");
         own.MapPost("/", ImportChecklist.Handle).Requires(Permission.DispatchTasks).WithSummary("导入检查清单");
         own.MapPost("/drafts", BeginChecklist.Handle).Requires(Permission.DispatchTasks).WithSummary("新建或者复制检查清单的草稿");
-        own.MapLife(ChecklistLife.Table, ShowChecklists.Register);
+        own.MapWorkflow(ChecklistStateMachine.Table, ShowChecklists.Register);
         ShowChecklists.Map(own, app.MapGroup("/api/shipped-checklists").WithTags("checklists"));
     }
 

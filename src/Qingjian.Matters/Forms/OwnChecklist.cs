@@ -25,7 +25,7 @@ internal enum ChecklistState
 }
 
 /// <summary>One edition of a checklist that a bureau wrote itself. Once it was put in force, a change is a further edition of the same code.</summary>
-internal sealed class OwnChecklist : ILiving<ChecklistState>, IShared
+internal sealed class OwnChecklist : IStateful<ChecklistState>, IShared
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

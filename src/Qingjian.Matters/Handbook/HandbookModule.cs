@@ -75,7 +75,7 @@ internal static class HandbookModule
                     text.Property(each => each.Remarks).AsJson();
                 })
             )
-            .AddLife<MattersDb, StatuteText>(StatuteTextLife.Table)
+            .AddWorkflow<MattersDb, StatuteText>(StatuteTextStateMachine.Table)
             .Corrects<StatuteText>(it => it.CorrectedBy("describe", "mend", "correct").WithdrawnBy("withdraw"))
             .AddAttachments<MattersDb>(Permission.ReadDrafts, (db, file) => db.Set<StatuteText>().Where(text => text.FileId == file));
     }
@@ -101,12 +101,12 @@ internal static class HandbookModule
             .WithMetadata(new FileSizeLimit(StatuteFile.Largest, Margin: StatuteFile.Largest))
             .WithSummary("导入一部法规（Word 文档、网页或者文本文件）");
         texts.MapGet("/{id}/articles", ShowStatuteTexts.Read).Requires(Permission.ReadDrafts).WithSummary("法规文本的条文、缺漏和与现用版本的差别");
-        texts.MapRegister(StatuteTextLife.Table, ShowStatuteTexts.Register);
-        texts.MapFile(Permission.ReadDrafts, (StatuteText text) => ShowStatuteTexts.RowOf(text));
+        texts.MapRegister(StatuteTextStateMachine.Table, ShowStatuteTexts.Register);
+        texts.MapDetails(Permission.ReadDrafts, (StatuteText text) => ShowStatuteTexts.RowOf(text));
         texts
             .MapGroup("")
             .AddEndpointFilter(TakeChanges)
-            .MapLife(StatuteTextLife.Table, (text, work) => Task.FromResult(new Acted((work.Born.OfType<StatuteText>().FirstOrDefault() ?? text).Id)));
+            .MapWorkflow(StatuteTextStateMachine.Table, (text, work) => Task.FromResult(new Acted((work.Born.OfType<StatuteText>().FirstOrDefault() ?? text).Id)));
     }
 
     // What an act confirmed or withdrew holds before it is answered.

@@ -13,7 +13,7 @@ internal static class HelpModule
             .AddRows(Map)
             .AddMessageKind("help.answered", "咨询已答复")
             .AddMessageKind("lesson.published", "企业培训")
-            .AddLife<MattersDb, HelpRequest>(HelpLife.Table)
+            .AddWorkflow<MattersDb, HelpRequest>(HelpStateMachine.Table)
             .Corrects<HelpRequest>(it =>
                 it.By(Permission.CheckOrders)
                     .Later(x => x.Advice)
@@ -23,12 +23,12 @@ internal static class HelpModule
                     .WithdrawnBy("withdraw", "decline")
             )
             .AddDue<HelpRequest, Rulebook>("答复期限", help => help.State == HelpState.Waiting, help => help.DueAt, AskForHelp.SetDue)
-            .AddLife<MattersDb, SelfAudit>(AuditLife.Table)
+            .AddWorkflow<MattersDb, SelfAudit>(AuditStateMachine.Table)
             .Corrects<SelfAudit>(it =>
                 it.NotCorrected("自查是企业自己的陈述，执法部门不能改写。填错的由企业重新自查。").NotWithdrawn("自查记录属于企业，执法部门不能撤回。")
             )
             .AddAttachments<MattersDb, SelfAudit>(nameof(SelfAudit.Problems), Permission.ReadOrders)
-            .AddLife<MattersDb, Lesson>(LessonLife.Table)
+            .AddWorkflow<MattersDb, Lesson>(LessonStateMachine.Table)
             .Corrects<Lesson>(it =>
                 it.By(Permission.CheckOrders)
                     .Field(x => x.Title)
@@ -43,14 +43,14 @@ internal static class HelpModule
     {
         var requests = app.MapGroup("/api/help-requests").WithTags("help");
         AskForHelp.Map(requests);
-        requests.MapLife(HelpLife.Table, ListHelp.Register);
+        requests.MapWorkflow(HelpStateMachine.Table, ListHelp.Register);
         app.MapGet("/api/positive-list", ListedFigures.Handle).Requires(Permission.ReadCases).WithTags("help").WithSummary("正面清单今年的执行情况");
         var audits = app.MapGroup("/api/self-audits").WithTags("help");
         MakeAudit.Map(audits);
-        audits.MapLife(AuditLife.Table, ListAudits.Register);
+        audits.MapWorkflow(AuditStateMachine.Table, ListAudits.Register);
         var lessons = app.MapGroup("/api/lessons").WithTags("help");
         PublishLesson.Map(lessons);
-        lessons.MapLife(LessonLife.Table, ListLessons.Register);
+        lessons.MapWorkflow(LessonStateMachine.Table, ListLessons.Register);
     }
 
     private static void Map(ModelBuilder model)

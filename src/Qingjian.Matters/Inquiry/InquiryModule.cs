@@ -32,11 +32,11 @@ internal static class InquiryModule
         services
             .AddScoped<ClueRules>()
             .AddScoped<TaskRules>()
-            .AddLife<MattersDb, Clue>(ClueLife.Table)
+            .AddWorkflow<MattersDb, Clue>(ClueStateMachine.Table)
             .Corrects<Clue>(CorrectClue.Declare)
-            .AddLife<MattersDb, FieldTask>(TaskLife.Table)
+            .AddWorkflow<MattersDb, FieldTask>(TaskStateMachine.Table)
             .Corrects<FieldTask>(CorrectTask.Declare)
-            .AddLife<MattersDb, Inspection>(InspectionLife.Table)
+            .AddWorkflow<MattersDb, Inspection>(InspectionStateMachine.Table)
             .Corrects<Inspection>(it => it.CorrectedBy("amend").NotCorrected("封存前直接修改；封存的笔录不改写，另附补正。").WithdrawnBy("discard"))
             .AddEnteredFiles("clue", Permission.ReadClues)
             .AddEnteredFiles("inspection", Permission.ReadClues)
@@ -70,7 +70,7 @@ internal static class InquiryModule
         services.Hears<PartnerRow, CluesFromPartner>().AddScoped<IPartnerRows, CluesFromPartner>();
         services.Hears<TransferAnswered, AnswerTransfer>().AddScoped<IQuickResponse, QuickResponse>();
         services
-            .AddLife<MattersDb, RemoteCheck>(RemoteLife.Table)
+            .AddWorkflow<MattersDb, RemoteCheck>(RemoteStateMachine.Table)
             .Corrects<RemoteCheck>(it =>
                 it.By(Permission.Inspect, Permission.DispatchTasks)
                     .Field(x => x.Matter)
@@ -78,7 +78,7 @@ internal static class InquiryModule
                     .NotCorrected("结论已经反馈给任务的，请在任务上退回返工。")
                     .NotWithdrawn("请撤回它的任务，非现场检查随之撤回。")
             )
-            .AddLife<MattersDb, MaterialRequest>(RemoteLife.Materials)
+            .AddWorkflow<MattersDb, MaterialRequest>(RemoteStateMachine.Materials)
             .Corrects<MaterialRequest>(it =>
                 it.By(Permission.CheckOrders)
                     .NotWhen(x => x.State != MaterialState.Asked, "企业已经提交或者已经撤回，不再更正。还需要材料的请另行调取。")
@@ -87,7 +87,7 @@ internal static class InquiryModule
                     .WithdrawnBy("withdraw")
             )
             .AddAttachments<MattersDb, MaterialRequest>(nameof(MaterialRequest.FileIds), Permission.ReadOrders)
-            .AddLife<MattersDb, AlertMode>(AlertLife.Table)
+            .AddWorkflow<MattersDb, AlertMode>(AlertStateMachine.Table)
             .Corrects<AlertMode>(it => it.By(Permission.TriageClues).Field(x => x.Title).WithdrawnBy("lift"))
             .AddScoped<AlertsInForce>()
             .AddScoped<BeginAlert>()
@@ -129,7 +129,7 @@ internal static class InquiryModule
         ReadClue.Map(clues);
         VerifyClue.Map(clues);
         LookAtReporter.Map(clues);
-        clues.MapLife(ClueLife.Table);
+        clues.MapWorkflow(ClueStateMachine.Table);
 
         var tasks = app.MapGroup("/api/tasks").WithTags("tasks");
         ListTasks.Map(tasks);
@@ -140,17 +140,17 @@ internal static class InquiryModule
         ListMatters.Map(tasks);
         ReadWeek.Map(tasks);
         BeginInspection.Map(tasks);
-        tasks.MapLife(TaskLife.Table);
+        tasks.MapWorkflow(TaskStateMachine.Table);
         VisitDoor.Map(tasks, app.MapGroup("/api/public/visits").WithTags("public"));
         ReadLinkage.Map(app.MapGroup("/api/linkage").WithTags("tasks"));
-        app.MapGroup("/api/remote-checks").WithTags("tasks").MapLife(RemoteLife.Table, ListRemote.Register);
+        app.MapGroup("/api/remote-checks").WithTags("tasks").MapWorkflow(RemoteStateMachine.Table, ListRemote.Register);
         var materials = app.MapGroup("/api/material-requests").WithTags("tasks");
         AskForMaterial.Map(materials);
-        materials.MapLife(RemoteLife.Materials, ListRemote.Materials);
+        materials.MapWorkflow(RemoteStateMachine.Materials, ListRemote.Materials);
         var alerts = app.MapGroup("/api/alert-modes").WithTags("tasks");
         BeginAlert.Map(alerts);
         AlertedTasks.Map(alerts);
-        alerts.MapLife(AlertLife.Table, ListAlerts.Register);
+        alerts.MapWorkflow(AlertStateMachine.Table, ListAlerts.Register);
         app.MapOutreach();
         app.MapThirdPartyFindings();
         ListVisits.Map(app.MapGroup("/api/visits").WithTags("tasks"));
@@ -166,7 +166,7 @@ internal static class InquiryModule
         AddPhoto.Map(records);
         SealInspection.Map(records);
         AmendInspection.Map(records);
-        records.MapLife(InspectionLife.Table);
+        records.MapWorkflow(InspectionStateMachine.Table);
         PrintInspection.Map(records);
     }
 }

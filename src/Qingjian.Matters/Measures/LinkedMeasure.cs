@@ -34,7 +34,7 @@ internal enum MeasureKind
 }
 
 /// <summary>联动措施: what another authority is asked to do about an enterprise, whether it did, and until when.</summary>
-internal sealed class LinkedMeasure : ILiving<MeasureState>, IWithdrawable
+internal sealed class LinkedMeasure : IStateful<MeasureState>, IWithdrawable
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

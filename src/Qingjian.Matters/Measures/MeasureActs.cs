@@ -1,10 +1,10 @@
-using static Qingjian.Platform.Lives.Way;
+using static Qingjian.Platform.Lives.Transition;
 
 namespace Qingjian.Matters.Measures;
 
-internal static class MeasureLife
+internal static class MeasureStateMachine
 {
-    public static readonly Life<LinkedMeasure, MeasureState> Table = new Life<LinkedMeasure, MeasureState>("linked-measure", "联动措施")
+    public static readonly StateMachine<LinkedMeasure, MeasureState> Table = new StateMachine<LinkedMeasure, MeasureState>("linked-measure", "联动措施")
         .UserAction<EnforceMeasure, EnforceMeasure.Request>("enforce", "登记执行", Permission.ExecuteDecisions, From(MeasureState.Asked).To(MeasureState.InForce))
         .UserAction<ReasonRequest>("decline", "对方未同意", Permission.ExecuteDecisions, From(MeasureState.Asked).To(MeasureState.Declined))
         .UserAction<ReasonRequest>("lift", "解除", Permission.ExecuteDecisions, From(MeasureState.InForce).To(MeasureState.Lifted));

@@ -33,7 +33,7 @@ internal static class MeasuresModule
     public static IServiceCollection AddMeasures(this IServiceCollection services) =>
         services
             .AddRows(Map)
-            .AddLife<MattersDb, LinkedMeasure>(MeasureLife.Table)
+            .AddWorkflow<MattersDb, LinkedMeasure>(MeasureStateMachine.Table)
             .Corrects<LinkedMeasure>(it =>
                 it.By(Permission.ExecuteDecisions)
                     .Firm(x => x.EnterpriseId, x => x.EnterpriseName)
@@ -54,7 +54,7 @@ internal static class MeasuresModule
     {
         var measures = app.MapGroup("/api/linked-measures").WithTags("measures");
         AskForMeasure.Map(measures);
-        measures.MapLife(MeasureLife.Table, Register);
+        measures.MapWorkflow(MeasureStateMachine.Table, Register);
     }
 
     private static void Map(ModelBuilder model) => model.Entity<LinkedMeasure>().Property(measure => measure.FileIds).AsJson();

@@ -18,10 +18,10 @@ internal static class MobileModule
             .AddRows(Map)
             .AddSingleton<FieldLaw>()
             .AddSingleton<HouseKeys>()
-            .AddLife<MattersDb, Phone>(Phone.Table)
+            .AddWorkflow<MattersDb, Phone>(Phone.Table)
             .Corrects<Phone>(it => it.NotCorrected("登记的是手机自己生成的密钥。登记错的，报失后重新登记。").WithdrawnBy("lose"));
         services
-            .AddLife<MattersDb, Notebook>(NotebookLife.Table)
+            .AddWorkflow<MattersDb, Notebook>(NotebookStateMachine.Table)
             .Corrects<Notebook>(it => it.NotCorrected("手机上的现场记录逐条签名，不能改写。入卷后请补正笔录。").WithdrawnBy("set-aside"))
             .AddAttachments<MattersDb>(Permission.ReadClues, (db, file) =>
                 db.Set<NotebookFile>().Where(row => (row.StoredId == file || row.ShownId == file) && db.Set<Notebook>().Any(book => book.Id == row.NotebookId))
@@ -31,7 +31,7 @@ internal static class MobileModule
             .AddScoped<IBesideRecord, NotebooksOfRecord>();
         services.AddScoped<IKeptEvidence, KeptNotes>().AddScoped<Samples.IRecordSketches, SketchSheets>();
         services
-            .AddLife<MattersDb, Sighting>(SightingLife.Table)
+            .AddWorkflow<MattersDb, Sighting>(SightingStateMachine.Table)
             .Corrects<Sighting>(CorrectSighting.Declare)
             .AddScoped<TakeSighting>()
             .AddScoped<SightedClue>()
@@ -46,7 +46,7 @@ internal static class MobileModule
         var phones = app.MapGroup("/api/phones").WithTags("field");
         EnrolPhone.Map(phones);
         OpenStranded.Map(phones);
-        phones.MapLife(Phone.Table, ListPhones.Register);
+        phones.MapWorkflow(Phone.Table, ListPhones.Register);
 
         var field = app.MapGroup("/api/field").WithTags("field");
         PreparePack.Map(field);
@@ -56,7 +56,7 @@ internal static class MobileModule
 
         var sightings = app.MapGroup("/api/sightings").WithTags("field");
         ListSightings.Map(sightings);
-        sightings.MapLife(SightingLife.Table);
+        sightings.MapWorkflow(SightingStateMachine.Table);
 
         var books = app.MapGroup("/api/notebooks").WithTags("field");
         OpenNotebook.Map(books);
@@ -65,7 +65,7 @@ internal static class MobileModule
         TakeRemnant.Map(books);
         SubmitNotebook.Map(books);
         ListNotebooks.Map(books);
-        books.MapLife(NotebookLife.Table, ListNotebooks.Register);
+        books.MapWorkflow(NotebookStateMachine.Table, ListNotebooks.Register);
     }
 
     private static void Map(ModelBuilder model)

@@ -90,7 +90,7 @@ internal sealed class ImportPastProblems(PastOffice office, Workflow<Problem> wo
         cells.Fault(Db.CheckEach([ProblemRules.DueAfterFinding], (day, due)), ("mendBy", MendBy));
         if (state is not (null or ProblemState.Listed or ProblemState.Closed) && (owner is null || due is null))
             cells.Fault(owner is null ? Owner : MendBy, "还没有销号的问题，请填写责任单位和整改期限；没有交办的，状态请填待交办。");
-        else if (state is { } open && ProblemLife.Open.Contains(open) && due < Db.Today)
+        else if (state is { } open && ProblemStateMachine.Open.Contains(open) && due < Db.Today)
             cells.Note(MendBy, "期限已经过去，导入后显示为逾期；系统不会为此自动发出督办、约谈文书。");
         cells.Fills(Place, party.Source?.Address, "没有填写，取企业地址。", byDefault: true);
         cells.Fills(State, state?.InChinese(), "没有填写，有销号日期。");

@@ -9,7 +9,7 @@ internal sealed record PastOffice(MattersDb Db, PastReader Reader, PastNumbers N
 /// <summary>The same for every table of the past: a row becomes an ordinary thing in the state that it had, is known again in the next table, and can be
 /// corrected or taken back until somebody works on it. No fact is told, so nothing is published, sent or begun because of it.</summary>
 internal abstract class PastImport<T>(PastOffice office, Workflow<T> workflow) : IPastImport
-    where T : class, ILiving
+    where T : class, IStateful
 {
     private const string Brings = "bring-in";
 

@@ -1,12 +1,12 @@
 using Qingjian.Matters.Draws;
 using Qingjian.Matters.Inquiry;
-using static Qingjian.Platform.Lives.Way;
+using static Qingjian.Platform.Lives.Transition;
 
 namespace Qingjian.Matters.Plans;
 
-internal static class PlanLife
+internal static class PlanStateMachine
 {
-    public static readonly Life<YearPlan, PlanState> Table = new Life<YearPlan, PlanState>("year-plan", "检查计划")
+    public static readonly StateMachine<YearPlan, PlanState> Table = new StateMachine<YearPlan, PlanState>("year-plan", "检查计划")
         .UserAction<ChangeLine, ChangeLine.Request>("change", "调整", Permission.DispatchTasks, From(PlanState.Drafted))
         .UserAction<ReviseLine, ReviseLine.Request>("revise", "更正", Permission.ApproveFiling, From(PlanState.Approved))
         .UserAction<EmptyRequest>("approve", "批准", Permission.ApproveFiling, From(PlanState.Drafted).To(PlanState.Approved), NotHis)

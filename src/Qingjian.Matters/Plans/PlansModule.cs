@@ -29,7 +29,7 @@ internal static class PlansModule
     public static IServiceCollection AddPlans(this IServiceCollection services) =>
         services
             .AddRows(Map)
-            .AddLife<MattersDb, YearPlan>(PlanLife.Table)
+            .AddWorkflow<MattersDb, YearPlan>(PlanStateMachine.Table)
             .AddScoped<IVisitPlans, ApprovedPlans>()
             .Corrects<YearPlan>(it => it.By(Permission.DispatchTasks, Permission.ApproveFiling).CorrectedBy("change", "revise").WithdrawnBy("drop"));
 
@@ -37,7 +37,7 @@ internal static class PlansModule
     {
         var plans = app.MapGroup("/api/year-plans").WithTags("plans");
         DraftPlan.Map(plans);
-        plans.MapLife(PlanLife.Table, Register);
+        plans.MapWorkflow(PlanStateMachine.Table, Register);
     }
 
     private static void Map(ModelBuilder model) =>

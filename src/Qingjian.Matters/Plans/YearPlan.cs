@@ -22,7 +22,7 @@ internal enum PlanState
 internal sealed record PlanLine(string Division, string Name, int Enterprises, IReadOnlyList<int> Quarters);
 
 /// <summary>年度现场检查计划: worked out from the registry and the ratios of the draws, approved by another person, held against the visits that are made.</summary>
-internal sealed class YearPlan : ILiving<PlanState>
+internal sealed class YearPlan : IStateful<PlanState>
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

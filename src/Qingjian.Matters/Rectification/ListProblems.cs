@@ -68,7 +68,7 @@ internal static class ListProblems
         ["place"] = new("地点", 30),
         ["owner"] = new("责任单位", 21) { None = "未交办" },
         ["demand"] = new("整改要求", 40),
-        ["mendBy"] = new("整改期限") { None = "待办理", Runs = row => ProblemLife.Open.Contains(row.State) },
+        ["mendBy"] = new("整改期限") { None = "待办理", Runs = row => ProblemStateMachine.Open.Contains(row.State) },
         ["mending"] = new("整改情况", 40),
         ["closedBy"] = new("验收人", 10),
         ["closedAt"] = new("销号时间"),
@@ -146,7 +146,7 @@ internal static class ListProblems
                     of.Count(),
                     of.Count(each => each.State == ProblemState.Closed),
                     of.Count(each => each.State != ProblemState.Closed),
-                    of.Count(each => ProblemLife.Open.Contains(each.State) && each.MendBy < today),
+                    of.Count(each => ProblemStateMachine.Open.Contains(each.State) && each.MendBy < today),
                     of.Count(each => each.State is ProblemState.Urged or ProblemState.Summoned or ProblemState.HandedOver)
                 )
                 {

@@ -18,7 +18,7 @@ internal static class MendingModule
             .AddScoped<IDataset, ProblemSet>()
             .AddScoped<IImportKind, ImportProblems>()
             .AddScoped<IAfterVisit, AfterVisit>()
-            .AddLife<MattersDb, Problem>(ProblemLife.Table)
+            .AddWorkflow<MattersDb, Problem>(ProblemStateMachine.Table)
             .Corrects<Problem>(CorrectProblem.Declare)
             .AddAttachments<MattersDb, Problem>(nameof(Problem.BeforeIds), Permission.ReadOrders)
             .AddAttachments<MattersDb, Problem>(nameof(Problem.AfterIds), Permission.ReadOrders)
@@ -31,9 +31,9 @@ internal static class MendingModule
         ListProblems.Map(problems);
         ProblemPhotos.Map(problems);
         OwnPapers.Map(problems);
-        problems.MapRegister(ProblemLife.Table, ListProblems.Register);
-        problems.MapFile<Problem, ListProblems.Row>(Permission.ReadOrders, ListProblems.Shown, problem => ProblemLife.Open.Contains(problem.State));
-        problems.MapLife(ProblemLife.Table);
+        problems.MapRegister(ProblemStateMachine.Table, ListProblems.Register);
+        problems.MapDetails<Problem, ListProblems.Row>(Permission.ReadOrders, ListProblems.Shown, problem => ProblemStateMachine.Open.Contains(problem.State));
+        problems.MapWorkflow(ProblemStateMachine.Table);
     }
 
     private static void Map(ModelBuilder model) =>

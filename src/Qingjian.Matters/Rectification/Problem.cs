@@ -57,7 +57,7 @@ internal enum ProblemSource
 }
 
 /// <summary>问题清单: one thing that is wrong, until another person than the one who mended it has seen it in order.</summary>
-internal sealed class Problem : ILiving<ProblemState>, INumbered, IOfEnterprise, IShared, IWithdrawable
+internal sealed class Problem : IStateful<ProblemState>, INumbered, IOfEnterprise, IShared, IWithdrawable
 {
     public required string Id { get; init; }
 

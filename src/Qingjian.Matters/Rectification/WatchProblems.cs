@@ -7,7 +7,7 @@ internal sealed class WatchProblems(MattersDb db, Workflow<Problem> workflow, Pr
     public async Task Run(CancellationToken ct)
     {
         var (today, book) = (db.Today, await units.Book(ct));
-        var open = await db.Set<Problem>().AsNoTracking().Where(each => ProblemLife.Open.Contains(each.State)).OrderBy(each => each.Id).ToListAsync(ct);
+        var open = await db.Set<Problem>().AsNoTracking().Where(each => ProblemStateMachine.Open.Contains(each.State)).OrderBy(each => each.Id).ToListAsync(ct);
         await workflow.RunOnEach<RouteProblem, NamedUnit>(open.Where(each => Unrouted(each) is not null).Select(each => each.Id), Unrouted, ct);
         var steps = law.On(today);
         await workflow.RunOnEach<ProposeStep, ProposeStep.Due>(

@@ -14,7 +14,7 @@ internal static class SamplesModule
             .AddScoped<IBesideRecord, SamplesOfRecord>()
             .AddScoped<RecordSheets>()
             .AddScoped<IBottles, WaitingBottles>()
-            .AddLife<MattersDb, FieldSample>(FieldSampleLife.Table)
+            .AddWorkflow<MattersDb, FieldSample>(FieldSampleStateMachine.Table)
             .Corrects<FieldSample>(it => it.CorrectedBy("correct").NotCorrected("采样和交接记录是证据链，不能改写。").WithdrawnBy("void"))
             .AddAttachments<MattersDb, FieldSample>(nameof(FieldSample.Reports), Permission.ReadClues, "id")
             .AddAttachments<MattersDb, FieldSample>(nameof(FieldSample.Notices), Permission.ReadClues, "id");
@@ -25,7 +25,7 @@ internal static class SamplesModule
         RecordSheets.Map(app.MapGroup("/api/inspections").WithTags("inspections"));
         ListSamples.Map(samples);
         HandOverFromPhone.Map(samples);
-        samples.MapLife(FieldSampleLife.Table, ListSamples.Register);
+        samples.MapWorkflow(FieldSampleStateMachine.Table, ListSamples.Register);
     }
 
     private static void Map(ModelBuilder model)

@@ -10,7 +10,7 @@ internal sealed class SamplesOfRecord(MattersDb db) : IBesideRecord
     {
         var samples = await db.Set<FieldSample>().AsNoTracking().Where(sample => sample.InspectionId == record.Id).ToListAsync(ct);
         return new(
-            [.. samples.Select(sample => new EvidenceObject(FieldSampleLife.Table.Type, sample.Id))],
+            [.. samples.Select(sample => new EvidenceObject(FieldSampleStateMachine.Table.Type, sample.Id))],
             [.. samples.SelectMany(sample => sample.Files()).Select(file => file.Id).Distinct()],
             []
         );

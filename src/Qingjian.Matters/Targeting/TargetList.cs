@@ -17,7 +17,7 @@ internal enum TargetListState
 
 /// <summary>检查名单: whom to visit next. Most are the likeliest; the others are drawn by lot, so that the house goes on learning of those at whom nothing
 /// points, and nobody is safe from a visit for looking harmless.</summary>
-internal sealed class TargetList : ILiving<TargetListState>
+internal sealed class TargetList : IStateful<TargetListState>
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -1,14 +1,14 @@
 using Qingjian.Matters.Contract;
 using Qingjian.Platform.Datasets;
 using static Qingjian.Matters.Targeting.TargetListState;
-using static Qingjian.Platform.Lives.Way;
+using static Qingjian.Platform.Lives.Transition;
 
 namespace Qingjian.Matters.Targeting;
 
 /// <summary>From the hits of models to the door to knock on, and back with what was found there.</summary>
 internal static class TargetingModule
 {
-    public static readonly Life<TargetList, TargetListState> Life = new Life<TargetList, TargetListState>("target-list", "检查名单")
+    public static readonly StateMachine<TargetList, TargetListState> StateMachine = new StateMachine<TargetList, TargetListState>("target-list", "检查名单")
         .UserAction<StartTargetList, EmptyRequest>("start", "下达任务", Permission.DispatchTasks, From(Made).To(Started))
         .UserAction<ReasonRequest>("void", "作废", Permission.DispatchTasks, From(Made).To(Voided));
 
@@ -23,7 +23,7 @@ internal static class TargetingModule
             .AddScoped<Inquiry.Tasks.ISourceDoubts, ModelDoubts>()
             .AddScoped<TargetHolds>()
             .AddScoped<RankTargets>()
-            .AddLife<MattersDb, TargetList>(Life)
+            .AddWorkflow<MattersDb, TargetList>(StateMachine)
             .Corrects<TargetList>(it => it.NotCorrected("名单按规则排出，没有人工填写的内容。请作废后重新生成。").WithdrawnBy("void"));
 
     public static void MapTargeting(this IEndpointRouteBuilder app)
@@ -36,7 +36,7 @@ internal static class TargetingModule
         var lists = app.MapGroup("/api/target-lists").WithTags("targeting");
         lists.MapPost("/", MakeTargetList.Handle).Requires(Permission.DispatchTasks).WithSummary("生成检查名单");
         ReadTargetLists.Map(lists);
-        lists.MapLife(Life, ReadTargetLists.Register);
+        lists.MapWorkflow(StateMachine, ReadTargetLists.Register);
     }
 
     private static void Map(ModelBuilder model)

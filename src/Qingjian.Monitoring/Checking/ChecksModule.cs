@@ -39,7 +39,7 @@ public static class ChecksModule
             .AddScoped<CompareStop>()
             .AddScoped<DraftQuestion>()
             .AddScoped<DecideMorning>()
-            .AddLife<MonitoringDb, DataQuestion>(DataQuestionLife.Table)
+            .AddWorkflow<MonitoringDb, DataQuestion>(DataQuestionStateMachine.Table)
             .AddAttachments<MonitoringDb, DataQuestion>(nameof(DataQuestion.FileIds), Permission.ReadOrders);
         services.Corrects<DataQuestion>(it => it.NotCorrected("企业已经读到问题；问错的撤回后重新问。").WithdrawnBy("withdraw"));
         return services.AddFeedback();
@@ -64,7 +64,7 @@ public static class ChecksModule
         ListInterventions.Map(app.MapGroup("/api/interventions").WithTags("checks"));
         ListReminders.Map(app.MapGroup("/api/reminders").WithTags("checks"));
         DecideMorning.Map(app.MapGroup("/api/morning").WithTags("checks"));
-        app.MapGroup("/api/data-questions").WithTags("checks").MapLife(DataQuestionLife.Table, ListDataQuestions.Register);
+        app.MapGroup("/api/data-questions").WithTags("checks").MapWorkflow(DataQuestionStateMachine.Table, ListDataQuestions.Register);
         app.MapFeedback();
     }
 }

@@ -25,7 +25,7 @@ public static class DevicesModule
         services.AddRecurring<AssessOrders>(AssessOrders.Every);
         services.AddScoped<IControlResults, ControlResults>().Hears<PollutionWarningChanged, RestrictByWarning>();
         services
-            .AddLife<MonitoringDb, Sample>(SampleLife.Table)
+            .AddWorkflow<MonitoringDb, Sample>(SampleStateMachine.Table)
             .Corrects<Sample>(it =>
                 it.By(Permission.CheckOrders)
                     .Later(x => x.SealNo)
@@ -80,6 +80,6 @@ public static class DevicesModule
         ReadSampler.Map(samplers);
         RegisterSampler.Map(samplers);
         OrderSample.Map(samplers);
-        samplers.MapGroup("/samples").MapLife(SampleLife.Table);
+        samplers.MapGroup("/samples").MapWorkflow(SampleStateMachine.Table);
     }
 }

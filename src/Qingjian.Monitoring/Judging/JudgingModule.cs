@@ -54,7 +54,7 @@ public static class JudgingModule
         services.AddScoped<NoteUnjudged>().AddScoped<FindUnjudged>().AddScoped<TakeFactors>().AddRecurring<JudgeWaiting>(JudgeWaiting.Every);
         services.AddScoped<IInboxSource, UnjudgedInbox>().AddScoped<IOpeningSource, OutletsOpening>();
         services.AddScoped<NoticeFlags>().AddScoped<ReportedStates>().AddScoped<MarkReportedStates>().AddRecurring<FollowStates>(FollowStates.Every);
-        services.AddLife<MonitoringDb, DeviceFlag>(DeviceFlagLife.Table).Corrects<DeviceFlag>(it => it.CorrectedBy("explain").WithdrawnBy("set-aside"));
+        services.AddWorkflow<MonitoringDb, DeviceFlag>(DeviceFlagStateMachine.Table).Corrects<DeviceFlag>(it => it.CorrectedBy("explain").WithdrawnBy("set-aside"));
         services.AddRecurring<CloseDays>(TimeSpan.FromMinutes(5));
         services.AddScoped<TotalSpans>().AddScoped<StopSpans>().AddScoped<SpanVerdicts>().AddScoped<SpansDue>().AddScoped<SpanReplay>();
         services.AddRecurring<JudgeSpans>(JudgeSpans.Every);
@@ -79,11 +79,11 @@ public static class JudgingModule
             .AddScoped<WatchPlant>()
             .AddSingleton<PublicDisplay>();
         services
-            .AddLife<MonitoringDb, Mark>(MarkLife.Table)
+            .AddWorkflow<MonitoringDb, Mark>(MarkStateMachine.Table)
             .Corrects<Mark>(it => it.CorrectedBy("change").WithdrawnBy("withdraw", "refuse"))
             .AddAttachments<MonitoringDb, Mark>(nameof(Mark.FileIds), Permission.ReadReadings)
             .AddAttachments<MonitoringDb, HourReview>(nameof(HourReview.FileIds), Permission.ReviewData)
-            .AddLife<MonitoringDb, QualityCheck>(QualityLife.Table)
+            .AddWorkflow<MonitoringDb, QualityCheck>(QualityStateMachine.Table)
             .Corrects<QualityCheck>(it =>
                 it.By(Permission.ManageMonitors, Permission.ReviewData)
                     .Field(x => x.Worker)
@@ -92,7 +92,7 @@ public static class JudgingModule
                     .WithdrawnBy("refuse")
             )
             .AddAttachments<MonitoringDb, QualityCheck>(nameof(QualityCheck.FileIds), Permission.ReadReadings)
-            .AddLife<MonitoringDb, RuleDraft>(DraftLife.Table)
+            .AddWorkflow<MonitoringDb, RuleDraft>(DraftStateMachine.Table)
             .Corrects<RuleDraft>(it => it.NotCorrected("试算和施行认的是草案的全文。写错的请撤回后重新起草。").WithdrawnBy("withdraw"));
         services.AddScoped<ExceedanceDays>().AddScoped<IPrintedVerdicts, PrintedVerdicts>();
         services.AddRecurring<CheckMarks>(TimeSpan.FromMinutes(10));
@@ -135,7 +135,7 @@ public static class JudgingModule
 
         var flags = app.MapGroup("/api/device-flags").WithTags("monitors");
         flags.MapPost("/", AddDeviceFlag.Handle).Requires(Permission.ManageMonitors).WithSummary("添加设备自定标记");
-        flags.MapLife(DeviceFlagLife.Table, ListDeviceFlags.Register);
+        flags.MapWorkflow(DeviceFlagStateMachine.Table, ListDeviceFlags.Register);
 
         RuleEndpoints.Map(app);
         ListDictionaries.Map(app);
@@ -147,19 +147,19 @@ public static class JudgingModule
         TryDraft.Map(drafts);
         ListDifferences.Map(drafts);
         EnactDraft.Map(drafts);
-        drafts.MapLife(DraftLife.Table);
+        drafts.MapWorkflow(DraftStateMachine.Table);
 
         var marks = app.MapGroup("/api/marks").WithTags("marks");
         ListMarks.Map(marks);
         ShowDesk.Map(marks);
         ReadMark.Map(marks);
         MakeMark.Map(marks);
-        marks.MapLife(MarkLife.Table, async (mark, work) => MarkView.Of(mark, await work.Next(mark)));
+        marks.MapWorkflow(MarkStateMachine.Table, async (mark, work) => MarkView.Of(mark, await work.Next(mark)));
 
         var quality = app.MapGroup("/api/quality-checks").WithTags("quality");
         ListQualityChecks.Map(quality);
         EnterCheck.Map(quality);
-        quality.MapLife(QualityLife.Table);
+        quality.MapWorkflow(QualityStateMachine.Table);
 
         var incineration = app.MapGroup("/api/incineration").WithTags("incineration");
         ListPlants.Map(incineration);

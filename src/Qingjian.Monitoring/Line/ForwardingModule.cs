@@ -16,7 +16,7 @@ public static class ForwardingModule
             .Validate(options => options.IsValid, "Forwarding:Networks 只能写 IP 地址和网段，用逗号分开，如 10.20.0.0/16,10.5.0.7")
             .ValidateOnStart();
         services.AddSingleton<Destinations>().AddSingleton<PacketScan>().AddSingleton<AwaitedPackets>();
-        services.AddScoped<CheckTerms>().AddLife<MonitoringDb, Relay>(RelayLife.Table).Corrects<Relay>(it => it.CorrectedBy("change").WithdrawnBy("end"));
+        services.AddScoped<CheckTerms>().AddWorkflow<MonitoringDb, Relay>(RelayStateMachine.Table).Corrects<Relay>(it => it.CorrectedBy("change").WithdrawnBy("end"));
         services.AddScoped<IHealthSource, RelayHealth>();
         return Background.Wanted ? services.AddHostedService<RunRelays>() : services;
     }
@@ -28,7 +28,7 @@ public static class ForwardingModule
         relays.MapGet("/", ReadRelays.All).Requires(Permission.ReadReports).WithSummary("各上级平台的数据转发情况");
         relays.MapGet("/{id}/queue", ReadRelays.One).Requires(Permission.ReadReports).WithSummary("数据转发的队列");
         relays.MapPost("/", SetUpRelay.Handle).Requires(Permission.ManageMonitors).WithSummary("新建数据转发");
-        relays.MapFile<Relay, ReadRelays.Row>(Permission.ReadReports, ReadRelays.View);
-        relays.MapLife(RelayLife.Table);
+        relays.MapDetails<Relay, ReadRelays.Row>(Permission.ReadReports, ReadRelays.View);
+        relays.MapWorkflow(RelayStateMachine.Table);
     }
 }

@@ -83,20 +83,20 @@ public static class GatewayModule
         services.AddScoped<IHealthSource, GatewayPart>();
         services.AddSingleton<DamagedHours>().AddSingleton<DamagedChunks>().AddScoped<StoredBlocks>().AddScoped<IKeptEvidence, CheckBlocks>();
         services
-            .AddLife<MonitoringDb, DamagedBlock>(DamagedBlockLife.Table)
+            .AddWorkflow<MonitoringDb, DamagedBlock>(DamagedBlockStateMachine.Table)
             .Corrects<DamagedBlock>(it => it.CorrectedBy("reopen").NotWithdrawn("损坏由系统测得；能够读出后，记录自行结束。"))
             .AddScoped<IHealthSource, DamagePart>();
         services.AddRecurring<RecordDamage>(TimeSpan.FromMinutes(1)).AddRecurring<LookForDamage>(TimeSpan.FromHours(1));
         services.AddSingleton<GatewayTraffic>().AddSingleton<ITrafficSource>(all => all.GetRequiredService<GatewayTraffic>());
         services
-            .AddLife<MonitoringDb, Outage>(OutageLife.Table)
+            .AddWorkflow<MonitoringDb, Outage>(OutageStateMachine.Table)
             .Corrects<Outage>(it => it.CorrectedBy("disown", "own", "change").WithdrawnBy("withdraw"))
             .AddRecurring<WatchOutages>(WatchOutages.Every)
             .AddScoped<IHealthSource, OutagePart>();
         services.AddScoped<ReadOutages>().AddScoped<OutageRecounts>().AddScoped<OutageGuards>();
         services.AddSingleton<KeyPlan>().AddScoped<IInboxSource, KeyInbox>();
         services
-            .AddLife<MonitoringDb, LoggerEnrolment>(LoggerEnrolmentLife.Table)
+            .AddWorkflow<MonitoringDb, LoggerEnrolment>(LoggerEnrolmentStateMachine.Table)
             .Corrects<LoggerEnrolment>(it => it.CorrectedBy("assign").WithdrawnBy("refuse"))
             .AddScoped<RecordApplicants>()
             .AddScoped<DeliverMns>();
@@ -150,13 +150,13 @@ public static class GatewayModule
         var keys = app.MapGroup("/api/logger-keys").WithTags("commands");
         ListLoggerKeys.Map(keys);
         AskKeyChange.Map(keys);
-        app.MapGroup("/api/logger-enrolments").WithTags("monitors").MapLife(LoggerEnrolmentLife.Table, ListLoggerEnrolments.Register);
+        app.MapGroup("/api/logger-enrolments").WithTags("monitors").MapWorkflow(LoggerEnrolmentStateMachine.Table, ListLoggerEnrolments.Register);
         ListAsks.Map(app);
         GatewayStatus.Map(app);
         var outages = app.MapGroup("/api/outages").WithTags("monitors");
         outages.MapPost("/", EnterOutage.Handle).Requires(Permission.ManageMonitors).WithSummary("登记平台中断");
-        outages.MapLife(OutageLife.Table, ListOutages.Register);
-        app.MapGroup("/api/damaged-blocks").WithTags("running").MapLife(DamagedBlockLife.Table, ListDamagedBlocks.Register);
+        outages.MapWorkflow(OutageStateMachine.Table, ListOutages.Register);
+        app.MapGroup("/api/damaged-blocks").WithTags("running").MapWorkflow(DamagedBlockStateMachine.Table, ListDamagedBlocks.Register);
         QueryReadings.Map(app);
     }
 }

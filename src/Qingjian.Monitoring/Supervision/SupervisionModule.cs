@@ -24,11 +24,11 @@ public static class SupervisionModule
     public static IServiceCollection AddSupervision(this IServiceCollection services)
     {
         services
-            .AddLife<MonitoringDb, SupervisionOrder>(OrderLife.Table)
+            .AddWorkflow<MonitoringDb, SupervisionOrder>(OrderStateMachine.Table)
             .Corrects<SupervisionOrder>(it =>
                 it.CorrectedBy("send-back").NotCorrected("督办单由监测数据判出，企业的反馈由企业重新提交。").WithdrawnBy("withdraw")
             )
-            .AddLife<MonitoringDb, Card>(CardLife.Table)
+            .AddWorkflow<MonitoringDb, Card>(CardStateMachine.Table)
             .Corrects<Card>(it => it.NotCorrected("黄红牌由监测数据算出。数据有误的请先作标记，再重新测算。").WithdrawnBy("drop", "verify"))
             .AddSingleton(WithTheSource.Tables)
             .AddAttachments<MonitoringDb, OrderAnswer>(nameof(OrderAnswer.FileIds), Permission.ReadOrders);
@@ -82,7 +82,7 @@ public static class SupervisionModule
         if (Background.Wanted)
             services.AddHostedService(all => all.GetRequiredService<ListeningSince>());
         services
-            .AddLife<MonitoringDb, VerdictChange>(VerdictChangeLife.Table)
+            .AddWorkflow<MonitoringDb, VerdictChange>(VerdictChangeStateMachine.Table)
             .Corrects<VerdictChange>(it => it.CorrectedBy("reopen").NotWithdrawn("变更由监测数据判出；不认可新判定的，请对数据作人工审核。"))
             .AddScoped<CompareVerdicts>()
             .AddScoped<RejudgeByLimits>()
@@ -99,18 +99,18 @@ public static class SupervisionModule
     {
         var changes = app.MapGroup("/api/verdict-changes").WithTags("verdicts");
         changes.MapGet("/progress", RereadProgress.Show).Requires(Permission.CheckOrders).WithSummary("查看重读数据标记的进度");
-        changes.MapLife(VerdictChangeLife.Table, ListVerdictChanges.Register);
+        changes.MapWorkflow(VerdictChangeStateMachine.Table, ListVerdictChanges.Register);
 
         var cards = app.MapGroup("/api/cards").WithTags("cards");
         ListCards.Map(cards);
         RunQuarter.Map(cards);
-        cards.MapLife(CardLife.Table);
+        cards.MapWorkflow(CardStateMachine.Table);
 
         var orders = app.MapGroup("/api/orders").WithTags("orders");
         ListOrders.Map(orders);
         ReadOrder.Map(orders);
         ReceiveOrder.Map(orders);
-        orders.MapLife(OrderLife.Table, (order, _) => Task.FromResult(new ReadOrder.Changed(order.Id, order.State, order.Version)));
+        orders.MapWorkflow(OrderStateMachine.Table, (order, _) => Task.FromResult(new ReadOrder.Changed(order.Id, order.State, order.Version)));
         OrderStatistics.Map(orders);
         ListSilences.Map(app);
 

@@ -51,7 +51,7 @@ internal sealed record Deduction(string Code, string Name, int Points, bool Veto
 
 /// <summary>企业环境信用评价: one enterprise in one year, from the first result to publication and repair.</summary>
 [SearchIndex(nameof(EnterpriseName), nameof(Objection), nameof(Answer))]
-internal sealed class CreditRating : ILiving<RatingState>, IOfEnterprise
+internal sealed class CreditRating : IStateful<RatingState>, IOfEnterprise
 {
     public required string Id { get; init; }
     public required string Division { get; set; }

@@ -16,7 +16,7 @@ internal enum DepartmentState
 }
 
 /// <summary>部门名录: an outside department that the bureau writes to. Matters keep the name that they were given, and find it again by its names.</summary>
-internal sealed class Department : ILiving<DepartmentState>, IOfHouse
+internal sealed class Department : IStateful<DepartmentState>, IOfHouse
 {
     public required string Id { get; init; }
     public required string Name { get; set; }
@@ -58,18 +58,18 @@ internal sealed class Department : ILiving<DepartmentState>, IOfHouse
     public Standing Standing() => new("department", "部门名录", Name, "", State.InChinese(), $"/departments/{Id}");
 }
 
-internal static class DepartmentLife
+internal static class DepartmentStateMachine
 {
-    public static readonly Life<Department, DepartmentState> Table = new Life<Department, DepartmentState>("department", "部门")
-        .UserAction<EditDepartment, EditDepartment.Request>("edit", "修改", Permission.CheckOrders, Way.From(DepartmentState.InUse))
+    public static readonly StateMachine<Department, DepartmentState> Table = new StateMachine<Department, DepartmentState>("department", "部门")
+        .UserAction<EditDepartment, EditDepartment.Request>("edit", "修改", Permission.CheckOrders, Transition.From(DepartmentState.InUse))
         .Singly("每个部门有自己的名称，请逐个修改。")
-        .UserAction<MergeDepartment, MergeDepartment.Request>("merge", "合并", Permission.CheckOrders, Way.From(DepartmentState.InUse).To(DepartmentState.Merged))
-        .UserAction<ReasonRequest>("retire", "停用", Permission.CheckOrders, Way.From(DepartmentState.InUse).To(DepartmentState.Retired), (one, caller) => one.Foreign(caller))
+        .UserAction<MergeDepartment, MergeDepartment.Request>("merge", "合并", Permission.CheckOrders, Transition.From(DepartmentState.InUse).To(DepartmentState.Merged))
+        .UserAction<ReasonRequest>("retire", "停用", Permission.CheckOrders, Transition.From(DepartmentState.InUse).To(DepartmentState.Retired), (one, caller) => one.Foreign(caller))
         .UserAction<RestoreDepartment, EmptyRequest>(
             "restore",
             "恢复使用",
             Permission.CheckOrders,
-            Way.From(DepartmentState.Retired, DepartmentState.Merged).To(DepartmentState.InUse)
+            Transition.From(DepartmentState.Retired, DepartmentState.Merged).To(DepartmentState.InUse)
         )
-        .SystemAction<NameDepartment, NameDepartment.Names>("name", "增加别名", Way.From(DepartmentState.InUse));
+        .SystemAction<NameDepartment, NameDepartment.Names>("name", "增加别名", Transition.From(DepartmentState.InUse));
 }

@@ -43,7 +43,7 @@ internal static class DepartmentsModule
 
     public static IServiceCollection AddDepartments(this IServiceCollection services) =>
         services
-            .AddLife<RegistryDb, Department>(DepartmentLife.Table)
+            .AddWorkflow<RegistryDb, Department>(DepartmentStateMachine.Table)
             .Corrects<Department>(it => it.CorrectedBy("edit", "restore").WithdrawnBy("retire", "merge"))
             .AddScoped<IUnits, Units>()
             .AddScoped<OtherNames>()
@@ -56,7 +56,7 @@ internal static class DepartmentsModule
         departments.MapGet("/offers", Offer).Requires(Permission.ReadCases).WithSummary("可以选择的单位，和还没有登记的常见部门");
         departments.MapGet("/colleagues", Colleagues).Requires(Permission.ReadCases).WithSummary("可以选择的本市同事");
         departments.MapPost("/spellings", Spell).Requires(Permission.CheckOrders).WithSummary("把一种写法记为某个单位的别名");
-        departments.MapLife(DepartmentLife.Table, Register);
+        departments.MapWorkflow(DepartmentStateMachine.Table, Register);
     }
 
     private static async Task<Ok<Offers>> Offer(RegistryDb db, IUnits units, IDivisions divisions, CancellationToken ct)

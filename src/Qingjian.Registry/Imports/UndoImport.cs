@@ -60,7 +60,7 @@ internal static class UndoImport
         RegistryDb db,
         ImportKinds kinds,
         IEnumerable<UndoRule> rules,
-        IEnumerable<ILife> lives,
+        IEnumerable<IStateMachine> stateMachines,
         IStations stations,
         Sessions sessions,
         Policies policies,
@@ -113,7 +113,7 @@ internal static class UndoImport
                 if (kind.Db is RegistryDb)
                     await stations.Reload(CancellationToken.None);
                 await kind.Taken(CancellationToken.None);
-                foreach (var topic in lives.Where(life => undo.Moved.Contains(life.Type)).Select(life => life.Topic).Union(["sources", "inbox"]))
+                foreach (var topic in stateMachines.Where(stateMachine => undo.Moved.Contains(stateMachine.Type)).Select(stateMachine => stateMachine.Topic).Union(["sources", "inbox"]))
                     live.Raise(topic);
             }
             live.Raise("imports");

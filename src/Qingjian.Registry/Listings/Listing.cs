@@ -17,7 +17,7 @@ internal enum ListingState
 
 /// <summary>名单条目: a source on one of the lists of <c>law/source-lists</c>, from the proposal to its removal.</summary>
 [StoredName("registry.listing")]
-internal sealed class Listing : ILiving<ListingState>, IOfEnterprise, IKept
+internal sealed class Listing : IStateful<ListingState>, IOfEnterprise, IKept
 {
     public required string Id { get; init; }
     public required string Division { get; set; }

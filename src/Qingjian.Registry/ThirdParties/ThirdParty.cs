@@ -11,7 +11,7 @@ internal enum ThirdPartyState
 
 /// <summary>第三方环保服务机构: a body that monitors, maintains devices or assesses for enterprises. A barred one can be named in no form of the whole
 /// house.</summary>
-internal sealed class ThirdParty : ILiving<ThirdPartyState>, IOfHouse, IWithdrawable
+internal sealed class ThirdParty : IStateful<ThirdPartyState>, IOfHouse, IWithdrawable
 {
     public required string Id { get; init; }
     public required string Name { get; set; }
@@ -47,13 +47,13 @@ internal sealed class ThirdParty : ILiving<ThirdPartyState>, IOfHouse, IWithdraw
 }
 
 /// <summary>From registration to a bar and back.</summary>
-internal static class ThirdPartyLife
+internal static class ThirdPartyStateMachine
 {
-    public static readonly Life<ThirdParty, ThirdPartyState> Table = new Life<ThirdParty, ThirdPartyState>("third-party", "第三方机构")
-        .UserAction<EditThirdParty, EditThirdParty.Request>("edit", "修改", Permission.EditSources, Way.From(ThirdPartyState.Registered, ThirdPartyState.Barred))
-        .UserAction<BarThirdParty, BarThirdParty.Request>("bar", "列入禁入", Permission.DispatchTasks, Way.From(ThirdPartyState.Registered).To(ThirdPartyState.Barred))
-        .UserAction<ReasonRequest>("readmit", "解除禁入", Permission.DispatchTasks, Way.From(ThirdPartyState.Barred).To(ThirdPartyState.Registered))
-        .SystemAction<StateChange<ThirdParty, EndOfBar>, EndOfBar>("expire", "禁入期满", Way.From(ThirdPartyState.Barred).To(ThirdPartyState.Registered));
+    public static readonly StateMachine<ThirdParty, ThirdPartyState> Table = new StateMachine<ThirdParty, ThirdPartyState>("third-party", "第三方机构")
+        .UserAction<EditThirdParty, EditThirdParty.Request>("edit", "修改", Permission.EditSources, Transition.From(ThirdPartyState.Registered, ThirdPartyState.Barred))
+        .UserAction<BarThirdParty, BarThirdParty.Request>("bar", "列入禁入", Permission.DispatchTasks, Transition.From(ThirdPartyState.Registered).To(ThirdPartyState.Barred))
+        .UserAction<ReasonRequest>("readmit", "解除禁入", Permission.DispatchTasks, Transition.From(ThirdPartyState.Barred).To(ThirdPartyState.Registered))
+        .SystemAction<StateChange<ThirdParty, EndOfBar>, EndOfBar>("expire", "禁入期满", Transition.From(ThirdPartyState.Barred).To(ThirdPartyState.Registered));
 }
 
 /// <summary>Asks nothing: the time is over.</summary>

@@ -14,7 +14,7 @@ internal static class ResendDelivery
             return Refusal.Of("webhook-resting", $"这项推送现在是“{hook.State.InChinese()}”，推送中的才能重发。").ToProblem();
         row.Again();
         await db.Commit(new Act("webhook.resend", "webhook", id, $"向“{hook.Name}”重发一条事件") { Reason = row.Id }, ct);
-        live.Raise(WebhookLife.Table.Topic);
+        live.Raise(WebhookStateMachine.Table.Topic);
         return TypedResults.NoContent();
     }
 }

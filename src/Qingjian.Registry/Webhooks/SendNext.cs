@@ -44,7 +44,7 @@ internal sealed class SendNext(RegistryDb db, WebhookLine line, Workflow<Webhook
                         .SetProperty(d => d.Outcome, delivery.Outcome),
                 ct
             );
-        live.Raise(WebhookLife.Table.Topic);
+        live.Raise(WebhookStateMachine.Table.Topic);
         return true;
     }
 
@@ -68,6 +68,6 @@ internal sealed class SendNext(RegistryDb db, WebhookLine line, Workflow<Webhook
         var hook = await db.Webhooks.SingleAsync(each => each.Id == id, ct);
         hook.OffAt = db.Now;
         db.Entry(delivery).Property(d => d.NextAt).IsModified = true;
-        await workflow.Run<StateChange<Webhook, WebhookLife.GivenUp>, WebhookLife.GivenUp>(hook, new(why), ct);
+        await workflow.Run<StateChange<Webhook, WebhookStateMachine.GivenUp>, WebhookStateMachine.GivenUp>(hook, new(why), ct);
     }
 }

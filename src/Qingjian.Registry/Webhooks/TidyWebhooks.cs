@@ -17,14 +17,14 @@ internal sealed class TidyWebhooks(RegistryDb db, Workflow<Webhook> workflow) : 
     {
         var living = db.Subscribed().Select(hook => hook.Id);
         var lapsed = await db.Webhooks.Where(hook => hook.State != WebhookState.Ended && !living.Contains(hook.Id)).Select(hook => hook.Id).ToListAsync(ct);
-        await workflow.RunOnEach<StateChange<Webhook, WebhookLife.KeyEnded>, WebhookLife.KeyEnded>(lapsed, _ => new("接口密钥已经到期或吊销"), ct);
+        await workflow.RunOnEach<StateChange<Webhook, WebhookStateMachine.KeyEnded>, WebhookStateMachine.KeyEnded>(lapsed, _ => new("接口密钥已经到期或吊销"), ct);
         var before = db.Now - Kept;
         var owed = db.Deliveries.Where(d => d.State == WebhookDeliveryState.Waiting && d.MadeAt < before).Select(d => d.WebhookId);
         var forsaken = await db
             .Webhooks.Where(hook => (hook.State == WebhookState.Off && hook.OffAt < before) || (hook.State == WebhookState.Paused && owed.Contains(hook.Id)))
             .Select(hook => hook.Id)
             .ToListAsync(ct);
-        await workflow.RunOnEach<StateChange<Webhook, WebhookLife.Forsaken>, WebhookLife.Forsaken>(forsaken, _ => new($"停止推送已超过{Kept.Days}天"), ct);
+        await workflow.RunOnEach<StateChange<Webhook, WebhookStateMachine.Forsaken>, WebhookStateMachine.Forsaken>(forsaken, _ => new($"停止推送已超过{Kept.Days}天"), ct);
         await db
             .Deliveries.Where(d => d.MadeAt < before && (!living.Contains(d.WebhookId) || (d.State != WebhookDeliveryState.Waiting && d.TriedAt < before)))
             .ExecuteDeleteAsync(ct);

@@ -20,7 +20,7 @@ internal enum WebhookState
 
 /// <summary>事件推送: an address of another system at which it is told of events. It belongs to that system's key, is told only of what the key may read,
 /// and ends with it.</summary>
-internal sealed class Webhook : ILiving<WebhookState>
+internal sealed class Webhook : IStateful<WebhookState>
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

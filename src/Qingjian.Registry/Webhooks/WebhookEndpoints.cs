@@ -58,7 +58,7 @@ internal static class WebhookEndpoints
         hooks.MapGet("/choices", Choose).Requires(Permission.ManagePeople).WithSummary("可推送的事件，以及各接口密钥有权接收哪些");
         hooks.MapGet("/{id}/deliveries", Deliveries).Requires(Permission.ManagePeople).WithSummary("列出推送记录，最新的在前");
         hooks.MapPost("/{id}/deliveries/{delivery}/resend", ResendDelivery.Handle).Requires(Permission.ManagePeople).WithSummary("重发一条推送");
-        hooks.MapLife(WebhookLife.Table, Register);
+        hooks.MapWorkflow(WebhookStateMachine.Table, Register);
     }
 
     private static async Task<Ok<Choices>> Choose(RegistryDb db, IEnumerable<WebhookKind> kinds, CancellationToken ct)

@@ -17,7 +17,7 @@ internal static class WebhooksModule
             ActivatorUtilities.CreateInstance<WebhookLine>(all, new OutwardLine(all.GetRequiredService<IOptions<WebhookOptions>>().Value.Networks))
         );
         services
-            .AddLife<RegistryDb, Webhook>(WebhookLife.Table)
+            .AddWorkflow<RegistryDb, Webhook>(WebhookStateMachine.Table)
             .Corrects<Webhook>(it => it.CorrectedBy("change").WithdrawnBy("end"))
             .AddRecurring<TidyWebhooks>(TidyWebhooks.Every)
             .Hears<ApiKeyRevoked, TidyWebhooks>();

@@ -13,7 +13,7 @@ internal static class AgenciesModule
         services
             .AddSingleton<ModelUnitLaw>()
             .AddScoped<UnitGauges>()
-            .AddLife<StaffDb, ModelUnitReview>(ModelUnitLife.Table)
+            .AddWorkflow<StaffDb, ModelUnitReview>(ModelUnitStateMachine.Table)
             .Corrects<ModelUnitReview>(it =>
                 it.By(Permission.KeepStaffFiles)
                     .Field(x => x.Statement)
@@ -36,6 +36,6 @@ internal static class AgenciesModule
         units.MapPost("/", ApplyAsModelUnit.Handle).Requires(Permission.KeepStaffFiles).WithSummary("申报示范单位");
         units.MapGet("/sheet", ReadUnitSheet.Empty).Requires(Permission.KeepStaffFiles).WithSummary("本单位的示范单位评分表");
         units.MapGet("/{id}/sheet", ReadUnitSheet.Filled).Requires(Permission.ReadPeople).WithSummary("一次申报的示范单位评分表");
-        units.MapLife(ModelUnitLife.Table, ListModelUnits.Register);
+        units.MapWorkflow(ModelUnitStateMachine.Table, ListModelUnits.Register);
     }
 }

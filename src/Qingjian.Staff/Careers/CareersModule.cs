@@ -12,9 +12,9 @@ internal static class CareersModule
     {
         services.AddSingleton<UniformLaw>().AddScoped<IAssignmentBars, AssignmentBars>().AddScoped<IImportKind, ImportStaffFiles>();
         services
-            .AddLife<StaffDb, Mentoring>(MentoringLife.Table)
+            .AddWorkflow<StaffDb, Mentoring>(MentoringStateMachine.Table)
             .Corrects<Mentoring>(it => it.CorrectedBy("prolong", "sum-up").NotCorrected("师傅或徒弟选错的，请解除后重新结对。").WithdrawnBy("dissolve"))
-            .AddLife<StaffDb, Exemption>(ExemptionLife.Table)
+            .AddWorkflow<StaffDb, Exemption>(ExemptionStateMachine.Table)
             .Corrects<Exemption>(it => it.NotCorrected("申请是本人的陈述，核查和认定以它为准。写错的请撤回后重新申请。").WithdrawnBy("withdraw"));
         services.Hears<OfficerHonoured, NoteHonour>();
     }
@@ -40,10 +40,10 @@ internal static class CareersModule
 
         var mentorings = app.MapGroup("/api/mentorings").WithTags("staff");
         mentorings.MapPost("/", PairOfficers.Handle).Requires(Permission.KeepStaffFiles).WithSummary("建立老带新结对");
-        mentorings.MapLife(MentoringLife.Table, ListMentorings.Register);
+        mentorings.MapWorkflow(MentoringStateMachine.Table, ListMentorings.Register);
 
         var exemptions = app.MapGroup("/api/exemptions").WithTags("staff");
         exemptions.MapPost("/", ApplyForExemption.Handle).Requires(Permission.HandleTasks).WithSummary("申请尽职免责");
-        exemptions.MapLife(ExemptionLife.Table, ListExemptions.Register);
+        exemptions.MapWorkflow(ExemptionStateMachine.Table, ListExemptions.Register);
     }
 }

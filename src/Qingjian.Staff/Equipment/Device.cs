@@ -21,7 +21,7 @@ internal enum EquipmentState
 }
 
 /// <summary>装备: one piece. The division is that of the organisation that owns it.</summary>
-internal sealed class Device : ILiving<EquipmentState>, IShared
+internal sealed class Device : IStateful<EquipmentState>, IShared
 {
     /// <summary>What counts against the standard. A lapsed calibration asks for a laboratory, not for a purchase.</summary>
     public static readonly Expression<Func<Device, bool>> Serviceable = device => device.State == EquipmentState.InStore || device.State == EquipmentState.Lent;
@@ -87,7 +87,7 @@ internal sealed class Device : ILiving<EquipmentState>, IShared
         !NeedsCalibration ? CalibrationStanding.Exempt
         : CalibratedUntil is not { } last ? CalibrationStanding.Missing
         : last < today ? CalibrationStanding.Lapsed
-        : last <= today.AddDays(DeviceLife.WarningDays) ? CalibrationStanding.Lapsing
+        : last <= today.AddDays(DeviceStateMachine.WarningDays) ? CalibrationStanding.Lapsing
         : CalibrationStanding.Holds;
 
     /// <summary>Why what it measured on a day is no evidence; null when it is. A later calibration does not mend the days before it.</summary>
@@ -146,7 +146,7 @@ internal sealed class Device : ILiving<EquipmentState>, IShared
             yield return new("登记检定", RegisteredAt) { Permission = Permission.KeepEquipment };
             yield break;
         }
-        var warned = BeijingTime.StartOf(last.AddDays(-DeviceLife.WarningDays));
+        var warned = BeijingTime.StartOf(last.AddDays(-DeviceStateMachine.WarningDays));
         yield return new("登记检定", warned)
         {
             Permission = Permission.KeepEquipment,

@@ -14,7 +14,7 @@ internal static class EquipmentModule
 {
     public static IServiceCollection AddEquipment(this IServiceCollection services) =>
         services
-            .AddLife<StaffDb, Device>(DeviceLife.Table)
+            .AddWorkflow<StaffDb, Device>(DeviceStateMachine.Table)
             .Corrects<Device>(it => it.CorrectedBy("amend", "withdraw-calibration").WithdrawnBy("scrap"))
             .AddAttachments<StaffDb, Device>(nameof(Device.Calibrations), Permission.ReadPeople, "id")
             .AddAttachments<StaffDb, DeviceModel>(nameof(DeviceModel.Videos), Permission.ReadPeople, "id")
@@ -51,7 +51,7 @@ internal static class EquipmentModule
         UnfitValues.Map(equipment);
         equipment.MapGet("/borrowers", Colleagues.Offer).Requires(Permission.KeepEquipment).WithSummary("可以借用装备的人员");
         equipment.MapPost("/", RegisterDevice.Handle).Requires(Permission.KeepEquipment).WithSummary("登记装备");
-        equipment.MapLife(DeviceLife.Table);
+        equipment.MapWorkflow(DeviceStateMachine.Table);
         OpenArchive.Map(app.MapGroup("/api/public/equipment").WithTags("public"));
 
         var models = app.MapGroup("/api/equipment-models").WithTags("equipment");

@@ -135,7 +135,7 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
 
     public Task Taken(CancellationToken ct)
     {
-        live.Raise(DeviceLife.Table.Topic);
+        live.Raise(DeviceStateMachine.Table.Topic);
         live.Raise("inbox");
         return Task.CompletedTask;
     }

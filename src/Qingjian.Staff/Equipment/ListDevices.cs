@@ -30,7 +30,7 @@ internal static partial class ListDevices
 
     internal sealed record Label(string Number, string KindName, string ModelName, string OrganisationName, string Address);
 
-    private static readonly Register<Device, Row> Register = new("装备台账", Permission.ReadPeople, ("equipment.export", DeviceLife.Table.Type, "list"), WithTabs)
+    private static readonly Register<Device, Row> Register = new("装备台账", Permission.ReadPeople, ("equipment.export", DeviceStateMachine.Table.Type, "list"), WithTabs)
     {
         Numbers = [d => d.Number, d => d.Serial],
         Texts = [d => d.KindName, d => d.ModelName, d => d.Location, d => d.BorrowerName],
@@ -125,7 +125,7 @@ internal static partial class ListDevices
     private static Tabs<Device, EquipmentState> TabsAt(DateTimeOffset now)
     {
         var today = BeijingTime.DayOf(now);
-        var soon = today.AddDays(DeviceLife.WarningDays);
+        var soon = today.AddDays(DeviceStateMachine.WarningDays);
         return new(d => d.State)
         {
             ["serviceable"] = Device.Serviceable,

@@ -33,7 +33,7 @@ internal static class ReadDevice
 
     public static void Map(RouteGroupBuilder equipment)
     {
-        equipment.MapFile<Device, View>(Permission.ReadPeople, ViewOf);
+        equipment.MapDetails<Device, View>(Permission.ReadPeople, ViewOf);
         equipment.MapGet("/{id}/today", Now).Requires(Permission.ReadPeople).WithSummary("装备的校准状况和扫码情况");
         equipment.MapGet("/{id}/files/{fileId}", Certificate).Requires(Permission.ReadPeople).WithSummary("下载装备的附件");
     }

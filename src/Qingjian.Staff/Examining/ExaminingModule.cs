@@ -23,14 +23,14 @@ internal static class ExaminingModule
             .AddScoped<UndoRule, UndoQuestions>()
             .AddScoped<IInboxSource, ExamInbox>()
             .AddRecurring<WatchExams>(TimeSpan.FromSeconds(10))
-            .AddLife<StaffDb, Exam>(ExamLife.Table)
+            .AddWorkflow<StaffDb, Exam>(ExamStateMachine.Table)
             .Corrects<Exam>(it =>
                 it.By(Permission.RunTraining)
                     .Field(x => x.Title)
                     .NotCorrected("题数、分值和时间对所有考生必须相同。设错的请提前结束，重新安排。")
                     .WithdrawnBy("close")
             )
-            .AddLife<StaffDb, Sitting>(SittingLife.Table)
+            .AddWorkflow<StaffDb, Sitting>(SittingStateMachine.Table)
             .Corrects<Sitting>(it => it.CorrectedBy("correct").NotWithdrawn("答卷是本人考过的记录。"));
 
     public static void MapExamining(this IEndpointRouteBuilder app)
@@ -46,14 +46,14 @@ internal static class ExaminingModule
         exams.MapGet("/{id}/results", ShowResults.Handle).Requires(Permission.RunTraining).WithSummary("考试成绩");
         exams.MapGet("/{id}/own", ShowOwnTraining.InExam).Requires(Permission.ReadPeople).WithSummary("本人参加这场考试的情况");
         exams.MapPost("/{id}/sit", BeginSitting.Handle).Requires(Permission.ReadPeople).WithSummary("开始答卷");
-        exams.MapLife(ExamLife.Table, ListExams.Register);
+        exams.MapWorkflow(ExamStateMachine.Table, ListExams.Register);
 
         var sittings = app.MapGroup("/api/sittings").WithTags("examining");
         ListSittings.Map(sittings);
-        sittings.MapFile(Permission.RunTraining, ListSittings.Of);
+        sittings.MapDetails(Permission.RunTraining, ListSittings.Of);
         sittings.MapGet("/{id}/paper", ShowSitting.Handle).Requires(Permission.ReadPeople).WithSummary("答卷的试题和作答");
         sittings.MapPut("/{id}/answers/{place:int}", SaveAnswer.Handle).Requires(Permission.ReadPeople).WithSummary("保存一道题的答案");
-        sittings.MapLife(SittingLife.Table);
+        sittings.MapWorkflow(SittingStateMachine.Table);
 
         var beside = app.MapGroup("/api").WithTags("examining");
         beside.MapGet("/own-training", ShowOwnTraining.Handle).Requires(Permission.ReadPeople).WithSummary("本人的培训和考试");

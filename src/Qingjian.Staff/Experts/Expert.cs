@@ -61,7 +61,7 @@ internal enum ExpertField
 }
 
 /// <summary>Somebody in the pool of an area, which all areas below it draw on too.</summary>
-internal sealed class Expert : ILiving<ExpertState>, IShared
+internal sealed class Expert : IStateful<ExpertState>, IShared
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

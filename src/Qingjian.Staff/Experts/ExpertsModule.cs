@@ -12,9 +12,9 @@ internal static class ExpertsModule
             .AddScoped<ExpertForm>()
             .AddScoped<InviteExpert>()
             .AddScoped<IExpertAdvice, AdviceOnMatters>()
-            .AddLife<StaffDb, Expert>(ExpertLife.Table)
+            .AddWorkflow<StaffDb, Expert>(ExpertStateMachine.Table)
             .Corrects<Expert>(it => it.CorrectedBy("amend").WithdrawnBy("retire"))
-            .AddLife<StaffDb, ExpertInvitation>(InvitationLife.Table)
+            .AddWorkflow<StaffDb, ExpertInvitation>(InvitationStateMachine.Table)
             .Corrects<ExpertInvitation>(it =>
                 it.By(Permission.ReadCases)
                     .NotFor((x, caller) => x.PersonId is null && x.NotInviter(caller) is not null, "代外聘专家录入的意见由邀请人或者执法负责人更正。")
@@ -44,15 +44,15 @@ internal static class ExpertsModule
         experts.MapGet("/candidates", Colleagues.Offer).Requires(Permission.KeepStaffFiles).WithSummary("可以入库的本单位人员");
         experts.MapGet("/{id}/sessions", ReadExpert.Sessions).Requires(Permission.ReadPeople).WithSummary("专家授课的培训班");
         experts.MapPost("/", EnrolExpert.Handle).Requires(Permission.KeepStaffFiles).WithSummary("专家入库");
-        experts.MapFile<Expert, ReadExpert.View>(Permission.ReadPeople, ReadExpert.Of);
-        experts.MapLife(ExpertLife.Table);
+        experts.MapDetails<Expert, ReadExpert.View>(Permission.ReadPeople, ReadExpert.Of);
+        experts.MapWorkflow(ExpertStateMachine.Table);
 
         var invitations = app.MapGroup("/api/expert-invitations").WithTags("experts");
         ListInvitations.Map(invitations);
         invitations.MapGet("/{id}/files/{fileId}", ReadInvitation.File).Requires(Permission.ReadCases).WithSummary("下载专家咨询的材料");
         invitations.MapPost("/", InviteExpert.Handle).Requires(Permission.ReadCases).WithSummary("邀请专家");
-        invitations.MapFile<ExpertInvitation, ReadInvitation.View>(Permission.ReadCases, ReadInvitation.Of);
-        invitations.MapLife(InvitationLife.Table);
+        invitations.MapDetails<ExpertInvitation, ReadInvitation.View>(Permission.ReadCases, ReadInvitation.Of);
+        invitations.MapWorkflow(InvitationStateMachine.Table);
         app.MapGet("/api/advised-matters/{id}", ReadInvitation.OnMatter)
             .Requires(Permission.ReadCases)
             .WithTags("experts")

@@ -11,9 +11,9 @@ internal static class PracticeModule
         services
             .AddScoped<ScenePictures>()
             .AddRecurring<WatchRuns>(TimeSpan.FromMinutes(1))
-            .AddLife<StaffDb, TrainingBase>(BaseLife.Table)
+            .AddWorkflow<StaffDb, TrainingBase>(BaseStateMachine.Table)
             .Corrects<TrainingBase>(it => it.CorrectedBy("amend").WithdrawnBy("close"))
-            .AddLife<StaffDb, BaseBooking>(BookingLife.Table)
+            .AddWorkflow<StaffDb, BaseBooking>(BookingStateMachine.Table)
             .Corrects<BaseBooking>(it =>
                 it.By(Permission.KeepStaffFiles)
                     .Field(x => x.Purpose)
@@ -28,10 +28,10 @@ internal static class PracticeModule
                     .NotCorrected("改日期或者增加人数要占用新的名额，请重新预约。")
                     .WithdrawnBy("cancel")
             )
-            .AddLife<StaffDb, Scene>(SceneLife.Table)
+            .AddWorkflow<StaffDb, Scene>(SceneStateMachine.Table)
             .Corrects<Scene>(it => it.CorrectedBy("amend", "place-spots").WithdrawnBy("withdraw"))
             .AddAttachments<StaffDb, Scene>(nameof(Scene.Pictures), Permission.ReadPeople)
-            .AddLife<StaffDb, SceneRun>(RunLife.Table)
+            .AddWorkflow<StaffDb, SceneRun>(RunStateMachine.Table)
             .Corrects<SceneRun>(it => it.NotCorrected("成绩由作答算出，可以再练一次。").NotWithdrawn("每一次实训都如实计入次数。"));
 
     public static void MapPractice(this ModelBuilder model)
@@ -50,20 +50,20 @@ internal static class PracticeModule
         var bases = app.MapGroup("/api/training-bases").WithTags("practice");
         bases.MapGet("/", ShowBases.Handle).Requires(Permission.ReadPeople).WithSummary("列出实训基地");
         bases.MapPost("/", OpenBase.Handle).Requires(Permission.RunTraining).WithSummary("登记实训基地");
-        bases.MapFile<TrainingBase, ShowBases.View>(Permission.ReadPeople, ShowBases.Of);
-        bases.MapLife(BaseLife.Table);
+        bases.MapDetails<TrainingBase, ShowBases.View>(Permission.ReadPeople, ShowBases.Of);
+        bases.MapWorkflow(BaseStateMachine.Table);
 
         var bookings = app.MapGroup("/api/base-bookings").WithTags("practice");
         bookings.MapPost("/", BookBase.Handle).Requires(Permission.KeepStaffFiles).WithSummary("预约实训基地");
-        bookings.MapLife(BookingLife.Table, ListBookings.Register);
+        bookings.MapWorkflow(BookingStateMachine.Table, ListBookings.Register);
 
         var scenes = app.MapGroup("/api/scenes").WithTags("practice");
         scenes.MapGet("/", ShowShelf.Handle).Requires(Permission.ReadPeople).WithSummary("列出模拟场景");
         scenes.MapGet("/{id}/pictures/{picture}", ReadScene.Picture).Requires(Permission.ReadPeople).WithSummary("模拟场景的图片");
         scenes.MapGet("/{id}/spots", ReadScene.Spots).Requires(Permission.RunTraining).WithSummary("模拟场景的问题点");
         scenes.MapPost("/", BeginScene.Handle).Requires(Permission.RunTraining).WithSummary("新建模拟场景");
-        scenes.MapFile<Scene, ReadScene.View>(Permission.RunTraining, ReadScene.Of);
-        scenes.MapLife(SceneLife.Table);
+        scenes.MapDetails<Scene, ReadScene.View>(Permission.RunTraining, ReadScene.Of);
+        scenes.MapWorkflow(SceneStateMachine.Table);
 
         var runs = app.MapGroup("/api/scene-runs").WithTags("practice");
         ListRuns.Map(runs);
@@ -71,6 +71,6 @@ internal static class PracticeModule
         runs.MapGet("/{id}/play", ShowRun.Handle).Requires(Permission.ReadPeople).WithSummary("模拟实训当前的场景和作答");
         runs.MapGet("/{id}/pictures/{picture}", ShowRun.Picture).Requires(Permission.ReadPeople).WithSummary("模拟实训的场景图片");
         runs.MapPost("/", BeginRun.Handle).Requires(Permission.ReadPeople).WithSummary("开始模拟实训");
-        runs.MapLife(RunLife.Table, (run, work) => Task.FromResult(ShowRun.Of(run, work.Now)));
+        runs.MapWorkflow(RunStateMachine.Table, (run, work) => Task.FromResult(ShowRun.Of(run, work.Now)));
     }
 }

@@ -12,10 +12,10 @@ internal static class TrainingModule
             .AddScoped<Units>()
             .AddScoped<CourseForm>()
             .AddScoped<Trainers>()
-            .AddLife<StaffDb, Course>(CourseLife.Table)
+            .AddWorkflow<StaffDb, Course>(CourseStateMachine.Table)
             .Corrects<Course>(it => it.CorrectedBy("change").WithdrawnBy("retire"))
             .AddAttachments<StaffDb, Course>(nameof(Course.Material), Permission.ReadPeople, "id")
-            .AddLife<StaffDb, TrainingOrder>(TrainingOrderLife.Table)
+            .AddWorkflow<StaffDb, TrainingOrder>(TrainingOrderStateMachine.Table)
             .Corrects<TrainingOrder>(it =>
                 it.By(Permission.KeepStaffFiles)
                     .NotWhen(x => x.State != TrainingOrderState.Ordered, "点单已经安排或者结束，请联系培训班的组织者。")
@@ -25,7 +25,7 @@ internal static class TrainingModule
                     .Field(x => x.Note)
                     .WithdrawnBy("withdraw")
             )
-            .AddLife<StaffDb, TrainingSession>(TrainingSessionLife.Table)
+            .AddWorkflow<StaffDb, TrainingSession>(TrainingSessionStateMachine.Table)
             .Corrects<TrainingSession>(it =>
                 it.By(Permission.RunTraining)
                     .NotWhen(x => x.State is TrainingSessionState.Held or TrainingSessionState.Cancelled, "培训班已经结束。出勤记错的请重新登记出勤。")
@@ -48,18 +48,18 @@ internal static class TrainingModule
         courses.MapPost("/", OfferCourse.Handle).Requires(Permission.RunTraining).WithSummary("开设课程");
         courses.MapGet("/choices", ListCourses.Choices).Requires(Permission.ReadPeople).WithSummary("可选的课程");
         courses.MapGet("/{id}/material/{file}", ListCourses.Material).Requires(Permission.ReadPeople).WithSummary("下载课程材料");
-        courses.MapLife(CourseLife.Table, ListCourses.Register);
+        courses.MapWorkflow(CourseStateMachine.Table, ListCourses.Register);
 
         var orders = app.MapGroup("/api/training-orders").WithTags("training");
         orders.MapPost("/", OrderTraining.Handle).Requires(Permission.KeepStaffFiles).WithSummary("培训点单");
         orders.MapGet("/demand", GatherDemand.Handle).Requires(Permission.RunTraining).WithSummary("培训需求汇总");
-        orders.MapLife(TrainingOrderLife.Table, ListTrainingOrders.Register);
+        orders.MapWorkflow(TrainingOrderStateMachine.Table, ListTrainingOrders.Register);
 
         var sessions = app.MapGroup("/api/training-sessions").WithTags("training");
         sessions.MapPost("/", PlanSession.Handle).Requires(Permission.RunTraining).WithSummary("安排培训班");
         sessions.MapGet("/trainers", Colleagues.Offer).Requires(Permission.RunTraining).WithSummary("可以授课的人员");
         sessions.MapGet("/{id}/roll", ShowRoll.Handle).Requires(Permission.ReadPeople).WithSummary("培训班的学员名册");
-        sessions.MapLife(TrainingSessionLife.Table, ListTrainingSessions.Register);
+        sessions.MapWorkflow(TrainingSessionStateMachine.Table, ListTrainingSessions.Register);
     }
 
     public static void Map(ModelBuilder model)

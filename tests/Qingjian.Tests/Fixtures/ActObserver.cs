@@ -96,7 +96,7 @@ internal sealed class ActObserver : IStartupFilter, IObserver<DiagnosticListener
         foreach (var record in db.ChangeTracker.Entries<AuditRow>().Where(e => e.State == EntityState.Added))
             count.Records.Add($"{record.Entity.ObjectType} {record.Entity.ObjectId}");
         // What has a life cannot change its state in any other way: the commit refuses it.
-        foreach (var row in db.ChangeTracker.Entries().Where(e => e.State == EntityState.Modified && e.Entity is not ILiving))
+        foreach (var row in db.ChangeTracker.Entries().Where(e => e.State == EntityState.Modified && e.Entity is not IStateful))
             if (
                 row.Properties.Any(one =>
                     one is { IsModified: true, Metadata: { Name: "State", ClrType.IsEnum: true } } && !Equals(one.OriginalValue, one.CurrentValue)

@@ -22,15 +22,15 @@ internal static class BareThings
     public const string Place = "611002";
     public const string Firm = "firm-of-every-life";
 
-    public static async Task<T> Bear<T, TState>(this HostFixture host, Life<T, TState> life, TState state, Action<T>? fill = null)
-        where T : class, ILiving<TState>
+    public static async Task<T> Bear<T, TState>(this HostFixture host, StateMachine<T, TState> stateMachine, TState state, Action<T>? fill = null)
+        where T : class, IStateful<TState>
         where TState : struct, Enum
     {
         var entity = (T)Filled(typeof(T));
         entity.State = state;
         fill?.Invoke(entity);
         if (entity is SideTrack track)
-            track.Join(await host.Bear(CasesModule.Life, CaseState.Investigating), host.Clock.GetUtcNow());
+            track.Join(await host.Bear(CasesModule.StateMachine, CaseState.Investigating), host.Clock.GetUtcNow());
         else
             typeof(T).GetProperty(nameof(IOfEnterprise.EnterpriseId))?.SetValue(entity, Firm);
         typeof(T).GetProperty("BodyId")?.SetValue(entity, Firm);

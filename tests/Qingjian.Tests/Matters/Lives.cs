@@ -6,17 +6,17 @@ namespace Qingjian.Tests.Matters;
 internal static class Lives
 {
     /// <summary>Names of the acts open in the thing's state, those of the house too.</summary>
-    public static IReadOnlyList<string> Open<T>(this Life<T> life, T entity)
-        where T : class, ILiving => [.. life.Actions.Where(row => row.IsAllowedFor(entity)).Select(row => row.Name)];
+    public static IReadOnlyList<string> Open<T>(this StateMachine<T> stateMachine, T entity)
+        where T : class, IStateful => [.. stateMachine.Actions.Where(row => row.IsAllowedFor(entity)).Select(row => row.Name)];
 
     /// <summary>Where each open act leads, unless it chooses another of its ends.</summary>
-    public static IReadOnlyDictionary<string, TState> Ways<T, TState>(this Life<T, TState> life, T entity)
-        where T : class, ILiving<TState>
+    public static IReadOnlyDictionary<string, TState> Ways<T, TState>(this StateMachine<T, TState> stateMachine, T entity)
+        where T : class, IStateful<TState>
         where TState : struct, Enum
     {
         var from = entity.State;
         var ways = new Dictionary<string, TState>();
-        foreach (var row in life.Actions.Where(row => row.IsAllowedFor(entity)).ToList())
+        foreach (var row in stateMachine.Actions.Where(row => row.IsAllowedFor(entity)).ToList())
         {
             row.Lead(entity, from);
             ways[row.Name] = entity.State;

@@ -37,9 +37,9 @@ public abstract class ReleasedDataTests(ReleasedHost host)
         await using var scope = host.Services.AsHouse();
         var open = scope.ServiceProvider.GetRequiredService<PlatformDb>().Set<TurnRow>().Where(row => row.Box != InboxBox.Done);
         var stored = (await open.AsNoTracking().ToListAsync()).ToLookup(row => (row.ObjectId, row.Step));
-        var entities = new List<ILiving>();
-        foreach (var store in host.Services.GetServices<LifeStore>())
-            entities.AddRange(await ((IQueryable<ILiving>)All.MakeGenericMethod(store.EntityType).Invoke(store.Db(scope.ServiceProvider), null)!).ToListAsync());
+        var entities = new List<IStateful>();
+        foreach (var store in host.Services.GetServices<EntityStore>())
+            entities.AddRange(await ((IQueryable<IStateful>)All.MakeGenericMethod(store.EntityType).Invoke(store.Db(scope.ServiceProvider), null)!).ToListAsync());
         var pairs = (
             from declared in entities.SelectMany(entity => TurnRow.Of(entity, host.Clock.GetUtcNow()))
             from row in stored[(declared.ObjectId, declared.Step)]

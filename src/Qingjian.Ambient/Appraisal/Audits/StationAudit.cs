@@ -34,7 +34,7 @@ internal sealed record StationFinding(StationFault Severity, string Text);
 internal sealed record StationMending(string PersonId, string By, DateTimeOffset At, string Text, IReadOnlyList<string> FileIds);
 
 /// <summary>质量核查 of a station by somebody from outside it. The division is the station's.</summary>
-internal sealed class StationAudit : ILiving<StationAuditState>
+internal sealed class StationAudit : IStateful<StationAuditState>
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

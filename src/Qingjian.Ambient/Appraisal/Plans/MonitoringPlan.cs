@@ -42,7 +42,7 @@ internal sealed record MonitoringTask(string SiteId, string Site, MonitoringPace
 }
 
 /// <summary>年度监测方案 of a county.</summary>
-internal sealed class MonitoringPlan : ILiving<MonitoringPlanState>
+internal sealed class MonitoringPlan : IStateful<MonitoringPlanState>
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -41,7 +41,7 @@ internal sealed record BlindAnswer(
 );
 
 /// <summary>盲样考核: one sample of known content, sent to the stations. Until the close no value leaves this row.</summary>
-internal sealed class BlindRound : ILiving<BlindRoundState>, IShared
+internal sealed class BlindRound : IStateful<BlindRoundState>, IShared
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -46,7 +46,7 @@ internal static class ReadCountyScores
         foreach (var (at, each) in scores.Indicators.Index())
             columns[$"figure{at}"] = new($"{each.Measure.InChinese()}（%，权重{each.Weight}）", county => (object?)county.Figures[at].Percent ?? NoData, 28);
         var (title, scope) = ($"{scores.Year}年监测绩效评估", $"{state}；数据截至{BeijingTime.ClockOf(scores.At):yyyy-MM-dd HH:mm}；{scores.Source}");
-        var type = YearAppraisalLife.Table.Type;
+        var type = YearAppraisalStateMachine.Table.Type;
         return sheet.Answer(title, scope, columns, scores.Counties, new Act($"{type}.export", type, id, $"导出{title}"), ct);
     }
 }

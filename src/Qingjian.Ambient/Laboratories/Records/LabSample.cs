@@ -28,7 +28,7 @@ internal sealed record LabReport(string PaperId, string Number, IReadOnlyList<in
 
 /// <summary>A sample in the laboratory, from its receipt to its signed report.</summary>
 [Vouched("lab-sample", nameof(Id))]
-internal sealed class LabSample : ILiving<LabSampleState>, IHoldsFiles
+internal sealed class LabSample : IStateful<LabSampleState>, IHoldsFiles
 {
     public required string Id { get; init; }
 

@@ -17,7 +17,7 @@ internal enum OwnTableState
 
 /// <summary>One version of a discretion table that a bureau loaded, or one item of its list of leniency. Its content never changes: a change is a further
 /// one with a later first day. Its days and tiers can be corrected, and are then confirmed anew.</summary>
-internal sealed class OwnTable : ILiving<OwnTableState>, IShared
+internal sealed class OwnTable : IStateful<OwnTableState>, IShared
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

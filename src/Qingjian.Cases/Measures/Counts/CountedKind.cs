@@ -70,12 +70,12 @@ internal sealed record CountedKind(string Key, string Title, string Definition, 
 }
 
 /// <summary>All columns: those that wings registered, then every other kind of side track.</summary>
-internal sealed class CountedKinds(IEnumerable<CountedKind> told, IEnumerable<TrackKind> tracks, IEnumerable<ILife> lives)
+internal sealed class CountedKinds(IEnumerable<CountedKind> told, IEnumerable<TrackKind> tracks, IEnumerable<IStateMachine> stateMachines)
 {
     public IReadOnlyList<CountedKind> All { get; } =
     [
         .. told,
-        .. tracks.Where(track => told.All(kind => kind.Row != track.Row)).Select(track => Begun(track, lives.Single(life => life.Type == track.Type).Word)),
+        .. tracks.Where(track => told.All(kind => kind.Row != track.Row)).Select(track => Begun(track, stateMachines.Single(stateMachine => stateMachine.Type == track.Type).Label)),
     ];
 
     private static CountedKind Begun(TrackKind track, string word) =>

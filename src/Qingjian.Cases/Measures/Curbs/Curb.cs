@@ -48,7 +48,7 @@ internal enum CurbKind
 internal sealed record CurbFiling(string Title, DateOnly On, string Text, IReadOnlyList<string> FileIds);
 
 /// <summary>限制生产 or 停产整治 (限停办法): carries out a penalty of that kind, until the party has put things right.</summary>
-internal sealed class Curb : Restraint, ILiving<CurbState>, IHoldsFiles
+internal sealed class Curb : Restraint, IStateful<CurbState>, IHoldsFiles
 {
     /// <summary>Keys of its clocks.</summary>
     public const string Service = "limit_stop_serve",

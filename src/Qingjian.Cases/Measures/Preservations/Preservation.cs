@@ -45,7 +45,7 @@ internal enum PreservationDisposal
 }
 
 /// <summary>先行登记保存 (处罚法 art 56, 办法30 arts 32, 33): evidence that may be lost is listed and must stay where it is for some days.</summary>
-internal sealed class Preservation : Measure, ILiving<PreservationState>
+internal sealed class Preservation : Measure, IStateful<PreservationState>
 {
     /// <summary>Keys of its clocks.</summary>
     public const string Term = "provisional_registration",

@@ -77,7 +77,7 @@ internal sealed record PartRelease(string PaperId, string Number, DateOnly On, I
 }
 
 /// <summary>查封、扣押 (强制法 arts 18-28, 查封办法): a coercive measure on what causes the discharge, for a term that is extended once at most.</summary>
-internal sealed class Seizure : Restraint, ILiving<SeizureState>, IHoldsFiles
+internal sealed class Seizure : Restraint, IStateful<SeizureState>, IHoldsFiles
 {
     /// <summary>Keys of its clocks.</summary>
     public const string Term = "seizure",

@@ -11,7 +11,7 @@ internal sealed class CaseBriefs(MattersDb db) : IBriefs
     // In the order of the inbox items, of which he is shown the first.
     private SigningBrief? Of(Case file)
     {
-        var undecided = CaseLife.Undecided.Contains(file.State);
+        var undecided = CaseStateMachine.Undecided.Contains(file.State);
         return file switch
         {
             { State: CaseState.Filing } => OfFiling(file),

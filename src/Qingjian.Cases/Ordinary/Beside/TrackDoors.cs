@@ -9,14 +9,14 @@ internal static class TrackDoors
     public static bool IsStranger(SideTrack track, Caller caller) => !caller.IsAmong(NameList.In(track.Handlers));
 
     /// <summary>A track that does not wait for the service of its papers.</summary>
-    public static IServiceCollection AddTrack<T>(this IServiceCollection services, Life<T> life)
-        where T : SideTrack => services.AddLife<MattersDb, T>(life).AddSingleton(new TrackKind(life.Type, typeof(T), null));
+    public static IServiceCollection AddTrack<T>(this IServiceCollection services, StateMachine<T> stateMachine)
+        where T : SideTrack => services.AddWorkflow<MattersDb, T>(stateMachine).AddSingleton(new TrackKind(stateMachine.Type, typeof(T), null));
 
     /// <summary>A track that takes the house act <typeparamref name="TServed"/> whenever one of its papers is served.</summary>
-    public static IServiceCollection AddTrack<T, TServed>(this IServiceCollection services, Life<T> life)
+    public static IServiceCollection AddTrack<T, TServed>(this IServiceCollection services, StateMachine<T> stateMachine)
         where T : SideTrack
         where TServed : EntityAction<T, PaperServed> =>
         services
-            .AddLife<MattersDb, T>(life)
-            .AddSingleton(new TrackKind(life.Type, typeof(T), (work, track, served) => work.Along<T, TServed, PaperServed>((T)track, served)));
+            .AddWorkflow<MattersDb, T>(stateMachine)
+            .AddSingleton(new TrackKind(stateMachine.Type, typeof(T), (work, track, served) => work.Along<T, TServed, PaperServed>((T)track, served)));
 }

@@ -15,7 +15,7 @@ internal sealed class TypedBasisInbox(MattersDb db, Rulebook book) : IInboxSourc
             return InboxSlice.Empty;
         var cases = await db.Set<Case>()
             .AsNoTracking()
-            .Where(file => CaseLife.Underway.Contains(file.State) && (file.CauseCode == TypedBasis.Code || (string)(object)file.Further != "[]"))
+            .Where(file => CaseStateMachine.Underway.Contains(file.State) && (file.CauseCode == TypedBasis.Code || (string)(object)file.Further != "[]"))
             .Select(file => new
             {
                 file.Id,

@@ -20,7 +20,7 @@ internal static class ListUndecided
         var toDecide = db.Set<DeadlineInstance>().Where(clock => clock.OwnerType == "case" && clock.Key == "decision" && clock.DoneOn == null);
         var undecided = db.Set<Case>()
             .AsNoTracking()
-            .Where(file => CaseLife.Undecided.Contains(file.State))
+            .Where(file => CaseStateMachine.Undecided.Contains(file.State))
             .Select(file => new
             {
                 file.Id,

@@ -14,5 +14,5 @@ internal static class ImportedCase
     /// <summary>It was investigated elsewhere and is decided here: its officers enter evidence, basis and weighing of the paper file, for the next papers
     /// are made of them.</summary>
     public static bool TakesPaperFile(this Case file) =>
-        file is { Report.PaperId: Elsewhere.Id, Notice: null or { PaperId: Elsewhere.Id } } && CaseLife.Undecided.Contains(file.State);
+        file is { Report.PaperId: Elsewhere.Id, Notice: null or { PaperId: Elsewhere.Id } } && CaseStateMachine.Undecided.Contains(file.State);
 }

@@ -16,7 +16,7 @@ internal sealed record UnitOpinion(UnitStanding Standing)
     public bool Lacking() => Standing is UnitStanding.Asked or UnitStanding.SentBack;
 
     /// <summary>An earlier version let the filing be approved without it, and the case is not decided yet.</summary>
-    public static bool IsOwedAfterFiling(Case file) => file.Filing.Unit?.Lacking() == true && CaseLife.Undecided.Contains(file.State);
+    public static bool IsOwedAfterFiling(Case file) => file.Filing.Unit?.Lacking() == true && CaseStateMachine.Undecided.Contains(file.State);
 }
 
 internal enum UnitStanding

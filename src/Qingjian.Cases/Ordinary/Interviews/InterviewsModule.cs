@@ -1,7 +1,7 @@
 using Qingjian.Cases.Ordinary.Beside;
 using Qingjian.Cases.Ordinary.Serving;
 using static Qingjian.Cases.Ordinary.Interviews.InterviewState;
-using static Qingjian.Platform.Lives.Way;
+using static Qingjian.Platform.Lives.Transition;
 
 namespace Qingjian.Cases.Ordinary.Interviews;
 
@@ -25,7 +25,7 @@ internal static class InterviewsModule
     /// <param name="Sheet">Null until the text is final.</param>
     internal sealed record Printed(ReadPaper.PaperSheet? Sheet);
 
-    private static readonly Life<CaseInterview, InterviewState> Life = new Life<CaseInterview, InterviewState>("interview", "询问笔录", topic: "cases")
+    private static readonly StateMachine<CaseInterview, InterviewState> StateMachine = new StateMachine<CaseInterview, InterviewState>("interview", "询问笔录", topic: "cases")
         .AllSingly("询问笔录须逐件办理。")
         .UserAction<FinishInterview, EmptyRequest>("finish", "定稿", Permission.InvestigateCases, From(Draft).To(Signing))
         .UserAction<FileInterview, FileInterview.Request>("file", "上传签名的笔录", Permission.InvestigateCases, From(Signing).To(Filed))
@@ -51,13 +51,13 @@ internal static class InterviewsModule
                     interview.Property(each => each.FileIds).AsJson();
                 })
             )
-            .AddTrack(Life)
+            .AddTrack(StateMachine)
             .Corrects<CaseInterview>(it => it.CorrectedBy("reopen").NotCorrected("签名入卷的笔录不能改写，需要的请再作一次询问。").WithdrawnBy("drop"));
 
     public static void MapInterviews(this IEndpointRouteBuilder app)
     {
         var interviews = app.MapGroup("/api/interviews").WithTags("cases");
-        interviews.MapLife(Life, Register);
+        interviews.MapWorkflow(StateMachine, Register);
         interviews.MapGet("/{id}/draft", InterviewDraft.Read).Requires(Permission.InvestigateCases).WithSummary("询问笔录的草稿");
         interviews.MapPut("/{id}/draft", InterviewDraft.Save).Requires(Permission.InvestigateCases).WithSummary("保存询问笔录的草稿");
         interviews.MapGet("/{id}/sheet", Text).Requires(Permission.ReadCases).WithSummary("阅读定稿的询问笔录");

@@ -33,7 +33,7 @@ internal sealed class ReturnToCase(MattersDb db) : IAfterVisit
     {
         // Those who went need not be among those who see the case.
         var file = task.CaseId is { } id ? await db.Set<Case>().IgnoreQueryFilters().SingleAsync(c => c.Id == id, work.Cancellation) : null;
-        if (file is null || !CaseLife.Underway.Contains(file.State) || !file.Visits.Exists(each => each.TaskId == task.Id))
+        if (file is null || !CaseStateMachine.Underway.Contains(file.State) || !file.Visits.Exists(each => each.TaskId == task.Id))
             return null;
         var visited = task.MergedInto is { } other ? await db.Tasks.FindAsync([other], work.Cancellation) : task;
         var record = await db.Inspections.FindAsync([visited!.InspectionId], work.Cancellation);

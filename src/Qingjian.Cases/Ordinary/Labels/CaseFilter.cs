@@ -17,7 +17,7 @@ internal sealed record CaseFilter(string? Stage = null, bool Late = false, strin
     {
         var found = db.Set<Case>().AsNoTracking();
         if (Underway)
-            found = found.Where(c => CaseLife.Underway.Contains(c.State));
+            found = found.Where(c => CaseStateMachine.Underway.Contains(c.State));
         if (Late)
         {
             var today = db.Today;

@@ -14,7 +14,7 @@ internal sealed class AwaitedRuleInbox(MattersDb db, IRuleConfirmations confirma
         if (box != InboxBox.Todo || !db.Caller.May(Permission.ConfirmRules))
             return InboxSlice.Empty;
         var cases = await db.Set<Case>()
-            .Where(file => file.AwaitedRules != null && CaseLife.Undecided.Contains(file.State))
+            .Where(file => file.AwaitedRules != null && CaseStateMachine.Undecided.Contains(file.State))
             .OrderBy(file => file.ActedAt)
             .Select(file => new
             {

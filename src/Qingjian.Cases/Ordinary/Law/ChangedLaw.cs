@@ -68,7 +68,7 @@ internal static class ChangedLaw
 
     private static bool MayPunish(Case file) =>
         file is { Daily: null, State: not CaseState.Filed }
-        && CaseLife.Undecided.Contains(file.State)
+        && CaseStateMachine.Undecided.Contains(file.State)
         && file.Report?.Proposed.IsNone() != true
         && !file.EndsByTransfer();
 }

@@ -12,13 +12,13 @@ internal sealed class ChangedLawInbox(MattersDb db, CaseLaw law, IWeighing weigh
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        var (investigates, returnable) = (db.Caller.May(Permission.InvestigateCases), CaseLife.Undecided.Where(MayReturn).ToList());
+        var (investigates, returnable) = (db.Caller.May(Permission.InvestigateCases), CaseStateMachine.Undecided.Where(MayReturn).ToList());
         if (box != InboxBox.Todo || (!investigates && returnable.Count == 0))
             return InboxSlice.Empty;
         var named = $"%\"{db.Caller.PersonId}\"%";
         var files = await db.Set<Case>()
             .AsNoTracking()
-            .Where(file => CaseLife.Undecided.Contains(file.State) && file.State != CaseState.Filed)
+            .Where(file => CaseStateMachine.Undecided.Contains(file.State) && file.State != CaseState.Filed)
             .Where(file => returnable.Contains(file.State) || (investigates && EF.Functions.Like((string)(object)file.Roles, named)))
             .ToListAsync(ct);
         var lines = new List<InboxItem>();

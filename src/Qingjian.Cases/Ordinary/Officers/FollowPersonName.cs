@@ -9,7 +9,7 @@ internal sealed class FollowPersonName(MattersDb db, Workflow<FieldTask> tasks, 
     public async Task Hear(PersonRenamed fact, CancellationToken ct)
     {
         var (person, line) = (fact.PersonId, $"人员姓名随档案由{fact.From}改为{fact.To}");
-        var sent = db.Tasks.Where(each => !TaskLife.Ended.Contains(each.State) && (each.LeadPersonId == person || each.SecondPersonId == person));
+        var sent = db.Tasks.Where(each => !TaskStateMachine.Ended.Contains(each.State) && (each.LeadPersonId == person || each.SecondPersonId == person));
         foreach (var task in await sent.ToListAsync(ct))
         {
             task.Crew = task.Crew.ConvertAll(member => member.PersonId == person ? member with { Name = fact.To } : member);
@@ -18,7 +18,7 @@ internal sealed class FollowPersonName(MattersDb db, Workflow<FieldTask> tasks, 
         // The roles are one JSON text, which a query of rows cannot look into.
         var open = await db.Set<Case>()
             .AsNoTracking()
-            .Where(each => each.State == CaseState.Filing || CaseLife.Underway.Contains(each.State))
+            .Where(each => each.State == CaseState.Filing || CaseStateMachine.Underway.Contains(each.State))
             .Select(each => new { each.Id, each.Roles })
             .ToListAsync(ct);
         foreach (var id in open.Where(each => each.Roles.Exists(role => role.PersonId == person)).Select(each => each.Id))

@@ -172,7 +172,7 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
             ),
             CaseState.Decided or CaseState.NoPenalty when file.DecidedElsewhere() => new("recordService", "登记送达日期", officers, []),
             CaseState.Decided or CaseState.NoPenalty => new("serveDecision", "送达决定书", officers, []),
-            _ when CaseLife.Closable.Contains(file.State) => file.Closing is not null
+            _ when CaseStateMachine.Closable.Contains(file.State) => file.Closing is not null
                 ? new("close", "批准结案", Heads, ordered)
                 : new(
                     "proposeClosing",

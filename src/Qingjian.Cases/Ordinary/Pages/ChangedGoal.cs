@@ -65,7 +65,7 @@ internal sealed class ChangedGoal(MattersDb db, CaseLaw law, IWeighing weighing,
     {
         var lacks = new List<Lack>();
         foreach (var officer in file.Investigators)
-            if (CaseLife.Underway.Contains(file.State) && await services.Leaves(officer.PersonId, file.Division, ct))
+            if (CaseStateMachine.Underway.Contains(file.State) && await services.Leaves(officer.PersonId, file.Division, ct))
                 lacks.Add(new($"更换承办人{officer.Name}", "replaceOfficer", "局领导") { Why = "已经或者即将离岗。", PersonId = officer.PersonId });
         return lacks;
     }

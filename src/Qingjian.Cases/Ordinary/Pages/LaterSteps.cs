@@ -37,7 +37,7 @@ internal sealed class LaterSteps(MattersDb db, CaseLaw law, DiscussionLaw discus
     /// <summary>Those that lack something come first.</summary>
     public async Task<IReadOnlyList<LaterStep>> Of(Case file, CaseDesks.Staff staff, bool legalReview, CancellationToken ct)
     {
-        if (!(file.State is CaseState.Filing or CaseState.Suspended || CaseLife.Undecided.Contains(file.State)) || file.LatestPenalty()?.IsNone() == true)
+        if (!(file.State is CaseState.Filing or CaseState.Suspended || CaseStateMachine.Undecided.Contains(file.State)) || file.LatestPenalty()?.IsNone() == true)
             return [];
         var unfit = await services.Unfit(file.Agency, ct);
         LaterStep?[] all =

@@ -79,7 +79,7 @@ internal static class ListPartyCases
     private static string Waiting(Case file, PartyWindow window, bool owes) =>
         file switch
         {
-            { Defence: null } when PartyWindow.ToState.FirstBroken(window) is null && CaseLife.Hears.Contains(file.State) => MayState,
+            { Defence: null } when PartyWindow.ToState.FirstBroken(window) is null && CaseStateMachine.Hears.Contains(file.State) => MayState,
             _ when owes => "缴纳罚款",
             { Rectification: { ServedOn: not null, ReinspectedOn: null } } => "按期改正",
             _ => "无",

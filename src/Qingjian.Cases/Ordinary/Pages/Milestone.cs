@@ -73,7 +73,7 @@ internal sealed record Milestone(string Name, DateOnly? On, string? Undone = nul
             if (decision.Penalty is not { Fine: null, Confiscated: null } && !(paid && last is null))
                 yield return new("缴款", paid ? last : null);
         }
-        else if (file.State != CaseState.Closed && !CaseLife.Closable.Contains(file.State))
+        else if (file.State != CaseState.Closed && !CaseStateMachine.Closable.Contains(file.State))
         {
             yield return new("决定", null);
             yield break;

@@ -157,7 +157,7 @@ internal static class PartyCases
                 MayRecuse = next.Contains("requestRecusal") ? [.. RequestRecusal.People(file).Select(each => each.Name)] : [],
                 ToAcknowledge =
                 [
-                    .. papers.Where(p => p.Service?.Portal is { AcknowledgedAt: null } && CaseLife.Underway.Contains(file.State)).Select(p => p.Id),
+                    .. papers.Where(p => p.Service?.Portal is { AcknowledgedAt: null } && CaseStateMachine.Underway.Contains(file.State)).Select(p => p.Id),
                 ],
                 MayConfirm = next.Contains("confirmOnline"),
                 Confirmed = address is null

@@ -312,7 +312,7 @@ internal static class ReadCase
             ?.After(await services.Incomplete(file, ct))
             .Unsampled(elementLaw.Measured(file, elements, evidence, samplings))
             .Unproven(gaps)
-            .Hinted(CaseLife.Undecided.Contains(file.State) ? await hints.Open(file, ct) : null, file, db.Caller.PersonId)
+            .Hinted(CaseStateMachine.Undecided.Contains(file.State) ? await hints.Open(file, ct) : null, file, db.Caller.PersonId)
             .Awaiting(tracks)
             .Chaired(file.Hearing, staff, db.Caller.PersonId)
             .Cautioned(file, string.Concat(papers.Select(paper => paper.PortalWarning).Distinct()) + await db.MissingSignatures(issued, ct));
@@ -347,8 +347,8 @@ internal static class ReadCase
                 RegisteredParty = file.EnterpriseId is { } firm && await sources.Enterprise(firm, ct) is { } source ? Party.Of(source) : null,
                 Tracks = [.. tracks.Select(track => TrackLine.For(track, db.Caller, db.Now))],
                 Sealed = await db.CaseSeals.AnyAsync(seal => seal.ObjectId == id, ct),
-                ClosingGrounds = CaseLife.Closable.Contains(file.State) ? ClosingGrounds.Fitting(file, (await debts.Book(file, ct)).On(today), tracks) : [],
-                OpenProblems = CaseLife.Closable.Contains(file.State) || file.State == CaseState.Closed ? await CaseProblems.Open(db, file, ct) : [],
+                ClosingGrounds = CaseStateMachine.Closable.Contains(file.State) ? ClosingGrounds.Fitting(file, (await debts.Book(file, ct)).On(today), tracks) : [],
+                OpenProblems = CaseStateMachine.Closable.Contains(file.State) || file.State == CaseState.Closed ? await CaseProblems.Open(db, file, ct) : [],
                 Elements = elements,
                 Samplings = samplings,
                 Doubles = doubles,

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed record PartyChange(Party Party, string Reason, string ByName, DateTimeOffset At)
 {
     /// <summary>Where it can be proposed and decided.</summary>
-    public static readonly CaseState[] Open = [.. CaseLife.Undecided, CaseState.Suspended];
+    public static readonly CaseState[] Open = [.. CaseStateMachine.Undecided, CaseState.Suspended];
 
     /// <summary>What differs, for the time line. It does not repeat a person's number, address or telephone.</summary>
     public static List<(string Said, bool Replaces, bool OnPaper)> Between(Party was, Party now)

@@ -31,7 +31,7 @@ internal sealed class PortalInbox(MattersDb db) : IInboxSource
             .Where(each => each.ToldParty && each.State != CaseState.Closed)
             .OrderBy(each => each.Id)
             .ToListAsync(ct);
-        foreach (var file in told.Where(each => CaseLife.Underway.Contains(each.State)))
+        foreach (var file in told.Where(each => CaseStateMachine.Underway.Contains(each.State)))
         {
             if (await Unanswered(db).Where(step => step.ObjectId == file.Id).OrderBy(step => step.Position).FirstOrDefaultAsync(ct) is { } asked)
                 items.Add(Item(file, asked.Id, file.Title, "确认送达方式", asked.At));

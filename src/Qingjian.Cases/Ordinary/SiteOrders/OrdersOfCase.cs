@@ -8,7 +8,7 @@ internal static class OrdersOfCase
 {
     /// <summary>The cases that can take an order: not those against a responsible person, nor daily fines.</summary>
     public static IQueryable<Case> Running(this MattersDb db) =>
-        db.Set<Case>().Where(file => file.FirmCaseId == null && file.OriginalId == null && CaseLife.Underway.Contains(file.State));
+        db.Set<Case>().Where(file => file.FirmCaseId == null && file.OriginalId == null && CaseStateMachine.Underway.Contains(file.State));
 
     /// <summary>The running case that rests on the visit of an order.</summary>
     public static Task<Case?> CaseOf(this MattersDb db, SiteOrder order, CancellationToken ct)

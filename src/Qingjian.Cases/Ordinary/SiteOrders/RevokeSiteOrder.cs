@@ -45,6 +45,6 @@ internal sealed class DropSiteOrder(CaseServices services) : CaseAction<SiteOrde
         return null;
 
         static bool Stands(Case fine) =>
-            fine.Decision is not null || fine.State is CaseState.Filing or CaseState.Suspended || CaseLife.Undecided.Contains(fine.State);
+            fine.Decision is not null || fine.State is CaseState.Filing or CaseState.Suspended || CaseStateMachine.Undecided.Contains(fine.State);
     }
 }

@@ -21,7 +21,7 @@ internal enum SiteOrderState
 
 /// <summary>现场责令改正 (办法30 art 9, 按日办法 art 8): an order to rectify that two officers made and served on a visit. It holds from its service; a head
 /// reads it afterwards.</summary>
-internal sealed class SiteOrder : ILiving<SiteOrderState>, IHoldsFiles
+internal sealed class SiteOrder : IStateful<SiteOrderState>, IHoldsFiles
 {
     /// <summary>Key of the time for the re-inspection in <c>law/deadlines</c>.</summary>
     public const string Clock = "daily_reinspection";

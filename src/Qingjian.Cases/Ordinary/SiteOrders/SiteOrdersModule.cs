@@ -32,16 +32,16 @@ internal static class SiteOrdersModule
         string? EnterpriseId
     );
 
-    private static readonly Life<SiteOrder, SiteOrderState> Table = new Life<SiteOrder, SiteOrderState>("site-order", "现场责令改正")
-        .UserAction<ReviewSiteOrder, EmptyRequest>("review", "审核无误", Permission.TriageClues, Way.From(Open, Defied, InCase, Closed))
+    private static readonly StateMachine<SiteOrder, SiteOrderState> Table = new StateMachine<SiteOrder, SiteOrderState>("site-order", "现场责令改正")
+        .UserAction<ReviewSiteOrder, EmptyRequest>("review", "审核无误", Permission.TriageClues, Transition.From(Open, Defied, InCase, Closed))
         .Together()
-        .UserAction<ReinspectSiteOrder, ReinspectSiteOrder.Request>("reinspect", "登记复查", Permission.HandleTasks, Way.From(Open).Or(Defied, Closed))
+        .UserAction<ReinspectSiteOrder, ReinspectSiteOrder.Request>("reinspect", "登记复查", Permission.HandleTasks, Transition.From(Open).Or(Defied, Closed))
         .Singly("每次复查有自己的情况和笔录，请逐件登记。")
-        .UserAction<ReasonRequest>("close", "另行处理后办结", Permission.TriageClues, Way.From(Defied).To(Closed))
-        .UserAction<ReopenSiteOrder, ReasonRequest>("reopen", "重新登记复查", Permission.TriageClues, Way.From(Defied, Closed).To(Open))
-        .UserAction<JoinCase, JoinCase.Request>("join", "并入案件", Permission.HandleTasks, Way.From(Open, Defied, Closed).To(InCase))
-        .SystemAction<FollowCase, Case>("follow", "并入案件", Way.From(Open, Defied, Closed).To(InCase))
-        .UserAction<RevokeSiteOrder, ReasonRequest>("revoke", "撤销决定", Permission.DecideCases, Way.From(Open, Defied, InCase, Closed).To(Revoked));
+        .UserAction<ReasonRequest>("close", "另行处理后办结", Permission.TriageClues, Transition.From(Defied).To(Closed))
+        .UserAction<ReopenSiteOrder, ReasonRequest>("reopen", "重新登记复查", Permission.TriageClues, Transition.From(Defied, Closed).To(Open))
+        .UserAction<JoinCase, JoinCase.Request>("join", "并入案件", Permission.HandleTasks, Transition.From(Open, Defied, Closed).To(InCase))
+        .SystemAction<FollowCase, Case>("follow", "并入案件", Transition.From(Open, Defied, Closed).To(InCase))
+        .UserAction<RevokeSiteOrder, ReasonRequest>("revoke", "撤销决定", Permission.DecideCases, Transition.From(Open, Defied, InCase, Closed).To(Revoked));
 
     private static readonly Register<SiteOrder, Row> Register = new("现场责令改正", Permission.ReadCases, each => each.MadeAt)
     {
@@ -60,7 +60,7 @@ internal static class SiteOrdersModule
     public static IServiceCollection AddSiteOrders(this IServiceCollection services) =>
         services
             .AddRows(model => model.Entity<SiteOrder>().Property(each => each.FileIds).AsJson())
-            .AddLife<MattersDb, SiteOrder>(Table)
+            .AddWorkflow<MattersDb, SiteOrder>(Table)
             .Corrects<SiteOrder>(it =>
                 it.By(Permission.ServeDocuments)
                     .NotWhen(x => x.State == SiteOrderState.InCase, "已经并入案件，送达的记录请在案件里更正。")
@@ -99,6 +99,6 @@ internal static class SiteOrdersModule
             )
             .Requires(Permission.Inspect)
             .WithSummary("收下在手机上制作并送达的责令改正决定书");
-        orders.MapLife(Table, Register);
+        orders.MapWorkflow(Table, Register);
     }
 }

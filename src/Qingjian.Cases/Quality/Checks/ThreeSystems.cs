@@ -104,5 +104,5 @@ internal static class ThreeSystems
     // Revoked for good, or in force but held unlawful: neither stays public (处罚法 art 48).
     private static UndoneDecision? Fallen(Case file) => file.Decision is { } decision ? file.UndoingOf(decision.PaperId) : file.Revocation();
 
-    private static bool Over(Case file) => file.State != CaseState.Filing && !CaseLife.Underway.Contains(file.State);
+    private static bool Over(Case file) => file.State != CaseState.Filing && !CaseStateMachine.Underway.Contains(file.State);
 }

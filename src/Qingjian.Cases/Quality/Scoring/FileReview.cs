@@ -16,7 +16,7 @@ internal enum FileReviewState
 }
 
 /// <summary>案卷评查: one closed case that a round drew, from its scoring to the answer to its officers.</summary>
-internal sealed class FileReview : ILiving<FileReviewState>
+internal sealed class FileReview : IStateful<FileReviewState>
 {
     /// <summary>Days in which the officers may object; the bureau's own rule, 评查细则 names none.</summary>
     public const int ObjectionDays = 7;

@@ -16,7 +16,7 @@ internal enum ReviewRoundState
 }
 
 /// <summary>评查批次: closed cases of one kind are listed and the list is sealed; a public value that nobody knew then decides which are scored.</summary>
-internal sealed class ReviewRound : ILiving<ReviewRoundState>
+internal sealed class ReviewRound : IStateful<ReviewRoundState>
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

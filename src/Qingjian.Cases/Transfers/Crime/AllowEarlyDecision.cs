@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Transfers.Crime;
 internal sealed class AllowEarlyDecision(CaseServices services) : ByApprover<CrimeTransfer, Ticked>(services)
 {
     protected override Task<bool> IsOffered(CrimeTransfer track, CaseWork work) =>
-        Task.FromResult(track.FineAllowed is null && CaseLife.Undecided.Contains(work.Case.State));
+        Task.FromResult(track.FineAllowed is null && CaseStateMachine.Undecided.Contains(work.Case.State));
 
     protected override Task<Refusal?> Execute(CrimeTransfer track, Ticked request, CaseWork work)
     {

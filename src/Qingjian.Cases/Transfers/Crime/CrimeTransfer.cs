@@ -77,7 +77,7 @@ internal enum CriminalResult
 }
 
 /// <summary>移送涉嫌犯罪 (行刑衔接): from the report of the task group to the criminal result, which may come after the case was closed.</summary>
-internal sealed class CrimeTransfer : Transfer, ILiving<CrimeState>
+internal sealed class CrimeTransfer : Transfer, IStateful<CrimeState>
 {
     public const string Type = "crime-transfer";
 

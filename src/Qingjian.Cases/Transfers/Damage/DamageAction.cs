@@ -36,7 +36,7 @@ internal abstract class DamageAction<TRequest>(CaseServices services, FileStore 
         if (!(await files.Uploaded(request.FileIds, work)).Try(out var found, out var why))
             return why;
         if (found.Count == 0 && Proof(track) is { } proof)
-            return Refusal.OfField("damage-proof", "fileIds", $"请上传{proof}（{DamageLife.Rules}）。");
+            return Refusal.OfField("damage-proof", "fileIds", $"请上传{proof}（{DamageStateMachine.Rules}）。");
         work.Say(work.Act.Title, request.Text);
         if (await Follow(track, request, work) is { } refused)
             return refused;

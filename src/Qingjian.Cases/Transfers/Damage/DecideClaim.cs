@@ -10,7 +10,7 @@ internal abstract class DecideClaim<TRequest>(CaseServices services) : ByApprove
     where TRequest : IHasReason
 {
     public override Refusal? StateRefusal(DamageClaim entity) =>
-        entity.State == DamageState.Raised ? Refusal.Of("not-screened", $"须先初步核查，再决定是否启动索赔（{DamageLife.Rules}）。") : null;
+        entity.State == DamageState.Raised ? Refusal.Of("not-screened", $"须先初步核查，再决定是否启动索赔（{DamageStateMachine.Rules}）。") : null;
 
     protected override async Task<Refusal?> Execute(DamageClaim track, TRequest request, CaseWork work)
     {

@@ -6,5 +6,5 @@ namespace Qingjian.Cases.Transfers.Damage;
 internal sealed class RecordTalks(CaseServices services, FileStore files) : DamageAction<DamageNote>(services, files, DamageStep.Talks)
 {
     public override Refusal? StateRefusal(DamageClaim entity) =>
-        entity.Appraised is null ? Refusal.Of("not-appraised", $"须先启动索赔并完成鉴定评估，再进行磋商（{DamageLife.Rules}）。") : null;
+        entity.Appraised is null ? Refusal.Of("not-appraised", $"须先启动索赔并完成鉴定评估，再进行磋商（{DamageStateMachine.Rules}）。") : null;
 }

@@ -10,7 +10,7 @@ internal sealed class ReportPerformance(CaseServices services, FileStore files) 
             work.NotHandler()
                 ?? (
                     track.Unpaid() > Money.Zero
-                        ? Refusal.Of("unpaid", $"赔偿金尚有{PaperWords.Figures(track.Unpaid())}元未缴清，不能提请验收（{DamageLife.Rules}）。")
+                        ? Refusal.Of("unpaid", $"赔偿金尚有{PaperWords.Figures(track.Unpaid())}元未缴清，不能提请验收（{DamageStateMachine.Rules}）。")
                         : null
                 )
         );

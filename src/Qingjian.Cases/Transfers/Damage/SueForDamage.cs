@@ -11,7 +11,7 @@ internal sealed class SueForDamage(CaseServices services, FileStore files) : Dam
         Task.FromResult(
             work.NotHandler()
                 ?? (
-                    !track.Has(DamageStep.Talks) ? Refusal.Of("no-talks", $"须先与责任者磋商，未能达成一致的才起诉（{DamageLife.Code}）。")
+                    !track.Has(DamageStep.Talks) ? Refusal.Of("no-talks", $"须先与责任者磋商，未能达成一致的才起诉（{DamageStateMachine.Code}）。")
                     : track.Enforceable() ? Refusal.Of("enforceable", "已有司法确认或者生效裁判，不履行的请申请人民法院强制执行。")
                     : null
                 )

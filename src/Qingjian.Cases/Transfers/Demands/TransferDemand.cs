@@ -18,7 +18,7 @@ internal enum DemandState
 }
 
 /// <summary>建议移送的检察意见 (衔接办法 art 14): the procuratorate holds a case to be a crime; the agency transfers it in time, and says that it has.</summary>
-internal sealed class TransferDemand : Correspondence, ILiving<DemandState>
+internal sealed class TransferDemand : Correspondence, IStateful<DemandState>
 {
     /// <summary>Key of its clock.</summary>
     public const string Term = "crime_demand";

@@ -59,7 +59,7 @@ internal sealed record DetentionOpinion(string Text, string By, DateOnly On)
 }
 
 /// <summary>移送行政拘留: the police detain those responsible for an act that is no crime.</summary>
-internal sealed class DetentionTransfer : Transfer, ILiving<DetentionState>
+internal sealed class DetentionTransfer : Transfer, IStateful<DetentionState>
 {
     public const string Type = "detention-transfer";
 

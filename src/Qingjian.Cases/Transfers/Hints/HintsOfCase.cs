@@ -31,7 +31,7 @@ internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes,
     private const string General = "cause";
 
     /// <summary>Where a hint can be answered: in every state from which the case can still end.</summary>
-    public static readonly CaseState[] Answered = [CaseState.Filing, .. CaseLife.Underway, CaseState.Terminated, CaseState.Transferred];
+    public static readonly CaseState[] Answered = [CaseState.Filing, .. CaseStateMachine.Underway, CaseState.Terminated, CaseState.Transferred];
 
     private (string Id, CaseHints Hints)? known;
 

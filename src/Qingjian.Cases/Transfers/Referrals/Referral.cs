@@ -25,7 +25,7 @@ internal enum ReferralState
 }
 
 /// <summary>移送其他机关 (办法30 arts 16, 17): the case, or a part of it, belongs to another bureau or another authority.</summary>
-internal sealed class Referral : Transfer, ILiving<ReferralState>
+internal sealed class Referral : Transfer, IStateful<ReferralState>
 {
     public const string Type = "referral";
 

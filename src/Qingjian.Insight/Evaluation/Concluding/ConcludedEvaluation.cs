@@ -13,7 +13,7 @@ internal enum EvaluationState
 }
 
 /// <summary>An evaluation with its conclusion. Its figures lie in a <see cref="KeptSheet"/> and never change.</summary>
-internal sealed class ConcludedEvaluation : ILiving<EvaluationState>
+internal sealed class ConcludedEvaluation : IStateful<EvaluationState>
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

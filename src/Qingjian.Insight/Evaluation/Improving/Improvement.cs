@@ -21,7 +21,7 @@ internal enum ImprovementState
 internal sealed record TakenFigure(Extent Extent, CountedCell Cell);
 
 /// <summary>改进事项: a weak spot of an evaluation, with who mends it by when, and the measure that shows whether he did.</summary>
-internal sealed class Improvement : ILiving<ImprovementState>
+internal sealed class Improvement : IStateful<ImprovementState>
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -80,7 +80,7 @@ internal static class ListPressing
         var (first, firms) = (alarms.Select(each => each.At).DefaultIfEmpty(now).Min(), alarms.Select(each => each.EnterpriseId).Distinct().ToList());
         var pressing = await db
             .Tasks.AsNoTracking()
-            .Where(t => TaskLife.Joinable.Contains(t.State))
+            .Where(t => TaskStateMachine.Joinable.Contains(t.State))
             .Where(t => t.Alert || t.Priority != TaskPriority.Normal || (t.StepDue < now && t.State != TaskState.OnSite))
             .OrderByDescending(t => t.Alert || t.Priority != TaskPriority.Normal)
             .ThenBy(t => t.StepSince)
@@ -91,7 +91,7 @@ internal static class ListPressing
             await db
                 .Tasks.AsNoTracking()
                 .Where(t => t.EnterpriseId != null && EF.Parameter(firms).Contains(t.EnterpriseId))
-                .Where(t => t.State == TaskState.OnSite || (t.ClueId != null && (TaskLife.Joinable.Contains(t.State) || t.FeedbackAt >= first)))
+                .Where(t => t.State == TaskState.OnSite || (t.ClueId != null && (TaskStateMachine.Joinable.Contains(t.State) || t.FeedbackAt >= first)))
                 .ToListAsync(ct)
         ).ToLookup(t => t.EnterpriseId);
         var alarmed = alarms
@@ -100,7 +100,7 @@ internal static class ListPressing
             {
                 var (alarm, last) = (Pressing.Of([.. same]), same.Max(each => each.At));
                 var task = answering[alarm.EnterpriseId]
-                    .Where(t => TaskLife.Joinable.Contains(t.State) || t.FeedbackAt >= last)
+                    .Where(t => TaskStateMachine.Joinable.Contains(t.State) || t.FeedbackAt >= last)
                     .Select(t => Pressing.Of(t, now))
                     .MaxBy(each => each.Attention);
                 return task is null ? alarm : task with { What = alarm.What, OutletId = alarm.OutletId, Gravity = Math.Max(alarm.Gravity, task.Gravity) };

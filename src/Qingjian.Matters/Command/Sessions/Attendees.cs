@@ -10,7 +10,7 @@ internal sealed class Attendees(MattersDb db, IOfficers officers, IPostHolders h
 
     public async Task<List<Choice>> All(CancellationToken ct)
     {
-        var posts = await holders.Holding(ResolutionLife.Owns, ct);
+        var posts = await holders.Holding(ResolutionStateMachine.Owns, ct);
         var people = await officers.Colleagues(db.Caller.DivisionCode, ct);
         return [.. people.Select(each => new Choice(each.PersonId, each.Name, each.Organisation.ShortName, posts.GetValueOrDefault(each.PersonId)))];
     }

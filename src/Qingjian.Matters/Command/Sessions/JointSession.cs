@@ -23,7 +23,7 @@ internal sealed record SessionRemark(string Id, string Speaker, string Text);
 internal sealed record SessionMotion(string Id, string Text, string OwnerId, string Owner, DateOnly DueOn, bool Visit);
 
 /// <summary>会商: who sat together about what, what they said, and what they decided.</summary>
-internal sealed class JointSession : ILiving<JointSessionState>, IShared
+internal sealed class JointSession : IStateful<JointSessionState>, IShared
 {
     [NamesVisit]
     public required string Id { get; init; }

@@ -13,7 +13,7 @@ internal enum ResolutionState
 }
 
 /// <summary>议定事项: a decision of a joint session on its way, with one owner and one day.</summary>
-internal sealed class Resolution : ILiving<ResolutionState>, IShared
+internal sealed class Resolution : IStateful<ResolutionState>, IShared
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -32,7 +32,7 @@ internal enum HelpGrade
 }
 
 /// <summary>有奖举报 of one complaint that proved true. Whoever brings the pay code is paid; no name is asked.</summary>
-internal sealed class Reward : ILiving<RewardState>
+internal sealed class Reward : IStateful<RewardState>
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -1,6 +1,6 @@
 using Qingjian.Matters.CrossChecks.Comparing;
 using static Qingjian.Matters.CrossChecks.Hits.CrossHitState;
-using static Qingjian.Platform.Lives.Way;
+using static Qingjian.Platform.Lives.Transition;
 
 namespace Qingjian.Matters.CrossChecks.Hits;
 
@@ -22,11 +22,11 @@ internal enum CrossHitState
 
 /// <summary>对不上的记录: what one check says of one party and period. It is a suspicion, and one import may give hundreds, so it lies in no inbox and
 /// becomes a clue only by a person.</summary>
-internal sealed class CrossHit : ILiving<CrossHitState>
+internal sealed class CrossHit : IStateful<CrossHitState>
 {
     public const string Pages = "/cross-checks?hit=";
 
-    public static readonly Life<CrossHit, CrossHitState> Life = new Life<CrossHit, CrossHitState>("cross-hit", "碰撞结果")
+    public static readonly StateMachine<CrossHit, CrossHitState> StateMachine = new StateMachine<CrossHit, CrossHitState>("cross-hit", "碰撞结果")
         .UserAction<RaiseCrossHit, RaiseCrossHit.Request>("raise", "转为线索", Permission.CheckOrders, From(Open).To(Raised))
         .UserAction<SettleCrossHit, ReasonRequest>("settle", "属正常", Permission.CheckOrders, From(Open).To(Usual))
         .UserAction<IdentifyCrossParty, IdentifyCrossParty.Request>("identify", "对应到企业", Permission.CheckOrders, From(Open, Usual, Lapsed))

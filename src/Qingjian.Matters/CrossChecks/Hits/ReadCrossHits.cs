@@ -73,7 +73,7 @@ internal sealed class ReadCrossHits(MattersDb db, CrossLaw law, HitRows rows, IS
 
     public static void Map(RouteGroupBuilder hits)
     {
-        hits.MapLife(CrossHit.Life, Register);
+        hits.MapWorkflow(CrossHit.StateMachine, Register);
         hits.MapGet("/{id}/detail", (string id, ReadCrossHits read, CancellationToken ct) => read.Show(id, ct))
             .Requires(Permission.ReadClues)
             .WithSummary("一条碰撞结果依据的各行");

@@ -82,7 +82,7 @@ internal sealed class RunCrossChecks(MattersDb db, CrossLaw law, Workflow<CrossH
         var clueIds = known.Values.Select(hit => hit.ClueId).OfType<string>().ToList();
         var pursued = await db
             .Clues.IgnoreQueryFilters()
-            .Where(clue => clueIds.Contains(clue.Id) && clue.FilingDone == null && ClueLife.Open.Contains(clue.State))
+            .Where(clue => clueIds.Contains(clue.Id) && clue.FilingDone == null && ClueStateMachine.Open.Contains(clue.State))
             .Select(clue => clue.Id)
             .ToHashSetAsync(ct);
         await workflow.RunOnEach<RenewCrossHit, RenewCrossHit.As>(

@@ -25,7 +25,7 @@ internal sealed record FoundProblem(string ItemId, string Question, string Found
 }
 
 /// <summary>企业自查: a list of questions that an enterprise answers about itself. It keeps the form as it was asked.</summary>
-internal sealed class SelfAudit : ILiving<AuditState>, IOfEnterprise
+internal sealed class SelfAudit : IStateful<AuditState>, IOfEnterprise
 {
     public required string Id { get; init; }
     public required string Division { get; init; }
@@ -66,12 +66,12 @@ internal sealed class SelfAudit : ILiving<AuditState>, IOfEnterprise
 }
 
 /// <summary>From the answers to the last mended problem.</summary>
-internal static class AuditLife
+internal static class AuditStateMachine
 {
-    public static readonly Life<SelfAudit, AuditState> Table = new Life<SelfAudit, AuditState>("self-audit", "企业自查").UserAction<MendProblem, MendProblem.Request>(
+    public static readonly StateMachine<SelfAudit, AuditState> Table = new StateMachine<SelfAudit, AuditState>("self-audit", "企业自查").UserAction<MendProblem, MendProblem.Request>(
         "mend",
         "登记整改",
         Permission.AnswerOrders,
-        Way.From(AuditState.Open).Or(AuditState.Mended)
+        Transition.From(AuditState.Open).Or(AuditState.Mended)
     );
 }

@@ -17,7 +17,7 @@ internal enum LessonState
 internal sealed record LessonReader(string PersonId, string Name, DateTimeOffset At);
 
 /// <summary>培训: what a bureau wants one enterprise to read by a day, and who there has read it. Published to many, each has its own.</summary>
-internal sealed class Lesson : ILiving<LessonState>, IOfEnterprise
+internal sealed class Lesson : IStateful<LessonState>, IOfEnterprise
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -22,7 +22,7 @@ internal enum HelpState
 }
 
 /// <summary>咨询帮扶: an enterprise asks its bureau, which answers in writing or comes on an agreed day and says what it advised.</summary>
-internal sealed class HelpRequest : ILiving<HelpState>, IOfEnterprise
+internal sealed class HelpRequest : IStateful<HelpState>, IOfEnterprise
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -19,7 +19,7 @@ internal enum AlertElement
 }
 
 /// <summary>平战结合: while it holds, tasks about the sources it names are urgent and have shorter limits.</summary>
-internal sealed class AlertMode : ILiving<AlertState>
+internal sealed class AlertMode : IStateful<AlertState>
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -71,7 +71,7 @@ internal static class AlertedTasks
     public static IQueryable<FieldTask> Among(IQueryable<FieldTask> tasks, MattersDb db, AlertChanged of)
     {
         var (area, label) = (DivisionScope.Prefix(of.Division), of.Label);
-        var open = tasks.Where(task => task.Alert && !TaskLife.Ended.Contains(task.State) && task.Division.StartsWith(area));
+        var open = tasks.Where(task => task.Alert && !TaskStateMachine.Ended.Contains(task.State) && task.Division.StartsWith(area));
         open = open.Being(task => task.Element, of.Element);
         return label is null ? open : open.Where(task => db.Segments.Any(each => each.Name == label && each.EnterpriseId == task.EnterpriseId));
     }

@@ -1,11 +1,11 @@
 using Qingjian.Matters.Inquiry.Tasks;
-using static Qingjian.Platform.Lives.Way;
+using static Qingjian.Platform.Lives.Transition;
 
 namespace Qingjian.Matters.Inquiry.Alerts;
 
-internal static class AlertLife
+internal static class AlertStateMachine
 {
-    public static readonly Life<AlertMode, AlertState> Table = new Life<AlertMode, AlertState>("alert-mode", "战时").UserAction<LiftAlert, ReasonRequest>(
+    public static readonly StateMachine<AlertMode, AlertState> Table = new StateMachine<AlertMode, AlertState>("alert-mode", "战时").UserAction<LiftAlert, ReasonRequest>(
         "lift",
         "解除",
         Permission.TriageClues,
@@ -59,7 +59,7 @@ internal sealed class BeginAlert(MattersDb db, AlertsInForce alerts, Workflow<Al
     {
         // Planned visits are shortened too, whether or not he who begins it knows of them.
         var all = db.Tasks.EvenWithheld();
-        var open = await all.AsNoTracking().Where(task => !task.Alert && !TaskLife.Ended.Contains(task.State)).ToListAsync(ct);
+        var open = await all.AsNoTracking().Where(task => !task.Alert && !TaskStateMachine.Ended.Contains(task.State)).ToListAsync(ct);
         var meant = new List<string>();
         foreach (var task in open)
             if (await alerts.Holds(task.Division, task.EnterpriseId, task.Element, ct))

@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>线索 (DOC01). A sign of a violation that somebody must look into; the start of the filing clock.</summary>
 [SearchIndex(nameof(Number), nameof(OrderNumber), nameof(Target), nameof(Content))]
-internal sealed class Clue : ILiving<ClueState>, INumbered, IHoldsFiles, IWithdrawable
+internal sealed class Clue : IStateful<ClueState>, INumbered, IHoldsFiles, IWithdrawable
 {
     /// <summary>The source 上级转办.</summary>
     public const string FromAbove = "superior_transfer";
@@ -216,7 +216,7 @@ internal sealed class Clue : ILiving<ClueState>, INumbered, IHoldsFiles, IWithdr
             CallOff(work);
     }
 
-    Standing ILiving.Standing() =>
+    Standing IStateful.Standing() =>
         new(
             "clue",
             "线索",
@@ -245,7 +245,7 @@ internal sealed class Clue : ILiving<ClueState>, INumbered, IHoldsFiles, IWithdr
 
     private IEnumerable<Turn> Turns()
     {
-        if (Dispute is { Outcome: null } dispute && ClueLife.Disputable.Contains(State))
+        if (Dispute is { Outcome: null } dispute && ClueStateMachine.Disputable.Contains(State))
             yield return new Turn("指定管辖", dispute.At) { Permission = Permission.TriageClues, In = dispute.ArbiterDivision };
         if (State is ClueState.Transferred && TransferOutcome is null)
             yield return new Turn(TransferReceivedOn is null ? "登记签收" : "登记办理结果", ReviewedAt ?? RegisteredAt)
@@ -273,7 +273,7 @@ internal sealed class Clue : ILiving<ClueState>, INumbered, IHoldsFiles, IWithdr
     // Once a case is proposed, the next step is that of the case; but the filing clock goes on urging until the decision.
     private IEnumerable<Turn> Filing()
     {
-        if (!ClueLife.FilingRuns(State, FilingDone))
+        if (!ClueStateMachine.FilingRuns(State, FilingDone))
             yield break;
         DateTimeOffset? due = FilingDue is { } last ? BeijingTime.StartOf(last.AddDays(1)) : null;
         DateTimeOffset? late = FilingWarn is { } warn ? BeijingTime.StartOf(warn.AddDays(1)) : null;

@@ -11,7 +11,7 @@ internal sealed class CluesOnMap(MattersDb db, InquiryLaw law) : IMapLayer
     {
         var open = await db
             .Clues.AsNoTracking()
-            .Where(c => c.FilingDone == null && ClueLife.Open.Contains(c.State))
+            .Where(c => c.FilingDone == null && ClueStateMachine.Open.Contains(c.State))
             .OrderByDescending(c => c.RegisteredAt)
             .Select(c => new
             {

@@ -113,7 +113,7 @@ internal sealed class EnterClue(
             ? null
             : await db
                 .Clues.EvenWithheld()
-                .Where(c => c.OutletId == outletId && ClueLife.Open.Contains(c.State))
+                .Where(c => c.OutletId == outletId && ClueStateMachine.Open.Contains(c.State))
                 .OrderBy(c => c.RegisteredAt)
                 .Select(c => c.ThreadId)
                 .FirstOrDefaultAsync(ct);

@@ -90,7 +90,7 @@ internal static class ListClues
         ["registeredByName"] = new("登记人", 16),
         ["handlerName"] = new("承办机构", 21) { None = "未指定" },
         ["orderNumber"] = new("督办单", 24),
-        ["filingDue"] = new("立案期限") { Runs = row => ClueLife.FilingRuns(row.State, row.FilingDone) },
+        ["filingDue"] = new("立案期限") { Runs = row => ClueStateMachine.FilingRuns(row.State, row.FilingDone) },
         ["filingDone"] = new("决定日期"),
         ["outer"] = new("热线期限", 30) { Hidden = true },
         ["county"] = new("区县", 12) { Hidden = true },
@@ -114,10 +114,10 @@ internal static class ListClues
             .Being(c => c.PatrolId, filter.PatrolId)
             .Being(c => c.GridId, filter.GridId);
         if (filter.Undecided)
-            rows = rows.Where(c => c.FilingDone == null && c.FilingDue != null && ClueLife.Open.Contains(c.State));
+            rows = rows.Where(c => c.FilingDone == null && c.FilingDue != null && ClueStateMachine.Open.Contains(c.State));
         var today = db.Today;
         return filter.Overdue
-            ? rows.Where(c => (c.FilingDone == null && c.FilingDue < today && ClueLife.Open.Contains(c.State)) || (c.AnsweredOn == null && c.AnswerBy < today))
+            ? rows.Where(c => (c.FilingDone == null && c.FilingDue < today && ClueStateMachine.Open.Contains(c.State)) || (c.AnsweredOn == null && c.AnswerBy < today))
             : rows;
     }
 

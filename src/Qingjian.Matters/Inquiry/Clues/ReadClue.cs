@@ -84,7 +84,7 @@ internal static class ReadClue
     )
     {
         /// <summary>The time limit for filing is running.</summary>
-        public bool Running => ClueLife.FilingRuns(State, FilingDone);
+        public bool Running => ClueStateMachine.FilingRuns(State, FilingDone);
 
         /// <summary>The last instant of the hotline's order that waits for it, and the word for that channel.</summary>
         public DateTimeOffset? OuterDueAt { get; init; }
@@ -198,7 +198,7 @@ internal static class ReadClue
                     t.Title,
                     t.StepDue,
                     [.. t.Crew.Select(c => c.Name)],
-                    TaskLife.Joinable.Contains(t.State)
+                    TaskStateMachine.Joinable.Contains(t.State)
                 )),
             ],
             records,

@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Inquiry.Inspections;
 /// <summary>现场检查（勘察）笔录 (DOC04). A draft until it is sealed; afterwards only amendments.</summary>
 [Vouched("inspection", nameof(Id))]
 [SearchIndex(nameof(Number), nameof(Target))]
-internal sealed class Inspection : ILiving<InspectionState>, INumbered, IHoldsFiles
+internal sealed class Inspection : IStateful<InspectionState>, INumbered, IHoldsFiles
 {
     [UnderSeal]
     public required string Id { get; init; }
@@ -63,7 +63,7 @@ internal sealed class Inspection : ILiving<InspectionState>, INumbered, IHoldsFi
     public string? SheetSha256 { get; set; }
 
     // It waits for nobody by itself: the task that it was begun for lies before the two officers.
-    Standing ILiving.Standing() =>
+    Standing IStateful.Standing() =>
         new("inspection", "笔录", $"{Number} {Target}", string.Join("、", Crew.Select(member => member.Name)), State.InChinese(), $"/inspections/{Id}");
 
     IEnumerable<string> IHoldsFiles.Files() => Signatures.Select(signature => signature.FileId).OfType<string>();

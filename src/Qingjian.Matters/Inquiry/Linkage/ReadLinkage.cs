@@ -80,7 +80,7 @@ internal sealed class ReadLinkage(MattersDb db, InquiryLaw law, IDivisions divis
             until,
             tasks.Count,
             tasks.Count(task => task.ImportedOn is not null),
-            tasks.Count(task => TaskLife.Ended.Contains(task.State)),
+            tasks.Count(task => TaskStateMachine.Ended.Contains(task.State)),
             tasks.Count(task => task.ImportedOn is null ? task.ArrivedAt is not null : !task.Facts.Contains(FieldTask.OffSiteWord)),
             tasks.Count(task => task.Found == true),
             tasks.Count(task => task.Reworks > 0),
@@ -124,7 +124,7 @@ internal sealed class ReadLinkage(MattersDb db, InquiryLaw law, IDivisions divis
                 .GroupBy(name)
                 .OrderByDescending(of => of.Count())
                 .ThenBy(of => of.Key, StringComparer.Ordinal)
-                .Select(of => new Part(of.Key, of.Count(), of.Count(task => TaskLife.Ended.Contains(task.State)), of.Count(task => task.Found == true))),
+                .Select(of => new Part(of.Key, of.Count(), of.Count(task => TaskStateMachine.Ended.Contains(task.State)), of.Count(task => task.Found == true))),
         ];
 
     private static async Task<FileContentHttpResult> Paper(

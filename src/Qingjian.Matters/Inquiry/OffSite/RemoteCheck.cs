@@ -14,7 +14,7 @@ internal enum RemoteState
 
 /// <summary>非现场检查: officers judge an enterprise by what the house and the enterprise itself can show. What they looked at is frozen with the result.
 /// The enterprise does not see it; it is asked for papers by a <see cref="MaterialRequest"/>.</summary>
-internal sealed class RemoteCheck : ILiving<RemoteState>, IWithdrawable
+internal sealed class RemoteCheck : IStateful<RemoteState>, IWithdrawable
 {
     public required string Id { get; init; }
     public required string Division { get; init; }
@@ -63,7 +63,7 @@ internal enum MaterialState
 }
 
 /// <summary>调取材料: papers that an enterprise is asked for, and what it gave.</summary>
-internal sealed class MaterialRequest : ILiving<MaterialState>, IOfEnterprise
+internal sealed class MaterialRequest : IStateful<MaterialState>, IOfEnterprise
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -28,7 +28,7 @@ internal enum OutreachMaterialKind
 }
 
 /// <summary>普法材料. Every office of the installation may use it; the area that entered it keeps it.</summary>
-internal sealed class OutreachMaterial : ILiving<OutreachMaterialState>, IOfHouse
+internal sealed class OutreachMaterial : IStateful<OutreachMaterialState>, IOfHouse
 {
     public required string Id { get; init; }
 
@@ -65,18 +65,18 @@ internal sealed class OutreachHandout
     public int Copies { get; init; }
 }
 
-internal static class OutreachMaterialLife
+internal static class OutreachMaterialStateMachine
 {
-    private static readonly Way<OutreachMaterialState> InUse = Way.From(OutreachMaterialState.InUse);
+    private static readonly Transition<OutreachMaterialState> InUse = Transition.From(OutreachMaterialState.InUse);
 
-    public static readonly Life<OutreachMaterial, OutreachMaterialState> Table = new Life<OutreachMaterial, OutreachMaterialState>(
+    public static readonly StateMachine<OutreachMaterial, OutreachMaterialState> Table = new StateMachine<OutreachMaterial, OutreachMaterialState>(
         "outreach-material",
         "普法材料"
     )
         .UserAction<RestockMaterial, RestockMaterial.Request>("restock", "入库", Permission.HandleTasks, InUse)
         .UserAction<EditMaterial, EditMaterial.Request>("edit", "修改", Permission.HandleTasks, InUse)
         .UserAction<ReasonRequest>("retire", "停用", Permission.HandleTasks, InUse.To(OutreachMaterialState.Retired), (material, caller) => material.NotKeptBy(caller))
-        .UserAction<ReasonRequest>("restore", "恢复使用", Permission.HandleTasks, Way.From(OutreachMaterialState.Retired).To(OutreachMaterialState.InUse), (material, caller) =>
+        .UserAction<ReasonRequest>("restore", "恢复使用", Permission.HandleTasks, Transition.From(OutreachMaterialState.Retired).To(OutreachMaterialState.InUse), (material, caller) =>
             material.NotKeptBy(caller)
         );
 }

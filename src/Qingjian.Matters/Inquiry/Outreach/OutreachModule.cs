@@ -54,7 +54,7 @@ internal static class OutreachModule
         });
         services.Corrects<OutreachMaterial>(it => it.CorrectedBy("edit").WithdrawnBy("retire"));
         return services
-            .AddLife<MattersDb, OutreachMaterial>(OutreachMaterialLife.Table)
+            .AddWorkflow<MattersDb, OutreachMaterial>(OutreachMaterialStateMachine.Table)
             .AddAttachments<MattersDb, OutreachMaterial>(nameof(OutreachMaterial.FileIds), Permission.ReadClues);
     }
 
@@ -63,9 +63,9 @@ internal static class OutreachModule
         ListOutreach.Map(app.MapGroup("/api/outreach").WithTags("tasks"));
         var materials = app.MapGroup("/api/outreach-materials").WithTags("tasks");
         materials.MapPost("/", AddMaterial.Handle).Requires(Permission.HandleTasks).WithSummary("登记普法材料");
-        materials.MapRegister(OutreachMaterialLife.Table, Register);
-        materials.MapFile(Permission.ReadClues, (OutreachMaterial m) => new Material(m.Id, m.Title, m.Kind, m.Summary, m.FileIds, m.Copies, m.MadeBy, m.State));
-        materials.MapLife(OutreachMaterialLife.Table);
+        materials.MapRegister(OutreachMaterialStateMachine.Table, Register);
+        materials.MapDetails(Permission.ReadClues, (OutreachMaterial m) => new Material(m.Id, m.Title, m.Kind, m.Summary, m.FileIds, m.Copies, m.MadeBy, m.State));
+        materials.MapWorkflow(OutreachMaterialStateMachine.Table);
     }
 
     // The stock is one for all who use it, so the visits of every area count.

@@ -9,7 +9,7 @@ internal sealed class EscalateTasks(MattersDb db, InquiryLaw law, Workflow<Field
         var (now, last) = (db.Now, law.LastEscalation);
         var open = await db
             .Tasks.AsNoTracking()
-            .Where(task => task.StepDue != null && !TaskLife.Ended.Contains(task.State) && task.Escalated < last)
+            .Where(task => task.StepDue != null && !TaskStateMachine.Ended.Contains(task.State) && task.Escalated < last)
             .ToListAsync(ct);
         await workflow.RunOnEach<EscalateTask, EscalateTask.Late>(open.Where(task => Late(task) is not null).Select(task => task.Id), Late, ct);
 

@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>任务 (三监联动): from the unit that saw something to the officers who look, and back.</summary>
 [SearchIndex(nameof(Number), nameof(Target), nameof(Title))]
-internal sealed class FieldTask : ILiving<TaskState>, INumbered, IShared, ITellsOfTask, IWithdrawable
+internal sealed class FieldTask : IStateful<TaskState>, INumbered, IShared, ITellsOfTask, IWithdrawable
 {
     [UnderSeal, NamesVisit]
     public required string Id { get; init; }
@@ -206,7 +206,7 @@ internal sealed class FieldTask : ILiving<TaskState>, INumbered, IShared, ITells
 
     string? ITellsOfTask.TaskTold() => FeedbackAt is null || State is TaskState.Accepted ? Id : null;
 
-    Standing ILiving.Standing() =>
+    Standing IStateful.Standing() =>
         new(
             "task",
             "任务",

@@ -19,7 +19,7 @@ internal sealed class FillStepForm : EntityAction<FieldTask, FillStepForm.Reques
     ];
 
     private static bool LiesBefore(FieldTask task, Caller caller) =>
-        ((ILiving)task).Standing().Turns is [{ Permission: { } permission } turn, ..]
+        ((IStateful)task).Standing().Turns is [{ Permission: { } permission } turn, ..]
         && caller.May(permission)
         && !caller.IsAmong(turn.Except)
         && (turn.People.Count == 0 || caller.IsAmong(turn.People));

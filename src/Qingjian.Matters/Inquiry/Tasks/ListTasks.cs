@@ -98,7 +98,7 @@ internal static class ListTasks
         ["organisationName"] = new("承办单位", 21) { None = "未转办" },
         ["crew"] = new("执法人员", 20) { None = "未派人" },
         ["visitOn"] = new("检查日期") { None = "未定" },
-        ["stepDue"] = new("本环节期限") { Runs = row => !TaskLife.Ended.Contains(row.State) },
+        ["stepDue"] = new("本环节期限") { Runs = row => !TaskStateMachine.Ended.Contains(row.State) },
         ["found"] = new("是否查实", r => r.Found is { } found ? (found ? "查实" : "查无") : "未反馈", 13) { None = "未反馈" },
         ["place"] = new("地点", 29),
         ["importedOn"] = new("历史导入") { Hidden = true },

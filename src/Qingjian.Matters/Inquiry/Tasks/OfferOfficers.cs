@@ -66,7 +66,7 @@ internal static class OfferOfficers
         var able = free.ToLookup(o => needed.Count == 0 || needed.Any(device => held[o.PersonId].Contains(device.Code)));
         var planned = await db
             .Tasks.AsNoTracking()
-            .Where(t => t.VisitOn == day && t.Id != id && !TaskLife.Ended.Contains(t.State))
+            .Where(t => t.VisitOn == day && t.Id != id && !TaskStateMachine.Ended.Contains(t.State))
             .Select(t => new { t.LeadPersonId, t.SecondPersonId })
             .ToListAsync(ct);
         bool WorkAllDevices(string lead, string second) => needed.All(device => held[lead].Contains(device.Code) || held[second].Contains(device.Code));

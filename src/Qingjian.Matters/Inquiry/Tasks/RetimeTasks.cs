@@ -7,7 +7,7 @@ internal sealed class RetimeTasks(MattersDb db, TaskClock clock, Workflow<FieldT
     {
         var copies = await db
             .Tasks.AsNoTracking()
-            .Where(task => task.StepDue != null && !TaskLife.Ended.Contains(task.State) && (task.VisitOn != null || task.DrawId != null))
+            .Where(task => task.StepDue != null && !TaskStateMachine.Ended.Contains(task.State) && (task.VisitOn != null || task.DrawId != null))
             .ToListAsync(ct);
         var early = copies.Where(IsEarly).ToDictionary(task => task.Id, task => task.Version);
         return await workflow.RunOnEach<RetimeTask, EmptyRequest>(early.Keys, task => task.Version == early[task.Id] ? new(task.Version) : null, ct) == early.Count;

@@ -10,7 +10,7 @@ internal sealed class TaskClock(InquiryLaw law, Rulebook? book = null)
         (task.StepSince, task.Escalated, task.WaitsFor) = (
             now,
             0,
-            limits.WaitsFor(task.State) ?? (TaskLife.Ended.Contains(task.State) ? null : task.State.InChinese())
+            limits.WaitsFor(task.State) ?? (TaskStateMachine.Ended.Contains(task.State) ? null : task.State.InChinese())
         );
         // The visit itself has its checklist, and its two officers are chosen by name.
         var step = task.State is TaskState.Accepted or TaskState.OnSite or TaskState.Remote or TaskState.Rework ? null : limits.Of(task.State);

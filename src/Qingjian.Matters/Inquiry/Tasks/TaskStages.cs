@@ -11,7 +11,7 @@ internal static class TaskStages
         ("toVisit", "待检查", [Dispatched, TaskState.Accepted]),
         ("visiting", "检查中", [OnSite, Remote, Rework]),
         ("toReview", "待核验办结", [Feedback, Verified]),
-        ("ended", "已办结", TaskLife.Ended),
+        ("ended", "已办结", TaskStateMachine.Ended),
     ];
 
     /// <param name="Key">Its name in <c>state</c> of the list.</param>

@@ -11,7 +11,7 @@ internal sealed class TasksOnMap(MattersDb db) : IMapLayer
     {
         var open = await db
             .Tasks.AsNoTracking()
-            .Where(t => !TaskLife.Ended.Contains(t.State))
+            .Where(t => !TaskStateMachine.Ended.Contains(t.State))
             .OrderByDescending(t => t.InitiatedAt)
             .Select(t => new
             {

@@ -28,7 +28,7 @@ internal enum FindingElement
 }
 
 /// <summary>第三方辅助执法: what a third party saw, in its own words. It becomes a clue, never an inspection: only officers inspect.</summary>
-internal sealed class ThirdPartyFinding : ILiving<ThirdPartyFindingState>
+internal sealed class ThirdPartyFinding : IStateful<ThirdPartyFindingState>
 {
     public required string Id { get; init; }
     public required string Division { get; init; }
@@ -53,11 +53,11 @@ internal sealed class ThirdPartyFinding : ILiving<ThirdPartyFindingState>
     public Standing Standing() => new("third-party-finding", "第三方上报", Target, BodyName, State.InChinese(), $"/third-party-findings/{Id}");
 }
 
-internal static class ThirdPartyFindingLife
+internal static class ThirdPartyFindingStateMachine
 {
-    private static readonly Way<ThirdPartyFindingState> Reported = Way.From(ThirdPartyFindingState.Reported);
+    private static readonly Transition<ThirdPartyFindingState> Reported = Transition.From(ThirdPartyFindingState.Reported);
 
-    public static readonly Life<ThirdPartyFinding, ThirdPartyFindingState> Table = new Life<ThirdPartyFinding, ThirdPartyFindingState>(
+    public static readonly StateMachine<ThirdPartyFinding, ThirdPartyFindingState> Table = new StateMachine<ThirdPartyFinding, ThirdPartyFindingState>(
         "third-party-finding",
         "第三方上报"
     )

@@ -86,7 +86,7 @@ internal static class ThirdPartyFindingsModule
         services.AddRows(model => model.Entity<ThirdPartyFinding>().Property(finding => finding.FileIds).AsJson());
         services.Corrects<ThirdPartyFinding>(it => it.CorrectedBy("amend").WithdrawnBy("withdraw"));
         return services
-            .AddLife<MattersDb, ThirdPartyFinding>(ThirdPartyFindingLife.Table)
+            .AddWorkflow<MattersDb, ThirdPartyFinding>(ThirdPartyFindingStateMachine.Table)
             .AddAttachments<MattersDb, ThirdPartyFinding>(nameof(ThirdPartyFinding.FileIds), Permission.ReadClues)
             .Hears<ThirdPartyReported, RaiseClueFromThirdParty>();
     }
@@ -96,10 +96,10 @@ internal static class ThirdPartyFindingsModule
         var findings = app.MapGroup("/api/third-party-findings").WithTags("clues");
         findings.MapPost("/", ReportThirdPartyFinding.Handle).Requires(Permission.ReportFindings).WithSummary("第三方机构上报发现的问题");
         Register.Map<Filter>(findings).WithSummary("列出第三方机构上报的问题");
-        findings.MapFile(Permission.ReadFindings, (ThirdPartyFinding f) =>
+        findings.MapDetails(Permission.ReadFindings, (ThirdPartyFinding f) =>
             new Finding(f.BodyName, f.Target, f.Place, f.Element, f.Content, f.FileIds, f.FoundAt, f.ReportedBy, f.State)
         );
-        findings.MapLife(ThirdPartyFindingLife.Table);
+        findings.MapWorkflow(ThirdPartyFindingStateMachine.Table);
     }
 
     private static async Task<List<Row>> Rows(List<ThirdPartyFinding> findings, MattersDb db, CancellationToken ct)

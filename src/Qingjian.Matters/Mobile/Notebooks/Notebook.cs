@@ -37,7 +37,7 @@ internal enum NotebookState
 
 /// <summary>现场记录: what one phone noted on one visit, each note chained to the one before. Nothing in it is ever changed or dropped.</summary>
 [Vouched("notebook", nameof(Id))]
-internal sealed class Notebook : ILiving<NotebookState>
+internal sealed class Notebook : IStateful<NotebookState>
 {
     /// <summary>Made by the phone.</summary>
     public required string Id { get; init; }

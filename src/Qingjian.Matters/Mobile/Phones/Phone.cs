@@ -11,11 +11,11 @@ internal enum PhoneState
 
 /// <summary>An officer's phone, known by the key that it signs with.</summary>
 [Vouched("phone", nameof(Id))]
-internal sealed class Phone : ILiving<PhoneState>
+internal sealed class Phone : IStateful<PhoneState>
 {
-    public static readonly Life<Phone, PhoneState> Table = new Life<Phone, PhoneState>("phone", "执法手机")
-        .UserAction<ReasonRequest>("lose", "报失", Permission.HandleTasks, Way.From(PhoneState.InUse).To(PhoneState.Lost), NotHis)
-        .UserAction<ReasonRequest>("find", "已找回", Permission.DispatchTasks, Way.From(PhoneState.Lost).To(PhoneState.InUse));
+    public static readonly StateMachine<Phone, PhoneState> Table = new StateMachine<Phone, PhoneState>("phone", "执法手机")
+        .UserAction<ReasonRequest>("lose", "报失", Permission.HandleTasks, Transition.From(PhoneState.InUse).To(PhoneState.Lost), NotHis)
+        .UserAction<ReasonRequest>("find", "已找回", Permission.DispatchTasks, Transition.From(PhoneState.Lost).To(PhoneState.InUse));
 
     public required string Id { get; init; }
     public required string Division { get; init; }

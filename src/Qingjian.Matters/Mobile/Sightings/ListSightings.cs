@@ -93,7 +93,7 @@ internal static class ListSightings
     public static void Map(RouteGroupBuilder sightings)
     {
         Register.Map<Filter>(sightings).WithSummary("列出现场发现");
-        sightings.MapFile(Permission.ReadClues, (Sighting s) =>
+        sightings.MapDetails(Permission.ReadClues, (Sighting s) =>
             new Details(
                 s.Target,
                 s.Place,

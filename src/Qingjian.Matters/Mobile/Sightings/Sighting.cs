@@ -18,7 +18,7 @@ internal enum SightingState
 }
 
 /// <summary>现场发现: what somebody came upon without a task. It becomes a clue. Where two officers inspected at once, a leader decides afterwards.</summary>
-internal sealed class Sighting : ILiving<SightingState>, IWithdrawable
+internal sealed class Sighting : IStateful<SightingState>, IWithdrawable
 {
     /// <summary>国办发〔2024〕54号 says only 及时. The project takes the hours that 行政强制法 art 19 gives a measure on the spot.</summary>
     public const int HoursToApprove = 24;

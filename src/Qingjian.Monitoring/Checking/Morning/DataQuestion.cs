@@ -32,7 +32,7 @@ internal enum StatedCause
 }
 
 /// <summary>数据问询: the bureau asks an enterprise about odd data of one outlet. The enterprise reads all of it, so it holds no score and no decision.</summary>
-internal sealed class DataQuestion : ILiving<DataQuestionState>, IOfEnterprise
+internal sealed class DataQuestion : IStateful<DataQuestionState>, IOfEnterprise
 {
     public required string Id { get; init; }
     public required string Division { get; init; }
@@ -82,11 +82,11 @@ internal sealed class DataQuestion : ILiving<DataQuestionState>, IOfEnterprise
         };
 }
 
-internal static class DataQuestionLife
+internal static class DataQuestionStateMachine
 {
-    public static readonly Life<DataQuestion, DataQuestionState> Table = new Life<DataQuestion, DataQuestionState>("data-question", "数据问询")
-        .UserAction<AnswerQuestion, AnswerQuestion.Request>("answer", "答复", Permission.AnswerOrders, Way.From(DataQuestionState.Asked).To(DataQuestionState.Answered))
-        .UserAction<ReasonRequest>("withdraw", "撤回", Permission.ReviewData, Way.From(DataQuestionState.Asked).To(DataQuestionState.Withdrawn));
+    public static readonly StateMachine<DataQuestion, DataQuestionState> Table = new StateMachine<DataQuestion, DataQuestionState>("data-question", "数据问询")
+        .UserAction<AnswerQuestion, AnswerQuestion.Request>("answer", "答复", Permission.AnswerOrders, Transition.From(DataQuestionState.Asked).To(DataQuestionState.Answered))
+        .UserAction<ReasonRequest>("withdraw", "撤回", Permission.ReviewData, Transition.From(DataQuestionState.Asked).To(DataQuestionState.Withdrawn));
 }
 
 internal sealed class AnswerQuestion(FileStore files) : EntityAction<DataQuestion, AnswerQuestion.Request>

@@ -35,7 +35,7 @@ internal sealed class PlantAnswers
         var answers = (await db.Answers.AsNoTracking().Where(a => orders.Select(o => o.Id).Contains(a.OrderId)).ToListAsync(ct)).ToLookup(a => a.OrderId);
         foreach (var order in await orders.ToListAsync(ct))
         {
-            var said = OrderLife.Waiting.Contains(order.State) ? null : answers[order.Id].MaxBy(a => (a.Position, a.At));
+            var said = OrderStateMachine.Waiting.Contains(order.State) ? null : answers[order.Id].MaxBy(a => (a.Position, a.At));
             var question = new MorningQuestion(
                 $"/orders/{order.Id}",
                 order.IssuedAt,

@@ -4,7 +4,7 @@ namespace Qingjian.Monitoring.Devices.Samplers;
 internal sealed class Custody(FileStore files)
 {
     /// <summary>One more line of the chain; refused when a photo is unknown.</summary>
-    public async Task<Refusal?> Pass(Sample sample, SampleLife.Request request, Work work)
+    public async Task<Refusal?> Pass(Sample sample, SampleStateMachine.Request request, Work work)
     {
         List<string> photos = [.. (request.FileIds ?? []).Distinct()];
         if ((await files.Find(photos, work.Cancellation)).Count != photos.Count)

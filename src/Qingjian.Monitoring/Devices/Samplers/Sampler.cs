@@ -87,7 +87,7 @@ internal sealed class SampleTask : IScoped, IOfEnterprise
 
 /// <summary>水样: one filled bottle, with everybody who held it.</summary>
 [Vouched("sample", nameof(Id))]
-internal sealed class Sample : ILiving<SampleState>, IOfEnterprise
+internal sealed class Sample : IStateful<SampleState>, IOfEnterprise
 {
     public required string Id { get; init; }
     public required string SamplerId { get; init; }
@@ -129,7 +129,7 @@ internal sealed class Sample : ILiving<SampleState>, IOfEnterprise
     public IReadOnlyList<CustodyStep> Custody { get; set; } = [];
     public long Version { get; set; }
 
-    Standing ILiving.Standing() =>
+    Standing IStateful.Standing() =>
         new("sample", "留样", $"{Number} {EnterpriseName}", $"{OutletName} {VaseNo}号瓶", State.InChinese(), $"/samplers/{SamplerId}", [.. Turns()])
         {
             Group = WorkGroup.Monitoring,

@@ -16,7 +16,7 @@ internal enum DeviceFlagState
 }
 
 /// <summary>设备自定标记: a data flag that one logger uses outside the standard, and what an engineer says that it means.</summary>
-internal sealed class DeviceFlag : ILiving<DeviceFlagState>, IOfEnterprise
+internal sealed class DeviceFlag : IStateful<DeviceFlagState>, IOfEnterprise
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

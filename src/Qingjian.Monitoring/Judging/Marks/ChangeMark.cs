@@ -20,7 +20,7 @@ internal sealed class ChangeMark(OutletMarks outlets, PlaceMark place) : EntityA
         [SignerLabel("附件")] IReadOnlyList<string>? FileIds = null
     ) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Guard(Mark entity, Work work) => MarkLife.NotOfOrder(entity);
+    public override Task<Refusal?> Guard(Mark entity, Work work) => MarkStateMachine.NotOfOrder(entity);
 
     public override async Task<Refusal?> Execute(Mark entity, Request request, Work work)
     {

@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Judging.Marks;
 /// <summary>标记: an enterprise's statement about a stretch of time, made on the desk, by its own system, or in an answer to an order. Its words never change;
 /// a change is a further mark in place of it. Only one that a logger reports grows, for as long as the logger goes on reporting the state.</summary>
 [SearchIndex(nameof(EnterpriseName), nameof(OutletName), nameof(Name), nameof(Note))]
-internal sealed class Mark : ILiving<MarkState>, IOfEnterprise, ISequenced
+internal sealed class Mark : IStateful<MarkState>, IOfEnterprise, ISequenced
 {
     public required string Id { get; init; }
     public string? EnterpriseId { get; init; }
@@ -83,7 +83,7 @@ internal sealed class Mark : ILiving<MarkState>, IOfEnterprise, ISequenced
     /// <summary>E.g. 7月1日08:00至7月1日10:30.</summary>
     public string Span => $"{BeijingTime.ClockOf(FromAt):M月d日HH:mm}至{BeijingTime.ClockOf(ToAt):M月d日HH:mm}";
 
-    Standing ILiving.Standing() =>
+    Standing IStateful.Standing() =>
         new("mark", "标记", $"{EnterpriseName} {Name}", $"{OutletName} {Span}", Word, $"/marks/{Id}", [.. Turns()])
         {
             Group = WorkGroup.Monitoring,

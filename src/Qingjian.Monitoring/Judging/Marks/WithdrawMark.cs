@@ -3,7 +3,7 @@ namespace Qingjian.Monitoring.Judging.Marks;
 /// <summary>撤回 by the enterprise.</summary>
 internal sealed class WithdrawMark : EntityAction<Mark, ReasonRequest>
 {
-    public override Task<Refusal?> Guard(Mark entity, Work work) => MarkLife.NotOfOrder(entity);
+    public override Task<Refusal?> Guard(Mark entity, Work work) => MarkStateMachine.NotOfOrder(entity);
 
     public override Task<Refusal?> Execute(Mark entity, ReasonRequest request, Work work)
     {

@@ -106,7 +106,7 @@ internal static class ListQualityChecks
     {
         Register.Map<Filter>(checks);
         checks.MapGet("/outlets/{outletId}", OfOutlet).Requires(Permission.ReadReadings).WithSummary("排放口的质控情况和失控时段");
-        checks.MapFile<QualityCheck, Row>(Permission.ReadReadings, View);
+        checks.MapDetails<QualityCheck, Row>(Permission.ReadReadings, View);
     }
 
     private static async Task<List<Row>> WithNextActs(

@@ -3,7 +3,7 @@ using Qingjian.Judgement;
 namespace Qingjian.Monitoring.Judging.Quality;
 
 /// <summary>质控记录: one calibration or verification of the instrument of one factor, as entered. Never changed but for its review.</summary>
-internal sealed class QualityCheck : ILiving<QualityState>, IOfEnterprise
+internal sealed class QualityCheck : IStateful<QualityState>, IOfEnterprise
 {
     public required string Id { get; init; }
     public required string? EnterpriseId { get; init; }
@@ -58,7 +58,7 @@ internal sealed class QualityCheck : ILiving<QualityState>, IOfEnterprise
     public DateTimeOffset? TouchedTo { get; set; }
     public long Version { get; set; }
 
-    Standing ILiving.Standing() =>
+    Standing IStateful.Standing() =>
         new(
             "quality-check",
             "质控",

@@ -15,7 +15,7 @@ internal enum RelayState
 }
 
 /// <summary>数据转发: one upper platform that gets our packets as they came.</summary>
-internal sealed class Relay : ILiving<RelayState>
+internal sealed class Relay : IStateful<RelayState>
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

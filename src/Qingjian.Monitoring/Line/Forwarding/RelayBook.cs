@@ -60,7 +60,7 @@ internal sealed class RelayBook(MonitoringDb db, LiveSignals live, RelayProgress
         }
         if (untold && !quiet)
         {
-            live.Raise(RelayLife.Table.Topic);
+            live.Raise(RelayStateMachine.Table.Topic);
             (untold, quietUntil) = (false, Lane.After(Quiet));
         }
     }

@@ -28,7 +28,7 @@ internal sealed class CardRun
 }
 
 /// <summary>黄红牌: one unit of one quarter, with the computation and what was done about it.</summary>
-internal sealed class Card : ILiving<CardState>, IOfEnterprise
+internal sealed class Card : IStateful<CardState>, IOfEnterprise
 {
     public required string Id { get; init; }
     public required string RunId { get; init; }
@@ -63,7 +63,7 @@ internal sealed class Card : ILiving<CardState>, IOfEnterprise
 
     public string Period => $"{Year}年第{Quarter}季度";
 
-    Standing ILiving.Standing() =>
+    Standing IStateful.Standing() =>
         new(
             "card",
             "黄红牌",

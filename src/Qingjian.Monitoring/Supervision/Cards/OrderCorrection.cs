@@ -4,11 +4,11 @@ using Qingjian.Monitoring.Contract;
 namespace Qingjian.Monitoring.Supervision.Cards;
 
 /// <summary>责令限期整改, where need be with a stop or limit of production until that day.</summary>
-internal sealed class OrderCorrection(Rulebook book) : EntityAction<Card, CardLife.Request>
+internal sealed class OrderCorrection(Rulebook book) : EntityAction<Card, CardStateMachine.Request>
 {
-    public override Task<Refusal?> Execute(Card entity, CardLife.Request request, Work work) => Task.FromResult(Order(entity, request, work));
+    public override Task<Refusal?> Execute(Card entity, CardStateMachine.Request request, Work work) => Task.FromResult(Order(entity, request, work));
 
-    private Refusal? Order(Card card, CardLife.Request request, Work work)
+    private Refusal? Order(Card card, CardStateMachine.Request request, Work work)
     {
         if ((request.Due ?? (book.CardsOn(work.Today) is { } rule ? work.Today.AddDays(rule.CorrectionDays) : null)) is not { } due)
             return Refusal.OfField("due-missing", "due", "当日没有施行中的黄红牌规则，请填写整改期限。");

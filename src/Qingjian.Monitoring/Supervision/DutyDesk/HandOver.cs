@@ -196,7 +196,7 @@ internal static class HandOver
             .ToListAsync(ct);
         var orders = await db
             .Orders.AsNoTracking()
-            .Where(o => o.Division.StartsWith(shift.Area) && OrderLife.Waiting.Contains(o.State) && o.DueAt < now)
+            .Where(o => o.Division.StartsWith(shift.Area) && OrderStateMachine.Waiting.Contains(o.State) && o.DueAt < now)
             .OrderBy(o => o.DueAt)
             .Take(200)
             .ToListAsync(ct);

@@ -31,7 +31,7 @@ internal sealed class EndEvent(MonitoringDb db, Rulebook book, Workflow<Supervis
                     order.Title = IssueOrder.TitleOf(order.FactorName, trigger, order.Standing.Count);
                 if (order.Standing.Count == 0)
                     order.Ongoing = false;
-                var groundless = order.Standing.Count == 0 && !OrderLife.Done.Contains(order.State) && await WasImported(verdict, ct);
+                var groundless = order.Standing.Count == 0 && !OrderStateMachine.Done.Contains(order.State) && await WasImported(verdict, ct);
                 var rest = order.Standing.Count == 0 && !groundless ? "；原判定均已变更，请核查人员撤销或者办结本单" : "";
                 await workflow.Commit(order, workflow.BeginChange(order, "rejudged", $"数据或者标记变更后重新判定：{fact.Sentence}{rest}", ct));
                 if (groundless)

@@ -43,7 +43,7 @@ internal sealed class EscalateOrder(MonitoringDb db, DeliverOrder deliver) : Ent
     /// <summary>The level a late order climbs to now; null when it stands there already.</summary>
     internal static Late? Due(SupervisionOrder order, DateTimeOffset now, SupervisionRule rule)
     {
-        if (!OrderLife.Waiting.Contains(order.State) || now < order.DueAt)
+        if (!OrderStateMachine.Waiting.Contains(order.State) || now < order.DueAt)
             return null;
         var level = rule.LevelAt(now - order.DueAt);
         return level.Level > order.Level ? new(level, level.Level == rule.Levels.Max(each => each.Level)) : null;

@@ -138,7 +138,7 @@ internal sealed class IssueOrder(
         // Back-filled history is judged and shown, but nobody can act on it any more. An open order still follows the verdicts that it has.
         if (!cause.WasHeld && now - cause.Occurrence.To > options.Value.OrderWithin)
         {
-            if (known is { OfVerdicts: true } && !OrderLife.Done.Contains(known.State) && known.Standing.Any(each => each.From == cause.Occurrence.From))
+            if (known is { OfVerdicts: true } && !OrderStateMachine.Done.Contains(known.State) && known.Standing.Any(each => each.From == cause.Occurrence.From))
                 await Join(known, cause with { IsPast = true }, trigger, ct);
             return;
         }

@@ -183,7 +183,7 @@ internal static class ListOrders
             14
         ),
         ["issuedAt"] = new("下发时间", 18),
-        ["dueAt"] = new("反馈期限", r => r.Class == "warning" ? "不需反馈" : (object)r.DueAt) { Runs = r => OrderLife.Waiting.Contains(r.State) },
+        ["dueAt"] = new("反馈期限", r => r.Class == "warning" ? "不需反馈" : (object)r.DueAt) { Runs = r => OrderStateMachine.Waiting.Contains(r.State) },
         ["answeredAt"] = new("反馈时间", 18) { None = "未反馈" },
         ["closedAt"] = new("办结时间", 18) { None = "未办结" },
         ["returns"] = new("退回次数", 10),
@@ -203,7 +203,7 @@ internal static class ListOrders
             ? TypedResults.Ok(new Words(rule.Causes, rule.Marks, rule.Levels, rule.Classes))
             : Refusal.Of("no-supervision-rule", "没有载入电子督办规则，请联系系统管理员。").ToProblem();
 
-    internal static Expression<Func<SupervisionOrder, bool>> Overdue(DateTimeOffset now) => o => OrderLife.Waiting.Contains(o.State) && o.DueAt < now;
+    internal static Expression<Func<SupervisionOrder, bool>> Overdue(DateTimeOffset now) => o => OrderStateMachine.Waiting.Contains(o.State) && o.DueAt < now;
 
     private static Tabs<SupervisionOrder> Tabs(DateTimeOffset now) => new Tabs<SupervisionOrder, OrderState>(o => o.State) { ["overdue"] = Overdue(now) };
 

@@ -37,7 +37,7 @@ internal static class OrderMeasures
                 o.State != OrderState.Withdrawn && o.FirstAnsweredAt == null && o.FirstDueAt >= now
             ),
             ["closeNotDue"] = new("办理未到期", "还没有办结的督办单中，核查期限（没有的按反馈期限）还没有到的，以及等待自动办结的事前预警", o =>
-                o.State == OrderState.Reminded || (!OrderLife.Done.Contains(o.State) && (o.CheckDueAt ?? o.DueAt) >= now)
+                o.State == OrderState.Reminded || (!OrderStateMachine.Done.Contains(o.State) && (o.CheckDueAt ?? o.DueAt) >= now)
             ),
         };
 

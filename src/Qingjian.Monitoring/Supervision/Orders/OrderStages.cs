@@ -32,7 +32,7 @@ internal sealed class OrderStages(MonitoringDb db) : IStageSource
                     Waits(
                         "逾期",
                         "反馈期限已过、还在等反馈的督办单",
-                        await all.CountAsync(o => OrderLife.Waiting.Contains(o.State) && o.DueAt < now, ct),
+                        await all.CountAsync(o => OrderStateMachine.Waiting.Contains(o.State) && o.DueAt < now, ct),
                         "overdue=true"
                     ),
                 ],

@@ -5,7 +5,7 @@ internal sealed class RestateOpenOrders(MonitoringDb db, Workflow<SupervisionOrd
 {
     public async Task<bool> Run(CancellationToken ct)
     {
-        var open = await db.Orders.AsNoTracking().Where(order => !OrderLife.Done.Contains(order.State)).ToListAsync(ct);
+        var open = await db.Orders.AsNoTracking().Where(order => !OrderStateMachine.Done.Contains(order.State)).ToListAsync(ct);
         foreach (
             var stale in open.Where(order => order is { OfVerdicts: true, Standing.Count: > 0 } && order.Standing.All(each => each.Sentence != order.Summary))
         )

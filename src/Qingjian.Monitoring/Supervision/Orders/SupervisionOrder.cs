@@ -22,7 +22,7 @@ internal sealed record Occurrence(
 
 /// <summary>电子督办单. Repeats of one outlet, factor and rule within a natural day are one order with growing occurrences.</summary>
 [SearchIndex(nameof(Number), nameof(EnterpriseName), nameof(OutletName), nameof(Title))]
-internal sealed class SupervisionOrder : ILiving<OrderState>, INumbered, IOfEnterprise
+internal sealed class SupervisionOrder : IStateful<OrderState>, INumbered, IOfEnterprise
 {
     public required string Id { get; init; }
     public required string Number { get; init; }
@@ -127,7 +127,7 @@ internal sealed class SupervisionOrder : ILiving<OrderState>, INumbered, IOfEnte
     /// <summary>Verdicts that still stand.</summary>
     public IReadOnlyList<Occurrence> Standing => [.. Occurrences.Where(each => each.Withdrawn is null)];
 
-    Standing ILiving.Standing() =>
+    Standing IStateful.Standing() =>
         new("order", "督办", $"{Number} {EnterpriseName}", Title, State.InChinese(), $"/orders/{Id}", [.. Turns()])
         {
             Group = WorkGroup.Monitoring,

@@ -47,7 +47,7 @@ internal sealed class SupervisionOverview(MonitoringDb db) : IOverviewSource
                     "orders-overdue",
                     "反馈逾期",
                     "反馈期限已过、还在等反馈的督办单",
-                    await orders.CountAsync(o => OrderLife.Waiting.Contains(o.State) && o.DueAt < now, ct),
+                    await orders.CountAsync(o => OrderStateMachine.Waiting.Contains(o.State) && o.DueAt < now, ct),
                     "/orders?overdue=true"
                 )
                 .BadAboveZero(),

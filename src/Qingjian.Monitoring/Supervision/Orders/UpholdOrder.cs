@@ -49,7 +49,7 @@ internal sealed class UpholdOrder(MonitoringDb db) : EntityAction<SupervisionOrd
                 "本单没有超标数值，不能核实为超标；需要查处的请登记线索，核查后采纳或者退回。"
             )
         : order.Standing.Count == 0 ? Refusal.Of("verdicts-gone", "重新判定后原判定均已变更，没有可核实的超标，请撤销本单。")
-        : OrderLife.Waiting.Contains(order.State) && now <= order.DueAt
+        : OrderStateMachine.Waiting.Contains(order.State) && now <= order.DueAt
             ? Refusal.Of("answer-still-open", $"企业反馈期限至{BeijingTime.ClockOf(order.DueAt):M月d日HH:mm}，期限届满前或者收到反馈前不能核实。")
         : null;
 }

@@ -17,7 +17,7 @@ internal sealed class WatchOrders(MonitoringDb db, Rulebook book, Workflow<Super
         var ours = (await outages.Excused(ct)).Ours;
         EscalateOrder.Late? Late(SupervisionOrder order) => EscalateOrder.Due(order, now - ours.Within(order.IssuedAt, now), rule);
         var unanswered = await Climbing(
-            db.Orders.Where(o => OrderLife.Waiting.Contains(o.State) && o.DueAt < now && !o.UnansweredTold).OrderBy(o => o.DueAt),
+            db.Orders.Where(o => OrderStateMachine.Waiting.Contains(o.State) && o.DueAt < now && !o.UnansweredTold).OrderBy(o => o.DueAt),
             order => Late(order) is not null,
             ct
         );

@@ -22,7 +22,7 @@ internal sealed class WithdrawExcused(MonitoringDb db, Rulebook book, IStations 
         var silences = await ExcusedSilences(ours, BeijingTime.StartOf(first), BeijingTime.EndOf(last), ct);
         var open = await db
             .Orders.AsNoTracking()
-            .Where(o => (o.Trigger == "silence" || o.Trigger == "unmarked_gap") && o.Day >= first && o.Day <= last && !OrderLife.Done.Contains(o.State))
+            .Where(o => (o.Trigger == "silence" || o.Trigger == "unmarked_gap") && o.Day >= first && o.Day <= last && !OrderStateMachine.Done.Contains(o.State))
             .ToListAsync(ct);
         var grounds = open.Where(order => order.Standing.Count == 0).SelectMany(order => order.Occurrences).Select(each => each.VerdictId).ToList();
         var gaps = await db.Verdicts.Where(v => grounds.Contains(v.Id) && v.SupersededWhy == RejudgeOutages.Why).Select(v => v.Id).ToHashSetAsync(ct);

@@ -21,7 +21,7 @@ internal sealed record AffectedOrder(string Id, string Number);
 
 /// <summary>判定变更: the verdicts of one outlet and day that changed because its flags are now read differently, or its limits have changed. A person
 /// decides what becomes of the orders and cases that rest on them.</summary>
-internal sealed class VerdictChange : ILiving<VerdictChangeState>, IOfEnterprise
+internal sealed class VerdictChange : IStateful<VerdictChangeState>, IOfEnterprise
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

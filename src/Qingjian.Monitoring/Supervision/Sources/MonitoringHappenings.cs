@@ -36,7 +36,7 @@ internal sealed class MonitoringHappenings(MonitoringDb db) : ISourceHappenings
                         order.OutletName,
                         null,
                         path,
-                        OrderLife.Done.Contains(order.State) ? "paused" : "near"
+                        OrderStateMachine.Done.Contains(order.State) ? "paused" : "near"
                     )
                 );
                 if (order.ClosedAt is { } closed && (until is null || closed <= until))

@@ -27,7 +27,7 @@ internal sealed class SupervisionConduct(MonitoringDb db) : IConduct
                         && o.CloseNote != WithdrawExcused.Reason
                         && o.FirstDueAt >= begin
                         && o.FirstDueAt <= end
-                        && (o.FirstAnsweredAt > o.FirstDueAt || o.FirstAnsweredAt == null && o.FirstDueAt < now && OrderLife.Waiting.Contains(o.State))
+                        && (o.FirstAnsweredAt > o.FirstDueAt || o.FirstAnsweredAt == null && o.FirstDueAt < now && OrderStateMachine.Waiting.Contains(o.State))
                     )
             ),
             "yellow-card" => await Published(CardColour.Yellow),

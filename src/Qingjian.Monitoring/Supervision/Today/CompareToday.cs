@@ -83,7 +83,7 @@ internal static class CompareToday
         // Nor did a house that issued none yet hold back.
         var first = await db.Orders.AsNoTracking().MinAsync(order => (DateTimeOffset?)order.IssuedAt, ct);
         var issuing = days.FindAll(day => first is { } began && day >= BeijingTime.DayOf(began));
-        var overdue = await db.Orders.AsNoTracking().In(division).CountAsync(o => OrderLife.Waiting.Contains(o.State) && o.DueAt < now, ct);
+        var overdue = await db.Orders.AsNoTracking().In(division).CountAsync(o => OrderStateMachine.Waiting.Contains(o.State) && o.DueAt < now, ct);
         var latest = await gather.Of(PeriodKind.Hour, division, ct);
 
         var area = StageSpan.Area('&', division);

@@ -89,7 +89,7 @@ internal sealed class AskCorrection(
         if (await files.Lacking(request.FileIds, ct) is { } lacking)
             return lacking.ToProblem();
         // A refusal leaves no record, so it must not depend on what the mask hides. The preview, which does not mask, refuses first.
-        var masked = await kinds.OfEntity(request.ObjectId, ct) is { Life: { } life } && KeptLines.Types.Contains(life.Type);
+        var masked = await kinds.OfEntity(request.ObjectId, ct) is { StateMachine: { } stateMachine } && KeptLines.Types.Contains(stateMachine.Type);
         if (masked && (await Preview(request, this, ct)).Result is ProblemHttpResult refused)
             return refused;
         return await Run<Asked>(request, preview: false, (workflow, tried, approval) => Keep(request, workflow, tried, approval, ct), ct);

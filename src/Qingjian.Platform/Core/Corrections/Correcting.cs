@@ -30,7 +30,7 @@ internal sealed class CorrectionRun(string id, IServiceProvider services, IReadO
 /// <summary>One thing while it is corrected or withdrawn. Rules change further rows through it, and say what follows.</summary>
 /// <typeparam name="T">The thing.</typeparam>
 public sealed class Correcting<T>
-    where T : class, ILiving
+    where T : class, IStateful
 {
     private const int Context = 8,
         Longest = 60;
@@ -114,7 +114,7 @@ public sealed class Correcting<T>
 
     /// <summary>Another thing of the same module that changes with this one. It gets a line of its own, in the same commit.</summary>
     public Correcting<TOther> With<TOther>(TOther other)
-        where TOther : class, ILiving
+        where TOther : class, IStateful
     {
         ArgumentNullException.ThrowIfNull(other);
         return run.Parts.GetValueOrDefault(other.Id) as Correcting<TOther> ?? new(run, other);

@@ -79,7 +79,7 @@ internal sealed record CorrectedValue(string Key, string Label, string Old, stri
 internal sealed record CorrectionConsequence(ConsequenceKind Kind, string Subject, string Text, string? Choice = null, bool Chosen = false);
 
 /// <summary>更正 or 撤回 of one thing: what was asked, by whom and why, and who approved it. Every module maps it, so that it commits with the thing.</summary>
-internal sealed class Correction : ILiving<CorrectionState>
+internal sealed class Correction : IStateful<CorrectionState>
 {
     [UnderSeal]
     public required string Id { get; init; }

@@ -35,7 +35,7 @@ internal sealed record TriedCorrection(CorrectionRun Run, Standing Standing, str
 internal interface ICorrectionKind
 {
     /// <summary>Null where this installation does not have the kind.</summary>
-    ILife? Life { get; }
+    IStateMachine? StateMachine { get; }
 
     bool Suits(Caller caller);
 
@@ -55,12 +55,12 @@ internal interface ICorrectionKind
 }
 
 internal sealed record CorrectionsOf<T>(Action<CorrectionRules<T>> Declare)
-    where T : class, ILiving;
+    where T : class, IStateful;
 
-internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<CorrectionsOf<T>> declarations) : ICorrectionKind
-    where T : class, ILiving
+internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachines, IEnumerable<CorrectionsOf<T>> declarations) : ICorrectionKind
+    where T : class, IStateful
 {
-    private readonly Life<T>? life = lives.FirstOrDefault();
+    private readonly StateMachine<T>? stateMachine = stateMachines.FirstOrDefault();
 
     // Read at the first use: the start would pay for every kind.
     private readonly Lazy<CorrectionRules<T>> rules = new(() =>
@@ -71,14 +71,14 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
         return all;
     });
 
-    public ILife? Life => life;
+    public IStateMachine? StateMachine => stateMachine;
     public CorrectionRules<T> Rules => rules.Value;
 
     public bool Suits(Caller caller) => caller is { EnterpriseId: null, IsOutside: false } && Rules.Permissions.Exists(caller.May);
 
-    public bool Quotes(string key) => life is not null && KeptLines.Types.Contains(life.Type) && Rules.Fields.Exists(each => each.Key == key && each.Guarded);
+    public bool Quotes(string key) => stateMachine is not null && KeptLines.Types.Contains(stateMachine.Type) && Rules.Fields.Exists(each => each.Key == key && each.Guarded);
 
-    public Workflow<Correction> DeskOf(IServiceProvider services) => services.GetRequiredService<Workflow<T>>().For(CorrectionLife.Table);
+    public Workflow<Correction> DeskOf(IServiceProvider services) => services.GetRequiredService<Workflow<T>>().For(CorrectionStateMachine.Table);
 
     public async Task<CorrectionOffer?> Offer(IServiceProvider services, string id, bool withFields, CancellationToken ct)
     {
@@ -106,15 +106,15 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
         }
         var begun = await db.Set<Step>().AsNoTracking().Where(step => step.ObjectId == id).OrderBy(step => step.Position).FirstOrDefaultAsync(ct);
         var standing = entity.Standing();
-        return offer with { Thing = new(life!.Word, standing.Title, standing.State, standing.Path, entity.Version, begun?.PersonName, begun?.At, fields) };
+        return offer with { Thing = new(stateMachine!.Label, standing.Title, standing.State, standing.Path, entity.Version, begun?.PersonName, begun?.At, fields) };
     }
 
     public async Task<string?> Stale(IServiceProvider services, Correction request, CancellationToken ct)
     {
         if (await services.GetRequiredService<Workflow<T>>().All.FirstOrDefaultAsync(each => each.Id == request.ObjectId, ct) is not { } entity)
-            return $"这个{life!.Word}已经撤回，或者不在您的管辖范围内";
+            return $"这个{stateMachine!.Label}已经撤回，或者不在您的管辖范围内";
         if (request.Purpose == CorrectionPurpose.Withdraw)
-            return $"{life!.StateOf(entity)}" == request.ObjectState ? null : $"申请之后{life.Word}又往下办了，现在是“{life.WordOf(entity)}”";
+            return $"{stateMachine!.StateOf(entity)}" == request.ObjectState ? null : $"申请之后{stateMachine.Label}又往下办了，现在是“{stateMachine.StateLabelOf(entity)}”";
         var fields = await FieldsOf(services, entity, ct);
         var moved = request.Changes.FirstOrDefault(change =>
             change.Key.Length > 0 && fields.Find(field => field.Key == change.Key)?.ValueOf(entity) != change.OldValue
@@ -132,20 +132,20 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
         if (await db.Set<T>().FirstOrDefaultAsync(each => each.Id == wish.ObjectId, ct) is not { } entity || !(approved || Suits(caller)))
             return Refusal.Of(CorrectionsModule.Missing, "没有找到这条记录，它可能已经撤回，或不在您的管辖范围内。");
         if (!approved && !IsOwn(entity, caller))
-            return Refusal.OfCaller("correction-others", $"这个{life!.Word}不由您的岗位或单位登记，请找登记它的人{wish.Purpose.InChinese()}。");
+            return Refusal.OfCaller("correction-others", $"这个{stateMachine!.Label}不由您的岗位或单位登记，请找登记它的人{wish.Purpose.InChinese()}。");
         // What depends on the person was asked of whoever made the request.
         var asker = approved ? Caller.System : caller;
         if (Bar(entity, asker) is { } bar)
             return Refusal.Of("correction-barred", bar);
-        var (standing, division, state, version) = (entity.Standing(), entity.Division, $"{life!.StateOf(entity)}", entity.Version);
+        var (standing, division, state, version) = (entity.Standing(), entity.Division, $"{stateMachine!.StateOf(entity)}", entity.Version);
         var run = new CorrectionRun(id, services, wish.Declined, ct)
         {
             Reason = UserInput.Text(wish.Reason),
-            Word = life.Word,
+            Word = stateMachine.Label,
             IsPreview = wish.IsPreview,
             IsApproved = approved,
         };
-        if (KeptLines.Types.Contains(life.Type) && InformantMask.IsNeededFor(run.Reason))
+        if (KeptLines.Types.Contains(stateMachine.Type) && InformantMask.IsNeededFor(run.Reason))
             run.Reason = InformantMask.Plain.Hide(run.Reason);
         run.Reliances.AddRange(Rules.Reliances.Select(why => why(entity)).OfType<string>());
         var slip = new Correcting<T>(run, entity);
@@ -173,7 +173,7 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
     private async Task<Refusal?> Withdraw(Correcting<T> slip, CorrectionRun run)
     {
         if (!Rules.CanWithdraw)
-            return Refusal.Of("correction-barred", $"{life!.Word}不在这里撤回。{string.Concat(Advice())}");
+            return Refusal.Of("correction-barred", $"{stateMachine!.Label}不在这里撤回。{string.Concat(Advice())}");
         if (Kept(slip.Entity) is { } kept)
             return Refusal.Of("correction-barred", kept);
         await Screen(slip, run);
@@ -182,7 +182,7 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
                 return why;
         slip.Withdraw();
         if (run.Services.GetRequiredService<Workflow<T>>().Db.Withdrawals.Local.Any(mark => mark.Id == slip.Entity.Id))
-            slip.Follows("待办、台账和统计", $"这个{life!.Word}不再计时，不再列入清单、导出、统计和企业档案");
+            slip.Follows("待办、台账和统计", $"这个{stateMachine!.Label}不再计时，不再列入清单、导出、统计和企业档案");
         return null;
     }
 
@@ -195,7 +195,7 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
         foreach (var entry in wish.Values.DistinctBy(each => each.Key))
         {
             if (fields.Find(each => each.Key == entry.Key) is not { } field || !field.IsOpen(entity, asker))
-                return Refusal.Of("correction-field", $"{life!.Word}现在是“{life.WordOf(entity)}”，有一项不能在这里更正。请刷新后重新选择。");
+                return Refusal.Of("correction-field", $"{stateMachine!.Label}现在是“{stateMachine.StateLabelOf(entity)}”，有一项不能在这里更正。请刷新后重新选择。");
             var choices = await field.Choices(run.Services, entity, run.Stop);
             if (!field.IsSecret && entry.Value == field.ValueOf(entity))
                 continue;
@@ -266,7 +266,7 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
                     run.Changes.Add(new("", label, old?.Facts.FirstOrDefault(fact => fact.Label == label).Text ?? "未填写", text));
             }
             string?[] moves = [old is null ? null : $"从{old.Name}的档案移出", firm is null ? null : $"记入{firm.Name}的档案"];
-            slip.Follows("一源一档", $"这个{life!.Word}{string.Join("，", moves.OfType<string>())}");
+            slip.Follows("一源一档", $"这个{stateMachine!.Label}{string.Join("，", moves.OfType<string>())}");
         }
         row.Property(field.Property.Name).CurrentValue = value;
         return null;
@@ -301,9 +301,9 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
             .Select(step => new { step.PersonId, step.PersonName })
             .ToListAsync(ct);
         if (steps.Skip(1).FirstOrDefault(step => !db.Caller.Is(step.PersonId) && step.PersonId != Caller.System.PersonId) is { } other)
-            return $"{(other.PersonName.Length > 0 ? other.PersonName : "他人")}已经办理过这个{life!.Word}";
+            return $"{(other.PersonName.Length > 0 ? other.PersonName : "他人")}已经办理过这个{stateMachine!.Label}";
         var entered = steps.Count > 0 && db.Caller.Is(steps[0].PersonId);
-        return entered || (!withdraws && db.Caller.HeadsVisits) ? null : $"这个{life!.Word}不是申请人登记的";
+        return entered || (!withdraws && db.Caller.HeadsVisits) ? null : $"这个{stateMachine!.Label}不是申请人登记的";
     }
 
     // Guests of a shared thing only watch.
@@ -321,5 +321,5 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
         yield return Rules.WhyNotWithdrawn;
     }
 
-    private string Words(List<string> acts) => string.Join("、", life!.Actions.Where(row => acts.Contains(row.Name)).Select(row => row.Word).Distinct());
+    private string Words(List<string> acts) => string.Join("、", stateMachine!.Actions.Where(row => acts.Contains(row.Name)).Select(row => row.Label).Distinct());
 }

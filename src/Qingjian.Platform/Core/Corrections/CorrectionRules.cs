@@ -13,7 +13,7 @@ namespace Qingjian.Platform.Corrections;
 /// </summary>
 /// <typeparam name="T">The thing.</typeparam>
 public sealed class CorrectionRules<T>
-    where T : class, ILiving
+    where T : class, IStateful
 {
     internal CorrectionRules() { }
 

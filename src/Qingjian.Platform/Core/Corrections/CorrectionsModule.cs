@@ -17,7 +17,7 @@ public static class CorrectionsModule
 
     /// <summary>Says how slips in a kind of thing are put right. Several declarations of one kind add up.</summary>
     public static IServiceCollection Corrects<T>(this IServiceCollection services, Action<CorrectionRules<T>> declare)
-        where T : class, ILiving
+        where T : class, IStateful
     {
         services.TryAddEnumerable(ServiceDescriptor.Singleton<ICorrectionKind, CorrectionKind<T>>());
         return services.AddSingleton(new CorrectionsOf<T>(declare));
@@ -43,7 +43,7 @@ public static class CorrectionsModule
         services.AddOptions<CorrectionOptions>().BindConfiguration(CorrectionSettings.Section);
         services
             .AddSetting<CorrectionOptions>(CorrectionSettings.Group)
-            .AddLife<PlatformDb, Correction>(CorrectionLife.Table)
+            .AddWorkflow<PlatformDb, Correction>(CorrectionStateMachine.Table)
             .AddAttachments<PlatformDb, Correction>(nameof(Correction.FileIds), Permission.ReadCases)
             .AddScoped<CorrectionKinds>()
             .AddScoped<AskCorrection>()
@@ -55,14 +55,14 @@ public static class CorrectionsModule
     internal static void MapCorrections(this IEndpointRouteBuilder app)
     {
         var corrections = app.MapGroup("/api/corrections").WithTags("更正和撤回");
-        corrections.MapRegister(CorrectionLife.Table, ListCorrections.Register);
+        corrections.MapRegister(CorrectionStateMachine.Table, ListCorrections.Register);
         corrections.MapGet("/of/{id}", CorrectionOffer.Read).Requires(Permission.SignedIn).WithSummary("一个事项能否更正、撤回，以及它的更正记录");
         corrections.MapGet("/{id}", ListCorrections.One).Requires(Permission.SignedIn).WithSummary("更正申请：详情、办理记录和可办的事");
         corrections.MapPost("/", AskCorrection.Handle).Requires(Permission.SignedIn).WithSummary("更正或撤回一个事项，或者申请批准");
         corrections.MapPost("/preview", AskCorrection.Preview).Requires(Permission.SignedIn).WithSummary("预览更正或撤回会牵动什么");
         corrections.MapPost("/{id}/approve", ApproveCorrection.Handle).Requires(Permission.ReadCases).WithSummary("更正申请：批准");
         corrections.MapPost("/doubles", DoubleEntries.Handle).Requires(Permission.SignedIn).WithSummary("登记前查找可能重复的事项");
-        corrections.MapLife(CorrectionLife.Table);
+        corrections.MapWorkflow(CorrectionStateMachine.Table);
         CorrectionSettings.Map(app);
     }
 }

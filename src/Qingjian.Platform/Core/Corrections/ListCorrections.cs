@@ -61,7 +61,7 @@ internal static class ListCorrections
         return rows.Where(each => each.AskedById == person || types.Contains(each.ObjectType) || (seconds && each.Approver == CorrectionSettings.Colleague));
     }
 
-    public static async Task<Results<Ok<LifeFile<View>>, ProblemHttpResult>> One(
+    public static async Task<Results<Ok<EntityDetails<View>>, ProblemHttpResult>> One(
         string id,
         PlatformDb db,
         CorrectionKinds kinds,
@@ -80,6 +80,6 @@ internal static class ListCorrections
         var touched = one.Touches.Split('|', StringSplitOptions.RemoveEmptyEntries).ToList();
         if (await db.WithheldVisits().AnyAsync(visit => touched.Contains(visit.ObjectId), ct))
             view = view with { Consequences = [], ApprovalWhy = null };
-        return TypedResults.Ok(new LifeFile<View>(view, one.Version, await workflow.ReadHistory(one, ct), await workflow.NextActions(one, ct), []));
+        return TypedResults.Ok(new EntityDetails<View>(view, one.Version, await workflow.ReadHistory(one, ct), await workflow.NextActions(one, ct), []));
     }
 }

@@ -11,11 +11,11 @@ namespace Qingjian.Platform.Lives;
 /// <param name="word">Chinese word.</param>
 /// <param name="permission">Duty of whoever may do it; null for the house itself.</param>
 internal abstract class ActionDefinition<T>(Type act, string name, string word, Permission? permission)
-    where T : class, ILiving
+    where T : class, IStateful
 {
     public Type Act => act;
     public string Name => name;
-    public string Word => word;
+    public string Label => word;
     public Permission? Permission => permission;
 
     /// <summary>Code of the refusal in a state that does not allow it, where it is not that of the life.</summary>
@@ -99,8 +99,8 @@ internal abstract class ActionDefinition<T>(Type act, string name, string word, 
 }
 
 /// <summary>An act that the house takes by itself, or that has a route of its own.</summary>
-internal class ActionDefinition<T, TState, TAction, TRequest>(string name, string word, Permission? permission, Way<TState> way) : ActionDefinition<T>(typeof(TAction), name, word, permission)
-    where T : class, ILiving<TState>
+internal class ActionDefinition<T, TState, TAction, TRequest>(string name, string word, Permission? permission, Transition<TState> transition) : ActionDefinition<T>(typeof(TAction), name, word, permission)
+    where T : class, IStateful<TState>
     where TState : struct, Enum
     where TAction : EntityAction<T, TRequest>
 {
@@ -109,13 +109,13 @@ internal class ActionDefinition<T, TState, TAction, TRequest>(string name, strin
         : typeof(TRequest) == typeof(ReasonRequest) ? InputKind.Reason
         : InputKind.Form;
 
-    public override bool MovesOn => way.Leads is not null;
+    public override bool MovesOn => transition.Leads is not null;
 
     public override Type Request => typeof(TRequest);
 
-    public override IEnumerable<object> Starts => way.Starts.Cast<object>();
+    public override IEnumerable<object> Starts => transition.Starts.Cast<object>();
 
-    public override bool IsAllowedFor(T entity) => way.Starts.Contains(entity.State) || AlsoWhile.Exists(holds => holds(entity));
+    public override bool IsAllowedFor(T entity) => transition.Starts.Contains(entity.State) || AlsoWhile.Exists(holds => holds(entity));
 
     public override Vocabulary.Refusal? Closed(IServiceProvider services, T entity) => services.GetRequiredService<TAction>().StateRefusal(entity);
 
@@ -123,8 +123,8 @@ internal class ActionDefinition<T, TState, TAction, TRequest>(string name, strin
     {
         var chosen = entity.State;
         if (chosen.Equals((TState)was))
-            entity.State = way.Leads ?? chosen;
-        else if (!way.Else.Contains(chosen) && !chosen.Equals(way.Leads))
+            entity.State = transition.Leads ?? chosen;
+        else if (!transition.Else.Contains(chosen) && !chosen.Equals(transition.Leads))
             throw new InvalidOperationException($"{Act.Name} leads to {chosen}, which its way does not name.");
     }
 
@@ -152,9 +152,9 @@ internal class ActionDefinition<T, TState, TAction, TRequest>(string name, strin
 }
 
 /// <summary>An act for people, with its route.</summary>
-internal class UserActionDefinition<T, TState, TAction, TRequest>(Life<T> life, string name, string word, Permission permission, Way<TState> way, string path)
-    : ActionDefinition<T, TState, TAction, TRequest>(name, word, permission, way)
-    where T : class, ILiving<TState>
+internal class UserActionDefinition<T, TState, TAction, TRequest>(StateMachine<T> stateMachine, string name, string word, Permission permission, Transition<TState> transition, string path)
+    : ActionDefinition<T, TState, TAction, TRequest>(name, word, permission, transition)
+    where T : class, IStateful<TState>
     where TState : struct, Enum
     where TAction : EntityAction<T, TRequest>
     where TRequest : IRequest
@@ -184,7 +184,7 @@ internal class UserActionDefinition<T, TState, TAction, TRequest>(Life<T> life, 
                         ? TypedResults.Ok(await answer(done.Thing, done.Work))
                         : problem
             );
-        route.Requires(permission).WithMetadata(new DeclaredAction($"{life.Trail}.{Name}", Act)).WithSummary($"{life.Word}：{Word}");
+        route.Requires(permission).WithMetadata(new DeclaredAction($"{stateMachine.AuditPrefix}.{Name}", Act)).WithSummary($"{stateMachine.Label}：{Label}");
         if (IsPosted)
             route.WithMetadata(new RouteOfRow(this));
         if (RequiresReauthentication)
@@ -194,15 +194,15 @@ internal class UserActionDefinition<T, TState, TAction, TRequest>(Life<T> life, 
 
 /// <summary>An act for people that answers something of its own.</summary>
 internal sealed class AnsweringActionDefinition<T, TState, TAction, TRequest, TOwn>(
-    Life<T> life,
+    StateMachine<T> stateMachine,
     string name,
     string word,
     Permission permission,
-    Way<TState> way,
+    Transition<TState> transition,
     string path,
     Func<T, Work, Task<TOwn>> own
-) : UserActionDefinition<T, TState, TAction, TRequest>(life, name, word, permission, way, path)
-    where T : class, ILiving<TState>
+) : UserActionDefinition<T, TState, TAction, TRequest>(stateMachine, name, word, permission, transition, path)
+    where T : class, IStateful<TState>
     where TState : struct, Enum
     where TAction : EntityAction<T, TRequest>
     where TRequest : IRequest

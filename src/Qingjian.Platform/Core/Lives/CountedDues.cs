@@ -22,7 +22,7 @@ public static class CountedDues
         Action<T, TBy> count,
         Func<T, string>? caveat = null
     )
-        where T : class, ILiving
+        where T : class, IStateful
         where TBy : notnull =>
         services.AddSingleton(
             new Kind(
@@ -42,7 +42,7 @@ public static class CountedDues
         Func<T, string>? caveat,
         CancellationToken ct
     )
-        where T : class, ILiving
+        where T : class, IStateful
     {
         ArgumentNullException.ThrowIfNull(workflow);
         // It is tried on copies first, because hardly any deadline moves.

@@ -55,7 +55,7 @@ internal sealed class EnterEarlierSteps(PlatformDb db) : IDataMigration
 
     private static EvidenceRow EntryOf(Step step, EvidenceRow? beside, DateTimeOffset now)
     {
-        var item = LifeLines.EvidenceOf(step, late: true);
+        var item = WorkflowRecords.EvidenceOf(step, late: true);
         return new EvidenceRow
         {
             Id = NewId.Make(),

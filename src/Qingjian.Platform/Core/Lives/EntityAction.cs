@@ -38,7 +38,7 @@ public sealed record ReasonRequest(long Version, string Reason) : IRequest, IHas
 /// <typeparam name="T">The thing.</typeparam>
 /// <typeparam name="TRequest">What is asked.</typeparam>
 public abstract class EntityAction<T, TRequest>
-    where T : class, ILiving
+    where T : class, IStateful
 {
     /// <summary>Whether there is anything to do it to yet. Where not, it is not offered; whoever asks all the same is answered by the act.</summary>
     public virtual Task<bool> IsOffered(T entity, Work work) => Task.FromResult(true);
@@ -57,7 +57,7 @@ public abstract class EntityAction<T, TRequest>
 
 /// <summary>An act that does no more than move the thing, with its reason.</summary>
 public sealed class StateChange<T, TRequest> : EntityAction<T, TRequest>
-    where T : class, ILiving
+    where T : class, IStateful
 {
     /// <inheritdoc/>
     public override Task<Refusal?> Execute(T entity, TRequest request, Work work) => Task.FromResult<Refusal?>(null);
@@ -67,10 +67,10 @@ public sealed class StateChange<T, TRequest> : EntityAction<T, TRequest>
 public sealed class Work
 {
     private readonly IServiceProvider services;
-    private readonly ILiving entity;
+    private readonly IStateful entity;
     private readonly List<object> born = [];
 
-    internal Work(ModuleDb db, IServiceProvider services, ILiving entity, Act act, CancellationToken ct) =>
+    internal Work(ModuleDb db, IServiceProvider services, IStateful entity, Act act, CancellationToken ct) =>
         (Db, this.services, this.entity, Act, Cancellation) = (db, services, entity, act, ct);
 
     internal ModuleDb Db { get; }
@@ -253,7 +253,7 @@ public sealed class Work
     /// <param name="title">Chinese line.</param>
     /// <param name="detail">What else its evidence entry is to keep.</param>
     public Work Begins<TOther>(TOther other, string name, string title, object? detail = null)
-        where TOther : class, ILiving
+        where TOther : class, IStateful
     {
         Topics.UnionWith(services.GetRequiredService<Workflow<TOther>>().AddNew(other, name, title, detail, Act.Reason));
         born.Add(other);
@@ -262,16 +262,16 @@ public sealed class Work
 
     /// <summary>What the caller may do next with a thing, for the answer of a route.</summary>
     public Task<IReadOnlyList<NextAction>> Next<TOther>(TOther entity)
-        where TOther : class, ILiving => services.GetRequiredService<Workflow<TOther>>().NextActions(entity, Cancellation);
+        where TOther : class, IStateful => services.GetRequiredService<Workflow<TOther>>().NextActions(entity, Cancellation);
 
     /// <summary>Another thing moves with this one: its own table decides, its own line, entry and record are written, all in the same commit.</summary>
     /// <returns>Why it may not move; null when it did.</returns>
     public Task<Refusal?> Along<TOther, TAction, TRequest>(TOther other, TRequest request)
-        where TOther : class, ILiving
+        where TOther : class, IStateful
         where TAction : EntityAction<TOther, TRequest> => services.GetRequiredService<Workflow<TOther>>().Join<TAction, TRequest>(this, other, request);
 
     /// <summary>The same on a part of the other thing.</summary>
     public Task<Refusal?> Along<TOther, TAction, TRequest>(TOther other, object part, TRequest request)
-        where TOther : class, ILiving
+        where TOther : class, IStateful
         where TAction : EntityAction<TOther, TRequest> => services.GetRequiredService<Workflow<TOther>>().Join<TAction, TRequest>(this, other, request, part);
 }

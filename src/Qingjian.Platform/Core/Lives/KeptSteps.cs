@@ -50,7 +50,7 @@ internal sealed class KeptSteps(PlatformDb db) : IKeptEvidence
             return "办理步骤没有存证条目";
         if (RecordOf(entry) is not { } entered)
             return null;
-        var today = JsonSerializer.SerializeToNode(LifeLines.RecordOf(step), HouseJson.Options)!.AsObject();
+        var today = JsonSerializer.SerializeToNode(WorkflowRecords.RecordOf(step), HouseJson.Options)!.AsObject();
         today.Remove("detail");
         today.Remove("enteredLate");
         var fields = string.Join('、', RowCheck.Differences(entered, JsonNode.Parse(today.ToJsonString())));

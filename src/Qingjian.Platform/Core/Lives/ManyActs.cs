@@ -7,55 +7,55 @@ namespace Qingjian.Platform.Lives;
 public static class ManyRules
 {
     /// <summary>The act before this is taken on one thing at a time.</summary>
-    /// <param name="life">The life.</param>
+    /// <param name="stateMachine">The life.</param>
     /// <param name="why">A Chinese sentence.</param>
     /// <param name="holds">Only for the things of which this holds; null for all.</param>
-    public static Life<T, TState> Singly<T, TState>(this Life<T, TState> life, string why, Func<T, bool>? holds = null)
-        where T : class, ILiving<TState>
+    public static StateMachine<T, TState> Singly<T, TState>(this StateMachine<T, TState> stateMachine, string why, Func<T, bool>? holds = null)
+        where T : class, IStateful<TState>
         where TState : struct, Enum
     {
-        ArgumentNullException.ThrowIfNull(life);
-        life.Actions[^1].Singly = entity => holds is null || holds(entity) ? why : null;
-        return life;
+        ArgumentNullException.ThrowIfNull(stateMachine);
+        stateMachine.Actions[^1].Singly = entity => holds is null || holds(entity) ? why : null;
+        return stateMachine;
     }
 
     /// <summary>The act before this may be taken on many although it issues papers, asks again or records facts.</summary>
-    public static Life<T, TState> Together<T, TState>(this Life<T, TState> life)
-        where T : class, ILiving<TState>
-        where TState : struct, Enum => life.Singly("", _ => false);
+    public static StateMachine<T, TState> Together<T, TState>(this StateMachine<T, TState> stateMachine)
+        where T : class, IStateful<TState>
+        where TState : struct, Enum => stateMachine.Singly("", _ => false);
 
     /// <summary>Every act of this life that says nothing else is taken on one thing at a time.</summary>
-    public static Life<T, TState> AllSingly<T, TState>(this Life<T, TState> life, string why)
-        where T : class, ILiving<TState>
+    public static StateMachine<T, TState> AllSingly<T, TState>(this StateMachine<T, TState> stateMachine, string why)
+        where T : class, IStateful<TState>
         where TState : struct, Enum
     {
-        ArgumentNullException.ThrowIfNull(life);
-        life.Singly = why;
-        return life;
+        ArgumentNullException.ThrowIfNull(stateMachine);
+        stateMachine.Singly = why;
+        return stateMachine;
     }
 
     /// <summary>The act before this approves the work of others: of many things, some are named at random to be read first.</summary>
-    public static Life<T, TState> Reviews<T, TState>(this Life<T, TState> life)
-        where T : class, ILiving<TState>
+    public static StateMachine<T, TState> Reviews<T, TState>(this StateMachine<T, TState> stateMachine)
+        where T : class, IStateful<TState>
         where TState : struct, Enum
     {
-        ArgumentNullException.ThrowIfNull(life);
-        life.Actions[^1].Reviews = true;
-        return life;
+        ArgumentNullException.ThrowIfNull(stateMachine);
+        stateMachine.Actions[^1].Reviews = true;
+        return stateMachine;
     }
 
     /// <summary>Acts that follow one another and take the same body are one act on many. Each thing begins at the first that its state allows.</summary>
-    /// <param name="life">The life.</param>
+    /// <param name="stateMachine">The life.</param>
     /// <param name="name">Name in requests.</param>
     /// <param name="word">Chinese word, e.g. 审核通过并办结.</param>
     /// <param name="acts">Names of acts that were declared before.</param>
-    public static Life<T, TState> Chain<T, TState>(this Life<T, TState> life, string name, string word, params IEnumerable<string> acts)
-        where T : class, ILiving<TState>
+    public static StateMachine<T, TState> Chain<T, TState>(this StateMachine<T, TState> stateMachine, string name, string word, params IEnumerable<string> acts)
+        where T : class, IStateful<TState>
         where TState : struct, Enum
     {
-        ArgumentNullException.ThrowIfNull(life);
-        life.Chains.Add((name, word, [.. acts.Select(act => life.Actions.Single(row => row.Name == act))]));
-        return life;
+        ArgumentNullException.ThrowIfNull(stateMachine);
+        stateMachine.Chains.Add((name, word, [.. acts.Select(act => stateMachine.Actions.Single(row => row.Name == act))]));
+        return stateMachine;
     }
 }
 
@@ -80,7 +80,7 @@ internal sealed record NextOfMany(object? Row, string Word, long Version, int Le
 /// <summary>The acts of one life for code that knows things by their ids alone.</summary>
 internal interface IManyActs
 {
-    ILife Life { get; }
+    IStateMachine StateMachine { get; }
 
     /// <summary>The versions of those things that the caller finds, and every act of his that is open on one of them, or only the one that is named.</summary>
     Task<(Dictionary<string, long> Versions, List<ActOnMany> Acts)> Check(
@@ -101,16 +101,16 @@ internal interface IManyActs
     Task<NextOfMany> Next(IServiceProvider scope, string id, string act, int left, CancellationToken ct);
 }
 
-internal sealed class ManyActs<T>(Life<T> life) : IManyActs
-    where T : class, ILiving
+internal sealed class ManyActs<T>(StateMachine<T> stateMachine) : IManyActs
+    where T : class, IStateful
 {
     private static readonly Refusal Missing = Refusal.Of("not-found", "没有找到这条记录，它可能已被移除，或不在您的管辖范围内。");
 
-    public ILife Life => life;
+    public IStateMachine StateMachine => stateMachine;
 
     /// <summary>Whoever holds one of these can take some act on many.</summary>
     public IEnumerable<Permission> Duties =>
-        life.Actions.Where(row => !row.OfPart && (row.Singly is not null || Always(row) is null)).SelectMany(row => new[] { row.Permission, row.Also }).OfType<Permission>();
+        stateMachine.Actions.Where(row => !row.OfPart && (row.Singly is not null || Always(row) is null)).SelectMany(row => new[] { row.Permission, row.Also }).OfType<Permission>();
 
     public bool? Suits(string act, Caller caller) => All().Find(each => each.Name == act).Rows?.Exists(row => row.Suits(caller));
 
@@ -151,7 +151,7 @@ internal sealed class ManyActs<T>(Life<T> life) : IManyActs
             return new(null, word, 0, 0, Missing);
         var rest = rows.TakeLast(left).SkipWhile(row => !row.IsAllowedFor(entity) || !(chain || row.Suits(caller))).Take(chain ? left : 1).ToList();
         var why = rest.Count == 0 ? Closed(entity, word) : Singly(rest, entity);
-        return why is null ? new(rest[0], rest[0].Word, entity.Version, rest.Count - 1, null) : new(null, word, entity.Version, 0, why);
+        return why is null ? new(rest[0], rest[0].Label, entity.Version, rest.Count - 1, null) : new(null, word, entity.Version, 0, why);
     }
 
     // An enterprise may not have been told of its case yet. It finds only what it has acted on, or can act on now.
@@ -162,7 +162,7 @@ internal sealed class ManyActs<T>(Life<T> life) : IManyActs
             return entities;
         var known = await workflow.Db.OwnEntities().Select(entity => entity.Id).Where(id => ids.Contains(id)).ToHashSetAsync(ct);
         foreach (var entity in entities)
-        foreach (var row in life.Actions.Where(row => !row.OfPart && row.Suits(caller) && row.IsAllowedFor(entity)))
+        foreach (var row in stateMachine.Actions.Where(row => !row.OfPart && row.Suits(caller) && row.IsAllowedFor(entity)))
             if (!known.Contains(entity.Id) && await workflow.CheckGuard(row, entity, ct) is (true, null))
                 known.Add(entity.Id);
         return entities.FindAll(entity => known.Contains(entity.Id));
@@ -173,14 +173,14 @@ internal sealed class ManyActs<T>(Life<T> life) : IManyActs
     // Chains first. Lines of one name are one act, which is open in the states of all of them.
     private List<(string Name, string Word, List<ActionDefinition<T>> Rows, bool Chain)> All() =>
         [
-            .. life.Chains.Select(chain => (Workflow<T>.Camel(chain.Name), chain.Word, chain.Rows, true)),
-            .. life
+            .. stateMachine.Chains.Select(chain => (Workflow<T>.Camel(chain.Name), chain.Word, chain.Rows, true)),
+            .. stateMachine
                 .Actions.Where(row => row is { OfPart: false, Permission: not null })
                 .GroupBy(row => Workflow<T>.Camel(row.Name))
-                .Select(rows => (rows.Key, rows.First().Word, rows.ToList(), false)),
+                .Select(rows => (rows.Key, rows.First().Label, rows.ToList(), false)),
         ];
 
-    private Refusal Closed(T entity, string word) => Refusal.Of(life.Refusal, $"现在是“{life.WordOf(entity)}”，不能{word}。");
+    private Refusal Closed(T entity, string word) => Refusal.Of(stateMachine.Refusal, $"现在是“{stateMachine.StateLabelOf(entity)}”，不能{word}。");
 
     private Refusal? Singly(IEnumerable<ActionDefinition<T>> rows, T entity) =>
         rows.Select(row => row is { Singly: { } own, IsPosted: true } ? own(entity) : Always(row)).FirstOrDefault(why => why is not null) is { } said
@@ -188,12 +188,12 @@ internal sealed class ManyActs<T>(Life<T> life) : IManyActs
             : null;
 
     private string? Always(ActionDefinition<T> row) =>
-        life.Singly
+        stateMachine.Singly
         ?? (
-            row.RequiresReauthentication ? $"“{row.Word}”等同于签字，须逐件办理。"
-            : row.Previews ? $"“{row.Word}”要出具文书，须逐件阅读后办理。"
-            : !row.IsPosted ? $"“{row.Word}”须打开后逐件办理。"
-            : RecordsFacts(row) ? $"“{row.Word}”的内容各不相同，须逐件填写。"
+            row.RequiresReauthentication ? $"“{row.Label}”等同于签字，须逐件办理。"
+            : row.Previews ? $"“{row.Label}”要出具文书，须逐件阅读后办理。"
+            : !row.IsPosted ? $"“{row.Label}”须打开后逐件办理。"
+            : RecordsFacts(row) ? $"“{row.Label}”的内容各不相同，须逐件填写。"
             : null
         );
 

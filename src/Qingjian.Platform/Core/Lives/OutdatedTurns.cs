@@ -10,7 +10,7 @@ public static class OutdatedTurns
 
     /// <summary>Rewrites the items of the entities that <paramref name="runs"/> selects, where their steps or days differ.</summary>
     public static async Task Rewrite<T>(ModuleDb db, Expression<Func<T, bool>> runs, CancellationToken ct)
-        where T : class, ILiving
+        where T : class, IStateful
     {
         ArgumentNullException.ThrowIfNull(db);
         foreach (var ids in (await db.Set<T>().Where(runs).Select(entity => entity.Id).ToListAsync(ct)).Chunk(AtOnce))
@@ -27,12 +27,12 @@ public static class OutdatedTurns
         [.. rows.Select(row => (row.Box, row.Step, row.DueAt?.ToUnixTimeMilliseconds()))];
 
     private static async Task Write<T>(ModuleDb db, T entity, DateTimeOffset lastMoved, CancellationToken ct)
-        where T : class, ILiving
+        where T : class, IStateful
     {
         await db.Forget();
         // The version is written back unchanged, which fails if somebody has acted since it was read.
         db.Attach(entity).Property(each => each.Version).IsModified = true;
-        foreach (var row in await LifeLines.Turns(db, [entity], lastMoved, ct))
+        foreach (var row in await WorkflowRecords.Turns(db, [entity], lastMoved, ct))
             if (db.Entry(row).State == EntityState.Detached)
                 db.Add(row);
         try

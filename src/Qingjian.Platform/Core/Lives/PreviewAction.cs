@@ -13,9 +13,9 @@ internal static class PreviewAction
         Func<HttpContext, string, string, JsonElement, Task<Results<Ok<IReadOnlyList<ReadPaper.PaperSheet>>, ProblemHttpResult>>> Ask
     );
 
-    public static Kind Of<T>(Life<T> life)
-        where T : class, ILiving =>
-        new(life.Type, (http, id, act, body) =>
+    public static Kind Of<T>(StateMachine<T> stateMachine)
+        where T : class, IStateful =>
+        new(stateMachine.Type, (http, id, act, body) =>
             http
                 .RequestServices.GetRequiredService<Workflow<T>>()
                 .Preview(id, act, body, http.RequestServices.GetRequiredService<IOptions<JsonOptions>>().Value.SerializerOptions, http.RequestAborted)

@@ -6,7 +6,7 @@ namespace Qingjian.Platform.Lives;
 internal static class SearchedByTitle
 {
     public static Searchable Of<T>()
-        where T : class, ILiving =>
+        where T : class, IStateful =>
         new(() =>
             new(typeof(T), OtherNumbers: false, Among<T>, [], async (ids, services, ct) =>
                 await All<T>(services)
@@ -17,9 +17,9 @@ internal static class SearchedByTitle
         );
 
     private static IQueryable<T> All<T>(IServiceProvider services)
-        where T : class, ILiving => services.GetRequiredService<Workflow<T>>().All;
+        where T : class, IStateful => services.GetRequiredService<Workflow<T>>().All;
 
     private static async Task<List<string>> Among<T>(IReadOnlyList<string> ids, string? word, IServiceProvider services, CancellationToken ct)
-        where T : class, ILiving =>
+        where T : class, IStateful =>
         word is null ? await All<T>(services).Where(entity => ids.Contains(entity.Id)).Select(entity => entity.Id).ToListAsync(ct) : [];
 }

@@ -61,7 +61,7 @@ public sealed record RoutineAction(string Act, string Word, string Paper, string
 /// <summary>Makes the briefs of one kind of thing. Register with <c>AddScoped&lt;IBriefs, …&gt;()</c>.</summary>
 public interface IBriefs
 {
-    /// <summary>The <see cref="ILife.Type"/> of the things.</summary>
+    /// <summary>The <see cref="IStateMachine.Type"/> of the things.</summary>
     string Type { get; }
 
     /// <summary>Of those of some things that the caller sees and that wait for a signature.</summary>

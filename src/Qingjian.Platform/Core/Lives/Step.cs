@@ -94,7 +94,7 @@ public sealed record StepView(
 public sealed record Doer(string PersonId, string Name, string Post);
 
 /// <summary>Writing and reading time lines.</summary>
-public static class TimeLine
+public static class EntityHistory
 {
     /// <summary>How the line of a step ends that its doer did not enter himself.</summary>
     internal const string EnteredForAnother = "代为录入";

@@ -132,7 +132,7 @@ internal sealed class TurnRow : ITellsOfTask
     /// <summary>What it is about, and then where it came from.</summary>
     public string?[] Texts() => [Title, Matter, FromWhom, Tag, Kind];
 
-    public static IEnumerable<TurnRow> Of(ILiving entity, DateTimeOffset now)
+    public static IEnumerable<TurnRow> Of(IStateful entity, DateTimeOffset now)
     {
         var standing = entity.Standing();
         var enterprise = standing.EnterpriseId ?? (entity as IOfEnterprise)?.EnterpriseId;

@@ -32,7 +32,7 @@ public sealed partial class Workflow<T>
             foreach (var post in looking.InEachPost().Where(row.Suits).DefaultIfEmpty(looking))
             {
                 db.Caller = post;
-                var work = WorkOn(entity, row.Name, row.Word, ct, part);
+                var work = WorkOn(entity, row.Name, row.Label, ct, part);
                 Prospect tried = await row.Useful(services, entity, work) ? new(post, true, await row.Guard(services, entity, work)) : new(post, false, null);
                 if (best is null || tried.Distance < best.Distance)
                     best = tried;

@@ -43,27 +43,27 @@ public enum InputKind
 /// </summary>
 /// <typeparam name="T">The thing.</typeparam>
 public sealed partial class Workflow<T>
-    where T : class, ILiving
+    where T : class, IStateful
 {
     private readonly ModuleDb db;
-    private readonly Life<T> life;
+    private readonly StateMachine<T> stateMachine;
     private readonly IServiceProvider services;
     private readonly AuditTrail trail;
     private readonly LiveSignals live;
 
-    internal Workflow(ModuleDb db, Life<T> life, IServiceProvider services, AuditTrail trail, LiveSignals live) =>
-        (this.db, this.life, this.services, this.trail, this.live) = (db, life, services, trail, live);
+    internal Workflow(ModuleDb db, StateMachine<T> stateMachine, IServiceProvider services, AuditTrail trail, LiveSignals live) =>
+        (this.db, this.stateMachine, this.services, this.trail, this.live) = (db, stateMachine, services, trail, live);
 
     /// <summary>Runs and commits an act that the program itself asks for, such as a listener or another module, on a row that is already loaded.</summary>
     /// <returns>Why it may not be done; null when it was. A refusal forgets every pending change of the module's context.</returns>
     /// <exception cref="DbUpdateConcurrencyException">Somebody else changed the thing meanwhile; nothing was written.</exception>
     public async Task<Refusal?> Run<TAction, TRequest>(T entity, TRequest request, CancellationToken ct)
         where TAction : EntityAction<T, TRequest>
-        where TRequest : notnull => (await RunAndCommit(life.FindAction(typeof(TAction), entity), entity, null, request, ct)).Refused;
+        where TRequest : notnull => (await RunAndCommit(stateMachine.FindAction(typeof(TAction), entity), entity, null, request, ct)).Refused;
 
     /// <summary>Checks the state only: says why it does not allow the act, or null when it does. Call it before storing something that the act needs.</summary>
     public async Task<Refusal?> StateRefusal<TAction>(T entity, CancellationToken ct) =>
-        life.FindAction(typeof(TAction), entity) is var row && row.IsAllowedFor(entity) ? null : await Closed(row, entity, ct);
+        stateMachine.FindAction(typeof(TAction), entity) is var row && row.IsAllowedFor(entity) ? null : await Closed(row, entity, ct);
 
     /// <summary>One act on many things, each in a commit of its own. What another process took meanwhile, or what is refused, is left out.</summary>
     /// <param name="ids">Ids of the things.</param>
@@ -142,7 +142,7 @@ public sealed partial class Workflow<T>
     public async Task Commit(T entity, Work work)
     {
         ArgumentNullException.ThrowIfNull(work);
-        var state = life.StateOf(entity);
+        var state = stateMachine.StateOf(entity);
         Note(entity, work, db.Entry(entity).State == EntityState.Added ? null : state, state);
         await Save(work);
     }
@@ -162,13 +162,13 @@ public sealed partial class Workflow<T>
         try
         {
             foreach (
-                var row in life.Actions.Where(row => row.OfPart == (part is not null) && row.Suits(db.Caller) && row.IsAllowedFor(entity) && !OnlyWatches(row, entity))
+                var row in stateMachine.Actions.Where(row => row.OfPart == (part is not null) && row.Suits(db.Caller) && row.IsAllowedFor(entity) && !OnlyWatches(row, entity))
             )
             {
                 var (_, useful, blocked) = await BestPost(row, entity, part, ct);
                 if (useful && blocked?.OfPerson != true)
                     next.Add(
-                        new(Camel(row.Name), row.Word, blocked?.Message, row.Asks)
+                        new(Camel(row.Name), row.Label, blocked?.Message, row.Asks)
                         {
                             Previews = row.Previews,
                             PreviewPath = PreviewPath(row, entity),
@@ -195,7 +195,7 @@ public sealed partial class Workflow<T>
     /// <summary>The same on a part of the thing; null where there is no such part, which the act then says.</summary>
     public async Task<Answer> RunForUser<TAction, TRequest>(string id, object? part, TRequest request, CancellationToken ct)
         where TAction : EntityAction<T, TRequest>
-        where TRequest : notnull => await Find(id, ct) is { } entity ? await RunForUser(life.FindAction(typeof(TAction), entity), entity, part, request, ct) : new(Problems.NotFound());
+        where TRequest : notnull => await Find(id, ct) is { } entity ? await RunForUser(stateMachine.FindAction(typeof(TAction), entity), entity, part, request, ct) : new(Problems.NotFound());
 
     internal async Task<Answer> RunForUser(ActionDefinition<T> row, string id, IRequest request, CancellationToken ct) =>
         await Find(id, ct) is { } entity ? await RunForUser(row, entity, null, request, ct) : new(Problems.NotFound());
@@ -228,11 +228,11 @@ public sealed partial class Workflow<T>
         CancellationToken ct
     )
     {
-        var rows = life.Actions.Where(row => row.Previews && Camel(row.Name) == act && row.Suits(db.Caller.InAllPosts())).ToList();
+        var rows = stateMachine.Actions.Where(row => row.Previews && Camel(row.Name) == act && row.Suits(db.Caller.InAllPosts())).ToList();
         if (await Find(id, ct) is not { } entity || (rows.Find(row => row.IsAllowedFor(entity)) ?? rows.FirstOrDefault()) is not { } row)
             return Problems.NotFound();
         await TakePost(row, entity, null, ct);
-        var work = WorkOn(entity, row.Name, row.Word, ct);
+        var work = WorkOn(entity, row.Name, row.Label, ct);
         try
         {
             return await Try(row, entity, row.Read(body, json), work) is { } why
@@ -258,8 +258,8 @@ public sealed partial class Workflow<T>
     internal async Task<Refusal?> Join<TAction, TRequest>(Work with, T entity, TRequest request, object? part = null)
         where TAction : EntityAction<T, TRequest>
     {
-        var row = life.FindAction(typeof(TAction), entity);
-        var work = WorkOn(entity, row.Name, row.Word, with.Cancellation, part);
+        var row = stateMachine.FindAction(typeof(TAction), entity);
+        var work = WorkOn(entity, row.Name, row.Label, with.Cancellation, part);
         if (await Try(row, entity, request!, work) is { } why)
             return why;
         with.Topics.UnionWith(work.Topics);
@@ -271,14 +271,14 @@ public sealed partial class Workflow<T>
     /// <summary>Writes the line of a change that <see cref="BeginChange"/> started, as part of another's act.</summary>
     internal void AddChange(Work with, T entity, Work work)
     {
-        Note(entity, work, life.StateOf(entity), life.StateOf(entity));
+        Note(entity, work, stateMachine.StateOf(entity), stateMachine.StateOf(entity));
         with.Topics.UnionWith(work.Topics);
         with.Act.Adopt(work.Act);
     }
 
     /// <summary>The desk of another kind on this one's context.</summary>
-    internal Workflow<TOther> For<TOther>(Life<TOther> other)
-        where TOther : class, ILiving => new(db, other, services, trail, live);
+    internal Workflow<TOther> For<TOther>(StateMachine<TOther> other)
+        where TOther : class, IStateful => new(db, other, services, trail, live);
 
     internal ModuleDb Db => db;
 
@@ -296,13 +296,13 @@ public sealed partial class Workflow<T>
         var work = WorkOn(entity, name, title, default).Because(reason);
         if (detail is not null)
             work.Keep(detail);
-        Note(entity, work, null, life.StateOf(entity));
+        Note(entity, work, null, stateMachine.StateOf(entity));
         return work.Topics;
     }
 
     private async Task<(Work Work, Refusal? Refused)> RunAndCommit(ActionDefinition<T> row, T entity, object? part, object request, CancellationToken ct)
     {
-        var work = WorkOn(entity, row.Name, row.Word, ct, part);
+        var work = WorkOn(entity, row.Name, row.Label, ct, part);
         if (await Try(row, entity, request, work) is { } why)
         {
             await db.Forget();
@@ -323,39 +323,39 @@ public sealed partial class Workflow<T>
         if (request is IHasReason { Reason: var reason })
         {
             if (string.IsNullOrWhiteSpace(reason))
-                return Refusal.OfField("reason-missing", "reason", $"请写明{row.Word}的理由，理由会留在经过里。");
+                return Refusal.OfField("reason-missing", "reason", $"请写明{row.Label}的理由，理由会留在经过里。");
             work.Because(reason);
         }
         if (await row.Guard(services, entity, work) is { } blocked)
             return blocked;
         if (FormFields.Validate(request, work.Today) is { } unfit)
             return unfit;
-        var was = life.StateOf(entity);
+        var was = stateMachine.StateOf(entity);
         if (await row.Execute(services, entity, request, work) is { } refused)
             return refused;
         if (services.GetService<IAfterEachAction<T>>() is { } after)
             await after.Run(entity, work);
         row.Lead(entity, was);
-        Note(entity, work, was, life.StateOf(entity));
+        Note(entity, work, was, stateMachine.StateOf(entity));
         return null;
     }
 
     private string? PreviewPath(ActionDefinition<T> row, T entity) =>
-        row.Previews && db.Caller.May(ReadPaper.Reads) ? PreviewAction.PathOf(life.Type, entity.Id, Camel(row.Name)) : null;
+        row.Previews && db.Caller.May(ReadPaper.Reads) ? PreviewAction.PathOf(stateMachine.Type, entity.Id, Camel(row.Name)) : null;
 
-    private Refusal Watches(ActionDefinition<T> row) => Refusal.OfCaller("guest-watches", $"这个{life.Word}由其他单位主办，您可以查看，不能{row.Word}。");
+    private Refusal Watches(ActionDefinition<T> row) => Refusal.OfCaller("guest-watches", $"这个{stateMachine.Label}由其他单位主办，您可以查看，不能{row.Label}。");
 
     private bool OnlyWatches(ActionDefinition<T> row, T entity) =>
         entity is IShared && !row.ForGuests && !entity.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal);
 
     private async Task<Refusal> Closed(ActionDefinition<T> row, T entity, CancellationToken ct) =>
         row.Closed(services, entity)
-        ?? life.StateRefusal(row, entity, [.. (await NextActions(entity, ct)).Where(next => next.Blocked is null).Select(next => next.Word).Distinct()]);
+        ?? stateMachine.StateRefusal(row, entity, [.. (await NextActions(entity, ct)).Where(next => next.Blocked is null).Select(next => next.Word).Distinct()]);
 
     private void Note(T entity, Work work, object? from, object to)
     {
         if (!to.Equals(from))
-            life.Entered?.Invoke(services, entity, work.Now);
+            stateMachine.Entered?.Invoke(services, entity, work.Now);
         var line = work.Act.Title;
         var standing = entity.Standing();
         work.Say($"{standing.TrailTitle ?? standing.Title} {line}");
@@ -369,7 +369,7 @@ public sealed partial class Workflow<T>
     }
 
     private Work WorkOn(T entity, string name, string title, CancellationToken ct, object? part = null) =>
-        new(db, services, entity, new Act($"{life.Trail}.{name}", life.Type, entity.Id, title), ct) { Topics = { life.Topic }, Part = part };
+        new(db, services, entity, new Act($"{stateMachine.AuditPrefix}.{name}", stateMachine.Type, entity.Id, title), ct) { Topics = { stateMachine.Topic }, Part = part };
 
     /// <summary>The things of the caller's area, to be read.</summary>
     internal IQueryable<T> All => db.Set<T>().AsNoTracking();

@@ -20,7 +20,7 @@ internal sealed class WriteMissingTurns(IEnumerable<TurnsOf> kinds, IServiceProv
 
     /// <summary>Writes the turns of things that have none, and the headline into turns that were stored without.</summary>
     public static async Task Turns<T>(ModuleDb db, CancellationToken ct)
-        where T : class, ILiving
+        where T : class, IStateful
     {
         await Headlines<T>(db, ct);
         while (await SomeEntity<T>(db, "NOT EXISTS (SELECT 1 FROM platform_turn turn WHERE turn.object_id = thing.id)", ct))
@@ -40,7 +40,7 @@ internal sealed class WriteMissingTurns(IEnumerable<TurnsOf> kinds, IServiceProv
 
     // Of what is open or was moved lately; older rows go on leading with their title. Nothing else of a row changes.
     private static async Task Headlines<T>(ModuleDb db, CancellationToken ct)
-        where T : class, ILiving
+        where T : class, IStateful
     {
         var since = db.Now.AddDays(-HeadlineDays);
         var lacks = string.Create(

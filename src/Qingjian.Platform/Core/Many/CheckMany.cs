@@ -50,12 +50,12 @@ internal static class CheckMany
         var types = await db.Set<TurnRow>().Where(row => ids.Contains(row.ObjectId)).Select(row => row.ObjectType).Distinct().ToListAsync(ct);
         var (routes, read) = (services.GetRequiredService<ActionRoutes>(), services.GetRequiredService<IOptions<ManyOptions>>().Value.ReadFirst);
         var (versions, offers) = (new Dictionary<string, long>(), new List<Offer>());
-        foreach (var kind in services.GetServices<IManyActs>().Where(each => types.Contains(each.Life.Type)))
+        foreach (var kind in services.GetServices<IManyActs>().Where(each => types.Contains(each.StateMachine.Type)))
         {
             var found = await kind.Check(services, ids, ct);
             foreach (var (id, version) in found.Versions)
                 versions[id] = version;
-            var warned = found.Acts.Count == 0 ? [] : await services.Warned(kind.Life.Type, [.. found.Versions.Keys], ct);
+            var warned = found.Acts.Count == 0 ? [] : await services.Warned(kind.StateMachine.Type, [.. found.Versions.Keys], ct);
             foreach (var act in found.Acts)
             {
                 foreach (var ((id, _), why) in warned.Where(each => each.Key.Act == act.Name))
@@ -65,7 +65,7 @@ internal static class CheckMany
                 var can = own.FindAll(id => act.Barred[id] is null);
                 List<NotDone> cannot = [.. own.Except(can).Select(id => NotDone.Of(id, act.Barred[id]!))];
                 List<string> first = act.Reviews && can.Count > 1 ? [.. can.OrderBy(id => Lot(db, id), StringComparer.Ordinal).Take(read)] : [];
-                offers.Add(new(kind.Life.Type, act.Name, act.Word, act.Usual, routes.Of(act.Row, db.Caller), asks, text, can, cannot, first));
+                offers.Add(new(kind.StateMachine.Type, act.Name, act.Word, act.Usual, routes.Of(act.Row, db.Caller), asks, text, can, cannot, first));
             }
         }
         return TypedResults.Ok(new Answer(versions, offers));

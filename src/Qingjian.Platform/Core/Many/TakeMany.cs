@@ -30,7 +30,7 @@ internal static class TakeMany
             return CheckMany.TooMany(Most, request.Things.Count).ToProblem();
         // It writes nothing itself: the route of each act finds the post that allows it.
         caller.Current = caller.Current.InAllPosts();
-        var kind = http.RequestServices.GetServices<IManyActs>().FirstOrDefault(each => each.Life.Type == request.Type);
+        var kind = http.RequestServices.GetServices<IManyActs>().FirstOrDefault(each => each.StateMachine.Type == request.Type);
         if (kind?.Suits(request.Act, caller.Current) is not { } suits)
             return Refusal.OfField("act-unknown", "act", "这类事项没有这个步骤，请刷新页面后再试。").ToProblem();
         if (!suits)

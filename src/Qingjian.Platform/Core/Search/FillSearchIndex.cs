@@ -17,7 +17,7 @@ internal sealed class FillSearchIndex(HouseStore house, IServiceProvider scope) 
     {
         List<Table> tables =
         [
-            .. scope.GetServices<LifeStore>().Select(life => TableOf(life.EntityType, life.Db, "turn.since", true)),
+            .. scope.GetServices<EntityStore>().Select(life => TableOf(life.EntityType, life.Db, "turn.since", true)),
             .. scope.GetServices<SearchedTable>().Select(other => TableOf(other.Thing, other.Db, $"thing.{other.At}", false)),
         ];
         var lacking = new List<(Table Table, string Id, long At)>();

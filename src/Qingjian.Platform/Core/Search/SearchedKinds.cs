@@ -11,14 +11,14 @@ namespace Qingjian.Platform.Search;
 /// <param name="Reads">Duty of whoever may read it.</param>
 /// <param name="List">How it is asked.</param>
 /// <param name="HasFile">The same duty reads one thing below that route.</param>
-internal sealed record SearchedKind(LifeStore? Life, string Path, Permission Reads, SearchedList List, bool HasFile)
+internal sealed record SearchedKind(EntityStore? Life, string Path, Permission Reads, SearchedList List, bool HasFile)
 {
     /// <summary>It has no list that could be asked (<see cref="SearchedByTitle"/>).</summary>
     public bool ByTitle { get; init; }
 }
 
 /// <summary>The lists of things with a life, as the routes have them.</summary>
-internal sealed class SearchedKinds(EndpointDataSource endpoints, IEnumerable<LifeStore> lives)
+internal sealed class SearchedKinds(EndpointDataSource endpoints, IEnumerable<EntityStore> lives)
 {
     private readonly Lazy<List<SearchedKind>> all = new(() => Read(endpoints, lives));
 
@@ -27,7 +27,7 @@ internal sealed class SearchedKinds(EndpointDataSource endpoints, IEnumerable<Li
     /// <summary>Of each kind the main list among those that he may read: the one below which its things are read.</summary>
     public IEnumerable<SearchedKind> For(Caller caller) => All.Where(kind => caller.May(kind.Reads)).DistinctBy(kind => kind.List.Thing);
 
-    private static List<SearchedKind> Read(EndpointDataSource endpoints, IEnumerable<LifeStore> lives)
+    private static List<SearchedKind> Read(EndpointDataSource endpoints, IEnumerable<EntityStore> lives)
     {
         var reads = (
             from endpoint in endpoints.Endpoints.OfType<RouteEndpoint>()

@@ -35,11 +35,11 @@ public sealed class CaseSeal
     {
         var brought = (
             from entry in db.ChangeTracker.Entries()
-            where entry.State is EntityState.Added or EntityState.Modified && entry.Entity is ILiving or IHoldsFiles
+            where entry.State is EntityState.Added or EntityState.Modified && entry.Entity is IStateful or IHoldsFiles
             from link in LinksOf(entry.Metadata).Select(name => entry.Property(name))
             where link.CurrentValue is not null
             let joins = entry.State == EntityState.Added || link.IsModified
-            from id in ((entry.Entity as IHoldsFiles)?.Files() ?? []).Concat(joins && entry.Entity is ILiving entity ? [entity.Id] : [])
+            from id in ((entry.Entity as IHoldsFiles)?.Files() ?? []).Concat(joins && entry.Entity is IStateful entity ? [entity.Id] : [])
             select (To: (string)link.CurrentValue!, Id: id)
         )
             .Concat(acts.SelectMany(act => act.Files))

@@ -35,7 +35,7 @@ internal sealed class Change
         if (Ids.Count > MostIds)
             return;
         // An act may change only what hangs on its thing.
-        foreach (var entry in db.ChangeTracker.Entries<ILiving>().Where(each => each.State == EntityState.Unchanged && Ids.Contains(each.Entity.Id)))
+        foreach (var entry in db.ChangeTracker.Entries<IStateful>().Where(each => each.State == EntityState.Unchanged && Ids.Contains(each.Entity.Id)))
             Add(entry);
         foreach (var turn in turns)
         {
@@ -51,7 +51,7 @@ internal sealed class Change
 
     private void Add(EntityEntry entry)
     {
-        Removes |= entry is { State: EntityState.Deleted, Entity: ILiving };
+        Removes |= entry is { State: EntityState.Deleted, Entity: IStateful };
         if (entry.Entity is IScoped scoped)
             Areas.Add(scoped.Division);
         foreach (var property in entry.Metadata.GetProperties().Where(each => each.ClrType == typeof(string)))

@@ -49,7 +49,7 @@ public sealed class ChangeTrace : IVersioned
                 {
                     var from = same.Key as FileRowName;
                     // A thing that the row made names itself, so the trace need not keep words of the file.
-                    var made = same.Any(each => each is { Change.Way: TraceWay.Added, Entry.Entity: Lives.ILiving });
+                    var made = same.Any(each => each is { Change.Way: TraceWay.Added, Entry.Entity: Lives.IStateful });
                     return (Order: from?.Order ?? 0, Row: new TracedFileRow(from?.Place, made ? null : from?.Label, [.. same.Select(each => each.Change)]));
                 })
                 .OrderBy(each => each.Order)

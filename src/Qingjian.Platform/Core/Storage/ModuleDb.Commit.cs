@@ -67,7 +67,7 @@ public abstract partial class ModuleDb
         // The date of a step starts deadlines and enters the evidence log for good. Jobs are stopped when they read the time.
         if (steps.Count > 0 && caller.Current != Access.Caller.System)
             DemandTrustedClock();
-        var living = LifeLines.Moved(ChangeTracker, steps);
+        var stateful = WorkflowRecords.Moved(ChangeTracker, steps);
         if (acts.Count != 1 && steps.Count > 0)
             throw new InvalidOperationException("A step belongs to one act.");
         var changed = ChangeTracker
@@ -97,7 +97,7 @@ public abstract partial class ModuleDb
                 lines.Add(EntryOf(item, item.ObjectType!, item.ObjectId!, now, row.Entity is IScoped scoped ? AreaOf(scoped) : null));
         foreach (var step in steps)
         {
-            var entry = EntryOf(LifeLines.EvidenceOf(step), step.ObjectType, step.ObjectId, now);
+            var entry = EntryOf(WorkflowRecords.EvidenceOf(step), step.ObjectType, step.ObjectId, now);
             step.EntryId = entry.Id;
             lines.Add(entry);
             // Whatever moved beside the act has its own record: who looks for the thing finds it.
@@ -128,7 +128,7 @@ public abstract partial class ModuleDb
         }
         lines.AddRange(steps);
         lines.AddRange(await CaseSeal.Spread(this, acts, ct));
-        var turns = await LifeLines.Turns(this, living, now, ct);
+        var turns = await WorkflowRecords.Turns(this, stateful, now, ct);
         lines.AddRange(turns);
         lines.AddRange(await SearchRow.Of(this, changed, turns, ct));
         (change ??= new()).Add(this, changed, acts.Select(act => act.ObjectId).Concat(steps.Select(step => step.ObjectId)), turns);
@@ -167,8 +167,8 @@ public abstract partial class ModuleDb
     internal Change? TakeChange() => Interlocked.Exchange(ref change, null) is { IsKnown: true } known ? known : null;
 
     /// <summary>Writes whose turn it is for things stored before turns were kept; no act, so no record.</summary>
-    internal async Task WriteTurns(IReadOnlyList<ILiving> entities, CancellationToken ct) =>
-        await Append([.. await LifeLines.Turns(this, entities, Now, ct)], ct);
+    internal async Task WriteTurns(IReadOnlyList<IStateful> entities, CancellationToken ct) =>
+        await Append([.. await WorkflowRecords.Turns(this, entities, Now, ct)], ct);
 
     private EvidenceRow EntryOf(EvidenceItem item, string objectType, string objectId, DateTimeOffset now, (string, string?)? area = null)
     {

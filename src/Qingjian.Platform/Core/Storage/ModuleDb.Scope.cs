@@ -36,7 +36,7 @@ public abstract partial class ModuleDb
     /// <summary>Rows as a score, count or rule has to see them to be the same for every reader: those of all areas, and none that is sealed. What is
     /// joined to them is not filtered either. The caller narrows them to an enterprise that the reader may see.</summary>
     public IQueryable<T> OnRecord<T>()
-        where T : class, Lives.ILiving =>
+        where T : class, Lives.IStateful =>
         Set<T>()
             .IgnoreQueryFilters()
             .AsNoTracking()

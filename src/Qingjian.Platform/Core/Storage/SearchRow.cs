@@ -70,7 +70,7 @@ internal sealed class SearchRow
     public static async Task<List<SearchRow>> Of(ModuleDb db, IEnumerable<EntityEntry> changed, IReadOnlyList<TurnRow> turns, CancellationToken ct)
     {
         var titled = turns.Where(turn => turn.Ordinal == 0).ToLookup(turn => turn.ObjectId);
-        var touched = changed.Where(entry => entry.Entity is ILiving or ISearched && Differs(entry)).ToList();
+        var touched = changed.Where(entry => entry.Entity is IStateful or ISearched && Differs(entry)).ToList();
         var ids = touched.Where(entry => entry.State != EntityState.Added).Select(IdOf).ToList();
         var known = ids.Count == 0 ? [] : await db.Set<SearchRow>().Where(row => ids.Contains(row.ThingId)).ToListAsync(ct);
         var (stored, rows) = (known.ToLookup(row => (row.Thing, row.ThingId)), new List<SearchRow>(known));
@@ -97,9 +97,9 @@ internal sealed class SearchRow
         }
         return rows;
 
-        static string IdOf(EntityEntry entry) => (entry.Entity as ILiving)?.Id ?? ((ISearched)entry.Entity).Id;
+        static string IdOf(EntityEntry entry) => (entry.Entity as IStateful)?.Id ?? ((ISearched)entry.Entity).Id;
 
-        IEnumerable<TurnRow> Titles(EntityEntry entry) => entry.Entity is ILiving entity ? titled[entity.Id] : [];
+        IEnumerable<TurnRow> Titles(EntityEntry entry) => entry.Entity is IStateful entity ? titled[entity.Id] : [];
 
         bool Differs(EntityEntry entry) =>
             entry.State != EntityState.Modified

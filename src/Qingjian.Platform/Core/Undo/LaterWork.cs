@@ -14,7 +14,7 @@ internal static class LaterWork
     public static async Task Hold(ModuleDb db, ChangeTrace trace, IReadOnlyList<ImportedRecord> records, CancellationToken ct)
     {
         var changed = records.Where(each => !each.Change.IsStill(each.Entry)).ToHashSet();
-        var entities = records.Where(each => each.Entry.Entity is ILiving).Select(each => each.As<ILiving>().Id).ToList();
+        var entities = records.Where(each => each.Entry.Entity is IStateful).Select(each => each.As<IStateful>().Id).ToList();
         var lines = await Lines(db, trace, entities, [.. changed.SelectMany(each => RowDigests.Ids(each.Entry)).Distinct()], ct);
         var issued =
             entities.Count == 0
@@ -22,7 +22,7 @@ internal static class LaterWork
                 : await db.Set<Paper>().IgnoreQueryFilters().Where(paper => entities.Contains(paper.OwnerId)).Select(paper => paper.OwnerId).ToListAsync(ct);
         foreach (var record in records)
         {
-            var (entity, isChanged) = (record.Entry.Entity as ILiving, changed.Contains(record));
+            var (entity, isChanged) = (record.Entry.Entity as IStateful, changed.Contains(record));
             // Of a thing that was there before, only what has changed counts: its time line also tells of imports that were taken back.
             if (!isChanged && !(record.Made && entity is not null))
                 continue;

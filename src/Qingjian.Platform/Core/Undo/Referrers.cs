@@ -77,7 +77,7 @@ internal sealed class Referrers(ModuleDb db, ILookup<string, UndoRule> rules)
                 type.GetReferencingForeignKeys().Select(each => new Reference(each.DeclaringEntityType.GetTableName(), each.Properties[0].GetColumnName()))
             );
             wanted.AddRange(words.Select((_, at) => new Reference(null, $"{string.Join('_', words[at..])}_id")));
-            if (type.ClrType.IsAssignableTo(typeof(ILiving)))
+            if (type.ClrType.IsAssignableTo(typeof(IStateful)))
                 wanted.AddRange(OfAnyThing.Select(column => new Reference(null, column)));
         }
         List<Reference> found = [];

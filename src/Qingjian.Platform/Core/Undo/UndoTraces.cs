@@ -245,9 +245,9 @@ public sealed class UndoTraces
     private void NoteSteps(List<Row> rows, Act act)
     {
         foreach (var row in rows.Where(row => row.Reason is null))
-        foreach (var record in row.Records.Where(each => each.Entry.Entity is ILiving))
+        foreach (var record in row.Records.Where(each => each.Entry.Entity is IStateful))
         {
-            var (entity, state) = (record.As<ILiving>(), record.Entry.Property(nameof(ILiving<>.State)));
+            var (entity, state) = (record.As<IStateful>(), record.Entry.Property(nameof(IStateful<>.State)));
             var type = entity.Standing().ObjectType;
             Moved.Add(type);
             if (record.Made)
@@ -271,7 +271,7 @@ public sealed class UndoTraces
         var own = row.Records.SelectMany(record => rules[record.Change.Table].Select(rule => (Rule: rule, Record: record))).ToList();
         if (row.Hidden)
             return new(row.Traced.Place, "");
-        if (row.Records.Select(each => each.Entry.Entity).OfType<ILiving>().FirstOrDefault()?.Standing() is { } standing)
+        if (row.Records.Select(each => each.Entry.Entity).OfType<IStateful>().FirstOrDefault()?.Standing() is { } standing)
             return new(row.Traced.Place, $"{standing.Title} {row.Traced.Label}".Trim(), standing.Path);
         var path = own.Select(each => each.Rule.PathOf(each.Record)).FirstOrDefault(each => each is not null)
             ?? row.Records.Select(each => (each.Entry.Entity as IOfEnterprise)?.EnterpriseId).OfType<string>().Select(id => $"/sources/{id}").FirstOrDefault();

@@ -24,9 +24,9 @@ internal static class OfficialSealsModule
 
     public static void AddOfficialSeals(this IServiceCollection services) =>
         services
-            .AddLife<PlatformDb, OfficialSeal>(OfficialSealLife.Table)
-            .AddLife<PlatformDb, StampRequest>(StampRequestLife.Table)
-            .AddLife<PlatformDb, Countersignature>(CountersignatureLife.Table)
+            .AddWorkflow<PlatformDb, OfficialSeal>(OfficialSealStateMachine.Table)
+            .AddWorkflow<PlatformDb, StampRequest>(StampRequestStateMachine.Table)
+            .AddWorkflow<PlatformDb, Countersignature>(CountersignatureStateMachine.Table)
             .Corrects<OfficialSeal>(it => it.CorrectedBy("change").WithdrawnBy("retire"))
             .Corrects<StampRequest>(it => it.CorrectedBy("send-back", "ask-again").WithdrawnBy("take-back", "annul"))
             .Corrects<Countersignature>(it => it.CorrectedBy("decline").WithdrawnBy("take-back"))
@@ -52,7 +52,7 @@ internal static class OfficialSealsModule
     {
         CheckSealedFile.Map(app.MapGroup("/api/public/papers").WithTags("public"));
         var seals = app.MapGroup("/api/official-seals").WithTags("电子印章");
-        seals.MapLife(OfficialSealLife.Table, ReadOfficialSeals.Register);
+        seals.MapWorkflow(OfficialSealStateMachine.Table, ReadOfficialSeals.Register);
         seals
             .MapPost("/", (RegisterOfficialSeal.Request request, RegisterOfficialSeal register, Workflow<OfficialSeal> workflow, CancellationToken ct) =>
                 register.Handle(request, workflow, ct)
@@ -67,9 +67,9 @@ internal static class OfficialSealsModule
         seals.MapGet("/{id}/sample", ReadOfficialSeals.Sample).Requires(Permission.ReadCases).WithSummary("下载试盖的样张");
 
         var requests = app.MapGroup("/api/stamp-requests").WithTags("电子印章");
-        requests.MapRegister(StampRequestLife.Table, ReadStampRequests.Register);
-        requests.MapFile<StampRequest, ReadStampRequests.Row>(Permission.ReadCases, ReadStampRequests.View);
-        requests.MapLife(StampRequestLife.Table);
+        requests.MapRegister(StampRequestStateMachine.Table, ReadStampRequests.Register);
+        requests.MapDetails<StampRequest, ReadStampRequests.Row>(Permission.ReadCases, ReadStampRequests.View);
+        requests.MapWorkflow(StampRequestStateMachine.Table);
         requests
             .MapPost("/", (AskForStamp.Request request, AskForStamp input, CancellationToken ct) => input.Handle(request, ct))
             .Requires(Permission.ReadCases)
@@ -77,7 +77,7 @@ internal static class OfficialSealsModule
         requests.MapGet("/of-papers", ReadStampRequests.OfPapers).Requires(Permission.ReadCases).WithSummary("一批文书的用印进展");
 
         var signatures = app.MapGroup("/api/countersignatures").WithTags("文书签名");
-        signatures.MapLife(CountersignatureLife.Table, ReadCountersignatures.Register);
+        signatures.MapWorkflow(CountersignatureStateMachine.Table, ReadCountersignatures.Register);
         signatures
             .MapPost("/", (AskToCountersign.Request request, AskToCountersign input, CancellationToken ct) => input.Handle(request, ct))
             .Requires(Permission.ReadCases)

@@ -21,7 +21,7 @@ internal enum SubmissionState
 
 /// <summary>报送件: what somebody filled in for an enterprise. It counts once the enterprise signs it: then the request is taken as if the signer had sent
 /// it.</summary>
-internal sealed class Submission : ILiving<SubmissionState>, IOfEnterprise
+internal sealed class Submission : IStateful<SubmissionState>, IOfEnterprise
 {
     private static readonly TimeSpan Remembered = TimeSpan.FromDays(10);
 

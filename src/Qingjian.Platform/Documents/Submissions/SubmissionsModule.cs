@@ -11,13 +11,13 @@ namespace Qingjian.Platform.Submissions;
 internal static class SubmissionsModule
 {
     public static void AddSubmissions(this IServiceCollection services) =>
-        services.AddLife<PlatformDb, Submission>(SubmissionLife.Table).AddScoped<IIssued, IssuedReceipts>().AddScoped<IKeptEvidence, KeptReceipts>();
+        services.AddWorkflow<PlatformDb, Submission>(SubmissionStateMachine.Table).AddScoped<IIssued, IssuedReceipts>().AddScoped<IKeptEvidence, KeptReceipts>();
 
     public static void MapSubmissions(this IEndpointRouteBuilder app)
     {
         ReadReceipts.Map(app.MapGroup("/api/receipts").WithTags("submissions"));
         var submissions = app.MapGroup("/api/submissions").WithTags("submissions");
-        submissions.MapLife(SubmissionLife.Table, ListSubmissions.Register);
+        submissions.MapWorkflow(SubmissionStateMachine.Table, ListSubmissions.Register);
         submissions
             .MapPost("/{id}/sign", Results<NoContent, ProblemHttpResult> (string id, EmptyRequest request) => Problems.NotFound())
             .Requires(Permission.SignStatements)

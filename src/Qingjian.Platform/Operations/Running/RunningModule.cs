@@ -17,7 +17,7 @@ internal static class RunningModule
         services.AddScoped<IHealthSource, ClockHealth>().AddScoped<IHealthSource, MissedPrograms>();
         services.AddScoped<IHealthSource, KeyHealth>().AddScoped<IHealthSource, DatabaseStopHealth>();
         services.AddScoped<Standbys>().AddScoped<IHealthSource, Standbys>().AddSingleton<StandbyWatch>();
-        services.AddLife<PlatformDb, SystemAlarm>(SystemAlarmLife.Table).AddScoped<TellAlarm>().AddRecurring<RaiseAlarms>(RaiseAlarms.Every);
+        services.AddWorkflow<PlatformDb, SystemAlarm>(SystemAlarmStateMachine.Table).AddScoped<TellAlarm>().AddRecurring<RaiseAlarms>(RaiseAlarms.Every);
         services.AddSingleton(TellAlarm.Message).AddScoped<Clocks.IClockHoldListener, TellClockHold>();
         services.AddSingleton<HouseMeters>().AddRecurring<MeasureHouse>(TimeSpan.FromMinutes(1));
         services.AddScoped(all => new BackupBook(all.GetRequiredService<PlatformDb>()));
@@ -34,7 +34,7 @@ internal static class RunningModule
         app.MapGet("/api/system-health", ReadHealth.Handle).Requires(Permission.ManageSettings).WithTags("running").WithSummary("系统健康");
         app.MapGet("/api/system-health/curves", ReadCurves.Handle).Requires(Permission.ManageSettings).WithTags("running").WithSummary("查看各程序的运行曲线");
         app.MapPost("/api/system-health/forget", ForgetProgram.Handle).Requires(Permission.ManageSettings).WithTags("running").WithSummary("忘记一个不再运行的程序");
-        app.MapGroup("/api/system-alarms").WithTags("running").MapLife(SystemAlarmLife.Table, ListSystemAlarms.Register);
+        app.MapGroup("/api/system-alarms").WithTags("running").MapWorkflow(SystemAlarmStateMachine.Table, ListSystemAlarms.Register);
         JobEndpoints.Map(app);
     }
 }

@@ -23,7 +23,7 @@ internal enum ModelUnitState
 
 /// <summary>An agency's bid to be a 示范单位, and the title that may come of it. It is one on the days from <see cref="AcceptedOn"/> to the day before
 /// <see cref="WithdrawnOn"/>.</summary>
-internal sealed class ModelUnitReview : ILiving<ModelUnitState>
+internal sealed class ModelUnitReview : IStateful<ModelUnitState>
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -35,7 +35,7 @@ internal enum ExemptionResult
 
 /// <summary>尽职免责: an officer who is called to account asks for a finding that he did his duty. Trail and evidence log are read by more people than the
 /// matter, so its words stand in the row alone.</summary>
-internal sealed class Exemption : ILiving<ExemptionState>
+internal sealed class Exemption : IStateful<ExemptionState>
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -21,7 +21,7 @@ internal enum MentoringState
 internal sealed record MentoringGoal(string Text, DateOnly? ReachedOn = null, string? Shown = null);
 
 /// <summary>老带新: an experienced officer takes a newcomer to some goals by a day. It lies in the area of the learner.</summary>
-internal sealed class Mentoring : ILiving<MentoringState>
+internal sealed class Mentoring : IStateful<MentoringState>
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

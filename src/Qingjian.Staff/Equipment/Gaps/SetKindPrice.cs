@@ -47,7 +47,7 @@ internal static class SetKindPrice
         price.Price = request.Price;
         var said = request.Price is { } yuan ? $"定为{yuan}元" : "取消";
         await db.Commit(new Act("equipment-gap.price", ListGaps.Type, id, $"{found.Name}的参考单价{said}"), ct);
-        live.Raise(DeviceLife.Table.Topic);
+        live.Raise(DeviceStateMachine.Table.Topic);
         return TypedResults.NoContent();
     }
 }

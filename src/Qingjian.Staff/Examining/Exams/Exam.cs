@@ -24,7 +24,7 @@ internal sealed record ExamAward(string Title, QualificationKind Kind, Tier Tier
 }
 
 /// <summary>考试: the rule by which each examinee's paper is drawn, and the time within which he may sit it.</summary>
-internal sealed class Exam : ILiving<ExamState>, IShared
+internal sealed class Exam : IStateful<ExamState>, IShared
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -56,7 +56,7 @@ internal sealed record SatQuestion(
 }
 
 /// <summary>答卷: one person's paper in one examination. The division is that of his post.</summary>
-internal sealed class Sitting : ILiving<SittingState>
+internal sealed class Sitting : IStateful<SittingState>
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

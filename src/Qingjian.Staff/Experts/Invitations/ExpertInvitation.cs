@@ -25,7 +25,7 @@ internal enum InvitationState
 
 /// <summary>专家咨询: one question on a case or task, to one expert. It has the division of that matter and is sealed with it. A colleague sees it from
 /// wherever he is, but not the matter itself.</summary>
-internal sealed class ExpertInvitation : ILiving<InvitationState>, IShared, IHoldsFiles
+internal sealed class ExpertInvitation : IStateful<InvitationState>, IShared, IHoldsFiles
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

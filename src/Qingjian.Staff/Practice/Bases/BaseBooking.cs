@@ -22,7 +22,7 @@ internal enum BookedPart
 }
 
 /// <summary>预约: seats of a base for one unit. The division is that of the unit.</summary>
-internal sealed class BaseBooking : ILiving<BaseBookingState>
+internal sealed class BaseBooking : IStateful<BaseBookingState>
 {
     public static readonly TimeSpan HalfDay = TimeSpan.FromHours(12);
 

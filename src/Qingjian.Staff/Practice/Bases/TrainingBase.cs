@@ -25,7 +25,7 @@ internal enum TrainingBaseKind
 }
 
 /// <summary>实训基地 of a centre, which the units of its area book. Every booking counts its version up, so that no two take the same seats.</summary>
-internal sealed class TrainingBase : ILiving<TrainingBaseState>, IShared
+internal sealed class TrainingBase : IStateful<TrainingBaseState>, IShared
 {
     private const int MostSeats = 1000;
 

@@ -16,7 +16,7 @@ internal enum SceneRunState
 internal sealed record PlayedSpot(HotSpot Spot, bool Found, int? Given = null);
 
 /// <summary>One person's go at a scene. The division is that of his post.</summary>
-internal sealed class SceneRun : ILiving<SceneRunState>
+internal sealed class SceneRun : IStateful<SceneRunState>
 {
     /// <summary>The house's own choice: enough for a few wrong guesses, too few to sweep the picture.</summary>
     public const int MostMisses = 5;

@@ -10,7 +10,7 @@ internal enum SceneState
 }
 
 /// <summary>模拟场景: pictures of a plant with their hot spots. A centre makes it for its area; those that are shipped are no rows.</summary>
-internal sealed class Scene : ILiving<SceneState>, IShared
+internal sealed class Scene : IStateful<SceneState>, IShared
 {
     private const int MostMinutes = 120;
 

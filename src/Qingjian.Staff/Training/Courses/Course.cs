@@ -15,7 +15,7 @@ internal enum CourseState
 internal sealed record CourseFile(string Id, string Name, long Size, string Sha256, string Type);
 
 /// <summary>What a centre teaches, and which qualification its examination gives.</summary>
-internal sealed class Course : ILiving<CourseState>, IShared
+internal sealed class Course : IStateful<CourseState>, IShared
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -31,7 +31,7 @@ internal enum TrainingOrderState
 }
 
 /// <summary>点单: a unit wants a course for so many of its people. The division is the unit's.</summary>
-internal sealed class TrainingOrder : ILiving<TrainingOrderState>
+internal sealed class TrainingOrder : IStateful<TrainingOrderState>
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -15,7 +15,7 @@ public sealed class CaseConditionsOnSqlite(SqliteHost host) : IClassFixture<Sqli
     {
         using var lawyer = await host.As(Role.LegalReviewer);
         var steps = (await lawyer.Read("/api/case-conditions")).EnumerateArray().ToList();
-        var declared = CasesModule.Life.Declared.Where(act => act.Permission is not null).Select(act => act.Kind).ToList();
+        var declared = CasesModule.StateMachine.Declared.Where(act => act.Permission is not null).Select(act => act.Kind).ToList();
         steps.Select(step => step.Text("kind")).ShouldBe(["case.propose-filing", "spot-penalty.decide", .. declared], ignoreOrder: true);
         CaseSteps.StageFrom.Keys.ShouldBeSubsetOf(declared);
         steps.Select(step => Enum.Parse<CaseStage>(step.Text("stage"), ignoreCase: true)).Distinct().ShouldBe(Enum.GetValues<CaseStage>());

@@ -89,26 +89,26 @@ public sealed partial class TransferTests(SqliteHost host) : IClassFixture<Sqlit
     private static readonly object Text = new { text = "经审查，理由如下" };
     private static readonly object Closing = new { ground = "案件移送后无须再处罚", result = "已由受移送机关办理" };
 
-    // That each names it in every state that does not allow it is asked by EveryLifeTests.
+    // That each names it in every state that does not allow it is asked by EveryStateMachineTests.
     [Fact]
     public void Every_step_of_a_measure_or_transfer_has_its_article_but_the_end_of_an_order_that_has_lost_its_object()
     {
         string[] without =
         [
-            .. Without(PreservationLife.Table),
-            .. Without(SeizureLife.Table),
-            .. Without(CurbLife.Table),
-            .. Without(CrimeLife.Table),
-            .. Without(DemandLife.Table),
-            .. Without(DetentionLife.Table),
-            .. Without(ReferralLife.Table),
-            .. Without(DamageLife.Table),
+            .. Without(PreservationStateMachine.Table),
+            .. Without(SeizureStateMachine.Table),
+            .. Without(CurbStateMachine.Table),
+            .. Without(CrimeStateMachine.Table),
+            .. Without(DemandStateMachine.Table),
+            .. Without(DetentionStateMachine.Table),
+            .. Without(ReferralStateMachine.Table),
+            .. Without(DamageStateMachine.Table),
         ];
 
         without.ShouldBe(["curb.end"]);
 
-        static IEnumerable<string> Without<T>(Life<T> life)
-            where T : class, ILiving => life.Actions.Where(row => row is { Permission: not null, Article: null }).Select(row => $"{life.Type}.{row.Name}");
+        static IEnumerable<string> Without<T>(StateMachine<T> stateMachine)
+            where T : class, IStateful => stateMachine.Actions.Where(row => row is { Permission: not null, Article: null }).Select(row => $"{stateMachine.Type}.{row.Name}");
     }
 
     private async Task<CaseStory> Investigating()

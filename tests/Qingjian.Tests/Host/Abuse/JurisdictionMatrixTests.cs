@@ -25,17 +25,17 @@ public sealed class CountiesHost() : ReleasedHost(StorageKind.Embedded)
     {
         var all = new Dictionary<string, string>();
         var bear = typeof(CountiesHost).GetMethod(nameof(BearOne), BindingFlags.NonPublic | BindingFlags.Instance)!;
-        foreach (var life in Services.GetServices<ILife>())
-            await (Task)bear.MakeGenericMethod(life.GetType().GetGenericArguments()).Invoke(this, [life, all])!;
+        foreach (var stateMachine in Services.GetServices<IStateMachine>())
+            await (Task)bear.MakeGenericMethod(stateMachine.GetType().GetGenericArguments()).Invoke(this, [stateMachine, all])!;
         return all;
     }
 
-    private async Task BearOne<T, TState>(Life<T, TState> life, Dictionary<string, string> all)
-        where T : class, ILiving<TState>
+    private async Task BearOne<T, TState>(StateMachine<T, TState> stateMachine, Dictionary<string, string> all)
+        where T : class, IStateful<TState>
         where TState : struct, Enum
     {
         if (!typeof(IOfHouse).IsAssignableFrom(typeof(T)))
-            all[life.Trail] = (await this.Bear(life, Enum.GetValues<TState>()[0])).Id;
+            all[stateMachine.AuditPrefix] = (await this.Bear(stateMachine, Enum.GetValues<TState>()[0])).Id;
     }
 }
 

@@ -25,7 +25,7 @@ internal static class SuspectCity
         {
             var db = services.GetRequiredService<TDb>();
             foreach (var entry in rows.Select(db.Add))
-                if (entry.Entity is ILiving entity)
+                if (entry.Entity is IStateful entity)
                     db.Note(
                         new Act("test.begin", "scene", entity.Id, "开始"),
                         null,

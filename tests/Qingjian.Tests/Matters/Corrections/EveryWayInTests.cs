@@ -168,7 +168,7 @@ public sealed class EveryWayInTests(SqliteHost host) : IClassFixture<SqliteHost>
     public async Task A_rule_that_was_broken_all_along_bars_only_a_correction_of_its_field()
     {
         using var it = await SlipScene.Set(host);
-        var stored = await host.Bear(ProblemLife.Table, ProblemState.Assigned, bare =>
+        var stored = await host.Bear(ProblemStateMachine.Table, ProblemState.Assigned, bare =>
             bare.With(nameof(bare.FoundOn), new DateOnly(2026, 11, 10)).With(nameof(bare.MendBy), new DateOnly(2026, 11, 1))
         );
 
@@ -183,7 +183,7 @@ public sealed class EveryWayInTests(SqliteHost host) : IClassFixture<SqliteHost>
         // Reading the rules of a kind fails for a property without [Asks], and so does reading a request that refers to one.
         foreach (var kind in host.Services.GetServices<ICorrectionKind>())
             kind.GetType().GetProperty("Rules")!.GetValue(kind).ShouldNotBeNull();
-        var entities = host.Services.GetServices<ILife>().Select(life => life.GetType().GetGenericArguments()[0]).ToList();
+        var entities = host.Services.GetServices<IStateMachine>().Select(stateMachine => stateMachine.GetType().GetGenericArguments()[0]).ToList();
         entities.SelectMany(FormFields.Of).ShouldBeEmpty();
         entities
             .Select(type => type.Assembly)

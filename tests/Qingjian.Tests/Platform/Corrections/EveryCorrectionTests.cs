@@ -51,24 +51,24 @@ public sealed class EveryCorrectionTests(SqliteHost host) : IClassFixture<Sqlite
     private async Task<List<string>> OfEvery(string method)
     {
         var faults = new List<string>();
-        foreach (var life in host.Services.GetServices<ILife>())
+        foreach (var stateMachine in host.Services.GetServices<IStateMachine>())
         {
-            var check = GetType().GetMethod(method, BindingFlags.NonPublic | BindingFlags.Instance)!.MakeGenericMethod(life.GetType().GetGenericArguments());
-            faults.AddRange((await (Task<List<string>>)check.Invoke(this, [life])!).Select(fault => $"{life.Type}: {fault}"));
+            var check = GetType().GetMethod(method, BindingFlags.NonPublic | BindingFlags.Instance)!.MakeGenericMethod(stateMachine.GetType().GetGenericArguments());
+            faults.AddRange((await (Task<List<string>>)check.Invoke(this, [stateMachine])!).Select(fault => $"{stateMachine.Type}: {fault}"));
         }
         return faults;
     }
 
     private CorrectionRules<T>? RulesOf<T>()
-        where T : class, ILiving => host.Services.GetServices<ICorrectionKind>().OfType<CorrectionKind<T>>().SingleOrDefault()?.Rules;
+        where T : class, IStateful => host.Services.GetServices<ICorrectionKind>().OfType<CorrectionKind<T>>().SingleOrDefault()?.Rules;
 
-    private Task<List<string>> Lacks<T, TState>(Life<T, TState> life)
-        where T : class, ILiving<TState>
+    private Task<List<string>> Lacks<T, TState>(StateMachine<T, TState> stateMachine)
+        where T : class, IStateful<TState>
         where TState : struct, Enum
     {
         if (RulesOf<T>() is not { } rules)
             return Task.FromResult<List<string>>([$"declare services.Corrects<{typeof(T).Name}>(…)"]);
-        var unknown = rules.CorrectingActs.Concat(rules.WithdrawingActs).Except(life.Actions.Where(row => row.Permission is not null).Select(row => row.Name));
+        var unknown = rules.CorrectingActs.Concat(rules.WithdrawingActs).Except(stateMachine.Actions.Where(row => row.Permission is not null).Select(row => row.Name));
         var values = rules.Fields.Count + rules.PartSources.Count;
         (bool Fails, string Fault)[] checks =
         [
@@ -77,22 +77,22 @@ public sealed class EveryCorrectionTests(SqliteHost host) : IClassFixture<Sqlite
             ((values > 0 || rules.CanWithdraw) && rules.Permissions.Count == 0, "nobody may"),
             (rules.CanWithdraw && !typeof(IWithdrawable).IsAssignableFrom(typeof(T)), "a withdrawn one would stay in lists: mark it IWithdrawable"),
             (rules.Fields.Exists(field => field.Key is "state" or "id" or "version"), "its state changes by acts alone"),
-            (((T)BareThings.Filled(typeof(T))).Standing().ObjectType != life.Type, "its standing names another kind, so its rules are not found"),
+            (((T)BareThings.Filled(typeof(T))).Standing().ObjectType != stateMachine.Type, "its standing names another kind, so its rules are not found"),
         ];
         return Task.FromResult<List<string>>([.. checks.Where(each => each.Fails).Select(each => each.Fault), .. unknown.Select(act => $"no act {act}")]);
     }
 
-    private async Task<List<string>> Drive<T, TState>(Life<T, TState> life)
-        where T : class, ILiving<TState>
+    private async Task<List<string>> Drive<T, TState>(StateMachine<T, TState> stateMachine)
+        where T : class, IStateful<TState>
         where TState : struct, Enum
     {
-        if (RulesOf<T>() is not { Permissions: [var permission, ..] } rules || NotBare.Contains(life.Type) || !(Campaign.IsLong || Always.Contains(life.Type)))
+        if (RulesOf<T>() is not { Permissions: [var permission, ..] } rules || NotBare.Contains(stateMachine.Type) || !(Campaign.IsLong || Always.Contains(stateMachine.Type)))
             return [];
         var role = Enum.GetValues<Role>().First(each => Permissions.Of(each).Contains(permission));
         var who = people.GetValueOrDefault(role) ?? (people[role] = await host.As(role, BareThings.Place));
         var texts = rules.Fields.FindAll(field => field is { Input: "text" or "long", Property: not null, Asks.Picker: Picker.None });
         texts.RemoveAll(field => Formed.Contains(field.Key));
-        var entity = await host.Bear(life, Enum.GetValues<TState>()[0], bare => Fill(bare, texts));
+        var entity = await host.Bear(stateMachine, Enum.GetValues<TState>()[0], bare => Fill(bare, texts));
         var offer = await who.Read($"/api/corrections/of/{entity.Id}?fields=true");
         var faults = new List<string>();
         var open = offer.GetProperty("thing").Each("fields", "key").Intersect(texts.Select(field => field.Key)).ToList();

@@ -33,7 +33,7 @@ public abstract partial class ExportTests
     public async Task Exported_cases_have_the_cells_of_the_page_at_every_stage()
     {
         for (var stage = 0; stage < 5; stage++)
-            await host.Bear(CasesModule.Life, stage == 4 ? CaseState.Revoked : CaseState.Investigating, file =>
+            await host.Bear(CasesModule.StateMachine, stage == 4 ? CaseState.Revoked : CaseState.Investigating, file =>
             {
                 file.Further = [Some<Violation>() with { CauseCode = TypedBasis.Code, CauseName = "堆放废渣" }];
                 file.Roles = [Some<CaseRole>() with { Role = CaseRoleKind.Investigator }];
@@ -53,8 +53,8 @@ public abstract partial class ExportTests
     {
         foreach (var (checklist, longitude) in new (string?, double?)[] { ("水泥", 109.99), ("水泥", null), ("电镀", 109.94), (null, null) })
         {
-            var task = await host.Bear(TaskLife.Table, TaskState.Closed);
-            var record = await host.Bear(InspectionLife.Table, InspectionState.Sealed, record =>
+            var task = await host.Bear(TaskStateMachine.Table, TaskState.Closed);
+            var record = await host.Bear(InspectionStateMachine.Table, InspectionState.Sealed, record =>
             {
                 record.With("TaskId", task.Id).Content = new()
                 {
@@ -83,8 +83,8 @@ public abstract partial class ExportTests
     [Fact]
     public async Task An_export_of_ticked_rows_reads_no_others()
     {
-        var (ticked, person) = (await host.Bear(TaskLife.Table, TaskState.Dispatched), NewId.Make());
-        await host.Bear(TaskLife.Table, TaskState.Dispatched);
+        var (ticked, person) = (await host.Bear(TaskStateMachine.Table, TaskState.Dispatched), NewId.Make());
+        await host.Bear(TaskStateMachine.Table, TaskState.Dispatched);
         using var lead = await host.As(Role.EnforcementLead, personId: person);
         (await lead.GetStringAsync($"{Tasks}&columns=number&only={ticked.Id}")).ShouldBe($"任务编号\r\n{ticked.Number}\r\n");
         var looks = await host.InScope(all =>

@@ -46,7 +46,7 @@ public abstract partial class ExportTests(HostFixture host)
     [Fact]
     public async Task The_file_is_the_same_and_only_its_owner_gets_it_while_his_post_is_unchanged()
     {
-        var (task, person) = (await host.Bear(TaskLife.Table, TaskState.Dispatched), NewId.Make());
+        var (task, person) = (await host.Bear(TaskStateMachine.Table, TaskState.Dispatched), NewId.Make());
         var path = $"{Tasks}&q={task.Number}";
         using var lead = await host.As(Role.EnforcementLead, personId: person);
         var export = await Finished(lead, path);

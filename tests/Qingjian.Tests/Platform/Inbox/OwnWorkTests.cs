@@ -22,9 +22,9 @@ public sealed class OwnWorkOnSqlite(SqliteHost host) : IClassFixture<SqliteHost>
     {
         host.Clock.SetBeijing(2026, 9, 9, 10);
         var (scene, late) = (await MattersScene.Set(host), new DateOnly(2026, 6, 1));
-        var device = await host.Bear(DeviceLife.Table, EquipmentState.InStore, it => (it.NeedsCalibration, it.CalibratedUntil) = (true, late));
-        var problem = await host.Bear(ProblemLife.Table, ProblemState.Assigned, it => (it.MendBy, it.FollowedIn) = (late, BareThings.Place));
-        var filing = await host.Bear(CasesModule.Life, CaseState.Filing);
+        var device = await host.Bear(DeviceStateMachine.Table, EquipmentState.InStore, it => (it.NeedsCalibration, it.CalibratedUntil) = (true, late));
+        var problem = await host.Bear(ProblemStateMachine.Table, ProblemState.Assigned, it => (it.MendBy, it.FollowedIn) = (late, BareThings.Place));
+        var filing = await host.Bear(CasesModule.StateMachine, CaseState.Filing);
         using var lead = await scene.Lead();
         var clue = (await scene.ClueFromExceedance(lead)).Id();
         var training = await LapsedTraining(scene.Wang);

@@ -88,7 +88,7 @@ public sealed class LiveTests(SqliteHost host) : IClassFixture<SqliteHost>
         told.Select(look => $"{look.Topic} {string.Concat(look.Ids ?? ["all"])}").ShouldBe(["cases ab", "tasks all", "orders all", "clues all"]);
     }
 
-    private IReadOnlyList<string> Declared() => LiveTopics.With(host.Services.GetServices<ILife>().Select(life => life.Topic));
+    private IReadOnlyList<string> Declared() => LiveTopics.With(host.Services.GetServices<IStateMachine>().Select(stateMachine => stateMachine.Topic));
 
     private static IEnumerable<string> Quoted(string code) => Regex.Matches(code, """(?<!\$)["']([\w-]+)["']""").Select(word => word.Groups[1].Value);
 

@@ -16,7 +16,7 @@ public sealed class RegisterTests
         Issued,
     }
 
-    private sealed class Pass : ILiving<PassState>
+    private sealed class Pass : IStateful<PassState>
     {
         public string Id { get; init; } = "1";
         public string Division { get; init; } = "611002";

@@ -95,12 +95,12 @@ public abstract class ManyTests(HostFixture host)
     {
         host.Clock.SetBeijing(2026, 11, 18);
         using var leader = await host.As(Role.BureauLeader);
-        List<string> cases = [(await host.Bear(CasesModule.Life, CaseState.Filing)).Id];
+        List<string> cases = [(await host.Bear(CasesModule.StateMachine, CaseState.Filing)).Id];
         var refused = await Take(leader, "case", "refuseFiling", cases, await Check(leader, []), new { reason = "证据不足" }).Done();
         refused.Each("refused", "code").ShouldBe(["taken-singly"]);
 
         using var clerk = await host.As(Role.EnterpriseClerk, BareThings.Place, BareThings.Firm);
-        List<string> ratings = [(await host.Bear(CreditLife.Table, RatingState.Told, rating => rating.With("ObjectUntil", new DateOnly(2026, 12, 1)))).Id];
+        List<string> ratings = [(await host.Bear(CreditStateMachine.Table, RatingState.Told, rating => rating.With("ObjectUntil", new DateOnly(2026, 12, 1)))).Id];
         var answer = await Take(clerk, "credit-rating", "object", ratings, await Check(clerk, ratings), new { reason = "处罚已经撤销" }).Done();
         Ids(answer, "kept").ShouldBe(ratings);
         (await clerk.Read($"/api/credit-ratings/{ratings[0]}")).GetProperty("thing").Text("state").ShouldBe("told");
@@ -112,7 +112,7 @@ public abstract class ManyTests(HostFixture host)
         await host.Rule(SignInPolicy.Initial with { AsksAgain = true });
         try
         {
-            List<string> hooks = [(await host.Bear(WebhookLife.Table, WebhookState.Active)).Id];
+            List<string> hooks = [(await host.Bear(WebhookStateMachine.Table, WebhookState.Active)).Id];
             using var browser = await host.SignedIn(await host.NewAccount(Role.SecurityAdministrator));
             host.Clock.Advance(TimeSpan.FromMinutes(6));
             var check = await Check(browser, hooks);
@@ -180,7 +180,7 @@ public abstract class ManyTests(HostFixture host)
     }
 
     private async Task<string> Visit(string? draw, TaskState state = TaskState.Feedback, bool? found = false, string? crew = null, string? division = null) =>
-        (await host.Bear(TaskLife.Table, state, task =>
+        (await host.Bear(TaskStateMachine.Table, state, task =>
             {
                 (task.Found, task.LeadPersonId, task.Division) = (found, crew, division ?? task.Division);
                 task.ArrivedAt = task.FeedbackAt = host.Clock.GetUtcNow();

@@ -31,7 +31,7 @@ public sealed class UnknownThingsOnSqlite(SqliteHost host) : IClassFixture<Sqlit
         using var firm = await host.As(Role.Enterprise, BareThings.Place, BareThings.Firm);
         foreach (var state in new[] { CaseState.Filing, CaseState.Filed, CaseState.Investigating, CaseState.Suspended, CaseState.UnderReview })
         {
-            var id = (await host.Bear(CasesModule.Life, state)).Id;
+            var id = (await host.Bear(CasesModule.StateMachine, state)).Id;
             (await firm.PostAsJsonAsync("/api/many/check", new { ids = new[] { id } }).Done()).ToString().ShouldNotContain(id, customMessage: $"{state}");
             var many = new
             {

@@ -189,7 +189,7 @@ public abstract class SearchTests(HostFixture host)
     public async Task Every_kind_of_matter_is_asked_about_and_the_index_holds_what_its_list_searches()
     {
         var kinds = host.Services.GetRequiredService<SearchedKinds>().All;
-        host.Services.GetServices<LifeStore>().Except(kinds.Select(kind => kind.Life)).Select(life => life!.Type).ShouldBe(WithoutList, ignoreOrder: true);
+        host.Services.GetServices<EntityStore>().Except(kinds.Select(kind => kind.Life)).Select(life => life!.Type).ShouldBe(WithoutList, ignoreOrder: true);
         var lacking = await host.InScope(async all =>
         {
             // Each query is compiled anew, so the short run tries a third of the kinds.

@@ -13,7 +13,7 @@ using Xunit;
 namespace Qingjian.Tests.Platform.Submissions;
 
 /// <summary>Contractors fill in, enterprises sign; and one person looks after several plants.</summary>
-[Drives(typeof(SubmissionLife.SendBack))]
+[Drives(typeof(SubmissionStateMachine.SendBack))]
 public abstract class SubmissionTests(HostFixture host)
 {
     [Fact]

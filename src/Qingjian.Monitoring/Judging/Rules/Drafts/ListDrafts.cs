@@ -57,7 +57,7 @@ internal static class ListDrafts
 
     public static void Map(RouteGroupBuilder drafts)
     {
-        drafts.MapRegister(DraftLife.Table, Register);
+        drafts.MapRegister(DraftStateMachine.Table, Register);
         drafts.MapGet("/{id}", Read).Requires(Permission.ReadDrafts).WithSummary("规则草案详情");
     }
 

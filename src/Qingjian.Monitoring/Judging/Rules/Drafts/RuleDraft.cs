@@ -5,7 +5,7 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 
 /// <summary>规则草案: a law file that is not yet law. It is tried on past data before anybody puts it in force; then its text never changes.</summary>
-internal sealed class RuleDraft : ILiving<DraftState>, IOfHouse
+internal sealed class RuleDraft : IStateful<DraftState>, IOfHouse
 {
     public required string Id { get; init; }
 
@@ -66,7 +66,7 @@ internal sealed class RuleDraft : ILiving<DraftState>, IOfHouse
     /// <summary>The legal desk checks a draft, or a head of the bureau: a small one has no second legal reviewer.</summary>
     public static bool MayEnact(Caller caller) => caller.May(Permission.ConfirmRules) || caller.May(Permission.DecideCases);
 
-    Standing ILiving.Standing() =>
+    Standing IStateful.Standing() =>
         new("rule-draft", "规则草案", $"{Title}（自{InForceFrom:yyyy-MM-dd}）", DraftedByName, State.InChinese(), $"/rule-drafts/{Id}", [.. Turns()]);
 
     private IEnumerable<Turn> Turns()

@@ -26,7 +26,7 @@ internal enum StampRequestState
 }
 
 /// <summary>用印: one use of the official seal on one paper. It is hidden from whoever may not see the thing that owns the paper.</summary>
-internal sealed class StampRequest : ILiving<StampRequestState>, ITellsOfTask
+internal sealed class StampRequest : IStateful<StampRequestState>, ITellsOfTask
 {
     public static readonly IReadOnlyList<StampRequestState> Open = [StampRequestState.Asked, StampRequestState.Approved, StampRequestState.Refused];
 

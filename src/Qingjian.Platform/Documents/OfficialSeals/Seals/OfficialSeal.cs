@@ -24,7 +24,7 @@ internal enum OfficialSealState
 internal sealed record NamedOfficial(string Id, string Name);
 
 /// <summary>电子印章: the seal that goes on the papers that bear one agency's name in one area.</summary>
-internal sealed class OfficialSeal : ILiving<OfficialSealState>
+internal sealed class OfficialSeal : IStateful<OfficialSealState>
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

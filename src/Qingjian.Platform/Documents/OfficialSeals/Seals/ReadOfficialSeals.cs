@@ -59,7 +59,7 @@ internal static class ReadOfficialSeals
         if (await Find(db, id, ct) is not { } seal)
             return Problems.NotFound();
         var keys = await stamper.KeysOf(seal, ct);
-        var picture = OfficialSealLife.NotInCharge(seal, db.Caller) is null ? seal.Picture : null;
+        var picture = OfficialSealStateMachine.NotInCharge(seal, db.Caller) is null ? seal.Picture : null;
         var texts = (await warnings.Of(seal, ct)).ConvertAll(each => each.Text);
         return TypedResults.Ok(
             new Condition(keys?.Ofd.Name, keys?.Ofd.Certificate, texts, picture, keys?.Pdf.Name, keys?.Pdf.Certificate, seal.Issued()?.View)
@@ -68,7 +68,7 @@ internal static class ReadOfficialSeals
 
     public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Sample(string id, PlatformDb db, CancellationToken ct, bool ofd = false) =>
         await Find(db, id, ct) is { TriedAt: not null } seal
-        && OfficialSealLife.NotInCharge(seal, db.Caller) is null
+        && OfficialSealStateMachine.NotInCharge(seal, db.Caller) is null
         && await db.Set<StampedFiles>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } files
             ? files.Download("电子印章样张", ofd)
             : Problems.NotFound();

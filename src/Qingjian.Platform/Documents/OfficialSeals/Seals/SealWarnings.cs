@@ -63,7 +63,7 @@ internal sealed class SealWarnings(PlatformDb db, Stamper stamper, PaperReaders 
             return InboxSlice.Empty;
         var seals = await db.Set<OfficialSeal>().AsNoTracking().Where(seal => seal.State == OfficialSealState.InUse).OrderBy(seal => seal.Id).ToListAsync(ct);
         var items = new List<InboxItem>();
-        foreach (var seal in seals.Where(each => OfficialSealLife.NotInCharge(each, db.Caller) is null))
+        foreach (var seal in seals.Where(each => OfficialSealStateMachine.NotInCharge(each, db.Caller) is null))
             if (await Of(seal, ct) is [var first, ..])
                 items.Add(
                     new(Kinds[0], seal.Id, seal.Name, first.Step, "系统自检", db.Now, first.DueAt, "待处理", seal.Standing().Path) { Matter = first.Text }

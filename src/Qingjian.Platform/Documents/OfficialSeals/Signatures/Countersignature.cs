@@ -21,7 +21,7 @@ internal enum CountersignatureState
 }
 
 /// <summary>文书签名: a colleague signs a paper after it was issued. The paper stays as it is, and a page of signatures follows it in the file.</summary>
-internal sealed class Countersignature : ILiving<CountersignatureState>
+internal sealed class Countersignature : IStateful<CountersignatureState>
 {
     private static readonly TimeSpan ShownToAsker = TimeSpan.FromDays(7);
 

@@ -38,7 +38,7 @@ internal sealed class SignForms : ISignsForms
         var steps = await db.Set<Step>().AsNoTracking().Where(each => each.ObjectId == ownerId).OrderBy(each => each.Position).ToListAsync(ct);
         return
             steps.FindLast(each => each.Kind.EndsWith($".{act}", StringComparison.Ordinal)) is { } step
-            && !step.Title.EndsWith(TimeLine.EnteredForAnother, StringComparison.Ordinal)
+            && !step.Title.EndsWith(EntityHistory.EnteredForAnother, StringComparison.Ordinal)
             && names.Split('：', '、', '（', '\n').Contains(step.PersonName)
             ? step.PersonId
             : null;

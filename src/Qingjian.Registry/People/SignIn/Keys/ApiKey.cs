@@ -15,7 +15,7 @@ internal enum ApiKeyState
 }
 
 /// <summary>接口密钥: lets another system call in its own name, within an area. Only the SHA-256 of its secret is kept.</summary>
-internal sealed class ApiKey : ILiving<ApiKeyState>
+internal sealed class ApiKey : IStateful<ApiKeyState>
 {
     public const string Prefix = "qjk_";
     private const int WarnDays = 14;

@@ -53,7 +53,7 @@ internal static class ApiKeyEndpoints
         keys.MapPost("/", IssueApiKey.Handle).Requires(Permission.ManagePeople).WithSummary("签发接口密钥，密钥由系统管理员另行领取");
         keys.MapGet("/rights", Rights).Requires(Permission.ReadApiKeys).WithSummary("可以授给接口密钥的权限");
         keys.MapGet("/{id}/use", ShowUse).Requires(Permission.ReadApiKeys).WithSummary("接口密钥近期的调用次数");
-        keys.MapLife(ApiKeyLife.Table, Register);
+        keys.MapWorkflow(ApiKeyStateMachine.Table, Register);
     }
 
     private static Ok<List<Right>> Rights() =>

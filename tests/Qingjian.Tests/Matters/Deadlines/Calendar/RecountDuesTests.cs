@@ -30,18 +30,18 @@ public abstract class RecountDuesTests(HostFixture host)
     [Fact]
     public async Task Open_deadlines_follow_the_calendar_once_and_keep_the_earlier_day()
     {
-        var answered = await host.Bear(HelpLife.Table, HelpState.Answered);
-        (ILiving Thing, string Name, string Was, string Now)[] open =
+        var answered = await host.Bear(HelpStateMachine.Table, HelpState.Answered);
+        (IStateful Thing, string Name, string Was, string Now)[] open =
         [
-            (await host.Bear(HelpLife.Table, HelpState.Waiting), "答复", "11月25日", "11月27日"),
-            (await host.Bear(DoubtLife.Table, DoubtState.Raised), "答复", "11月25日", "11月27日"),
-            (await host.Bear(RepairLife.Table, CreditRepairState.Asked), "答复", "12月2日", "12月8日"),
-            (await host.Bear(ComplaintLife.Table, ComplaintState.Received), "受理", "12月3日", "12月7日"),
+            (await host.Bear(HelpStateMachine.Table, HelpState.Waiting), "答复", "11月25日", "11月27日"),
+            (await host.Bear(DoubtStateMachine.Table, DoubtState.Raised), "答复", "11月25日", "11月27日"),
+            (await host.Bear(RepairStateMachine.Table, CreditRepairState.Asked), "答复", "12月2日", "12月8日"),
+            (await host.Bear(ComplaintStateMachine.Table, ComplaintState.Received), "受理", "12月3日", "12月7日"),
             (await Accepted(End(10, 4), End(12, 3)), "办结", "12月3日", "12月7日"),
             (await Accepted(End(9, 4), End(12, 3), extended: true), "办结", "12月3日", "12月7日"),
-            (await host.Bear(ComplaintLife.Table, ComplaintState.Replied, Appealed), "复查复核", "12月3日", "12月7日"),
+            (await host.Bear(ComplaintStateMachine.Table, ComplaintState.Replied, Appealed), "复查复核", "12月3日", "12月7日"),
             (
-                await host.Bear(ClueLife.Table, ClueState.Registered, one => (one.AssignBy, one.FilingFrom) = (End(11, 23), new(2026, 10, 26))),
+                await host.Bear(ClueStateMachine.Table, ClueState.Registered, one => (one.AssignBy, one.FilingFrom) = (End(11, 23), new(2026, 10, 26))),
                 "交办",
                 "11月23日",
                 "11月25日"
@@ -71,11 +71,11 @@ public abstract class RecountDuesTests(HostFixture host)
     public async Task Orders_and_publications_find_a_year_that_came_with_a_new_build()
     {
         var monday = new DateOnly(2026, 3, 2);
-        var (order, upheld) = (await host.Bear(OrderLife.Table, OrderState.Issued, Guessed), await host.Bear(OrderLife.Table, OrderState.Upheld, Guessed));
-        var prepared = await host.Bear(PublicationLife.Table, PublicationState.Prepared, one =>
+        var (order, upheld) = (await host.Bear(OrderStateMachine.Table, OrderState.Issued, Guessed), await host.Bear(OrderStateMachine.Table, OrderState.Upheld, Guessed));
+        var prepared = await host.Bear(PublicationStateMachine.Table, PublicationState.Prepared, one =>
             one.With(nameof(one.DecidedOn), monday).NotBefore = new(2026, 3, 11)
         );
-        var fallen = await host.Bear(PublicationLife.Table, PublicationState.Fallen, one => (one.FellOn, one.WithdrawBy) = (monday, monday.AddDays(2)));
+        var fallen = await host.Bear(PublicationStateMachine.Table, PublicationState.Fallen, one => (one.FellOn, one.WithdrawBy) = (monday, monday.AddDays(2)));
 
         await RunJob();
         await RunJob();
@@ -97,7 +97,7 @@ public abstract class RecountDuesTests(HostFixture host)
     public async Task An_extension_that_turns_out_late_leaves_the_first_deadline()
     {
         var (found, extended) = (new DateOnly(2026, 3, 2), new DateOnly(2026, 3, 30));
-        var clue = await host.Bear(ClueLife.Table, ClueState.Registered, one =>
+        var clue = await host.Bear(ClueStateMachine.Table, ClueState.Registered, one =>
             (one.FilingFrom, one.FilingExtendedOn, one.FilingDue) = (found, extended, new(2026, 4, 1))
         );
         await RunJob();
@@ -139,7 +139,7 @@ public abstract class RecountDuesTests(HostFixture host)
     private static DateTimeOffset End(int month, int day) => BeijingTime.EndOf(new(2026, month, day));
 
     private Task<Complaint> Accepted(DateTimeOffset at, DateTimeOffset? closeBy, bool extended = false) =>
-        host.Bear(ComplaintLife.Table, ComplaintState.Accepted, one => (one.AcceptedAt, one.CloseBy, one.Extended) = (at, closeBy, extended));
+        host.Bear(ComplaintStateMachine.Table, ComplaintState.Accepted, one => (one.AcceptedAt, one.CloseBy, one.Extended) = (at, closeBy, extended));
 
     private async Task RunJob()
     {
@@ -147,12 +147,12 @@ public abstract class RecountDuesTests(HostFixture host)
         await scope.ServiceProvider.GetRequiredService<RecountDues>().Run(default);
     }
 
-    private Task<List<string>> Lines(ILiving entity) =>
+    private Task<List<string>> Lines(IStateful entity) =>
         host.InScope(scope =>
             scope.GetRequiredService<PlatformDb>().Set<Step>().Where(step => step.ObjectId == entity.Id).Select(step => step.Title).ToListAsync()
         );
 
-    private async Task<IEnumerable<string>> DaysInInbox(ILiving entity)
+    private async Task<IEnumerable<string>> DaysInInbox(IStateful entity)
     {
         var turns = await host.InScope(scope => scope.GetRequiredService<PlatformDb>().Set<TurnRow>().Where(turn => turn.ObjectId == entity.Id).ToListAsync());
         return turns.Select(turn => turn.DueAt).OfType<DateTimeOffset>().Distinct().Select(due => BeijingTime.InChinese(BeijingTime.DayOf(due)));

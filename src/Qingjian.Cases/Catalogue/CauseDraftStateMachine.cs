@@ -1,0 +1,117 @@
+using Qingjian.Matters.Handbook;
+using static Qingjian.Cases.Catalogue.CauseDraftState;
+using static Qingjian.Platform.Lives.Transition;
+
+namespace Qingjian.Cases.Catalogue;
+
+/// <summary>One lawyer writes a version of a cause, and a second person confirms it.</summary>
+internal static class CauseDraftStateMachine
+{
+    public static readonly StateMachine<CauseDraft, CauseDraftState> Table = new StateMachine<CauseDraft, CauseDraftState>("cause-draft", "案由草案")
+        .UserAction<SubmitCause, ReasonRequest>("submit", "送确认", Permission.ConfirmRules, From(Drafting).To(Waiting))
+        .UserAction<ConfirmCause, ConfirmCause.Request>("confirm", "确认启用", Permission.ReadDrafts, From(Waiting).To(Confirmed))
+        .UserAction<SendBackCause, ReasonRequest>("send-back", "退回", Permission.ReadDrafts, From(Waiting).To(Drafting))
+        .UserAction<RecallCause, EmptyRequest>("recall", "取回修改", Permission.ConfirmRules, From(Waiting).To(Drafting))
+        .UserAction<WithdrawCause, ReasonRequest>("withdraw", "放弃草案", Permission.ConfirmRules, From(Drafting).To(Withdrawn));
+
+    /// <summary>The catalogue holds for the whole installation: why the caller's post is too small to change it, or null.</summary>
+    public static async Task<Refusal?> NotKeeper(this IInstallationArea area, CancellationToken ct) =>
+        await area.NotCovered("案由库", "法制审核起草，再由另一名法制审核人员或者局领导确认", ct) is { } beyond
+            ? Refusal.OfCaller("rule-beyond-area", beyond.Message)
+            : null;
+
+    /// <summary>Why the caller is not the second person, or null. A small bureau has one lawyer, so a head may be.</summary>
+    public static async Task<Refusal?> NotSecond(this IInstallationArea area, CauseDraft draft, Work work) =>
+        !work.Caller.May(Permission.ConfirmRules) && !work.Caller.May(Permission.DecideCases) ? Refusal.OfCaller("no-duty", "案由草案由法制审核人员或者局领导核对。")
+        : draft.IsBy(work.Caller) ? Refusal.OfCaller("own-draft", "起草人不能核对自己的草案，请另一名法制审核人员或者局领导核对。")
+        : await area.NotKeeper(work.Cancellation);
+}
+
+/// <summary>送确认: from now on the draft is not edited.</summary>
+internal sealed class SubmitCause(IInstallationArea area, CauseReader reader) : EntityAction<CauseDraft, ReasonRequest>
+{
+    public override Task<Refusal?> Guard(CauseDraft entity, Work work) => area.NotKeeper(work.Cancellation);
+
+    public override async Task<Refusal?> Execute(CauseDraft entity, ReasonRequest request, Work work)
+    {
+        if (await reader.Faults(entity.Entry(), work.Cancellation) is [_, ..] faults)
+            return Refusal.Of("cause-unfit", string.Concat(faults.Take(5).Select(fault => fault.Says)));
+        if (!entity.FollowsRelease && CauseVersions.Same(CauseVersions.Read(entity.BeforeText), entity.Entry()))
+            return Refusal.Of("cause-unchanged", "草案与在用的版本相同，不必确认。不再修改的，请放弃草案。");
+        entity.WrittenBy(work.Caller);
+        (entity.DraftedBy, entity.DraftedByName, entity.Reason, entity.MovedAt) = (work.Caller.PersonId, work.Caller.Name, request.Reason.Trim(), work.Now);
+        return null;
+    }
+}
+
+/// <summary>确认启用: the version becomes a law file.</summary>
+internal sealed class ConfirmCause(IInstallationArea area, CauseReader reader, IHome home) : EntityAction<CauseDraft, ConfirmCause.Request>
+{
+    /// <param name="Reason">What was compared with which text.</param>
+    internal sealed record Request(long Version, string Reason) : IRequest, IHasReason
+    {
+        /// <summary>He has seen that a citation or an amount is not found in the loaded text, and holds it right all the same.</summary>
+        public bool DespiteText { get; init; }
+    }
+
+    public override Task<Refusal?> Guard(CauseDraft entity, Work work) => area.NotSecond(entity, work);
+
+    public override async Task<Refusal?> Execute(CauseDraft entity, Request request, Work work)
+    {
+        // Another cause may have been confirmed since this one was sent.
+        if (await reader.Faults(entity.Entry(), work.Cancellation) is [var fault, ..])
+            return Refusal.Of("cause-unfit", $"{fault.Says}请退回起草人修改。");
+        if (!request.DespiteText && reader.Checks(entity.Entry()).FirstOrDefault(check => check.Result == TextAgreement.Differs) is { } differs)
+            return Refusal.OfField("cause-differs", "despiteText", $"{differs.Says}请退回修改；核对后认为草案无误的，请勾选后再确认。");
+        (entity.ConfirmedByName, var sent, entity.MovedAt) = (work.Caller.Name, entity.MovedAt, work.Now);
+        var text = CauseVersions.LawFile(entity, await home.BureauName(work.Cancellation) ?? "本局", work.Caller.Name, work.Today);
+        work.Say($"确认启用本局第{entity.Number}版{(request.DespiteText ? "（已知与导入的原文不一致）" : "")}")
+            .Keep(new { entity.Code, text })
+            .Tell(
+                new LawFileConfirmed(
+                    CauseDraft.PathOf(entity.Code, entity.Number),
+                    text,
+                    new(entity.DraftedBy, entity.DraftedByName, sent, entity.Reason),
+                    new(work.Caller.PersonId, work.Caller.Name, work.Now, request.Reason.Trim())
+                )
+            );
+        return null;
+    }
+}
+
+/// <summary>退回: next time the second person is shown what changed since.</summary>
+internal sealed class SendBackCause(IInstallationArea area) : EntityAction<CauseDraft, ReasonRequest>
+{
+    public override Task<Refusal?> Guard(CauseDraft entity, Work work) => area.NotSecond(entity, work);
+
+    public override Task<Refusal?> Execute(CauseDraft entity, ReasonRequest request, Work work)
+    {
+        (entity.ReturnedText, entity.MovedAt) = (entity.Text, work.Now);
+        return Task.FromResult<Refusal?>(null);
+    }
+}
+
+/// <summary>取回修改: by one who wrote it, before anybody has confirmed it.</summary>
+internal sealed class RecallCause(IInstallationArea area) : EntityAction<CauseDraft, EmptyRequest>
+{
+    public override async Task<Refusal?> Guard(CauseDraft entity, Work work) =>
+        entity.IsBy(work.Caller) ? await area.NotKeeper(work.Cancellation) : Refusal.OfCaller("not-drafter", "草案由起草人取回。您认为要改的，请退回。");
+
+    public override Task<Refusal?> Execute(CauseDraft entity, EmptyRequest request, Work work)
+    {
+        entity.MovedAt = work.Now;
+        return Task.FromResult<Refusal?>(null);
+    }
+}
+
+/// <summary>放弃草案: the version in force stays.</summary>
+internal sealed class WithdrawCause(IInstallationArea area) : EntityAction<CauseDraft, ReasonRequest>
+{
+    public override Task<Refusal?> Guard(CauseDraft entity, Work work) => area.NotKeeper(work.Cancellation);
+
+    public override Task<Refusal?> Execute(CauseDraft entity, ReasonRequest request, Work work)
+    {
+        entity.MovedAt = work.Now;
+        return Task.FromResult<Refusal?>(null);
+    }
+}

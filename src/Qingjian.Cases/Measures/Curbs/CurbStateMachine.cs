@@ -1,0 +1,40 @@
+using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Approving;
+using Qingjian.Cases.Ordinary.Beside;
+using static Qingjian.Cases.Measures.Curbs.CurbState;
+using static Qingjian.Platform.Lives.Transition;
+
+namespace Qingjian.Cases.Measures.Curbs;
+
+internal static class CurbStateMachine
+{
+    public static readonly StateMachine<Curb, CurbState> Table = new StateMachine<Curb, CurbState>(PenaltyKinds.CurbTrack, "限产停产")
+        .AllSingly("限产停产须逐件办理。")
+        .SystemAction<IssueCurb, Case>("issue", "制作决定书", From(CurbState.Ordered))
+        .SystemAction<CurbServed, PaperServed>("served", "文书送达", From(Enum.GetValues<CurbState>()).Or(InForce))
+        .UserAction<FileCurbPlan, FileCurbPlan.Request>("file-plan", "备案整改方案", Permission.InvestigateCases, From(InForce), also: Permission.StateDefence)
+        .UserAction<FileCompletion, FileCompletion.Request>(
+            "file-completion",
+            "备案整改完成情况",
+            Permission.InvestigateCases,
+            From(InForce).To(Lifted),
+            also: Permission.StateDefence
+        )
+        .UnderArticle("限制生产停产整治办法第十六条、第十七条")
+        .UserAction<RecordHalt, RecordHalt.Request>("record-halt", "登记停止排污", Permission.InvestigateCases, From(InForce))
+        .UnderArticle("按日连续处罚办法第二十条")
+        .UserAction<ExtendCurb, Ticked>("extend", "延长期限", Permission.DecideCases, From(InForce))
+        .UnderArticle("限制生产停产整治办法第十五条")
+        .SystemAction<ExpireCurb, TimeUp>("expire", "期限届满", From(InForce).To(Lifted))
+        .UserAction<FollowUpCurb, FollowUpCurb.Request>("follow-up", "跟踪检查", Permission.InvestigateCases, From(Lifted).To(FollowedUp).Or(Relapsed))
+        .UnderArticle("限制生产停产整治办法第二十条")
+        .UserAction<ReferForClosing, ReferForClosing.Request>("refer", "报请停业关闭", Permission.DecideCases, From(InForce, Lifted, Relapsed).To(Referred))
+        .UserAction<RecordClosingReply, RecordClosingReply.Request>(
+            "record-reply",
+            "登记政府批复",
+            Permission.InvestigateCases,
+            From(Referred).Or(ShutDown, InForce, Lifted, FollowedUp)
+        )
+        .UnderArticle("限制生产停产整治办法第八条")
+        .UserAction<EndCurb, ReasonRequest>("end", "终止", Permission.DecideCases, From(CurbState.Ordered, InForce, Lifted).To(Ended));
+}

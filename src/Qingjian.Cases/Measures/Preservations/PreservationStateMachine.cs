@@ -1,0 +1,20 @@
+using Qingjian.Cases.Ordinary.Approving;
+using Qingjian.Cases.Ordinary.Beside;
+using static Qingjian.Cases.Measures.Preservations.PreservationState;
+using static Qingjian.Platform.Lives.Transition;
+
+namespace Qingjian.Cases.Measures.Preservations;
+
+internal static class PreservationStateMachine
+{
+    public static readonly StateMachine<Preservation, PreservationState> Table = new StateMachine<Preservation, PreservationState>("preservation", "先行登记保存")
+        .AllSingly("先行登记保存须逐件办理。")
+        .UserAction<ApprovePreservation, Ticked>("approve", "批准", Permission.DecideCases, From(Proposed, Unapproved).Or(Approved, Kept))
+        .UserAction<RefusePreservation, Ticked>("refuse", "不予批准", Permission.DecideCases, From(Proposed, Unapproved).Or(Dropped, Disposed))
+        .UserAction<KeepEvidence, KeepEvidence.Request>("keep", "实施登记保存", Permission.InvestigateCases, From(Proposed, Approved).Or(Unapproved, Kept))
+        .UserAction<DisposeOfEvidence, DisposeOfEvidence.Request>("dispose", "作出处理", Permission.InvestigateCases, From(Kept).To(Disposed))
+        .UserAction<ReasonRequest>("withdraw", "不再实施", Permission.DecideCases, From(Approved).To(Dropped))
+        .UnderArticle("生态环境行政处罚办法第三十二条、第三十三条")
+        .SystemAction<LapsePreservation, TimeUp>("lapse", "自动解除", From(Unapproved, Kept).To(Lapsed))
+        .SystemAction<PreservationServed, PaperServed>("served", "文书送达", From(Enum.GetValues<PreservationState>()));
+}

@@ -1,0 +1,38 @@
+using Qingjian.Cases.Ordinary.Approving;
+using Qingjian.Cases.Ordinary.Beside;
+using static Qingjian.Cases.Measures.Seizures.SeizureState;
+using static Qingjian.Platform.Lives.Transition;
+
+namespace Qingjian.Cases.Measures.Seizures;
+
+internal static class SeizureStateMachine
+{
+    public static readonly StateMachine<Seizure, SeizureState> Table = new StateMachine<Seizure, SeizureState>("seizure", "查封扣押")
+        .AllSingly("查封扣押须逐件办理。")
+        .UserAction<ApproveSeizure, Ticked>("approve", "批准", Permission.DecideCases, From(Proposed, Unapproved).Or(Approved, Seized))
+        .UserAction<Seize, Seize.Request>("seize", "实施查封扣押", Permission.InvestigateCases, From(Proposed, Approved).Or(Unapproved, Seized))
+        .UserAction<RefuseSeizure, RefuseSeizure.Request>("refuse", "不予实施", Permission.DecideCases, From(Proposed, Approved, Unapproved).Or(Dropped, Released))
+        .UnderArticle("行政强制法第十八条、第十九条")
+        .UserAction<ApplyForRelease, ApplyForRelease.Request>("apply-for-release", "申请解除", Permission.InvestigateCases, From(Seizure.Holding), also: Permission.StateDefence)
+        .UserAction<ReportSeizure, ReasonRequest>("report", "报请决定", Permission.InvestigateCases, From(Seized))
+        .UnderArticle("查封扣押办法第十九条")
+        .UserAction<ReleaseSeizure, ReleaseSeizure.Request>("release", "解除", Permission.DecideCases, From(Seized, Overdue).To(Released))
+        .UserAction<ReleasePart, ReleasePart.Request>("release-part", "部分解除", Permission.DecideCases, From(Seized))
+        .UnderArticle("行政强制法第二十八条")
+        .UserAction<ExtendSeizure, Ticked>("extend", "延长期限", Permission.DecideCases, From(Seized))
+        .UnderArticle("行政强制法第二十五条")
+        .UserAction<UpholdSeizure, Ticked>("uphold", "维持", Permission.DecideCases, From(Seized))
+        .UnderArticle("查封扣押办法第十九条")
+        .UserAction<TellTestDays, TellTestDays.Request>("tell-test", "告知检测期间", Permission.InvestigateCases, From(Seized))
+        .UnderArticle("行政强制法第二十五条")
+        .UserAction<ReportBrokenSeal, ReportBrokenSeal.Request>("report-broken-seal", "封条损毁报公安", Permission.InvestigateCases, From(Seizure.Holding))
+        .UnderArticle("查封扣押办法第二十三条")
+        .UserAction<HandBack, HandBack.Request>("hand-back", "登记领回", Permission.InvestigateCases, From(ToReturn, Announced, Unclaimed).To(Ended))
+        .UserAction<HandBackPart, HandBack.Request>("hand-back-part", "登记部分领回", Permission.InvestigateCases, From(Seized, Overdue, Released))
+        .UserAction<AnnounceClaim, AnnounceClaim.Request>("announce", "公告领回", Permission.InvestigateCases, From(Released, ToReturn).To(Announced))
+        .UnderArticle("查封扣押办法第二十一条")
+        .SystemAction<OverrunSeizure, TimeUp>("overrun", "期限届满", From(Unapproved, Seized).To(Overdue))
+        .SystemAction<ResumeSeizure, EmptyRequest>("resume", "更正后期限尚未届满", From(Overdue).Or(Unapproved, Seized))
+        .SystemAction<EndClaimNotice, TimeUp>("end-notice", "公告期满", From(Announced).To(Unclaimed))
+        .SystemAction<SeizureServed, PaperServed>("served", "文书送达", From(Enum.GetValues<SeizureState>()).Or(ToReturn, Ended));
+}

@@ -1,0 +1,218 @@
+using Qingjian.Insight.Counting;
+using static Qingjian.Insight.Yearly.YearlyState;
+using static Qingjian.Platform.Lives.Transition;
+
+namespace Qingjian.Insight.Yearly;
+
+internal static class YearlyStateMachine
+{
+    private const string OwnFigures = "每份年报有自己的内容，请逐份办理。";
+
+    public static readonly StateMachine<YearlyReport, YearlyState> Table = new StateMachine<YearlyReport, YearlyState>(YearlyReport.Type, YearlyReport.Word)
+        .UserAction<FillYearly, FillYearly.Request>("fill", "填写数字", Permission.Publish, From(Draft))
+        .Singly(OwnFigures)
+        .UserAction<EditYearly, EditYearly.Request>("edit", "补充文字", Permission.Publish, From(Draft))
+        .Singly(OwnFigures)
+        .UserAction<RecountYearly, RecountYearly.Request>("recount", "重新统计", Permission.Publish, From(Draft))
+        .UserAction<SubmitYearly, EmptyRequest>("submit", "提交批准", Permission.Publish, From(Draft).To(Submitted))
+        .UserAction<PublishYearly, EmptyRequest>("publish", "批准并公开", Permission.ApproveReports, From(Submitted).To(Published))
+        .UserAction<ReasonRequest>("send-back", "退回修改", Permission.ApproveReports, From(Submitted).To(Draft))
+        .UserAction<SendYearly, SendYearly.Request>("send", "登记报送", Permission.Publish, From(Published))
+        .UserAction<WithdrawYearly, ReasonRequest>("withdraw", "撤下更正", Permission.ApproveReports, From(Published).To(Draft))
+        .SystemAction<RenameYearly, string>("rename", "更正编制机关", From(Draft, Submitted, Published).To(Draft));
+}
+
+/// <summary>编制年报 of the caller's own area.</summary>
+internal static class MakeYearly
+{
+    internal sealed record Request([FormField("年度", Min = 2000, Max = 2999)] int Year);
+
+    internal sealed record Made(string Id);
+
+    public static async Task<Results<Ok<Made>, ProblemHttpResult>> Handle(
+        Request request,
+        InsightDb db,
+        IAgencies agencies,
+        AreaOffices offices,
+        YearlyLaw law,
+        CountYear count,
+        Workflow<YearlyReport> workflow,
+        CancellationToken ct
+    )
+    {
+        if (FormFields.Validate(request) is { } fault)
+            return fault.ToProblem();
+        var division = db.Caller.DivisionCode;
+        if (request.Year > db.Today.Year)
+            return Refusal.OfField("yearly-early", "year", "这一年还没有开始，请核对年度。").ToProblem();
+        if (await db.Set<YearlyReport>().AnyAsync(one => one.Division == division && one.Year == request.Year, ct))
+            return Refusal.OfField("yearly-twice", "year", "这一年的年报已经编制，请在列表里打开它。").ToProblem();
+        if (await agencies.For(division, ct) is null)
+            return Refusal.Of("yearly-no-agency", "还没有登记本机关，请管理员先在开通向导里登记。").ToProblem();
+        var report = new YearlyReport
+        {
+            Id = NewId.Make(),
+            Division = division,
+            Year = request.Year,
+            Agency = await offices.NameOf(division, ct),
+            DueOn = law.DueOn(request.Year),
+        };
+        if (await count.Into(report, ct) is { } why)
+            return why.ToProblem();
+        await workflow.Commit(report, workflow.BeginCreate(report, "make", "编制草稿", ct));
+        return TypedResults.Ok(new Made(report.Id));
+    }
+}
+
+/// <summary>填写数字: what the program does not know, and what is to be added to a counted figure or taken off it. It takes the place of all that
+/// was typed before.</summary>
+internal sealed class FillYearly(CountYear count) : EntityAction<YearlyReport, FillYearly.Request>
+{
+    private const decimal Most = 100_000_000_000;
+
+    /// <param name="Figures">By key; amounts in yuan.</param>
+    internal sealed record Request(long Version, IReadOnlyDictionary<string, decimal> Figures, [FormField<YearlyReport>(Optional = true)] string? TypedNote = null)
+        : IRequest;
+
+    public override async Task<Refusal?> Execute(YearlyReport entity, Request request, Work work)
+    {
+        var open = entity.Figures().Where(figure => figure.Parts.Count == 0).ToDictionary(figure => figure.Key);
+        foreach (var (key, value) in request.Figures)
+            if (!open.TryGetValue(key, out var figure))
+                return Refusal.Of("yearly-figure", "年报里没有这个可以填写的数字，请刷新后重新填写。");
+            else if (value > Most || value + (figure.Counted ?? 0) < 0 || value != Math.Round(value, figure.Money ? 2 : 0))
+                return Refusal.Of("yearly-figure", $"“{figure.Title}”应当是{(figure.Money ? "精确到分的金额" : "整数")}，增减以后不小于0，请改正。");
+        var added = request.Figures.Any(each => each.Value != 0 && open[each.Key].Counted is not null);
+        if (added && UserInput.Optional(request.TypedNote) is null)
+            return Refusal.OfField("yearly-note", "typedNote", "增减了系统统计的数字，请写明理由；这句话印在年报里。");
+        entity.TypedNote = added ? UserInput.Line(request.TypedNote) : null;
+        entity.Tables = [.. entity.Tables.Select(table => table with { Figures = [.. table.Figures.Select(Filled)] })];
+        var told = request.Figures.Where(each => each.Value != 0).Select(each => $"{open[each.Key].Title}{UserInput.Trimmed(each.Value)}");
+        work.Because(string.Join('、', told));
+        return await count.Into(entity, work.Cancellation);
+
+        YearFigure Filled(YearFigure figure) =>
+            figure with
+            {
+                Typed = request.Figures.TryGetValue(figure.Key, out var value) && (value != 0 || figure is { Counted: null } or { Partial: true }) ? value : null,
+            };
+    }
+}
+
+/// <summary>补充文字: what the bureau says after the sentences that follow from the figures.</summary>
+internal sealed class EditYearly : EntityAction<YearlyReport, EditYearly.Request>
+{
+    internal sealed record Request(
+        long Version,
+        [FormField<YearlyReport>(Optional = true, Hint = "接在系统起草的文字后面，例如主要做法、问题和下一步的打算")] string? Words = null
+    ) : IRequest;
+
+    public override Task<Refusal?> Execute(YearlyReport entity, Request request, Work work)
+    {
+        entity.Words = UserInput.Text(request.Words);
+        return Task.FromResult<Refusal?>(null);
+    }
+}
+
+/// <summary>重新统计, by the rules of the form that the bureau's government has sent.</summary>
+internal sealed class RecountYearly(CountYear count) : EntityAction<YearlyReport, RecountYearly.Request>
+{
+    internal sealed record Request(
+        long Version,
+        [FormField<YearlyReport>(Optional = true)] bool WithRevoked = false,
+        [FormField<YearlyReport>(Optional = true)] bool InYuan = false
+    ) : IRequest;
+
+    public override Task<Refusal?> Execute(YearlyReport entity, Request request, Work work)
+    {
+        (entity.WithRevoked, entity.InYuan) = (request.WithRevoked, request.InYuan);
+        return count.Into(entity, work.Cancellation);
+    }
+}
+
+/// <summary>提交批准: the year is over, every figure is known and is today's, and the two procedures add up.</summary>
+internal sealed class SubmitYearly(CountYear count) : EntityAction<YearlyReport, EmptyRequest>
+{
+    private static readonly Rule<(YearlyReport Report, DateOnly Today)>[] Rules =
+    [
+        new("yearly-early", "年度已经结束", "", it => it.Today.Year <= it.Report.Year, "这一年还没有结束。草稿可以先看，1月1日以后重新统计再提交。"),
+        new("yearly-blank", "数字都已填写", "", it =>
+            it.Report.Figures().Count(figure => figure.IsBlank()) is > 0 and var blank
+                ? $"还有{blank}个数字本系统没有记录。请点“填写数字”，没有发生的填0。"
+                : null
+        ),
+        new("yearly-sum", "两种程序之和等于合计", "", it =>
+            (it.Report.ValueOf("summary") + it.Report.ValueOf("ordinary"), it.Report.ValueOf("penalties")) is var (both, all) && both != all
+                ? $"简易程序和普通程序共{both:0}宗，各种处罚的合计却是{all:0}宗。请点“填写数字”，两处一起增减。"
+                : null
+        ),
+    ];
+
+    public override Task<Refusal?> Guard(YearlyReport entity, Work work) => work.Check(Rules, (entity, work.Today));
+
+    public override async Task<Refusal?> Execute(YearlyReport entity, EmptyRequest request, Work work)
+    {
+        if (!(await count.Tables(entity, work.Cancellation)).Try(out var now, out var why))
+            return why;
+        if (!now.SelectMany(table => table.Figures).Select(figure => figure.Counted).SequenceEqual(entity.Figures().Select(figure => figure.Counted)))
+            return Refusal.Of("yearly-stale", "统计以后，这一年的记录有了变动。请点“重新统计”，核对后再提交。");
+        entity.SubmittedBy = work.Caller.PersonId;
+        return null;
+    }
+}
+
+/// <summary>批准并公开. Its Word file is kept as it is now, and its digest enters the evidence log.</summary>
+internal sealed class PublishYearly(InsightDb db) : EntityAction<YearlyReport, EmptyRequest>
+{
+    private static readonly Rule<(YearlyReport Report, Caller Caller)>[] Rules =
+    [
+        new("yearly-own", "批准的不是提交的人", "", it => it.Caller.Is(it.Report.SubmittedBy), "这份年报是您提交的，请由局领导或者另一位负责人批准。")
+        {
+            OfCaller = true,
+        },
+    ];
+
+    public override Task<Refusal?> Guard(YearlyReport entity, Work work) => work.Check(Rules, (entity, work.Caller));
+
+    public override Task<Refusal?> Execute(YearlyReport entity, EmptyRequest request, Work work)
+    {
+        entity.PublishedOn = work.Today;
+        var docx = YearlyPaper.Write(entity);
+        db.ReportFiles.Add(new() { ReportId = entity.Id, Docx = docx });
+        work.Fixed(Convert.ToHexStringLower(SHA256.HashData(docx)));
+        return Task.FromResult<Refusal?>(null);
+    }
+}
+
+/// <summary>登记报送; entered again, it corrects what stood there.</summary>
+internal sealed class SendYearly : EntityAction<YearlyReport, SendYearly.Request>
+{
+    internal sealed record Request(
+        long Version,
+        [FormField<YearlyReport>(Hint = "本级政府（司法局）和上一级生态环境部门")] string SentTo,
+        [FormField("报送日期", NotFuture = true)] DateOnly SentOn
+    ) : IRequest;
+
+    public override Task<Refusal?> Execute(YearlyReport entity, Request request, Work work)
+    {
+        (entity.SentTo, entity.SentOn) = (UserInput.Line(request.SentTo), request.SentOn);
+        work.Say($"{BeijingTime.InChinese(request.SentOn)}报送{entity.SentTo}");
+        return Task.FromResult<Refusal?>(null);
+    }
+}
+
+/// <summary>撤下更正: it leaves the public site, and the corrected one has to be reported again.</summary>
+internal sealed class WithdrawYearly(InsightDb db) : EntityAction<YearlyReport, ReasonRequest>
+{
+    public override async Task<Refusal?> Execute(YearlyReport entity, ReasonRequest request, Work work)
+    {
+        await TakeDown(entity, db, work.Cancellation);
+        return null;
+    }
+
+    public static async Task TakeDown(YearlyReport report, InsightDb db, CancellationToken ct)
+    {
+        db.Remove(await db.ReportFiles.SingleAsync(file => file.ReportId == report.Id, ct));
+        (report.FirstPublishedOn, report.PublishedOn, report.SentOn) = (report.FirstPublishedOn ?? report.PublishedOn, null, null);
+    }
+}

@@ -1,0 +1,33 @@
+using static Qingjian.Matters.Handbook.Loading.StatuteTextState;
+using static Qingjian.Platform.Lives.Transition;
+
+namespace Qingjian.Matters.Handbook.Loading;
+
+internal static class StatuteTextStateMachine
+{
+    public static readonly StateMachine<StatuteText, StatuteTextState> Table = new StateMachine<StatuteText, StatuteTextState>("statute-text", "法规文本")
+        .UserAction<ConfirmStatute, EmptyRequest>("confirm", "核对无误，启用", Permission.ReadDrafts, From(Drafted).To(InUse))
+        .UserAction<DescribeStatute, DescribeStatute.Request>("describe", "修改登记内容", Permission.ConfirmRules, From(Drafted))
+        .UserAction<MendArticles, MendArticles.Request>("mend", "改正条文", Permission.ConfirmRules, From(Drafted))
+        .UserAction<CorrectStatute, ReasonRequest>("correct", "更正", Permission.ConfirmRules, From(InUse, Replaced, Withdrawn))
+        .UserAction<WithdrawStatute, ReasonRequest>("withdraw", "撤回", Permission.ConfirmRules, From(Drafted, InUse).To(Withdrawn))
+        .SystemAction<StateChange<StatuteText, EmptyRequest>, EmptyRequest>("replace", "由新的文本替换", From(InUse).To(Replaced));
+
+    /// <summary>A text holds for the whole installation, so only posts whose jurisdiction covers all of it bring one in or change it.</summary>
+    public static async Task<Refusal?> NotForStatutes(this IInstallationArea area, CancellationToken ct) =>
+        await area.NotCovered("法规文本启用后", "法制审核导入，再由这一级的另一名法制审核或者局领导核对", ct) is { } beyond
+            ? Refusal.OfCaller("statute-beyond-area", beyond.Message)
+            : null;
+}
+
+/// <summary>An act on a text, by somebody whose jurisdiction is wide enough.</summary>
+internal abstract class StatuteAct<TRequest>(IInstallationArea area) : EntityAction<StatuteText, TRequest>
+{
+    public override Task<Refusal?> Guard(StatuteText entity, Work work) => area.NotForStatutes(work.Cancellation);
+}
+
+/// <summary>撤回: from now on nothing is quoted from it. Papers that were issued stay as they are.</summary>
+internal sealed class WithdrawStatute(IInstallationArea area) : StatuteAct<ReasonRequest>(area)
+{
+    public override Task<Refusal?> Execute(StatuteText entity, ReasonRequest request, Work work) => Task.FromResult<Refusal?>(null);
+}

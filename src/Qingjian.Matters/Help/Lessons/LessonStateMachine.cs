@@ -1,0 +1,12 @@
+using static Qingjian.Matters.Help.Lessons.LessonState;
+using static Qingjian.Platform.Lives.Transition;
+
+namespace Qingjian.Matters.Help.Lessons;
+
+/// <summary>The first who confirms has read it for the enterprise; others may follow.</summary>
+internal static class LessonStateMachine
+{
+    public static readonly StateMachine<Lesson, LessonState> Table = new StateMachine<Lesson, LessonState>("lesson", "培训", topic: "lessons")
+        .UserAction<ConfirmLesson, EmptyRequest>("confirm", "确认已学", Permission.TakeLessons, From(Waiting, Read).To(Read))
+        .UserAction<ReasonRequest>("withdraw", "撤回", Permission.CheckOrders, From(Waiting).To(Withdrawn));
+}

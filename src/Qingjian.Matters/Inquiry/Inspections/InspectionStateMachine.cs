@@ -1,0 +1,40 @@
+using static Qingjian.Matters.Inquiry.Inspections.InspectionState;
+using static Qingjian.Platform.Lives.Transition;
+
+namespace Qingjian.Matters.Inquiry.Inspections;
+
+/// <summary>Where a record stands.</summary>
+internal enum InspectionState
+{
+    [Label("制作中", Tone.Near)]
+    Draft,
+
+    /// <summary>Only amendments from now on.</summary>
+    [Label("已封存", Tone.Good)]
+    Sealed,
+
+    [Label("已作废", Tone.Paused)]
+    Discarded,
+}
+
+/// <summary>The life of an inspection record. What is written into it while it is open is no act: <see cref="WriteInspection"/>, <see
+/// cref="AddPhoto"/>.</summary>
+internal static class InspectionStateMachine
+{
+    /// <summary>Its acts.</summary>
+    public static readonly StateMachine<Inspection, InspectionState> Table = new StateMachine<Inspection, InspectionState>("inspection", "笔录")
+        .AllSingly("检查笔录须逐件办理。")
+        .UserAction<SignInspection, SignInspection.Request, SignInspection.Answer>(
+            "sign",
+            "签名",
+            Permission.Inspect,
+            From(Draft),
+            SignInspection.Signed,
+            path: "signatures"
+        )
+        .UserAction<SealInspection, SealInspection.Request, SealInspection.Answer>("seal", "封存", Permission.Inspect, From(Draft).To(Sealed), SealInspection.Fixed)
+        .UserAction<DiscardInspection, ReasonRequest>("discard", "作废", Permission.Inspect, From(Draft).To(Discarded))
+        .SystemAction<SealFromPhone, SealFromPhone.Signed>("seal-signed", "封存", From(Draft).To(Sealed))
+        .SystemAction<ContinueInOffice, PhoneRecord>("continue", "转到电脑续写", From(Draft))
+        .SystemAction<AmendInspection, AmendInspection.Request>("amend", "补正", From(Sealed), Permission.Inspect);
+}

@@ -1,0 +1,81 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+using static Qingjian.Platform.Corrections.CorrectionState;
+
+namespace Qingjian.Platform.Corrections;
+
+/// <summary>A request waits for a second person. Who that is stands in its row, so the acts ask it themselves.</summary>
+internal static class CorrectionStateMachine
+{
+    public static readonly StateMachine<Correction, CorrectionState> Table = new StateMachine<Correction, CorrectionState>("correction", "更正申请")
+        // Its route takes it on the context of the thing.
+        .SystemAction<ApproveCorrection, EmptyRequest>("approve", "批准", Transition.From(Waiting).To(Done), Permission.ReadCases)
+        .UserAction<RefuseCorrection, ReasonRequest>("refuse", "不予批准", Permission.ReadCases, Transition.From(Waiting).To(Refused))
+        .UserAction<EmptyRequest>("take-back", "取消申请", Permission.SignedIn, Transition.From(Waiting).To(TakenBack), (request, caller) =>
+            request.IsAskedBy(caller) ? null : Refusal.OfCaller("correction-asker", "申请由申请人取消；不同意的请选不予批准。")
+        );
+
+    public static Refusal? NotBefore(Correction request, Caller caller) =>
+        request.LiesBefore(caller) ? null : Refusal.OfCaller("correction-approver", "这项申请不由您批准；申请人不能自己批准。");
+}
+
+/// <summary>不予批准: nothing changes.</summary>
+internal sealed class RefuseCorrection : EntityAction<Correction, ReasonRequest>
+{
+    public override Task<Refusal?> Guard(Correction entity, Work work) => Task.FromResult(CorrectionStateMachine.NotBefore(entity, work.Caller));
+
+    public override Task<Refusal?> Execute(Correction entity, ReasonRequest request, Work work)
+    {
+        entity.DecidedAt = work.Now;
+        return Task.FromResult<Refusal?>(null);
+    }
+}
+
+/// <summary>批准: the correction is made anew on things as they stand now, and all of it is committed with the approval.</summary>
+internal sealed class ApproveCorrection(CorrectionKinds kinds, IServiceProvider services) : EntityAction<Correction, EmptyRequest>
+{
+    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
+        string id,
+        EmptyRequest request,
+        PlatformDb db,
+        CorrectionKinds kinds,
+        HttpContext http,
+        CancellationToken ct
+    )
+    {
+        if (kinds.Of(await db.Set<Correction>().Where(each => each.Id == id).Select(each => each.ObjectType).FirstOrDefaultAsync(ct)) is not { } kind)
+            return Problems.NotFound();
+        var answer = await kind.DeskOf(http.RequestServices).RunForUser<ApproveCorrection, EmptyRequest>(id, request, ct);
+        return answer.Try(out _, out var problem) ? TypedResults.NoContent() : problem;
+    }
+
+    public override async Task<Refusal?> Guard(Correction entity, Work work) =>
+        CorrectionStateMachine.NotBefore(entity, work.Caller)
+        ?? (kinds.Of(entity.ObjectType) is { } kind && await kind.Stale(services, entity, work.Cancellation) is { } why ? Stale(why) : null);
+
+    public override async Task<Refusal?> Execute(Correction entity, EmptyRequest request, Work work)
+    {
+        if (kinds.Of(entity.ObjectType) is not { } kind || kind.DeskOf(services).Db != work.Db)
+            return Refusal.Of("correction-singly", "请打开这项申请，看过牵动的事项后逐件批准。");
+        var wish = new CorrectionWish(
+            entity.ObjectId,
+            entity.Purpose,
+            [.. entity.Changes.Where(change => change.Key.Length > 0).Select(change => new CorrectionEntry(change.Key, change.NewValue))],
+            [.. entity.Consequences.Where(each => !each.Chosen).Select(each => each.Choice).OfType<string>()],
+            entity.Reason
+        );
+        if (!(await kind.Try(services, entity.Id, wish, approved: true, work.Cancellation)).Try(out var tried, out var why))
+            return Stale($"现在已经不能这样{entity.Purpose.InChinese()}：{why.Message.TrimEnd('。')}");
+        if (tried.Run.Touches != entity.Touches)
+            return Stale("申请之后，牵动的事项有了变化");
+        (entity.DecidedBy, entity.DecidedAt) = (work.Caller.Name, work.Now);
+        if (tried.Division.Length > 0)
+            entity.Division = tried.Division;
+        AskCorrection.Note(entity, tried, work);
+        return null;
+    }
+
+    private static Refusal Stale(string why) => Refusal.Of("correction-stale", $"{why}。请不予批准，由申请人按现在的情况重新申请。");
+}

@@ -1,0 +1,50 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Lives;
+using static Qingjian.Platform.OfficialSeals.OfficialSealState;
+
+namespace Qingjian.Platform.OfficialSeals;
+
+internal static class OfficialSealStateMachine
+{
+    public static readonly StateMachine<OfficialSeal, OfficialSealState> Table = new StateMachine<OfficialSeal, OfficialSealState>("official-seal", "电子印章")
+        .AllSingly("印章须逐枚办理。")
+        .UserAction<EnableOfficialSeal, EmptyRequest>("enable", "启用", Permission.ManageSeals, Transition.From(Draft, Suspended).To(InUse))
+        .RequiresReauthentication()
+        .UserAction<TryOfficialSeal, EmptyRequest>("try", "试盖样张", Permission.ReadCases, Transition.From(Draft, InUse, Suspended))
+        .UserAction<ChangeOfficialSeal, ChangeOfficialSeal.Request>("change", "修改", Permission.ManageSeals, Transition.From(Draft, InUse, Suspended))
+        .RequiresReauthentication()
+        .UserAction<ReasonRequest>("suspend", "停用", Permission.ReadCases, Transition.From(InUse).To(Suspended), NotInCharge)
+        .UserAction<RetireOfficialSeal, ReasonRequest>("retire", "注销", Permission.ManageSeals, Transition.From(Draft, InUse, Suspended).To(Retired))
+        .RequiresReauthentication();
+
+    public static Refusal? NotInCharge(OfficialSeal seal, Caller caller) =>
+        caller.May(Permission.ManageSeals) || seal.IsKeptBy(caller.PersonId) ? null : Refusal.OfCaller("not-keeper", "这一步由印章保管人或者局领导办理。");
+}
+
+/// <summary>试盖样张: shows that picture, key and certificate work together.</summary>
+internal sealed class TryOfficialSeal(Stamper stamper) : EntityAction<OfficialSeal, EmptyRequest>
+{
+    public override Task<Refusal?> Guard(OfficialSeal entity, Work work) => Task.FromResult(OfficialSealStateMachine.NotInCharge(entity, work.Caller));
+
+    public override Task<Refusal?> Execute(OfficialSeal entity, EmptyRequest request, Work work) => stamper.Sample(entity, work);
+}
+
+/// <summary>启用: only a seal that has just stamped a sample comes into use.</summary>
+internal sealed class EnableOfficialSeal(Stamper stamper, SealableTemplates templates) : EntityAction<OfficialSeal, EmptyRequest>
+{
+    public override async Task<Refusal?> Execute(OfficialSeal entity, EmptyRequest request, Work work)
+    {
+        entity.EnabledAt ??= work.Now;
+        return await templates.Refuse(entity, work.Cancellation) ?? await stamper.Sample(entity, work);
+    }
+}
+
+/// <summary>注销: what it has stamped stays valid, and its open requests lapse.</summary>
+internal sealed class RetireOfficialSeal : EntityAction<OfficialSeal, ReasonRequest>
+{
+    public override Task<Refusal?> Execute(OfficialSeal entity, ReasonRequest request, Work work)
+    {
+        work.Tell(new StampingChanged(entity.Id));
+        return Task.FromResult<Refusal?>(null);
+    }
+}

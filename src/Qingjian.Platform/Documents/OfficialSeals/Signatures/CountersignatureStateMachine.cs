@@ -1,0 +1,62 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Papers;
+using static Qingjian.Platform.OfficialSeals.CountersignatureState;
+
+namespace Qingjian.Platform.OfficialSeals;
+
+internal static class CountersignatureStateMachine
+{
+    public static readonly StateMachine<Countersignature, CountersignatureState> Table = new StateMachine<Countersignature, CountersignatureState>(
+        "countersignature",
+        "文书签名"
+    )
+        .UserAction<Countersign, EmptyRequest>("sign", "签名确认", Permission.ReadCases, Transition.From(Waiting, Declined).To(Signed))
+        .RequiresReauthentication()
+        .Together()
+        .UserAction<DeclineCountersignature, ReasonRequest>("decline", "不同意签名", Permission.ReadCases, Transition.From(Waiting, Signed).To(Declined))
+        .UserAction<DropCountersignature, ReasonRequest>("take-back", "取消网上签名", Permission.ReadCases, Transition.From(Waiting).To(Dropped));
+}
+
+/// <summary>What only the signer does, and only while the file is open.</summary>
+internal abstract class SignerAction<TRequest>(IArchivedPapers archive) : EntityAction<Countersignature, TRequest>
+{
+    public override async Task<Refusal?> Guard(Countersignature entity, Work work) =>
+        entity.NotSigner(work.Caller) ?? await AskToCountersign.TooLate(work.Db, archive, await work.Db.PaperOf(entity.PaperId, work.Cancellation), work.Cancellation);
+}
+
+/// <summary>签名确认: the evidence entry ties account, time and handwriting to the digest of the paper.</summary>
+internal sealed class Countersign(IArchivedPapers archive) : SignerAction<EmptyRequest>(archive)
+{
+    public override async Task<Refusal?> Execute(Countersignature entity, EmptyRequest request, Work work)
+    {
+        (entity.SignerId, entity.Signer, entity.AnsweredAt, entity.Reason) = (work.Caller.PersonId, work.Caller.Name, work.Now, null);
+        entity.Picture = await HandSignature.Of(work.Db, work.Caller.PersonId, work.Cancellation) ?? [];
+        work.Fixed((await work.Db.PaperOf(entity.PaperId, work.Cancellation))!.DocxSha256).Keep(new { entity.Capacity, Picture = Stamper.Digest(entity.Picture) });
+        return null;
+    }
+}
+
+/// <summary>不同意签名, also after signing by mistake. The reason stands on the page of signatures.</summary>
+internal sealed class DeclineCountersignature(IArchivedPapers archive) : SignerAction<ReasonRequest>(archive)
+{
+    public override Task<Refusal?> Execute(Countersignature entity, ReasonRequest request, Work work)
+    {
+        (entity.SignerId, entity.Signer, entity.AnsweredAt) = (work.Caller.PersonId, work.Caller.Name, work.Now);
+        (entity.Reason, entity.Picture) = (request.Reason.Trim(), []);
+        return Task.FromResult<Refusal?>(null);
+    }
+}
+
+/// <summary>取消网上签名: he signs on paper, or was asked by mistake.</summary>
+internal sealed class DropCountersignature : EntityAction<Countersignature, ReasonRequest>
+{
+    public override Task<Refusal?> Guard(Countersignature entity, Work work) =>
+        Task.FromResult(work.Caller.Is(entity.AskedById) || work.Caller.May(Permission.ApproveFiling) ? null : entity.NotSigner(work.Caller));
+
+    public override Task<Refusal?> Execute(Countersignature entity, ReasonRequest request, Work work)
+    {
+        entity.Reason = request.Reason.Trim();
+        return Task.FromResult<Refusal?>(null);
+    }
+}

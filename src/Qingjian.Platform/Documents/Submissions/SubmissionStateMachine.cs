@@ -1,0 +1,27 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Lives;
+using static Qingjian.Platform.Submissions.SubmissionState;
+
+namespace Qingjian.Platform.Submissions;
+
+internal static class SubmissionStateMachine
+{
+    public static readonly StateMachine<Submission, SubmissionState> Table = new StateMachine<Submission, SubmissionState>("submission", "报送件")
+        // Its route takes the request that was kept (TakeStatements).
+        .SystemAction<StateChange<Submission, EmptyRequest>, EmptyRequest>("sign", "签署", Transition.From(Waiting).To(Signed), Permission.SignStatements)
+        .UserAction<SendBack, ReasonRequest>("send-back", "退回", Permission.SignStatements, Transition.From(Waiting).To(SentBack))
+        // To take it back states nothing: it needs no signature itself.
+        .UserAction<EmptyRequest>("withdraw", "撤回", Permission.SignedIn, Transition.From(Waiting).To(Withdrawn), (submission, caller) =>
+            caller.Is(submission.FilledById) ? null : Refusal.OfCaller("submission-filler", "报送件由填报人撤回；不同意的请退回。")
+        );
+
+    /// <summary>退回: the reason goes to whoever filled it in.</summary>
+    internal sealed class SendBack : EntityAction<Submission, ReasonRequest>
+    {
+        public override Task<Refusal?> Execute(Submission entity, ReasonRequest request, Work work)
+        {
+            entity.DecidedAt = work.Now;
+            return Task.FromResult<Refusal?>(null);
+        }
+    }
+}
