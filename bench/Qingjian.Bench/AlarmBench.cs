@@ -33,15 +33,15 @@ internal static class AlarmBench
     private static async Task<int> Measure(int loggers, int alarms)
     {
         // Only receiving, judging and telling run here: the jobs that come round every few minutes would fall into one phase and not the other.
-        await using var house = await CrowdHouse.Open(loggers, new Dictionary<string, string?> { ["Schedule:Enabled"] = "false" });
+        await using var installation = await CrowdInstallation.Open(loggers, new Dictionary<string, string?> { ["Schedule:Enabled"] = "false" });
         var now = BeijingTime.ClockOf(DateTimeOffset.UtcNow);
         var hour = now.Date.AddHours(now.Hour - 1);
         var lines = new ConcurrentBag<(int Place, Link Link, Uploads Uploads)>();
         await Parallel.ForEachAsync(Enumerable.Range(0, loggers), new ParallelOptions { MaxDegreeOfParallelism = 64 }, async (place, ct) =>
-            lines.Add((place, await Link.Open("127.0.0.1", house.Gateway.Port, null, ct), new Uploads(house.Plants[place], place)))
+            lines.Add((place, await Link.Open("127.0.0.1", installation.Gateway.Port, null, ct), new Uploads(installation.Plants[place], place)))
         );
-        await Judging(house, lines, hour.AddHours(-1));
-        await Alarms(house, lines, hour, alarms);
+        await Judging(installation, lines, hour.AddHours(-1));
+        await Alarms(installation, lines, hour, alarms);
         foreach (var line in lines)
             await line.Link.DisposeAsync();
         return 0;
@@ -49,39 +49,39 @@ internal static class AlarmBench
 
     // Each hour of everybody is received while judging waits for its turn; then judging catches up alone. The first hours warm up: a program
     // that has run for minutes is what a bureau has.
-    private static async Task Judging(CrowdHouse house, ConcurrentBag<(int Place, Link Link, Uploads Uploads)> lines, DateTime last)
+    private static async Task Judging(CrowdInstallation installation, ConcurrentBag<(int Place, Link Link, Uploads Uploads)> lines, DateTime last)
     {
         var (processor, watch) = (TimeSpan.Zero, new Stopwatch());
         for (var back = WarmHours + MeasuredHours - 1; back >= 0; back--)
         {
             var hour = last.AddHours(-back);
-            house.Clock.Behind = TimeSpan.FromHours(back + 1);
+            installation.Clock.Behind = TimeSpan.FromHours(back + 1);
             TimeSpan before;
-            await using (var scope = house.Services.CreateAsyncScope())
+            await using (var scope = installation.Services.CreateAsyncScope())
             await using (
-                await house.Services.GetRequiredService<JudgingTurn>().Take(scope.ServiceProvider.GetRequiredService<Monitoring.MonitoringDb>(), default)
+                await installation.Services.GetRequiredService<JudgingTurn>().Take(scope.ServiceProvider.GetRequiredService<Monitoring.MonitoringDb>(), default)
             )
             {
                 await Parallel.ForEachAsync(lines, new ParallelOptions { MaxDegreeOfParallelism = 64 }, async (line, ct) =>
                 {
                     for (var minute = 0; minute < 60; minute += 60 / MinutesAnHour)
-                        await CrowdHouse.Send(line.Link, line.Uploads, 2051, hour.AddMinutes(minute));
-                    await CrowdHouse.Send(line.Link, line.Uploads, 2061, hour);
+                        await CrowdInstallation.Send(line.Link, line.Uploads, 2051, hour.AddMinutes(minute));
+                    await CrowdInstallation.Send(line.Link, line.Uploads, 2061, hour);
                 });
-                house.Settle();
+                installation.Settle();
                 // Trends and alarm conditions look at arrivals by themselves: they are done before judging is let go.
                 await Quiet();
                 before = Process.GetCurrentProcess().TotalProcessorTime;
                 if (back < MeasuredHours)
                     watch.Start();
             }
-            await CatchUp(house);
+            await CatchUp(installation);
             watch.Stop();
             if (back < MeasuredHours)
                 processor += Process.GetCurrentProcess().TotalProcessorTime - before;
         }
         var judging = processor.TotalMilliseconds / lines.Count / MeasuredHours;
-        house.Clock.Behind = TimeSpan.Zero;
+        installation.Clock.Behind = TimeSpan.Zero;
 
         var receiving = MillisecondsAPacket() * (RealtimeAnHour + MinutesAnHour + 1);
         Console.WriteLine(
@@ -106,16 +106,16 @@ internal static class AlarmBench
         }
     }
 
-    private static async Task CatchUp(CrowdHouse house)
+    private static async Task CatchUp(CrowdInstallation installation)
     {
-        while (await house.Services.GetRequiredService<JudgeArrivals>().Step(default)) { }
-        while (await house.Services.GetRequiredService<Dispatcher>().TellPending(default) > 0) { }
+        while (await installation.Services.GetRequiredService<JudgeArrivals>().Step(default)) { }
+        while (await installation.Services.GetRequiredService<Dispatcher>().TellPending(default) > 0) { }
     }
 
     // Each logger goes on with its real-time packets; now and then one sends an hour far over its limit, and an open page waits for it.
-    private static async Task Alarms(CrowdHouse house, ConcurrentBag<(int Place, Link Link, Uploads Uploads)> lines, DateTime hour, int alarms)
+    private static async Task Alarms(CrowdInstallation installation, ConcurrentBag<(int Place, Link Link, Uploads Uploads)> lines, DateTime hour, int alarms)
     {
-        using var page = await house.As(Role.MonitoringEngineer);
+        using var page = await installation.As(Role.MonitoringEngineer);
         using var done = new CancellationTokenSource();
         var standing = (await Board(page, 500)).ToHashSet();
         var (sent, seen) = (new ConcurrentDictionary<string, long>(), new ConcurrentDictionary<string, double>());
@@ -125,13 +125,13 @@ internal static class AlarmBench
         // Some hours are flagged by the plants themselves (maintenance, faults): those are no exceedance. Who stands on the board already raises no new alarm.
         foreach (
             var line in lines
-                .Where(line => Script.Flag(house.Plants[line.Place], hour) == 'N' && !standing.Contains(house.Plants[line.Place].Mn))
+                .Where(line => Script.Flag(installation.Plants[line.Place], hour) == 'N' && !standing.Contains(installation.Plants[line.Place].Mn))
                 .OrderBy(line => line.Place)
                 .Take(alarms)
         )
         {
-            sent[house.Plants[line.Place].Mn] = Stopwatch.GetTimestamp();
-            await CrowdHouse.Send(line.Link, line.Uploads, 2061, hour, change: 40);
+            sent[installation.Plants[line.Place].Mn] = Stopwatch.GetTimestamp();
+            await CrowdInstallation.Send(line.Link, line.Uploads, 2061, hour, change: 40);
             await Task.Delay(AlarmEvery * (0.5 + Random.Shared.NextDouble()));
         }
         SpinWait.SpinUntil(() => seen.Count >= sent.Count, TimeSpan.FromSeconds(30));
@@ -170,7 +170,7 @@ internal static class AlarmBench
             await Task.Delay(LiveEvery * Random.Shared.NextDouble(), ct);
             while (true)
             {
-                await CrowdHouse.Send(link, uploads, 2011, BeijingTime.ClockOf(DateTimeOffset.UtcNow));
+                await CrowdInstallation.Send(link, uploads, 2011, BeijingTime.ClockOf(DateTimeOffset.UtcNow));
                 await Task.Delay(LiveEvery, ct);
             }
         }
@@ -206,7 +206,7 @@ internal static class AlarmBench
             .. board
                 .RootElement.GetProperty("items")
                 .EnumerateArray()
-                .Select(row => row.GetProperty("enterpriseName").GetString()![CrowdHouse.NamePrefix.Length..][..24]),
+                .Select(row => row.GetProperty("enterpriseName").GetString()![CrowdInstallation.NamePrefix.Length..][..24]),
         ];
     }
 }

@@ -21,23 +21,23 @@ internal static class BackfillBench
 
     private static async Task<int> Measure(int loggers)
     {
-        await using var house = await CrowdHouse.Open(loggers, new Dictionary<string, string?> { ["Backfill:LeaveAlone"] = "00:00:00" });
-        var plants = house.Plants;
+        await using var installation = await CrowdInstallation.Open(loggers, new Dictionary<string, string?> { ["Backfill:LeaveAlone"] = "00:00:00" });
+        var plants = installation.Plants;
         var now = Clock();
         var end = now.Date.AddHours(now.Hour - 1);
-        var port = house.Gateway.Port;
+        var port = installation.Gateway.Port;
         var lines = new ConcurrentBag<(Link Link, Uploads Uploads)>();
         await Parallel.ForEachAsync(plants.Select((plant, place) => (plant, place)), new ParallelOptions { MaxDegreeOfParallelism = 64 }, async (each, ct) =>
         {
             var uploads = new Uploads(each.plant, each.place);
             var link = await Link.Open("127.0.0.1", port, new Obey(each.plant, new Uploads(each.plant, each.place), Clock).Hear, ct);
             // What came before the gap: one value of each kind.
-            await CrowdHouse.Send(link, uploads, 2031, end.Date.AddDays(-3));
-            await CrowdHouse.Send(link, uploads, 2061, end.AddHours(-Hours - 1));
-            await CrowdHouse.Send(link, uploads, 2051, end.AddHours(-Hours).AddMinutes(-10));
+            await CrowdInstallation.Send(link, uploads, 2031, end.Date.AddDays(-3));
+            await CrowdInstallation.Send(link, uploads, 2061, end.AddHours(-Hours - 1));
+            await CrowdInstallation.Send(link, uploads, 2051, end.AddHours(-Hours).AddMinutes(-10));
             lines.Add((link, uploads));
         });
-        house.Settle();
+        installation.Settle();
 
         using var done = new CancellationTokenSource();
         var (waits, unanswered) = (new ConcurrentBag<double>(), 0);
@@ -50,7 +50,7 @@ internal static class BackfillBench
                     while (true)
                     {
                         var watch = Stopwatch.StartNew();
-                        if (await CrowdHouse.Send(line.Link, line.Uploads, 2011, Clock()))
+                        if (await CrowdInstallation.Send(line.Link, line.Uploads, 2011, Clock()))
                             waits.Add(watch.Elapsed.TotalMilliseconds);
                         else
                             Interlocked.Increment(ref unanswered);
@@ -62,13 +62,13 @@ internal static class BackfillBench
             .ToList();
         var total = Stopwatch.StartNew();
         var asks = 0;
-        for (int made; (made = await house.Services.GetRequiredService<PullBack>().Look(default)) > 0; )
+        for (int made; (made = await installation.Services.GetRequiredService<PullBack>().Look(default)) > 0; )
             asks += made;
         var seconds = total.Elapsed.TotalSeconds;
         await done.CancelAsync();
         await Task.WhenAll(live);
-        house.Settle();
-        var readings = house.Services.GetRequiredService<IReadings>();
+        installation.Settle();
+        var readings = installation.Services.GetRequiredService<IReadings>();
         var (from, until) = (BeijingTime.InstantOf(end.AddHours(-Hours)), BeijingTime.InstantOf(end));
         var hours = plants.Sum(plant => readings.Of(plant.Mn, PeriodKind.Hour, from, until).Count);
         var minutes = plants.Sum(plant => readings.Of(plant.Mn, PeriodKind.Minute, from, until).Count);

@@ -18,11 +18,11 @@ internal static class CaseBench
 
     private static async Task<int> Measure(int count)
     {
-        await using var house = await CrowdHouse.Open(1, new Dictionary<string, string?> { ["Schedule:Enabled"] = "false" });
-        await using var scope = house.Services.CreateAsyncScope();
+        await using var installation = await CrowdInstallation.Open(1, new Dictionary<string, string?> { ["Schedule:Enabled"] = "false" });
+        await using var scope = installation.Services.CreateAsyncScope();
         scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
         var db = scope.ServiceProvider.GetRequiredService<MattersDb>();
-        var played = await PlayedCase.ToServed(house, scope.ServiceProvider.GetRequiredService<RegistryDb>());
+        var played = await PlayedCase.ToServed(installation, scope.ServiceProvider.GetRequiredService<RegistryDb>());
         await Copy(db, played.Id, count);
         Console.WriteLine(FormattableString.Invariant($"{count} cases, {count / 10} of them open; {Times} calls each"));
         await Say("counting the cases in plain SQL", null, () =>
@@ -42,7 +42,7 @@ internal static class CaseBench
         await Say("an act on the case", null, () => played.Pay(1, $"NO.{++receipt}"));
         foreach (var what in new[] { "first sweep of the clocks", "the next, with nothing new" })
         {
-            await using var own = house.Services.CreateAsyncScope();
+            await using var own = installation.Services.CreateAsyncScope();
             own.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
             var watch = Stopwatch.StartNew();
             await ActivatorUtilities.CreateInstance<WatchClocks>(own.ServiceProvider).Run(default);

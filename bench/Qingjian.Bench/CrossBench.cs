@@ -21,11 +21,11 @@ internal static class CrossBench
 
     private static async Task<int> Measure(int tests, int times)
     {
-        await using var house = await CrowdHouse.Open(1, new Dictionary<string, string?> { ["Schedule:Enabled"] = "false" });
-        using var page = await house.As(Role.EnforcementLead);
+        await using var installation = await CrowdInstallation.Open(1, new Dictionary<string, string?> { ["Schedule:Enabled"] = "false" });
+        using var page = await installation.As(Role.EnforcementLead);
         page.Timeout = TimeSpan.FromMinutes(10);
-        var (random, scopes) = (new Random(1), house.Services.GetRequiredService<IServiceScopeFactory>());
-        var today = BeijingTime.DayOf(house.Services.GetRequiredService<TimeProvider>().GetUtcNow());
+        var (random, scopes) = (new Random(1), installation.Services.GetRequiredService<IServiceScopeFactory>());
+        var today = BeijingTime.DayOf(installation.Services.GetRequiredService<TimeProvider>().GetUtcNow());
         var (start, stated) = (today.AddDays(-365).ToDateTime(new(8, 0)), $"611000,{today.AddDays(-365):O},{today:O},{today:O}");
         await ExportsBench.Phase($"{tests} tests and {tests / 10} manifests imported", async () =>
         {
@@ -35,7 +35,7 @@ internal static class CrossBench
         await Compare(tests);
         if (times < 2)
             return 0;
-        await using (var scope = scopes.AsHouse())
+        await using (var scope = scopes.AsSystem())
         {
             var db = scope.ServiceProvider.GetRequiredService<MattersDb>();
             db.Database.SetCommandTimeout(TimeSpan.FromMinutes(10));
@@ -94,7 +94,7 @@ internal static class CrossBench
         {
             await ExportsBench.Phase($"{size} tests and {size / 10} manifests compared (goal 60 s at two million)", async () =>
             {
-                await using var scope = scopes.AsHouse();
+                await using var scope = scopes.AsSystem();
                 await ActivatorUtilities.CreateInstance<RunCrossChecks>(scope.ServiceProvider).Run(default);
             });
             var checks = (await page.GetFromJsonAsync<JsonElement>("/api/cross-checks")).GetProperty("checks").EnumerateArray();

@@ -24,16 +24,16 @@ internal static class DeskBench
 
     private static async Task<int> Measure()
     {
-        await using var house = await CrowdHouse.Open(10, new Dictionary<string, string?> { ["Schedule:Enabled"] = "false" });
+        await using var installation = await CrowdInstallation.Open(10, new Dictionary<string, string?> { ["Schedule:Enabled"] = "false" });
         var today = BeijingTime.DayOf(DateTimeOffset.UtcNow);
-        for (var place = 0; place < house.Plants.Count; place++)
-            Fill(house, place, today);
-        await Marks(house, today);
-        using var page = await house.As(Role.MonitoringEngineer);
+        for (var place = 0; place < installation.Plants.Count; place++)
+            Fill(installation, place, today);
+        await Marks(installation, today);
+        using var page = await installation.As(Role.MonitoringEngineer);
         var times = new List<double>();
         for (var round = -10; round < Rounds; round++)
         {
-            var (outlet, day) = (house.OutletIds[Math.Abs(round) % house.OutletIds.Count], today.AddDays(-Random.Shared.Next(Days)));
+            var (outlet, day) = (installation.OutletIds[Math.Abs(round) % installation.OutletIds.Count], today.AddDays(-Random.Shared.Next(Days)));
             var from = BeijingTime.StartOf(day);
             var watch = Stopwatch.StartNew();
             await Task.WhenAll(
@@ -52,20 +52,20 @@ internal static class DeskBench
             string.Create(
                 CultureInfo.InvariantCulture,
                 $"marking page, a year behind it: its four requests side by side p50 {Quantile.Of(times, 0.5):0} ms, p99 {Quantile.Of(times, 0.99):0} ms, "
-                    + $"longest {times[^1]:0} ms (limit 200 ms), {Rounds} random days of {house.OutletIds.Count} outlets"
+                    + $"longest {times[^1]:0} ms (limit 200 ms), {Rounds} random days of {installation.OutletIds.Count} outlets"
             )
         );
         return 0;
     }
 
     // Three marks a week of a device, each a line of calibration.
-    private static async Task Marks(CrowdHouse house, DateOnly today)
+    private static async Task Marks(CrowdInstallation installation, DateOnly today)
     {
-        await using var scope = house.Services.CreateAsyncScope();
+        await using var scope = installation.Services.CreateAsyncScope();
         scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
         var db = scope.ServiceProvider.GetRequiredService<MonitoringDb>();
         var workflow = scope.ServiceProvider.GetRequiredService<Workflow<Mark>>();
-        foreach (var outlet in house.OutletIds)
+        foreach (var outlet in installation.OutletIds)
             for (var day = today.AddDays(-Days); day <= today; day = day.AddDays(2))
                 workflow.AddNew(
                     new Mark
@@ -87,10 +87,10 @@ internal static class DeskBench
         await db.Commit(new Act("bench.marks", "mark", NewId.Make(), "登记一年的标记"), default);
     }
 
-    private static void Fill(CrowdHouse house, int place, DateOnly today)
+    private static void Fill(CrowdInstallation installation, int place, DateOnly today)
     {
-        var store = house.Services.GetRequiredService<IReadingStore>();
-        var plant = house.Plants[place];
+        var store = installation.Services.GetRequiredService<IReadingStore>();
+        var plant = installation.Plants[place];
         for (var day = today.AddDays(-Days); day <= today; day = day.AddDays(1))
         {
             var incoming = new List<IncomingReading>();

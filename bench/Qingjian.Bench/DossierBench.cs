@@ -25,8 +25,8 @@ internal static class DossierBench
 
     private static async Task<int> Measure(int papers, int photos, int pages)
     {
-        await using var house = await CrowdHouse.Open(1, new Dictionary<string, string?> { ["Schedule:Enabled"] = "false" });
-        await using var scope = house.Services.CreateAsyncScope();
+        await using var installation = await CrowdInstallation.Open(1, new Dictionary<string, string?> { ["Schedule:Enabled"] = "false" });
+        await using var scope = installation.Services.CreateAsyncScope();
         scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
         var files = scope.ServiceProvider.GetRequiredService<FileStore>();
         var photo = await Stored(Picture(3000, 2000), "照片.jpg");

@@ -25,16 +25,16 @@ internal static class EvaluationBench
 
     private static async Task<int> Measure(int percent)
     {
-        await using var house = await CrowdHouse.Open(1, new Dictionary<string, string?> { ["Schedule:Enabled"] = "false" });
-        await using var scope = house.Services.AsHouse();
+        await using var installation = await CrowdInstallation.Open(1, new Dictionary<string, string?> { ["Schedule:Enabled"] = "false" });
+        await using var scope = installation.Services.AsSystem();
         var db = scope.ServiceProvider.GetRequiredService<MattersDb>();
-        var played = await PlayedCase.ToServed(house, scope.ServiceProvider.GetRequiredService<RegistryDb>());
-        await played.Close(house);
+        var played = await PlayedCase.ToServed(installation, scope.ServiceProvider.GetRequiredService<RegistryDb>());
+        await played.Close(installation);
         await ActivatorUtilities.CreateInstance<KeepTallies>(scope.ServiceProvider).Run(default);
-        await using (var connection = await house.Services.GetRequiredService<HouseStore>().Open(default))
+        await using (var connection = await installation.Services.GetRequiredService<MainDatabase>().Open(default))
             await Fill(new(connection), await db.Set<Case>().AsNoTracking().SingleAsync(), percent);
 
-        using var leader = await house.As(Role.BureauLeader);
+        using var leader = await installation.As(Role.BureauLeader);
         var days = $"from={played.Today.AddDays(-364):O}&to={played.Today:O}";
         foreach (var (what, path) in new[] { ("evaluation (goal 3000 ms)", "/api/evaluation"), ("integrity hints", "/api/evaluation/hints") })
         {

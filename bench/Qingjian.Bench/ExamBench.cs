@@ -13,7 +13,7 @@ namespace Qingjian.Bench;
 
 /// <summary>One examination, sat by all at once. They wait on its page, begin within a minute, save an answer every ten seconds, and hand in within a minute.
 /// Meanwhile others sign in at the pace of all of them in ten minutes.</summary>
-internal sealed class ExamBench(CrowdHouse house, string exam)
+internal sealed class ExamBench(CrowdInstallation installation, string exam)
 {
     private const int Questions = 50;
     private const int Answers = 6;
@@ -32,11 +32,11 @@ internal sealed class ExamBench(CrowdHouse house, string exam)
 
     private static async Task Measure(int people, Dictionary<string, string?> settings)
     {
-        await using var house = await CrowdHouse.Open(1, settings);
-        var bench = new ExamBench(house, await Set(await house.As(Role.EnforcementLead)));
+        await using var installation = await CrowdInstallation.Open(1, settings);
+        var bench = new ExamBench(installation, await Set(await installation.As(Role.EnforcementLead)));
         List<HttpClient> all = [];
         for (var number = 0; number <= people; number++)
-            all.Add(await house.As(Role.EnforcementOfficer, division: "611002"));
+            all.Add(await installation.As(Role.EnforcementOfficer, division: "611002"));
         await bench.Sit(all[0], TimeSpan.Zero, TimeSpan.Zero);
         bench.waits.Clear();
 
@@ -136,12 +136,12 @@ internal sealed class ExamBench(CrowdHouse house, string exam)
 
     private async Task SignIn(TimeSpan every)
     {
-        await using var scope = house.Services.GetRequiredService<IServiceScopeFactory>().AsHouse();
+        await using var scope = installation.Services.GetRequiredService<IServiceScopeFactory>().AsSystem();
         var db = scope.ServiceProvider.GetRequiredService<SignInDb>();
         var account = db.Set<Account>().First();
         account.PasswordHash = scope.ServiceProvider.GetRequiredService<IPasswordHasher<Account>>().HashPassword(account, Password);
         await db.Commit(new Act("bench.password", "account", account.Id, "测量口令"), default);
-        using var browser = new HttpClient { BaseAddress = house.Pages, DefaultRequestHeaders = { { "X-Requested-With", "qingjian" } } };
+        using var browser = new HttpClient { BaseAddress = installation.Pages, DefaultRequestHeaders = { { "X-Requested-With", "qingjian" } } };
         using var pace = new PeriodicTimer(every);
         for (var left = TimeSpan.FromMinutes(1); left > TimeSpan.Zero && await pace.WaitForNextTickAsync(); left -= every)
             await Time("sign in", browser.PostAsJsonAsync("/api/session", new { name = account.UserName, password = Password }));

@@ -17,8 +17,8 @@ internal static class ExportsBench
 
     private static async Task<int> Measure(int outlets)
     {
-        await using var house = await CrowdHouse.Open(1, new Dictionary<string, string?> { ["Schedule:Enabled"] = "false" });
-        using var page = await house.As(Role.MonitoringEngineer);
+        await using var installation = await CrowdInstallation.Open(1, new Dictionary<string, string?> { ["Schedule:Enabled"] = "false" });
+        using var page = await installation.As(Role.MonitoringEngineer);
         page.Timeout = TimeSpan.FromMinutes(10);
         var firms = Enumerable.Range(0, outlets).Select(at => $"测量第{at}号水泥有限公司").ToList();
         await Register("enterprises", "企业名称,区划代码,行业代码", firm => $"{firm},商州区,水泥制造");
@@ -41,7 +41,7 @@ internal static class ExportsBench
         await Phase("taken", () => Work("take?judge=true"));
         await Phase("judged", async () =>
         {
-            await using var scope = house.Services.GetRequiredService<IServiceScopeFactory>().AsHouse();
+            await using var scope = installation.Services.GetRequiredService<IServiceScopeFactory>().AsSystem();
             await scope.ServiceProvider.GetRequiredService<JudgeImports>().Run(default);
         });
         var found = (await page.GetFromJsonAsync<JsonElement>("/api/verdicts?state=exceeded&size=1")).GetProperty("total");

@@ -18,8 +18,8 @@ internal static class ImportBench
 
     private static async Task<int> Measure(int rows)
     {
-        await using var house = await CrowdHouse.Open(1, new Dictionary<string, string?> { ["Schedule:Enabled"] = "false" });
-        using var page = await house.As(Role.MonitoringEngineer);
+        await using var installation = await CrowdInstallation.Open(1, new Dictionary<string, string?> { ["Schedule:Enabled"] = "false" });
+        using var page = await installation.As(Role.MonitoringEngineer);
         page.Timeout = TimeSpan.FromMinutes(10);
         GC.Collect();
         var before = Environment.WorkingSet;

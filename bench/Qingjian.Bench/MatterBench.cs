@@ -17,12 +17,12 @@ internal static class MatterBench
 
     private static async Task<int> Measure(int count)
     {
-        await using var house = await CrowdHouse.Open(1, new Dictionary<string, string?> { ["Schedule:Enabled"] = "false" });
-        await using var scope = house.Services.CreateAsyncScope();
+        await using var installation = await CrowdInstallation.Open(1, new Dictionary<string, string?> { ["Schedule:Enabled"] = "false" });
+        await using var scope = installation.Services.CreateAsyncScope();
         scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
         var firm = await scope.ServiceProvider.GetRequiredService<RegistryDb>().Enterprises.Select(e => e.Id).FirstAsync();
         var db = scope.ServiceProvider.GetRequiredService<MattersDb>();
-        using var page = await house.As(Role.EnforcementLead);
+        using var page = await installation.As(Role.EnforcementLead);
         await Fill(db, page, firm, count);
         Console.WriteLine(FormattableString.Invariant($"{count} clues and as many tasks; {Times} calls each"));
         await Say("counting the clues in plain SQL", null, () =>

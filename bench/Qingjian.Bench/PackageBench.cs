@@ -25,11 +25,11 @@ internal static class PackageBench
 
     private static async Task<int> Measure(int papers, int photos, int pages)
     {
-        await using var house = await CrowdHouse.Open(1, new Dictionary<string, string?> { ["Schedule:Enabled"] = "false" });
-        await using var scope = house.Services.AsHouse();
+        await using var installation = await CrowdInstallation.Open(1, new Dictionary<string, string?> { ["Schedule:Enabled"] = "false" });
+        await using var scope = installation.Services.AsSystem();
         var all = scope.ServiceProvider;
         var (db, files) = (all.GetRequiredService<MattersDb>(), all.GetRequiredService<FileStore>());
-        await (await PlayedCase.ToServed(house, all.GetRequiredService<RegistryDb>())).Close(house);
+        await (await PlayedCase.ToServed(installation, all.GetRequiredService<RegistryDb>())).Close(installation);
         await all.GetRequiredService<OpenVolumes>().Run(default);
         var piece = new DossierItem(DossierPart.Evidence, "材料", null, "演示市生态环境局", db.Today);
         var further = Enumerable
@@ -48,7 +48,7 @@ internal static class PackageBench
             var volume = await db.Set<CaseVolume>().SingleAsync();
             volume.Number = "G258-SA151-0001";
             await all.GetRequiredService<Workflow<CaseVolume>>().Run<MoveVolume, MoveVolume.To>(volume, new(VolumeState.Packing, "制作档案包"), default);
-            await using var own = house.Services.AsHouse();
+            await using var own = installation.Services.AsSystem();
             var watch = Stopwatch.StartNew();
             if (await own.ServiceProvider.GetRequiredService<Packer>().Pack(volume.Id, further, default) is { } why)
                 throw new InvalidOperationException(why.Message);

@@ -23,13 +23,13 @@ internal sealed class PlayedCase(HttpClient officer, DateOnly today)
 
     public DateOnly Today => today;
 
-    public static async Task<PlayedCase> ToServed(CrowdHouse house, RegistryDb registry)
+    public static async Task<PlayedCase> ToServed(CrowdInstallation installation, RegistryDb registry)
     {
         var pair = await Officers(registry);
-        var played = new PlayedCase(await house.As(Role.EnforcementOfficer, pair[0]), BeijingTime.DayOf(registry.Now));
-        using HttpClient lead = await house.As(Role.EnforcementLead),
-            head = await house.As(Role.BureauLeader),
-            reviewer = await house.As(Role.CaseReviewer);
+        var played = new PlayedCase(await installation.As(Role.EnforcementOfficer, pair[0]), BeijingTime.DayOf(registry.Now));
+        using HttpClient lead = await installation.As(Role.EnforcementLead),
+            head = await installation.As(Role.BureauLeader),
+            reviewer = await installation.As(Role.CaseReviewer);
         using var form = new MultipartFormDataContent { { new StringContent("项目,结果\n二氧化硫,152\n"), "file", "监测.csv" } };
         var proof = (await Read(await played.Officer.PostAsync("/api/files/", form)))["id"]!.GetValue<string>();
         var enterpriseId = await registry.Enterprises.Select(e => e.Id).FirstAsync();
@@ -84,10 +84,10 @@ internal sealed class PlayedCase(HttpClient officer, DateOnly today)
     }
 
     /// <summary>Paid in full, published and closed.</summary>
-    public async Task Close(CrowdHouse house)
+    public async Task Close(CrowdInstallation installation)
     {
-        using HttpClient head = await house.As(Role.BureauLeader),
-            legal = await house.As(Role.LegalReviewer);
+        using HttpClient head = await installation.As(Role.BureauLeader),
+            legal = await installation.As(Role.LegalReviewer);
         await Pay(150_000, $"NO.{Guid.NewGuid():N}");
         JsonNode? prepared;
         bool IsOwn(JsonNode? row) => $"{row!["caseId"]}" == Id;

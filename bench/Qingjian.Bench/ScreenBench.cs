@@ -18,15 +18,15 @@ internal static class ScreenBench
 
     private static async Task<int> Measure(int loggers)
     {
-        await using var house = await CrowdHouse.Open(loggers, new Dictionary<string, string?> { ["Schedule:Enabled"] = "false" });
-        var (store, now) = (house.Services.GetRequiredService<IReadingStore>(), house.Clock.GetUtcNow());
+        await using var installation = await CrowdInstallation.Open(loggers, new Dictionary<string, string?> { ["Schedule:Enabled"] = "false" });
+        var (store, now) = (installation.Services.GetRequiredService<IReadingStore>(), installation.Clock.GetUtcNow());
         var clock = BeijingTime.ClockOf(now);
         for (var back = 24; back > 0; back--)
         {
             var hour = clock.Date.AddHours(clock.Hour - back);
-            store.Write([.. house.Plants.Select(plant => DeskBench.Reading(plant, PeriodKind.Hour, hour))], store.Cursor, now.ToUnixTimeMilliseconds());
+            store.Write([.. installation.Plants.Select(plant => DeskBench.Reading(plant, PeriodKind.Hour, hour))], store.Cursor, now.ToUnixTimeMilliseconds());
         }
-        using var wall = await house.As(Role.EnforcementLead);
+        using var wall = await installation.As(Role.EnforcementLead);
         var times = new List<double>();
         for (var round = -5; round < Rounds; round++)
         {

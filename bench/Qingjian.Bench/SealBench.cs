@@ -17,9 +17,9 @@ internal static class SealBench
     public static async Task<int> Run(string[] args)
     {
         var length = args.Length > 1 ? int.Parse(args[1], CultureInfo.InvariantCulture) : 5;
-        await using var house = await CrowdHouse.Open(1, new Dictionary<string, string?> { ["Schedule:Enabled"] = "false" });
-        var (converter, now, number) = (house.Services.GetRequiredService<PdfConverter>(), TimeProvider.System.GetUtcNow(), 0);
-        var picture = Made(await house.Services.GetRequiredService<SealDrawing>().Draw(Agency, null, SealPicture.Usual, default));
+        await using var installation = await CrowdInstallation.Open(1, new Dictionary<string, string?> { ["Schedule:Enabled"] = "false" });
+        var (converter, now, number) = (installation.Services.GetRequiredService<PdfConverter>(), TimeProvider.System.GetUtcNow(), 0);
+        var picture = Made(await installation.Services.GetRequiredService<SealDrawing>().Draw(Agency, null, SealPicture.Usual, default));
 
         var pdf = (await Timed("beforehand: LibreOffice, one paper", 3, () => Print(1)))[0];
         await Timed("beforehand: LibreOffice, ten papers in one start", 1, () => Print(10));

@@ -22,16 +22,16 @@ internal static class SourceBench
 
     private static async Task<int> Measure(int sources, int vehicles)
     {
-        await using var house = await CrowdHouse.Open(
+        await using var installation = await CrowdInstallation.Open(
             1,
             new Dictionary<string, string?> { ["Schedule:Enabled"] = "false", ["Web:Root"] = Path.GetFullPath("web/dist") }
         );
-        await using var scope = house.Services.CreateAsyncScope();
+        await using var scope = installation.Services.CreateAsyncScope();
         scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
         var db = scope.ServiceProvider.GetRequiredService<RegistryDb>();
         db.Database.SetCommandTimeout(600);
         await Fill(db, sources, vehicles);
-        using var page = await house.As(Role.SupervisionOfficer);
+        using var page = await installation.As(Role.SupervisionOfficer);
         var file = await db.Enterprises.Select(e => e.Id).FirstAsync();
         Console.WriteLine(FormattableString.Invariant($"{sources} sources, {vehicles} vehicles; {Times} calls each"));
         await Say("the first page in plain SQL", null, async () =>

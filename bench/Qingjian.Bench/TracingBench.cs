@@ -28,13 +28,13 @@ internal static class TracingBench
 
     private static async Task<int> Measure(int outfalls)
     {
-        await using var house = await CrowdHouse.Open(outfalls, new Dictionary<string, string?> { ["Schedule:Enabled"] = "false" });
-        var near = await Spread(house);
-        var (store, now) = (house.Services.GetRequiredService<IReadingStore>(), house.Clock.GetUtcNow());
+        await using var installation = await CrowdInstallation.Open(outfalls, new Dictionary<string, string?> { ["Schedule:Enabled"] = "false" });
+        var near = await Spread(installation);
+        var (store, now) = (installation.Services.GetRequiredService<IReadingStore>(), installation.Clock.GetUtcNow());
         var hour = BeijingTime.ClockOf(now).Date.AddHours(BeijingTime.ClockOf(now).Hour);
         foreach (var at in Enumerable.Range(-OutfallHours, OutfallHours).Select(back => hour.AddHours(back)))
-            store.Write([.. house.Plants.Select(plant => DeskBench.Reading(plant, PeriodKind.Hour, at))], store.Cursor, now.ToUnixTimeMilliseconds());
-        using var engineer = await house.As(Role.MonitoringEngineer);
+            store.Write([.. installation.Plants.Select(plant => DeskBench.Reading(plant, PeriodKind.Hour, at))], store.Cursor, now.ToUnixTimeMilliseconds());
+        using var engineer = await installation.As(Role.MonitoringEngineer);
         var end = BeijingTime.InstantOf(hour);
         var times = new List<double>();
         var sites = new List<string>();
@@ -65,9 +65,9 @@ internal static class TracingBench
     }
 
     /// <returns>How many lie in reach of the stations.</returns>
-    private static async Task<int> Spread(CrowdHouse house)
+    private static async Task<int> Spread(CrowdInstallation installation)
     {
-        await using var scope = house.Services.AsHouse();
+        await using var scope = installation.Services.AsSystem();
         var db = scope.ServiceProvider.GetRequiredService<RegistryDb>();
         var firms = await db.Enterprises.ToListAsync();
         var across = (int)Math.Ceiling(Math.Sqrt(firms.Count));

@@ -32,7 +32,7 @@ internal static class Addresses
         {
             while (true)
             {
-                var damaged = app.Services.GetRequiredService<HouseStore>().Damage.IsFound;
+                var damaged = app.Services.GetRequiredService<MainDatabase>().Damage.IsFound;
                 var code = damaged ? null : await app.Services.FirstAdministratorCode();
                 await File.WriteAllLinesAsync(file + ".new", damaged ? [DatabaseDamage.Refusal.Message] : Lines(app, code), ct);
                 File.Move(file + ".new", file, overwrite: true);

@@ -41,7 +41,7 @@ internal static class CommandLine
                 ResetFactor.Run(userName, settings)
             ),
             ("reset-factor", _) => Refuse("reset-factor 后面要写安全管理员的账号，例如：reset-factor anquan"),
-            ("move", _) => Startup.Guard("迁移", () => MoveHouse.Run(rest, Console.Out)),
+            ("move", _) => Startup.Guard("迁移", () => MoveToPostgres.Run(rest, Console.Out)),
             ("backup" or "restore", _) => Refuse($"{command} 后面要写备份目录，例如：{command} /srv/backup/2026-12-23"),
             _ => Refuse($"没有“{command}”这个命令。--help 列出全部命令。"),
         };

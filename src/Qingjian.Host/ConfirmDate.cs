@@ -9,7 +9,7 @@ internal static class ConfirmDate
     public static async Task<int> Run(DateOnly today, string[] settings)
     {
         await using var app = CommandSettings.Build(settings);
-        var why = await app.Services.GetRequiredService<HouseStore>().HasTable("platform_clock", CancellationToken.None)
+        var why = await app.Services.GetRequiredService<MainDatabase>().HasTable("platform_clock", CancellationToken.None)
             ? (await app.Services.ConfirmDate(today, CancellationToken.None))?.Message
             : "本版本尚未打开过这些数据。请先启动清鉴，再确认日期。";
         await (why is null ? Console.Out : Console.Error).WriteLineAsync(why ?? $"已确认今天是{BeijingTime.InChinese(today)}。");

@@ -98,7 +98,7 @@ internal static class Startup
     /// <summary>Runs the house until it is told to stop.</summary>
     public static async Task<int> Serve(string[] settings)
     {
-        await using (var app = House.Build(settings, builder => builder.Services.AddHostedService<ReturnMemory>().AddHostedService<WarmUp>()))
+        await using (var app = CompositionRoot.Build(settings, builder => builder.Services.AddHostedService<ReturnMemory>().AddHostedService<WarmUp>()))
         {
             try
             {
@@ -106,7 +106,7 @@ internal static class Startup
                 await Task.WhenAll(Addresses.Keep(app), app.WaitForShutdownAsync());
                 return 0;
             }
-            catch (Exception fault) when (app.Services.GetRequiredService<HouseStore>().Damage.IsMarkedBy(fault))
+            catch (Exception fault) when (app.Services.GetRequiredService<MainDatabase>().Damage.IsMarkedBy(fault))
             {
                 app.Logger.LogCritical(fault, "The start met a damaged database.");
             }
@@ -125,24 +125,24 @@ internal static class Startup
             await app.StartAsync();
             return;
         }
-        var house = app.Services.GetRequiredService<HouseStore>();
-        await LostData.RefuseNewStart(house, app.Configuration);
-        if (house.Kind == StorageKind.Embedded)
-            LocalDisk.Demand(house.Folder);
-        house.Hold();
-        Console.WriteLine($"数据目录：{Path.GetFullPath(house.Folder)}");
-        foreach (var torn in TornLog.In(house.Folder))
+        var database = app.Services.GetRequiredService<MainDatabase>();
+        await LostData.RefuseNewStart(database, app.Configuration);
+        if (database.Kind == StorageKind.Embedded)
+            LocalDisk.Demand(database.Folder);
+        database.Hold();
+        Console.WriteLine($"数据目录：{Path.GetFullPath(database.Folder)}");
+        foreach (var torn in TornLog.In(database.Folder))
             Console.WriteLine(torn);
-        if (!await StopOnDamage.IsFoundAtStart(house))
-            await house.Prove(CancellationToken.None);
-        if (house.Damage.IsFound || await StopOnDamage.IsLost(house))
+        if (!await StopOnDamage.IsFoundAtStart(database))
+            await database.Prove(CancellationToken.None);
+        if (database.Damage.IsFound || await StopOnDamage.IsLost(database))
         {
             await Console.Error.WriteLineAsync(DatabaseDamage.Refusal.Message);
             app.PrepareTls();
             await StartOrEnd(app);
             return;
         }
-        if (house.Kind == StorageKind.Postgres && PostgresFitness.Warning(await house.Postgres.ServerVersion(CancellationToken.None)) is { } warning)
+        if (database.Kind == StorageKind.Postgres && PostgresFitness.Warning(await database.Postgres.ServerVersion(CancellationToken.None)) is { } warning)
             Console.WriteLine(warning);
         await using var turn = await app.Services.TakeTurnToStart(Console.WriteLine, CancellationToken.None);
         await app.Services.WaitForStores(Console.WriteLine, CancellationToken.None);
@@ -153,17 +153,17 @@ internal static class Startup
             app.Services.DemandOthersStopped();
             await app.Services.GetRequiredService<CaughtUp>().Forget(CancellationToken.None);
         }
-        ProgramVersions.Note(house.Folder, app.Services.GetRequiredService<TimeProvider>().GetUtcNow(), state);
+        ProgramVersions.Note(database.Folder, app.Services.GetRequiredService<TimeProvider>().GetUtcNow(), state);
         await migrations.Run(CancellationToken.None);
         // Before anything asks for the ScheduleHold, which is made from this state.
-        if (await RestoreMark.IsLeft(house, CancellationToken.None))
-            house.Restored.Hold();
-        if (await RestoreMark.Unconfirmed(house, CancellationToken.None) is not null)
+        if (await RestoreMark.IsLeft(database, CancellationToken.None))
+            database.Restored.Hold();
+        if (await RestoreMark.Unconfirmed(database, CancellationToken.None) is not null)
             Console.WriteLine("这是从备份恢复的只读副本。如原系统已停用，请执行 qingjian confirm-restore。");
         var wrongClock = await app.Services.CheckClock(CancellationToken.None);
         if (wrongClock is not null)
             Console.WriteLine($"{wrongClock}。办理和定时任务已暂停。请校正时钟；如时间无误，请在页面上确认日期，或执行 qingjian confirm-date 年-月-日。");
-        await app.Services.JoinHouse(Console.WriteLine, CancellationToken.None);
+        await app.Services.JoinInstallation(Console.WriteLine, CancellationToken.None);
         await KeyRotation.Begin(app.Services, Console.WriteLine, CancellationToken.None);
         await app.Services.RecallSettings(CancellationToken.None);
         await app.Services.GetRequiredService<ReadOnlyCopy>().ReleaseIfConfirmed(CancellationToken.None);

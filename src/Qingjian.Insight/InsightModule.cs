@@ -100,7 +100,7 @@ public static class InsightModule
         services.AddDrills();
         services.AddPortraits();
         services.AddRecurring<TellFollowers>(TellFollowers.Every);
-        services.AddOptions<PublicOptions>().Configure(house => house.Address = configuration["Site:PublicAddress"] ?? "");
+        services.AddOptions<PublicOptions>().Configure(installation => installation.Address = configuration["Site:PublicAddress"] ?? "");
         services.AddAnalysis().AddBoards().AddCanvassing();
         services.AddMessageKind("report.sent", "分析报告");
         services.AddOptions<ReportOptions>().BindChecked("Reports");

@@ -13,7 +13,7 @@ internal sealed class MattersDb(
     DbContextOptions<MattersDb> options,
     CallerContext caller,
     TimeProvider clock,
-    IEnumerable<WingRows> wings,
+    IEnumerable<FeatureTables> wings,
     IPostHolders holders
 ) : ModuleDb(options, caller, clock)
 {

@@ -106,14 +106,14 @@ public static class MattersModule
     /// <summary>Gives the demo city permit reports; does nothing in an installation that has any.</summary>
     public static async Task SeedDemoPermits(this IServiceProvider services, string file, CancellationToken ct)
     {
-        await using var scope = services.AsHouse();
+        await using var scope = services.AsSystem();
         await ActivatorUtilities.CreateInstance<SeedPermitReports>(scope.ServiceProvider).Run(file, ct);
     }
 
     /// <summary>Gives a new demo city tables that do not agree.</summary>
     public static async Task SeedDemoCrossTables(this IServiceProvider services, string area, bool besideClues, CancellationToken ct)
     {
-        await using var scope = services.AsHouse();
+        await using var scope = services.AsSystem();
         await ActivatorUtilities.CreateInstance<SeedCrossTables>(scope.ServiceProvider).Run(area, besideClues, ct);
     }
 
@@ -127,7 +127,7 @@ public static class MattersModule
     public static async Task RecallStoredQuotes(this IServiceProvider services, CancellationToken ct) =>
         StoredQuotes.Add(
             await services
-                .GetRequiredService<HouseStore>()
+                .GetRequiredService<MainDatabase>()
                 .Rows(
                     "SELECT words_before, hidden, words_after FROM matters_stored_quote",
                     row => new Quote(row.GetString(0), row.GetString(1), row.GetString(2)),

@@ -44,23 +44,23 @@ public static class PlatformModule
     public static IServiceCollection AddPlatform(this IServiceCollection services, IConfiguration configuration)
     {
         services
-            .AddOptions<HouseOptions>()
+            .AddOptions<StorageOptions>()
             .BindChecked("Storage")
             .ValidateOnStart()
             .PostConfigure<Microsoft.Extensions.Hosting.IHostEnvironment>(
-                (house, program) =>
-                    (house.LawFolder, house.LocalLawFolder) = (Path.Combine(program.ContentRootPath, house.LawFolder), configuration["Law:LocalFolder"])
+                (storage, program) =>
+                    (storage.LawFolder, storage.LocalLawFolder) = (Path.Combine(program.ContentRootPath, storage.LawFolder), configuration["Law:LocalFolder"])
             );
         services.TryAddSingleton(TimeProvider.System);
-        services.AddSingleton<HouseStore>().AddSingleton<Migrations>().AddSingleton<CaughtUp>().AddSingleton<LiveSignals>();
+        services.AddSingleton<MainDatabase>().AddSingleton<Migrations>().AddSingleton<CaughtUp>().AddSingleton<LiveSignals>();
         services.AddSingleton<DataMigrations>();
         services.AddKeyedScoped<IDataMigration, WriteMissingTurns>(DataMigration.InboxItems);
         services.AddKeyedScoped<IDataMigration, EnterEarlierSteps>(DataMigration.StepEvidence);
         services.AddSingleton<LiveLines>().AddHostedService(all => all.GetRequiredService<LiveLines>());
-        services.AddSingleton(all => all.GetRequiredService<HouseStore>().Restored);
+        services.AddSingleton(all => all.GetRequiredService<MainDatabase>().Restored);
         services.TryAddSingleton(all => new ScheduleHold(all.GetRequiredService<RestoredCopy>().Confirmed));
         services.AddCluster(configuration);
-        services.AddSingleton(all => all.GetRequiredService<HouseStore>().Writes).AddSingleton<KeptAnswers>().AddSingleton<AnswerSharing>();
+        services.AddSingleton(all => all.GetRequiredService<MainDatabase>().Writes).AddSingleton<KeptAnswers>().AddSingleton<AnswerSharing>();
         services.AddSingleton(_ => new ReadingTurns(Environment.ProcessorCount));
         services.AddHealthChecks().AddCheck<StoreCheck>("store", failureStatus: null, tags: [], timeout: TimeSpan.FromSeconds(5));
         services.AddModuleDb<PlatformDb>("platform");
@@ -69,7 +69,7 @@ public static class PlatformModule
         services.AddSingleton<Law.OwnLaw>();
         services.AddScoped(scope => new StepFeed(scope.GetRequiredService<PlatformDb>()));
         services.AddScoped(scope => new AuditTrail(scope.GetRequiredService<PlatformDb>()));
-        services.AddScoped(scope => new FileStore(scope.GetRequiredService<PlatformDb>(), scope.GetRequiredService<HouseStore>(), scope));
+        services.AddScoped(scope => new FileStore(scope.GetRequiredService<PlatformDb>(), scope.GetRequiredService<MainDatabase>(), scope));
         services.AddSingleton<SharedContents>();
         services.AddScoped(scope => new InformantFiles(scope.GetRequiredService<PlatformDb>(), scope.GetRequiredService<FileStore>()));
         services.AddStrangers();
@@ -78,12 +78,12 @@ public static class PlatformModule
         services.AddAssistant();
         services.AddSingleton(all =>
         {
-            var house = all.GetRequiredService<HouseStore>();
-            return new FileParts(house.Folder, all.GetRequiredService<TimeProvider>(), house.Shared ? new(house.Postgres) : null);
+            var database = all.GetRequiredService<MainDatabase>();
+            return new FileParts(database.Folder, all.GetRequiredService<TimeProvider>(), database.Shared ? new(database.Postgres) : null);
         });
         services.AddSingleton<PhotoDecoders>().AddScoped<MarkedCopies>().AddRecurring<ForgetAbandonedParts>(ForgetAbandonedParts.Every);
         services.AddScoped<IInboxSource, FontInbox>().AddRecurring<LookAtFonts>(LookAtFonts.Every);
-        services.AddSingleton<HouseClock>().AddRecurring<AskDatabaseClock>(AskDatabaseClock.Every).AddClockHold();
+        services.AddSingleton<MachineClock>().AddRecurring<AskDatabaseClock>(AskDatabaseClock.Every).AddClockHold();
         services.AddScoped<IInboxSource, JumpInbox>().AddScoped<IInboxSource, NumberCheckInbox>().AddScoped<IInboxSource, OldDuplicateInbox>();
         services.AddScoped<WholeInbox>().AddSetting(Menu.MenuModule.Parts);
         services.AddSingleton<Dispatcher>();
@@ -96,7 +96,7 @@ public static class PlatformModule
         services.AddMessages();
         services.AddScoped(all => new Lives.StepProofs(
             all.GetRequiredService<PlatformDb>(),
-            all.GetRequiredService<HouseLog>(),
+            all.GetRequiredService<LocalEvidenceLog>(),
             all.GetRequiredService<Sequencer>()
         ));
         services.AddSingleton<SealDrawing>();
@@ -119,7 +119,7 @@ public static class PlatformModule
     public static IServiceCollection AddModuleDb<TDb>(this IServiceCollection services, string module)
         where TDb : ModuleDb
     {
-        services.AddDbContext<TDb>((all, builder) => all.GetRequiredService<HouseStore>().Configure(builder), optionsLifetime: ServiceLifetime.Singleton);
+        services.AddDbContext<TDb>((all, builder) => all.GetRequiredService<MainDatabase>().Configure(builder), optionsLifetime: ServiceLifetime.Singleton);
         services.AddSingleton(new TablesOf(scope => scope.GetRequiredService<TDb>().Model));
         return services.AddSingleton(new MigrationSource(module, typeof(TDb).Assembly));
     }

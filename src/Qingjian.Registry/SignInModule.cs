@@ -100,7 +100,7 @@ public static class SignInModule
     /// <returns>Why it was not done; null when it was.</returns>
     public static async Task<Refusal?> ResetSecondFactor(this IServiceProvider services, string userName, CancellationToken ct)
     {
-        await using var scope = services.AsHouse();
+        await using var scope = services.AsSystem();
         return await RestoreAccess.ResetFactorOnServer(userName, scope.ServiceProvider, ct);
     }
 

@@ -113,21 +113,21 @@ internal sealed class BusyCluster(PatroniServers three, int perSecond) : IAsyncD
 
     private void Compare(HashSet<string> answered)
     {
-        var settings = new HouseOptions
+        var settings = new StorageOptions
         {
             Kind = StorageKind.Postgres,
             ConnectionString = three.ConnectionString,
             Folder = folder,
         };
-        using var house = new HouseStore(Options.Create(settings));
-        using var store = new PostgresRawStore(house.Postgres, house);
+        using var database = new MainDatabase(Options.Create(settings));
+        using var store = new PostgresRawStore(database.Postgres, database);
         List<string> stored = [];
         for (var at = 0L; store.Next(at) is { } chunk; at = chunk.Last)
             foreach (var packet in chunk)
                 stored.Add(Encoding.ASCII.GetString(packet.Frame));
         answered.Except(stored).Count().ShouldBe(0, "lost: answered and not stored with these bytes");
         stored.Count.ShouldBe(answered.Count, "doubled, or stored and never sent so");
-        using var keys = house.Postgres.CreateCommand("SELECT count(*) FROM monitoring.raw_packet");
+        using var keys = database.Postgres.CreateCommand("SELECT count(*) FROM monitoring.raw_packet");
         keys.ExecuteScalar().ShouldBe((long)answered.Count, "keys, counted past the product's own reader");
     }
 

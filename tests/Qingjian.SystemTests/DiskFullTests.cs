@@ -114,9 +114,9 @@ public sealed class DiskFullTests(ITestOutputHelper output)
     // The next request of each session wants to note that it was seen, and the next write of house data needs new room.
     private static void LeaveNoSlack(string folder)
     {
-        using var house = new SqliteConnection($"Data Source={Path.Combine(folder, "house.db")};Pooling=False");
-        house.Open();
-        using var age = new SqliteCommand("UPDATE registry_session SET seen_at = seen_at - 120000; PRAGMA wal_checkpoint(TRUNCATE)", house);
+        using var installation = new SqliteConnection($"Data Source={Path.Combine(folder, "house.db")};Pooling=False");
+        installation.Open();
+        using var age = new SqliteCommand("UPDATE registry_session SET seen_at = seen_at - 120000; PRAGMA wal_checkpoint(TRUNCATE)", installation);
         age.ExecuteNonQuery();
     }
 

@@ -43,52 +43,52 @@ public sealed class UpgradeTests(ITestOutputHelper output) : IDisposable
 
     private async Task KillAndResume(StorageKind kind)
     {
-        Released house;
+        Released installation;
         var kills = 0;
         do
         {
-            house = await Unpack(kind);
-            await using var app = House.Build(house.Settings);
+            installation = await Unpack(kind);
+            await using var app = CompositionRoot.Build(installation.Settings);
             var migrations = app.Services.GetRequiredService<Migrations>();
             var left = new List<int> { (await migrations.Look(default)).Waiting.Count };
             // A kill that comes too late for the last migration does not count.
             for (var turn = Campaign.Size(2, 5); turn > 0 && left[^1] > 0; turn--)
             {
-                await KillAfter(house, random.Next(1, Math.Max(2, left[^1] / turn)));
+                await KillAfter(installation, random.Next(1, Math.Max(2, left[^1] / turn)));
                 left.Add((await migrations.Look(default)).Waiting.Count);
                 kills += left[^1] > 0 ? 1 : 0;
             }
             await migrations.Run(default);
-            (await house.Rows.LostIn(house.Folder, house.Database)).ShouldBeEmpty();
+            (await installation.Rows.LostIn(installation.Folder, installation.Database)).ShouldBeEmpty();
             output.WriteLine($"{kind}: migrations left before and after each kill {string.Join(' ', left)}; rows lost 0");
         } while (kills < Campaign.Size(2, 25));
 
         // The released data grow older each day, and the program would take that for a jump of the clock.
-        (await CommandLine.Run(["confirm-date", $"{BeijingTime.DayOf(DateTimeOffset.UtcNow):O}", .. house.Settings])).ShouldBe(0);
-        await using (var program = HostProcess.Start(house.Folder, Ports.Free(), house.Settings))
+        (await CommandLine.Run(["confirm-date", $"{BeijingTime.DayOf(DateTimeOffset.UtcNow):O}", .. installation.Settings])).ShouldBe(0);
+        await using (var program = HostProcess.Start(installation.Folder, Ports.Free(), installation.Settings))
         {
             await program.Ready();
             (await program.Stop()).ShouldBe(0, program.Said);
         }
-        (await CommandLine.Run(["check", .. house.Settings])).ShouldBe(0);
-        (await CommandLine.Run(["can-undo", .. house.Settings])).ShouldBe(1, "the start that came to its end migrated nothing, but the killed ones did");
-        await NewerDataAreRefusedUntouched(house);
+        (await CommandLine.Run(["check", .. installation.Settings])).ShouldBe(0);
+        (await CommandLine.Run(["can-undo", .. installation.Settings])).ShouldBe(1, "the start that came to its end migrated nothing, but the killed ones did");
+        await NewerDataAreRefusedUntouched(installation);
     }
 
     [Fact]
     [Trait("run", "long")]
     public async Task A_killed_move_is_run_again_and_loses_nothing()
     {
-        var (house, database) = (await Unpack(StorageKind.Embedded), PostgresServer.NewDatabase());
-        await using (var app = House.Build(house.Settings))
+        var (installation, database) = (await Unpack(StorageKind.Embedded), PostgresServer.NewDatabase());
+        await using (var app = CompositionRoot.Build(installation.Settings))
             await app.Services.GetRequiredService<Migrations>().Run(default);
-        var rows = await StoredRows.Read(house.Folder, null);
+        var rows = await StoredRows.Read(installation.Folder, null);
         await using var target = new NpgsqlConnection($"{database};Pooling=False");
         await target.OpenAsync();
         var kills = 0;
         do
         {
-            await using var move = HostProcess.Start(house.Folder, Ports.Free(), command: ["move", "--to", database]);
+            await using var move = HostProcess.Start(installation.Folder, Ports.Free(), command: ["move", "--to", database]);
             await Patience.Until(() => move.HasExited || move.Said.Contains("最后一遍", StringComparison.Ordinal), "it carries", () => move.Said);
             await Task.Delay(random.Next(100, 400 * (kills + 1)));
             await move.Kill();
@@ -98,30 +98,30 @@ public sealed class UpgradeTests(ITestOutputHelper output) : IDisposable
             await Patience.Until(() => others.ExecuteScalar() is 1L, "its sessions end");
         } while (MoveMarks.IsUnderWay(target) && ++kills < Campaign.Size(1, 20));
         if (MoveMarks.IsUnderWay(target))
-            (await CommandLine.Run(["move", "--to", database, .. house.Settings])).ShouldBe(0);
-        (await rows.LostIn(house.Folder, database)).Where(line => !line.StartsWith("platform_migration", StringComparison.Ordinal)).ShouldBeEmpty();
+            (await CommandLine.Run(["move", "--to", database, .. installation.Settings])).ShouldBe(0);
+        (await rows.LostIn(installation.Folder, database)).Where(line => !line.StartsWith("platform_migration", StringComparison.Ordinal)).ShouldBeEmpty();
         output.WriteLine($"move killed {kills} times; rows lost 0");
     }
 
     // To the program they are what its own data are to an older one.
-    private static async Task NewerDataAreRefusedUntouched(Released house)
+    private static async Task NewerDataAreRefusedUntouched(Released installation)
     {
-        await using var app = House.Build([.. house.Settings, "--Urls=http://127.0.0.1:0", "--Gateway:Address=127.0.0.1", "--Gateway:Port=0"]);
-        await using (var connection = await app.Services.GetRequiredService<HouseStore>().Open(default))
+        await using var app = CompositionRoot.Build([.. installation.Settings, "--Urls=http://127.0.0.1:0", "--Gateway:Address=127.0.0.1", "--Gateway:Port=0"]);
+        await using (var connection = await app.Services.GetRequiredService<MainDatabase>().Open(default))
         {
             await using var newer = connection.CreateCommand();
             newer.CommandText = "INSERT INTO platform_migration VALUES ('platform', 9999, '9999-later.sql', '', 0)";
             await newer.ExecuteNonQueryAsync();
         }
-        await File.AppendAllTextAsync(Path.Combine(house.Folder, "versions"), "2030-01-01T00:00:00Z 9.0\n");
+        await File.AppendAllTextAsync(Path.Combine(installation.Folder, "versions"), "2030-01-01T00:00:00Z 9.0\n");
         (await Should.ThrowAsync<UnfitStoreException>(app.Start)).Message.ShouldContain("请使用新版本启动");
-        ProgramVersions.Read(house.Folder)[^1].Version.ShouldBe("9.0");
+        ProgramVersions.Read(installation.Folder)[^1].Version.ShouldBe("9.0");
     }
 
-    private static async Task KillAfter(Released house, int migrations)
+    private static async Task KillAfter(Released installation, int migrations)
     {
-        string[] settings = [.. house.Settings, $"--Logging:LogLevel:{typeof(Migrations).FullName}=Information"];
-        await using var program = HostProcess.Start(house.Folder, Ports.Free(), settings);
+        string[] settings = [.. installation.Settings, $"--Logging:LogLevel:{typeof(Migrations).FullName}=Information"];
+        await using var program = HostProcess.Start(installation.Folder, Ports.Free(), settings);
         using var limit = new CancellationTokenSource(Patience.Limit);
         // A migration takes a few milliseconds.
         while (Regex.Count(program.Said, "Migrated ") < migrations)

@@ -97,13 +97,13 @@ internal static class Archive
     {
         private static readonly (double Level, double Spread, int Decimals, bool Converted, bool Flow)[] Kinds =
         [
-            .. CrowdHouse.PlantAt(0).Factors.Select(factor => (factor.Level, factor.Spread, factor.Decimals, factor.Converted, factor.Code == "a00000")),
+            .. CrowdInstallation.PlantAt(0).Factors.Select(factor => (factor.Level, factor.Spread, factor.Decimals, factor.Converted, factor.Code == "a00000")),
         ];
         private static readonly Layout Layout = Layouts.Shared.Get(
             Encoding.ASCII.GetBytes(
                 string.Join(
                     ';',
-                    CrowdHouse
+                    CrowdInstallation
                         .PlantAt(0)
                         .Factors.Select(factor =>
                             $"{factor.Code}:Min,Avg,Max{(factor.Converted ? ",ZsMin,ZsAvg,ZsMax,Cou" : factor.Code == "a00000" ? ",Cou" : "")},Flag"
@@ -124,7 +124,7 @@ internal static class Archive
         public Kiln(int place, long seed)
         {
             // One logger in four sends a decimal more, one in five leaves out zeros at the end.
-            (Mn, fine, trims, size) = (CrowdHouse.PlantAt(place).Mn, place % 4 == 1, place % 5 == 2, 0.4 + place * 7 % 13 / 10.0);
+            (Mn, fine, trims, size) = (CrowdInstallation.PlantAt(place).Mn, place % 4 == 1, place % 5 == 2, 0.4 + place * 7 % 13 / 10.0);
             state = ((ulong)seed * 1_000_003 + (ulong)place) * 0x9E3779B97F4A7C15;
         }
 

@@ -70,7 +70,7 @@ internal static class BillionBench
         );
         await Time(
             "all outfalls by area, medium, state and name (goal 3 s)",
-            _ => $"latest?division=611000&medium=air&state=within&q={CrowdHouse.NamePrefix}&size=50",
+            _ => $"latest?division=611000&medium=air&state=within&q={CrowdInstallation.NamePrefix}&size=50",
             answer => answer["items"]
         );
 

@@ -134,7 +134,7 @@ internal static class BrokerBench
 
     private static (string Mn, byte[] Frame) Packet(int place)
     {
-        var (plant, frame) = (CrowdHouse.PlantAt(place), new ArrayBufferWriter<byte>());
+        var (plant, frame) = (CrowdInstallation.PlantAt(place), new ArrayBufferWriter<byte>());
         new Uploads(plant, place).Realtime(frame, Begin);
         return (plant.Mn, frame.WrittenSpan.ToArray());
     }

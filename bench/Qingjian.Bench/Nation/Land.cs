@@ -17,18 +17,18 @@ namespace Qingjian.Bench.Nation;
 
 /// <summary>The whole product with a crowd of outfalls and the three alarm conditions of the demo: one program, or a cluster of one for loggers and pages and
 /// some workers. All run in this process.</summary>
-internal sealed class Land(CrowdHouse front, IReadOnlyList<CrowdHouse> workers) : IAsyncDisposable
+internal sealed class Land(CrowdInstallation front, IReadOnlyList<CrowdInstallation> workers) : IAsyncDisposable
 {
-    /// <summary>Outfalls of <see cref="CrowdHouse.SmallCounty"/>.</summary>
+    /// <summary>Outfalls of <see cref="CrowdInstallation.SmallCounty"/>.</summary>
     public const int County = 200;
 
     private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(50);
 
     /// <summary>Takes packets and serves pages.</summary>
-    public CrowdHouse Front => front;
+    public CrowdInstallation Front => front;
 
     /// <summary>Runs the jobs.</summary>
-    public CrowdHouse Worker => workers[0];
+    public CrowdInstallation Worker => workers[0];
 
     /// <param name="workers">0 for a program that serves alone.</param>
     /// <param name="scheduled">Whether jobs run by themselves.</param>
@@ -37,17 +37,17 @@ internal sealed class Land(CrowdHouse front, IReadOnlyList<CrowdHouse> workers) 
         var key = Path.Combine(ground.Folder, "master.key");
         if (workers > 0)
             MasterKey.Make(key);
-        var front = await CrowdHouse.Open(outfalls, Settings("front", "gateway,web,public"), clock, County);
+        var front = await CrowdInstallation.Open(outfalls, Settings("front", "gateway,web,public"), clock, County);
         ground.OnPostgres("ANALYZE");
-        await using (var scope = front.Services.GetRequiredService<IServiceScopeFactory>().AsHouse())
+        await using (var scope = front.Services.GetRequiredService<IServiceScopeFactory>().AsSystem())
         {
             await ActivatorUtilities.CreateInstance<SeedConditions>(scope.ServiceProvider).Run(default);
             var (conditions, now) = (scope.ServiceProvider.GetRequiredService<MonitoringDb>().Set<AlarmCondition>(), clock.GetUtcNow());
             await conditions.ExecuteUpdateAsync(set => set.SetProperty(condition => condition.StartsAt, now));
         }
-        List<CrowdHouse> working = workers == 0 ? [front] : [];
+        List<CrowdInstallation> working = workers == 0 ? [front] : [];
         while (working.Count < workers)
-            working.Add(await CrowdHouse.Open(0, Settings($"worker{working.Count}", "worker"), clock));
+            working.Add(await CrowdInstallation.Open(0, Settings($"worker{working.Count}", "worker"), clock));
         var lanes = working.ConvertAll(worker => worker.Services.GetRequiredService<OwnLanes>());
         while (lanes.Exists(own => own.Mine.IsEmpty) || lanes.Sum(own => BitOperations.PopCount((uint)own.Mine.Bits)) != Lanes.Count)
             await Task.Delay(LookEvery);
@@ -97,7 +97,7 @@ internal sealed class Land(CrowdHouse front, IReadOnlyList<CrowdHouse> workers) 
     /// <summary>How far the work behind the answers has come.</summary>
     public async Task<(long Hours, int FactsWaiting)> SoFar()
     {
-        await using var scope = front.Services.GetRequiredService<IServiceScopeFactory>().AsHouse();
+        await using var scope = front.Services.GetRequiredService<IServiceScopeFactory>().AsSystem();
         var (db, hour) = (scope.ServiceProvider.GetRequiredService<PlatformDb>(), (int)Judgement.LimitPeriod.Hour);
         var hours = await db.Database.SqlQuery<long>($"""SELECT count(*) AS "Value" FROM monitoring_judged WHERE period = {hour}""").SingleAsync();
         return (hours, await db.Outbox.CountAsync(row => row.ToldAt == null));
@@ -106,7 +106,7 @@ internal sealed class Land(CrowdHouse front, IReadOnlyList<CrowdHouse> workers) 
     /// <summary>What the house has made of its packets, so that a run that did nothing cannot look cheap.</summary>
     public async Task<(int Hours, int Orders, int Standings)> Made()
     {
-        await using var scope = front.Services.GetRequiredService<IServiceScopeFactory>().AsHouse();
+        await using var scope = front.Services.GetRequiredService<IServiceScopeFactory>().AsSystem();
         var db = scope.ServiceProvider.GetRequiredService<MonitoringDb>();
         var hours = await new JudgedRows(db).Read(Judgement.LimitPeriod.Hour, null, 0, int.MaxValue, default);
         return (hours.Count, await db.Orders.CountAsync(), await db.Set<AlarmStanding>().CountAsync());
@@ -114,7 +114,7 @@ internal sealed class Land(CrowdHouse front, IReadOnlyList<CrowdHouse> workers) 
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var house in workers.Union([front]))
-            await house.DisposeAsync();
+        foreach (var installation in workers.Union([front]))
+            await installation.DisposeAsync();
     }
 }

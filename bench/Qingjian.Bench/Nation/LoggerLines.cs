@@ -149,8 +149,8 @@ internal sealed class LoggerLines(int port, int outfalls) : IDisposable
     // One outfall in a hundred is far over its limit in every hour.
     private static async Task Send(Link link, int place, Upload upload)
     {
-        var (uploads, change) = (new Uploads(CrowdHouse.PlantAt(place), FirstPlace + place), upload.Command == 2061 && place % 100 == 0 ? 40 : 1);
-        if (!await CrowdHouse.Send(link, uploads, upload.Command, upload.Start, change))
+        var (uploads, change) = (new Uploads(CrowdInstallation.PlantAt(place), FirstPlace + place), upload.Command == 2061 && place % 100 == 0 ? 40 : 1);
+        if (!await CrowdInstallation.Send(link, uploads, upload.Command, upload.Start, change))
             throw new IOException($"Packet {upload.Command} of logger {place} was not answered.");
     }
 }

@@ -118,7 +118,7 @@ internal sealed class NationBench(Ground ground, Land land, LoggerLines loggers,
     private async Task Play(DateTime midnight, int minutes)
     {
         // Backups have figures of their own.
-        var kinds = jobs.Kinds.Where(kind => kind.Room != "Host").ToList();
+        var kinds = jobs.Kinds.Where(kind => kind.Project != "Host").ToList();
         var begin = midnight.AddMinutes(-10);
         await Send("start", 0, new(2011, begin), new(2051, begin.AddMinutes(-10)));
         foreach (var kind in kinds)
@@ -148,7 +148,7 @@ internal sealed class NationBench(Ground ground, Land land, LoggerLines loggers,
             Task.FromResult(land.Worker.Services.GetRequiredService<IRawStore>().Repack(long.MaxValue / 2, default))
         );
         await Ask("pages of the whole", "611000", 6);
-        await Ask("pages of the counties", CrowdHouse.SmallCounty, 6.0 * Math.Max(1, outfalls / Land.County));
+        await Ask("pages of the counties", CrowdInstallation.SmallCounty, 6.0 * Math.Max(1, outfalls / Land.County));
         clock.StandAt(BeijingTime.InstantOf(midnight.AddHours(12.2)));
         foreach (var name in NightJobs)
             await Run(kinds.Single(kind => kind.Type.Name == name), 1.0 / 24);

@@ -49,14 +49,14 @@ internal sealed class Crowd
 
     public static async Task Run(Place place, TimeSpan length)
     {
-        await using var house = await place.Open(scheduled: true);
+        await using var installation = await place.Open(scheduled: true);
         using var queries = new Queries(place);
         var crowd = new Crowd();
         List<Person> people = [];
         for (var number = 0; number < Place.People; number++)
         {
             var (heads, area) = (number % 3 == 0, number % 10 == 0 ? City : Counties[number % 7]);
-            var client = await house.As(heads ? Role.EnforcementLead : Role.EnforcementOfficer, $"person{number}", area);
+            var client = await installation.As(heads ? Role.EnforcementLead : Role.EnforcementOfficer, $"person{number}", area);
             client.Timeout = Timeout.InfiniteTimeSpan;
             people.Add(new(client, heads, area));
         }
@@ -64,7 +64,7 @@ internal sealed class Crowd
         using var cancellation = new CancellationTokenSource(Arrival + length);
         var (tally, end) = (new Tally(), crowd.Now + (Arrival + length).TotalMilliseconds);
         var working = Task.WhenAll([
-            .. Place.Plants.Select(each => new Logger(each.Plant, each.Place, "127.0.0.1", house.Gateway.Port, house.Clock, tally).Run(0, cancellation.Token)),
+            .. Place.Plants.Select(each => new Logger(each.Plant, each.Place, "127.0.0.1", installation.Gateway.Port, installation.Clock, tally).Run(0, cancellation.Token)),
             .. people.Select((person, number) => Until(crowd.Sit(person, new Random(number), cancellation.Token))),
             Until(crowd.Act(people, cancellation.Token)),
         ]);

@@ -19,22 +19,22 @@ internal static class Day
 
     public static async Task Run(Place place, int hours)
     {
-        await using var house = await place.Open(scheduled: false);
+        await using var installation = await place.Open(scheduled: false);
         var filling = Stopwatch.StartNew();
-        await house.Services.GetRequiredService<DataMigrations>().Run(DataMigration.SearchIndex, default);
+        await installation.Services.GetRequiredService<DataMigrations>().Run(DataMigration.SearchIndex, default);
         Console.WriteLine($"copies entered into the search index: {filling.Elapsed.TotalSeconds:0} s");
         using var queries = new Queries(place);
-        using var lead = await house.As(Role.EnforcementLead, "person1");
+        using var lead = await installation.As(Role.EnforcementLead, "person1");
         var longest = new Dictionary<string, (double Seconds, long Queries)>();
-        Console.WriteLine($"work that was due at the start: {await RunJobs(house, longest, queries):0} s");
+        Console.WriteLine($"work that was due at the start: {await RunJobs(installation, longest, queries):0} s");
         Say(longest);
         longest.Clear();
-        await WorkOffBacklog(house, queries);
+        await WorkOffBacklog(installation, queries);
         var loggers = Place.Plants.Select(each => (each.Plant, Uploads: new Uploads(each.Plant, each.Place))).ToList();
         for (var hour = 1; hour <= hours; hour++)
         {
-            house.Clock.Behind = TimeSpan.FromHours(-hour);
-            var (now, watch, unanswered) = (BeijingTime.ClockOf(house.Clock.GetUtcNow()), Stopwatch.StartNew(), 0);
+            installation.Clock.Behind = TimeSpan.FromHours(-hour);
+            var (now, watch, unanswered) = (BeijingTime.ClockOf(installation.Clock.GetUtcNow()), Stopwatch.StartNew(), 0);
             var past = now.Date.AddHours(now.Hour - 1);
             (int, DateTime)[] packets =
             [
@@ -45,40 +45,40 @@ internal static class Day
             ];
             await Parallel.ForEachAsync(loggers, new ParallelOptions { MaxDegreeOfParallelism = 64 }, async (logger, ct) =>
             {
-                await using var link = await Link.Open("127.0.0.1", house.Gateway.Port, null, ct);
+                await using var link = await Link.Open("127.0.0.1", installation.Gateway.Port, null, ct);
                 foreach (var (command, start) in packets)
-                    if (!await CrowdHouse.Send(link, logger.Uploads, command, start))
+                    if (!await CrowdInstallation.Send(link, logger.Uploads, command, start))
                         Interlocked.Increment(ref unanswered);
             });
-            await Judged(house);
+            await Judged(installation);
             var first = new Dictionary<string, (double Seconds, long Queries)>();
-            var (data, work) = (watch.Elapsed.TotalSeconds, await RunJobs(house, first, queries));
+            var (data, work) = (watch.Elapsed.TotalSeconds, await RunJobs(installation, first, queries));
             foreach (var (job, run) in first.Where(each => each.Value.Seconds > longest.GetValueOrDefault(each.Key).Seconds))
                 longest[job] = run;
             watch.Restart();
             foreach (var path in Asked)
                 await lead.GetByteArrayAsync(path);
             Console.WriteLine($"{now:HH}:00 data {data:0} s, {unanswered} unanswered; work {work:0} s; pages {watch.ElapsedMilliseconds} ms; {Place.Memory}");
-            await SayAsScheduled(house, first, queries);
-            await WorkOffBacklog(house, queries);
+            await SayAsScheduled(installation, first, queries);
+            await WorkOffBacklog(installation, queries);
         }
         Say(longest);
     }
 
     /// <summary>Waits until what was answered is stored and judged.</summary>
-    public static async Task Judged(CrowdHouse house)
+    public static async Task Judged(CrowdInstallation installation)
     {
-        house.Settle();
-        while (await house.Services.GetRequiredService<JudgeArrivals>().Step(default)) { }
+        installation.Settle();
+        while (await installation.Services.GetRequiredService<JudgeArrivals>().Step(default)) { }
     }
 
     /// <summary>Runs every recurring work once, and answers the seconds that it took.</summary>
-    /// <param name="house">The house.</param>
+    /// <param name="installation">The house.</param>
     /// <param name="longest">The longest run of each so far.</param>
     /// <param name="queries">Is told which work asks.</param>
-    public static async Task<double> RunJobs(CrowdHouse house, Dictionary<string, (double Seconds, long Queries)> longest, Queries? queries = null)
+    public static async Task<double> RunJobs(CrowdInstallation installation, Dictionary<string, (double Seconds, long Queries)> longest, Queries? queries = null)
     {
-        var rooms = typeof(House).Assembly.GetReferencedAssemblies().Where(room => room.Name!.StartsWith("Qingjian", StringComparison.Ordinal));
+        var rooms = typeof(CompositionRoot).Assembly.GetReferencedAssemblies().Where(room => room.Name!.StartsWith("Qingjian", StringComparison.Ordinal));
         var all = Stopwatch.StartNew();
         foreach (
             var job in rooms
@@ -86,16 +86,16 @@ internal static class Day
                 .Where(type => !type.IsAbstract && type.IsAssignableTo(typeof(IRecurring)))
         )
         {
-            var (seconds, asked, _) = await RunJob(house, job, queries);
+            var (seconds, asked, _) = await RunJob(installation, job, queries);
             if (seconds > longest.GetValueOrDefault(NameOf(job)).Seconds)
                 longest[NameOf(job)] = (seconds, asked);
         }
         return all.Elapsed.TotalSeconds;
     }
 
-    private static async Task<(double Seconds, long Queries, bool HasBacklog)> RunJob(CrowdHouse house, Type job, Queries? queries)
+    private static async Task<(double Seconds, long Queries, bool HasBacklog)> RunJob(CrowdInstallation installation, Type job, Queries? queries)
     {
-        await using var scope = house.Services.AsHouse();
+        await using var scope = installation.Services.AsSystem();
         var (watch, asked) = (Stopwatch.StartNew(), queries?.Count ?? 0);
         queries?.Asking = job.Name;
         var work = scope.ServiceProvider.GetService(job) as IRecurring;
@@ -106,13 +106,13 @@ internal static class Day
     }
 
     // The further portions after an upgrade and after midnight, without the rests between them.
-    private static async Task WorkOffBacklog(CrowdHouse house, Queries queries)
+    private static async Task WorkOffBacklog(CrowdInstallation installation, Queries queries)
     {
         var sums = new Dictionary<string, (double Seconds, long Queries)>();
-        foreach (var job in house.Services.GetServices<JobKind>().Where(job => job.Type.IsAssignableTo(typeof(QueuedJob))))
+        foreach (var job in installation.Services.GetServices<JobKind>().Where(job => job.Type.IsAssignableTo(typeof(QueuedJob))))
         {
             var (watch, asked) = (Stopwatch.StartNew(), queries.Count);
-            while ((await RunJob(house, job.Type, queries)).HasBacklog) { }
+            while ((await RunJob(installation, job.Type, queries)).HasBacklog) { }
             sums[NameOf(job.Type)] = (watch.Elapsed.TotalSeconds, queries.Count - asked);
         }
         Console.Write($"  further portions {sums.Values.Sum(sum => sum.Seconds):0.0} s: ");
@@ -120,15 +120,15 @@ internal static class Day
     }
 
     // A job's first run finds the hour's data. Each of its other runs in the hour counts as the middle one of three runs that find nothing new.
-    private static async Task SayAsScheduled(CrowdHouse house, Dictionary<string, (double Seconds, long Queries)> first, Queries queries)
+    private static async Task SayAsScheduled(CrowdInstallation installation, Dictionary<string, (double Seconds, long Queries)> first, Queries queries)
     {
         var hour = new Dictionary<string, (double Seconds, long Queries)>();
-        foreach (var job in house.Services.GetServices<JobKind>())
+        foreach (var job in installation.Services.GetServices<JobKind>())
         {
             var (times, once) = (TimeSpan.FromHours(1) / job.Every, first.GetValueOrDefault(NameOf(job.Type)));
             List<(double Seconds, long Queries, bool HasBacklog)> idle = [];
             while (times > 1 && idle.Count < 3)
-                idle.Add(await RunJob(house, job.Type, queries));
+                idle.Add(await RunJob(installation, job.Type, queries));
             var (again, share) = (idle.Order().ElementAtOrDefault(1), Math.Min(1, times));
             hour[NameOf(job.Type)] = (share * once.Seconds + (times - share) * again.Seconds, (long)(share * once.Queries + (times - share) * again.Queries));
         }

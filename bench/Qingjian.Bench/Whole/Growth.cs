@@ -11,13 +11,13 @@ internal static class Growth
 
     public static async Task Run(Place place, int percent)
     {
-        var options = new HouseOptions
+        var options = new StorageOptions
         {
             Folder = place.Folder,
             Kind = place.Postgres is null ? StorageKind.Embedded : StorageKind.Postgres,
             ConnectionString = place.Postgres,
         };
-        using var store = new HouseStore(Options.Create(options));
+        using var store = new MainDatabase(Options.Create(options));
         await using var db = await store.Open(default);
         var (copies, seed) = (new Copies(db), Seed.Of(place));
         await copies.Run(

@@ -18,8 +18,8 @@ internal static class LongExports
     {
         if (Array.FindAll(Routes, route => only == Alone || Regex.IsMatch(route, only)) is not [_, ..] routes)
             return;
-        await using var house = await place.Open(scheduled: false);
-        using var lead = await house.As(Role.EnforcementLead, "person1");
+        await using var installation = await place.Open(scheduled: false);
+        using var lead = await installation.As(Role.EnforcementLead, "person1");
         // The first requests of a process build its routes and compile their queries, which is no part of an export.
         await lead.GetStringAsync(Own);
         foreach (var route in routes)

@@ -7,7 +7,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Bench.Whole;
 
 /// <summary>The hours and days of the demo city's last week, for every copy of the city and every week before. They count as judged.</summary>
-internal sealed class PastReadings(Copies copies, HouseStore store, DateOnly today, int weeks)
+internal sealed class PastReadings(Copies copies, MainDatabase store, DateOnly today, int weeks)
 {
     private const long Week = 7 * 86_400;
     private static readonly PeriodKind[] Kinds = [PeriodKind.Hour, PeriodKind.Day];

@@ -50,10 +50,10 @@ internal sealed record Place(string Folder, string? Postgres)
     }
 
     /// <param name="scheduled">Whether recurring work runs by itself.</param>
-    public async Task<CrowdHouse> Open(bool scheduled)
+    public async Task<CrowdInstallation> Open(bool scheduled)
     {
         var watch = Stopwatch.StartNew();
-        var house = await CrowdHouse.Open(
+        var installation = await CrowdInstallation.Open(
             0,
             new Dictionary<string, string?>
             {
@@ -67,14 +67,14 @@ internal sealed record Place(string Folder, string? Postgres)
         );
         Console.WriteLine($"started in {watch.Elapsed.TotalSeconds:0.0} s: {Memory}");
         if (Seed.IsIn(this))
-            await DropWaitingEvents(house);
-        return house;
+            await DropWaitingEvents(installation);
+        return installation;
     }
 
     // The jobs find ten years of copies at once. What they announce about them would be delivered during the next stage.
-    private static async Task DropWaitingEvents(CrowdHouse house)
+    private static async Task DropWaitingEvents(CrowdInstallation installation)
     {
-        await using var db = await house.Services.GetRequiredService<HouseStore>().Open(default);
+        await using var db = await installation.Services.GetRequiredService<MainDatabase>().Open(default);
         if (await new Copies(db).Run("UPDATE platform_outbox SET told_at = at WHERE told_at IS NULL") is > 0 and var dropped)
             Console.WriteLine($"{dropped} waiting events dropped");
     }

@@ -24,15 +24,15 @@ internal sealed record Seed(DateOnly Today, string ClosedCase, string OpenCase, 
 
     public static async Task Sow(Place place)
     {
-        await using var house = await place.Open(scheduled: true);
-        await City(house);
-        await using var scope = house.Services.CreateAsyncScope();
+        await using var installation = await place.Open(scheduled: true);
+        await City(installation);
+        await using var scope = installation.Services.CreateAsyncScope();
         scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
         var registry = scope.ServiceProvider.GetRequiredService<RegistryDb>();
-        var closed = await PlayedCase.ToServed(house, registry);
-        await closed.Close(house);
-        var open = await PlayedCase.ToServed(house, registry);
-        var seed = new Seed(BeijingTime.DayOf(registry.Now), closed.Id, open.Id, await Arrive(house, registry));
+        var closed = await PlayedCase.ToServed(installation, registry);
+        await closed.Close(installation);
+        var open = await PlayedCase.ToServed(installation, registry);
+        var seed = new Seed(BeijingTime.DayOf(registry.Now), closed.Id, open.Id, await Arrive(installation, registry));
         await Read(
             await open.Officer.PostAsJsonAsync(
                 "/api/public/complaints",
@@ -45,38 +45,38 @@ internal sealed record Seed(DateOnly Today, string ClosedCase, string OpenCase, 
                 }
             )
         );
-        await Day.RunJobs(house, []);
+        await Day.RunJobs(installation, []);
         await File.WriteAllTextAsync(PathIn(place), JsonSerializer.Serialize(seed));
     }
 
     private static string PathIn(Place place) => Path.Combine(place.Folder, "seed.json");
 
-    private static async Task City(CrowdHouse house)
+    private static async Task City(CrowdInstallation installation)
     {
         using var cancellation = new CancellationTokenSource();
         var tally = new Tally();
         var loggers = Place
             .DemoPlants.Where(plant => plant.Habit is null)
-            .Select((plant, place) => new Logger(plant, place, "127.0.0.1", house.Gateway.Port, house.Clock, tally))
+            .Select((plant, place) => new Logger(plant, place, "127.0.0.1", installation.Gateway.Port, installation.Clock, tally))
             .ToList();
         var running = loggers.ConvertAll(logger => logger.Run(8, cancellation.Token));
         await Task.WhenAll(loggers.Select(logger => logger.History));
-        await Day.Judged(house);
-        await Day.RunJobs(house, []);
-        var phones = new Phones(house.Gateway.Port + 1, tally);
+        await Day.Judged(installation);
+        await Day.RunJobs(installation, []);
+        var phones = new Phones(installation.Gateway.Port + 1, tally);
         running.Add(phones.Run(cancellation.Token));
-        var people = new Townspeople(house.Pages, "Qingjian-Demo-2026", phones, new("127.0.0.1", house.Gateway.Port), house.Clock);
+        var people = new Townspeople(installation.Pages, "Qingjian-Demo-2026", phones, new("127.0.0.1", installation.Gateway.Port), installation.Clock);
         running.Add(people.Run(Task.CompletedTask, cancellation.Token));
         await Task.WhenAny(people.FirstRound, running[^1]);
         await cancellation.CancelAsync();
         await Task.WhenAll(running);
     }
 
-    private static async Task<string> Arrive(CrowdHouse house, RegistryDb registry)
+    private static async Task<string> Arrive(CrowdInstallation installation, RegistryDb registry)
     {
         var pair = await PlayedCase.Officers(registry);
-        using HttpClient lead = await house.As(Role.EnforcementLead),
-            officer = await house.As(Role.EnforcementOfficer, pair[0]);
+        using HttpClient lead = await installation.As(Role.EnforcementLead),
+            officer = await installation.As(Role.EnforcementOfficer, pair[0]);
         var enterpriseId = await registry.Enterprises.Select(each => each.Id).FirstAsync();
         var id = $"{(await Read(await lead.PostAsJsonAsync("/api/tasks", new { enterpriseId, element = "air", matter = "日常检查" })))["id"]}";
         await Take(lead, $"/api/tasks/{id}", "dispatch", new { lead = pair[0], second = pair[1] });

@@ -41,18 +41,18 @@ internal sealed class Sweep(List<HttpClient> people, HttpClient county, Queries 
     /// <param name="exports">The routes that answer with all rows of a list, once each, instead of the others.</param>
     public static async Task Run(Place place, string only, bool exports)
     {
-        await using var house = await place.Open(scheduled: false);
+        await using var installation = await place.Open(scheduled: false);
         using var queries = new Queries(place);
         var seed = Seed.Of(place);
         // On a later day, the pages about today, this month or this year may have nothing to read.
-        if (house.Clock.GetUtcNow() - BeijingTime.EndOf(seed.Today).AddHours(-1) is { Ticks: > 0 } late)
-            house.Clock.Behind = late;
-        var known = await Known(house, seed);
+        if (installation.Clock.GetUtcNow() - BeijingTime.EndOf(seed.Today).AddHours(-1) is { Ticks: > 0 } late)
+            installation.Clock.Behind = late;
+        var known = await Known(installation, seed);
         List<HttpClient> people = [];
         foreach (var role in Roles)
-            people.Add(await house.As(role, "person1"));
-        people.Add(await house.As(Role.Enterprise, enterpriseId: known["enterpriseId"]));
-        using var county = await house.As(Role.EnforcementLead, "person2", "611021");
+            people.Add(await installation.As(role, "person1"));
+        people.Add(await installation.As(Role.Enterprise, enterpriseId: known["enterpriseId"]));
+        using var county = await installation.As(Role.EnforcementLead, "person2", "611021");
         people.ForEach(person => person.Timeout = Timeout.InfiniteTimeSpan);
         var sweep = new Sweep(people, county, queries, known, exports);
         var routes = JsonNode.Parse(await people[0].GetStringAsync("/openapi/v1.json"))!["paths"]!.AsObject();
@@ -70,9 +70,9 @@ internal sealed class Sweep(List<HttpClient> people, HttpClient county, Queries 
             Console.WriteLine($"  {each.Path}: {each.P95:0} ms");
     }
 
-    private static async Task<Dictionary<string, string>> Known(CrowdHouse house, Seed seed)
+    private static async Task<Dictionary<string, string>> Known(CrowdInstallation installation, Seed seed)
     {
-        await using var scope = house.Services.CreateAsyncScope();
+        await using var scope = installation.Services.CreateAsyncScope();
         scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
         var (db, plant) = (scope.ServiceProvider.GetRequiredService<RegistryDb>(), Place.DemoPlants[0]);
         var monitor = await db.Monitors.FirstAsync(each => each.Mn == plant.Mn);

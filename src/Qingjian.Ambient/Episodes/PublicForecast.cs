@@ -12,7 +12,7 @@ internal static class PublicForecast
 
     public static async Task<Ok<Outlook>> Handle(IServiceScopeFactory scopes, LawTable<WarningLevels> law, CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var db = scope.ServiceProvider.GetRequiredService<AmbientDb>();
         var now = db.Now;
         var running = await db

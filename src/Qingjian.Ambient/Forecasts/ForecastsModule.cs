@@ -11,8 +11,8 @@ internal static class ForecastsModule
 {
     public static IServiceCollection AddForecasts(this IServiceCollection services) =>
         services
-            .AddSingleton(all => new LawTable<WarningLevels>(all.GetRequiredService<IOptions<HouseOptions>>().Value, "pollution-warnings"))
-            .AddSingleton(all => new LawTable<ForecastRules>(all.GetRequiredService<IOptions<HouseOptions>>().Value, "forecast-evaluation"))
+            .AddSingleton(all => new LawTable<WarningLevels>(all.GetRequiredService<IOptions<StorageOptions>>().Value, "pollution-warnings"))
+            .AddSingleton(all => new LawTable<ForecastRules>(all.GetRequiredService<IOptions<StorageOptions>>().Value, "forecast-evaluation"))
             .AddSingleton(new KindWord(Forecast.Type, "预报"))
             .AddSingleton<Grading>()
             .AddScoped<IDataset, ForecastSet>()

@@ -29,7 +29,7 @@ internal sealed class PublicQuality(IServiceScopeFactory scopes, TimeProvider cl
 
     private async Task<Answer> Look(CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var (request, rivers) = (scope.ServiceProvider, scope.ServiceProvider.GetRequiredService<RiverSections>());
         var (area, today) = (await request.GetRequiredService<QualityAreas>().Own(ct), rivers.Today);
         var present = await request.GetRequiredService<AirHours>().Now(area with { Sites = [.. area.Sites.Where(site => site.Purposes.Counts(today))] }, ct);

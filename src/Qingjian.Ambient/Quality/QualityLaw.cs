@@ -3,11 +3,11 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Ambient.Quality;
 
 /// <summary>By what months and years are judged. The last day of the data chooses the version.</summary>
-internal sealed class QualityLaw(IOptions<HouseOptions> house)
+internal sealed class QualityLaw(IOptions<StorageOptions> storage)
 {
-    private readonly LawTable<AirLimits> limits = new(house.Value, "air-limits");
-    private readonly LawTable<EvaluationRules> rules = new(house.Value, "quality-evaluation");
-    private readonly LawTable<DustRule> dust = new(house.Value, "dust-days");
+    private readonly LawTable<AirLimits> limits = new(storage.Value, "air-limits");
+    private readonly LawTable<EvaluationRules> rules = new(storage.Value, "quality-evaluation");
+    private readonly LawTable<DustRule> dust = new(storage.Value, "dust-days");
 
     public LawVersion<DustRule> Dust(DateOnly day) => dust.On(day);
 

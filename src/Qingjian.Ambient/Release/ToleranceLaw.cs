@@ -5,7 +5,7 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Ambient.Release;
 
 /// <summary>How near the sites of two departments lie to be one place, and how far their figures may differ: <c>law/department-tolerance</c>.</summary>
-internal sealed class ToleranceLaw(IOptions<HouseOptions> house)
+internal sealed class ToleranceLaw(IOptions<StorageOptions> storage)
 {
     internal sealed record Table(IReadOnlyList<OfElement> Sites);
 
@@ -22,7 +22,7 @@ internal sealed class ToleranceLaw(IOptions<HouseOptions> house)
 
     internal sealed record OfFactor(string Code, decimal Absolute, decimal? Percent = null);
 
-    private readonly LawTable<Table> table = new(house.Value, "department-tolerance");
+    private readonly LawTable<Table> table = new(storage.Value, "department-tolerance");
 
     public LawVersion<Table> On(DateOnly day) => table.On(day);
 }

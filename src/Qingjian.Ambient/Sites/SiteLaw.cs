@@ -4,7 +4,7 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Ambient.Sites;
 
 /// <summary>All that <c>law/site-factors</c> says today of how values come in.</summary>
-internal sealed class SiteLaw(IOptions<HouseOptions> house, TimeProvider clock)
+internal sealed class SiteLaw(IOptions<StorageOptions> storage, TimeProvider clock)
 {
     /// <param name="SystemType">ST of HJ 212; null where it has none.</param>
     /// <param name="EveryHours">How often an automatic station of this kind measures; null where samples are the rule.</param>
@@ -15,7 +15,7 @@ internal sealed class SiteLaw(IOptions<HouseOptions> house, TimeProvider clock)
 
     private sealed record Table(decimal LitresPerMole, IReadOnlyList<Network> Sites);
 
-    private readonly LawTable<Table> table = new(house.Value, "site-factors");
+    private readonly LawTable<Table> table = new(storage.Value, "site-factors");
 
     public Network Of(SiteKind kind)
     {

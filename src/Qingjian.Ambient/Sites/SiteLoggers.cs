@@ -4,17 +4,17 @@ using Qingjian.Platform.Secrets;
 namespace Qingjian.Ambient.Sites;
 
 /// <summary>The loggers of sites, for the gateway.</summary>
-internal sealed class SiteLoggers(HouseStore house, SiteLaw law, SecretBox secrets, ILogger<SiteLoggers> log) : IOtherLoggers
+internal sealed class SiteLoggers(MainDatabase database, SiteLaw law, SecretBox secrets, ILogger<SiteLoggers> log) : IOtherLoggers
 {
     private sealed record Row(string Id, string Mn, string Name, string Division, SiteKind Kind, bool Closed, string SealedPassword, bool LabelsEnd);
 
     // Sites are never removed, and their versions only grow.
     public async Task<long> Stamp(CancellationToken ct) =>
-        (await house.Rows("SELECT CAST(coalesce(sum(version), 0) AS BIGINT) FROM ambient_site", row => row.GetInt64(0), ct))[0];
+        (await database.Rows("SELECT CAST(coalesce(sum(version), 0) AS BIGINT) FROM ambient_site", row => row.GetInt64(0), ct))[0];
 
     public async Task<IReadOnlyList<Station>> Read(CancellationToken ct)
     {
-        var sites = await house.Rows(
+        var sites = await database.Rows(
             "SELECT id, mn, name, division, kind, closed, sealed_password, labels_end FROM ambient_site WHERE mn IS NOT NULL",
             row => new Row(
                 row.GetString(0),

@@ -4,7 +4,7 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Ambient.Standards;
 
 /// <summary>The standards of noise, groundwater, soil and ecology, and which version of any standard judges a site on a Beijing day.</summary>
-internal sealed class ElementLaw(IOptions<HouseOptions> house, AmbientLaw ambient)
+internal sealed class ElementLaw(IOptions<StorageOptions> storage, AmbientLaw ambient)
 {
     /// <summary>A version of a standard as pages name it.</summary>
     /// <param name="Digest">Address of its file among the rules.</param>
@@ -17,11 +17,11 @@ internal sealed class ElementLaw(IOptions<HouseOptions> house, AmbientLaw ambien
     /// <param name="Colour">#rrggbb.</param>
     internal sealed record Grade(int Level, string Name, string Colour);
 
-    private readonly LawTable<NoiseLimits> noise = new(house.Value, "noise-limits");
-    private readonly LawTable<WaterClasses> groundwater = new(house.Value, "groundwater-classes");
-    private readonly LawTable<SoilLimits> farmland = new(house.Value, "soil-farmland");
-    private readonly LawTable<SoilLimits> buildingLand = new(house.Value, "soil-building-land");
-    private readonly LawTable<EcologyClasses> ecology = new(house.Value, "ecology-classes");
+    private readonly LawTable<NoiseLimits> noise = new(storage.Value, "noise-limits");
+    private readonly LawTable<WaterClasses> groundwater = new(storage.Value, "groundwater-classes");
+    private readonly LawTable<SoilLimits> farmland = new(storage.Value, "soil-farmland");
+    private readonly LawTable<SoilLimits> buildingLand = new(storage.Value, "soil-building-land");
+    private readonly LawTable<EcologyClasses> ecology = new(storage.Value, "ecology-classes");
 
     public LawVersion<NoiseLimits> Noise(DateOnly day) => noise.On(day);
 

@@ -37,9 +37,9 @@ internal sealed record StationReview(
     }
 }
 
-internal sealed class StationReviewLaw(IOptions<HouseOptions> house)
+internal sealed class StationReviewLaw(IOptions<StorageOptions> storage)
 {
-    private readonly LawTable<StationReview> table = new(house.Value, "station-review");
+    private readonly LawTable<StationReview> table = new(storage.Value, "station-review");
 
     public StationReview On(DateOnly day) => table.On(day).Body;
 }

@@ -40,8 +40,8 @@ internal static class EnterSurvey
         if (!Came(request, file, files).Try(out var came, out var why) || !came.Cleaned(request.Datum, db.Now).Try(out var rows, out why))
             return (request.Rows is null ? Refusal.OfField(why.Code, "fileIds", why.Message) : why).ToProblem();
         var track = rows.InColumns();
-        await using var house = scopes.AsHouse();
-        var spots = await house.ServiceProvider.GetRequiredService<MatchSpots>().Of(rows, track, request.Craft, request.WindFrom, ct);
+        await using var system = scopes.AsSystem();
+        var spots = await system.ServiceProvider.GetRequiredService<MatchSpots>().Of(rows, track, request.Craft, request.WindFrom, ct);
         var survey = new Survey
         {
             Id = NewId.Make(),

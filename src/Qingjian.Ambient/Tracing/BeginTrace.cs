@@ -46,7 +46,7 @@ internal sealed class BeginTrace(AmbientDb db, Workflow<SourceTrace> workflow, I
 
     public async Task<Outcome<SourceTrace>> Of(TraceQuestion asked, string line, CancellationToken ct)
     {
-        if (!(await TraceSources.AsHouse(scopes, asked, ct)).Try(out var report, out var why))
+        if (!(await TraceSources.AsSystem(scopes, asked, ct)).Try(out var report, out var why))
             return why;
         var year = db.Today.Year;
         var trace = new SourceTrace

@@ -27,7 +27,7 @@ internal sealed class SendToSuspect(IQuickResponse response) : EntityAction<Sour
         entity.Visited = [.. entity.Visited.Union([suspect.EnterpriseId])];
         // The time line names no suspect: the site's county reads it, and he may lie in another.
         work.Say("对嫌疑源发起快速响应任务")
-            .Fixed(Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(entity.Report, HouseJson.Options))));
+            .Fixed(Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(entity.Report, StoredJson.Options))));
         return null;
     }
 

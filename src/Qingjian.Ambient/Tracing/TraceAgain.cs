@@ -10,7 +10,7 @@ internal sealed class TraceAgain(ISites sites, IServiceScopeFactory scopes) : En
         if (await sites.Find(entity.SiteId, work.Cancellation) is not { } site)
             return Refusal.Of("tracing-site", "没有找到这个站点，请另行发起溯源。");
         var asked = new TraceQuestion(site, new(entity.FactorCode, entity.FactorName, entity.Unit, 0), entity.FromAt, entity.UntilAt, entity.Speed);
-        if (!(await TraceSources.AsHouse(scopes, asked, work.Cancellation)).Try(out var report, out var why))
+        if (!(await TraceSources.AsSystem(scopes, asked, work.Cancellation)).Try(out var report, out var why))
             return why;
         entity.Take(report, work.Now);
         work.Say($"重新溯源：{report.Rise.Extent.InChinese()}");

@@ -23,9 +23,9 @@ internal sealed class TraceSources(
     public const int MostKept = 15;
 
     /// <summary>Wind and water know no borders, so the house asks, whoever wants to know.</summary>
-    public static async Task<Outcome<TraceReport>> AsHouse(IServiceScopeFactory scopes, TraceQuestion asked, CancellationToken ct)
+    public static async Task<Outcome<TraceReport>> AsSystem(IServiceScopeFactory scopes, TraceQuestion asked, CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         return await scope.ServiceProvider.GetRequiredService<TraceSources>().Report(asked, ct);
     }
 

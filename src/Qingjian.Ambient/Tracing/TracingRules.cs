@@ -3,9 +3,9 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Ambient.Tracing;
 
 /// <summary>The versions of <c>law/tracing</c>. The Beijing day of the data chooses one.</summary>
-internal sealed class TracingLaw(IOptions<HouseOptions> house)
+internal sealed class TracingLaw(IOptions<StorageOptions> storage)
 {
-    private readonly LawTable<TracingRules> table = new(house.Value, "tracing");
+    private readonly LawTable<TracingRules> table = new(storage.Value, "tracing");
 
     public LawVersion<TracingRules> At(DateTimeOffset at) => table.On(BeijingTime.DayOf(at));
 }

@@ -15,9 +15,9 @@ internal sealed record ArchiveRules(string ArchiveClass, string UsualRetention, 
     private static ArchiveTerm Term(string word) => Enum.GetValues<ArchiveTerm>().Single(term => term.InChinese() == word);
 }
 
-internal sealed class ArchiveLaw(IOptions<HouseOptions> house)
+internal sealed class ArchiveLaw(IOptions<StorageOptions> storage)
 {
-    private readonly LawTable<ArchiveRules> rules = new(house.Value, "case-archive");
+    private readonly LawTable<ArchiveRules> rules = new(storage.Value, "case-archive");
 
     public ArchiveRules On(DateOnly day) => rules.On(day).Body;
 }

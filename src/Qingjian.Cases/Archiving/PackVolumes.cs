@@ -34,7 +34,7 @@ internal sealed class PackVolumes(MattersDb db, Workflow<CaseVolume> workflow, I
     {
         try
         {
-            await using var scope = scopes.AsHouse();
+            await using var scope = scopes.AsSystem();
             return (await scope.ServiceProvider.GetRequiredService<Packer>().Pack(id, ct))?.Message;
         }
         // It was corrected meanwhile and is made again, or another process has finished it.
@@ -57,7 +57,7 @@ internal sealed class StartPacking(Jobs jobs) : IHear<VolumeQueued>
 {
     public Task Hear(VolumeQueued fact, CancellationToken ct)
     {
-        jobs.AskHouse(typeof(PackVolumes));
+        jobs.AskInstallation(typeof(PackVolumes));
         return Task.CompletedTask;
     }
 }

@@ -19,7 +19,7 @@ internal sealed class Packer(
     PieceReader reader,
     IEvidenceBundles bundles,
     FileStore files,
-    HouseStore house,
+    MainDatabase database,
     LiveSignals live
 )
 {
@@ -148,7 +148,7 @@ internal sealed class Packer(
             Placed = placed,
             Withheld = proof.Withheld.Except(placed.Select(each => each.Sha256)).ToHashSet(),
         };
-        await using var zip = TemporaryFile.Open(Path.Combine(house.Folder, "tmp"));
+        await using var zip = TemporaryFile.Open(Path.Combine(database.Folder, "tmp"));
         if (!(await bundles.Write(request, zip, ct)).Try(out _, out var why))
             return why;
         await Tell(volume.Id, 85, ct);

@@ -13,7 +13,7 @@ internal static class DownloadDossier
     // Writes the file, or says why not.
     private delegate Task<Refusal?> Making(Case file, Stream into, Func<BindingProgress, Task> tell);
 
-    internal sealed record Asked(string Id, MattersDb Db, Bindery Bindery, HouseStore House, AuditTrail Trail, HttpContext Http, bool Progress = false)
+    internal sealed record Asked(string Id, MattersDb Db, Bindery Bindery, MainDatabase House, AuditTrail Trail, HttpContext Http, bool Progress = false)
     {
         public CancellationToken Stop() => Http.RequestAborted;
 
@@ -82,7 +82,7 @@ internal static class DownloadDossier
                 return;
             if (!response.HasStarted)
                 (response.ContentType, response.Headers["X-Accel-Buffering"]) = ("application/octet-stream", "no");
-            await response.WriteAsync(JsonSerializer.Serialize(line, HouseJson.Options) + "\n", ct);
+            await response.WriteAsync(JsonSerializer.Serialize(line, StoredJson.Options) + "\n", ct);
             await response.Body.FlushAsync(ct);
         }
     }

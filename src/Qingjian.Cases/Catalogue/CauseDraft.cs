@@ -19,7 +19,7 @@ internal enum CauseDraftState
 }
 
 /// <summary>One version of a cause as the legal desk writes it. Once it is confirmed it never changes, and a law file is made of it.</summary>
-internal sealed class CauseDraft : IStateful<CauseDraftState>, IOfHouse
+internal sealed class CauseDraft : IStateful<CauseDraftState>, IInstallationWide
 {
     public required string Id { get; init; }
     public required string Code { get; init; }

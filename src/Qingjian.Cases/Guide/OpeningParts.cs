@@ -11,11 +11,11 @@ internal sealed class OpeningParts(IServiceScopeFactory scopes)
     {
         if (read is not null)
             return read;
-        await using var house = scopes.AsHouse();
+        await using var system = scopes.AsSystem();
         var parts = new List<OpeningPart>();
-        foreach (var source in house.ServiceProvider.GetServices<IOpeningSource>())
+        foreach (var source in system.ServiceProvider.GetServices<IOpeningSource>())
             parts.AddRange(await source.Read(ct));
-        if (await house.ServiceProvider.GetRequiredService<IOffice>().HasNoLoggers(ct))
+        if (await system.ServiceProvider.GetRequiredService<IOffice>().HasNoLoggers(ct))
             parts.RemoveAll(part => part.Step == OpeningStep.Outlets);
         return read = parts;
     }

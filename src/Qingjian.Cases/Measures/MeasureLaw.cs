@@ -56,9 +56,9 @@ internal sealed record MeasureRules(
 }
 
 /// <summary>The grounds of measures by day.</summary>
-internal sealed class MeasureLaw(IOptions<HouseOptions> house)
+internal sealed class MeasureLaw(IOptions<StorageOptions> storage)
 {
-    private readonly LawTable<MeasureRules> table = new(house.Value, "measures");
+    private readonly LawTable<MeasureRules> table = new(storage.Value, "measures");
 
     public MeasureRules On(DateOnly day) => table.On(day).Body;
 

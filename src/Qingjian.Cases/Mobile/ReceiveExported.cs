@@ -9,7 +9,7 @@ namespace Qingjian.Cases.Mobile;
 /// got from the phone, so either may come first.</summary>
 internal sealed class ReceiveExported(
     MattersDb db,
-    HouseKeys keys,
+    InstallationKeys keys,
     IPostHolders holders,
     ReceiveReceipt receipts,
     ReceiveSiteOrder orders,
@@ -45,9 +45,9 @@ internal sealed class ReceiveExported(
         return answer is ProblemHttpResult problem ? problem : TypedResults.NoContent();
     }
 
-    private Content? Open(Request request, Phone phone, HouseKeys.Pair house)
+    private Content? Open(Request request, Phone phone, InstallationKeys.Pair installation)
     {
-        if (house.Unwrap(request.Key) is not { Length: 32 } secret)
+        if (installation.Unwrap(request.Key) is not { Length: 32 } secret)
             return null;
         using var key = new AesGcm(secret, PhoneSeal.Tag);
         if (

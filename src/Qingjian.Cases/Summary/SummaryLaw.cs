@@ -8,9 +8,9 @@ namespace Qingjian.Cases.Summary;
 /// <param name="Cash">Highest fine that may be taken in cash without a further ground.</param>
 internal sealed record SummaryLimits(Money Person, Money Organisation, Money Cash);
 
-internal sealed class SummaryLaw(IOptions<HouseOptions> house)
+internal sealed class SummaryLaw(IOptions<StorageOptions> storage)
 {
-    private readonly LawTable<SummaryLimits> limits = new(house.Value, "summary-procedure");
+    private readonly LawTable<SummaryLimits> limits = new(storage.Value, "summary-procedure");
 
     public SummaryLimits On(DateOnly day) => limits.On(day).Body;
 }

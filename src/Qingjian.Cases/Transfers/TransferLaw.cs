@@ -6,15 +6,15 @@ using Aggravation = Qingjian.Judgement.Aggravation;
 namespace Qingjian.Cases.Transfers;
 
 /// <summary>Grounds of detention, sets of materials and triggers of a crime, as <c>law/transfers</c> and <c>law/crime-triggers</c> have them.</summary>
-internal sealed class TransferLaw(IOptions<HouseOptions> house)
+internal sealed class TransferLaw(IOptions<StorageOptions> storage)
 {
     public const string Link = "《环境保护行政执法与刑事司法衔接工作办法》";
     public const string Crimes = "《行政执法机关移送涉嫌犯罪案件的规定》";
     public const string Detention = "《行政主管部门移送适用行政拘留环境违法案件暂行办法》";
     public const string Penalties = "《生态环境行政处罚办法》";
 
-    private readonly LawTable<TransferRules> rules = new(house.Value, "transfers");
-    private readonly LawTable<CrimeTriggers> triggers = new(house.Value, "crime-triggers");
+    private readonly LawTable<TransferRules> rules = new(storage.Value, "transfers");
+    private readonly LawTable<CrimeTriggers> triggers = new(storage.Value, "crime-triggers");
 
     /// <summary>The grounds of detention for an act that ended on a Beijing day.</summary>
     private IEnumerable<DetentionGround> Grounds(DateOnly actDay) =>

@@ -55,5 +55,5 @@ internal sealed record Manifest(
     /// <summary>Name in the zip of the attachment at a place, from 0.</summary>
     public static string Attachment(int at) => $"files/{at + 1}";
 
-    public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(this, HouseJson.Options);
+    public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(this, StoredJson.Options);
 }

@@ -51,8 +51,8 @@ internal static class ListEntityChanges
         // The episode of a city binds its counties, which watch it.
         async Task<List<EntityMoved>> FromAbove(long cursor)
         {
-            await using var house = scopes.AsHouse();
-            var (own, all) = (caller.Current.Division, await house.ServiceProvider.GetRequiredService<StepFeed>().Between(after, cursor, [Episode], ct));
+            await using var system = scopes.AsSystem();
+            var (own, all) = (caller.Current.Division, await system.ServiceProvider.GetRequiredService<StepFeed>().Between(after, cursor, [Episode], ct));
             return all.FindAll(step => DivisionScope.Prefix(step.Division) is var area && area != own && own.StartsWith(area, StringComparison.Ordinal));
         }
     }

@@ -16,9 +16,9 @@ internal sealed class OwnForm
 }
 
 /// <summary>The forms of <c>law/upward-forms</c>. A later file takes the place of the forms that it names.</summary>
-internal sealed class ShippedForms(IOptions<HouseOptions> house)
+internal sealed class ShippedForms(IOptions<StorageOptions> storage)
 {
-    private readonly LawTable<Body> table = new(house.Value, "upward-forms");
+    private readonly LawTable<Body> table = new(storage.Value, "upward-forms");
 
     public IEnumerable<UpwardForm> On(DateOnly day) =>
         table.All.Where(file => file.From <= day).OrderByDescending(file => file.From).SelectMany(file => file.Body.Forms).DistinctBy(form => form.Name);

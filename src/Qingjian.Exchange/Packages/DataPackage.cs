@@ -6,7 +6,7 @@ namespace Qingjian.Exchange.Packages;
 /// <summary>A Frictionless tabular data package in a zip, written as its rows are read. The description comes last: a package that has it is whole.</summary>
 internal static class DataPackage
 {
-    private static readonly JsonSerializerOptions Json = new(HouseJson.Options)
+    private static readonly JsonSerializerOptions Json = new(StoredJson.Options)
     {
         WriteIndented = true,
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,

@@ -6,6 +6,6 @@ internal static class ListPackages
     /// <param name="HasViews">The house runs on PostgreSQL, where the SQL views are.</param>
     internal sealed record Offer(IReadOnlyList<PackageHead> Tables, bool HasViews);
 
-    public static Ok<Offer> Handle(Catalogue catalogue, HouseStore house) =>
-        TypedResults.Ok(new Offer([.. catalogue.Tables.Select(table => table.Head)], house.Kind is StorageKind.Postgres));
+    public static Ok<Offer> Handle(Catalogue catalogue, MainDatabase database) =>
+        TypedResults.Ok(new Offer([.. catalogue.Tables.Select(table => table.Head)], database.Kind is StorageKind.Postgres));
 }

@@ -17,7 +17,7 @@ internal sealed record ParcelZip(byte[] ManifestBytes, byte[] Rows, Attestation 
         CheckpointName = "checkpoint",
         ProofName = "proof.json";
 
-    private static readonly JsonSerializerOptions Strict = new(HouseJson.Options)
+    private static readonly JsonSerializerOptions Strict = new(StoredJson.Options)
     {
         RespectNullableAnnotations = true,
         RespectRequiredConstructorParameters = true,

@@ -74,11 +74,11 @@ internal static class ServeRequest
             { Rest: [_, .., "$value"] } => resource.ValueAt(resource.Rest[..^1]) switch
             {
                 null => TypedResults.NoContent(),
-                var value => TypedResults.Text(value as string ?? JsonSerializer.Serialize(value, HouseJson.Options), "text/plain; charset=utf-8"),
+                var value => TypedResults.Text(value as string ?? JsonSerializer.Serialize(value, StoredJson.Options), "text/plain; charset=utf-8"),
             },
             _ => resource.ValueAt(resource.Rest) is { } value ? Json(new Dictionary<string, object> { [resource.Rest[^1]] = value }) : TypedResults.NoContent(),
         };
     }
 
-    private static JsonHttpResult<object> Json(object answer) => TypedResults.Json(answer, HouseJson.Options);
+    private static JsonHttpResult<object> Json(object answer) => TypedResults.Json(answer, StoredJson.Options);
 }

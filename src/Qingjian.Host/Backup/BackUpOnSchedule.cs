@@ -10,7 +10,7 @@ namespace Qingjian.Host.Backup;
 [Job("自动备份")]
 internal sealed class BackUpOnSchedule(
     BackupBook book,
-    HouseStore house,
+    MainDatabase database,
     Leases leases,
     Disks disks,
     BackupRoom room,
@@ -33,7 +33,7 @@ internal sealed class BackUpOnSchedule(
             return;
         foreach (var killed in UnfinishedBackup.Clear(set.Folder, clock.GetUtcNow()))
             await book.Add(killed, ct);
-        if (set.Pace(house.Shared) is not { } every)
+        if (set.Pace(database.Shared) is not { } every)
             return;
         var (now, last) = (clock.GetUtcNow(), await book.LastScheduled(ct));
         var pause = (last?.Fault ?? last?.Mismatch ?? last?.SecondFault) is not null && every > AgainAfterFault ? AgainAfterFault : every;
@@ -65,7 +65,7 @@ internal sealed class BackUpOnSchedule(
         {
             using var library = await Hold(place);
             await Tidy(library, place, sweep, ct);
-            var (name, point, _) = await TakePoint.Into(library, house, settings, set, at, ct);
+            var (name, point, _) = await TakePoint.Into(library, database, settings, set, at, ct);
             (place, bytes, added) = (library.PathOf(name), point.Bytes(), library.Pieces.Added);
             mismatch = Tend(library, name, readBack, ct);
             onOtherDisk = disks.IsOnOtherDisk(place);
@@ -115,7 +115,7 @@ internal sealed class BackUpOnSchedule(
     // The attempt before may have filled the disk with what no point needs. The library of another installation is refused before anything is deleted.
     private async Task Tidy(BackupLibrary library, string below, bool sweep, CancellationToken ct)
     {
-        library.LastOf(await HouseContents.FirstEntry(house));
+        library.LastOf(await BackupContents.FirstEntry(database));
         try
         {
             if (sweep)
@@ -149,7 +149,7 @@ internal sealed class BackUpOnSchedule(
     private async Task<BackupLibrary> Hold(string below)
     {
         var reserves = room.Prepare(below);
-        await new HouseContents(house, settings).Demand(below, set.Key);
+        await new BackupContents(database, settings).Demand(below, set.Key);
         var library = BackupLibrary.Hold(Path.Combine(below, set.Library), set.Cipher());
         library.Pieces.Reserves = reserves;
         return library;

@@ -87,7 +87,7 @@ internal static class BackupEndpoints
         services
             .Configure<BackupOptions>(configuration.GetSection("Backup"))
             .PostConfigure<BackupOptions>(options =>
-                options.UseDefaults(configuration.GetSection("Storage").Get<HouseOptions>()!.Folder, configuration.GetValue<bool>("Demo:Enabled"))
+                options.UseDefaults(configuration.GetSection("Storage").Get<StorageOptions>()!.Folder, configuration.GetValue<bool>("Demo:Enabled"))
             )
             .AddSingleton<Disks>()
             .AddSingleton<ReadOnlyCopy>()
@@ -118,7 +118,7 @@ internal static class BackupEndpoints
         BackupBook book,
         BackupHealth health,
         BackupQueue queue,
-        HouseStore house,
+        MainDatabase database,
         IOptions<BackupOptions> options,
         CancellationToken ct
     )
@@ -162,14 +162,14 @@ internal static class BackupEndpoints
                 FullPath(options.Value.Folder),
                 doing,
                 rows,
-                options.Value.Pace(house.Shared) is { } every ? (int)Math.Ceiling(every.TotalMinutes) : null,
+                options.Value.Pace(database.Shared) is { } every ? (int)Math.Ceiling(every.TotalMinutes) : null,
                 options.Value.Cipher() is not null,
                 FullPath(options.Value.SecondFolder),
                 await health.OfArchive(ct),
                 await health.OfDrills(ct),
                 drills,
                 queue.Progress?.Show() is { Bytes: > 0 } progress ? progress : null,
-                await RestoreMark.Unconfirmed(house, ct)
+                await RestoreMark.Unconfirmed(database, ct)
             )
         );
     }
@@ -222,12 +222,12 @@ internal static class BackupEndpoints
         Jobs jobs,
         AuditTrail trail,
         CallerContext caller,
-        HouseStore house,
+        MainDatabase database,
         IOptions<BackupOptions> options,
         CancellationToken ct
     )
     {
-        if (!options.Value.CanDrill(house.Kind))
+        if (!options.Value.CanDrill(database.Kind))
             return Refusal.Of("drill-server-unset", "还没有指定演练用的数据库服务器。请按备份手册设置后重启。").ToProblem();
         if (await Drill.Newest(book, options.Value, ct) is not { } backup)
             return Refusal.Of("backup-none", "没有可以演练的备份。请先做一次备份。").ToProblem();

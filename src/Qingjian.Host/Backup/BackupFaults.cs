@@ -19,7 +19,7 @@ internal static class BackupFaults
         };
 
     /// <returns>Null when all is whole.</returns>
-    public static string? Say(HouseReport report) =>
+    public static string? Say(IntegrityReport report) =>
         report.FaultCount == 0
             ? null
             : $"{report.FaultCount} 处不符：{string.Join("；", report.Faults.Take(Named).Select(fault => $"{fault.Place} {fault.What}"))}";

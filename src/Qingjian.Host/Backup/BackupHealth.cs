@@ -3,7 +3,7 @@ using Qingjian.Platform.Running;
 namespace Qingjian.Host.Backup;
 
 /// <summary>Whether there is a backup that is young enough, whether one was seen to restore, and whether a cluster's database archives its log.</summary>
-internal sealed class BackupHealth(BackupBook book, HouseStore house, IOptions<BackupOptions> options, TimeProvider clock) : IHealthSource
+internal sealed class BackupHealth(BackupBook book, MainDatabase database, IOptions<BackupOptions> options, TimeProvider clock) : IHealthSource
 {
     private static readonly TimeSpan BackupOverdue = TimeSpan.FromDays(2);
     private static readonly TimeSpan DrillOverdue = TimeSpan.FromDays(35);
@@ -17,8 +17,8 @@ internal sealed class BackupHealth(BackupBook book, HouseStore house, IOptions<B
 
     public async Task<HealthPart> OfBackups(CancellationToken ct)
     {
-        var (now, good, pace) = (clock.GetUtcNow(), await book.LastGood(ct), options.Value.Pace(house.Shared));
-        var since = good?.At ?? (ProgramVersions.Read(house.Folder) is [var first, ..] ? first.Since : now);
+        var (now, good, pace) = (clock.GetUtcNow(), await book.LastGood(ct), options.Value.Pace(database.Shared));
+        var since = good?.At ?? (ProgramVersions.Read(database.Folder) is [var first, ..] ? first.Since : now);
         var scheduled = pace is null ? null : await book.LastScheduled(ct);
         var part = good is null
             ? Part("备份", "还没有备份", "没有完好的备份记录。")
@@ -47,19 +47,19 @@ internal sealed class BackupHealth(BackupBook book, HouseStore house, IOptions<B
     /// </summary>
     public async Task<bool> IsOnOtherDisk(CancellationToken ct) =>
         await book.LastGood(ct) is { OnOtherDisk: true }
-        || (options.Value.Pace(house.Shared) is not null && await book.LastScheduled(ct) is { OnOtherDisk: true, Mismatch: null });
+        || (options.Value.Pace(database.Shared) is not null && await book.LastScheduled(ct) is { OnOtherDisk: true, Mismatch: null });
 
     /// <returns>Null in a house that has never drilled and has no backup, or no folder for them.</returns>
     public async Task<HealthPart?> OfDrills(CancellationToken ct)
     {
         const string name = "恢复演练";
         var (now, byItself) = (clock.GetUtcNow(), options.Value.Folder is { Length: > 0 } && await book.FirstAt(ct) is not null);
-        var advice = options.Value.CanDrill(house.Kind) ? "请做一次演练。" : "请按备份手册指定演练用的数据库服务器。";
+        var advice = options.Value.CanDrill(database.Kind) ? "请做一次演练。" : "请按备份手册指定演练用的数据库服务器。";
         if (await book.Drills(1, ct) is not [var last])
             return !byItself
                 ? null
                 : Part(name, "还没有演练", "还没有试过备份能否恢复。")
-                    .Unless(!options.Value.CanDrill(house.Kind), Soundness.Doubtful, advice)
+                    .Unless(!options.Value.CanDrill(database.Kind), Soundness.Doubtful, advice)
                     .Unless(now - await book.FirstAt(ct) > DrillOverdue, Soundness.Faulty, $"备份已有一个多月，还没有演练过。{advice}");
         var (goal, day) = (Drill.GoalSeconds(last.Bytes ?? 0), $"{BeijingTime.DayOf(last.At):yyyy-MM-dd}");
         return Part(name, Ago(now - last.At), last.Fault is null ? $"{day}恢复并核验用时 {last.Seconds} 秒，目标 {goal} 秒。" : $"{day}的演练没有通过。")
@@ -72,9 +72,9 @@ internal sealed class BackupHealth(BackupBook book, HouseStore house, IOptions<B
     /// <returns>Null outside a cluster.</returns>
     public async Task<HealthPart?> OfArchive(CancellationToken ct)
     {
-        if (!house.Shared)
+        if (!database.Shared)
             return null;
-        await using var ask = house.Postgres.CreateCommand(
+        await using var ask = database.Postgres.CreateCommand(
             """
             SELECT CASE WHEN current_setting('archive_mode') <> 'off'
                 THEN last_failed_time IS NULL OR last_failed_time < coalesce(last_archived_time, '-infinity') END,

@@ -5,13 +5,13 @@ internal static class CanUndo
 {
     public static async Task<int> Run(string[] settings)
     {
-        await using var app = House.Build(settings);
-        var house = app.Services.GetRequiredService<HouseStore>();
+        await using var app = CompositionRoot.Build(settings);
+        var database = app.Services.GetRequiredService<MainDatabase>();
         var (can, sentence) = Judge(
             ProgramVersions.Current,
-            ProgramVersions.Read(house.Folder),
+            ProgramVersions.Read(database.Folder),
             await app.Services.GetRequiredService<Migrations>().Look(CancellationToken.None),
-            house.Shared
+            database.Shared
         );
         Console.WriteLine(sentence);
         return can ? 0 : 1;

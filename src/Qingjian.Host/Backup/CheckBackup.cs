@@ -47,7 +47,7 @@ internal static class CheckBackup
         }
     }
 
-    private static HouseReport Of(string path, BackupKey? key, bool mend, BackupProgress? progress, CancellationToken ct)
+    private static IntegrityReport Of(string path, BackupKey? key, bool mend, BackupProgress? progress, CancellationToken ct)
     {
         if (!BackupLibrary.IsAt(path))
             return Of(path);
@@ -59,18 +59,18 @@ internal static class CheckBackup
 
     /// <summary>A plain backup.</summary>
     /// <exception cref="DataFolderException">No whole backup lies there.</exception>
-    public static HouseReport Of(string folder)
+    public static IntegrityReport Of(string folder)
     {
         if (!Manifest.IsWhole(folder))
-            return new HouseReport(0, 0, 0, 1, [new HouseFault(Manifest.Name, null, $"与 {Manifest.DigestName} 不符，其余文件无从核对")]);
+            return new IntegrityReport(0, 0, 0, 1, [new IntegrityFault(Manifest.Name, null, $"与 {Manifest.DigestName} 不符，其余文件无从核对")]);
         var manifest = Manifest.Read(folder);
-        var faults = new List<HouseFault>();
+        var faults = new List<IntegrityFault>();
         foreach (var (name, expected) in manifest.Files)
         {
             var path = Path.Combine(folder, name);
             var found = File.Exists(path) ? DurableCopy.DigestOf(path) : null;
             if (found != expected)
-                faults.Add(new HouseFault(name, null, found is null ? "文件缺失" : "文件与备份时不同", expected, found));
+                faults.Add(new IntegrityFault(name, null, found is null ? "文件缺失" : "文件与备份时不同", expected, found));
         }
         faults.AddRange(
             from path in Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories)
@@ -79,17 +79,17 @@ internal static class CheckBackup
                 name.Split(Path.DirectorySeparatorChar)[0]
                     is not (Manifest.Name or Manifest.DigestName or DataVerification.FilesFolder or DataVerification.LogFolder)
             where !manifest.Files.ContainsKey(name)
-            select new HouseFault(name, null, "备份时没有这个文件")
+            select new IntegrityFault(name, null, "备份时没有这个文件")
         );
         var log = new VerificationReport();
         if (Directory.Exists(Path.Combine(folder, DataVerification.LogFolder)))
             DataVerification.Run(folder, [], null, "", [Sm3TreeHash.Instance], log);
-        return new HouseReport(
+        return new IntegrityReport(
             log.Entries,
             log.Files + manifest.Files.Count,
             0,
             faults.Count + log.FaultCount,
-            [.. faults, .. log.Faults.Select(CheckHouse.FaultOf)]
+            [.. faults, .. log.Faults.Select(CheckIntegrity.FaultOf)]
         );
     }
 }

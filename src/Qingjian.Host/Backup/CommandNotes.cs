@@ -13,7 +13,7 @@ internal static class CommandNotes
     {
         try
         {
-            await using var scope = services.AsHouse();
+            await using var scope = services.AsSystem();
             if (await HasBook(services))
                 await write(scope.ServiceProvider.GetRequiredService<BackupBook>());
         }
@@ -25,10 +25,10 @@ internal static class CommandNotes
 
     /// <summary>A backup does not contain its own line, so the restored house would take the one before for its newest. The line is no act, because the
     /// data may be of another version and their evidence log stays as it was checked.</summary>
-    public static async Task EnterRestored(HouseStore house, OpenedBackup backup, CancellationToken ct)
+    public static async Task EnterRestored(MainDatabase database, OpenedBackup backup, CancellationToken ct)
     {
-        if (await house.HasTable("platform_backup", ct))
-            await house.Execute(
+        if (await database.HasTable("platform_backup", ct))
+            await database.Execute(
                 "INSERT INTO platform_backup (id, at, made_by, folder, bytes, seconds) VALUES (@p0, @p1, @p2, @p3, @p4, 0)",
                 ct,
                 NewId.Make(),

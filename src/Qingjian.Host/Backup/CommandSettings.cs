@@ -9,7 +9,7 @@ internal static class CommandSettings
 {
     /// <summary>The program, not started. A sealing key that a command made would belong to whoever runs it, and the house might not be able to read it.
     /// </summary>
-    public static WebApplication Build(string[] settings) => House.Build(settings, builder =>
+    public static WebApplication Build(string[] settings) => CompositionRoot.Build(settings, builder =>
         {
             builder.Services.PostConfigure<KeyManagementOptions>(keys => keys.AutoGenerateKeys = false);
             // The framework would warn, in English, that it may not make one.

@@ -8,7 +8,7 @@ internal static class ConfirmRestore
     private const string NotACopy = "本系统已是正式系统，无需确认。";
 
     public static async Task<Results<NoContent, ProblemHttpResult>> OnPage(
-        HouseStore house,
+        MainDatabase database,
         AuditTrail trail,
         ReadOnlyCopy copy,
         ClockHold hold,
@@ -16,10 +16,10 @@ internal static class ConfirmRestore
     )
     {
         hold.Demand();
-        if (await RestoreMark.Unconfirmed(house, ct) is not { } backupAt)
+        if (await RestoreMark.Unconfirmed(database, ct) is not { } backupAt)
             return Refusal.Of("not-restored", NotACopy).ToProblem();
         await trail.Note(ActOf(backupAt, "页面"), ct);
-        await RestoreMark.Confirm(house, ct);
+        await RestoreMark.Confirm(database, ct);
         await copy.ReleaseIfConfirmed(ct);
         return TypedResults.NoContent();
     }
@@ -27,20 +27,20 @@ internal static class ConfirmRestore
     public static async Task<int> Run(string[] settings)
     {
         await using var app = CommandSettings.Build(settings);
-        var house = app.Services.GetRequiredService<HouseStore>();
-        if (!await house.HasTable("platform_migration", CancellationToken.None))
-            throw new DataFolderException($"数据目录 {Path.GetFullPath(house.Folder)} 里没有数据。请先恢复备份，或用 --Storage:Folder 指出恢复到的目录。");
-        if (await RestoreMark.Unconfirmed(house, CancellationToken.None) is not { } backupAt)
+        var database = app.Services.GetRequiredService<MainDatabase>();
+        if (!await database.HasTable("platform_migration", CancellationToken.None))
+            throw new DataFolderException($"数据目录 {Path.GetFullPath(database.Folder)} 里没有数据。请先恢复备份，或用 --Storage:Folder 指出恢复到的目录。");
+        if (await RestoreMark.Unconfirmed(database, CancellationToken.None) is not { } backupAt)
         {
             Console.WriteLine(NotACopy);
             return 0;
         }
         if (await CommandNotes.HasBook(app.Services))
         {
-            await using var scope = app.Services.AsHouse();
+            await using var scope = app.Services.AsSystem();
             await scope.ServiceProvider.GetRequiredService<AuditTrail>().Note(ActOf(backupAt, CommandNotes.By), CancellationToken.None);
         }
-        await RestoreMark.Confirm(house, CancellationToken.None);
+        await RestoreMark.Confirm(database, CancellationToken.None);
         Console.WriteLine("已确认为正式系统，正在运行的程序无需重启。请安全管理员登录，办理待办中的“核对已用的文号”。");
         return 0;
     }

@@ -3,7 +3,7 @@ using Qingjian.Host.Backup.Library;
 namespace Qingjian.Host.Backup;
 
 /// <summary>Finds the file system and the disks on which a folder lies, as Linux reports them.</summary>
-internal sealed class Disks(HouseStore house)
+internal sealed class Disks(MainDatabase database)
 {
     /// <summary>The table of mounts.</summary>
     public string Mounts { get; set; } = "/proc/self/mountinfo";
@@ -15,11 +15,11 @@ internal sealed class Disks(HouseStore house)
     /// What cannot be found out counts as no.</summary>
     public bool IsOnOtherDisk(string folder) =>
         MountOf(folder) is { Type: not ("tmpfs" or "ramfs") } there
-        && MountOf(house.Folder) is { } data
+        && MountOf(database.Folder) is { } data
         && !DisksOf(there.Device).Intersect(DisksOf(data.Device)).Any();
 
     /// <summary>Whether what is written to a folder takes room from the data.</summary>
-    public bool SharesRoomWithData(string folder) => MountOf(folder)?.Device == MountOf(house.Folder)?.Device;
+    public bool SharesRoomWithData(string folder) => MountOf(folder)?.Device == MountOf(database.Folder)?.Device;
 
     // The service sees its folders as mounts of their own, so the mount point says nothing; its device does.
     private Mount? MountOf(string folder)

@@ -18,14 +18,14 @@ internal static class Drill
     public static async Task<int> Run(string? backup, string[] settings)
     {
         await using var app = CommandSettings.Build(settings);
-        await using var scope = app.Services.AsHouse();
+        await using var scope = app.Services.AsSystem();
         var options = await CommandSettings.Backups(app);
         if (backup is null && await CommandNotes.HasBook(app.Services))
             backup = await Newest(scope.ServiceProvider.GetRequiredService<BackupBook>(), options, CancellationToken.None);
         if (backup is null)
             throw new DataFolderException("没有可以演练的备份。请先做一次备份，或者在 drill 后面写出备份目录。");
-        var (house, now) = (app.Services.GetRequiredService<HouseStore>(), app.Services.GetRequiredService<TimeProvider>().GetUtcNow());
-        var note = await Of(new(Chore.Drill, NewId.Make(), Path.GetFullPath(backup), CommandNotes.By), house, app.Configuration, options, now, default);
+        var (database, now) = (app.Services.GetRequiredService<MainDatabase>(), app.Services.GetRequiredService<TimeProvider>().GetUtcNow());
+        var note = await Of(new(Chore.Drill, NewId.Make(), Path.GetFullPath(backup), CommandNotes.By), database, app.Configuration, options, now, default);
         Console.WriteLine(
             note is { Fault: null, BackupAt: { } at, Bytes: { } bytes }
                 ? $"演练通过：{note.Folder}，数据截至 {BeijingTime.ClockOf(at):yyyy-MM-dd HH:mm:ss}，{HealthPart.Size(bytes)}，存证 {note.Entries} 条。"
@@ -45,7 +45,7 @@ internal static class Drill
     /// <summary>What goes wrong is said in the note.</summary>
     public static async Task<DrillNote> Of(
         BackupWish wish,
-        HouseStore house,
+        MainDatabase mainDatabase,
         IConfiguration settings,
         BackupOptions options,
         DateTimeOffset at,
@@ -64,7 +64,7 @@ internal static class Drill
         {
             var backup = OpenedBackup.Of(wish.Folder, options.Cipher());
             (note.Folder, note.BackupAt, note.Bytes) = (backup.Place, backup.At, backup.Bytes);
-            using var scratch = new Scratch(house, options);
+            using var scratch = new Scratch(mainDatabase, options);
             Disk.DemandRoom(scratch.Folder, backup.Bytes * 6 / 5);
             await using var database = backup.Kind == StorageKind.Postgres ? await DrillDatabase.Make(options.DrillServer, ct) : null;
             var report = await RestoreAndCheck(backup, scratch.Folder, database?.Address, settings, ct);
@@ -78,7 +78,7 @@ internal static class Drill
         return note;
     }
 
-    private static async Task<HouseReport> RestoreAndCheck(
+    private static async Task<IntegrityReport> RestoreAndCheck(
         OpenedBackup backup,
         string scratch,
         string? database,
@@ -87,7 +87,7 @@ internal static class Drill
     )
     {
         var folder = Path.Combine(scratch, "data");
-        await using var copy = House.Build([], builder =>
+        await using var copy = CompositionRoot.Build([], builder =>
         {
             builder.Configuration.AddInMemoryCollection(settings.AsEnumerable().Where(setting => setting.Value is not null));
             // Every setting by which a restore would touch the living house.
@@ -105,25 +105,25 @@ internal static class Drill
             );
             builder.Logging.ClearProviders();
         });
-        var house = copy.Services.GetRequiredService<HouseStore>();
+        var mainDatabase = copy.Services.GetRequiredService<MainDatabase>();
         try
         {
             if (await RestoreBackup.Into(copy, backup, TextWriter.Null, ct) is { Verdict: not Verdict.Intact } log)
-                return new HouseReport(log.Entries, log.Files, 0, Math.Max(log.FaultCount, 1), [.. log.Faults.Select(CheckHouse.FaultOf)]);
-            if (Directory.GetFiles(folder, "*.db").Select(Unsound).OfType<HouseFault>().ToList() is [_, ..] unsound)
-                return new HouseReport(0, 0, 0, unsound.Count, unsound);
+                return new IntegrityReport(log.Entries, log.Files, 0, Math.Max(log.FaultCount, 1), [.. log.Faults.Select(CheckIntegrity.FaultOf)]);
+            if (Directory.GetFiles(folder, "*.db").Select(Unsound).OfType<IntegrityFault>().ToList() is [_, ..] unsound)
+                return new IntegrityReport(0, 0, 0, unsound.Count, unsound);
             await copy.Services.GetRequiredService<Migrations>().Run(ct);
-            return await copy.Services.GetRequiredService<CheckHouse>().Run(ct);
+            return await copy.Services.GetRequiredService<CheckIntegrity>().Run(ct);
         }
         finally
         {
             // A pooled connection would keep the room of the deleted file.
-            using var pooled = new SqliteConnection(house.SqliteConnectionString);
+            using var pooled = new SqliteConnection(mainDatabase.SqliteConnectionString);
             SqliteConnection.ClearPool(pooled);
         }
     }
 
     // Most rows are no evidence, and the check of the house never reads them.
-    private static HouseFault? Unsound(string file) =>
-        DatabaseDamage.InFile(file) is { } said ? new HouseFault(Path.GetFileName(file), null, $"数据库文件损坏（{said}）") : null;
+    private static IntegrityFault? Unsound(string file) =>
+        DatabaseDamage.InFile(file) is { } said ? new IntegrityFault(Path.GetFileName(file), null, $"数据库文件损坏（{said}）") : null;
 }

@@ -6,16 +6,16 @@ namespace Qingjian.Host.Backup;
 internal static class LostData
 {
     /// <exception cref="DataFolderException">There is no database, but a scheduled backup.</exception>
-    public static async Task RefuseNewStart(HouseStore house, IConfiguration settings)
+    public static async Task RefuseNewStart(MainDatabase database, IConfiguration settings)
     {
         var options = BackupOptions.Of(settings);
-        options.UseDefaults(house.Folder, settings.GetValue<bool>("Demo:Enabled"));
+        options.UseDefaults(database.Folder, settings.GetValue<bool>("Demo:Enabled"));
         // Beside an evidence log, the pages say that the database is lost.
         if (
             !Directory.Exists(options.Folder)
-            || Directory.Exists(Path.Combine(house.Folder, DataVerification.LogFolder))
+            || Directory.Exists(Path.Combine(database.Folder, DataVerification.LogFolder))
             || !Directory.EnumerateDirectories(options.Folder, "auto*").Any(library => Directory.EnumerateFileSystemEntries(library).Any())
-            || await house.HasTable("platform_migration", CancellationToken.None)
+            || await database.HasTable("platform_migration", CancellationToken.None)
         )
             return;
         throw new DataFolderException(

@@ -14,18 +14,18 @@ internal static class MakeBackup
     public static async Task<int> Run(string folder, string[] settings)
     {
         await using var app = CommandSettings.Build([.. settings.Where(word => word != PlainFlag)]);
-        var (house, options) = (app.Services.GetRequiredService<HouseStore>(), await CommandSettings.Backups(app));
+        var (database, options) = (app.Services.GetRequiredService<MainDatabase>(), await CommandSettings.Backups(app));
         if (settings.Contains(PlainFlag))
             (options.Key, options.Secret, options.KeyNumber) = (null, null, null);
         // The keys of a cluster are encrypted with its master key, which is in no backup.
-        else if (options.Cipher() is null && !house.Shared)
+        else if (options.Cipher() is null && !database.Shared)
             throw new DataFolderException(
                 "尚未设置备份密钥，未加密的备份会连同密封密钥一起写出，拿到它的人能读取全部数据。"
                     + $"请在“系统设置”中设置备份密钥，或用 --Backup:Key 指定密钥文件；确需未加密的备份，请加 {PlainFlag}。"
             );
         var to = Path.TrimEndingDirectorySeparator(Path.GetFullPath(folder));
         var (at, began) = (app.Services.GetRequiredService<TimeProvider>().GetUtcNow(), Stopwatch.GetTimestamp());
-        var (bytes, entries) = await Into(to, house, app.Configuration, options, at, null, CancellationToken.None);
+        var (bytes, entries) = await Into(to, database, app.Configuration, options, at, null, CancellationToken.None);
         Console.WriteLine(
             $"已备份到 {to}：{bytes / 1e6:N0} MB，存证 {entries} 条。"
                 + (
@@ -35,7 +35,7 @@ internal static class MakeBackup
                     : "其中有存证和密封用的密钥，请像密钥一样保管。"
                 )
         );
-        if (house.Shared)
+        if (database.Shared)
             Console.WriteLine("存证和密封用的密钥由主密钥加密。主密钥文件（Storage:MasterKey）不在备份里，恢复后要用它启动，请另行保管。");
         var note = new BackupNote
         {
@@ -55,7 +55,7 @@ internal static class MakeBackup
     /// <returns>Size of the copy, unpacked, and entries of its evidence log.</returns>
     public static async Task<(long Bytes, long Entries)> Into(
         string to,
-        HouseStore house,
+        MainDatabase database,
         IConfiguration settings,
         BackupOptions options,
         DateTimeOffset at,
@@ -63,18 +63,18 @@ internal static class MakeBackup
         CancellationToken ct
     )
     {
-        await new HouseContents(house, settings).Demand(to, options.Key);
+        await new BackupContents(database, settings).Demand(to, options.Key);
         if (Directory.Exists(to) && Directory.EnumerateFileSystemEntries(to).Any())
             throw new DataFolderException($"{to} 不是空目录。每次备份请用一个新目录。");
         using var unfinished = new UnfinishedBackup(to);
-        var made = await Write(unfinished.Folder, house, settings, options, at, progress, ct);
+        var made = await Write(unfinished.Folder, database, settings, options, at, progress, ct);
         unfinished.Finish();
         return made;
     }
 
     private static async Task<(long Bytes, long Entries)> Write(
         string to,
-        HouseStore house,
+        MainDatabase database,
         IConfiguration settings,
         BackupOptions options,
         DateTimeOffset at,
@@ -86,15 +86,15 @@ internal static class MakeBackup
         {
             using var library = BackupLibrary.Hold(to, key);
             library.Pieces.Moved = progress is null ? null : progress.Add;
-            var taken = await TakePoint.Into(library, house, settings, options, at, ct);
+            var taken = await TakePoint.Into(library, database, settings, options, at, ct);
             return (taken.Point.Bytes(), taken.Entries);
         }
 
         Disk.MakePrivate(to);
-        var contents = new HouseContents(house, settings);
-        var manifest = new Manifest(1, ProgramVersions.Current, at, house.Kind, []);
+        var contents = new BackupContents(database, settings);
+        var manifest = new Manifest(1, ProgramVersions.Current, at, database.Kind, []);
         var entries = await contents.CopyLog(to);
-        await CopyDatabases(house, settings["Storage:ConnectionString"], to, ct);
+        await CopyDatabases(database, settings["Storage:ConnectionString"], to, ct);
         foreach (var file in Directory.GetFiles(to, "*", SearchOption.AllDirectories))
             manifest.Files[Path.GetRelativePath(to, file)] = DurableCopy.Seal(file);
         contents.Rest(
@@ -110,14 +110,14 @@ internal static class MakeBackup
         return (Disk.SizeOf(to), entries);
     }
 
-    private static async Task CopyDatabases(HouseStore house, string? database, string to, CancellationToken ct)
+    private static async Task CopyDatabases(MainDatabase mainDatabase, string? database, string to, CancellationToken ct)
     {
-        if (house.Kind == StorageKind.Postgres)
+        if (mainDatabase.Kind == StorageKind.Postgres)
         {
             await PostgresDump.Write(database!, to, ct);
             return;
         }
-        using var moment = await EmbeddedMoment.Take(house.Folder, ct);
+        using var moment = await EmbeddedMoment.Take(mainDatabase.Folder, ct);
         moment.CopyTo(to, _ => true);
     }
 }

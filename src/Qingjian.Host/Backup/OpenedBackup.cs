@@ -31,7 +31,7 @@ internal sealed record OpenedBackup(
         return new(library.PathOf(name), point.At, point.Kind, library.Encrypted, point.Bytes(), (to, ct) => Join(pieces, point, to, ct));
     }
 
-    private static bool LiesApart(string name) => name == PostgresDump.Name || name.StartsWith(HouseContents.LocalLaw, StringComparison.Ordinal);
+    private static bool LiesApart(string name) => name == PostgresDump.Name || name.StartsWith(BackupContents.LocalLaw, StringComparison.Ordinal);
 
     private static string Copy(string from, Manifest manifest, string to, CancellationToken ct)
     {

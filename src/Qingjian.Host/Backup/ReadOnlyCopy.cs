@@ -4,7 +4,7 @@ namespace Qingjian.Host.Backup;
 
 /// <summary>Refuses every request that would change a <see cref="RestoredCopy"/>, and ends that state once the restore is confirmed: on the page, by a
 /// command or in another program.</summary>
-internal sealed class ReadOnlyCopy(HouseStore house, ClockHold hold, IConfiguration settings, TimeProvider clock, ILogger<ReadOnlyCopy> log) : BackgroundService
+internal sealed class ReadOnlyCopy(MainDatabase database, ClockHold hold, IConfiguration settings, TimeProvider clock, ILogger<ReadOnlyCopy> log) : BackgroundService
 {
     private static readonly TimeSpan LookEvery = TimeSpan.FromSeconds(2);
 
@@ -27,12 +27,12 @@ internal sealed class ReadOnlyCopy(HouseStore house, ClockHold hold, IConfigurat
         await turn.WaitAsync(ct);
         try
         {
-            if (!house.Restored.OnlyReads || hold.IsHeld || await RestoreMark.Unconfirmed(house, ct) is not null)
+            if (!database.Restored.OnlyReads || hold.IsHeld || await RestoreMark.Unconfirmed(database, ct) is not null)
                 return;
-            if (await RestoreMark.Confirmed(house, ct) is [_, ..] backups)
+            if (await RestoreMark.Confirmed(database, ct) is [_, ..] backups)
                 SetCheckpointsAside(backups.Max());
-            await RestoreMark.Handle(house, clock.GetUtcNow(), ct);
-            house.Restored.Release();
+            await RestoreMark.Handle(database, clock.GetUtcNow(), ct);
+            database.Restored.Release();
         }
         finally
         {
@@ -43,7 +43,7 @@ internal sealed class ReadOnlyCopy(HouseStore house, ClockHold hold, IConfigurat
     // A second place on another disk outlives the original. What that signed after the backup is lost, and the log could never go on beside it.
     private void SetCheckpointsAside(DateTimeOffset backupAt)
     {
-        if (settings.GetSection("Evidence").Get<LogOptions>()?.GivenPlaceOf(house) is not { } place || !Directory.Exists(place))
+        if (settings.GetSection("Evidence").Get<LogOptions>()?.GivenPlaceOf(database) is not { } place || !Directory.Exists(place))
             return;
         foreach (
             var checkpoint in Directory.GetFiles(place, "checkpoint*").Where(file => !Path.GetFileName(file).Contains(".before-", StringComparison.Ordinal))
@@ -58,7 +58,7 @@ internal sealed class ReadOnlyCopy(HouseStore house, ClockHold hold, IConfigurat
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         using var timer = new PeriodicTimer(LookEvery);
-        while (house.Restored.OnlyReads && await timer.WaitForNextTickAsync(stoppingToken))
+        while (database.Restored.OnlyReads && await timer.WaitForNextTickAsync(stoppingToken))
             try
             {
                 await ReleaseIfConfirmed(stoppingToken);

@@ -19,25 +19,25 @@ internal static class RestoreBackup
         var backup = OpenedBackup.Of(path, key);
         if (key is not null && !backup.Encrypted)
             Console.WriteLine("这份备份没有加密，密钥不能证明它的来历。");
-        var house = app.Services.GetRequiredService<HouseStore>();
-        house.Restored.Hold();
+        var database = app.Services.GetRequiredService<MainDatabase>();
+        database.Restored.Hold();
         var report = await Into(app, backup, Console.Out, CancellationToken.None);
         if (report.Verdict != Verdict.Intact)
         {
-            Console.WriteLine($"存证日志核验不通过（{report.FaultCount} 处）。用 qj-verify {house.Folder} 查看详情；查明之前不要启动。");
+            Console.WriteLine($"存证日志核验不通过（{report.FaultCount} 处）。用 qj-verify {database.Folder} 查看详情；查明之前不要启动。");
             return Damaged;
         }
-        if (house.Damage.IsFound)
+        if (database.Damage.IsFound)
         {
-            Console.WriteLine($"{backup.Place} 中的数据库在备份时已经损坏。请清空 {house.Folder}，改用 points 下更早的恢复点或更早的备份。");
+            Console.WriteLine($"{backup.Place} 中的数据库在备份时已经损坏。请清空 {database.Folder}，改用 points 下更早的恢复点或更早的备份。");
             return Damaged;
         }
-        await CommandNotes.EnterRestored(house, backup, CancellationToken.None);
+        await CommandNotes.EnterRestored(database, backup, CancellationToken.None);
         await app.Services.GetRequiredService<CaughtUp>().Forget(CancellationToken.None);
         Console.WriteLine(
-            $"已恢复到 {house.Folder}，用时 {Stopwatch.GetElapsedTime(began).TotalSeconds:0} 秒：数据截至 {BeijingTime.ClockOf(backup.At):yyyy-MM-dd HH:mm:ss}。"
+            $"已恢复到 {database.Folder}，用时 {Stopwatch.GetElapsedTime(began).TotalSeconds:0} 秒：数据截至 {BeijingTime.ClockOf(backup.At):yyyy-MM-dd HH:mm:ss}。"
                 + $"存证日志完好：{report.Entries} 条，{report.Files} 个文件。"
-                + (house.Shared ? "请把各台 Evidence:SecondPlace（默认是数据目录里的 evidence-second）里的检查点移到别处保存，然后启动。" : "现在可以启动。")
+                + (database.Shared ? "请把各台 Evidence:SecondPlace（默认是数据目录里的 evidence-second）里的检查点移到别处保存，然后启动。" : "现在可以启动。")
         );
         Console.WriteLine("恢复出的系统只能查看。如原系统已停用，请执行 qingjian confirm-restore，或由系统管理员在“备份”页面点击“确认为正式系统”。");
         Console.WriteLine("此后发出的文书不在备份里。为免重号，页面上暂时不能给文书编号：请安全管理员登录，办理待办里的“核对已用的文号”。");
@@ -48,16 +48,16 @@ internal static class RestoreBackup
     /// <summary>Fills the house of a program that was built and not started. Unless log and database are intact, no program starts on it.</summary>
     public static async Task<VerificationReport> Into(WebApplication app, OpenedBackup backup, TextWriter output, CancellationToken ct)
     {
-        var house = app.Services.GetRequiredService<HouseStore>();
-        await Demand(house, backup);
-        house.Hold();
-        var marker = Path.Combine(house.Folder, HouseStore.Restoring);
+        var database = app.Services.GetRequiredService<MainDatabase>();
+        await Demand(database, backup);
+        database.Hold();
+        var marker = Path.Combine(database.Folder, MainDatabase.Restoring);
         await File.WriteAllTextAsync(marker, backup.Place, ct);
 
-        var apart = backup.Unpack(house.Folder, ct);
+        var apart = backup.Unpack(database.Folder, ct);
         if (app.Configuration["Storage:SealingKeys"] is { Length: > 0 } keys)
-            CopyMissing(Path.Combine(house.Folder, HouseContents.SealingKeys), keys);
-        if (house.Kind == StorageKind.Postgres)
+            CopyMissing(Path.Combine(database.Folder, BackupContents.SealingKeys), keys);
+        if (database.Kind == StorageKind.Postgres)
         {
             await PostgresDump.Read(app.Configuration["Storage:ConnectionString"]!, apart, ct);
             if (apart != backup.Place)
@@ -66,32 +66,32 @@ internal static class RestoreBackup
         RestoreLocalLaw(apart, app.Configuration["Law:LocalFolder"], output);
 
         var report = new VerificationReport();
-        if (house.LookIfShared())
-            report = app.Services.GetRequiredService<CheckHouse>().InDatabase(ct);
-        else if (Directory.Exists(Path.Combine(house.Folder, DataVerification.LogFolder)))
-            DataVerification.Run(house.Folder, [], null, "", [], report);
-        if (report.Verdict != Verdict.Intact || house.Damage.Check(house.Kind))
+        if (database.LookIfShared())
+            report = app.Services.GetRequiredService<CheckIntegrity>().InDatabase(ct);
+        else if (Directory.Exists(Path.Combine(database.Folder, DataVerification.LogFolder)))
+            DataVerification.Run(database.Folder, [], null, "", [], report);
+        if (report.Verdict != Verdict.Intact || database.Damage.Check(database.Kind))
             return report;
         // Before the folder can be started, so that a kill leaves no copy that passes for the real system.
-        await RestoreMark.Leave(house, backup.At, app.Services.GetRequiredService<TimeProvider>().GetUtcNow(), ct);
+        await RestoreMark.Leave(database, backup.At, app.Services.GetRequiredService<TimeProvider>().GetUtcNow(), ct);
         File.Delete(marker);
         return report;
     }
 
-    private static async Task Demand(HouseStore house, OpenedBackup backup)
+    private static async Task Demand(MainDatabase database, OpenedBackup backup)
     {
-        if (backup.Kind != house.Kind)
-            throw new UnfitStoreException($"这份备份来自 Storage:Kind={backup.Kind} 的系统，现在的设置是 {house.Kind}。请改成一致后再恢复。");
-        if (Directory.EnumerateFiles(house.Folder, "*", SearchOption.AllDirectories).Any())
-            throw new DataFolderException($"数据目录 {house.Folder} 不是空的。恢复只写入空目录：请把原来的数据移到别处，或用 --Storage:Folder 换一个目录。");
-        if (house.Kind == StorageKind.Postgres && !await PostgresDump.IsEmpty(house.Postgres))
+        if (backup.Kind != database.Kind)
+            throw new UnfitStoreException($"这份备份来自 Storage:Kind={backup.Kind} 的系统，现在的设置是 {database.Kind}。请改成一致后再恢复。");
+        if (Directory.EnumerateFiles(database.Folder, "*", SearchOption.AllDirectories).Any())
+            throw new DataFolderException($"数据目录 {database.Folder} 不是空的。恢复只写入空目录：请把原来的数据移到别处，或用 --Storage:Folder 换一个目录。");
+        if (database.Kind == StorageKind.Postgres && !await PostgresDump.IsEmpty(database.Postgres))
             throw new UnfitStoreException("PostgreSQL 数据库里已经有表。请新建一个空数据库，写进 Storage:ConnectionString。");
     }
 
     // The bureau's own rules belong to its judgements. Rules that lie there already may be newer: they are left.
     private static void RestoreLocalLaw(string from, string? to, TextWriter output)
     {
-        var kept = Path.Combine(from, HouseContents.LocalLaw);
+        var kept = Path.Combine(from, BackupContents.LocalLaw);
         if (!Directory.Exists(kept))
             return;
         if (to is not { Length: > 0 } || Directory.Exists(to) && Directory.EnumerateFileSystemEntries(to).Any())

@@ -6,10 +6,10 @@ namespace Qingjian.Host.Backup;
 /// <c>fact_id</c> is the instant of the backup. <c>scripts/debian/cluster/archive.sh</c> writes the same row.</remarks>
 internal static class RestoreMark
 {
-    public static async Task Leave(HouseStore house, DateTimeOffset backupAt, DateTimeOffset now, CancellationToken ct)
+    public static async Task Leave(MainDatabase database, DateTimeOffset backupAt, DateTimeOffset now, CancellationToken ct)
     {
-        if (await house.HasTable("platform_inbox", ct))
-            await house.Execute(
+        if (await database.HasTable("platform_inbox", ct))
+            await database.Execute(
                 "INSERT INTO platform_inbox (listener, fact_id, at) VALUES ('restore', @p0, @p1) ON CONFLICT DO NOTHING",
                 ct,
                 backupAt.ToUnixTimeMilliseconds(),
@@ -18,33 +18,33 @@ internal static class RestoreMark
     }
 
     /// <summary>The instant of the backup while nobody has declared the data the real system; otherwise null.</summary>
-    public static async Task<DateTimeOffset?> Unconfirmed(HouseStore house, CancellationToken ct) =>
-        await house.HasTable("platform_inbox", ct)
-            ? (await house.Rows("SELECT fact_id FROM platform_inbox WHERE listener = 'restore'", row => (DateTimeOffset?)row.Instant(0), ct)).Max()
+    public static async Task<DateTimeOffset?> Unconfirmed(MainDatabase database, CancellationToken ct) =>
+        await database.HasTable("platform_inbox", ct)
+            ? (await database.Rows("SELECT fact_id FROM platform_inbox WHERE listener = 'restore'", row => (DateTimeOffset?)row.Instant(0), ct)).Max()
             : null;
 
     /// <summary>Whether there is a mark, confirmed or not, that was not handled yet.</summary>
-    public static async Task<bool> IsLeft(HouseStore house, CancellationToken ct) =>
-        await Unconfirmed(house, ct) is not null || (await Confirmed(house, ct)).Count > 0;
+    public static async Task<bool> IsLeft(MainDatabase database, CancellationToken ct) =>
+        await Unconfirmed(database, ct) is not null || (await Confirmed(database, ct)).Count > 0;
 
     /// <summary>The instants of the backups whose restore is confirmed and not handled yet.</summary>
-    public static async Task<List<DateTimeOffset>> Confirmed(HouseStore house, CancellationToken ct) =>
-        [.. await house.Rows("SELECT fact_id FROM platform_inbox WHERE listener = 'restore-confirmed'", row => row.Instant(0), ct)];
+    public static async Task<List<DateTimeOffset>> Confirmed(MainDatabase database, CancellationToken ct) =>
+        [.. await database.Rows("SELECT fact_id FROM platform_inbox WHERE listener = 'restore-confirmed'", row => row.Instant(0), ct)];
 
     /// <summary>Declares the data the real system. Like a restore it needs no migrations.</summary>
-    public static Task Confirm(HouseStore house, CancellationToken ct) =>
-        house.Execute("UPDATE platform_inbox SET listener = 'restore-confirmed' WHERE listener = 'restore'", ct);
+    public static Task Confirm(MainDatabase database, CancellationToken ct) =>
+        database.Execute("UPDATE platform_inbox SET listener = 'restore-confirmed' WHERE listener = 'restore'", ct);
 
     /// <summary>After a confirmation, raises the serial numbers and has each agency check its document and archive numbers.
     /// It may be cut off, and may run in several processes.</summary>
-    public static async Task Handle(HouseStore house, DateTimeOffset now, CancellationToken ct)
+    public static async Task Handle(MainDatabase database, DateTimeOffset now, CancellationToken ct)
     {
-        var backups = await Confirmed(house, ct);
+        var backups = await Confirmed(database, ct);
         if (backups.Count == 0)
             return;
-        await SerialFloor.Raise(house, backups.Min(), now, ct);
+        await SerialFloor.Raise(database, backups.Min(), now, ct);
         // A check that is still open from an earlier restore keeps its earlier time.
-        await house.Execute(
+        await database.Execute(
             """
             INSERT INTO platform_number_check (id, division, backup_at, restored_at)
             SELECT agency.id, agency.division, min(mark.fact_id), max(mark.at) FROM registry_organisation agency, platform_inbox mark
@@ -53,13 +53,13 @@ internal static class RestoreMark
             """,
             ct
         );
-        await house.Execute("INSERT INTO matters_fonds_check (id) SELECT id FROM matters_archive_fonds WHERE TRUE ON CONFLICT DO NOTHING", ct);
+        await database.Execute("INSERT INTO matters_fonds_check (id) SELECT id FROM matters_archive_fonds WHERE TRUE ON CONFLICT DO NOTHING", ct);
         // The restore could not number the line that it entered for its backup, because older data have no such column.
-        await house.Execute(
+        await database.Execute(
             "UPDATE platform_backup SET position = (SELECT max(position) + 1 FROM platform_backup) WHERE position = 0 AND at = @p0",
             ct,
             backups.Max().ToUnixTimeMilliseconds()
         );
-        await house.Execute("DELETE FROM platform_inbox WHERE listener = 'restore-confirmed'", ct);
+        await database.Execute("DELETE FROM platform_inbox WHERE listener = 'restore-confirmed'", ct);
     }
 }

@@ -9,7 +9,7 @@ namespace Qingjian.Host.Backup;
 internal sealed class RunBackups(
     BackupQueue queue,
     BackupBook book,
-    HouseStore house,
+    MainDatabase database,
     Disks disks,
     BackupRoom room,
     IConfiguration settings,
@@ -27,7 +27,7 @@ internal sealed class RunBackups(
         try
         {
             if (wish.Chore == Chore.Drill)
-                await book.Add(await Drill.Of(wish, house, settings, set, clock.GetUtcNow(), ct), ct);
+                await book.Add(await Drill.Of(wish, database, settings, set, clock.GetUtcNow(), ct), ct);
             else if (wish.Chore == Chore.Check || await Make(wish, ct))
             {
                 queue.Progress = new(checking: true, (await book.Find(wish.Id, ct))?.Bytes);
@@ -49,10 +49,10 @@ internal sealed class RunBackups(
         {
             var below = Path.GetDirectoryName(wish.Folder)!;
             var reserves = room.Prepare(below);
-            var (here, before) = (Disk.SizeOf(house.Folder), (await book.LastGood(ct))?.Bytes);
+            var (here, before) = (Disk.SizeOf(database.Folder), (await book.LastGood(ct))?.Bytes);
             Disk.DemandRoom(below, Math.Max(here, before ?? 0) * 6 / 5, reserves);
-            queue.Progress = new(checking: false, house.Kind == StorageKind.Embedded ? here : before);
-            (bytes, _) = await MakeBackup.Into(wish.Folder, house, settings, set, at, queue.Progress, ct);
+            queue.Progress = new(checking: false, database.Kind == StorageKind.Embedded ? here : before);
+            (bytes, _) = await MakeBackup.Into(wish.Folder, database, settings, set, at, queue.Progress, ct);
         }
         catch (Exception failed)
         {

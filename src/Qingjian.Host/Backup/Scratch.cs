@@ -8,9 +8,9 @@ internal sealed class Scratch : IDisposable
     private const string Held = ".held";
     private readonly FileStream held;
 
-    public Scratch(HouseStore house, BackupOptions options)
+    public Scratch(MainDatabase database, BackupOptions options)
     {
-        var below = Path.GetFullPath(options.WorkFolder is { Length: > 0 } own ? own : Directory.CreateDirectory(Path.Combine(house.Folder, "tmp")).FullName);
+        var below = Path.GetFullPath(options.WorkFolder is { Length: > 0 } own ? own : Directory.CreateDirectory(Path.Combine(database.Folder, "tmp")).FullName);
         Disk.DemandFolder(below);
         foreach (var mark in Directory.GetFiles(below, $"backup-*{Held}"))
             if (Disk.TryHold(mark) is { } left)

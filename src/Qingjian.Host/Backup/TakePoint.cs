@@ -22,23 +22,23 @@ internal sealed class TakePoint
     /// <returns>The point with its name, and the entries of its evidence log.</returns>
     public static async Task<(string Name, RestorePoint Point, long Entries)> Into(
         BackupLibrary library,
-        HouseStore house,
+        MainDatabase database,
         IConfiguration settings,
         BackupOptions options,
         DateTimeOffset at,
         CancellationToken ct
     )
     {
-        var (contents, first) = (new HouseContents(house, settings), await HouseContents.FirstEntry(house));
-        using var scratch = new Scratch(house, options);
+        var (contents, first) = (new BackupContents(database, settings), await BackupContents.FirstEntry(database));
+        using var scratch = new Scratch(database, options);
         var taking = new TakePoint(library.Pieces, library.LastOf(first), Directory.GetLastWriteTimeUtc(scratch.Folder), ct);
-        if (Path.Combine(house.Folder, DataVerification.LogFolder) is var log && Directory.Exists(log))
+        if (Path.Combine(database.Folder, DataVerification.LogFolder) is var log && Directory.Exists(log))
             Disk.DemandRoom(scratch.Folder, Disk.SizeOf(log));
         var entries = await contents.CopyLog(scratch.Folder);
-        if (house.Kind == StorageKind.Postgres)
+        if (database.Kind == StorageKind.Postgres)
             await PostgresDump.Pour(settings["Storage:ConnectionString"]!, dump => taking.Put(PostgresDump.Name, dump), ct);
         else
-            await taking.CopyChangedDatabases(house.Folder, scratch.Folder);
+            await taking.CopyChangedDatabases(database.Folder, scratch.Folder);
         foreach (var copy in Directory.GetFiles(scratch.Folder, "*", SearchOption.AllDirectories))
             taking.Put(Path.GetRelativePath(scratch.Folder, copy), copy);
         contents.Rest(
@@ -48,15 +48,15 @@ internal sealed class TakePoint
                     taking.Put(name, path);
             }
         );
-        if (!house.Shared && taking.HasLostAllKeys())
+        if (!database.Shared && taking.HasLostAllKeys())
             throw new DataFolderException("上一份备份中的密封密钥已全部不在数据目录里，数据目录可能丢失过。为保住完整的备份，不再写入新的；请按备份手册恢复。");
-        var point = new RestorePoint(ProgramVersions.Current, at, house.Kind, first, [.. taking.files.OrderBy(file => file.Name, StringComparer.Ordinal)]);
+        var point = new RestorePoint(ProgramVersions.Current, at, database.Kind, first, [.. taking.files.OrderBy(file => file.Name, StringComparer.Ordinal)]);
         return (library.Add(point, ct), point, entries);
     }
 
     // On PostgreSQL the rows outlive the data folder, and a program that starts on an empty one makes new keys. Its points would hide the whole ones.
     private bool HasLostAllKeys() =>
-        before.Keys.Where(name => name.StartsWith(HouseContents.SealingKeys, StringComparison.Ordinal)).ToHashSet() is { Count: > 0 } keys
+        before.Keys.Where(name => name.StartsWith(BackupContents.SealingKeys, StringComparison.Ordinal)).ToHashSet() is { Count: > 0 } keys
         && !files.Exists(file => keys.Contains(file.Name));
 
     // Only SQLite may open its files: closing another handle to one would drop the locks of the whole program.

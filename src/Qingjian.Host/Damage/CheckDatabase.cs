@@ -2,9 +2,9 @@ namespace Qingjian.Host.Damage;
 
 /// <summary>Finds damage in rows that nobody reads, while the backups from before it are still kept.</summary>
 [Job("检查数据库是否损坏")]
-internal sealed class CheckDatabase(HouseStore house) : IRecurring
+internal sealed class CheckDatabase(MainDatabase database) : IRecurring
 {
-    public Task Run(CancellationToken ct) => house.Kind == StorageKind.Postgres ? ReadTables(ct) : Task.Run(() => house.Damage.Check(house.Kind), ct);
+    public Task Run(CancellationToken ct) => database.Kind == StorageKind.Postgres ? ReadTables(ct) : Task.Run(() => database.Damage.Check(database.Kind), ct);
 
     // Packets and readings lie in partitions, and have a check of their own.
     private async Task ReadTables(CancellationToken ct)
@@ -13,15 +13,15 @@ internal sealed class CheckDatabase(HouseStore house) : IRecurring
             "SELECT oid::regclass::text FROM pg_class " + "WHERE relkind = 'r' AND NOT relispartition AND relnamespace = current_schema()::regnamespace";
         try
         {
-            foreach (var table in await house.Rows(tables, row => row.GetString(0), ct))
+            foreach (var table in await database.Rows(tables, row => row.GetString(0), ct))
             {
                 // No index holds ctid, so each page of the table is read.
-                await using var read = house.Postgres.CreateCommand($"SELECT count(ctid) FROM {table}");
+                await using var read = database.Postgres.CreateCommand($"SELECT count(ctid) FROM {table}");
                 read.CommandTimeout = 0;
                 await read.ExecuteScalarAsync(ct);
             }
         }
-        catch (Npgsql.PostgresException fault) when (house.Damage.IsMarkedBy(fault))
+        catch (Npgsql.PostgresException fault) when (database.Damage.IsMarkedBy(fault))
         {
             // The program now stops its work.
         }

@@ -19,7 +19,7 @@ internal static class DamageNotice
     public static Task Guard(HttpContext http, RequestDelegate next)
     {
         var path = http.Request.Path;
-        if (!http.RequestServices.GetRequiredService<HouseStore>().Damage.IsFound || path == "/health/live")
+        if (!http.RequestServices.GetRequiredService<MainDatabase>().Damage.IsFound || path == "/health/live")
             return next(http);
         http.Response.Headers.CacheControl = "no-store";
         return path.StartsWithSegments("/api") || path.StartsWithSegments("/health")

@@ -4,7 +4,7 @@ namespace Qingjian.Host.Damage;
 
 /// <summary>Once the database is found damaged, all background work ends, the gateway included, and every request is answered with a notice. Loggers and
 /// phones keep what is not answered.</summary>
-internal sealed class StopOnDamage(HouseStore house, List<IHostedService> running, IOptions<HostOptions> host, ILogger<StopOnDamage> log)
+internal sealed class StopOnDamage(MainDatabase database, List<IHostedService> running, IOptions<HostOptions> host, ILogger<StopOnDamage> log)
     : IHostedLifecycleService
 {
     /// <summary>How long a start waits for the check of the database. That of a large one goes on beside the program.</summary>
@@ -17,7 +17,7 @@ internal sealed class StopOnDamage(HouseStore house, List<IHostedService> runnin
         foreach (var hosted in services.Where(each => each.ServiceType == typeof(IHostedService)).ToList())
             services[services.IndexOf(hosted)] = ServiceDescriptor.Singleton<IHostedService>(all =>
             {
-                if (all.GetRequiredService<HouseStore>().Damage.IsFound)
+                if (all.GetRequiredService<MainDatabase>().Damage.IsFound)
                     return new Idle();
                 var made = hosted.ImplementationInstance ?? hosted.ImplementationFactory?.Invoke(all);
                 running.Add((IHostedService)(made ?? ActivatorUtilities.CreateInstance(all, hosted.ImplementationType!)));
@@ -27,19 +27,19 @@ internal sealed class StopOnDamage(HouseStore house, List<IHostedService> runnin
     }
 
     /// <summary>Whether a program that is starting has found its database damaged.</summary>
-    public static async Task<bool> IsFoundAtStart(HouseStore house)
+    public static async Task<bool> IsFoundAtStart(MainDatabase database)
     {
-        await Task.WhenAny(Task.Run(() => house.Damage.Check(house.Kind)), Task.Delay(Patience));
-        return house.Damage.IsFound;
+        await Task.WhenAny(Task.Run(() => database.Damage.Check(database.Kind)), Task.Delay(Patience));
+        return database.Damage.IsFound;
     }
 
     /// <summary>Whether the database has no tables although the evidence log beside it has entries. It would pass for that of a new installation.</summary>
-    public static async Task<bool> IsLost(HouseStore house)
+    public static async Task<bool> IsLost(MainDatabase database)
     {
-        var log = new FileInfo(Path.Combine(house.Folder, DataVerification.LogFolder, "entries.jsonl"));
-        if (log is not { Exists: true, Length: > 0 } || await house.HasTable("platform_migration", CancellationToken.None))
+        var log = new FileInfo(Path.Combine(database.Folder, DataVerification.LogFolder, "entries.jsonl"));
+        if (log is not { Exists: true, Length: > 0 } || await database.HasTable("platform_migration", CancellationToken.None))
             return false;
-        house.Damage.NoticeLoss();
+        database.Damage.NoticeLoss();
         await Console.Error.WriteLineAsync(
             "数据库是空的，但数据目录里已有存证记录。请核对 Storage:Kind 和 Storage:ConnectionString；设置无误的，是数据库已经丢失。"
         );
@@ -65,7 +65,7 @@ internal sealed class StopOnDamage(HouseStore house, List<IHostedService> runnin
     // All at once, so that one that is slow to end keeps no other writing.
     private async Task StopWhenFound()
     {
-        await house.Damage.Found;
+        await database.Damage.Found;
         log.LogCritical("{Notice}", DatabaseDamage.Refusal.Message);
         // The host would take the end of a service for a crash, and stop the pages too.
         host.Value.BackgroundServiceExceptionBehavior = BackgroundServiceExceptionBehavior.Ignore;

@@ -22,7 +22,7 @@ internal sealed class DemoClock : TimeProvider
     /// <summary>Null wherever anything may be stored already, and where no demo city is made.</summary>
     public static DemoClock? ForFirstStart(IConfiguration settings, TimeProvider real) =>
         settings.GetValue<bool>("Demo:Enabled")
-        && settings.GetSection("Storage").Get<HouseOptions>() is { Kind: StorageKind.Embedded, Folder: var folder }
+        && settings.GetSection("Storage").Get<StorageOptions>() is { Kind: StorageKind.Embedded, Folder: var folder }
         && !(Directory.Exists(folder) && Directory.EnumerateFileSystemEntries(folder).Any())
         && real.GetUtcNow() - Past >= Earliest
             ? new(real)

@@ -38,7 +38,7 @@ internal static class LiveDemo
     {
         DemoClock? past = null;
         var arrived = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        await using var app = House.Build([.. Settings, .. settings], builder =>
+        await using var app = CompositionRoot.Build([.. Settings, .. settings], builder =>
         {
             if ((past = DemoClock.ForFirstStart(builder.Configuration, TimeProvider.System)) is not null)
                 builder.Services.AddSingleton<TimeProvider>(past).AddSingleton(new ScheduleHold(arrived.Task));
@@ -49,7 +49,7 @@ internal static class LiveDemo
         // A port that serves TLS to the network answers this machine in plain HTTP too.
         var pages = new Uri(app.Urls.First()) is { Scheme: "https" } open ? $"http://127.0.0.1:{open.Port}" : app.Urls.First();
         var gateway = app.Configuration["Gateway:Port"]!;
-        var folder = app.Services.GetRequiredService<HouseStore>().Folder;
+        var folder = app.Services.GetRequiredService<MainDatabase>().Folder;
         using var city = StartSimulator(app, pages, gateway);
         Console.WriteLine(
             $"""

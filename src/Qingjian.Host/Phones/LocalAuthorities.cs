@@ -4,14 +4,14 @@ using System.Net;
 namespace Qingjian.Host.Phones;
 
 /// <summary>The authority for <c>Https:Name</c>, or without a name one for each address of the machine.</summary>
-internal sealed class LocalAuthorities(IOptions<HttpsOptions> options, HouseStore house, TimeProvider clock)
+internal sealed class LocalAuthorities(IOptions<HttpsOptions> options, MainDatabase database, TimeProvider clock)
 {
     private readonly ConcurrentDictionary<string, LocalAuthority> byHost = new();
 
     /// <param name="own">The address of this machine that somebody connects to.</param>
     public LocalAuthority At(IPAddress own) =>
         byHost.GetOrAdd(options.Value.Host ?? (own.IsIPv4MappedToIPv6 ? own.MapToIPv4() : new IPAddress(own.GetAddressBytes())).ToString(), host =>
-            new(host, house, clock)
+            new(host, database, clock)
         );
 
     /// <summary>The ways to the port that was opened last for the network, the likeliest first.</summary>

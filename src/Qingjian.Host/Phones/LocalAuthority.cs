@@ -6,7 +6,7 @@ namespace Qingjian.Host.Phones;
 
 /// <summary>A certificate authority that can vouch for one host name or IP address and nothing else. It is kept in <c>keys/tls</c>, so a device
 /// trusts it once; the server's own certificate is made at each start and again before it runs out.</summary>
-internal sealed class LocalAuthority(string name, HouseStore house, TimeProvider clock)
+internal sealed class LocalAuthority(string name, MainDatabase database, TimeProvider clock)
 {
     private const UnixFileMode OwnerAlone = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
@@ -57,7 +57,7 @@ internal sealed class LocalAuthority(string name, HouseStore house, TimeProvider
         }
     }
 
-    private string KeyFile => Path.Combine(house.Folder, "keys", "tls", $"{Name}.pem");
+    private string KeyFile => Path.Combine(database.Folder, "keys", "tls", $"{Name}.pem");
 
     private static string InPairs(string digits) => string.Join(' ', digits.Chunk(2).Select(pair => new string(pair)));
 

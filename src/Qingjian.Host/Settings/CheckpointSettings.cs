@@ -6,7 +6,7 @@ namespace Qingjian.Host.Settings;
 
 /// <summary>The second place of the evidence log's checkpoint, chosen on the page. While that folder is away the log goes on without it and the health page
 /// says so: a program that refused to start could not be mended on a page.</summary>
-internal sealed class CheckpointSettings(IOptions<LogOptions> options, HouseStore house) : IHealthSource
+internal sealed class CheckpointSettings(IOptions<LogOptions> options, MainDatabase database) : IHealthSource
 {
     public static readonly SettingGroup Group = new("checkpoint", "存证检查点的第二存放处", "Evidence:SecondPlace");
 
@@ -25,7 +25,7 @@ internal sealed class CheckpointSettings(IOptions<LogOptions> options, HouseStor
 
     public Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<HealthPart>>(
-            options.Value.ChosenPlaceOf(house) is { } place
+            options.Value.ChosenPlaceOf(database) is { } place
                 ?
                 [
                     new HealthPart("存证检查点", Soundness.Sound, "另存第二处", $"最新的检查点另存在 {place}。") { Path = "/settings", OfHouse = true }.Unless(
@@ -37,15 +37,15 @@ internal sealed class CheckpointSettings(IOptions<LogOptions> options, HouseStor
                 : []
         );
 
-    private static async Task<Ok<View>> Show(SettingsStore settingsStore, IOptions<LogOptions> options, HouseStore house, CancellationToken ct)
+    private static async Task<Ok<View>> Show(SettingsStore settingsStore, IOptions<LogOptions> options, MainDatabase database, CancellationToken ct)
     {
         var state = await settingsStore.StateOf(Group, ct);
-        var chosen = options.Value.ChosenPlaceOf(house);
+        var chosen = options.Value.ChosenPlaceOf(database);
         return TypedResults.Ok(
             new View(
                 state with
                 {
-                    FixedBy = state.FixedBy ?? (house.Shared ? "集群各台机器的配置文件中的 Evidence:SecondPlace" : null),
+                    FixedBy = state.FixedBy ?? (database.Shared ? "集群各台机器的配置文件中的 Evidence:SecondPlace" : null),
                 },
                 chosen ?? options.Value.SecondPlace ?? "",
                 chosen is not null && !Directory.Exists(chosen)
@@ -58,20 +58,20 @@ internal sealed class CheckpointSettings(IOptions<LogOptions> options, HouseStor
         SettingsStore settingsStore,
         FolderTrial trial,
         IOptions<LogOptions> options,
-        HouseStore house,
+        MainDatabase database,
         CancellationToken ct
     )
     {
         if (await settingsStore.Barred(Group, request.Version, ct) is { } barred)
             return barred;
-        if (house.Shared)
+        if (database.Shared)
             return Refusal.Of("checkpoint-cluster", "集群的每台机器各有自己的第二存放处。请在各台机器的配置文件里设置。").ToProblem();
         if (UserInput.Text(request.Folder).Length == 0)
             return await settingsStore.Save(Group, new(request.Version, "不另存"), ct);
         if (!trial.Try(request.Folder, "folder", 0).Try(out var place, out var why))
             return why.ToProblem();
         // The checkpoint of another log would stop this one.
-        if (place.Folder != options.Value.ChosenPlaceOf(house) && Directory.EnumerateFileSystemEntries(place.Folder).Any())
+        if (place.Folder != options.Value.ChosenPlaceOf(database) && Directory.EnumerateFileSystemEntries(place.Folder).Any())
             return Refusal.OfField("checkpoint-folder-used", "folder", "这个目录里已经有文件。请填一个空目录，或者在后面加一级新目录。").ToProblem();
         var change = new SettingChange(request.Version, place.Folder)
         {

@@ -5,7 +5,7 @@ using Qingjian.Host.Backup.Library;
 namespace Qingjian.Host.Settings;
 
 /// <summary>Tries a folder that was typed on the page, as the program that is to write it.</summary>
-internal sealed class FolderTrial(HouseStore house, Disks disks, IConfiguration settings, IOptions<BackupOptions> backups)
+internal sealed class FolderTrial(MainDatabase database, Disks disks, IConfiguration settings, IOptions<BackupOptions> backups)
 {
     private const int LongestPath = 300;
 
@@ -17,7 +17,7 @@ internal sealed class FolderTrial(HouseStore house, Disks disks, IConfiguration 
     /// <summary>A folder that the package's service may always write.</summary>
     public string Proposed => backups.Value.DefaultFolder!;
 
-    public string Data => Path.TrimEndingDirectorySeparator(Path.GetFullPath(house.Folder));
+    public string Data => Path.TrimEndingDirectorySeparator(Path.GetFullPath(database.Folder));
 
     public static bool Overlap(string one, string other) => Disk.IsWithin(Disk.Real(one), Disk.Real(other)) || Disk.IsWithin(Disk.Real(other), Disk.Real(one));
 

@@ -12,10 +12,10 @@ internal static class StartSettings
     /// <param name="FixedBy">Where it is given; null where the default holds.</param>
     internal sealed record Row(string Name, string Value, string Why, string? FixedBy);
 
-    public static Ok<List<Row>> List(SettingsStore settingsStore, IConfiguration now, HouseStore house, IOptions<LogOptions> log, IOptions<GatewayOptions> gateway) =>
+    public static Ok<List<Row>> List(SettingsStore settingsStore, IConfiguration now, MainDatabase database, IOptions<LogOptions> log, IOptions<GatewayOptions> gateway) =>
         TypedResults.Ok<List<Row>>([
-            new("数据目录", Path.GetFullPath(house.Folder), "页面上的设置就保存在数据里。", settingsStore.FixedBy("Storage:Folder")),
-            new("数据库", house.Kind == StorageKind.Embedded ? "内置数据库" : "PostgreSQL", "以后要换，用迁移命令。", settingsStore.FixedBy("Storage:Kind")),
+            new("数据目录", Path.GetFullPath(database.Folder), "页面上的设置就保存在数据里。", settingsStore.FixedBy("Storage:Folder")),
+            new("数据库", database.Kind == StorageKind.Embedded ? "内置数据库" : "PostgreSQL", "以后要换，用迁移命令。", settingsStore.FixedBy("Storage:Kind")),
             new("网页的监听地址", now["Urls"] ?? "无", "先有它，才能打开页面。", settingsStore.FixedBy("Urls")),
             new(
                 "加密访问",

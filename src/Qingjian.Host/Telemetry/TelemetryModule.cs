@@ -16,7 +16,7 @@ internal static class TelemetryModule
     private const string Ours = "Qingjian.*";
 
     // Watchers ask the first two all the time, and the third lasts as long as a page is open.
-    private static readonly PathString[] Untraced = ["/health", MetricsDoor.Path, "/api/live"];
+    private static readonly PathString[] Untraced = ["/health", MetricsEndpoint.Path, "/api/live"];
 
     /// <exception cref="OptionsValidationException">A setting is wrong.</exception>
     public static IServiceCollection AddTelemetry(this IServiceCollection services, IConfiguration configuration)
@@ -28,7 +28,7 @@ internal static class TelemetryModule
             return services;
 
         services.AddHostedService<MemoryMeters>();
-        var version = typeof(House).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
+        var version = typeof(CompositionRoot).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
         var name = new Node(Options.Create(configuration.GetSection("Cluster").Get<ClusterOptions>() ?? new())).Name;
         var telemetry = services.AddOpenTelemetry().ConfigureResource(it => it.AddService("qingjian", serviceVersion: version, serviceInstanceId: name));
         telemetry.WithMetrics(metrics =>

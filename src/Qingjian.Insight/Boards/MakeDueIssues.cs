@@ -25,7 +25,7 @@ internal sealed class MakeDueIssues(InsightDb db, IPostHolders holders, IService
 
     private async Task Make(BoardSchedule schedule, CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var own = scope.ServiceProvider.GetRequiredService<InsightDb>();
         own.Attach(schedule);
         Refusal? why = Refusal.Of("schedule-post", "设定时所在的岗位已经结束，或者账号已停用。请取消这项定时，在现在的岗位上重新设定。");

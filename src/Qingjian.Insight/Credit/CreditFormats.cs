@@ -104,9 +104,9 @@ internal sealed record CreditFormat(string Code, string Name, bool Persons, stri
 }
 
 /// <summary>The credit platforms that are told of decisions, as <c>law/credit-formats</c> has them.</summary>
-internal sealed class CreditFormats(IOptions<HouseOptions> house)
+internal sealed class CreditFormats(IOptions<StorageOptions> storage)
 {
-    private readonly LawTable<Body> tables = new(house.Value, "credit-formats");
+    private readonly LawTable<Body> tables = new(storage.Value, "credit-formats");
 
     public IReadOnlyList<CreditFormat> On(DateOnly day) => tables.On(day).Body.Formats;
 

@@ -86,7 +86,7 @@ internal static class PublicText
                     f.Label,
                     f.After,
                 }),
-                HouseJson.Options
+                StoredJson.Options
             )
         );
         var digest = Convert.ToHexStringLower(SHA256.HashData(bytes));

@@ -18,9 +18,9 @@ internal sealed record TermTable(
 );
 
 /// <summary>公示期: the law of the day of the decision says how long it is shown.</summary>
-internal sealed class ShowingTerms(IOptions<HouseOptions> house)
+internal sealed class ShowingTerms(IOptions<StorageOptions> storage)
 {
-    private readonly LawTable<TermTable> tables = new(house.Value, "showing-terms");
+    private readonly LawTable<TermTable> tables = new(storage.Value, "showing-terms");
 
     public LawVersion<TermTable> On(DateOnly day) => tables.On(day);
 

@@ -17,8 +17,8 @@ internal sealed record ReferenceSources(string Name, IReadOnlyList<ReferenceSour
 
 internal sealed record ReferenceSource(string Code, string Name, int CityCases, int CountyCases);
 
-internal sealed class EvaluationLaw(IOptions<HouseOptions> house)
+internal sealed class EvaluationLaw(IOptions<StorageOptions> storage)
 {
-    public LawTable<Thresholds> Thresholds { get; } = new(house.Value, "evaluation");
-    public LawTable<ReferenceSources> Sources { get; } = new(house.Value, "case-sources");
+    public LawTable<Thresholds> Thresholds { get; } = new(storage.Value, "evaluation");
+    public LawTable<ReferenceSources> Sources { get; } = new(storage.Value, "case-sources");
 }

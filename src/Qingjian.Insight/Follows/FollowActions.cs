@@ -25,8 +25,8 @@ internal static class FollowActions
     public static void Map(RouteGroupBuilder follows)
     {
         follows
-            .MapGet("/", async (IOptions<PublicOptions> house, PublicMail mail, CancellationToken ct) =>
-                TypedResults.Ok(new Ways(house.Value.Address.Length > 0 && await mail.IsThere(ct)))
+            .MapGet("/", async (IOptions<PublicOptions> installation, PublicMail mail, CancellationToken ct) =>
+                TypedResults.Ok(new Ways(installation.Value.Address.Length > 0 && await mail.IsThere(ct)))
             )
             .Open()
             .WithSummary("关注企业的可用方式");
@@ -39,7 +39,7 @@ internal static class FollowActions
     private static async Task<Results<NoContent, ProblemHttpResult>> Ask(
         Request request,
         PublicSources sources,
-        IOptions<PublicOptions> house,
+        IOptions<PublicOptions> installation,
         IServiceScopeFactory scopes,
         CancellationToken ct
     )
@@ -48,9 +48,9 @@ internal static class FollowActions
             return fault.ToProblem();
         if (PublicMail.Read(request.Address) is not { } address)
             return Refusal.OfField("follow-address", "address", "请填写完整的邮箱地址，如name@example.com。").ToProblem();
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var input = scope.ServiceProvider;
-        if (house.Value.Address.Length == 0 || !await input.GetRequiredService<PublicMail>().IsThere(ct))
+        if (installation.Value.Address.Length == 0 || !await input.GetRequiredService<PublicMail>().IsThere(ct))
             return Refusal.Of("follow-no-mail", "现在不能用邮件关注，请改用订阅地址。").ToProblem();
         if (await sources.In(request.EnterpriseId, request.Division, ct) is not [var known, ..])
             return Problems.NotFound();
@@ -79,13 +79,13 @@ internal static class FollowActions
 
     private static async Task<Results<Ok<Seen>, ProblemHttpResult>> Look(string code, IServiceScopeFactory scopes, CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         return await Find(scope, code, ct) is { } follow ? TypedResults.Ok(new Seen(follow.Name, follow.ConfirmedAt is not null)) : Unknown();
     }
 
     private static async Task<Results<Ok<Seen>, ProblemHttpResult>> Confirm(string code, IServiceScopeFactory scopes, CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         if (await Find(scope, code, ct) is not { } follow)
             return Unknown();
         var (db, box) = (scope.ServiceProvider.GetRequiredService<InsightDb>(), scope.ServiceProvider.GetRequiredService<SecretBox>());
@@ -105,7 +105,7 @@ internal static class FollowActions
 
     private static async Task<Results<NoContent, ProblemHttpResult>> End(string code, IServiceScopeFactory scopes, CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         // Who ends it twice has ended it.
         if (await Find(scope, code, ct) is { } follow)
         {

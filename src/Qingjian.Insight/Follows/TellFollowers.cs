@@ -6,13 +6,13 @@ namespace Qingjian.Insight.Follows;
 
 /// <summary>Asks whoever wants to follow to confirm, and tells those who have, in one mail a day, what has become public since the last.</summary>
 [Job("通知关注企业的公众")]
-internal sealed class TellFollowers(InsightDb db, PublicSources sources, PublicMail mail, SecretBox box, IOptions<PublicOptions> house) : IRecurring
+internal sealed class TellFollowers(InsightDb db, PublicSources sources, PublicMail mail, SecretBox box, IOptions<PublicOptions> installation) : IRecurring
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan Morning = TimeSpan.FromHours(8);
     private const int MostLines = 30;
 
-    private string Site => house.Value.Address.TrimEnd('/');
+    private string Site => installation.Value.Address.TrimEnd('/');
 
     public async Task Run(CancellationToken ct)
     {

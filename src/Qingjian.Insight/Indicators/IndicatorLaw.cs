@@ -3,9 +3,9 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Insight.Indicators;
 
 /// <summary>The indicators of plans, as <c>law/plan-indicators</c> and the bureau's own sheets say.</summary>
-internal sealed class IndicatorLaw(IOptions<HouseOptions> house, OwnLaw own)
+internal sealed class IndicatorLaw(IOptions<StorageOptions> storage, OwnLaw own)
 {
-    private readonly LawTable<IndicatorPlan> plans = new(house.Value, "plan-indicators", own);
+    private readonly LawTable<IndicatorPlan> plans = new(storage.Value, "plan-indicators", own);
 
     public bool HasOwn => plans.All.Any(plan => OwnLaw.Has(plan.Path));
 

@@ -48,10 +48,10 @@ internal static class PublicPowers
 
     private static async Task<Ok<Charter>> Read(IServiceScopeFactory scopes, Rulebook book, IDivisions divisions, TimeProvider clock, CancellationToken ct)
     {
-        await using var house = scopes.AsHouse();
+        await using var system = scopes.AsSystem();
         var today = BeijingTime.DayOf(clock.GetUtcNow());
-        var agencies = await house.ServiceProvider.GetRequiredService<IOfficers>().Agencies(ct);
-        var plans = await house.ServiceProvider.GetRequiredService<IVisitPlans>().Of(today.Year, ct);
+        var agencies = await system.ServiceProvider.GetRequiredService<IOfficers>().Agencies(ct);
+        var plans = await system.ServiceProvider.GetRequiredService<IVisitPlans>().Of(today.Year, ct);
         var causes = book.Causes(today).For(today).Where(cause => !cause.Basis.HigherLevel).ToList();
         // An example is nobody's benchmark.
         var tables = causes.DistinctBy(cause => cause.Code).SelectMany(cause => book.DiscretionFor(cause.Code, today)).Where(table => !table.ExampleOnly);
@@ -85,8 +85,8 @@ internal static class PublicPowers
         CancellationToken ct
     )
     {
-        await using var house = scopes.AsHouse();
-        var roll = await house.ServiceProvider.GetRequiredService<IOfficerRoll>().On(BeijingTime.DayOf(clock.GetUtcNow()), ct);
+        await using var system = scopes.AsSystem();
+        var roll = await system.ServiceProvider.GetRequiredService<IOfficerRoll>().On(BeijingTime.DayOf(clock.GetUtcNow()), ct);
         List<Officer> found = [.. roll.Where(each => query.Says(each.Name, each.CertificateNumber, each.OrganisationName))];
         return TypedResults.Ok(found.ToPage(query, null, each => new Holder(each.Name, each.OrganisationName, each.CertificateNumber, each.CertificateTo)));
     }

@@ -45,7 +45,7 @@ internal sealed class ExceedingMonths(IServiceScopeFactory scopes, TimeProvider 
 
     private async Task<IReadOnlyList<Row>> Rows(DateOnly first, DateOnly until, CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var (request, start) = (scope.ServiceProvider, BeijingTime.StartOf(first));
         var over = await request.GetRequiredService<IPublicFigures>().Exceeding(first, until, ct);
         var sources = await request.GetRequiredService<ISources>().Enterprises([.. over.Select(each => each.EnterpriseId)], ct);

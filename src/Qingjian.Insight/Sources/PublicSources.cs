@@ -101,7 +101,7 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
     private async Task<PublicSource?> Look(Row row, CancellationToken ct)
     {
         var (id, now) = (row.Id, clock.GetUtcNow());
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var request = scope.ServiceProvider;
         if (await request.GetRequiredService<ISources>().Enterprise(id, ct) is not { } source)
             return null;
@@ -136,7 +136,7 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
 
     private async Task<Names> Gather(CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var standing = await scope.ServiceProvider.GetRequiredService<IPublicFigures>().Standing(ct);
         var known = (await scope.ServiceProvider.GetRequiredService<ISources>().Enterprises([.. standing.Keys], ct)).Values.OrderBy(
             each => each.Name,

@@ -55,7 +55,7 @@ internal static class RaiseDoubt
             return fault.ToProblem();
         if (await sources.Find(request.EnterpriseId, ct) is not { } page)
             return Problems.NotFound();
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var input = scope.ServiceProvider;
         var db = input.GetRequiredService<InsightDb>();
         if (await db.Doubts.CountAsync(d => d.EnterpriseId == page.Id && d.State == DoubtState.Raised, ct) >= MostOpen)
@@ -96,7 +96,7 @@ internal static class RaiseDoubt
 
     private static async Task<Results<Ok<Seen>, ProblemHttpResult>> Look(string code, IServiceScopeFactory scopes, CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var typed = CodeText.Normalise(code, out _);
         return await scope.ServiceProvider.GetRequiredService<InsightDb>().Doubts.AsNoTracking().SingleOrDefaultAsync(d => d.Code == typed, ct) is { } d
             ? TypedResults.Ok(new Seen(d.EnterpriseName, d.Figure, d.Text, d.RaisedAt, d.DueAt, d.State, d.Answer, d.AnsweredAt, d.AnsweredBy))

@@ -5,9 +5,9 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Insight.Yearly;
 
 /// <summary>The tables of <c>law/yearly-report</c>.</summary>
-internal sealed class YearlyLaw(IOptions<HouseOptions> house)
+internal sealed class YearlyLaw(IOptions<StorageOptions> storage)
 {
-    private readonly LawTable<Form> forms = new(house.Value, "yearly-report");
+    private readonly LawTable<Form> forms = new(storage.Value, "yearly-report");
 
     internal sealed record Form(int DueMonth, int DueDay, IReadOnlyList<Table> Tables);
 

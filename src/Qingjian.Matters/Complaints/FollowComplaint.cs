@@ -51,20 +51,20 @@ internal static class FollowComplaint
         complaints.MapPost("/{code}/rate", Rate).Open().WithSummary("凭查询码评价答复");
     }
 
-    private static Task<Complaint?> Find(IServiceProvider house, string code, CancellationToken ct)
+    private static Task<Complaint?> Find(IServiceProvider system, string code, CancellationToken ct)
     {
         var typed = CodeText.Normalise(code, out _);
-        return house.GetRequiredService<MattersDb>().Set<Complaint>().SingleOrDefaultAsync(each => each.Code == typed, ct);
+        return system.GetRequiredService<MattersDb>().Set<Complaint>().SingleOrDefaultAsync(each => each.Code == typed, ct);
     }
 
     private static async Task<Results<Ok<Followed>, ProblemHttpResult>> Look(string code, IServiceScopeFactory scopes, CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
-        var house = scope.ServiceProvider;
-        if (await Find(house, code, ct) is not { } found)
+        await using var scope = scopes.AsSystem();
+        var system = scope.ServiceProvider;
+        if (await Find(system, code, ct) is not { } found)
             return Problems.NotFound();
-        var db = house.GetRequiredService<MattersDb>();
-        var receive = house.GetRequiredService<ReceiveComplaint>();
+        var db = system.GetRequiredService<MattersDb>();
+        var receive = system.GetRequiredService<ReceiveComplaint>();
         var clue = found.ClueId is { } id ? await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) : null;
         var reward = await db.Set<Reward>()
             .AsNoTracking()
@@ -103,19 +103,19 @@ internal static class FollowComplaint
         CancellationToken ct
     )
     {
-        await using var scope = scopes.AsHouse();
-        var house = scope.ServiceProvider;
-        if (await Find(house, code, ct) is not { } found)
+        await using var scope = scopes.AsSystem();
+        var system = scope.ServiceProvider;
+        if (await Find(system, code, ct) is not { } found)
             return Problems.NotFound();
         if (found.FileIds.Count >= MostFiles)
             return Refusal.Of("complaint-files", $"一件投诉最多附{MostFiles}个文件。").ToProblem();
         // All that can refuse is asked before.
-        var workflow = house.GetRequiredService<Workflow<Complaint>>();
+        var workflow = system.GetRequiredService<Workflow<Complaint>>();
         if ((Unwanted(file.ContentType) ?? await workflow.StateRefusal<AddToComplaint>(found, ct)) is { } said)
             return said.ToProblem();
         await using var content = file.OpenReadStream();
         var name = InformantFiles.PlainName(file.FileName, found.FileIds.Count);
-        var saved = await house.GetRequiredService<FileStore>().Save(content, name, found.Division, null, FileKinds.Most, Unwanted, ct);
+        var saved = await system.GetRequiredService<FileStore>().Save(content, name, found.Division, null, FileKinds.Most, Unwanted, ct);
         if (!saved.Try(out var kept, out var why))
             return why.ToProblem();
         var added = false;
@@ -123,7 +123,7 @@ internal static class FollowComplaint
         try
         {
             // It is finished also for a sender who has hung up.
-            await house.GetRequiredService<InformantFiles>().Seal(kept, found.FileIds.Count, CancellationToken.None);
+            await system.GetRequiredService<InformantFiles>().Seal(kept, found.FileIds.Count, CancellationToken.None);
             if (await workflow.Run<AddToComplaint, AddToComplaint.Further>(found, new(kept.Id, file.FileName), CancellationToken.None) is { } refused)
                 return refused.ToProblem();
             added = true;
@@ -146,7 +146,7 @@ internal static class FollowComplaint
         CancellationToken ct
     )
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         if (await Find(scope.ServiceProvider, code, ct) is not { } found)
             return Problems.NotFound();
         return await scope.ServiceProvider.GetRequiredService<Workflow<Complaint>>().Run<RateReply, RateReply.Request>(found, request, ct) is { } refused

@@ -53,7 +53,7 @@ internal static class SendComplaint
 
     private static async Task<Ok<Ground>> Places(IServiceScopeFactory scopes, IDivisions divisions, CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var bureaux = await scope.ServiceProvider.GetRequiredService<IOfficers>().Bureaux(ct);
         var home = await scope.ServiceProvider.GetRequiredService<IHome>().Division(ct);
         var counties = bureaux
@@ -75,7 +75,7 @@ internal static class SendComplaint
         CancellationToken ct
     )
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var receive = scope.ServiceProvider.GetRequiredService<ReceiveComplaint>();
         var code = await CountyOf(division, longitude, latitude, scope.ServiceProvider, ct);
         if (code is null || await receive.DeskOf(code, ct) is not { } desk)
@@ -87,15 +87,15 @@ internal static class SendComplaint
     }
 
     // Without borders a position goes to the installation's own bureau, which sends its own or the county's officers there.
-    private static async Task<string?> CountyOf(string? division, double? longitude, double? latitude, IServiceProvider house, CancellationToken ct)
+    private static async Task<string?> CountyOf(string? division, double? longitude, double? latitude, IServiceProvider system, CancellationToken ct)
     {
         if (!string.IsNullOrEmpty(division))
             return division;
         if (longitude is not { } lon || latitude is not { } lat)
             return null;
-        var home = await house.GetRequiredService<IHome>().Division(ct);
-        var hasDesk = home is not null && await house.GetRequiredService<ReceiveComplaint>().DeskOf(home, ct) is not null;
-        return house.GetRequiredService<IDivisions>().AtOrIn(lon, lat, hasDesk ? home : null);
+        var home = await system.GetRequiredService<IHome>().Division(ct);
+        var hasDesk = home is not null && await system.GetRequiredService<ReceiveComplaint>().DeskOf(home, ct) is not null;
+        return system.GetRequiredService<IDivisions>().AtOrIn(lon, lat, hasDesk ? home : null);
     }
 
     private static Refusal NotOurs(string? code, IDivisions divisions) =>
@@ -116,7 +116,7 @@ internal static class SendComplaint
             return Refusal.OfField("complaint-phone", "phone", "请填写11位手机号，或者带区号的座机号；不留电话的请清空。").ToProblem();
         if (!string.IsNullOrEmpty(request.Website))
             return Refusal.Of("complaint-program", "没有收下。请重新打开页面填写，或者拨打12369。").ToProblem();
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var receive = scope.ServiceProvider.GetRequiredService<ReceiveComplaint>();
         var code = await CountyOf(request.Division, request.Longitude, request.Latitude, scope.ServiceProvider, ct);
         if (code is null || await receive.DeskOf(code, ct) is null)

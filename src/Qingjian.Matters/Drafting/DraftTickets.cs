@@ -17,7 +17,7 @@ internal sealed class DraftTickets(MattersDb db, IDataProtectionProvider keys)
     public string Issue(string callId, string purpose, string about, List<AnswerPiece> pieces)
     {
         var parts = pieces.ConvertAll(each => new Part(each.Text, each.Sentence, each.Check?.Found == false));
-        return protector.Protect(JsonSerializer.Serialize(new Content(callId, purpose, about, db.Caller.PersonId, db.Now, parts), HouseJson.Options));
+        return protector.Protect(JsonSerializer.Serialize(new Content(callId, purpose, about, db.Caller.PersonId, db.Now, parts), StoredJson.Options));
     }
 
     /// <summary>Null for a ticket that was changed, is too old, or was issued to somebody else or for something else.</summary>
@@ -25,7 +25,7 @@ internal sealed class DraftTickets(MattersDb db, IDataProtectionProvider keys)
     {
         try
         {
-            var content = JsonSerializer.Deserialize<Content>(protector.Unprotect(ticket), HouseJson.Options)!;
+            var content = JsonSerializer.Deserialize<Content>(protector.Unprotect(ticket), StoredJson.Options)!;
             return content.About == about && db.Caller.Is(content.PersonId) && db.Now - content.At < Lasts ? content : null;
         }
         catch (CryptographicException)

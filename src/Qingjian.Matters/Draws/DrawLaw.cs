@@ -3,9 +3,9 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Matters.Draws;
 
 /// <summary>How many are drawn, as <c>law/draw-ratios</c> says.</summary>
-internal sealed class DrawLaw(IOptions<HouseOptions> house)
+internal sealed class DrawLaw(IOptions<StorageOptions> storage)
 {
-    private readonly LawTable<DrawRatios> ratios = new(house.Value, "draw-ratios");
+    private readonly LawTable<DrawRatios> ratios = new(storage.Value, "draw-ratios");
 
     /// <summary>The ratios for a draw that is prepared on a day.</summary>
     public DrawRatios On(DateOnly day) => ratios.On(day).Body;

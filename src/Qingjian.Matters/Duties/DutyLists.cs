@@ -3,9 +3,9 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Matters.Duties;
 
 /// <summary>Published lists that a bureau can take over, as <c>law/responsibility-lists</c> has them.</summary>
-internal sealed class DutyLists(IOptions<HouseOptions> house)
+internal sealed class DutyLists(IOptions<StorageOptions> storage)
 {
-    private readonly LawTable<DutyListTable> lists = new(house.Value, "responsibility-lists");
+    private readonly LawTable<DutyListTable> lists = new(storage.Value, "responsibility-lists");
 
     public IReadOnlyList<DutyList> On(DateOnly day) => lists.On(day).Body.Lists;
 }

@@ -3,9 +3,9 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Matters.Emergencies;
 
 /// <summary>Steps of a response by level, as <c>law/emergency-steps</c> has them.</summary>
-internal sealed class EmergencyLaw(IOptions<HouseOptions> house)
+internal sealed class EmergencyLaw(IOptions<StorageOptions> storage)
 {
-    private readonly LawTable<EmergencySteps> steps = new(house.Value, "emergency-steps");
+    private readonly LawTable<EmergencySteps> steps = new(storage.Value, "emergency-steps");
 
     /// <summary>What has to be done about an event, with its last moments.</summary>
     public IReadOnlyList<ResponseStep> For(EmergencyLevel level, DateTimeOffset since, DateOnly day) =>

@@ -3,7 +3,7 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Matters.Emergencies;
 
 /// <summary>Holds the values of an event against the standards of environmental quality that were in force on the day of the sample.</summary>
-internal sealed class EmergencyLimits(IOptions<HouseOptions> house)
+internal sealed class EmergencyLimits(IOptions<StorageOptions> storage)
 {
     private const string PerLitre = "mg/L";
 
@@ -27,11 +27,11 @@ internal sealed class EmergencyLimits(IOptions<HouseOptions> house)
 
     private sealed record FactorTable(IReadOnlyList<KindFactors> Sites);
 
-    private readonly LawTable<Table<ClassLimit>> water = new(house.Value, "water-classes");
-    private readonly LawTable<Table<ClassLimit>> groundwater = new(house.Value, "groundwater-classes");
-    private readonly LawTable<Table<AirLimit>> air = new(house.Value, "air-limits");
-    private readonly LawTable<Table<NamedLimit>> drinking = new(house.Value, "drinking-source-limits");
-    private readonly LawTable<FactorTable> factors = new(house.Value, "site-factors");
+    private readonly LawTable<Table<ClassLimit>> water = new(storage.Value, "water-classes");
+    private readonly LawTable<Table<ClassLimit>> groundwater = new(storage.Value, "groundwater-classes");
+    private readonly LawTable<Table<AirLimit>> air = new(storage.Value, "air-limits");
+    private readonly LawTable<Table<NamedLimit>> drinking = new(storage.Value, "drinking-source-limits");
+    private readonly LawTable<FactorTable> factors = new(storage.Value, "site-factors");
 
     /// <summary>E.g. ≤0.05 mg/L, ≥5 mg/L or 6～9.</summary>
     public static string Words(WatchLimit limit)

@@ -57,5 +57,5 @@ internal sealed class ChecklistDrafts(MattersDb db, Rulebook book, IDivisions di
     }
 
     public static string DigestOf(FormDefinition form) =>
-        Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(form, HouseJson.Options)));
+        Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(form, StoredJson.Options)));
 }

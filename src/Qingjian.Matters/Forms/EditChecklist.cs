@@ -14,7 +14,7 @@ internal sealed class EditChecklist(ChecklistDrafts drafts) : EntityAction<OwnCh
     public override Task<Refusal?> Execute(OwnChecklist entity, Request request, Work work)
     {
         var items = request.Form.Items;
-        if (items.Count > ChecklistFlaws.MostQuestions || JsonSerializer.Serialize(request.Form, HouseJson.Options).Length > MostCharacters)
+        if (items.Count > ChecklistFlaws.MostQuestions || JsonSerializer.Serialize(request.Form, StoredJson.Options).Length > MostCharacters)
             return Task.FromResult<Refusal?>(Refusal.Of("checklist-too-large", $"清单太长，最多{ChecklistFlaws.MostQuestions}题。请按行业分成几份清单。"));
         if (items.Any(each => !ChecklistFlaws.IsName(each.Id)) || items.DistinctBy(each => each.Id).Count() < items.Count)
             return Task.FromResult<Refusal?>(Refusal.Of("checklist-names", "各题的编号须互不相同，只能用文字、数字、下划线、连字符和点。请改正后再保存。"));

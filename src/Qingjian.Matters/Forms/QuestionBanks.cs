@@ -10,9 +10,9 @@ namespace Qingjian.Matters.Forms;
 internal sealed record QuestionBank(string Id, string Title, IReadOnlyList<string> ViolationCodes, IReadOnlyList<string> Questions);
 
 /// <summary>The banks of <c>law/question-banks</c>.</summary>
-internal sealed class QuestionBanks(IOptions<HouseOptions> house)
+internal sealed class QuestionBanks(IOptions<StorageOptions> storage)
 {
-    private readonly LawTable<Body> table = new(house.Value, "question-banks");
+    private readonly LawTable<Body> table = new(storage.Value, "question-banks");
 
     /// <summary>Those in force on a Beijing day.</summary>
     public IReadOnlyList<QuestionBank> On(DateOnly day) => table.On(day).Body.Banks;

@@ -5,14 +5,14 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Matters.Inquiry;
 
 /// <summary>The law tables that only this room reads: sources of clues, limits of task steps.</summary>
-internal sealed class InquiryLaw(IOptions<HouseOptions> house, OwnLaw? own = null)
+internal sealed class InquiryLaw(IOptions<StorageOptions> storage, OwnLaw? own = null)
 {
-    private readonly LawTable<ClueSources> sources = new(house.Value, "clue-sources");
-    private readonly LawTable<VisitCaps> caps = new(house.Value, "visit-caps");
-    private readonly LawTable<TaskSteps> steps = new(house.Value, "task-steps");
-    private readonly LawTable<PriorityRule> priorities = new(house.Value, "clue-priority");
-    private readonly LawTable<MatterCatalogue> matters = new(house.Value, "enforcement-matters", own);
-    private readonly LawTable<SourceKindTable> kinds = new(house.Value, "source-entries");
+    private readonly LawTable<ClueSources> sources = new(storage.Value, "clue-sources");
+    private readonly LawTable<VisitCaps> caps = new(storage.Value, "visit-caps");
+    private readonly LawTable<TaskSteps> steps = new(storage.Value, "task-steps");
+    private readonly LawTable<PriorityRule> priorities = new(storage.Value, "clue-priority");
+    private readonly LawTable<MatterCatalogue> matters = new(storage.Value, "enforcement-matters", own);
+    private readonly LawTable<SourceKindTable> kinds = new(storage.Value, "source-entries");
 
     /// <summary>What makes a clue registered on a day urgent.</summary>
     public PriorityRule Priorities(DateOnly day) => priorities.On(day).Body;

@@ -141,7 +141,7 @@ internal static class InquiryModule
         ReadWeek.Map(tasks);
         BeginInspection.Map(tasks);
         tasks.MapWorkflow(TaskStateMachine.Table);
-        VisitDoor.Map(tasks, app.MapGroup("/api/public/visits").WithTags("public"));
+        VisitCode.Map(tasks, app.MapGroup("/api/public/visits").WithTags("public"));
         ReadLinkage.Map(app.MapGroup("/api/linkage").WithTags("tasks"));
         app.MapGroup("/api/remote-checks").WithTags("tasks").MapWorkflow(RemoteStateMachine.Table, ListRemote.Register);
         var materials = app.MapGroup("/api/material-requests").WithTags("tasks");

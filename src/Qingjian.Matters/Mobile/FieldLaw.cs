@@ -13,9 +13,9 @@ namespace Qingjian.Matters.Mobile;
 /// <param name="ComplaintMetres">Complaints from this near, of the last <paramref name="ComplaintDays"/> days, are shown before a visit.</param>
 internal sealed record FieldRules(int ClockSeconds, int AccuracyMetres, int SpeedKmh, int SiteMetres, int KeepDays, int ComplaintMetres, int ComplaintDays);
 
-internal sealed class FieldLaw(IOptions<HouseOptions> house, TrackLaw tracks, RecordingLaw recordings)
+internal sealed class FieldLaw(IOptions<StorageOptions> storage, TrackLaw tracks, RecordingLaw recordings)
 {
-    private readonly LawTable<FieldRules> rules = new(house.Value, "field-work");
+    private readonly LawTable<FieldRules> rules = new(storage.Value, "field-work");
 
     public FieldRules At(DateTimeOffset instant)
     {

@@ -17,7 +17,7 @@ internal static class MobileModule
         services
             .AddRows(Map)
             .AddSingleton<FieldLaw>()
-            .AddSingleton<HouseKeys>()
+            .AddSingleton<InstallationKeys>()
             .AddWorkflow<MattersDb, Phone>(Phone.Table)
             .Corrects<Phone>(it => it.NotCorrected("登记的是手机自己生成的密钥。登记错的，报失后重新登记。").WithdrawnBy("lose"));
         services

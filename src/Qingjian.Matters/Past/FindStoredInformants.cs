@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Past;
 
 /// <summary>Looks once at each complaint and clue that an earlier build stored, and notes where its informant stands (<see cref="StoredQuotes"/>). No text is
 /// changed. A row that needs a lost key is looked at again at the next start.</summary>
-internal sealed class FindStoredInformants(MattersDb db, HouseStore house, SealInformant seal, InformantMasks masks, ILogger<FindStoredInformants> log)
+internal sealed class FindStoredInformants(MattersDb db, MainDatabase database, SealInformant seal, InformantMasks masks, ILogger<FindStoredInformants> log)
     : IDataMigration
 {
     private const int AtOnce = 200;
@@ -18,13 +18,13 @@ internal sealed class FindStoredInformants(MattersDb db, HouseStore house, SealI
     {
         await Each<Complaint>("matters_complaint", Complaints, ct);
         await Each<Clue>("matters_clue", Clues, ct);
-        return !await house.Any("SELECT 1 FROM matters_complaint WHERE NOT screened UNION ALL SELECT 1 FROM matters_clue WHERE NOT screened", ct);
+        return !await database.Any("SELECT 1 FROM matters_complaint WHERE NOT screened UNION ALL SELECT 1 FROM matters_clue WHERE NOT screened", ct);
     }
 
     private async Task Each<T>(string table, Func<List<T>, CancellationToken, Task<List<string>>> look, CancellationToken ct)
         where T : class
     {
-        foreach (var ids in (await house.Rows($"SELECT id FROM {table} WHERE NOT screened", row => row.GetString(0), ct)).Chunk(AtOnce))
+        foreach (var ids in (await database.Rows($"SELECT id FROM {table} WHERE NOT screened", row => row.GetString(0), ct)).Chunk(AtOnce))
             try
             {
                 await StoredQuotes.AsStored(async () =>
@@ -110,7 +110,7 @@ internal sealed class FindStoredInformants(MattersDb db, HouseStore house, SealI
         quotes.Clear();
         originals.Clear();
         foreach (var some in found.Chunk(AtOnce))
-            await house.Execute(
+            await database.Execute(
                 "INSERT INTO matters_stored_quote (id, words_before, hidden, words_after) VALUES "
                     + string.Join(", ", some.Select((_, at) => $"(@p{4 * at}, @p{(4 * at) + 1}, @p{(4 * at) + 2}, @p{(4 * at) + 3})"))
                     + " ON CONFLICT (id) DO NOTHING",

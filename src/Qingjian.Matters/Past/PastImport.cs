@@ -243,10 +243,10 @@ internal abstract class PastImport<T>(PastOffice office, Workflow<T> workflow) :
     // Those that have a paper or a step of a person, each with the last such step.
     private async Task<Dictionary<string, Step?>> Worked(string[] ids, CancellationToken ct)
     {
-        var (importer, house) = (Importer.PersonId, Caller.System.PersonId);
+        var (importer, installation) = (Importer.PersonId, Caller.System.PersonId);
         var owners = await Db.Set<Paper>().Where(paper => ids.Contains(paper.OwnerId)).Select(paper => paper.OwnerId).Distinct().ToListAsync(ct);
         var worked = owners.ToDictionary(id => id, Step? (_) => null);
-        var steps = Db.Steps.AsNoTracking().Where(step => ids.Contains(step.ObjectId) && step.PersonId != importer && step.PersonId != house);
+        var steps = Db.Steps.AsNoTracking().Where(step => ids.Contains(step.ObjectId) && step.PersonId != importer && step.PersonId != installation);
         foreach (var step in await steps.OrderBy(step => step.Position).ToListAsync(ct))
             worked[step.ObjectId] = step;
         return worked;

@@ -3,11 +3,11 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Matters.Permits;
 
 /// <summary>The law files on permits.</summary>
-internal sealed class PermitLaw(IOptions<HouseOptions> house)
+internal sealed class PermitLaw(IOptions<StorageOptions> storage)
 {
-    public LawTable<PermitDutyRules> Duties { get; } = new(house.Value, "permit-duties");
-    public LawTable<PermitClasses> Classes { get; } = new(house.Value, "permit-classes");
-    public LawTable<PermitChecks> Checks { get; } = new(house.Value, "permit-checks");
+    public LawTable<PermitDutyRules> Duties { get; } = new(storage.Value, "permit-duties");
+    public LawTable<PermitClasses> Classes { get; } = new(storage.Value, "permit-classes");
+    public LawTable<PermitChecks> Checks { get; } = new(storage.Value, "permit-checks");
 }
 
 /// <summary>What holds where the file of a source does not say what its permit asks.</summary>

@@ -7,9 +7,9 @@ namespace Qingjian.Matters.Recordings;
 internal sealed record RecordingRule(int LateStartMinutes, int EarlyEndMinutes, int LongestBreakMinutes, int StoreWithinHours, int FromSiteMetres);
 
 /// <summary>The versions of <c>law/recording-rules</c>.</summary>
-internal sealed class RecordingLaw(IOptions<HouseOptions> house)
+internal sealed class RecordingLaw(IOptions<StorageOptions> storage)
 {
-    private readonly LawTable<RecordingRule> rules = new(house.Value, "recording-rules");
+    private readonly LawTable<RecordingRule> rules = new(storage.Value, "recording-rules");
 
     /// <summary>Visits before it are compared too, but nobody is asked for their files.</summary>
     public DateTimeOffset Since => BeijingTime.StartOf(rules.On(DateOnly.MinValue).From);

@@ -3,9 +3,9 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Matters.Rectification;
 
 /// <summary>When an overdue problem moves on, as <c>law/problem-steps</c> says.</summary>
-internal sealed class ProblemLaw(IOptions<HouseOptions> house)
+internal sealed class ProblemLaw(IOptions<StorageOptions> storage)
 {
-    private readonly LawTable<ProblemSteps> steps = new(house.Value, "problem-steps");
+    private readonly LawTable<ProblemSteps> steps = new(storage.Value, "problem-steps");
 
     public ProblemSteps On(DateOnly day) => steps.On(day).Body;
 }

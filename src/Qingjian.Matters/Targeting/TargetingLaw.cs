@@ -4,9 +4,9 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Matters.Targeting;
 
 /// <summary>The versions of <c>law/targeting</c>.</summary>
-internal sealed class TargetingLaw(IOptions<HouseOptions> house)
+internal sealed class TargetingLaw(IOptions<StorageOptions> storage)
 {
-    private readonly LawTable<TargetingRule> rules = new(house.Value, "targeting");
+    private readonly LawTable<TargetingRule> rules = new(storage.Value, "targeting");
 
     public TargetingRule On(DateOnly day) => rules.On(day).Body;
 }

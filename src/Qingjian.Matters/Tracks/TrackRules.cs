@@ -31,9 +31,9 @@ internal sealed record TrackRules(
 }
 
 /// <summary>The rules in force today: a shorter time of keeping holds for older points too.</summary>
-internal sealed class TrackLaw(IOptions<HouseOptions> house, TimeProvider clock)
+internal sealed class TrackLaw(IOptions<StorageOptions> storage, TimeProvider clock)
 {
-    private readonly LawTable<TrackRules> table = new(house.Value, "track-rules");
+    private readonly LawTable<TrackRules> table = new(storage.Value, "track-rules");
 
     public TrackRules Rules => On(BeijingTime.DayOf(clock.GetUtcNow()));
 

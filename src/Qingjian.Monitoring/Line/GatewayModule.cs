@@ -38,14 +38,14 @@ public static class GatewayModule
         services.AddOptions<BackfillOptions>().BindChecked("Backfill").ValidateOnStart();
         services.AddSingleton<StopsOfSources>().AddSingleton<PullBack>();
         services.AddSingleton<IRawStore>(all =>
-            all.GetRequiredService<HouseStore>() is { Kind: StorageKind.Postgres } house
-                ? new PostgresRawStore(house.Postgres, all.GetRequiredService<Node>().Clustered ? house : null)
-                : new SqliteRawStore(all.GetRequiredService<HouseStore>().Folder, all.GetRequiredService<IReadingStore>().Cursor)
+            all.GetRequiredService<MainDatabase>() is { Kind: StorageKind.Postgres } database
+                ? new PostgresRawStore(database.Postgres, all.GetRequiredService<Node>().Clustered ? database : null)
+                : new SqliteRawStore(all.GetRequiredService<MainDatabase>().Folder, all.GetRequiredService<IReadingStore>().Cursor)
         );
         services.AddSingleton<IReadingStore>(all =>
-            all.GetRequiredService<HouseStore>() is { Kind: StorageKind.Postgres } house
-                ? new PostgresReadingStore(house.Postgres, all.GetRequiredService<Node>().Clustered ? house : null)
-                : new SqliteReadingStore(all.GetRequiredService<HouseStore>().Folder)
+            all.GetRequiredService<MainDatabase>() is { Kind: StorageKind.Postgres } database
+                ? new PostgresReadingStore(database.Postgres, all.GetRequiredService<Node>().Clustered ? database : null)
+                : new SqliteReadingStore(all.GetRequiredService<MainDatabase>().Folder)
         );
         services.AddSingleton<StationKeys>();
         services.AddSingleton(all => new ProtocolRules(all.GetRequiredService<IOptions<GatewayOptions>>().Value, all.GetRequiredService<StationKeys>()));
@@ -130,9 +130,9 @@ public static class GatewayModule
     /// <exception cref="UnfitStoreException">It is written still: another program runs.</exception>
     public static async Task WaitForStores(this IServiceProvider services, Action<string> say, CancellationToken ct)
     {
-        var house = services.GetRequiredService<HouseStore>();
-        if (house.Kind == StorageKind.Postgres)
-            await PostgresWriter.WaitForTurn(house.Postgres, services.GetRequiredService<Node>().Clustered, say, ct);
+        var database = services.GetRequiredService<MainDatabase>();
+        if (database.Kind == StorageKind.Postgres)
+            await PostgresWriter.WaitForTurn(database.Postgres, services.GetRequiredService<Node>().Clustered, say, ct);
     }
 
     /// <summary>Endpoints of gateway and readings.</summary>

@@ -24,7 +24,7 @@ public static class DutyModule
     /// <param name="ct">Cancels.</param>
     public static async Task SeedDutyRoster(this IServiceProvider services, string division, CancellationToken ct)
     {
-        await using var scope = services.AsHouse();
+        await using var scope = services.AsSystem();
         await scope.ServiceProvider.GetRequiredService<DemoRoster>().Run(division, ct);
     }
 

@@ -49,13 +49,13 @@ public sealed class FileStore
 
     private readonly PlatformDb db;
     private readonly IServiceProvider scope;
-    private readonly HouseStore house;
+    private readonly MainDatabase database;
     private readonly string folder;
 
-    internal FileStore(PlatformDb db, HouseStore house, IServiceProvider scope)
+    internal FileStore(PlatformDb db, MainDatabase database, IServiceProvider scope)
     {
-        (this.db, this.house, this.scope) = (db, house, scope);
-        folder = Path.Combine(house.Folder, "files");
+        (this.db, this.database, this.scope) = (db, database, scope);
+        folder = Path.Combine(database.Folder, "files");
         Directory.CreateDirectory(folder);
     }
 
@@ -269,7 +269,7 @@ public sealed class FileStore
         if (Shared is { } shared)
             await shared.Put(sha256, part, ct);
         else
-            Shelve(part, PathOf(house, sha256));
+            Shelve(part, PathOf(database, sha256));
     }
 
     private void Shelve(string part, string path)
@@ -290,12 +290,12 @@ public sealed class FileStore
             ? $"文件的内容不是 {ending[1..]} 格式，可能只改过名字。请用原来的程序打开后另存，再上传。"
             : $"不支持的文件类型。可上传：{string.Join("、", FileKinds.Endings.Select(each => each[1..]))}。";
 
-    private SharedContents? Shared => house.Shared ? scope.GetRequiredService<SharedContents>() : null;
+    private SharedContents? Shared => database.Shared ? scope.GetRequiredService<SharedContents>() : null;
 
     private Stream? Open(string digest) =>
         Shared is { } shared ? shared.Open(digest)
-        : PathOf(house, digest) is var path && File.Exists(path) ? new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.Read, 1 << 16)
+        : PathOf(database, digest) is var path && File.Exists(path) ? new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.Read, 1 << 16)
         : null;
 
-    internal static string PathOf(HouseStore house, string digest) => Path.Combine(house.Folder, "files", digest[..2], digest);
+    internal static string PathOf(MainDatabase database, string digest) => Path.Combine(database.Folder, "files", digest[..2], digest);
 }

@@ -6,14 +6,14 @@ namespace Qingjian.Platform.Files;
 
 /// <summary>The bytes of a cluster's stored files: in the database by their digest, in pieces, so that a film is neither held in memory nor fetched whole
 /// for a look at its middle.</summary>
-internal sealed class SharedContents(HouseStore house)
+internal sealed class SharedContents(MainDatabase database)
 {
     public const int Piece = 1 << 18;
 
     /// <summary>Keeps the bytes of a file, all or none.</summary>
     public async Task Put(string sha256, string path, CancellationToken ct)
     {
-        await using var session = await house.Postgres.OpenConnectionAsync(ct);
+        await using var session = await database.Postgres.OpenConnectionAsync(ct);
         await using var file = File.OpenRead(path);
         await using var transaction = await session.BeginTransactionAsync(ct);
         await Lock(session, sha256, ct);
@@ -31,7 +31,7 @@ internal sealed class SharedContents(HouseStore house)
     /// <summary>Removes bytes that no file has any more.</summary>
     public async Task Drop(string sha256, CancellationToken ct)
     {
-        await using var session = await house.Postgres.OpenConnectionAsync(ct);
+        await using var session = await database.Postgres.OpenConnectionAsync(ct);
         await using var transaction = await session.BeginTransactionAsync(ct);
         await Lock(session, sha256, ct);
         await session.Sql("DELETE FROM platform_content WHERE sha256 = $1 AND NOT EXISTS (SELECT 1 FROM platform_file WHERE sha256 = $1)", sha256).Run(ct);
@@ -48,13 +48,13 @@ internal sealed class SharedContents(HouseStore house)
 
     /// <summary>Null when there are none under this digest.</summary>
     public Stream? Open(string sha256) =>
-        house
+        database
             .Postgres.Sql("SELECT place::bigint * $2 + length(bytes) FROM platform_content WHERE sha256 = $1 ORDER BY place DESC LIMIT 1", sha256, Piece)
             .Value()
             is long length
-            ? new PieceStream(house.Postgres, sha256, length)
+            ? new PieceStream(database.Postgres, sha256, length)
             : null;
 
     /// <summary>Digests of all that is kept.</summary>
-    public List<string> All() => house.Postgres.Sql("SELECT DISTINCT sha256 FROM platform_content").Patient().Rows(row => row.GetString(0));
+    public List<string> All() => database.Postgres.Sql("SELECT DISTINCT sha256 FROM platform_content").Patient().Rows(row => row.GetString(0));
 }

@@ -6,7 +6,7 @@ namespace Qingjian.Registry.Cameras;
 /// <summary>Cuts the wanted clips out of the rolling recordings, without encoding them anew, and enters them into the evidence log. While the media server
 /// or the disk fails, a clip waits for as long as its recording can exist.</summary>
 [Job("留存录像")]
-internal sealed class CutClips(RegistryDb db, MediaServer media, FileStore files, HouseStore house, IOptions<CameraOptions> options, LiveSignals live)
+internal sealed class CutClips(RegistryDb db, MediaServer media, FileStore files, MainDatabase database, IOptions<CameraOptions> options, LiveSignals live)
     : IRecurring
 {
     /// <summary>The days over which the size of automatic clips is limited.</summary>
@@ -91,9 +91,9 @@ internal sealed class CutClips(RegistryDb db, MediaServer media, FileStore files
         var spans = await media.Recorded(path, clip.FromAt, clip.ToAt, ct);
         if (spans.Where(each => each.To - each.From >= TimeSpan.FromSeconds(1)).MaxBy(each => each.To - each.From) is not { } span)
             return NoRecording;
-        DiskReserve.Demand(house.Folder, 0);
+        DiskReserve.Demand(database.Folder, 0);
         await using var film = new FileStream(
-            Path.Combine(house.Folder, "files", $".{NewId.Make()}.part"),
+            Path.Combine(database.Folder, "files", $".{NewId.Make()}.part"),
             FileMode.CreateNew,
             FileAccess.ReadWrite,
             FileShare.None,

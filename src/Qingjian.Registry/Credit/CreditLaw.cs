@@ -3,9 +3,9 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Registry.Credit;
 
 /// <summary>How environmental credit is scored, as <c>law/credit-scoring</c> says.</summary>
-internal sealed class CreditLaw(IOptions<HouseOptions> house)
+internal sealed class CreditLaw(IOptions<StorageOptions> storage)
 {
-    private readonly LawTable<CreditTable> tables = new(house.Value, "credit-scoring");
+    private readonly LawTable<CreditTable> tables = new(storage.Value, "credit-scoring");
 
     /// <summary>The table for a period that ends on a Beijing day.</summary>
     public CreditTable On(DateOnly day) => tables.On(day).Body;

@@ -28,7 +28,7 @@ internal sealed class SeedCity(
 
     public static async Task Run(IServiceProvider services, string file, DateTimeOffset? present, CancellationToken ct)
     {
-        await using var scope = services.AsHouse();
+        await using var scope = services.AsSystem();
         var now = present ?? services.GetRequiredService<TimeProvider>().GetUtcNow();
         if (await ActivatorUtilities.CreateInstance<SeedCity>(scope.ServiceProvider, now).Seed(file, ct) is { } city)
             await ActivatorUtilities.CreateInstance<SeedRecords>(scope.ServiceProvider, now).Seed(city, played: present is not null, ct);
@@ -42,7 +42,7 @@ internal sealed class SeedCity(
             return await registry.Enterprises.AnyAsync(firm => firm.Name.StartsWith("演示") && firm.Division.StartsWith("6110"), ct)
                 ? null
                 : throw new UnfitStoreException("这个数据目录里是本单位的数据，不能用来演示。请去掉 Demo:Enabled，或者换一个空的数据目录。");
-        var city = JsonSerializer.Deserialize<CityFile>(await File.ReadAllTextAsync(file, ct), HouseJson.Options)
+        var city = JsonSerializer.Deserialize<CityFile>(await File.ReadAllTextAsync(file, ct), StoredJson.Options)
             ?? throw new InvalidDataException($"{file} holds no city.");
 
         var bodies = city.Organisations.ToDictionary(o => o.Key, Body);

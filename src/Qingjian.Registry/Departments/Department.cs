@@ -16,7 +16,7 @@ internal enum DepartmentState
 }
 
 /// <summary>部门名录: an outside department that the bureau writes to. Matters keep the name that they were given, and find it again by its names.</summary>
-internal sealed class Department : IStateful<DepartmentState>, IOfHouse
+internal sealed class Department : IStateful<DepartmentState>, IInstallationWide
 {
     public required string Id { get; init; }
     public required string Name { get; set; }

@@ -3,9 +3,9 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Registry.Disclosures;
 
 /// <summary>What key units must publish, as <c>law/disclosure-items</c> says.</summary>
-internal sealed class DisclosureLaw(IOptions<HouseOptions> house)
+internal sealed class DisclosureLaw(IOptions<StorageOptions> storage)
 {
-    private readonly LawTable<DisclosureTable> tables = new(house.Value, "disclosure-items");
+    private readonly LawTable<DisclosureTable> tables = new(storage.Value, "disclosure-items");
 
     /// <summary>The items of a report year.</summary>
     public DisclosureTable Of(int year) => tables.On(new DateOnly(year, 12, 31)).Body;

@@ -41,5 +41,5 @@ internal sealed class EntryQuestions(RegistryDb db, EntryLaw law) : IEntries
     public static IQueryable<Entry> HeldOn(RegistryDb db, string? division, DateOnly day) =>
         db.Entries.In(division).Where(e => (e.From == null || e.From <= day) && (e.Until == null || day <= e.Until));
 
-    private static Dictionary<string, string> Parsed(string answers) => JsonSerializer.Deserialize<Dictionary<string, string>>(answers, HouseJson.Options)!;
+    private static Dictionary<string, string> Parsed(string answers) => JsonSerializer.Deserialize<Dictionary<string, string>>(answers, StoredJson.Options)!;
 }

@@ -45,7 +45,7 @@ internal sealed class MapGround(IServiceScopeFactory scopes, Divisions divisions
     // The public reads these, so they are rounded to some five kilometres: a county may have a single source.
     private async Task<Dictionary<string, double[]>> Middles(CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var places = await scope
             .ServiceProvider.GetRequiredService<RegistryDb>()
             .Enterprises.Where(e => e.Longitude != null && e.Latitude != null && e.MergedInto == null)

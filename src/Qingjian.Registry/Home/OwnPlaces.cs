@@ -8,7 +8,7 @@ namespace Qingjian.Registry.Home;
 /// then.</summary>
 internal sealed class OwnPlaces(
     IServiceScopeFactory scopes,
-    HouseStore house,
+    MainDatabase database,
     Divisions divisions,
     Borders borders,
     NodeNews news,
@@ -35,10 +35,10 @@ internal sealed class OwnPlaces(
         try
         {
             const string stamps = "SELECT id FROM registry_division_border UNION ALL SELECT id || ' ' || version FROM registry_development_zone";
-            HashSet<string> stored = [.. await house.Rows(stamps, row => row.GetString(0), ct)];
+            HashSet<string> stored = [.. await database.Rows(stamps, row => row.GetString(0), ct)];
             if (stored.SetEquals(laid))
                 return;
-            await using var scope = scopes.AsHouse();
+            await using var scope = scopes.AsSystem();
             var db = scope.ServiceProvider.GetRequiredService<RegistryDb>();
             var zones = await db.Set<DevelopmentZone>().AsNoTracking().ToListAsync(ct);
             var drawn = await db.Set<DivisionBorder>().AsNoTracking().ToListAsync(ct);

@@ -5,7 +5,7 @@ using Qingjian.Platform.Cluster;
 namespace Qingjian.Registry.Imports;
 
 /// <summary>Takes long lists one after the other while people go on. A list whose work broke off is taken again by its owner: what is in stays in.</summary>
-internal sealed class TakeImports(IServiceScopeFactory scopes, HouseStore house, Node node, ILogger<TakeImports> log) : BackgroundService
+internal sealed class TakeImports(IServiceScopeFactory scopes, MainDatabase database, Node node, ILogger<TakeImports> log) : BackgroundService
 {
     /// <summary>Work on a batch, with the services of a scope in which its sender acts.</summary>
     public delegate Task Work(IServiceProvider services, CancellationToken ct);
@@ -16,14 +16,14 @@ internal sealed class TakeImports(IServiceScopeFactory scopes, HouseStore house,
     public void Add(string id, Caller caller, Work work) => waiting.Writer.TryWrite((id, caller, work));
 
     /// <summary>Names this program among those that share the database, and stays the same over a restart.</summary>
-    public string Program { get; } = $"{node.Name} {Path.GetFullPath(house.Folder)}";
+    public string Program { get; } = $"{node.Name} {Path.GetFullPath(database.Folder)}";
 
     /// <summary>Gives back what this program had claimed when it ended. A start without such claims writes nothing.</summary>
     public override async Task StartAsync(CancellationToken ct)
     {
         const string own = "WHERE claimed_by = @p0 AND working_until IS NOT NULL";
-        if (await house.Any($"SELECT 1 FROM registry_import {own}", ct, Program))
-            await house.Execute($"UPDATE registry_import SET working_until = NULL {own}", ct, Program);
+        if (await database.Any($"SELECT 1 FROM registry_import {own}", ct, Program))
+            await database.Execute($"UPDATE registry_import SET working_until = NULL {own}", ct, Program);
         await base.StartAsync(ct);
     }
 

@@ -2,7 +2,7 @@ namespace Qingjian.Registry.Labels;
 
 /// <summary>智慧标签: a saved condition that sources bear as a label while they meet it. Lists, map and exports choose by its name, as by the tags that people
 /// set by hand; a label may ask for other labels.</summary>
-internal sealed class Label : IOfHouse, IVersioned
+internal sealed class Label : IInstallationWide, IVersioned
 {
     public required string Id { get; init; }
     public required string Name { get; set; }

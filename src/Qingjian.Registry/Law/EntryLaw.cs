@@ -3,9 +3,9 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Registry.Law;
 
 /// <summary>What files of sources hold today.</summary>
-internal sealed class EntryLaw(IOptions<HouseOptions> house, TimeProvider clock)
+internal sealed class EntryLaw(IOptions<StorageOptions> storage, TimeProvider clock)
 {
-    private readonly LawTable<EntryTable> tables = new(house.Value, "source-entries");
+    private readonly LawTable<EntryTable> tables = new(storage.Value, "source-entries");
 
     public EntryTable Now => tables.On(BeijingTime.DayOf(clock.GetUtcNow())).Body;
 }

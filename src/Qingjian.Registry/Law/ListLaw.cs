@@ -3,9 +3,9 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Registry.Law;
 
 /// <summary>The lists that sources are put on, as <c>law/source-lists</c> says.</summary>
-internal sealed class ListLaw(IOptions<HouseOptions> house, TimeProvider clock)
+internal sealed class ListLaw(IOptions<StorageOptions> storage, TimeProvider clock)
 {
-    private readonly LawTable<ListTable> tables = new(house.Value, "source-lists");
+    private readonly LawTable<ListTable> tables = new(storage.Value, "source-lists");
 
     public IReadOnlyList<SourceList> Now => tables.On(BeijingTime.DayOf(clock.GetUtcNow())).Body.Lists;
 

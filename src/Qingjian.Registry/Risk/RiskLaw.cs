@@ -3,9 +3,9 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Registry.Risk;
 
 /// <summary>What makes a source risky, as <c>law/risk-scoring</c> says.</summary>
-internal sealed class RiskLaw(IOptions<HouseOptions> house, TimeProvider clock)
+internal sealed class RiskLaw(IOptions<StorageOptions> storage, TimeProvider clock)
 {
-    private readonly LawTable<RiskTable> tables = new(house.Value, "risk-scoring");
+    private readonly LawTable<RiskTable> tables = new(storage.Value, "risk-scoring");
 
     public RiskTable Now => tables.On(BeijingTime.DayOf(clock.GetUtcNow())).Body;
 }

@@ -2,7 +2,7 @@ namespace Qingjian.Registry.Rivers;
 
 /// <summary>河段: a stretch of water from one confluence to the next. Rivers cross borders, so they are the house's.</summary>
 [StoredName("registry.river-reach")]
-internal sealed class RiverReach : IOfHouse, IVersioned, IKept
+internal sealed class RiverReach : IInstallationWide, IVersioned, IKept
 {
     public required string Id { get; init; }
 

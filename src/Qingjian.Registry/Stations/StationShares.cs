@@ -23,6 +23,6 @@ internal static class StationShares
 
     public static string Of(string enterpriseId) => enterpriseId[Math.Max(0, enterpriseId.Length - 2)..];
 
-    public static async Task<HashSet<Stamp>> Stamps(HouseStore house, CancellationToken ct) =>
-        [.. await house.Rows(Sums, row => new Stamp(row.GetString(0), row.GetString(1), row.GetInt64(2), row.GetInt64(3)), ct)];
+    public static async Task<HashSet<Stamp>> Stamps(MainDatabase database, CancellationToken ct) =>
+        [.. await database.Rows(Sums, row => new Stamp(row.GetString(0), row.GetString(1), row.GetInt64(2), row.GetInt64(3)), ct)];
 }

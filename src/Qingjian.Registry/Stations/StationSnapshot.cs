@@ -5,7 +5,7 @@ using Qingjian.Registry.Contract;
 namespace Qingjian.Registry.Stations;
 
 /// <summary>The registry's stations as one immutable table, replaced as a whole. Readers take no lock.</summary>
-internal sealed class StationSnapshot(IServiceScopeFactory scopes, HouseStore house, SecretBox secrets, NodeNews news, ILogger<StationSnapshot> log)
+internal sealed class StationSnapshot(IServiceScopeFactory scopes, MainDatabase database, SecretBox secrets, NodeNews news, ILogger<StationSnapshot> log)
     : IStations,
         IDisposable
 {
@@ -19,7 +19,7 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, HouseStore ho
 
     public const string Topic = "stations";
     private const int LongestMn = 64;
-    private readonly StoredStations stored = new(house, secrets, log);
+    private readonly StoredStations stored = new(database, secrets, log);
     private readonly SemaphoreSlim turn = new(1, 1);
     private volatile Table table = Make([], [], 0);
     private (HashSet<StationShares.Stamp> Own, string Others) stamps = ([], "");
@@ -84,9 +84,9 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, HouseStore ho
         await turn.WaitAsync(ct);
         try
         {
-            await using var scope = scopes.AsHouse();
+            await using var scope = scopes.AsSystem();
             var keepers = scope.ServiceProvider.GetServices<IOtherLoggers>().ToList();
-            var now = (Own: await StationShares.Stamps(house, ct), Others: "");
+            var now = (Own: await StationShares.Stamps(database, ct), Others: "");
             foreach (var keeper in keepers)
                 now.Others += $"/{await keeper.Stamp(ct)}";
             var changed = now.Own.Except(stamps.Own).Concat(stamps.Own.Except(now.Own)).Select(stamp => stamp.Share).ToHashSet();

@@ -6,7 +6,7 @@ using Qingjian.Registry.Contract;
 namespace Qingjian.Registry.Stations;
 
 /// <summary>Reads monitors with their bindings as the gateway needs them.</summary>
-internal sealed class StoredStations(HouseStore house, SecretBox secrets, ILogger log)
+internal sealed class StoredStations(MainDatabase database, SecretBox secrets, ILogger log)
 {
     public Task<List<Station>> All(CancellationToken ct) => Read("TRUE", [], ct);
 
@@ -17,7 +17,7 @@ internal sealed class StoredStations(HouseStore house, SecretBox secrets, ILogge
 
     private async Task<List<Station>> Read(string wanted, object[] values, CancellationToken ct)
     {
-        var monitors = await house.Rows(
+        var monitors = await database.Rows(
             $"""
             SELECT id, mn, name, enterprise_id, (SELECT e.name FROM registry_enterprise e WHERE e.id = m.enterprise_id), division, state, edition, medium,
               system_type, crc_mode, accept_wrong_length, accept_wrong_password, rtd_interval, min_interval, data_time_is_period_end, successor_id,
@@ -29,7 +29,7 @@ internal sealed class StoredStations(HouseStore house, SecretBox secrets, ILogge
             ct,
             values
         );
-        var bound = await house.Rows(
+        var bound = await database.Rows(
             $"""
             SELECT b.monitor_id, b.outlet_id, o.name, o.code, b.codes, b.record, b."from", b.until
             FROM registry_binding b JOIN registry_outlet o ON o.id = b.outlet_id WHERE b.monitor_id IN (SELECT id FROM registry_monitor WHERE {wanted})
@@ -39,7 +39,7 @@ internal sealed class StoredStations(HouseStore house, SecretBox secrets, ILogge
             values
         );
         var bindings = bound.ToLookup(row => row.MonitorId, row => row.Binding);
-        var retired = await house.Rows(
+        var retired = await database.Rows(
             $"""
             SELECT monitor_id, sealed_key FROM registry_former_key
             WHERE monitor_id IN (SELECT id FROM registry_monitor WHERE {wanted}) ORDER BY retired_at DESC

@@ -11,7 +11,7 @@ internal enum ThirdPartyState
 
 /// <summary>第三方环保服务机构: a body that monitors, maintains devices or assesses for enterprises. A barred one can be named in no form of the whole
 /// house.</summary>
-internal sealed class ThirdParty : IStateful<ThirdPartyState>, IOfHouse, IWithdrawable
+internal sealed class ThirdParty : IStateful<ThirdPartyState>, IInstallationWide, IWithdrawable
 {
     public required string Id { get; init; }
     public required string Name { get; set; }

@@ -41,7 +41,7 @@ internal sealed partial class ServeWebhooks(IServiceScopeFactory scopes, Node no
 
     private async Task Begin(CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var ids = await scope.ServiceProvider.GetRequiredService<RegistryDb>().Subscribed().Select(hook => hook.Id).ToListAsync(ct);
         lock (underWay)
             foreach (var id in ids.Where(id => underWay.GetValueOrDefault(id)?.IsCompleted != false))
@@ -53,7 +53,7 @@ internal sealed partial class ServeWebhooks(IServiceScopeFactory scopes, Node no
     {
         for (var more = true; more; )
         {
-            await using var scope = scopes.AsHouse();
+            await using var scope = scopes.AsSystem();
             var services = scope.ServiceProvider;
             if (await services.GetRequiredService<RegistryDb>().Subscribed().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } hook)
                 return;

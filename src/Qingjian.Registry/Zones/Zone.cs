@@ -36,7 +36,7 @@ internal enum ZoneClass
 
 /// <summary>An area in which stricter rules hold, or a park, as a government has drawn it.</summary>
 [StoredName("registry.zone")]
-internal sealed class Zone : IOfHouse, IVersioned, IKept
+internal sealed class Zone : IInstallationWide, IVersioned, IKept
 {
     public required string Id { get; init; }
     public required string Name { get; init; }

@@ -4,9 +4,9 @@ namespace Qingjian.Staff.Agencies;
 
 /// <summary>What a branch may do in its own name, as <c>law/issuing-powers</c> says. A team or a station never has a name of its own, also where it is one
 /// unit with the branch.</summary>
-internal sealed class IssuingNames(IOptions<HouseOptions> house)
+internal sealed class IssuingNames(IOptions<StorageOptions> storage)
 {
-    private readonly LawTable<Body> table = new(house.Value, "issuing-powers");
+    private readonly LawTable<Body> table = new(storage.Value, "issuing-powers");
 
     public IReadOnlyList<string> OwnPowers(OrganisationCard unit, DateOnly day) =>
         unit.Kind == OrganisationKind.Branch && table.On(day) is var version && version.From <= day ? version.Body.BranchPowers : [];

@@ -51,7 +51,7 @@ internal static class OpenArchive
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Count(string code, IServiceScopeFactory scopes, CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var db = scope.ServiceProvider.GetRequiredService<StaffDb>();
         if (await Find(db, code, ct) is not { } device)
             return Problems.NotFound();

@@ -3,9 +3,9 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Staff.Experts;
 
 /// <summary>The grades of the bureau's own talent and how many of each are aimed at, as <c>law/talent-goals</c> says.</summary>
-internal sealed class TalentLaw(IOptions<HouseOptions> house, TimeProvider clock)
+internal sealed class TalentLaw(IOptions<StorageOptions> storage, TimeProvider clock)
 {
-    private readonly LawTable<Body> tables = new(house.Value, "talent-goals");
+    private readonly LawTable<Body> tables = new(storage.Value, "talent-goals");
 
     public IReadOnlyList<TalentGrade> Grades => Now.Body.TalentGrades;
 

@@ -13,7 +13,7 @@ internal enum LibraryShelf
 }
 
 /// <summary>Something to learn from. The whole house reads it; the area that wrote it, and those above, change it.</summary>
-internal sealed class LibraryItem : IOfHouse, IVersioned
+internal sealed class LibraryItem : IInstallationWide, IVersioned
 {
     public required string Id { get; init; }
 

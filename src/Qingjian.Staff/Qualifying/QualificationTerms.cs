@@ -29,9 +29,9 @@ internal sealed record HeldQualification(Qualification Row, DateOnly? LastDay, Q
 }
 
 /// <summary>How often post training has to be taken, as <c>law/post-training</c> says.</summary>
-internal sealed class PostTrainingLaw(IOptions<HouseOptions> house)
+internal sealed class PostTrainingLaw(IOptions<StorageOptions> storage)
 {
-    private readonly LawTable<Body> tables = new(house.Value, "post-training");
+    private readonly LawTable<Body> tables = new(storage.Value, "post-training");
 
     public int YearsOn(DateOnly day) => tables.On(day).Body.EveryYears;
 

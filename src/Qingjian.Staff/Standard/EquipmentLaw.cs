@@ -3,10 +3,10 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Staff.Standard;
 
 /// <summary>The kinds of equipment, and how many an agency has to have, as <c>law/equipment-standard</c> says.</summary>
-internal sealed class EquipmentLaw(IOptions<HouseOptions> house, TimeProvider clock)
+internal sealed class EquipmentLaw(IOptions<StorageOptions> storage, TimeProvider clock)
 {
-    private readonly LawTable<EquipmentStandard> tables = new(house.Value, "equipment-standard");
-    private readonly LawTable<EquipmentStandard> laboratories = new(house.Value, "station-standard");
+    private readonly LawTable<EquipmentStandard> tables = new(storage.Value, "equipment-standard");
+    private readonly LawTable<EquipmentStandard> laboratories = new(storage.Value, "station-standard");
 
     /// <summary>What an enforcement agency is held against.</summary>
     public EquipmentStandard OfEnforcement => tables.On(Today).Body;

@@ -22,12 +22,12 @@ public sealed partial class ExchangeOnPostgres
         kiln.Dust(8, 35.2m);
         await kiln.Judge();
         var site = await Site("611024", "视图站", 110, "a34004", (At(1), 12.5m));
-        var house = Host.Services.GetRequiredService<HouseStore>();
-        var login = new NpgsqlConnectionStringBuilder(house.Postgres.ConnectionString) { Password = "…", Pooling = false };
+        var database = Host.Services.GetRequiredService<MainDatabase>();
+        var login = new NpgsqlConnectionStringBuilder(database.Postgres.ConnectionString) { Password = "…", Pooling = false };
         var (owner, role) = (login.Username, login.Username = $"analyst_{login.Database}");
         var manual = await File.ReadAllTextAsync(Path.Combine(HostFixture.Repository, "docs", "reference", "exchange.md"));
         var granting = Regex.Match(manual, "```sql\n(CREATE ROLE.*?)```", RegexOptions.Singleline).Groups[1].Value;
-        await Rows(house.Postgres, granting.Replace("analyst", role, StringComparison.Ordinal).Replace("qingjian", owner, StringComparison.Ordinal));
+        await Rows(database.Postgres, granting.Replace("analyst", role, StringComparison.Ordinal).Replace("qingjian", owner, StringComparison.Ordinal));
         await using var analyst = new PostgresServers(login.ToString());
 
         (await Rows(analyst, $"SELECT at = '2026-11-16 17:00Z', factor, value * 2 FROM site_values WHERE site_id = '{site}'")).ShouldBe(["True a34004 25.0"]);
@@ -73,8 +73,8 @@ public sealed partial class ExchangeOnPostgres
 
         // A later program changes a column under a view.
         var later = Host.Services.GetServices<MigrationSource>().Append(new MigrationSource("later", typeof(ExchangeOnPostgres).Assembly));
-        await new Migrations(house, later, Host.Clock, NullLogger<Migrations>.Instance).Run(default);
-        await Rows(house.Postgres, $"INSERT INTO platform_case_seal VALUES ('{story.Case}', '{story.Case}', '')");
+        await new Migrations(database, later, Host.Clock, NullLogger<Migrations>.Instance).Run(default);
+        await Rows(database.Postgres, $"INSERT INTO platform_case_seal VALUES ('{story.Case}', '{story.Case}', '')");
         (await Rows(analyst, decided)).ShouldBeEmpty();
 
         const string readable = """
@@ -107,7 +107,7 @@ public sealed partial class ExchangeOnPostgres
             }
         )
             (await Should.ThrowAsync<PostgresException>(() => Rows(analyst, sql))).SqlState.ShouldBe(PostgresErrorCodes.InsufficientPrivilege, sql);
-        await Rows(house.Postgres, $"DROP OWNED BY {role}; DROP ROLE {role}");
+        await Rows(database.Postgres, $"DROP OWNED BY {role}; DROP ROLE {role}");
     }
 
     private static async Task<List<string>> Rows(PostgresServers database, string sql)

@@ -45,7 +45,7 @@ public abstract class HostFixture(StorageKind kind) : IAsyncLifetime
 
     /// <summary>Puts the store into an empty data folder before the program starts.</summary>
     /// <returns>The connection string on PostgreSQL; null for SQLite.</returns>
-    protected virtual Task<string?> Furnish() => PreparedHouse.Copy(kind, folder);
+    protected virtual Task<string?> Furnish() => PreparedInstallation.Copy(kind, folder);
 
     public async ValueTask InitializeAsync()
     {
@@ -67,7 +67,7 @@ public abstract class HostFixture(StorageKind kind) : IAsyncLifetime
 
     private async Task Start(Action<IServiceCollection>? add = null)
     {
-        app = House.Build([], builder =>
+        app = CompositionRoot.Build([], builder =>
         {
             builder.Configuration.AddInMemoryCollection(
                 new Dictionary<string, string?>
@@ -119,7 +119,7 @@ public abstract class HostFixture(StorageKind kind) : IAsyncLifetime
 
     public async ValueTask DisposeAsync()
     {
-        using var pooled = new SqliteConnection(app.Services.GetRequiredService<HouseStore>().SqliteConnectionString);
+        using var pooled = new SqliteConnection(app.Services.GetRequiredService<MainDatabase>().SqliteConnectionString);
         await app.StopAsync();
         await app.DisposeAsync();
         // Its own pool only: a host that loses its connections has to read the whole schema again for each.

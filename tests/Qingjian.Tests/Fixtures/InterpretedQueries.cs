@@ -27,7 +27,7 @@ internal class InterpretedQueries(DatabaseDependencies dependencies, RelationalD
     internal static void KeepAll()
     {
         foreach (var kind in Enum.GetValues<StorageKind>())
-            HouseStore.Queries[kind] = new MemoryCache(new MemoryCacheOptions());
+            MainDatabase.Queries[kind] = new MemoryCache(new MemoryCacheOptions());
     }
 
     public override Func<QueryContext, TResult> CompileQuery<TResult>(Expression query, bool async)
@@ -61,7 +61,7 @@ internal class InterpretedQueries(DatabaseDependencies dependencies, RelationalD
     {
         public void Configure(IServiceProvider serviceProvider, DbContextOptionsBuilder optionsBuilder)
         {
-            if (serviceProvider.GetRequiredService<HouseStore>().Kind == StorageKind.Embedded && BothStores.AskingBoth.IsOn)
+            if (serviceProvider.GetRequiredService<MainDatabase>().Kind == StorageKind.Embedded && BothStores.AskingBoth.IsOn)
                 optionsBuilder.ReplaceService<IDatabase, BothStores.AskingBoth>();
             else
                 optionsBuilder.ReplaceService<IDatabase, InterpretedQueries>();

@@ -10,7 +10,7 @@ namespace Qingjian.Tests.Fixtures;
 internal static class Ticks
 {
     /// <summary>The steps of today's law.</summary>
-    public static readonly IReadOnlyList<ApprovalStep> Steps = new ApprovalLaw(Options.Create(new HouseOptions())).On(DateOnly.MaxValue);
+    public static readonly IReadOnlyList<ApprovalStep> Steps = new ApprovalLaw(Options.Create(new StorageOptions())).On(DateOnly.MaxValue);
 
     /// <summary>Adds a passed tick for every item, unless the body says something of them itself.</summary>
     /// <param name="who">Who acts.</param>

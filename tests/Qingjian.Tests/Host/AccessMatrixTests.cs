@@ -159,7 +159,7 @@ public sealed class AccessMatrixTests(SqliteHost host) : IClassFixture<SqliteHos
 
         async Task Sql(string text)
         {
-            await using var connection = await host.Services.GetRequiredService<HouseStore>().Open(default);
+            await using var connection = await host.Services.GetRequiredService<MainDatabase>().Open(default);
             await using var command = connection.CreateCommand();
             command.CommandText = text;
             await command.ExecuteNonQueryAsync();

@@ -80,8 +80,8 @@ public abstract class AdministrationTests(HostFixture host) : IDisposable
             Path.Combine(outside.CreateSubdirectory("model-unit").FullName, "2026-07-01.json"),
             """{"in_force_from":"2026-07-01","title":"本省"}"""
         );
-        var house = new HouseOptions { LawFolder = Path.Combine(HostFixture.Repository, "law"), LocalLawFolder = outside.FullName };
-        var table = new LawTable<object>(house, "model-unit");
+        var storage = new StorageOptions { LawFolder = Path.Combine(HostFixture.Repository, "law"), LocalLawFolder = outside.FullName };
+        var table = new LawTable<object>(storage, "model-unit");
         (table.On(new(2026, 6, 30)).Path, table.On(new(2026, 7, 1)).Title).ShouldBe(("model-unit/2021-01-01.json", "本省"));
     }
 

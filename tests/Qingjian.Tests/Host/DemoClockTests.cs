@@ -56,7 +56,7 @@ public sealed class DemoClockTests : IDisposable
     [Fact]
     public async Task The_settings_of_a_demo_do_not_give_it_without_the_command()
     {
-        await using var app = House.Build(["--Demo:Enabled=true", $"--Storage:Folder={folder}"]);
+        await using var app = CompositionRoot.Build(["--Demo:Enabled=true", $"--Storage:Folder={folder}"]);
         app.Services.GetRequiredService<TimeProvider>().ShouldBeSameAs(TimeProvider.System);
         app.Services.GetRequiredService<ScheduleHold>().Released.IsCompleted.ShouldBeTrue();
     }

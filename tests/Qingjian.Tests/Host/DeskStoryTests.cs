@@ -243,7 +243,7 @@ public sealed class DeskStoryTests(SqliteHost host) : IClassFixture<SqliteHost>
 
         static async Task<JsonElement> Move(HttpClient who, string path, object body, Task<long> version)
         {
-            var json = JsonSerializer.SerializeToNode(body, HouseJson.Options)!.AsObject();
+            var json = JsonSerializer.SerializeToNode(body, StoredJson.Options)!.AsObject();
             json["version"] = await version;
             return await MattersScene.Post(who, path, json);
         }

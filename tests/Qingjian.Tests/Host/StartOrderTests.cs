@@ -43,9 +43,9 @@ public sealed class StartOrderTests : IDisposable
     [Fact]
     public async Task The_gateway_listens_before_anything_else_runs_and_an_endpoint_without_a_rule_stops_the_start()
     {
-        await PreparedHouse.Copy(StorageKind.Embedded, folder.FullName);
+        await PreparedInstallation.Copy(StorageKind.Embedded, folder.FullName);
         var endpoints = new MuteEndpoint();
-        await using var app = House.Build(
+        await using var app = CompositionRoot.Build(
             [
                 $"--Storage:Folder={folder.FullName}",
                 "--Urls=http://127.0.0.1:0",

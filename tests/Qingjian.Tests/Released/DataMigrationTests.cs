@@ -42,9 +42,9 @@ public abstract class DataMigrationTests(OldRowsHost host)
     [Fact]
     public async Task Every_migration_finishes_on_released_data_and_leaves_no_old_row()
     {
-        var house = host.Services.GetRequiredService<HouseStore>();
+        var database = host.Services.GetRequiredService<MainDatabase>();
         (await Finished()).ShouldBe(Enum.GetValues<DataMigration>().Where(each => each <= DataMigration.FinesNotYetDue));
-        (await house.Any("SELECT 1 FROM matters_fine_stretch WHERE not_yet_due IS NULL", default)).ShouldBeFalse();
+        (await database.Any("SELECT 1 FROM matters_fine_stretch WHERE not_yet_due IS NULL", default)).ShouldBeFalse();
         (await FindOldRows()).ShouldBe(OldRows);
 
         for (var round = 0; round < 2; round++)
@@ -53,14 +53,14 @@ public abstract class DataMigrationTests(OldRowsHost host)
 
         (await Finished()).ShouldBe(Enum.GetValues<DataMigration>());
         (await FindOldRows()).ShouldBeEmpty();
-        (await house.Any("SELECT 1 FROM platform_change_trace", default)).ShouldBeTrue();
-        (await host.Services.GetRequiredService<CheckHouse>().Run(default)).Faults.ShouldBeEmpty();
+        (await database.Any("SELECT 1 FROM platform_change_trace", default)).ShouldBeTrue();
+        (await host.Services.GetRequiredService<CheckIntegrity>().Run(default)).Faults.ShouldBeEmpty();
 
         Task<List<DataMigration>> Finished() =>
-            house.Rows("SELECT number FROM platform_data_migration ORDER BY number", row => (DataMigration)row.GetInt32(0), default);
+            database.Rows("SELECT number FROM platform_data_migration ORDER BY number", row => (DataMigration)row.GetInt32(0), default);
 
         ValueTask<List<string>> FindOldRows() =>
-            OldRows.ToAsyncEnumerable().Where(async (rows, ct) => await house.Any($"SELECT 1 FROM {rows}", ct)).ToListAsync();
+            OldRows.ToAsyncEnumerable().Where(async (rows, ct) => await database.Any($"SELECT 1 FROM {rows}", ct)).ToListAsync();
     }
 
     [Fact]
@@ -74,7 +74,7 @@ public abstract class DataMigrationTests(OldRowsHost host)
     private async Task RunJob<TJob>()
         where TJob : IRecurring
     {
-        await using var scope = host.Services.AsHouse();
+        await using var scope = host.Services.AsSystem();
         await scope.ServiceProvider.GetRequiredService<TJob>().Run(default);
     }
 }

@@ -19,12 +19,12 @@ public sealed class MovedHost() : ReleasedHost(StorageKind.Postgres)
     {
         await using (var packed = new GZipStream(File.OpenRead(PathOf("sqlite.tar.gz")), CompressionMode.Decompress))
             await TarFile.ExtractToDirectoryAsync(packed, Folder, overwriteFiles: false);
-        await PreparedHouse.Migrate(StorageKind.Embedded, Folder, null);
+        await PreparedInstallation.Migrate(StorageKind.Embedded, Folder, null);
         var database = PostgresServer.NewDatabase();
         string[] settings = ["--to", database, $"--Storage:Folder={Folder}"];
-        using var fresh = new HouseStore(
+        using var fresh = new MainDatabase(
             Options.Create(
-                new HouseOptions
+                new StorageOptions
                 {
                     Kind = StorageKind.Postgres,
                     Folder = Folder,
@@ -32,11 +32,11 @@ public sealed class MovedHost() : ReleasedHost(StorageKind.Postgres)
                 }
             )
         );
-        using var old = new HouseStore(Options.Create(new HouseOptions { Folder = Folder }));
-        using (var running = new HouseStore(Options.Create(new HouseOptions { Folder = Folder })))
+        using var old = new MainDatabase(Options.Create(new StorageOptions { Folder = Folder }));
+        using (var running = new MainDatabase(Options.Create(new StorageOptions { Folder = Folder })))
         {
             running.Hold();
-            (await MoveHouse.Run(settings, TextWriter.Null)).ShouldBe(MoveHouse.RunAgain);
+            (await MoveToPostgres.Run(settings, TextWriter.Null)).ShouldBe(MoveToPostgres.RunAgain);
         }
         (await Should.ThrowAsync<UnfitStoreException>(() => fresh.Prove(default))).Message.ShouldContain("还在迁入");
 
@@ -49,7 +49,7 @@ public sealed class MovedHost() : ReleasedHost(StorageKind.Postgres)
         }
         await Ask(fresh.Postgres, "UPDATE registry_enterprise SET name = '改过' WHERE id = (SELECT min(id) FROM registry_enterprise)");
         await using var said = new StringWriter();
-        (await MoveHouse.Run(settings, said)).ShouldBe(0);
+        (await MoveToPostgres.Run(settings, said)).ShouldBe(0);
         said.ToString().ShouldContain("上次迁移之后没有变化");
         said.ToString().ShouldContain((await File.ReadAllLinesAsync(Path.Combine(Folder, "evidence", "checkpoint")))[2]);
         (await Should.ThrowAsync<UnfitStoreException>(() => old.Prove(default))).Message.ShouldContain("已经迁到");

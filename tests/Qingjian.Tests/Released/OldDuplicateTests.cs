@@ -28,8 +28,8 @@ public abstract class OldDuplicateTests(DuplicatesHost host)
     public async Task The_upgrade_keeps_duplicates_and_shows_them_to_the_head_of_their_area_until_one_is_withdrawn()
     {
         host.Lost.ShouldBeEmpty();
-        var house = host.Services.GetRequiredService<HouseStore>();
-        await house.Execute("UPDATE platform_migration SET applied_at = @p0 WHERE number = 2230", default, host.Clock.GetUtcNow().ToUnixTimeMilliseconds());
+        var database = host.Services.GetRequiredService<MainDatabase>();
+        await database.Execute("UPDATE platform_migration SET applied_at = @p0 WHERE number = 2230", default, host.Clock.GetUtcNow().ToUnixTimeMilliseconds());
         using var head = await host.As(Role.EnforcementLead, "611002");
         using var otherHead = await host.As(Role.EnforcementLead, "611021");
         using var officer = await host.As(Role.EnforcementOfficer, "611002");
@@ -38,7 +38,7 @@ public abstract class OldDuplicateTests(DuplicatesHost host)
         var complaint = (await Reported(head)).ShouldHaveSingleItem();
         (await head.Read("/api/complaints?q=GD-7")).GetProperty("items").GetArrayLength().ShouldBeGreaterThan(1);
 
-        await house.Execute("INSERT INTO platform_withdrawal (id, at) VALUES (@p0, 0)", default, complaint);
+        await database.Execute("INSERT INTO platform_withdrawal (id, at) VALUES (@p0, 0)", default, complaint);
         (await Reported(head)).ShouldBeEmpty();
         host.Clock.Set(host.Clock.GetUtcNow().AddDays(31));
         (await Reported(otherHead)).ShouldBeEmpty();

@@ -34,7 +34,7 @@ public abstract class ReleasedDataTests(ReleasedHost host)
     [Fact]
     public async Task Stored_inbox_items_stand_in_the_groups_that_their_entities_declare()
     {
-        await using var scope = host.Services.AsHouse();
+        await using var scope = host.Services.AsSystem();
         var open = scope.ServiceProvider.GetRequiredService<PlatformDb>().Set<TurnRow>().Where(row => row.Box != InboxBox.Done);
         var stored = (await open.AsNoTracking().ToListAsync()).ToLookup(row => (row.ObjectId, row.Step));
         var entities = new List<IStateful>();
@@ -52,7 +52,7 @@ public abstract class ReleasedDataTests(ReleasedHost host)
     [Fact]
     public async Task The_check_of_the_house_finds_released_data_whole()
     {
-        var report = await host.Services.GetRequiredService<CheckHouse>().Run(default);
+        var report = await host.Services.GetRequiredService<CheckIntegrity>().Run(default);
         report.Faults.ShouldBeEmpty();
         report.Rows.ShouldBeGreaterThan(report.Entries);
         await EveryColumn.IsWatched(host, "platform_file", "matters_inspection_photo", "matters_case_evidence");
@@ -90,12 +90,12 @@ public abstract class Format1Tests(ReleasedHost host) : ReleasedDataTests(host)
     {
         var moment = Fixture.Clock.GetUtcNow();
         (await Fixture.Stored()).ShouldContain(each => each.Column == "matters_inspection.content" && each.Value.StartsWith('{'));
-        (await Fixture.Services.GetRequiredService<CheckHouse>().Run(default)).Faults.ShouldBeEmpty();
+        (await Fixture.Services.GetRequiredService<CheckIntegrity>().Run(default)).Faults.ShouldBeEmpty();
         await Fixture.Reencrypted();
         Fixture.Clock.Set(moment);
         string[] expected = ["matters_inspection.sealed_text", "matters_case.party", "platform_paper_file.docx", "registry_monitor.sealed_password"];
         expected.ShouldBeSubsetOf(await Fixture.AllUnderNewestKey());
-        (await Fixture.Services.GetRequiredService<CheckHouse>().Run(default)).Faults.ShouldBeEmpty();
+        (await Fixture.Services.GetRequiredService<CheckIntegrity>().Run(default)).Faults.ShouldBeEmpty();
     }
 }
 
@@ -120,7 +120,7 @@ public abstract class LaterFormatTests(ReleasedHost host) : ReleasedDataTests(ho
     [Fact]
     public async Task Amounts_read_as_the_released_columns_hold_them()
     {
-        await using var scope = Fixture.Services.AsHouse();
+        await using var scope = Fixture.Services.AsSystem();
         var (insight, staff) = (scope.ServiceProvider.GetRequiredService<InsightDb>(), scope.ServiceProvider.GetRequiredService<StaffDb>());
         var fines = await insight.Database.SqlQuery<string>($"SELECT fine FROM insight_public_decision WHERE fine IS NOT NULL").ToListAsync();
         var prices = await staff.Database.SqlQuery<long>($"SELECT price_fen FROM staff_device WHERE price_fen IS NOT NULL").ToListAsync();

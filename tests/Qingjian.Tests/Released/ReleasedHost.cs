@@ -50,7 +50,7 @@ public abstract class ReleasedHost : HostFixture
             await StoredRows.Add(Folder, database, rows);
         var released = await StoredRows.Read(Folder, database);
         Untried = format == ReleasedFormat.All[^1] ? LaterMigrations.OnEmptyTables(released, Kind) : [];
-        await PreparedHouse.Migrate(Kind, Folder, database);
+        await PreparedInstallation.Migrate(Kind, Folder, database);
         Lost = await released.LostIn(Folder, database);
         return database;
     }

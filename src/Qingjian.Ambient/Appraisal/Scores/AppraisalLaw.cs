@@ -4,9 +4,9 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Ambient.Appraisal.Scores;
 
 /// <summary>The weights of the score sheet. The last day of a year chooses the version.</summary>
-internal sealed class AppraisalLaw(IOptions<HouseOptions> house)
+internal sealed class AppraisalLaw(IOptions<StorageOptions> storage)
 {
-    private readonly LawTable<AppraisalRules> table = new(house.Value, "monitoring-appraisal");
+    private readonly LawTable<AppraisalRules> table = new(storage.Value, "monitoring-appraisal");
 
     public LawVersion<AppraisalRules> Of(int year) => table.On(new(year, 12, 31));
 }

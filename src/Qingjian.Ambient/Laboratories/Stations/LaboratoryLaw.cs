@@ -3,10 +3,10 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Ambient.Laboratories.Stations;
 
 /// <summary>What a station has to have, and what its analyses have to meet.</summary>
-internal sealed class LaboratoryLaw(IOptions<HouseOptions> house)
+internal sealed class LaboratoryLaw(IOptions<StorageOptions> storage)
 {
-    private readonly LawTable<StationStandard> stations = new(house.Value, "station-standard");
-    private readonly LawTable<ControlLimits> controls = new(house.Value, "laboratory-control");
+    private readonly LawTable<StationStandard> stations = new(storage.Value, "station-standard");
+    private readonly LawTable<ControlLimits> controls = new(storage.Value, "laboratory-control");
 
     public LawVersion<StationStandard> Stations(DateOnly day) => stations.On(day);
 

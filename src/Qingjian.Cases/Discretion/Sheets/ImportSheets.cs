@@ -230,6 +230,6 @@ internal static class ImportSheets
             };
         if (!sheet.IsItem && head.Rounding is { } rounding)
             law.TryAdd("rounding", TableWords.Written(rounding));
-        return law.ToJsonString(HouseJson.Options);
+        return law.ToJsonString(StoredJson.Options);
     }
 }

@@ -47,7 +47,7 @@ internal sealed partial class TableReader
             reader.Sort(sheet);
         if (reader.heads.Count == 0)
             return Refusal.Of("table-unreadable", "文件里没有“名称”“发布机关”“模型”等项目，不是裁量表。请下载模板填写后再上传。");
-        var text = reader.Compose(id, catalogue).ToJsonString(HouseJson.Options);
+        var text = reader.Compose(id, catalogue).ToJsonString(StoredJson.Options);
         if (reader.faults.Count > 0)
             return reader.Refuse("table-faults", $"裁量表有{reader.faults.Count}处要改正，没有导入。");
         if (!OwnTable.Read(text).Try(out var table, out why))

@@ -23,9 +23,9 @@ internal sealed record ApprovalStep(IReadOnlyList<string> Acts, IReadOnlyList<st
 }
 
 /// <summary>What <c>law/approval-items</c> says, by the day of the review.</summary>
-internal sealed class ApprovalLaw(IOptions<HouseOptions> house)
+internal sealed class ApprovalLaw(IOptions<StorageOptions> storage)
 {
-    private readonly LawTable<Body> table = new(house.Value, "approval-items");
+    private readonly LawTable<Body> table = new(storage.Value, "approval-items");
 
     public IReadOnlyList<ApprovalStep> On(DateOnly day) => table.On(day).Body.Steps;
 

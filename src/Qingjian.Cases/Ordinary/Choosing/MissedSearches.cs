@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary.Choosing;
 
 /// <summary>One search for a cause that found none.</summary>
-internal sealed class MissedSearch : IOfHouse
+internal sealed class MissedSearch : IInstallationWide
 {
     public required string Id { get; init; }
     public required string Words { get; init; }

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary.Labels;
 
 /// <summary>案件标签: a saved condition that cases bear as a label while they meet it. Beside these stand the labels that people set by hand.</summary>
-internal sealed class CaseLabel : IOfHouse, IVersioned
+internal sealed class CaseLabel : IInstallationWide, IVersioned
 {
     public required string Id { get; init; }
     public required string Name { get; init; }

@@ -3,9 +3,9 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>What the heads (负责人) have to discuss and who votes as one, as <c>law/heads</c> says. Not every deputy has an account, so his title tells.</summary>
-internal sealed class Heads(IOptions<HouseOptions> house) : IHeadTitles
+internal sealed class Heads(IOptions<StorageOptions> storage) : IHeadTitles
 {
-    private readonly LawTable<Body> table = new(house.Value, "heads");
+    private readonly LawTable<Body> table = new(storage.Value, "heads");
 
     /// <summary>Whether he is one by the rule of a Beijing day.</summary>
     public bool Include(PersonCard person, DateOnly day) => Include(person.Organisation.Kind, person.JobTitle, day);

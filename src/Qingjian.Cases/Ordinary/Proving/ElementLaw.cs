@@ -4,9 +4,9 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Cases.Ordinary.Proving;
 
 /// <summary>The files of <c>law/violation-elements</c>, read once.</summary>
-internal sealed class ElementTables(IOptions<HouseOptions> house)
+internal sealed class ElementTables(IOptions<StorageOptions> storage)
 {
-    public LawTable<ElementLaw.Table> Versions { get; } = new(house.Value, "violation-elements");
+    public LawTable<ElementLaw.Table> Versions { get; } = new(storage.Value, "violation-elements");
 }
 
 /// <summary>What a violation has to be proven by, as <c>law/violation-elements</c> says of all and the catalogue of its cause.</summary>

@@ -3,9 +3,9 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Cases.Quality.Scoring;
 
 /// <summary>The versions of <c>law/file-review</c>.</summary>
-internal sealed class ScoringLaw(IOptions<HouseOptions> house)
+internal sealed class ScoringLaw(IOptions<StorageOptions> storage)
 {
-    private readonly LawTable<ScoringRules> rules = new(house.Value, "file-review");
+    private readonly LawTable<ScoringRules> rules = new(storage.Value, "file-review");
 
     /// <summary>The rules by which a file is scored that was drawn on a Beijing day.</summary>
     public LawVersion<ScoringRules> On(DateOnly day) => rules.On(day);

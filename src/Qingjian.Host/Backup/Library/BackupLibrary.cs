@@ -89,10 +89,10 @@ internal sealed partial class BackupLibrary : IDisposable
     /// <summary>The newest point that can be read, for a house that is about to add one; null for none.</summary>
     /// <exception cref="DataFolderException">It is another house's. An empty one that starts after the loss of a disk must not bury what is to be
     /// restored.</exception>
-    public RestorePoint? LastOf(string? house)
+    public RestorePoint? LastOf(string? installation)
     {
         var last = Enumerable.Reverse(Points).Select(TryRead).FirstOrDefault(point => point is not null);
-        return last?.House is null || last.House == house
+        return last?.House is null || last.House == installation
             ? last
             : throw new DataFolderException($"{folder} 里是另一个系统的备份。要用它恢复，请执行 qingjian restore；要另起一套备份，请把这个目录改名留存。");
     }
@@ -114,9 +114,9 @@ internal sealed partial class BackupLibrary : IDisposable
 
     /// <summary>Reads every byte of some points.</summary>
     /// <param name="mend">Sets damaged pieces aside: else every later point would lean on them too.</param>
-    public HouseReport Check(IEnumerable<string> points, bool mend, CancellationToken ct)
+    public IntegrityReport Check(IEnumerable<string> points, bool mend, CancellationToken ct)
     {
-        var (seen, files, faults) = (new HashSet<string>(), new HashSet<string>(), new List<HouseFault>());
+        var (seen, files, faults) = (new HashSet<string>(), new HashSet<string>(), new List<IntegrityFault>());
         foreach (var name in points)
         {
             IReadOnlyList<PointFile> listed = [];
@@ -128,7 +128,7 @@ internal sealed partial class BackupLibrary : IDisposable
                     Try(file.Name, () => Pieces.Join([id], Stream.Null, ct));
             }
         }
-        return new HouseReport(0, files.Count, 0, faults.Count, [.. faults.Take(FaultsListed)]);
+        return new IntegrityReport(0, files.Count, 0, faults.Count, [.. faults.Take(FaultsListed)]);
 
         void Try(string subject, Action read)
         {
@@ -138,7 +138,7 @@ internal sealed partial class BackupLibrary : IDisposable
             }
             catch (DamagedBackupException damaged)
             {
-                faults.Add(new HouseFault(damaged.Place, subject, damaged.What));
+                faults.Add(new IntegrityFault(damaged.Place, subject, damaged.What));
                 if (mend)
                     Pieces.SetAside(damaged.Place);
             }

@@ -61,7 +61,7 @@ internal static class ConcludeEvaluation
                 Sheet = sheet,
             }
         );
-        var digest = Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(sheet, HouseJson.Options)));
+        var digest = Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(sheet, StoredJson.Options)));
         await workflow.Commit(evaluation, workflow.BeginCreate(evaluation, "conclude", "作出评估结论", ct).Fixed(digest));
         return TypedResults.Ok(new Concluded(evaluation.Id));
     }

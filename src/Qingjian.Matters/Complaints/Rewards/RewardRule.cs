@@ -3,9 +3,9 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Matters.Complaints.Rewards;
 
 /// <summary>The table of rewards, as <c>law/complaint-rewards</c> has it.</summary>
-internal sealed class RewardLaw(IOptions<HouseOptions> house, OwnLaw? own = null)
+internal sealed class RewardLaw(IOptions<StorageOptions> storage, OwnLaw? own = null)
 {
-    private readonly LawTable<RewardRule> rules = new(house.Value, "complaint-rewards", own);
+    private readonly LawTable<RewardRule> rules = new(storage.Value, "complaint-rewards", own);
 
     /// <summary>The table for a complaint of a day.</summary>
     public LawVersion<RewardRule> On(DateOnly day) => rules.On(day);

@@ -23,7 +23,7 @@ internal sealed class CrossStore(DbConnection connection, DbTransaction transact
         var known = scope.GetRequiredService<CrossParties>();
         var (parties, registered) = (await known.All(ct), await known.Registered(new(null), ct));
         var classes = scope.GetRequiredService<PermitLaw>().Classes.On(scope.GetRequiredService<MattersDb>().Today).Body;
-        var connection = await scope.GetRequiredService<HouseStore>().Open(ct);
+        var connection = await scope.GetRequiredService<MainDatabase>().Open(ct);
         // SQLite would else take the turn of the one writer.
         var store = new CrossStore(
             connection,

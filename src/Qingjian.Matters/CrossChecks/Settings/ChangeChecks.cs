@@ -98,7 +98,7 @@ internal static class ChangeChecks
 
     private static async Task<Outcome<FindHits.Found>> Run(CrossCheck check, Coverage coverage, IServiceScopeFactory scopes, CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         await using var store = await CrossStore.Open(scope.ServiceProvider, ct);
         return await FindHits.Of(check, store, coverage);
     }

@@ -30,9 +30,9 @@ internal sealed record CheckInForce(CrossCheck Check, LawVersion<CrossCheck>? Sh
 }
 
 /// <summary>The files of <c>law/cross-checks</c>, one folder for each check.</summary>
-internal sealed class CrossLaw(IOptions<HouseOptions> house)
+internal sealed class CrossLaw(IOptions<StorageOptions> storage)
 {
-    private readonly LawTable<CrossCheck> table = new(house.Value, "cross-checks");
+    private readonly LawTable<CrossCheck> table = new(storage.Value, "cross-checks");
 
     public IEnumerable<LawVersion<CrossCheck>> On(DateOnly day) =>
         table

@@ -4,7 +4,7 @@ using Qingjian.Platform.Cluster;
 namespace Qingjian.Matters.Deadlines.Calendar;
 
 /// <summary>Gives the years that administrators loaded to the law of this program: at its start, and when another program loaded one.</summary>
-internal sealed class LoadedYears(HouseStore house, ILawInForce law, NodeNews news) : BackgroundService
+internal sealed class LoadedYears(MainDatabase database, ILawInForce law, NodeNews news) : BackgroundService
 {
     public const string Topic = "calendar";
     private readonly SemaphoreSlim turn = new(1);
@@ -18,7 +18,7 @@ internal sealed class LoadedYears(HouseStore house, ILawInForce law, NodeNews ne
         try
         {
             var published = law.Book.Calendar.Years.Where(year => !year.Provisional).Select(year => year.Year).ToHashSet();
-            var rows = await house.Rows(
+            var rows = await database.Rows(
                 "SELECT id, year, provisional, text FROM matters_calendar_year_row ORDER BY loaded_at",
                 row => new Loading(row.GetString(0), row.GetInt32(1), row.GetBoolean(2), row.GetString(3)),
                 ct

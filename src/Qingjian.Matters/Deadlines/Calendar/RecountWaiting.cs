@@ -5,7 +5,7 @@ internal static class RecountWaiting
 {
     public static async Task Run(IServiceProvider services, CancellationToken ct)
     {
-        await using var scope = services.AsHouse();
+        await using var scope = services.AsSystem();
         var db = scope.ServiceProvider.GetRequiredService<MattersDb>();
         var law = services.GetRequiredService<ILawInForce>();
 

@@ -27,7 +27,7 @@ internal sealed class ConfirmStatute(MattersDb db, IInstallationArea area) : Sta
             if (await work.Along<StatuteText, StateChange<StatuteText, EmptyRequest>, EmptyRequest>(old, new(old.Version)) is { } why)
                 return why;
         (entity.ConfirmedByName, entity.ConfirmedAt) = (work.Caller.Name, work.Now);
-        var words = JsonSerializer.SerializeToUtf8Bytes(entity.Articles, HouseJson.Options);
+        var words = JsonSerializer.SerializeToUtf8Bytes(entity.Articles, StoredJson.Options);
         work.Say($"核对无误，启用，共{entity.ArticleCount}条").Fixed(Convert.ToHexStringLower(SHA256.HashData(words)));
         return null;
     }

@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Handbook.Loading;
 
 /// <summary>Gives the confirmed texts to the <see cref="Statutes"/> of this program: at its start, and when any program has changed them. They are kept
 /// apart from the bureau's law files, which are checked at each start, are never taken back, and make every open matter be worked out again.</summary>
-internal sealed class LoadedStatutes(HouseStore house, Statutes statutes, NodeNews news) : BackgroundService
+internal sealed class LoadedStatutes(MainDatabase database, Statutes statutes, NodeNews news) : BackgroundService
 {
     private const string Topic = "statutes";
     private readonly SemaphoreSlim turn = new(1);
@@ -24,9 +24,9 @@ internal sealed class LoadedStatutes(HouseStore house, Statutes statutes, NodeNe
         try
         {
             const string inUse = "FROM matters_statute_text WHERE state = 'InUse' AND first_day IS NOT NULL AND article_count > 0 ORDER BY confirmed_at, id";
-            if ((await house.Rows($"SELECT id {inUse}", row => row.GetString(0), ct)).SequenceEqual(taken))
+            if ((await database.Rows($"SELECT id {inUse}", row => row.GetString(0), ct)).SequenceEqual(taken))
                 return;
-            var texts = await house.Rows(
+            var texts = await database.Rows(
                 $"SELECT id, name, title, issuer, document, first_day, last_day, whole, article_count, file_name, articles {inUse}",
                 row =>
                 {
@@ -66,5 +66,5 @@ internal sealed class LoadedStatutes(HouseStore house, Statutes statutes, NodeNe
 
     private static DateOnly DayOf(string stored) => DateOnly.Parse(stored, CultureInfo.InvariantCulture);
 
-    private static List<StatuteArticle> Parsed(string stored) => JsonSerializer.Deserialize<List<StatuteArticle>>(stored, HouseJson.Options)!;
+    private static List<StatuteArticle> Parsed(string stored) => JsonSerializer.Deserialize<List<StatuteArticle>>(stored, StoredJson.Options)!;
 }

@@ -16,7 +16,7 @@ internal enum StatuteTextState
 }
 
 /// <summary>A law, or some of its articles, as the legal desk brought it in. Once it is confirmed it does not change: a correction is a further text.</summary>
-internal sealed class StatuteText : IStateful<StatuteTextState>, IOfHouse
+internal sealed class StatuteText : IStateful<StatuteTextState>, IInstallationWide
 {
     /// <summary>Who may confirm one. Many bureaus have a single lawyer, so a head may.</summary>
     public static readonly Permission[] Confirming = [Permission.ConfirmRules, Permission.DecideCases];

@@ -51,7 +51,7 @@ internal sealed class AmendInspection(MattersDb db, Rulebook book) : EntityActio
                 at = work.Now.ToUniversalTime(),
                 by = work.Caller.PersonId,
             },
-            HouseJson.Options
+            StoredJson.Options
         );
         var day = BeijingTime.DayOf(entity.SealedAt!.Value);
         var paper = await work.Issue(

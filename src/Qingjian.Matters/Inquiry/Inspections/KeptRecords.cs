@@ -21,7 +21,7 @@ internal sealed class KeptRecords(MattersDb db) : IKeptEvidence
             }
             catch (Exception fault) when (RowCheck.IsDamage(fault))
             {
-                check.Add(new HouseFault($"matters_inspection/{id}", $"inspection/{id}", "笔录或者它的照片读不出来"));
+                check.Add(new IntegrityFault($"matters_inspection/{id}", $"inspection/{id}", "笔录或者它的照片读不出来"));
             }
         }
         await check.Each(
@@ -58,8 +58,8 @@ internal sealed class KeptRecords(MattersDb db) : IKeptEvidence
                 path.StartsWith(PhotoPath, StringComparison.Ordinal)
                 && path[PhotoPath.Length..].Split('.') is [var at, var field]
                 && int.TryParse(at, out var index)
-                    ? new HouseFault($"matters_inspection_photo/{entered["record"]!["photos"]![index]!["id"]}", subject, $"照片与封存的笔录不同：{field}")
-                    : new HouseFault(place, subject, $"笔录与封存时不同：{path}")
+                    ? new IntegrityFault($"matters_inspection_photo/{entered["record"]!["photos"]![index]!["id"]}", subject, $"照片与封存的笔录不同：{field}")
+                    : new IntegrityFault(place, subject, $"笔录与封存时不同：{path}")
             );
     }
 
@@ -75,7 +75,7 @@ internal sealed class KeptRecords(MattersDb db) : IKeptEvidence
                     printed.Exists(line => line.Contains(text, StringComparison.Ordinal))
                 )
             )
-                check.Add(new HouseFault(place, subject, "补正内容与补正书不同"));
+                check.Add(new IntegrityFault(place, subject, "补正内容与补正书不同"));
         }
         return check.Entered(place, subject, "补正", amendment.Sha256, amendment.InspectionId, ct);
     }

@@ -40,11 +40,11 @@ internal static class RecordText
 
     /// <summary>Digest of what a signer signs: everything but the signatures; on a phone, the sheet that it showed.</summary>
     public static string ContentDigest(Inspection record, IEnumerable<InspectionPhoto> photos) =>
-        record.SheetSha256 ?? Digest(JsonSerializer.Serialize(Of(record, photos), HouseJson.Options));
+        record.SheetSha256 ?? Digest(JsonSerializer.Serialize(Of(record, photos), StoredJson.Options));
 
     /// <summary>The whole record with its signatures and its checklist, as it is sealed.</summary>
     public static string Seal(Inspection record, IEnumerable<InspectionPhoto> photos) =>
-        JsonSerializer.Serialize(new SealedBody(Of(record, photos), record.Signatures, record.Checklist, record.Sheet), HouseJson.Options);
+        JsonSerializer.Serialize(new SealedBody(Of(record, photos), record.Signatures, record.Checklist, record.Sheet), StoredJson.Options);
 
     public static string Digest(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 

@@ -21,7 +21,7 @@ internal sealed record SignedSheet(
 )
 {
     /// <summary>How what phones write is read: nothing that is needed may lack, and a newer phone may say more.</summary>
-    public static readonly JsonSerializerOptions Reading = new(HouseJson.Options)
+    public static readonly JsonSerializerOptions Reading = new(StoredJson.Options)
     {
         UnmappedMemberHandling = JsonUnmappedMemberHandling.Skip,
         RespectNullableAnnotations = true,

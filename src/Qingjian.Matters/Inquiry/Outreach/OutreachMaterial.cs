@@ -28,7 +28,7 @@ internal enum OutreachMaterialKind
 }
 
 /// <summary>普法材料. Every office of the installation may use it; the area that entered it keeps it.</summary>
-internal sealed class OutreachMaterial : IStateful<OutreachMaterialState>, IOfHouse
+internal sealed class OutreachMaterial : IStateful<OutreachMaterialState>, IInstallationWide
 {
     public required string Id { get; init; }
 

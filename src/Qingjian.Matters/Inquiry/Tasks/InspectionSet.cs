@@ -144,5 +144,5 @@ internal class InspectionSet(MattersDb db, InquiryLaw law, IWorkplaces workplace
     }
 
     private static List<Member> Members(string crew) =>
-        JsonSerializer.Deserialize<List<CrewMember>>(crew, HouseJson.Options)!.ConvertAll(one => new Member(one.PersonId, one.Name));
+        JsonSerializer.Deserialize<List<CrewMember>>(crew, StoredJson.Options)!.ConvertAll(one => new Member(one.PersonId, one.Name));
 }

@@ -6,7 +6,7 @@ using Qingjian.Matters.Mobile.Sightings;
 namespace Qingjian.Matters.Mobile.Notebooks;
 
 /// <summary>What every call of a phone begins and ends with: the notebook that the caller may add to, its key, and how it stands.</summary>
-internal sealed class Intake(MattersDb db, HouseKeys keys, ArriveByPhone arriving, Workflow<FieldTask> tasks, TakeSighting sightings)
+internal sealed class Intake(MattersDb db, InstallationKeys keys, ArriveByPhone arriving, Workflow<FieldTask> tasks, TakeSighting sightings)
 {
     /// <param name="Have">Notes that are here; the phone goes on with the next.</param>
     /// <param name="Confirmed">Files that are here whole: SHA-256 by id.</param>

@@ -28,7 +28,7 @@ internal static class OpenNotebook
         Cover cover,
         MattersDb db,
         Intake intake,
-        HouseKeys keys,
+        InstallationKeys keys,
         IPostHolders holders,
         Workflow<Notebook> workflow,
         CancellationToken ct
@@ -42,14 +42,14 @@ internal static class OpenNotebook
                 .Of("phone-unknown", "这份记录不是您登记的手机记的。请用本人的账号登录，或者导出后交给派发任务的负责人。")
                 .ToProblem(StatusCodes.Status404NotFound);
         var (owner, name) = await phone.Owner(holders, ct);
-        var house = await keys.Get(ct);
+        var installation = await keys.Get(ct);
         var wrapped = new byte[cover.Key.Length];
         if (
             !IsId(id)
             || !phone.Signed($"{id}\n{(cover.Writes ? "writes" : "assists")}\n{cover.OrderSeal}\n{cover.Key}", cover.Signature)
             || !Convert.TryFromBase64String(cover.Key, wrapped, out var length)
-            || house.Unwrap(wrapped[..length]) is not { Length: 32 }
-            || await (cover.OrderSeal == $"{Found}{cover.Order}" ? Unsent(id, cover, phone, owner, db, ct) : Sent(cover, owner, house, db, ct))
+            || installation.Unwrap(wrapped[..length]) is not { Length: 32 }
+            || await (cover.OrderSeal == $"{Found}{cover.Order}" ? Unsent(id, cover, phone, owner, db, ct) : Sent(cover, owner, installation, db, ct))
                 is not { } sent
         )
             return Unfit();
@@ -76,9 +76,9 @@ internal static class OpenNotebook
     }
 
     // The house signed that he was sent there, wherever the task has gone since.
-    private static async Task<Purpose?> Sent(Cover cover, string owner, HouseKeys.Pair house, MattersDb db, CancellationToken ct) =>
+    private static async Task<Purpose?> Sent(Cover cover, string owner, InstallationKeys.Pair installation, MattersDb db, CancellationToken ct) =>
         db.Caller.May(Permission.HandleTasks)
-        && house.Signed(cover.Order, cover.OrderSeal)
+        && installation.Signed(cover.Order, cover.OrderSeal)
         && cover.Order.StartsWith('{')
         && JsonSerializer.Deserialize<FieldOrder>(cover.Order, SignedSheet.Reading) is { } order
         && order.Crew.Any(member => member.PersonId == owner)

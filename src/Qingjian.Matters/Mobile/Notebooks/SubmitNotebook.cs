@@ -28,7 +28,7 @@ internal static class SubmitNotebook
         Workflow<Notebook> workflow,
         SettleSighting settling,
         LogPlaces log,
-        HouseKeys keys,
+        InstallationKeys keys,
         CancellationToken ct
     )
     {

@@ -14,7 +14,7 @@ internal sealed class PreparePack(
     CombinedChecklist checklists,
     LookHere look,
     SiteData data,
-    HouseKeys keys,
+    InstallationKeys keys,
     FieldLaw law,
     Rulebook book,
     PublicSite site,
@@ -142,18 +142,18 @@ internal sealed class PreparePack(
         var drafts = await db
             .Inspections.Where(record => ids.Contains(record.TaskId) && record.State == InspectionState.Draft)
             .ToDictionaryAsync(record => record.Id, record => record.Number, ct);
-        var (house, forms, agencies, jobs) = (await keys.Get(ct), new Dictionary<string, string>(), new Dictionary<string, string>(), new List<Job>());
+        var (installation, forms, agencies, jobs) = (await keys.Get(ct), new Dictionary<string, string>(), new Dictionary<string, string>(), new List<Job>());
         foreach (var task in tasks)
         {
             var firm = firms.GetValueOrDefault(task.EnterpriseId ?? "");
             var checklist = await checklists.For(task, firm, task.VisitOn > today ? task.VisitOn.Value : today, ct);
-            var text = checklist is var (form, _) ? JsonSerializer.Serialize(form, HouseJson.Options) : null;
+            var text = checklist is var (form, _) ? JsonSerializer.Serialize(form, StoredJson.Options) : null;
             var digest = text is null ? null : RecordText.Digest(text);
             if (digest is not null)
                 forms[digest] = text!;
             if (!agencies.TryGetValue(task.Division, out var agency))
                 agencies[task.Division] = agency = (await officers.OrganisationFor(task.Division, OrganisationKind.Bureau, ct))?.Name ?? "生态环境局";
-            var order = JsonSerializer.Serialize(new FieldOrder(task.Id, task.Crew, task.VisitOn!.Value, checklist?.Sha256, digest), HouseJson.Options);
+            var order = JsonSerializer.Serialize(new FieldOrder(task.Id, task.Crew, task.VisitOn!.Value, checklist?.Sha256, digest), StoredJson.Options);
             var near = jobs.Count < WithData;
             jobs.Add(
                 new(
@@ -174,7 +174,7 @@ internal sealed class PreparePack(
                     agency,
                     task.Crew,
                     order,
-                    house.Sign(order),
+                    installation.Sign(order),
                     digest,
                     BeginInspection.Known(task, firm, new(0, null, null, null), hearsay.Contains(task.Id)),
                     drafts.GetValueOrDefault(task.InspectionId ?? ""),

@@ -15,7 +15,7 @@ internal static class EnrolPhone
     private static async Task<Results<Ok<Enrolled>, ProblemHttpResult>> Handle(
         Request request,
         MattersDb db,
-        HouseKeys keys,
+        InstallationKeys keys,
         Workflow<Phone> workflow,
         CancellationToken ct
     )
@@ -27,7 +27,7 @@ internal static class EnrolPhone
         using var key = Phone.KeyOf(request.PublicKey);
         if (key is null)
             return Refusal.OfField("phone-key", "publicKey", "手机生成的密钥无法识别，请换用系统自带的浏览器再登记。").ToProblem();
-        var house = await keys.Get(ct);
+        var installation = await keys.Get(ct);
         var phone = new Phone
         {
             Id = NewId.Make(),
@@ -39,6 +39,6 @@ internal static class EnrolPhone
             EnrolledAt = db.Now,
         };
         await workflow.Commit(phone, workflow.BeginCreate(phone, "enrol", "登记手机", ct).Keep(new { phone.PublicKey }));
-        return TypedResults.Ok(new Enrolled(phone.Id, phone.PersonId, phone.PersonName, house.ForSealing, house.ForChecking));
+        return TypedResults.Ok(new Enrolled(phone.Id, phone.PersonId, phone.PersonName, installation.ForSealing, installation.ForChecking));
     }
 }

@@ -17,7 +17,7 @@ internal static class OpenStranded
     public static void Map(RouteGroupBuilder phones) =>
         phones.MapPost("/{id}/stranded", Handle).Requires(Permission.HandleTasks).WithSummary("取回手机密钥丢失时未发出的内容");
 
-    private static async Task<Results<Ok<Opened>, ProblemHttpResult>> Handle(string id, Request request, MattersDb db, HouseKeys keys, CancellationToken ct)
+    private static async Task<Results<Ok<Opened>, ProblemHttpResult>> Handle(string id, Request request, MattersDb db, InstallationKeys keys, CancellationToken ct)
     {
         if (await db.Set<Phone>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } phone || !db.Caller.Is(phone.PersonId))
             return Problems.NotFound();
@@ -29,9 +29,9 @@ internal static class OpenStranded
         return TypedResults.Ok(new Opened(Encoding.UTF8.GetString(text)));
     }
 
-    private static byte[]? Open(Request request, string phoneId, HouseKeys.Pair house)
+    private static byte[]? Open(Request request, string phoneId, InstallationKeys.Pair installation)
     {
-        if (house.Unwrap(request.Key) is not { Length: > KeyBytes } secret || Encoding.UTF8.GetString(secret.AsSpan(KeyBytes)) != phoneId)
+        if (installation.Unwrap(request.Key) is not { Length: > KeyBytes } secret || Encoding.UTF8.GetString(secret.AsSpan(KeyBytes)) != phoneId)
             return null;
         using var key = new AesGcm(secret.AsSpan(0, KeyBytes), PhoneSeal.Tag);
         return PhoneSeal.Open(key, request.Sealed, request.Name);

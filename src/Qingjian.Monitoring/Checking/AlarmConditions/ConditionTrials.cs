@@ -60,7 +60,7 @@ internal sealed class ConditionTrials(MonitoringDb db)
             .Database.SqlQuery<Row>($"SELECT done, total, result, fault FROM monitoring_condition_trial WHERE id = {id} AND person_id = {person}")
             .ToListAsync(ct)
             is [var row]
-            ? new(row.Done, row.Total, row.Result is null ? null : JsonSerializer.Deserialize<TrialResult>(row.Result, HouseJson.Options), row.Fault)
+            ? new(row.Done, row.Total, row.Result is null ? null : JsonSerializer.Deserialize<TrialResult>(row.Result, StoredJson.Options), row.Fault)
             : null;
 
     /// <summary>The next one that waits.</summary>
@@ -71,7 +71,7 @@ internal sealed class ConditionTrials(MonitoringDb db)
             )
             .ToListAsync(ct)
             is [var request]
-            ? JsonSerializer.Deserialize<ConditionTrial>(request, HouseJson.Options)
+            ? JsonSerializer.Deserialize<ConditionTrial>(request, StoredJson.Options)
             : null;
 
     /// <summary>Notes how it stands; false when it was given up.</summary>
@@ -84,5 +84,5 @@ internal sealed class ConditionTrials(MonitoringDb db)
             ) > 0;
     }
 
-    private static string Text<T>(T value) => JsonSerializer.Serialize(value, HouseJson.Options);
+    private static string Text<T>(T value) => JsonSerializer.Serialize(value, StoredJson.Options);
 }

@@ -283,7 +283,7 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
                     row.Colour,
                     row.RaisedAt?.ToUnixTimeMilliseconds(),
                     row.Say,
-                    JsonSerializer.Serialize(row.State, HouseJson.Options),
+                    JsonSerializer.Serialize(row.State, StoredJson.Options),
                     row.LookedAt.ToUnixTimeMilliseconds(),
                     row.RestsUntil?.ToUnixTimeMilliseconds(),
                 ]

@@ -80,8 +80,8 @@ internal sealed class ChartFinding(
 
     private async Task<List<Chart>> Seen(CheckFinding finding, CancellationToken ct)
     {
-        await using var house = scopes.AsHouse();
-        if (await house.ServiceProvider.GetRequiredService<LookAgain>().Picture(finding, sources, ct) is not { } picture)
+        await using var system = scopes.AsSystem();
+        if (await system.ServiceProvider.GetRequiredService<LookAgain>().Picture(finding, sources, ct) is not { } picture)
             return [];
         var duties = await sources.DutiesOf(finding.OutletId, BeijingTime.DayOf(finding.FromAt), ct);
         static DateTimeOffset At(DateTime clock) => BeijingTime.InstantOf(clock).ToOffset(BeijingTime.Offset);

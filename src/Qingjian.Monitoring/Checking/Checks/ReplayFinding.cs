@@ -25,8 +25,8 @@ internal static class ReplayFinding
             return Problems.NotFound();
         if (!LookAgain.CanReplay(kept, book))
             return Refusal.Of("no-replay", "只有按小时数据得出、规则版本仍在库中的发现可以复算；请直接查看它的数据。").ToProblem();
-        await using var house = scopes.AsHouse();
-        var hits = await house.ServiceProvider.GetRequiredService<LookAgain>().Hits(kept, LookAgain.RuleOf(kept, book)!, ct);
+        await using var system = scopes.AsSystem();
+        var hits = await system.ServiceProvider.GetRequiredService<LookAgain>().Hits(kept, LookAgain.RuleOf(kept, book)!, ct);
         var same = hits.Find(hit => Math.Round(hit.Statistic, 4) == kept.Statistic);
         var sentence =
             same is not null ? $"复算结果一致：{same.Say}。"

@@ -33,8 +33,8 @@ internal sealed class TryThresholds(MonitoringDb db, ISources sources, Rulebook 
         using var turn = await turns.Take(ct);
         if (!turn.IsAcquired)
             return Refusal.Of("tuning-busy", "已有几项试算在进行或者排队，请过一分钟再试。");
-        await using var house = scopes.AsHouse();
-        var (again, twice) = (house.ServiceProvider.GetRequiredService<LookAgain>(), house.ServiceProvider.GetRequiredService<LookTwice>());
+        await using var system = scopes.AsSystem();
+        var (again, twice) = (system.ServiceProvider.GetRequiredService<LookAgain>(), system.ServiceProvider.GetRequiredService<LookTwice>());
 
         var (count, findings) = await Findings(code, division, from, to, answered, ct);
         var (outlets, past) = (await sources.Outlets([.. findings.Select(finding => finding.OutletId).Distinct()], ct), new List<TriedHit>());

@@ -25,7 +25,7 @@ internal sealed class UndoLedgers(MonitoringDb db, IServiceScopeFactory scopes) 
     // Findings are not the enterprise's to see, and the job looks only at days that were entered lately.
     public override async Task Undone(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var balances = ActivatorUtilities.CreateInstance<RunBalances>(scope.ServiceProvider);
         foreach (var day in records.Select(each => each.As<LedgerDay>()).GroupBy(each => each.Day))
             await balances.Weigh(day.Key, [.. day.Select(each => each.OutletId)], ct);

@@ -66,7 +66,7 @@ internal abstract partial class FollowArrivals(
     {
         if (own.Mine is not { IsEmpty: false } lanes)
             return false;
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         if (scope.ServiceProvider.GetRequiredService<ClockHold>().IsHeld)
             return false;
         var db = scope.ServiceProvider.GetRequiredService<MonitoringDb>();

@@ -47,7 +47,7 @@ internal sealed class PublicDisplay(IServiceScopeFactory scopes, TimeProvider cl
 
     private async Task<IReadOnlyList<PublicName>> Gather(CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var (sources, book, divisions) = (
             scope.ServiceProvider.GetRequiredService<ISources>(),
             scope.ServiceProvider.GetRequiredService<Rulebook>(),
@@ -72,7 +72,7 @@ internal sealed class PublicDisplay(IServiceScopeFactory scopes, TimeProvider cl
 
     private async Task<PublicPlant?> Look(string id, DateTimeOffset now, CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var watch = scope.ServiceProvider.GetRequiredService<WatchPlant>();
         var day = BeijingTime.DayOf(now);
         if (await watch.Of(id, day, ct) is not { } today)

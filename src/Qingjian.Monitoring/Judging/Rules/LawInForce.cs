@@ -4,7 +4,7 @@ using Qingjian.Monitoring.Contract;
 namespace Qingjian.Monitoring.Judging.Rules;
 
 /// <summary>Keeps the present rulebook and the bytes it was read from. Reads the law folders at first use.</summary>
-internal sealed class LawInForce(IOptions<HouseOptions> house, IOptions<LawOptions> law, TimeProvider clock) : ILawInForce, IPaperCatalogue
+internal sealed class LawInForce(IOptions<StorageOptions> storage, IOptions<LawOptions> law, TimeProvider clock) : ILawInForce, IPaperCatalogue
 {
     private static volatile Loaded? last;
     private readonly Lock gate = new();
@@ -37,7 +37,7 @@ internal sealed class LawInForce(IOptions<HouseOptions> house, IOptions<LawOptio
             {
                 if (state is not null)
                     return state;
-                var files = LawFolder.Read(house.Value.LawFolder).Concat(law.Value.LocalFolder is { Length: > 0 } local ? LawFolder.Read(local) : []);
+                var files = LawFolder.Read(storage.Value.LawFolder).Concat(law.Value.LocalFolder is { Length: > 0 } local ? LawFolder.Read(local) : []);
                 return state = Read(files).Try(out var first, out var why) ? first : throw new InvalidDataException(why.Message);
             }
         }

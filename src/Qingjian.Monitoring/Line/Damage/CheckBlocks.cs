@@ -31,7 +31,7 @@ internal sealed class CheckBlocks(MonitoringDb db, GatewayDb gateway, StoredBloc
             .ToHashSetAsync(ct);
         foreach (var block in damaged)
         {
-            var fault = new HouseFault($"{block.Month} {block.Kind.InChinese()}", null, $"读不出{block.Sentence()}");
+            var fault = new IntegrityFault($"{block.Month} {block.Kind.InChinese()}", null, $"读不出{block.Sentence()}");
             if (acknowledged.Contains(block.Name))
                 check.Acknowledged.Add(fault);
             else

@@ -22,7 +22,7 @@ internal enum DamagedBlockKind
 }
 
 /// <summary>数据损坏: a stored block of raw packets or of archived hours that cannot be read. Its bytes stay where they are.</summary>
-internal sealed class DamagedBlock : IStateful<DamagedBlockState>, IOfHouse
+internal sealed class DamagedBlock : IStateful<DamagedBlockState>, IInstallationWide
 {
     public required string Id { get; init; }
     public DamagedBlockKind Kind { get; init; }

@@ -8,19 +8,19 @@ namespace Qingjian.Monitoring.Line.Damage;
 /// program.</summary>
 internal sealed class StoredBlocks : IDisposable
 {
-    private readonly HouseStore house;
+    private readonly MainDatabase database;
     private readonly MonthFiles packetFiles,
         readingFiles;
 
-    public StoredBlocks(HouseStore house)
+    public StoredBlocks(MainDatabase database)
     {
-        (this.house, packetFiles, readingFiles) = (house, new(house.Folder, SqliteRawStore.Prefix), new(house.Folder, "readings"));
-        Packets = InPostgres ? new PostgresRawBlocks(house.Postgres) : new SqliteRawBlocks(packetFiles);
+        (this.database, packetFiles, readingFiles) = (database, new(database.Folder, SqliteRawStore.Prefix), new(database.Folder, "readings"));
+        Packets = InPostgres ? new PostgresRawBlocks(database.Postgres) : new SqliteRawBlocks(packetFiles);
     }
 
     public RawBlocks Packets { get; }
 
-    private bool InPostgres => house.Kind == StorageKind.Postgres;
+    private bool InPostgres => database.Kind == StorageKind.Postgres;
 
     /// <summary>The chunks behind a commit, in order.</summary>
     public IEnumerable<RawChunk> Chunks(long after)
@@ -38,7 +38,7 @@ internal sealed class StoredBlocks : IDisposable
             return FilesWithBlocks().Select(file => (long?)file.Scalar($"SELECT min(time) FROM block WHERE time > {start}")).FirstOrDefault(next => next > 0);
         if (!Has("monitoring.reading_block"))
             return null;
-        using var next = house.Postgres.CreateCommand($"SELECT min(time) FROM monitoring.reading_block WHERE time > {start}");
+        using var next = database.Postgres.CreateCommand($"SELECT min(time) FROM monitoring.reading_block WHERE time > {start}");
         return next.ExecuteScalar() as long?;
     }
 
@@ -60,7 +60,7 @@ internal sealed class StoredBlocks : IDisposable
     private List<(string Mn, bool Sound)> HoursInPostgres(long start, string? mn)
     {
         const string from = "FROM monitoring.reading_block JOIN monitoring.reading_station ON no = station WHERE time = $1 AND ($2 = '' OR mn = $2)";
-        using var connection = house.Postgres.OpenConnection();
+        using var connection = database.Postgres.OpenConnection();
         try
         {
             return Read("hours");
@@ -95,7 +95,7 @@ internal sealed class StoredBlocks : IDisposable
     // The stores make their tables when they are first opened.
     private bool Has(string table)
     {
-        using var ask = house.Postgres.CreateCommand($"SELECT to_regclass('{table}') IS NOT NULL");
+        using var ask = database.Postgres.CreateCommand($"SELECT to_regclass('{table}') IS NOT NULL");
         return ask.ExecuteScalar() is true;
     }
 

@@ -16,7 +16,7 @@ internal enum LoggerEnrolmentState
 }
 
 /// <summary>入网申请: a logger without MN has asked for one (1001). It belongs to no area yet, so every engineer sees it.</summary>
-internal sealed class LoggerEnrolment : IStateful<LoggerEnrolmentState>, IOfHouse
+internal sealed class LoggerEnrolment : IStateful<LoggerEnrolmentState>, IInstallationWide
 {
     public required string Id { get; init; }
 

@@ -6,7 +6,7 @@ internal sealed class AwaitedPackets(IServiceScopeFactory scopes, PacketScan sca
     /// <summary>The instant before which packets may be dropped: the one that is wished, or an earlier one.</summary>
     public async Task<DateTimeOffset> Spare(DateTimeOffset wished, CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var db = scope.ServiceProvider.GetRequiredService<MonitoringDb>();
         var kept = db.Set<Relay>().Where(relay => relay.State != RelayState.Ended).Select(relay => relay.Id);
         var cursor = await db.Set<RelayProgress>().Where(row => kept.Contains(row.RelayId)).MinAsync(row => (long?)row.Position, ct);

@@ -34,7 +34,7 @@ internal sealed class RunRelays(
 
     private async Task Follow(CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var relays = scope.ServiceProvider.GetRequiredService<MonitoringDb>().Set<Relay>().Where(relay => relay.State != RelayState.Ended);
         var wanted = await relays.Select(relay => new { relay.Id, relay.Version }).ToDictionaryAsync(relay => relay.Id, relay => relay.Version, ct);
         foreach (var (id, _) in running.Where(each => each.Value.Work.IsCompleted || wanted.GetValueOrDefault(each.Key) != each.Value.Version).ToList())
@@ -57,7 +57,7 @@ internal sealed class RunRelays(
 
     private async Task Work(string id, CancellationToken held)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var db = scope.ServiceProvider.GetRequiredService<MonitoringDb>();
         var relay = await db.Set<Relay>().AsNoTracking().SingleAsync(row => row.Id == id, held);
         var book = new RelayBook(db, live, await db.Set<RelayProgress>().AsNoTracking().SingleAsync(row => row.RelayId == id, held));

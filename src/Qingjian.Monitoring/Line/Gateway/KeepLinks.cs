@@ -31,7 +31,7 @@ internal sealed record LinkMemory(
 /// <summary>Keeps the lines' counts and findings, and how much of strangers was dropped: read before the port opens, written once a minute as far as they
 /// changed, and at the orderly end. After a crash the last minute's counts are missing, never a packet. In a cluster the lines are written by
 /// <see cref="Sharing.ShareLinks"/>; what was counted before the house became one, or ceased to be, stays a part of each.</summary>
-internal sealed class KeepLinks(IServiceScopeFactory scopes, HouseStore house, LinkBoard links, Node node, TimeProvider clock, ILogger<KeepLinks> log)
+internal sealed class KeepLinks(IServiceScopeFactory scopes, MainDatabase database, LinkBoard links, Node node, TimeProvider clock, ILogger<KeepLinks> log)
     : BackgroundService,
         IStartsEarly
 {
@@ -41,7 +41,7 @@ internal sealed class KeepLinks(IServiceScopeFactory scopes, HouseStore house, L
 
     public async Task StartingAsync(CancellationToken ct)
     {
-        var rows = await house.Rows(
+        var rows = await database.Rows(
             "SELECT '', mn, state FROM monitoring_link UNION ALL SELECT node, mn, state FROM monitoring_link_part",
             row => new Row(row.GetString(0), row.GetString(1), row.GetString(2)),
             ct
@@ -109,7 +109,7 @@ internal sealed class KeepLinks(IServiceScopeFactory scopes, HouseStore house, L
 
     private AsyncServiceScope Scope(out GatewayDb db)
     {
-        var scope = scopes.AsHouse();
+        var scope = scopes.AsSystem();
         db = scope.ServiceProvider.GetRequiredService<GatewayDb>();
         return scope;
     }

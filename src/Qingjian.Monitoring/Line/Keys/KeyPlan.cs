@@ -30,7 +30,7 @@ internal sealed class KeyPlan(IServiceScopeFactory scopes)
     /// <summary>Reads the upper platforms, and gives a function that says in Chinese why a logger gets no key of our making, or null.</summary>
     public async Task<Func<Station, string?>> Obstacles(CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var relays = await scope
             .ServiceProvider.GetRequiredService<MonitoringDb>()
             .Set<Relay>()

@@ -29,7 +29,7 @@ internal enum OutageCause
 
 /// <summary>平台中断: a time in which the house heard no logger. It is the house's fault until an engineer rules otherwise, which he may do before its
 /// end.</summary>
-internal sealed class Outage : IStateful<OutageState>, IOfHouse
+internal sealed class Outage : IStateful<OutageState>, IInstallationWide
 {
     /// <summary>A shorter one is none.</summary>
     public static readonly TimeSpan Shortest = TimeSpan.FromMinutes(5);

@@ -55,7 +55,7 @@ internal sealed class KeepStores(
         var packed = raw.Repack((now - gateway.Value.RepackAfter).ToUnixTimeMilliseconds(), ct);
         if (packed > 0)
             log.LogInformation("{Count} commits of raw packets were packed into blocks.", packed);
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         raw.Drop(
             (await awaited.Spare(now - gateway.Value.KeepRaw, ct)).ToUnixTimeMilliseconds(),
             (now - gateway.Value.KeepQuarantine).ToUnixTimeMilliseconds(),

@@ -5,7 +5,7 @@ using Qingjian.Platform.Cluster;
 namespace Qingjian.Monitoring.Line.Readings;
 
 /// <summary>Loads the meanings that engineers have registered: before anything is judged, and when one changes.</summary>
-internal sealed class KnowDeviceFlags(HouseStore house, FlagMeanings meanings, Node node, NodeNews news, ILogger<KnowDeviceFlags> log)
+internal sealed class KnowDeviceFlags(MainDatabase database, FlagMeanings meanings, Node node, NodeNews news, ILogger<KnowDeviceFlags> log)
     : KeptInStep("line.flags", node, news, log),
         IStartsEarly
 {
@@ -13,7 +13,7 @@ internal sealed class KnowDeviceFlags(HouseStore house, FlagMeanings meanings, N
 
     protected override async Task Read(CancellationToken ct)
     {
-        var rows = await house.Rows(
+        var rows = await database.Rows(
             "SELECT mn, flag, meaning FROM monitoring_device_flag WHERE meaning IS NOT NULL",
             row => ((row.GetString(0), row.GetString(1)), Enum.Parse<StandardFlag>(row.GetString(2))),
             ct

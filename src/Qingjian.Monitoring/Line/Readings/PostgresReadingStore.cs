@@ -36,7 +36,7 @@ internal sealed partial class PostgresReadingStore : IReadingStore
     private int wary;
 
     private readonly PostgresServers source;
-    private readonly HouseStore? cluster;
+    private readonly MainDatabase? cluster;
     private readonly FairLock writing = new();
     private readonly PostgresNames<string> stations;
     private readonly PostgresNames<Layout> layouts;
@@ -49,7 +49,7 @@ internal sealed partial class PostgresReadingStore : IReadingStore
 
     /// <param name="source">To read by.</param>
     /// <param name="cluster">The house, where other programs write it too.</param>
-    public PostgresReadingStore(PostgresServers source, HouseStore? cluster = null)
+    public PostgresReadingStore(PostgresServers source, MainDatabase? cluster = null)
     {
         (this.source, this.cluster) = (source, cluster);
         stations = new(source, "monitoring.reading_station", "mn", 0, row => row.GetString(0));

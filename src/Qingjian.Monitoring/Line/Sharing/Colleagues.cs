@@ -14,7 +14,7 @@ internal sealed record Colleague(string Name, GatewayReport? Gateway, DateTimeOf
 
 /// <summary>Which gateways and workers of the cluster are there. Each says so every second.</summary>
 internal sealed class Colleagues(
-    HouseStore house,
+    MainDatabase database,
     Node node,
     GatewayService gateway,
     GatewayHealth health,
@@ -29,7 +29,7 @@ internal sealed class Colleagues(
     // A fail-over takes less, and no logger counts as offline for it.
     private static readonly TimeSpan LongerBreak = TimeSpan.FromMinutes(2);
 
-    private readonly KeptSession session = new(house, $"qingjian {node.Name} colleagues");
+    private readonly KeptSession session = new(database, $"qingjian {node.Name} colleagues");
     private volatile Seen seen = new([], 0);
     private DateTimeOffset? since;
     private long storingAt;

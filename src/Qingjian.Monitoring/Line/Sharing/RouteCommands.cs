@@ -23,7 +23,7 @@ internal sealed record Errand(string Mn, int Command, IReadOnlyDictionary<string
 }
 
 /// <summary>Has a command sent by the program that holds the connection of its logger, and waits until that has begun or refused it.</summary>
-internal sealed class RouteCommands(Conversations here, LinkBoard links, HouseStore house, NodeNews news, SecretBox box) : IStationCommands
+internal sealed class RouteCommands(Conversations here, LinkBoard links, MainDatabase database, NodeNews news, SecretBox box) : IStationCommands
 {
     private static readonly TimeSpan TakenWithin = TimeSpan.FromSeconds(15),
         LookEvery = TimeSpan.FromMilliseconds(50);
@@ -60,7 +60,7 @@ internal sealed class RouteCommands(Conversations here, LinkBoard links, HouseSt
 
     private async Task<object?> Ask(string sql, object[] values, CancellationToken ct)
     {
-        await using var connection = await house.Postgres.OpenConnectionAsync(ct);
+        await using var connection = await database.Postgres.OpenConnectionAsync(ct);
         await using var ask = connection.Command(sql, values);
         return await ask.ExecuteScalarAsync(ct);
     }

@@ -8,7 +8,7 @@ namespace Qingjian.Monitoring.Line.Sharing;
 
 /// <summary>Makes one board of the lines of all gateways: each program writes its own part of a line, and takes up those of the others. A connection that came
 /// or went is told within a second; counts the less often, the more lines there are.</summary>
-internal sealed class ShareLinks(HouseStore house, Node node, Colleagues colleagues, LinkBoard links, LiveSignals live, ILogger<ShareLinks> log)
+internal sealed class ShareLinks(MainDatabase database, Node node, Colleagues colleagues, LinkBoard links, LiveSignals live, ILogger<ShareLinks> log)
     : ClusterLoop(node.Clustered, TimeSpan.FromSeconds(1), log)
 {
     private const int LinesASecond = 200,
@@ -19,7 +19,7 @@ internal sealed class ShareLinks(HouseStore house, Node node, Colleagues colleag
 
     private const string NextBeat = "(SELECT coalesce(max(beat), 0) + 1 FROM monitoring_link_part WHERE node = $1)";
 
-    private readonly KeptSession session = new(house, $"qingjian {node.Name} links");
+    private readonly KeptSession session = new(database, $"qingjian {node.Name} links");
     private readonly Dictionary<Link, (long At, int Connections)> told = [];
     private readonly Dictionary<string, long> beats = new(StringComparer.Ordinal);
     private bool begun;

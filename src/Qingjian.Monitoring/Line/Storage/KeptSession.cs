@@ -3,7 +3,7 @@ using Npgsql;
 namespace Qingjian.Monitoring.Line.Storage;
 
 /// <summary>A session for one loop: it gives a frozen server up within seconds, and is opened anew after a fault, wherever the primary is then.</summary>
-internal sealed class KeptSession(HouseStore house, string name) : IDisposable
+internal sealed class KeptSession(MainDatabase database, string name) : IDisposable
 {
     private NpgsqlConnection? session;
 
@@ -11,7 +11,7 @@ internal sealed class KeptSession(HouseStore house, string name) : IDisposable
     {
         try
         {
-            await work(session ??= await house.OwnSession(name, "", ct));
+            await work(session ??= await database.OwnSession(name, "", ct));
         }
         catch
         {

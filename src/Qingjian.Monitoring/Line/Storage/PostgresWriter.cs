@@ -37,7 +37,7 @@ internal sealed class PostgresWriter : IDisposable
     /// <param name="store"><see cref="Raw"/> or <see cref="Readings"/>.</param>
     /// <param name="cluster">The house, where other programs write it too.</param>
     /// <exception cref="UnfitStoreException">A setting would weaken what an answer promises, or a program writes that does not take turns with this one.</exception>
-    public PostgresWriter(PostgresServers source, string store, HouseStore? cluster = null)
+    public PostgresWriter(PostgresServers source, string store, MainDatabase? cluster = null)
     {
         (shared, Turn, within) = (cluster is not null, $"qingjian.{store}.turn", cluster is not null && store == Raw ? RawWithin : OthersWithin);
         Connection = cluster?.OwnSession($"qingjian {store}", WatchTheLine, CancellationToken.None).GetAwaiter().GetResult() ?? source.OpenConnection();

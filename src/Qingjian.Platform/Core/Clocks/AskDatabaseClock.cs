@@ -7,22 +7,22 @@ namespace Qingjian.Platform.Clocks;
 
 /// <summary>Asks a database on another machine what time it is.</summary>
 [Job("与数据库对时", InEach = Node.AnyRole, StoresNothing = true)]
-internal sealed class AskDatabaseClock(HouseStore house, HouseClock clock) : IRecurring
+internal sealed class AskDatabaseClock(MainDatabase database, MachineClock clock) : IRecurring
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(10);
 
     public async Task Run(CancellationToken ct)
     {
-        if (await Time(house, ct) is { } time)
+        if (await Time(database, ct) is { } time)
             clock.Hear("数据库服务器", time);
     }
 
     /// <summary>Null where the database is on this machine.</summary>
-    public static async Task<DateTimeOffset?> Time(HouseStore house, CancellationToken ct)
+    public static async Task<DateTimeOffset?> Time(MainDatabase database, CancellationToken ct)
     {
-        if (house.Kind != StorageKind.Postgres)
+        if (database.Kind != StorageKind.Postgres)
             return null;
-        await using var connection = await house.Postgres.OpenConnectionAsync(ct);
+        await using var connection = await database.Postgres.OpenConnectionAsync(ct);
         // Without an address, or with the program's own, it is the same machine and the same clock.
         await using var ask = new NpgsqlCommand(
             "SELECT CASE WHEN inet_server_addr() IS DISTINCT FROM inet_client_addr() THEN clock_timestamp() END",

@@ -40,12 +40,12 @@ public static class ClockHoldModule
     /// <returns>Why not, or null.</returns>
     public static async Task<Refusal?> ConfirmDate(this IServiceProvider services, DateOnly today, CancellationToken ct)
     {
-        await using var scope = services.AsHouse();
+        await using var scope = services.AsSystem();
         return await StoredTime.Confirm(scope.ServiceProvider.GetRequiredService<PlatformDb>(), today, "（命令行）", ct);
     }
 
-    private static async Task<Ok<ClockState>> Read(WatchClockHold watch, HouseStore house, CancellationToken ct) =>
-        TypedResults.Ok(new ClockState(watch.Notice ?? (await StoredTime.Read(house, ct))?.Notice));
+    private static async Task<Ok<ClockState>> Read(WatchClockHold watch, MainDatabase database, CancellationToken ct) =>
+        TypedResults.Ok(new ClockState(watch.Notice ?? (await StoredTime.Read(database, ct))?.Notice));
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Confirm(
         DateConfirmation request,

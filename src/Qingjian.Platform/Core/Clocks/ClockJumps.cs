@@ -37,14 +37,14 @@ internal sealed partial class ClockJumps(
         last = (now, timer);
         if ((now - due).Duration() > Limit)
         {
-            var title = $"服务器 {node.Name} 的时钟被{(now > due ? "拨快" : "拨慢")}了{HouseClock.Words((now - due).Duration())}";
+            var title = $"服务器 {node.Name} 的时钟被{(now > due ? "拨快" : "拨慢")}了{MachineClock.Words((now - due).Duration())}";
             unwritten.Enqueue(new Act("clock.jump", Subject, Subject, title) { Reason = $"从 {Told(due)} 跳到 {Told(now)}" });
             Jumped(log, due, now);
             jobs.AskAll(jobs.Kinds);
         }
         for (; unwritten.TryPeek(out var act); unwritten.Dequeue())
         {
-            await using var scope = scopes.AsHouse();
+            await using var scope = scopes.AsSystem();
             await scope.ServiceProvider.GetRequiredService<AuditTrail>().Note(act, ct);
         }
     }

@@ -10,9 +10,9 @@ namespace Qingjian.Platform.Clocks;
 internal sealed record StoredTime(DateTimeOffset At, long Confirmations, string? HeldBy, string? Notice)
 {
     /// <summary>Null until a program has stored a time.</summary>
-    public static async Task<StoredTime?> Read(HouseStore house, CancellationToken ct) =>
+    public static async Task<StoredTime?> Read(MainDatabase database, CancellationToken ct) =>
         (
-            await house.Rows(
+            await database.Rows(
                 "SELECT at, confirmations, held_by, notice FROM platform_clock",
                 row => new StoredTime(row.Instant(0), row.GetInt64(1), row.TextOrNull(2), row.TextOrNull(3)),
                 ct
@@ -20,8 +20,8 @@ internal sealed record StoredTime(DateTimeOffset At, long Confirmations, string?
         ).SingleOrDefault();
 
     /// <summary>Stores a later time, unless somebody has confirmed the date since the caller read <paramref name="confirmations"/>.</summary>
-    public static Task Advance(HouseStore house, DateTimeOffset time, long confirmations, CancellationToken ct) =>
-        house.Execute(
+    public static Task Advance(MainDatabase database, DateTimeOffset time, long confirmations, CancellationToken ct) =>
+        database.Execute(
             """
             INSERT INTO platform_clock (id, at, confirmations) VALUES ('only', @p0, @p1) ON CONFLICT (id) DO UPDATE SET at = excluded.at
             WHERE platform_clock.at < excluded.at AND platform_clock.confirmations = excluded.confirmations
@@ -32,11 +32,11 @@ internal sealed record StoredTime(DateTimeOffset At, long Confirmations, string?
         );
 
     /// <summary>Lets the pages of all programs show that the clock of one is held.</summary>
-    public static Task Announce(HouseStore house, string program, string notice, CancellationToken ct) =>
-        house.Execute("UPDATE platform_clock SET held_by = @p0, notice = @p1", ct, program, notice);
+    public static Task Announce(MainDatabase database, string program, string notice, CancellationToken ct) =>
+        database.Execute("UPDATE platform_clock SET held_by = @p0, notice = @p1", ct, program, notice);
 
-    public static Task Withdraw(HouseStore house, string program, CancellationToken ct) =>
-        house.Execute("UPDATE platform_clock SET held_by = NULL, notice = NULL WHERE held_by = @p0", ct, program);
+    public static Task Withdraw(MainDatabase database, string program, CancellationToken ct) =>
+        database.Execute("UPDATE platform_clock SET held_by = NULL, notice = NULL WHERE held_by = @p0", ct, program);
 
     /// <summary>A person says which day it is. If the clock shows that day, its time becomes the stored one; otherwise this says why not.</summary>
     /// <param name="how">Added to the audit record, e.g. （命令行）.</param>

@@ -11,7 +11,7 @@ namespace Qingjian.Platform.Clocks;
 /// <summary>Keeps the <see cref="ClockHold"/> of this program and the <see cref="StoredTime"/> in step, and records when a hold begins and ends.</summary>
 internal sealed partial class WatchClockHold(
     ClockHold hold,
-    HouseStore house,
+    MainDatabase database,
     Jobs jobs,
     Node node,
     LiveSignals live,
@@ -35,24 +35,24 @@ internal sealed partial class WatchClockHold(
     /// <summary>What is wrong with the clock of this program, in Chinese; null while it is trusted.</summary>
     public string? Notice =>
         hold.Jump is var (expected, shown)
-            ? $"服务器 {node.Name} 的时间是{Told(shown)}，比系统记录的时间（{Told(expected)}）{(shown > expected ? "快" : "慢")}{HouseClock.Words((shown - expected).Duration())}"
+            ? $"服务器 {node.Name} 的时间是{Told(shown)}，比系统记录的时间（{Told(expected)}）{(shown > expected ? "快" : "慢")}{MachineClock.Words((shown - expected).Duration())}"
             : null;
 
     /// <summary>Reads the time that the clock is compared with, unless that was done. It writes nothing.</summary>
     public async Task Begin(CancellationToken ct)
     {
         // A restored copy holds its schedule too, but runs on the real clock.
-        var playsThePast = demo is { Released.IsCompleted: false } && !house.Restored.OnlyReads;
+        var playsThePast = demo is { Released.IsCompleted: false } && !database.Restored.OnlyReads;
         if (hold.HasBegun || clock is ISimulatedClock { IsSimulated: true } || playsThePast)
             return;
-        if (await StoredTime.Read(house, ct) is { } stored)
+        if (await StoredTime.Read(database, ct) is { } stored)
         {
             (confirmations, holdIsRecorded) = (stored.Confirmations, stored.HeldBy == node.Name);
             hold.Expect(stored.At);
             return;
         }
         var now = clock.GetUtcNow();
-        var records = await house.Rows("SELECT at FROM platform_audit ORDER BY position DESC LIMIT 1", row => row.Instant(0), ct);
+        var records = await database.Rows("SELECT at FROM platform_audit ORDER BY position DESC LIMIT 1", row => row.Instant(0), ct);
         hold.Expect(records is [var last] && (last > now || now - last > MostAfterLastRecord) ? last : now);
     }
 
@@ -69,11 +69,11 @@ internal sealed partial class WatchClockHold(
             if (storedAt is not { } last || clock.GetElapsedTime(last) >= StoreEvery)
             {
                 storedAt = clock.GetTimestamp();
-                await StoredTime.Advance(house, time, confirmations, ct);
+                await StoredTime.Advance(database, time, confirmations, ct);
             }
             else if (!hold.IsHeld && !holdIsRecorded)
                 return;
-            if (await StoredTime.Read(house, ct) is { } stored)
+            if (await StoredTime.Read(database, ct) is { } stored)
                 await Agree(stored, ct);
         }
         finally
@@ -92,9 +92,9 @@ internal sealed partial class WatchClockHold(
         }
         var notice = Notice;
         if (notice is not null && notice != stored.Notice && (stored.HeldBy ?? node.Name) == node.Name)
-            await StoredTime.Announce(house, node.Name, notice, ct);
+            await StoredTime.Announce(database, node.Name, notice, ct);
         if (notice is null && stored.HeldBy == node.Name)
-            await StoredTime.Withdraw(house, node.Name, ct);
+            await StoredTime.Withdraw(database, node.Name, ct);
         if (holdIsRecorded == (notice is not null))
             return;
 
@@ -114,7 +114,7 @@ internal sealed partial class WatchClockHold(
 
     private async Task Record(bool held, string title, string reason, CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         foreach (var listener in scope.ServiceProvider.GetServices<IClockHoldListener>())
             await listener.Changed(held, ct);
         var act = new Act(held ? "clock.hold" : "clock.release", ClockJumps.Subject, ClockJumps.Subject, title) { Reason = reason };

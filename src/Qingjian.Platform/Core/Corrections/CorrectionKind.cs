@@ -307,7 +307,7 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
     }
 
     // Guests of a shared thing only watch.
-    private static bool IsOwn(T entity, Caller caller) => entity is IOfHouse || entity.Division.StartsWith(caller.Division, StringComparison.Ordinal);
+    private static bool IsOwn(T entity, Caller caller) => entity is IInstallationWide || entity.Division.StartsWith(caller.Division, StringComparison.Ordinal);
 
     private string? Bar(T entity, Caller caller) => Rules.Bars.Select(why => why(entity, caller)).FirstOrDefault(why => why is not null);
 

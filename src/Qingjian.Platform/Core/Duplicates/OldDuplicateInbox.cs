@@ -6,7 +6,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Duplicates;
 
 /// <summary>Tells the heads of enforcement, for thirty days after the upgrade, what was entered twice before unique indexes prevented it.</summary>
-internal sealed class OldDuplicateInbox(PlatformDb db, HouseStore house) : IInboxSource
+internal sealed class OldDuplicateInbox(PlatformDb db, MainDatabase database) : IInboxSource
 {
     private const string Kind = "系统";
     private static readonly TimeSpan Shown = TimeSpan.FromDays(30);
@@ -25,7 +25,7 @@ internal sealed class OldDuplicateInbox(PlatformDb db, HouseStore house) : IInbo
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.DispatchTasks))
             return InboxSlice.Empty;
-        var lines = await house.Rows(Sql, ReadItem, ct, $"{db.Caller.Division}%", (db.Now - Shown).ToUnixTimeMilliseconds());
+        var lines = await database.Rows(Sql, ReadItem, ct, $"{db.Caller.Division}%", (db.Now - Shown).ToUnixTimeMilliseconds());
         return new([.. lines.Take(most)], lines.Count);
     }
 

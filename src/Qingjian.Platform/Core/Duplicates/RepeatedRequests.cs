@@ -34,10 +34,10 @@ public static class RepeatedRequests
     {
         var (services, ct) = (http.RequestServices, http.RequestAborted);
         var secret = await DigestRequest(http.Request, key, ct);
-        var (id, house) = (Convert.ToHexStringLower(SHA256.HashData(secret)), services.GetRequiredService<HouseStore>());
+        var (id, database) = (Convert.ToHexStringLower(SHA256.HashData(secret)), services.GetRequiredService<MainDatabase>());
         await using var turn = await services.GetRequiredService<Leases>().Take($"request {id}", ct, forReading: true);
         const string find = "SELECT answer FROM platform_sent_request WHERE id = @p0";
-        if (await house.Rows(find, row => row.IsDBNull(0) ? null : row.GetString(0), ct, id) is [var stored])
+        if (await database.Rows(find, row => row.IsDBNull(0) ? null : row.GetString(0), ct, id) is [var stored])
         {
             await (stored is null ? AnswerLost().ExecuteAsync(http) : StoredAnswer.Decrypt(stored, secret).Send(http.Response, ct));
             return;
@@ -89,12 +89,12 @@ public static class RepeatedRequests
 
     private static async Task Remember(IServiceProvider services, string id, string answer)
     {
-        var house = services.GetRequiredService<HouseStore>();
+        var database = services.GetRequiredService<MainDatabase>();
         var forgotten = services.GetRequiredService<TimeProvider>().GetUtcNow() - Remembered;
         try
         {
-            await house.Execute("UPDATE platform_sent_request SET answer = @p1 WHERE id = @p0", CancellationToken.None, id, answer);
-            await house.Execute("DELETE FROM platform_sent_request WHERE at < @p0", CancellationToken.None, forgotten.ToUnixTimeMilliseconds());
+            await database.Execute("UPDATE platform_sent_request SET answer = @p1 WHERE id = @p0", CancellationToken.None, id, answer);
+            await database.Execute("DELETE FROM platform_sent_request WHERE at < @p0", CancellationToken.None, forgotten.ToUnixTimeMilliseconds());
         }
         // The work is done, and its sender has to hear so.
         catch (Exception fault) when (fault.IsDiskFull() || fault.IsStoreAway())

@@ -47,7 +47,7 @@ internal sealed class Breakage(ILogger<Breakage> log) : IExceptionHandler
                 "bad-request",
                 "日期太早或者太晚，无法计算。请核对年份。"
             ),
-            _ when httpContext.RequestServices.GetService<HouseStore>() is { Damage.IsFound: true } => DatabaseDamage.Refusal.ToProblem(503),
+            _ when httpContext.RequestServices.GetService<MainDatabase>() is { Damage.IsFound: true } => DatabaseDamage.Refusal.ToProblem(503),
             // Its own words may name a logger of another area.
             DamagedDataException => Problems.Make(
                 500,

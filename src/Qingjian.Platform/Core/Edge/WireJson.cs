@@ -10,7 +10,7 @@ internal static class WireJson
 {
     public static void Apply(JsonSerializerOptions options)
     {
-        HouseJson.Apply(options);
+        StoredJson.Apply(options);
         options.RespectNullableAnnotations = true;
         options.TypeInfoResolver = new DefaultJsonTypeInfoResolver().WithAddedModifier(RequireWhatCannotBeNull).WithAddedModifier(NoteWhatHasNoMeaning);
     }

@@ -13,7 +13,7 @@ internal sealed class Dispatcher(
     IEnumerable<Subscription> subscriptions,
     IEnumerable<MigrationSource> modules,
     IEnumerable<Preparation> preparations,
-    HouseStore house,
+    MainDatabase database,
     Node node,
     Leases leases,
     LiveSignals live,
@@ -47,7 +47,7 @@ internal sealed class Dispatcher(
             try
             {
                 if (hold.IsHeld || await TellPending(ct) == 0)
-                    await house.Committed.Facts.Wait(LookAgain, ct);
+                    await database.Committed.Facts.Wait(LookAgain, ct);
             }
             catch (OperationCanceledException) when (ct.IsCancellationRequested)
             {
@@ -84,7 +84,7 @@ internal sealed class Dispatcher(
 
     private async Task<int> TellNow(CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var db = scope.ServiceProvider.GetRequiredService<PlatformDb>();
         var now = clock.GetUtcNow();
         // New facts, then one that failed before: however many fail, and however slowly, the others do not wait for them.
@@ -200,7 +200,7 @@ internal sealed class Dispatcher(
         foreach (var preparation in preparations.Where(each => each.Fact == listener.Fact))
             await preparation.Run(scope.ServiceProvider, ct);
         caller.Receipt = new Receipt(StoredNameAttribute.Of(listener.Listener), open.ConvertAll(row => row.Position));
-        await listener.Tell(scope.ServiceProvider, open.ConvertAll(row => JsonSerializer.Deserialize(row.Content, listener.Fact, HouseJson.Options)!), ct);
+        await listener.Tell(scope.ServiceProvider, open.ConvertAll(row => JsonSerializer.Deserialize(row.Content, listener.Fact, StoredJson.Options)!), ct);
         caller.Receipt = null;
     }
 }

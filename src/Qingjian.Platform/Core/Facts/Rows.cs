@@ -28,7 +28,7 @@ internal sealed class OutboxRow
         return new()
         {
             Type = StoredNameAttribute.Of(told.GetType()),
-            Content = JsonSerializer.Serialize(told, told.GetType(), HouseJson.Options),
+            Content = JsonSerializer.Serialize(told, told.GetType(), StoredJson.Options),
             At = now,
             NextAt = held?.NotBefore,
         };

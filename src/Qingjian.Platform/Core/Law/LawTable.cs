@@ -12,19 +12,19 @@ public sealed class LawTable<T>
     private readonly OwnLaw? own;
     private volatile Versions? read;
 
-    /// <param name="house">Says where the law files lie.</param>
+    /// <param name="storage">Says where the law files lie.</param>
     /// <param name="kind">Folder of the table, e.g. <c>clue-sources</c>.</param>
     /// <param name="own">Given for a table that the bureau may upload as a sheet.</param>
     /// <exception cref="InvalidOperationException">The table is missing or cannot be read; the message says which file.</exception>
-    public LawTable(HouseOptions house, string kind, OwnLaw? own = null)
+    public LawTable(StorageOptions storage, string kind, OwnLaw? own = null)
     {
-        ArgumentNullException.ThrowIfNull(house);
+        ArgumentNullException.ThrowIfNull(storage);
         (this.own, uploads) = (own, $"{OwnLaw.Folder}{kind}/");
-        var folder = Directory.Exists(house.LawFolder) ? house.LawFolder : Path.Combine(AppContext.BaseDirectory, "law");
+        var folder = Directory.Exists(storage.LawFolder) ? storage.LawFolder : Path.Combine(AppContext.BaseDirectory, "law");
         var path = Path.Combine(folder, kind);
         if (!Directory.Exists(path))
             throw new InvalidOperationException($"法规数据缺少目录 {kind}（在 {folder} 下），请补齐后再启动。");
-        string[] roots = house.LocalLawFolder is { Length: > 0 } local && Directory.Exists(Path.Combine(local, kind)) ? [folder, local] : [folder];
+        string[] roots = storage.LocalLawFolder is { Length: > 0 } local && Directory.Exists(Path.Combine(local, kind)) ? [folder, local] : [folder];
         var restated = Restated(Path.Combine(folder, "trust"));
         foreach (var root in roots)
         foreach (var file in Directory.EnumerateFiles(Path.Combine(root, kind), "*.json", SearchOption.AllDirectories).Order(StringComparer.Ordinal))

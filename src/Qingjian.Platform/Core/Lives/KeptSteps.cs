@@ -29,7 +29,7 @@ internal sealed class KeptSteps(PlatformDb db) : IKeptEvidence
             row => row.Position,
             (row, place) =>
             {
-                check.Add(new HouseFault(place, $"{row.ObjectType}/{row.ObjectId}", "这一条记下的办理步骤已不在办理记录里"));
+                check.Add(new IntegrityFault(place, $"{row.ObjectType}/{row.ObjectId}", "这一条记下的办理步骤已不在办理记录里"));
                 return Task.CompletedTask;
             },
             ct
@@ -39,7 +39,7 @@ internal sealed class KeptSteps(PlatformDb db) : IKeptEvidence
     private static Task Look(RowCheck check, Step step, EvidenceRow? entry, string place)
     {
         if (Fault(step, entry) is { } fault)
-            check.Add(new HouseFault(place, $"{step.ObjectType}/{step.ObjectId}", fault));
+            check.Add(new IntegrityFault(place, $"{step.ObjectType}/{step.ObjectId}", fault));
         return Task.CompletedTask;
     }
 
@@ -50,7 +50,7 @@ internal sealed class KeptSteps(PlatformDb db) : IKeptEvidence
             return "办理步骤没有存证条目";
         if (RecordOf(entry) is not { } entered)
             return null;
-        var today = JsonSerializer.SerializeToNode(WorkflowRecords.RecordOf(step), HouseJson.Options)!.AsObject();
+        var today = JsonSerializer.SerializeToNode(WorkflowRecords.RecordOf(step), StoredJson.Options)!.AsObject();
         today.Remove("detail");
         today.Remove("enteredLate");
         var fields = string.Join('、', RowCheck.Differences(entered, JsonNode.Parse(today.ToJsonString())));

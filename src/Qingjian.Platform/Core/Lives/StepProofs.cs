@@ -44,10 +44,10 @@ public sealed record ProvedLine(IReadOnlyList<ProvedStep> Steps, int Lost, long?
 public sealed class StepProofs
 {
     private readonly PlatformDb db;
-    private readonly HouseLog house;
+    private readonly LocalEvidenceLog evidenceLog;
     private readonly Sequencer sequencer;
 
-    internal StepProofs(PlatformDb db, HouseLog house, Sequencer sequencer) => (this.db, this.house, this.sequencer) = (db, house, sequencer);
+    internal StepProofs(PlatformDb db, LocalEvidenceLog evidenceLog, Sequencer sequencer) => (this.db, this.evidenceLog, this.sequencer) = (db, evidenceLog, sequencer);
 
     /// <summary>The lines of some objects, which the caller may see.</summary>
     /// <param name="objects">The objects.</param>
@@ -65,7 +65,7 @@ public sealed class StepProofs
         var rows = await entries.ToDictionaryAsync(row => row.Id, ct);
         if (sign && rows.Values.Max(row => row.LogIndex) is { } last)
             await sequencer.SignUpTo(last, ct);
-        var log = house.Current;
+        var log = evidenceLog.Current;
         var head = log?.Head()?.Checkpoint;
         return new(
             steps.ConvertAll(step =>

@@ -7,7 +7,7 @@ namespace Qingjian.Platform.Search;
 internal sealed record Candidate(string Thing, string Id, string Words);
 
 /// <summary>Asks the one search index for the newest things of the caller's area that have some words.</summary>
-internal sealed class Candidates(HouseStore house, PlatformDb db, IEnterpriseNames names) : IIndexedIds
+internal sealed class Candidates(MainDatabase database, PlatformDb db, IEnterpriseNames names) : IIndexedIds
 {
     private const int MostOfAKind = 1_000;
 
@@ -37,7 +37,7 @@ internal sealed class Candidates(HouseStore house, PlatformDb db, IEnterpriseNam
         var pairs = asked.SelectMany(readings => readings.Select(ListFilters.PairsOf).Aggregate(Enumerable.Intersect)).Distinct().ToList();
         if (pairs.Count == 0)
             return await Read($"platform_search s WHERE {where} ORDER BY s.position DESC", most, values, ct);
-        if (house.Kind == StorageKind.Embedded)
+        if (database.Kind == StorageKind.Embedded)
         {
             var match = Value(values, string.Join(' ', pairs.Select(pair => Convert.ToHexString(Encoding.UTF8.GetBytes(pair)))));
             return await Read(
@@ -105,7 +105,7 @@ internal sealed class Candidates(HouseStore house, PlatformDb db, IEnterpriseNam
     }
 
     private Task<List<Candidate>> Read(string from, int most, List<object> values, CancellationToken ct) =>
-        house.Rows(
+        database.Rows(
             $"SELECT s.thing, s.thing_id, s.words FROM {from} LIMIT {most}",
             row => new Candidate(row.GetString(0), row.GetString(1), row.GetString(2)),
             ct,

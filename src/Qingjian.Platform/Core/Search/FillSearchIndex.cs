@@ -6,7 +6,7 @@ namespace Qingjian.Platform.Search;
 
 /// <summary>Enters into the search index what an earlier build stored, the oldest first. It asks in plain SQL, because to translate a question for each
 /// kind of thing would take seconds.</summary>
-internal sealed class FillSearchIndex(HouseStore house, IServiceProvider scope) : IDataMigration
+internal sealed class FillSearchIndex(MainDatabase database, IServiceProvider scope) : IDataMigration
 {
     private const int AtOnce = 200;
     private const string Titled = "JOIN platform_turn turn ON turn.object_id = thing.id AND turn.ordinal = 0";
@@ -23,7 +23,7 @@ internal sealed class FillSearchIndex(HouseStore house, IServiceProvider scope) 
         var lacking = new List<(Table Table, string Id, long At)>();
         foreach (var table in tables)
             lacking.AddRange(
-                await house.Rows(
+                await database.Rows(
                     $"SELECT thing.id, {table.At} FROM {table.From} "
                         + "WHERE NOT EXISTS (SELECT 1 FROM platform_search s WHERE s.thing_id = thing.id AND s.thing = @p0)",
                     row => (table, row.GetString(0), row.GetInt64(1)),
@@ -39,7 +39,7 @@ internal sealed class FillSearchIndex(HouseStore house, IServiceProvider scope) 
                 read[(same.Key, row.ThingId)] = row;
             var rows = some.Select(each => read.GetValueOrDefault((each.Table, each.Id))).OfType<SearchRow>().ToList();
             if (rows.Count > 0)
-                await house.Execute(
+                await database.Execute(
                     "INSERT INTO platform_search (thing, thing_id, area, words) VALUES "
                         + string.Join(", ", rows.Select((_, at) => $"(@p{4 * at}, @p{4 * at + 1}, @p{4 * at + 2}, @p{4 * at + 3})")),
                     ct,
@@ -66,7 +66,7 @@ internal sealed class FillSearchIndex(HouseStore house, IServiceProvider scope) 
             .. SearchRow.FieldsOf(table.Type).Select(field => Stored(field.Name)),
             .. table.HasTitle ? ["turn.title", "turn.matter", "turn.from_whom", "turn.tag", "turn.kind"] : Array.Empty<string>(),
         ];
-        return house.Rows(
+        return database.Rows(
             $"SELECT {string.Join(", ", columns)} FROM {table.From} WHERE thing.id IN ({string.Join(", ", ids.Select((_, at) => $"@p{at}"))})",
             row =>
                 new SearchRow { Thing = entity.Name, ThingId = row.GetString(0) }.Saying(

@@ -23,9 +23,9 @@ public static class SettingsModule
     /// <summary>Puts what is stored in force, at the start and in commands. Data without the table have none.</summary>
     public static async Task RecallSettings(this IServiceProvider services, CancellationToken ct)
     {
-        var house = services.GetRequiredService<HouseStore>();
-        if (await house.HasTable("platform_setting", ct))
-            await SettingsStore.Recall(house, services.GetRequiredService<StoredSettings>(), services.GetRequiredService<Secrets.SecretBox>(), ct);
+        var database = services.GetRequiredService<MainDatabase>();
+        if (await database.HasTable("platform_setting", ct))
+            await SettingsStore.Recall(database, services.GetRequiredService<StoredSettings>(), services.GetRequiredService<Secrets.SecretBox>(), ct);
     }
 
     internal static IServiceCollection AddSettings(this IServiceCollection services)
@@ -39,7 +39,7 @@ public static class SettingsModule
         });
         services.AddScoped(scope => new SettingsStore(
             scope.GetRequiredService<PlatformDb>(),
-            scope.GetRequiredService<HouseStore>(),
+            scope.GetRequiredService<MainDatabase>(),
             scope.GetRequiredService<StoredSettings>(),
             scope.GetRequiredService<Secrets.SecretBox>(),
             scope.GetRequiredService<Cluster.NodeNews>(),

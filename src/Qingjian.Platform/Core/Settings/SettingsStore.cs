@@ -22,19 +22,19 @@ public sealed record SettingChange(long Version, string Said)
 public sealed class SettingsStore
 {
     private readonly PlatformDb db;
-    private readonly HouseStore house;
+    private readonly MainDatabase database;
     private readonly StoredSettings stored;
     private readonly SecretBox box;
     private readonly NodeNews news;
     private readonly LiveSignals live;
 
-    internal SettingsStore(PlatformDb db, HouseStore house, StoredSettings stored, SecretBox box, NodeNews news, LiveSignals live) =>
-        (this.db, this.house, this.stored, this.box, this.news, this.live) = (db, house, stored, box, news, live);
+    internal SettingsStore(PlatformDb db, MainDatabase database, StoredSettings stored, SecretBox box, NodeNews news, LiveSignals live) =>
+        (this.db, this.database, this.stored, this.box, this.news, this.live) = (db, database, stored, box, news, live);
 
     /// <summary>Asks the database, so that a form never starts from what another program has just replaced. Read the options after it.</summary>
     public async Task<SettingState> StateOf(SettingGroup group, CancellationToken ct)
     {
-        await Recall(house, stored, box, ct);
+        await Recall(database, stored, box, ct);
         return stored.StateOf(group);
     }
 
@@ -72,9 +72,9 @@ public sealed class SettingsStore
     }
 
     /// <summary>Puts what is stored in force in this program.</summary>
-    internal static async Task Recall(HouseStore house, StoredSettings stored, SecretBox box, CancellationToken ct)
+    internal static async Task Recall(MainDatabase database, StoredSettings stored, SecretBox box, CancellationToken ct)
     {
-        var rows = await house.Rows(
+        var rows = await database.Rows(
             "SELECT id, plain, sealed_secrets, changed_by, changed_at, version FROM platform_setting",
             row => new SettingRow
             {

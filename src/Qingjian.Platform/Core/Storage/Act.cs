@@ -105,7 +105,7 @@ internal sealed record EvidenceItem(string Type, string Sha256, long Size, strin
     /// <summary>A record kept as JSON beside its entry, digested behind a salt.</summary>
     public static EvidenceItem Of(string type, object content)
     {
-        var text = JsonSerializer.Serialize(content, content.GetType(), HouseJson.Options);
+        var text = JsonSerializer.Serialize(content, content.GetType(), StoredJson.Options);
         var salt = SaltedDigest.NewSalt();
         var bytes = Encoding.UTF8.GetBytes(text);
         return new(type, SaltedDigest.Of(bytes, salt).ToHex(), bytes.Length, salt, text, null, null);

@@ -4,7 +4,7 @@ namespace Qingjian.Platform.Storage;
 
 /// <summary>Holds some room on the disk of the data folder, and gives it up when the disk is full although the reserve was heeded: something else has filled
 /// it. The file has no name, so no backup meets it, and the room is free again when the program ends.</summary>
-internal sealed class Ballast(HouseStore house, ILogger<Ballast> log) : BackgroundService
+internal sealed class Ballast(MainDatabase database, ILogger<Ballast> log) : BackgroundService
 {
     private static readonly TimeSpan Every = TimeSpan.FromSeconds(1);
     private FileStream? held;
@@ -20,7 +20,7 @@ internal sealed class Ballast(HouseStore house, ILogger<Ballast> log) : Backgrou
         using var timer = new PeriodicTimer(Every);
         do try
         {
-            Look(new DriveInfo(Path.GetFullPath(house.Folder)));
+            Look(new DriveInfo(Path.GetFullPath(database.Folder)));
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or ArgumentException)
         {
@@ -39,6 +39,6 @@ internal sealed class Ballast(HouseStore house, ILogger<Ballast> log) : Backgrou
             log.LogWarning("The disk is full; {Bytes} bytes that were set aside are given up.", size);
         }
         else if (held is null && free > DiskReserve.Of(disk) + size)
-            held = TemporaryFile.Taking(Path.Combine(house.Folder, "tmp"), size);
+            held = TemporaryFile.Taking(Path.Combine(database.Folder, "tmp"), size);
     }
 }

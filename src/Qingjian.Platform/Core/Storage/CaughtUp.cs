@@ -1,7 +1,7 @@
 namespace Qingjian.Platform.Storage;
 
 /// <summary>Notes in the store for which build and which law its rows were last brought up to date, so that a start does that work once.</summary>
-public sealed class CaughtUp(HouseStore house, IEnumerable<MigrationSource> modules, TimeProvider clock)
+public sealed class CaughtUp(MainDatabase database, IEnumerable<MigrationSource> modules, TimeProvider clock)
 {
     /// <summary>Does the work unless it has come to its end for this build and this law.</summary>
     /// <param name="law">Changes whenever the law in force does.</param>
@@ -11,11 +11,11 @@ public sealed class CaughtUp(HouseStore house, IEnumerable<MigrationSource> modu
     {
         var builds = modules.Select(module => module.Assembly.ManifestModule.ModuleVersionId.ToString());
         var mark = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{string.Join(' ', builds)} {law}")));
-        if (await house.Any("SELECT 1 FROM platform_caught_up WHERE mark = @p0", ct, mark))
+        if (await database.Any("SELECT 1 FROM platform_caught_up WHERE mark = @p0", ct, mark))
             return;
         await Forget(ct);
         await work();
-        await house.Execute(
+        await database.Execute(
             "INSERT INTO platform_caught_up (id, mark, ended_at) VALUES ('only', @p0, @p1) ON CONFLICT (id) DO NOTHING",
             ct,
             mark,
@@ -26,11 +26,11 @@ public sealed class CaughtUp(HouseStore house, IEnumerable<MigrationSource> modu
     /// <summary>Has the next start do the work again: before migrations, and after a restore.</summary>
     public async Task Forget(CancellationToken ct)
     {
-        if (await house.HasTable("platform_caught_up", ct))
-            await house.Execute("DELETE FROM platform_caught_up", ct);
+        if (await database.HasTable("platform_caught_up", ct))
+            await database.Execute("DELETE FROM platform_caught_up", ct);
     }
 
     /// <summary>When the work last came to its end; null when it is still to be done.</summary>
     internal async Task<DateTimeOffset?> EndedAt(CancellationToken ct) =>
-        await house.Rows("SELECT ended_at FROM platform_caught_up", row => row.Instant(0), ct) is [var at] ? at : null;
+        await database.Rows("SELECT ended_at FROM platform_caught_up", row => row.Instant(0), ct) is [var at] ? at : null;
 }

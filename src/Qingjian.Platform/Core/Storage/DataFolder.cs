@@ -38,7 +38,7 @@ internal sealed class DataFolder : IDisposable
         FileStream? held = null;
         try
         {
-            if (File.Exists(Path.Combine(folder, HouseStore.Restoring)))
+            if (File.Exists(Path.Combine(folder, MainDatabase.Restoring)))
                 throw new DataFolderException($"数据目录 {folder} 里的恢复没有做完。请清空这个目录，再恢复一次。");
             held = new FileStream(Path.Combine(folder, "in-use"), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, 0);
             // Who holds it; and proof that the folder takes a write.

@@ -8,7 +8,7 @@ public interface IScoped
 }
 
 /// <summary>A row of the whole house, such as a rule: it has no area, and whoever holds the duty sees it.</summary>
-public interface IOfHouse : IScoped
+public interface IInstallationWide : IScoped
 {
     string IScoped.Division => "";
 }

@@ -52,7 +52,7 @@ internal sealed class FormerRow
 
     public T Read<T>() => (T)Read(typeof(T));
 
-    public object Read(Type type) => JsonSerializer.Deserialize(Row, type, HouseJson.Options)!;
+    public object Read(Type type) => JsonSerializer.Deserialize(Row, type, StoredJson.Options)!;
 
     private static FormerRow Of(EntityEntry<IKept> entry, DateTimeOffset now)
     {
@@ -65,7 +65,7 @@ internal sealed class FormerRow
             FileId = row.FileId,
             Since = row.Since,
             Until = now,
-            Row = JsonSerializer.Serialize(row, row.GetType(), HouseJson.Options),
+            Row = JsonSerializer.Serialize(row, row.GetType(), StoredJson.Options),
         };
     }
 

@@ -239,7 +239,7 @@ public abstract partial class ModuleDb
         var rows = ChangeTracker.Entries<IScoped>().ToList();
         var row = rows.Find(e => e.Metadata.FindPrimaryKey()!.Properties is [var key] && e.CurrentValues[key] is string id && id == objectId)
             ?? rows.FirstOrDefault();
-        return row is null or { Entity: IOfHouse } ? (caller.Current.Division, caller.Current.EnterpriseId) : AreaOf(row.Entity);
+        return row is null or { Entity: IInstallationWide } ? (caller.Current.Division, caller.Current.EnterpriseId) : AreaOf(row.Entity);
     }
 
     private static (string Division, string? EnterpriseId) AreaOf(IScoped row) => (row.Division, (row as IOfEnterprise)?.EnterpriseId);

@@ -58,7 +58,7 @@ public abstract partial class ModuleDb
     private LambdaExpression? Filter(IReadOnlyEntityType type)
     {
         var entity = type.ClrType;
-        var scoped = typeof(IScoped).IsAssignableFrom(entity) && !typeof(IOfHouse).IsAssignableFrom(entity);
+        var scoped = typeof(IScoped).IsAssignableFrom(entity) && !typeof(IInstallationWide).IsAssignableFrom(entity);
         var owned = typeof(IOfEnterprise).IsAssignableFrom(entity);
         // Whatever is about an enterprise names it so, also what enterprises do not see; the house's own rows are for all.
         var chosen =

@@ -162,7 +162,7 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
     public async Task BeginAct(CancellationToken ct) => numbering ??= await Database.BeginTransactionAsync(ct);
 
     /// <inheritdoc />
-    protected override void ConfigureConventions(ModelConfigurationBuilder configurationBuilder) => HouseConventions.Apply(configurationBuilder);
+    protected override void ConfigureConventions(ModelConfigurationBuilder configurationBuilder) => ModelConventions.Apply(configurationBuilder);
 
     /// <summary>Maps the module's entities; call the base last.</summary>
     protected override void OnModelCreating(ModelBuilder modelBuilder)
@@ -176,10 +176,10 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
             if (type.IsOwned() || type.BaseType is not null)
                 continue;
             if (type.GetTableName()?.StartsWith("platform_", StringComparison.Ordinal) != true)
-                type.SetTableName($"{Prefix}_{HouseConventions.Snake(type.ClrType.Name)}");
+                type.SetTableName($"{Prefix}_{ModelConventions.Snake(type.ClrType.Name)}");
             foreach (var property in type.GetProperties())
             {
-                property.SetColumnName(HouseConventions.Snake(property.GetColumnName()));
+                property.SetColumnName(ModelConventions.Snake(property.GetColumnName()));
                 ColumnCipher.Map(property);
             }
             if (typeof(IVersioned).IsAssignableFrom(type.ClrType))

@@ -12,12 +12,12 @@ public static class PlainRows
     private const int Retries = 4;
 
     /// <summary>The rows of a query.</summary>
-    public static async Task<List<T>> Rows<T>(this HouseStore house, string sql, Func<DbDataReader, T> read, CancellationToken ct, params object[] values)
+    public static async Task<List<T>> Rows<T>(this MainDatabase database, string sql, Func<DbDataReader, T> read, CancellationToken ct, params object[] values)
     {
         for (var tried = 0; ; tried++)
             try
             {
-                await using var connection = await house.Open(ct);
+                await using var connection = await database.Open(ct);
                 await using var command = Command(connection, sql, values);
                 await using var reader = await command.ExecuteReaderAsync(ct);
                 List<T> rows = [];
@@ -27,39 +27,39 @@ public static class PlainRows
             }
             catch (NpgsqlException lost) when (lost.IsTransient && tried < Retries)
             {
-                await Task.Delay(PauseAfter(tried, house), ct);
+                await Task.Delay(PauseAfter(tried, database), ct);
             }
     }
 
     /// <summary>Whether a query has a row.</summary>
-    public static async Task<bool> Any(this HouseStore house, string sql, CancellationToken ct, params object[] values) =>
-        (await house.Rows($"{sql} LIMIT 1", _ => "", ct, values)).Count > 0;
+    public static async Task<bool> Any(this MainDatabase database, string sql, CancellationToken ct, params object[] values) =>
+        (await database.Rows($"{sql} LIMIT 1", _ => "", ct, values)).Count > 0;
 
     /// <summary>Runs a statement that is nobody's act: it leaves no audit record.</summary>
-    public static Task Execute(this HouseStore house, string sql, CancellationToken ct, params object[] values) => house.Rows(sql, _ => "", ct, values);
+    public static Task Execute(this MainDatabase database, string sql, CancellationToken ct, params object[] values) => database.Rows(sql, _ => "", ct, values);
 
     /// <summary>A text that may be absent.</summary>
     public static string? TextOrNull(this DbDataReader row, int column) => row.IsDBNull(column) ? null : row.GetString(column);
 
-    /// <summary>A member of an enumeration, as <see cref="HouseConventions"/> stores it.</summary>
+    /// <summary>A member of an enumeration, as <see cref="ModelConventions"/> stores it.</summary>
     public static T Member<T>(this DbDataReader row, int column)
         where T : struct, Enum => Enum.Parse<T>(row.GetString(column), ignoreCase: true);
 
-    /// <summary>An instant, as <see cref="HouseConventions"/> stores it.</summary>
+    /// <summary>An instant, as <see cref="ModelConventions"/> stores it.</summary>
     public static DateTimeOffset Instant(this DbDataReader row, int column) => DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(column));
 
-    /// <summary>A day that may be absent, as <see cref="HouseConventions"/> stores it.</summary>
+    /// <summary>A day that may be absent, as <see cref="ModelConventions"/> stores it.</summary>
     public static DateOnly? DayOrNull(this DbDataReader row, int column) =>
         row.TextOrNull(column) is { } day ? DateOnly.ParseExact(day, "yyyy-MM-dd", CultureInfo.InvariantCulture) : null;
 
     /// <summary>The rows of a query, for a caller that cannot await.</summary>
-    internal static List<T> RowsNow<T>(this HouseStore house, string sql, Func<DbDataReader, T> read)
+    internal static List<T> RowsNow<T>(this MainDatabase database, string sql, Func<DbDataReader, T> read)
     {
         for (var tried = 0; ; tried++)
             try
             {
                 using DbConnection connection =
-                    house.Kind == StorageKind.Embedded ? new SqliteConnection(house.SqliteConnectionString) : house.Postgres.CreateConnection();
+                    database.Kind == StorageKind.Embedded ? new SqliteConnection(database.SqliteConnectionString) : database.Postgres.CreateConnection();
                 connection.Open();
                 using var command = Command(connection, sql, []);
                 using var reader = command.ExecuteReader();
@@ -70,14 +70,14 @@ public static class PlainRows
             }
             catch (NpgsqlException lost) when (lost.IsTransient && tried < Retries)
             {
-                Thread.Sleep(PauseAfter(tried, house));
+                Thread.Sleep(PauseAfter(tried, database));
             }
     }
 
     // After a restart of the server every kept connection is dead.
-    private static TimeSpan PauseAfter(int tried, HouseStore house)
+    private static TimeSpan PauseAfter(int tried, MainDatabase database)
     {
-        house.Postgres.Clear();
+        database.Postgres.Clear();
         return TimeSpan.FromSeconds(Math.Min(tried, 1));
     }
 

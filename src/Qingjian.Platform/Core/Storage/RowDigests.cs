@@ -33,7 +33,7 @@ internal static class RowDigests
         {
             var text = new StringBuilder(entry.Metadata.ClrType.Name);
             foreach (var property in values.Properties)
-                text.Append('|').Append(property.Name).Append('=').Append(JsonSerializer.Serialize(values[property], HouseJson.Options));
+                text.Append('|').Append(property.Name).Append('=').Append(JsonSerializer.Serialize(values[property], StoredJson.Options));
             hash.AppendData(Encoding.UTF8.GetBytes(text.Append('\n').ToString()));
             return true;
         }

@@ -21,7 +21,7 @@ internal sealed record RowRecord(string Row, IReadOnlyDictionary<string, string>
     {
         try
         {
-            return JsonSerializer.Deserialize<RowRecord>(content ?? "null", HouseJson.Options) is { Row: not null } record ? record : null;
+            return JsonSerializer.Deserialize<RowRecord>(content ?? "null", StoredJson.Options) is { Row: not null } record ? record : null;
         }
         catch (JsonException)
         {

@@ -62,7 +62,7 @@ internal sealed class SearchRow
         // The short ones first, which are its numbers and names.
         var lines = texts.Where(text => !string.IsNullOrEmpty(text)).Distinct().OrderBy(text => text!.Length).Select(text => $"{text}\n");
         var words = string.Concat(lines).ToLowerInvariant();
-        (Area, Words) = (guests.Length > 0 || entity.IsAssignableTo(typeof(IOfHouse)) ? "" : division, words[..Math.Min(words.Length, Longest)]);
+        (Area, Words) = (guests.Length > 0 || entity.IsAssignableTo(typeof(IInstallationWide)) ? "" : division, words[..Math.Min(words.Length, Longest)]);
         return this;
     }
 

@@ -17,14 +17,14 @@ public static class SerialFloor
     private const int FirstYear = 2026;
 
     /// <summary>Raises the floor of each year whose numbers may have been given since the backup, and that of the series without a year.</summary>
-    public static async Task Raise(HouseStore house, DateTimeOffset backupAt, DateTimeOffset now, CancellationToken ct)
+    public static async Task Raise(MainDatabase database, DateTimeOffset backupAt, DateTimeOffset now, CancellationToken ct)
     {
         for (var year = BeijingTime.DayOf(backupAt).AddDays(-DaysBack).Year; year <= BeijingTime.DayOf(now).Year; year++)
             await RaiseYear(year, since: year);
         await RaiseYear(0, since: FirstYear);
 
         Task RaiseYear(int year, int since) =>
-            house.Execute(
+            database.Execute(
                 """
                 INSERT INTO platform_counter (series, division, year, last) VALUES (@p0, '', @p1, @p2)
                 ON CONFLICT (series, division, year) DO UPDATE SET last = excluded.last WHERE excluded.last > platform_counter.last

@@ -3,11 +3,11 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 namespace Qingjian.Platform.Storage;
 
 /// <summary>Whether the database of house data answers.</summary>
-internal sealed class StoreCheck(HouseStore house) : IHealthCheck
+internal sealed class StoreCheck(MainDatabase database) : IHealthCheck
 {
     public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken ct = default)
     {
-        await using var connection = await house.Open(ct);
+        await using var connection = await database.Open(ct);
         await using var ask = connection.CreateCommand();
         ask.CommandText = "SELECT count(*) FROM platform_migration";
         await ask.ExecuteScalarAsync(ct);

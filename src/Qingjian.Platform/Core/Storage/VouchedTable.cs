@@ -36,7 +36,7 @@ internal sealed class VouchedTable(IEntityType type, VouchedAttribute vouched)
     }
 
     /// <summary>Every row as it stands, read on a connection of its own.</summary>
-    public async IAsyncEnumerable<(string Owner, RowRecord Record)> Rows(HouseStore store, [EnumeratorCancellation] CancellationToken ct)
+    public async IAsyncEnumerable<(string Owner, RowRecord Record)> Rows(MainDatabase store, [EnumeratorCancellation] CancellationToken ct)
     {
         var columns = Columns.ToList();
         await using var connection = await store.Open(ct);

@@ -72,7 +72,7 @@ internal sealed class Referrers(ModuleDb db, ILookup<string, UndoRule> rules)
         List<Reference> wanted = [.. rules[type.GetTableName()!].SelectMany(rule => rule.References).OrderBy(each => each.Table is null)];
         if (type.FindPrimaryKey()!.Properties is [{ ClrType: var key }] && key == typeof(string))
         {
-            var words = HouseConventions.Snake(type.ClrType.Name).Split('_');
+            var words = ModelConventions.Snake(type.ClrType.Name).Split('_');
             wanted.AddRange(
                 type.GetReferencingForeignKeys().Select(each => new Reference(each.DeclaringEntityType.GetTableName(), each.Properties[0].GetColumnName()))
             );

@@ -98,7 +98,7 @@ public static partial class StoredQuotes
             : JsonText()
                 .Replace(json, literal =>
                     JsonSerializer.Deserialize<string>(literal.ValueSpan)! is var text && Hide(text, keepLength) is var shown && shown != text
-                        ? JsonSerializer.Serialize(shown, HouseJson.Options)
+                        ? JsonSerializer.Serialize(shown, StoredJson.Options)
                         : literal.Value
                 );
 

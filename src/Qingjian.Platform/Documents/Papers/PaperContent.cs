@@ -27,10 +27,10 @@ public sealed record PaperContent(string Code, string Agency, string Title, stri
     public IReadOnlyList<string>? Margins { get; init; }
 
     /// <summary>The frozen form; its digest goes into the evidence log.</summary>
-    public string ToJson() => JsonSerializer.Serialize(this, HouseJson.Options);
+    public string ToJson() => JsonSerializer.Serialize(this, StoredJson.Options);
 
     /// <summary>Reads a frozen paper back.</summary>
-    public static PaperContent FromJson(string json) => JsonSerializer.Deserialize<PaperContent>(json, HouseJson.Options)!;
+    public static PaperContent FromJson(string json) => JsonSerializer.Deserialize<PaperContent>(json, StoredJson.Options)!;
 }
 
 /// <summary>One block of a paper.</summary>

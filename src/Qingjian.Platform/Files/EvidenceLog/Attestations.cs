@@ -30,13 +30,13 @@ public enum Attested
 public sealed class Attestations
 {
     private readonly PlatformDb db;
-    private readonly HouseLog house;
+    private readonly LocalEvidenceLog evidenceLog;
     private readonly Sequencer sequencer;
 
-    internal Attestations(PlatformDb db, HouseLog house, Sequencer sequencer) => (this.db, this.house, this.sequencer) = (db, house, sequencer);
+    internal Attestations(PlatformDb db, LocalEvidenceLog evidenceLog, Sequencer sequencer) => (this.db, this.evidenceLog, this.sequencer) = (db, evidenceLog, sequencer);
 
     /// <summary>The public keys by which others check them, one a line; empty while the log is not open.</summary>
-    public string Keys => Checkable(house.Keys);
+    public string Keys => Checkable(evidenceLog.Keys);
 
     /// <summary>Those keys of a list that can be checked against, one a line; empty when there is none or a line is no key.</summary>
     public static string Checkable(string keys)
@@ -65,7 +65,7 @@ public sealed class Attestations
             .Evidence.Where(row => row.ObjectType == about.Type && row.ObjectId == about.Id && row.Sha256 == sha256)
             .Select(row => row.LogIndex)
             .FirstOrDefaultAsync(ct);
-        if (entered is not { } index || await sequencer.SignUpTo(index, ct) is not { } head || house.Current is not { } log)
+        if (entered is not { } index || await sequencer.SignUpTo(index, ct) is not { } head || evidenceLog.Current is not { } log)
             return Refusal.Of("evidence-waiting", "存证条目正在写入日志，请几秒后再试。");
         return new Attestation(
             head.Note.ToArray(),

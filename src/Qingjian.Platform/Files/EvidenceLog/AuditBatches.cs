@@ -55,5 +55,5 @@ internal sealed class AuditBatches(PlatformDb db, TimeProvider clock) : IRecurri
 
     /// <summary>A leaf of a batch: the SHA-256 of the record in canonical JSON.</summary>
     public static string DigestOf(AuditRow row) =>
-        Convert.ToHexStringLower(SHA256.HashData(CanonicalJson.Of(JsonSerializer.SerializeToUtf8Bytes(row, HouseJson.Options))));
+        Convert.ToHexStringLower(SHA256.HashData(CanonicalJson.Of(JsonSerializer.SerializeToUtf8Bytes(row, StoredJson.Options))));
 }

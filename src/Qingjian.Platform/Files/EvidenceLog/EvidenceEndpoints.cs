@@ -62,7 +62,7 @@ internal static class EvidenceEndpoints
             .ForWholeInstallation()
             .WithMetadata(Reauthentication.ByPolicy)
             .WithSummary("更换存证日志的签名密钥");
-        AskHouseCheck.Map(evidence);
+        RequestIntegrityCheck.Map(evidence);
     }
 
     private static async Task<Ok<Page<EntryView>>> List(
@@ -72,9 +72,9 @@ internal static class EvidenceEndpoints
         string? objectId,
         PlatformDb db,
         CallerContext caller,
-        HouseLog house,
+        LocalEvidenceLog evidenceLog,
         CancellationToken ct
-    ) => TypedResults.Ok(await Found(query, type, objectType, objectId, db, caller).ToPage(query, Sorting, Tabs(Signed(house)), View(db), ct));
+    ) => TypedResults.Ok(await Found(query, type, objectType, objectId, db, caller).ToPage(query, Sorting, Tabs(Signed(evidenceLog)), View(db), ct));
 
     internal static readonly Orders<EvidenceRow> Sorting = new("-position")
     {
@@ -86,7 +86,7 @@ internal static class EvidenceEndpoints
     };
 
     /// <summary>How many entries the newest checkpoint signs.</summary>
-    internal static long Signed(HouseLog house) => house.Current?.Head()?.Checkpoint.Size ?? 0;
+    internal static long Signed(LocalEvidenceLog evidenceLog) => evidenceLog.Current?.Head()?.Checkpoint.Size ?? 0;
 
     internal static Expression<Func<EvidenceRow, EntryView>> View(PlatformDb db) =>
         r => new EntryView(
@@ -123,24 +123,24 @@ internal static class EvidenceEndpoints
         return rows.Between(query, r => r.At);
     }
 
-    private static async Task<Ok<StatusView>> Status(HouseLog house, PlatformDb db, CancellationToken ct)
+    private static async Task<Ok<StatusView>> Status(LocalEvidenceLog evidenceLog, PlatformDb db, CancellationToken ct)
     {
-        var log = house.Current;
+        var log = evidenceLog.Current;
         var head = log?.Head();
         var waiting = db.Evidence.AsNoTracking().Where(r => r.LogIndex == null);
         return TypedResults.Ok(
             new StatusView(
-                house.State,
-                house.Why,
+                evidenceLog.State,
+                evidenceLog.Why,
                 head?.Checkpoint.Origin,
                 log?.Size ?? 0,
                 head?.Checkpoint.Size ?? 0,
                 head?.Checkpoint.Root.ToHex(),
                 head is null ? null : System.Text.Encoding.UTF8.GetString(head.Note.Span),
-                house.SignedAt,
+                evidenceLog.SignedAt,
                 await waiting.LongCountAsync(ct),
                 await waiting.OrderBy(r => r.Position).Select(r => (DateTimeOffset?)r.At).FirstOrDefaultAsync(ct),
-                house.Keys.Split('\n', StringSplitOptions.RemoveEmptyEntries),
+                evidenceLog.Keys.Split('\n', StringSplitOptions.RemoveEmptyEntries),
                 [.. log?.Trees ?? []]
             )
         );
@@ -154,14 +154,14 @@ internal static class EvidenceEndpoints
         IEnumerable<IBundleSource> sources,
         FileReaders files,
         IEvidenceBundles bundles,
-        HouseStore house,
+        MainDatabase database,
         CancellationToken ct
     )
     {
         if (await Asked(objectType, objectId, db, caller.Current, sources, files, ct) is not { } request)
             return Problems.NotFound();
         // A bundle may be many gigabytes: it is made on the disk of the house.
-        var zip = TemporaryFile.Open(Path.Combine(house.Folder, "tmp"));
+        var zip = TemporaryFile.Open(Path.Combine(database.Folder, "tmp"));
         try
         {
             if (!(await bundles.Write(request, zip, ct)).Try(out _, out var why))
@@ -180,11 +180,11 @@ internal static class EvidenceEndpoints
     }
 
     // The old key signs the entry that names the new one; both sign for a day.
-    private static async Task<Results<Ok<KeyView>, ProblemHttpResult>> ChangeKey(HouseLog house, Sequencer sequencer, PlatformDb db, CancellationToken ct)
+    private static async Task<Results<Ok<KeyView>, ProblemHttpResult>> ChangeKey(LocalEvidenceLog evidenceLog, Sequencer sequencer, PlatformDb db, CancellationToken ct)
     {
-        if (house.Current is null || house.KeyIsLost)
+        if (evidenceLog.Current is null || evidenceLog.KeyIsLost)
             return Refusal.Of("log-closed", "存证日志暂时不可用，不能更换密钥，请稍后再试。").ToProblem();
-        var key = house.NextKey();
+        var key = evidenceLog.NextKey();
         var id = key.Id.ToString("x8", System.Globalization.CultureInfo.InvariantCulture);
         await db.Commit(new Act("evidence.key", "log-key", id, "更换存证签名密钥").Enter(EntryTypes.Key, new { Key = key.ToString() }), ct);
         await sequencer.Reopen(ct);

@@ -8,18 +8,18 @@ internal static class EvidenceLogModule
     public static IServiceCollection AddEvidenceLog(this IServiceCollection services)
     {
         services.AddOptions<LogOptions>().BindChecked("Evidence");
-        services.AddSingleton<HouseLog>().AddSingleton<Sequencer>().AddSingleton<ObjectWords>();
+        services.AddSingleton<LocalEvidenceLog>().AddSingleton<Sequencer>().AddSingleton<ObjectWords>();
         services.AddSingleton<SharedLog>().AddSingleton<SharedSequencer>().AddSingleton<CheckShared>();
         services.AddScoped(all => new MoveEntries(
             all.GetRequiredService<PlatformDb>(),
-            all.GetRequiredService<HouseLog>(),
+            all.GetRequiredService<LocalEvidenceLog>(),
             all.GetRequiredService<ILogger<MoveEntries>>()
         ));
         services.AddScoped(all => new AuditBatches(all.GetRequiredService<PlatformDb>(), all.GetRequiredService<TimeProvider>()));
         services.AddScoped<Custody>().AddScoped<IEvidenceBundles, WriteBundle>();
-        services.AddSingleton(all => new CheckHouse(
-            all.GetRequiredService<HouseLog>(),
-            all.GetRequiredService<HouseStore>(),
+        services.AddSingleton(all => new CheckIntegrity(
+            all.GetRequiredService<LocalEvidenceLog>(),
+            all.GetRequiredService<MainDatabase>(),
             all.GetRequiredService<CheckShared>(),
             all.GetRequiredService<IServiceScopeFactory>()
         ));
@@ -28,7 +28,7 @@ internal static class EvidenceLogModule
         services.AddScoped(all => new LogPlaces(all.GetRequiredService<PlatformDb>()));
         services.AddScoped(all => new Attestations(
             all.GetRequiredService<PlatformDb>(),
-            all.GetRequiredService<HouseLog>(),
+            all.GetRequiredService<LocalEvidenceLog>(),
             all.GetRequiredService<Sequencer>()
         ));
         services.AddHealthChecks().AddCheck<LogCheck>("evidence");

@@ -37,12 +37,12 @@ internal static class ExportEvidence
         string? objectId,
         PlatformDb db,
         CallerContext caller,
-        HouseLog house,
+        LocalEvidenceLog evidenceLog,
         ObjectWords words,
         CancellationToken ct
     )
     {
-        var signed = EvidenceEndpoints.Signed(house);
+        var signed = EvidenceEndpoints.Signed(evidenceLog);
         var rows = await EvidenceEndpoints
             .Found(query, type, objectType, objectId, db, caller)
             .ToAll(query, EvidenceEndpoints.Sorting, EvidenceEndpoints.Tabs(signed), EvidenceEndpoints.View(db), ct);

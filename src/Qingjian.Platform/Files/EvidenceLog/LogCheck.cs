@@ -3,8 +3,8 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 namespace Qingjian.Platform.EvidenceLog;
 
 /// <summary>Whether the evidence log takes entries. A broken one stops nobody's work: its entries wait in the database until a person has looked.</summary>
-internal sealed class LogCheck(HouseLog house) : IHealthCheck
+internal sealed class LogCheck(LocalEvidenceLog evidenceLog) : IHealthCheck
 {
     public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken ct = default) =>
-        Task.FromResult(house.State == LogState.Open ? HealthCheckResult.Healthy() : HealthCheckResult.Degraded());
+        Task.FromResult(evidenceLog.State == LogState.Open ? HealthCheckResult.Healthy() : HealthCheckResult.Degraded());
 }

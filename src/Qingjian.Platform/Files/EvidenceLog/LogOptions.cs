@@ -28,15 +28,15 @@ public sealed class LogOptions
     public string? ChosenFor { get; set; }
 
     /// <summary><see cref="ChosenPlace"/> if it is this house's, whether it is there now or not; else null.</summary>
-    public string? ChosenPlaceOf(HouseStore house) =>
-        ChosenFor == Path.TrimEndingDirectorySeparator(Path.GetFullPath(house.Folder)) && !house.Shared ? ChosenPlace : null;
+    public string? ChosenPlaceOf(MainDatabase database) =>
+        ChosenFor == Path.TrimEndingDirectorySeparator(Path.GetFullPath(database.Folder)) && !database.Shared ? ChosenPlace : null;
 
     /// <summary>The second place that is set in the file or on the page; null where it is the default one.</summary>
-    public string? GivenPlaceOf(HouseStore house) =>
+    public string? GivenPlaceOf(MainDatabase database) =>
         SecondPlace is { Length: > 0 } place ? place
-        : ChosenPlaceOf(house) is { } chosen && Directory.Exists(chosen) ? chosen
+        : ChosenPlaceOf(database) is { } chosen && Directory.Exists(chosen) ? chosen
         : null;
 
     // The given place belongs to the original until a restored copy is declared the real system.
-    internal string SecondPlaceOf(HouseStore house) => (house.Restored.OnlyReads ? null : GivenPlaceOf(house)) ?? Path.Combine(house.Folder, "evidence-second");
+    internal string SecondPlaceOf(MainDatabase database) => (database.Restored.OnlyReads ? null : GivenPlaceOf(database)) ?? Path.Combine(database.Folder, "evidence-second");
 }

@@ -6,17 +6,17 @@ namespace Qingjian.Platform.EvidenceLog;
 
 /// <summary>Moves waiting rows into the log, in their order. First the log has them durably, then the rows are marked: a crash between
 /// the two is made good by <see cref="Reconcile"/>, which knows an entry again by its id.</summary>
-internal sealed partial class MoveEntries(PlatformDb db, HouseLog house, ILogger<MoveEntries> log)
+internal sealed partial class MoveEntries(PlatformDb db, LocalEvidenceLog evidenceLog, ILogger<MoveEntries> log)
 {
     public const int Batch = 1000;
 
     /// <summary>Brings rows and log in step after a start.</summary>
     public async Task Reconcile(CancellationToken ct)
     {
-        var current = house.InFolder!;
+        var current = evidenceLog.InFolder!;
         if (current.Opening.CutBytes > 0)
         {
-            var entries = new FileInfo(Path.Combine(house.Folder, LogLayout.Entries));
+            var entries = new FileInfo(Path.Combine(evidenceLog.Folder, LogLayout.Entries));
             Torn(log, entries.FullName, entries.Length, current.Opening.CutBytes);
         }
         await Rebuild(current, ct);
@@ -66,7 +66,7 @@ internal sealed partial class MoveEntries(PlatformDb db, HouseLog house, ILogger
         var rows = await db.Evidence.AsNoTracking().Where(r => r.LogIndex == null).OrderBy(r => r.Position).Take(Batch).ToListAsync(ct);
         if (rows.Count == 0)
             return (0, false);
-        var first = house.InFolder!.Append([.. rows.Select(LogEntries.Of)]);
+        var first = evidenceLog.InFolder!.Append([.. rows.Select(LogEntries.Of)]);
         await Mark([.. rows.Select((row, i) => (row.Position, first + i))], ct);
         return (rows.Count, rows.Exists(r => r.Type == EntryTypes.Decision));
     }

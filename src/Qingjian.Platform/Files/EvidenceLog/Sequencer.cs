@@ -10,9 +10,9 @@ namespace Qingjian.Platform.EvidenceLog;
 /// for a decision. A second program on the same folder stands by until the first is gone.
 /// In a cluster the <see cref="SharedSequencer"/> does all this.</summary>
 internal sealed partial class Sequencer(
-    HouseLog house,
+    LocalEvidenceLog evidenceLog,
     SharedSequencer shared,
-    HouseStore store,
+    MainDatabase store,
     IServiceScopeFactory scopes,
     LiveSignals live,
     ILogger<Sequencer> log
@@ -31,13 +31,13 @@ internal sealed partial class Sequencer(
             return;
         try
         {
-            if (house.TryOpen())
+            if (evidenceLog.TryOpen())
                 await Step(m => m.Reconcile(ct));
         }
         catch (EvidenceLogBrokenException fault)
         {
             Broken(log, fault);
-            house.Close(fault.Message);
+            evidenceLog.Close(fault.Message);
         }
         await base.StartAsync(ct);
     }
@@ -58,20 +58,20 @@ internal sealed partial class Sequencer(
 
     private async Task<bool> MoveAndSign(CancellationToken ct)
     {
-        if (house.OldKeyIsDone || house.SecondPlaceChanged)
-            house.Close(null);
-        house.LetGoWhenLost();
-        if (house.InFolder is null)
+        if (evidenceLog.OldKeyIsDone || evidenceLog.SecondPlaceChanged)
+            evidenceLog.Close(null);
+        evidenceLog.LetGoWhenLost();
+        if (evidenceLog.InFolder is null)
         {
-            if (house.State == LogState.Broken || !house.TryOpen())
+            if (evidenceLog.State == LogState.Broken || !evidenceLog.TryOpen())
                 return false;
             await Step(m => m.Reconcile(ct));
         }
         var (moved, decision) = (0, false);
         await Step(async m => (moved, decision) = await m.MoveWaiting(ct));
-        var due = decision || house.IsDue();
+        var due = decision || evidenceLog.IsDue();
         if (due)
-            house.Sign();
+            evidenceLog.Sign();
         await KeepCheckpoint(ct);
         if (moved > 0 || due)
             live.Raise("evidence");
@@ -80,7 +80,7 @@ internal sealed partial class Sequencer(
 
     private async Task KeepCheckpoint(CancellationToken ct)
     {
-        if (house.InFolder?.Head() is not { Checkpoint.Size: > 0 } head || house.SignedAt is not { } at || KeptCheckpoints.HourOf(at) == _keptHour)
+        if (evidenceLog.InFolder?.Head() is not { Checkpoint.Size: > 0 } head || evidenceLog.SignedAt is not { } at || KeptCheckpoints.HourOf(at) == _keptHour)
             return;
         await using var scope = scopes.CreateAsyncScope();
         await KeptCheckpoints.Keep(scope.ServiceProvider.GetRequiredService<PlatformDb>(), head, at, ct);
@@ -95,8 +95,8 @@ internal sealed partial class Sequencer(
             await shared.CatchUp(ct);
             return;
         }
-        for (var before = house.InFolder?.Size; await Round(ct) && house.InFolder?.Size - before >= MoveEntries.Batch; )
-            before = house.InFolder?.Size;
+        for (var before = evidenceLog.InFolder?.Size; await Round(ct) && evidenceLog.InFolder?.Size - before >= MoveEntries.Batch; )
+            before = evidenceLog.InFolder?.Size;
     }
 
     /// <summary>A checkpoint that covers an index, made now if need be; null when the entry has not entered the log yet.</summary>
@@ -107,11 +107,11 @@ internal sealed partial class Sequencer(
         await _rounds.WaitAsync(ct);
         try
         {
-            if (house.InFolder is not { } current || index >= current.Size)
+            if (evidenceLog.InFolder is not { } current || index >= current.Size)
                 return null;
             if (current.Head() is { } head && index < head.Checkpoint.Size)
                 return head;
-            var signed = house.Sign();
+            var signed = evidenceLog.Sign();
             live.Raise("evidence");
             return signed;
         }
@@ -128,16 +128,16 @@ internal sealed partial class Sequencer(
         {
             // The keys are read for each checkpoint.
             await shared.CatchUp(ct);
-            await shared.SignUpTo(house.Current!.Size - 1, ct);
+            await shared.SignUpTo(evidenceLog.Current!.Size - 1, ct);
             return;
         }
         await _rounds.WaitAsync(ct);
         try
         {
             while (await MoveAndSign(ct)) { }
-            if (house.InFolder is not null)
-                house.Sign();
-            house.Close(null);
+            if (evidenceLog.InFolder is not null)
+                evidenceLog.Sign();
+            evidenceLog.Close(null);
             await MoveAndSign(ct);
         }
         finally
@@ -154,7 +154,7 @@ internal sealed partial class Sequencer(
             {
                 if (await Round(stoppingToken))
                     continue;
-                if (house.State == LogState.Open)
+                if (evidenceLog.State == LogState.Open)
                     await store.Committed.Evidence.Wait(LookAgain, stoppingToken);
                 else
                     await Task.Delay(AfterFault, stoppingToken);
@@ -166,18 +166,18 @@ internal sealed partial class Sequencer(
             catch (EvidenceLogBrokenException fault)
             {
                 Broken(log, fault);
-                house.Close(fault.Message);
+                evidenceLog.Close(fault.Message);
             }
             catch (Exception fault)
             {
                 // The disk or the database failed: nothing is taken for written. The log is opened anew and brought in step.
                 Failed(log, fault);
-                house.Close(null);
+                evidenceLog.Close(null);
                 await Task.Delay(AfterFault, CancellationToken.None);
             }
         }
-        if (house.InFolder is { } current && current.Size > (current.Head()?.Checkpoint.Size ?? 0))
-            house.Sign();
+        if (evidenceLog.InFolder is { } current && current.Size > (current.Head()?.Checkpoint.Size ?? 0))
+            evidenceLog.Sign();
     }
 
     /// <inheritdoc/>

@@ -8,7 +8,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.EvidenceLog;
 
 /// <summary>Hands a bundle out: describes what belongs to it, enters the handing-out with the digests of description and index, and writes the zip.</summary>
-internal sealed class WriteBundle(PlatformDb db, FileStore files, HouseLog house, Sequencer sequencer, Custody custody, ObjectWords words) : IEvidenceBundles
+internal sealed class WriteBundle(PlatformDb db, FileStore files, LocalEvidenceLog evidenceLog, Sequencer sequencer, Custody custody, ObjectWords words) : IEvidenceBundles
 {
     private static readonly Refusal Waiting = Refusal.Of("evidence-waiting", "存证条目正在写入日志，请几秒后再试。");
 
@@ -16,7 +16,7 @@ internal sealed class WriteBundle(PlatformDb db, FileStore files, HouseLog house
 
     public async Task<Outcome<long>> Write(BundleRequest request, Stream zip, CancellationToken ct)
     {
-        if (house.Current is null)
+        if (evidenceLog.Current is null)
             return Refusal.Of("log-closed", "存证日志暂时不可用，请稍后再试；如长时间如此，请联系系统管理员。");
         var rows = await EnteredRows([request.About, .. request.Further, .. request.Files.Select(static id => new EvidenceObject("file", id))], ct);
         rows.RemoveAll(row => request.Withheld.Contains(row.Id) || request.Withheld.Contains(row.Sha256));
@@ -27,12 +27,12 @@ internal sealed class WriteBundle(PlatformDb db, FileStore files, HouseLog house
 
         var contents = await Contents(request, ct);
         var entries = rows.ConvertAll(row => (Row: row, File: RecordOf(row) ?? (row.Salt.Length == 0 ? contents.GetValueOrDefault(row.Sha256)?.File : null)));
-        var keys = house.Keys;
+        var keys = evidenceLog.Keys;
         // In the area of the object: in that of a caller who sees all areas, the entry would open the object to everybody.
         var beside = rows.FindLast(row => row.ObjectId == request.About.Id) ?? rows[^1];
         var act = new Act("evidence.bundle", request.About.Type, request.About.Id, "下载证据包") { Area = (beside.Division, beside.EnterpriseId) };
         entries.AddRange(await HandOut(act, await Describe(request, entries, contents, ct), keys, ct));
-        if (await sequencer.SignUpTo(entries.Max(static each => each.Row.LogIndex ?? long.MaxValue), ct) is not { } head || house.Current is not { } log)
+        if (await sequencer.SignUpTo(entries.Max(static each => each.Row.LogIndex ?? long.MaxValue), ct) is not { } head || evidenceLog.Current is not { } log)
             return Waiting;
         await BundleWriter.Write(
             new BundleContent

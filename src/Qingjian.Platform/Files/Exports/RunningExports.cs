@@ -100,7 +100,7 @@ internal sealed class RunningExports(
         using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(program.ApplicationStopping, held[^1].Lost);
         try
         {
-            await using var scope = scopes.AsHouse();
+            await using var scope = scopes.AsSystem();
             var row = scope.ServiceProvider.GetRequiredService<PlatformDb>().Set<KeptExport>().Where(each => each.Id == export.Id);
             for (var ended = false; !ended; )
             {

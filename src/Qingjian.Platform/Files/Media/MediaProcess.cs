@@ -15,7 +15,7 @@ internal sealed partial class MediaProcess(
     IOptions<MediaOptions> options,
     MediaConnection connection,
     MediaSessions sessions,
-    HouseStore house,
+    MainDatabase database,
     Node node,
     Leases leases,
     IHostApplicationLifetime lifetime,
@@ -27,7 +27,7 @@ internal sealed partial class MediaProcess(
 
     private readonly ConcurrentDictionary<string, string> faults = new(StringComparer.Ordinal);
 
-    public string Folder => Path.GetFullPath(Path.Combine(house.Folder, "media"));
+    public string Folder => Path.GetFullPath(Path.Combine(database.Folder, "media"));
 
     public bool Runs { get; private set; }
 

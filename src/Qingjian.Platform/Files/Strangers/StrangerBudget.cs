@@ -5,7 +5,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Strangers;
 
 /// <summary>Counts the bytes that strangers upload in a day, by address and in all. The counts lie in the database, so all processes share them.</summary>
-internal sealed class StrangerBudget(HouseStore house, IOptions<StrangerOptions> options, TimeProvider clock)
+internal sealed class StrangerBudget(MainDatabase database, IOptions<StrangerOptions> options, TimeProvider clock)
 {
     private const string All = "all";
 
@@ -26,7 +26,7 @@ internal sealed class StrangerBudget(HouseStore house, IOptions<StrangerOptions>
         var (day, own, all) = (Day, (long)options.Value.AddressMegabytes << 20, (long)options.Value.DailyMegabytes << 20);
         var network = NetworkOf(address ?? IPAddress.None, day);
         var wanted = bytes ?? Math.Min(most, Math.Min(own - await Used(day, network, ct), all - await Used(day, All, ct)));
-        await house.Execute("DELETE FROM platform_stranger_budget WHERE day < @p0", ct, day);
+        await database.Execute("DELETE FROM platform_stranger_budget WHERE day < @p0", ct, day);
         if (wanted <= 0 || !await Add(day, network, wanted, own))
             return null;
         if (await Add(day, All, wanted, all))
@@ -51,12 +51,12 @@ internal sealed class StrangerBudget(HouseStore house, IOptions<StrangerOptions>
     }
 
     private async Task<long> Used(string day, string network, CancellationToken ct) =>
-        (await house.Rows("SELECT bytes FROM platform_stranger_budget WHERE day = @p0 AND network = @p1", row => row.GetInt64(0), ct, day, network)).Sum();
+        (await database.Rows("SELECT bytes FROM platform_stranger_budget WHERE day = @p0 AND network = @p1", row => row.GetInt64(0), ct, day, network)).Sum();
 
     // One statement, so that two processes never both get the last bytes.
     private async Task<bool> Add(string day, string network, long bytes, long most) =>
         bytes <= most
-        && await house.Rows(
+        && await database.Rows(
             """
             INSERT INTO platform_stranger_budget (day, network, bytes) VALUES (@p0, @p1, @p2) ON CONFLICT (day, network)
             DO UPDATE SET bytes = platform_stranger_budget.bytes + @p2 WHERE platform_stranger_budget.bytes + @p2 <= @p3 RETURNING bytes
@@ -71,5 +71,5 @@ internal sealed class StrangerBudget(HouseStore house, IOptions<StrangerOptions>
             is [_];
 
     private Task Subtract(string day, string network, long bytes) =>
-        house.Execute("UPDATE platform_stranger_budget SET bytes = bytes - @p2 WHERE day = @p0 AND network = @p1", CancellationToken.None, day, network, bytes);
+        database.Execute("UPDATE platform_stranger_budget SET bytes = bytes - @p2 WHERE day = @p0 AND network = @p1", CancellationToken.None, day, network, bytes);
 }

@@ -12,11 +12,11 @@ public sealed class StrangerFiles
     private static readonly TimeSpan Outlasts = TimeSpan.FromDays(2);
 
     private readonly IServiceProvider scope;
-    private readonly HouseStore house;
+    private readonly MainDatabase database;
     private readonly PlatformDb db;
 
     internal StrangerFiles(IServiceProvider scope) =>
-        (this.scope, house, db) = (scope, scope.GetRequiredService<HouseStore>(), scope.GetRequiredService<PlatformDb>());
+        (this.scope, database, db) = (scope, scope.GetRequiredService<MainDatabase>(), scope.GetRequiredService<PlatformDb>());
 
     /// <summary>Bytes that were noted in this scope.</summary>
     internal long Noted { get; private set; }
@@ -25,7 +25,7 @@ public sealed class StrangerFiles
     public Task Note(StoredFile file, CancellationToken ct)
     {
         Noted += file.Size;
-        return house.Execute("INSERT INTO platform_stranger_file (id, sha256, unwanted) VALUES (@p0, @p1, 0)", ct, file.Id, file.Sha256);
+        return database.Execute("INSERT INTO platform_stranger_file (id, sha256, unwanted) VALUES (@p0, @p1, 0)", ct, file.Id, file.Sha256);
     }
 
     /// <summary>Those among some files that may be removed: a stranger sent them, and nothing has taken them in as evidence.</summary>
@@ -33,7 +33,7 @@ public sealed class StrangerFiles
     {
         var found = new List<string>();
         foreach (var id in ids)
-            if (await house.Any("SELECT 1 FROM platform_stranger_file WHERE id = @p0", ct, id) && !await IsEvidence(id, ct))
+            if (await database.Any("SELECT 1 FROM platform_stranger_file WHERE id = @p0", ct, id) && !await IsEvidence(id, ct))
                 found.Add(id);
         return found;
     }
@@ -42,20 +42,20 @@ public sealed class StrangerFiles
     public async Task GiveUp(IEnumerable<string> ids, CancellationToken ct)
     {
         foreach (var id in ids)
-            await house.Execute("UPDATE platform_stranger_file SET unwanted = 1 WHERE id = @p0", ct, id);
+            await database.Execute("UPDATE platform_stranger_file SET unwanted = 1 WHERE id = @p0", ct, id);
     }
 
     /// <summary>Removes what was given up; in a scope of the house. It may be cut off anywhere, and goes on the next time.</summary>
     public async Task Sweep(CancellationToken ct)
     {
         const string unwanted = "SELECT id, sha256 FROM platform_stranger_file WHERE unwanted = 1";
-        foreach (var (id, sha256) in await house.Rows(unwanted, row => (row.GetString(0), row.GetString(1)), ct))
+        foreach (var (id, sha256) in await database.Rows(unwanted, row => (row.GetString(0), row.GetString(1)), ct))
         {
             if (await db.Files.SingleOrDefaultAsync(each => each.Id == id, ct) is { } file)
             {
                 if (await IsEvidence(id, ct) || await IsNamed(id, ct))
                 {
-                    await house.Execute("UPDATE platform_stranger_file SET unwanted = 0 WHERE id = @p0", ct, id);
+                    await database.Execute("UPDATE platform_stranger_file SET unwanted = 0 WHERE id = @p0", ct, id);
                     continue;
                 }
                 db.Remove(file);
@@ -65,7 +65,7 @@ public sealed class StrangerFiles
             if (!await WasRemovedLongAgo(id, ct))
                 continue;
             await DropContent(sha256, ct);
-            await house.Execute("DELETE FROM platform_stranger_file WHERE id = @p0", ct, id);
+            await database.Execute("DELETE FROM platform_stranger_file WHERE id = @p0", ct, id);
         }
     }
 
@@ -99,13 +99,13 @@ public sealed class StrangerFiles
 
     private async Task DropContent(string sha256, CancellationToken ct)
     {
-        if (house.Shared)
+        if (database.Shared)
         {
             await scope.GetRequiredService<SharedContents>().Drop(sha256, ct);
             return;
         }
         // Somebody may upload the same bytes just now. Either his row is seen here, or he finds them gone and stores them again.
-        var path = FileStore.PathOf(house, sha256);
+        var path = FileStore.PathOf(database, sha256);
         var aside = $"{path}.removed";
         if (File.Exists(path) && !await db.Files.AnyAsync(file => file.Sha256 == sha256, ct))
             File.Move(path, aside, overwrite: true);

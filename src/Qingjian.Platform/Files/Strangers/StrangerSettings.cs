@@ -50,12 +50,12 @@ internal static class StrangerSettings
         SettingsStore settingsStore,
         IOptions<StrangerOptions> options,
         StrangerBudget budget,
-        HouseStore house,
+        MainDatabase database,
         CancellationToken ct
     )
     {
         var (state, now) = (await settingsStore.StateOf(Group, ct), options.Value);
-        var room = DiskReserve.HasRoom(house.Folder, 0, DiskReserve.TimesForStrangers);
+        var room = DiskReserve.HasRoom(database.Folder, 0, DiskReserve.TimesForStrangers);
         return TypedResults.Ok(new View(state, now.AddressMegabytes, now.DailyMegabytes, now.DeclinedDays, await budget.Today(ct), room));
     }
 

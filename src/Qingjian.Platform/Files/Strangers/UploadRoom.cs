@@ -26,7 +26,7 @@ internal static class UploadRoom
         var (length, reserves) = (http.Request.ContentLength ?? 0, stranger ? DiskReserve.TimesForStrangers : 1);
         // The form waits among the temporary files until it is stored.
         var room =
-            DiskReserve.HasRoom(http.RequestServices.GetRequiredService<HouseStore>().Folder, length, reserves)
+            DiskReserve.HasRoom(http.RequestServices.GetRequiredService<MainDatabase>().Folder, length, reserves)
             && DiskReserve.HasRoom(Path.GetTempPath(), length);
         if (!room)
             await BodyLimits.Refuse(http, stranger ? NoRoom() : Problems.DiskReserved());

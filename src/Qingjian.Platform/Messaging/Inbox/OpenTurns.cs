@@ -7,7 +7,7 @@ namespace Qingjian.Platform.Inbox;
 
 /// <summary>The open turns of the whole installation in memory, for requests that share answers. Every act writes this table, so an answer about all of it
 /// would never last. Here only the turns of the things that were written are read again.</summary>
-internal sealed class OpenTurns(HouseStore house, IServiceScopeFactory scopes, TimeProvider clock, ILogger<OpenTurns> log)
+internal sealed class OpenTurns(MainDatabase database, IServiceScopeFactory scopes, TimeProvider clock, ILogger<OpenTurns> log)
 {
     // For what was written outside the program.
     private static readonly TimeSpan Longest = TimeSpan.FromHours(1);
@@ -48,7 +48,7 @@ internal sealed class OpenTurns(HouseStore house, IServiceScopeFactory scopes, T
     /// because hundreds of pages that asked the database meanwhile would keep it from ending.</summary>
     public async Task<bool> CatchUp(CancellationToken ct)
     {
-        var arrived = house.Writes.Moment;
+        var arrived = database.Writes.Moment;
         while (true)
         {
             Task awaited;
@@ -64,7 +64,7 @@ internal sealed class OpenTurns(HouseStore house, IServiceScopeFactory scopes, T
                     return true;
                 if (reading.IsCompleted)
                 {
-                    if (fresh && house.Writes.TurnsSince(moment).Ids is [])
+                    if (fresh && database.Writes.TurnsSince(moment).Ids is [])
                         return true;
                     var whole = fresh ? null : next;
                     reading = Task.Run(() => Renew(whole), CancellationToken.None);
@@ -81,7 +81,7 @@ internal sealed class OpenTurns(HouseStore house, IServiceScopeFactory scopes, T
         try
         {
             var whole = begun is null ? null : await begun;
-            var (until, ids) = house.Writes.TurnsSince(whole?.Moment ?? moment);
+            var (until, ids) = database.Writes.TurnsSince(whole?.Moment ?? moment);
             if (ids is null)
             {
                 whole = await ReadWhole();
@@ -116,13 +116,13 @@ internal sealed class OpenTurns(HouseStore house, IServiceScopeFactory scopes, T
 
     private async Task<Whole> ReadWhole()
     {
-        var (before, at) = (house.Writes.Moment, clock.GetUtcNow());
+        var (before, at) = (database.Writes.Moment, clock.GetUtcNow());
         return new(await Read(null), before, at);
     }
 
     private async Task<List<TurnRow>> Read(List<string>? ids)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var db = scope.ServiceProvider.GetRequiredService<PlatformDb>();
         var open = db.Set<TurnRow>().AsNoTracking().Where(row => row.Box != InboxBox.Done);
         var rows = await (ids is null ? open : open.Where(row => ids.Contains(row.ObjectId))).ToListAsync();

@@ -131,7 +131,7 @@ internal sealed class LiveLines(LiveSignals signals, IServiceScopeFactory scopes
         limit.CancelAfter(LongestLookUp);
         try
         {
-            await using var scope = scopes.AsHouse();
+            await using var scope = scopes.AsSystem();
             await ask(scope.ServiceProvider, limit.Token);
             return true;
         }

@@ -56,7 +56,7 @@ internal static class AliyunSms
             ("PhoneNumbers", message.Address),
             ("SignName", settings.Signature),
             ("TemplateCode", settings.Template),
-            ("TemplateParam", JsonSerializer.Serialize(values, HouseJson.Options)),
+            ("TemplateParam", JsonSerializer.Serialize(values, StoredJson.Options)),
         ]);
         var url = new Uri($"{(settings.Url.Length > 0 ? settings.Url.TrimEnd('/') : Url)}/?{query}");
         var headers = new SortedDictionary<string, string>(StringComparer.Ordinal)

@@ -19,15 +19,15 @@ internal sealed partial class Courier : IDisposable
     private readonly SecretBox box;
     private readonly IOptions<MessageOptions> options;
     private readonly TimeProvider clock;
-    private readonly HouseClock houseClock;
+    private readonly MachineClock machineClock;
     private readonly Certificates certificates;
     private readonly MailServer mail;
     private readonly WeComApp weCom;
     private readonly HttpClient http;
 
-    public Courier(SecretBox box, IOptions<MessageOptions> options, TimeProvider clock, HouseClock houseClock, Certificates certificates, MailServer mail)
+    public Courier(SecretBox box, IOptions<MessageOptions> options, TimeProvider clock, MachineClock machineClock, Certificates certificates, MailServer mail)
     {
-        (this.box, this.options, this.clock, this.houseClock, this.certificates, this.mail) = (box, options, clock, houseClock, certificates, mail);
+        (this.box, this.options, this.clock, this.machineClock, this.certificates, this.mail) = (box, options, clock, machineClock, certificates, mail);
         weCom = new(clock);
         var handler = new SocketsHttpHandler
         {
@@ -114,7 +114,7 @@ internal sealed partial class Courier : IDisposable
     private void HearTime(HttpResponseMessage answer)
     {
         if (answer.RequestMessage?.RequestUri is { Scheme: "https" } url && answer.Headers.Date is { } time)
-            houseClock.Hear(url.Host, time);
+            machineClock.Hear(url.Host, time);
     }
 
     private string Open(string? secret) => secret is null ? "" : box.Open(secret);
@@ -175,7 +175,7 @@ internal sealed partial class Courier : IDisposable
                 content = new { text = message.Text },
             };
         }
-        using var content = new StringContent(JsonSerializer.Serialize(body, HouseJson.Options), Encoding.UTF8, "application/json");
+        using var content = new StringContent(JsonSerializer.Serialize(body, StoredJson.Options), Encoding.UTF8, "application/json");
         using var answer = await http.PostAsync(url, content, ct);
         HearTime(answer);
         var said = await answer.Content.ReadAsStringAsync(ct);

@@ -10,7 +10,7 @@ namespace Qingjian.Platform.Messages;
 /// program died is taken again after its lease: so a receiver may get one twice (the mail's Message-ID tells), but never none.</summary>
 internal sealed class SendMessages(
     IServiceScopeFactory scopes,
-    HouseStore house,
+    MainDatabase database,
     Node node,
     Leases leases,
     Courier courier,
@@ -39,7 +39,7 @@ internal sealed class SendMessages(
             try
             {
                 await Begin(ct);
-                await house.Committed.Messages.Wait(LookAgain, ct);
+                await database.Committed.Messages.Wait(LookAgain, ct);
             }
             catch (OperationCanceledException) when (ct.IsCancellationRequested)
             {
@@ -67,7 +67,7 @@ internal sealed class SendMessages(
         await one.WaitAsync(ct);
         try
         {
-            await using var scope = scopes.AsHouse();
+            await using var scope = scopes.AsSystem();
             var db = scope.ServiceProvider.GetRequiredService<PlatformDb>();
             var now = clock.GetUtcNow();
             var due = db.Messages.AsNoTracking().Where(message => message.NextAt != null && message.NextAt <= now);
@@ -103,7 +103,7 @@ internal sealed class SendMessages(
     {
         await sending;
         await Task.Delay(pace);
-        house.Committed.Messages.Ring();
+        database.Committed.Messages.Ring();
     }
 
     private async Task Carry(MessageChannel channel, string id, CancellationToken ct)
@@ -125,7 +125,7 @@ internal sealed class SendMessages(
 
     private async Task Send(MessageChannel channel, string id, CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var db = scope.ServiceProvider.GetRequiredService<PlatformDb>();
         var now = clock.GetUtcNow();
         // Another program on the same house may be at it: whoever moves the robot's next moment and the message's lease first has it.

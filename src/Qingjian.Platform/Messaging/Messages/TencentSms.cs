@@ -109,7 +109,7 @@ internal static class TencentSms
     }
 
     // The service names its fields in capitals.
-    private static readonly JsonSerializerOptions AsWritten = new() { Encoder = HouseJson.Options.Encoder };
+    private static readonly JsonSerializerOptions AsWritten = new() { Encoder = StoredJson.Options.Encoder };
 
     private static byte[] Mac(byte[] key, string text) => HMACSHA256.HashData(key, Encoding.UTF8.GetBytes(text));
 

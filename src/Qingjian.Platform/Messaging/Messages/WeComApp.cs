@@ -86,7 +86,7 @@ internal sealed class WeComApp(TimeProvider clock)
             // A message that is sent again because its answer was lost arrives once.
             enable_duplicate_check = 1,
         };
-        return new(JsonSerializer.Serialize(body, HouseJson.Options), Encoding.UTF8, "application/json");
+        return new(JsonSerializer.Serialize(body, StoredJson.Options), Encoding.UTF8, "application/json");
     }
 
     private static Reception? Read(JsonElement answer, Action taken)

@@ -10,8 +10,8 @@ internal static class ClusterModule
         services
             .AddOptions<ClusterOptions>()
             .Bind(configuration.GetSection("Cluster"))
-            .Validate<IOptions<HouseOptions>>(
-                (cluster, house) => cluster.Roles is null || house.Value.Kind == StorageKind.Postgres,
+            .Validate<IOptions<StorageOptions>>(
+                (cluster, storage) => cluster.Roles is null || storage.Value.Kind == StorageKind.Postgres,
                 "Cluster:Roles 只能和 PostgreSQL 一起使用。请加上 Storage:Kind=Postgres，或去掉 Cluster:Roles"
             )
             .Validate(

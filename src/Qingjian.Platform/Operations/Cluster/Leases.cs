@@ -7,7 +7,7 @@ namespace Qingjian.Platform.Cluster;
 /// <summary>Gives a named work to one holder at a time, among all programs of the house. A lease ends with its program at once, and 15 s after
 /// its machine fell silent. A program that was frozen learns of the loss only when it wakes, so what must never happen twice is also guarded
 /// in the transaction that does it.</summary>
-public sealed class Leases(HouseStore house, Node node) : IAsyncDisposable
+public sealed class Leases(MainDatabase database, Node node) : IAsyncDisposable
 {
     private static readonly TimeSpan Renewal = TimeSpan.FromSeconds(3);
 
@@ -20,7 +20,7 @@ public sealed class Leases(HouseStore house, Node node) : IAsyncDisposable
     /// <see cref="RestoredCopy"/> gets only those that are taken <paramref name="forReading"/>, so it tells no facts and sends nothing.</summary>
     public async Task<Lease?> TryTake(string name, CancellationToken ct, bool forReading = false)
     {
-        if (house.Restored.OnlyReads && !forReading)
+        if (database.Restored.OnlyReads && !forReading)
             return null;
         await turn.WaitAsync(ct);
         try
@@ -122,7 +122,7 @@ public sealed class Leases(HouseStore house, Node node) : IAsyncDisposable
     {
         try
         {
-            session ??= await house.OwnSession($"qingjian {node.Name} leases", "-c idle_session_timeout=15s", CancellationToken.None);
+            session ??= await database.OwnSession($"qingjian {node.Name} leases", "-c idle_session_timeout=15s", CancellationToken.None);
             renewing ??= new Timer(_ => _ = Renew(), null, Renewal, Renewal);
             await using var ask = new NpgsqlCommand(sql, session) { Parameters = { new() { Value = name } } };
             return await ask.ExecuteScalarAsync() is true;

@@ -4,7 +4,7 @@ namespace Qingjian.Platform.Cluster;
 
 /// <summary>The one secret of a cluster that lies outside its database: the file that <c>Storage:MasterKey</c> names, the same on every machine.
 /// What is wrong with it is an <see cref="OptionsValidationException"/> in words.</summary>
-public sealed class MasterKey(IOptions<HouseOptions> options)
+public sealed class MasterKey(IOptions<StorageOptions> options)
 {
     private const int Length = 32,
         NonceLength = 12,
@@ -80,5 +80,5 @@ public sealed class MasterKey(IOptions<HouseOptions> options)
             : throw Wrong($"{path} 不是主密钥文件：里面应当是一行 44 个字符。请重新复制");
     }
 
-    private static OptionsValidationException Wrong(string sentence) => new("Storage", typeof(HouseOptions), [sentence]);
+    private static OptionsValidationException Wrong(string sentence) => new("Storage", typeof(StorageOptions), [sentence]);
 }

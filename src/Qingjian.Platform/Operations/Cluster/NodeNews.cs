@@ -8,7 +8,7 @@ namespace Qingjian.Platform.Cluster;
 /// <summary>"Look again" between the programs of a house, by <c>LISTEN</c> and <c>NOTIFY</c>. News carries a topic and at most ids. Told many times
 /// within 50 ms it may be heard once; what is told while a line is broken is lost, so after a break every listener is called. A program that serves
 /// alone tells and hears nothing.</summary>
-public sealed class NodeNews(HouseStore house, Node node, ILogger<NodeNews> log) : BackgroundService
+public sealed class NodeNews(MainDatabase database, Node node, ILogger<NodeNews> log) : BackgroundService
 {
     /// <summary>So many bytes fit into one piece of news behind a short prefix. PostgreSQL refuses 8,000.</summary>
     public const int Longest = 7800;
@@ -62,10 +62,10 @@ public sealed class NodeNews(HouseStore house, Node node, ILogger<NodeNews> log)
     {
         if (!node.Clustered)
             return Task.CompletedTask;
-        house.Committed.Own += () => Tell(Commit);
-        house.Writes.Own += write => Tell(Written + write);
-        On(Written, house.Writes.Note);
-        On(Commit, _ => house.Committed.Ring());
+        database.Committed.Own += () => Tell(Commit);
+        database.Writes.Own += write => Tell(Written + write);
+        On(Written, database.Writes.Note);
+        On(Commit, _ => database.Committed.Ring());
         return Task.WhenAll(Keep(Listen, stoppingToken), Keep(Speak, stoppingToken));
     }
 
@@ -75,7 +75,7 @@ public sealed class NodeNews(HouseStore house, Node node, ILogger<NodeNews> log)
             try
             {
                 // News is worth nothing after a crash, so it does not wait for a disk or a standby.
-                await using var session = await house.OwnSession($"qingjian {node.Name} news", "-c synchronous_commit=off", ct);
+                await using var session = await database.OwnSession($"qingjian {node.Name} news", "-c synchronous_commit=off", ct);
                 await use(session, ct);
             }
             catch (Exception fault) when (!ct.IsCancellationRequested)

@@ -15,22 +15,22 @@ public static class JoinCluster
     /// <returns>Null for a program that serves alone.</returns>
     public static async Task<IAsyncDisposable?> TakeTurnToStart(this IServiceProvider services, Action<string> say, CancellationToken ct)
     {
-        var (house, node) = (services.GetRequiredService<HouseStore>(), services.GetRequiredService<Node>());
+        var (database, node) = (services.GetRequiredService<MainDatabase>(), services.GetRequiredService<Node>());
         if (!node.Clustered)
-            return house.Shared
+            return database.Shared
                 ? throw new UnfitStoreException(
                     "这个数据库属于一个集群，文件、存证日志和密钥都在数据库里。请设置 Cluster:Roles 和 Storage:MasterKey 再启动；"
                         + "只运行一个程序时写 Cluster:Roles=gateway,worker,web,public。"
                 )
                 : null;
         services.GetRequiredService<MasterKey>().Demand();
-        PostgresFitness.DemandForCluster(await house.Postgres.ServerVersion(ct));
-        var session = await house.OwnSession($"qingjian {node.Name} start", "", ct);
+        PostgresFitness.DemandForCluster(await database.Postgres.ServerVersion(ct));
+        var session = await database.OwnSession($"qingjian {node.Name} start", "", ct);
         try
         {
             await Wait(session, say, ct);
-            if (house.LookIfShared())
-                services.GetRequiredService<SharedKeys>().Below(HouseStore.ClusterMark);
+            if (database.LookIfShared())
+                services.GetRequiredService<SharedKeys>().Below(MainDatabase.ClusterMark);
             return session;
         }
         catch
@@ -51,18 +51,18 @@ public static class JoinCluster
             SELECT regexp_replace(application_name, '^qingjian | leases$', '', 'g') FROM pg_stat_activity
             WHERE datname = current_database() AND application_name LIKE 'qingjian % leases' ORDER BY 1
             """;
-        if (services.GetRequiredService<HouseStore>().Postgres.Sql(running).Rows(row => row.GetString(0)) is [_, ..] names)
+        if (services.GetRequiredService<MainDatabase>().Postgres.Sql(running).Rows(row => row.GetString(0)) is [_, ..] names)
             throw new UnfitStoreException(
                 $"这个版本要升级数据，而集群里还有旧版本的程序在运行（{string.Join("、", names)}）。请先全部停止，都装好新版本再启动。"
             );
     }
 
     /// <summary>After the migrations, within the turn. The first program of a cluster makes the house a cluster's.</summary>
-    public static async Task JoinHouse(this IServiceProvider services, Action<string> say, CancellationToken ct)
+    public static async Task JoinInstallation(this IServiceProvider services, Action<string> say, CancellationToken ct)
     {
         if (!services.GetRequiredService<Node>().Clustered)
             return;
-        if (!services.GetRequiredService<HouseStore>().Shared)
+        if (!services.GetRequiredService<MainDatabase>().Shared)
             await ActivatorUtilities.CreateInstance<FoundCluster>(services).Run(say, ct);
         // The first sealing key is made now: else each program would make one of its own.
         services.GetRequiredService<SecretBox>().UseRing();

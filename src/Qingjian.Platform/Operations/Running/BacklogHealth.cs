@@ -6,7 +6,7 @@ using static Qingjian.Platform.Running.Soundness;
 namespace Qingjian.Platform.Running;
 
 /// <summary>What all programs share: the database, and what waits in it.</summary>
-internal sealed class BacklogHealth(PlatformDb db, HouseStore house) : IHealthSource
+internal sealed class BacklogHealth(PlatformDb db, MainDatabase database) : IHealthSource
 {
     // Facts and entries pass within seconds.
     private static readonly TimeSpan Stuck = TimeSpan.FromMinutes(10),
@@ -20,14 +20,14 @@ internal sealed class BacklogHealth(PlatformDb db, HouseStore house) : IHealthSo
 
     private async Task<HealthPart> Store(CancellationToken ct)
     {
-        if (house.Kind == StorageKind.Postgres)
+        if (database.Kind == StorageKind.Postgres)
         {
-            await using var ask = house.Postgres.CreateCommand("SELECT pg_database_size(current_database())");
+            await using var ask = database.Postgres.CreateCommand("SELECT pg_database_size(current_database())");
             var size = HealthPart.Size((long)(await ask.ExecuteScalarAsync(ct))!);
             var part = new HealthPart("数据库", Sound, size, "PostgreSQL。它所在的磁盘这里看不到，请在数据库服务器上监视。");
-            return PostgresFitness.Warning(await house.Postgres.ServerVersion(ct)) is { } warning ? part with { State = Doubtful, Advice = warning } : part;
+            return PostgresFitness.Warning(await database.Postgres.ServerVersion(ct)) is { } warning ? part with { State = Doubtful, Advice = warning } : part;
         }
-        var files = new DirectoryInfo(house.Folder).GetFiles("*.db*");
+        var files = new DirectoryInfo(database.Folder).GetFiles("*.db*");
         var (all, own) = (
             files.Sum(file => file.Length),
             files.Where(file => file.Name.StartsWith("house.", StringComparison.Ordinal)).Sum(file => file.Length)

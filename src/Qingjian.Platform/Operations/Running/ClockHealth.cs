@@ -4,7 +4,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Running;
 
 /// <summary>Whether the clock of this machine is right. Only a database on another machine tells it to the second; the other witnesses tell minutes.</summary>
-internal sealed class ClockHealth(HouseStore house, HouseClock witnesses, WatchClockHold hold, TimeProvider clock) : IHealthSource
+internal sealed class ClockHealth(MainDatabase database, MachineClock witnesses, WatchClockHold hold, TimeProvider clock) : IHealthSource
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(2);
 
@@ -12,7 +12,7 @@ internal sealed class ClockHealth(HouseStore house, HouseClock witnesses, WatchC
     {
         if (hold.Notice is { } notice)
             return [new("时钟", Soundness.Faulty, "日期待确认", $"{notice}。") { Advice = "请校正服务器的时钟；如时间无误，请在页面顶部确认日期。" }];
-        var (asked, said, answered) = (clock.GetUtcNow(), await AskDatabaseClock.Time(house, ct), clock.GetUtcNow());
+        var (asked, said, answered) = (clock.GetUtcNow(), await AskDatabaseClock.Time(database, ct), clock.GetUtcNow());
         return [Part(witnesses.Doubted(), said is { } time ? Ahead(asked, time, answered) : null)];
     }
 
@@ -23,7 +23,7 @@ internal sealed class ClockHealth(HouseStore house, HouseClock witnesses, WatchC
         : TimeSpan.Zero;
 
     /// <param name="ahead">Of the database; null where that has the same clock.</param>
-    public static HealthPart Part(HouseClock.Doubt? doubt, TimeSpan? ahead)
+    public static HealthPart Part(MachineClock.Doubt? doubt, TimeSpan? ahead)
     {
         const string advice = "时钟不准会拒收数采仪的数据，并使各项时限算错。请让每台服务器都向授时服务器对时。";
         if (doubt is not null)

@@ -72,7 +72,7 @@ internal static class JobEndpoints
         if (jobs.Runs.Exists(run => run.Key == key && run.Running))
             return Refusal.Of("job-running", $"“{job.Title}”正在运行，请等它结束。").ToProblem();
         await db.Commit(new Act("job.run", "job", key, $"立即运行：{job.Title}"), ct);
-        jobs.AskHouse(job);
+        jobs.AskInstallation(job);
         return TypedResults.NoContent();
     }
 

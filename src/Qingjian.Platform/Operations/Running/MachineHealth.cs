@@ -7,7 +7,7 @@ using static Qingjian.Platform.Running.Soundness;
 namespace Qingjian.Platform.Running;
 
 /// <summary>What each program has for itself: its disk, its hold on the evidence log, its jobs.</summary>
-internal sealed class MachineHealth(PlatformDb db, Pulse pulse, HouseLog log, Jobs jobs, IConfiguration settings) : IHealthSource
+internal sealed class MachineHealth(PlatformDb db, Pulse pulse, LocalEvidenceLog log, Jobs jobs, IConfiguration settings) : IHealthSource
 {
     // A job that fails once is tried again, and mostly that is the end of it.
     private const int FailuresInRow = 3;

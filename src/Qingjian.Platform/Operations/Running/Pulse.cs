@@ -54,7 +54,7 @@ internal sealed record ProgramReport(
 
 /// <summary>How this program is, and what the others last said of themselves.</summary>
 internal sealed class Pulse(
-    HouseStore house,
+    MainDatabase database,
     Node node,
     Jobs jobs,
     IEnumerable<ITrafficSource> lines,
@@ -71,21 +71,21 @@ internal sealed class Pulse(
 
     /// <summary>An embedded store has one program, wherever it is moved; one of a cluster is known by its name.</summary>
     public string Id { get; } =
-        house.Kind == StorageKind.Embedded ? "only"
+        database.Kind == StorageKind.Embedded ? "only"
         : node.Clustered ? $"named {node.Name}"
-        : Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{Environment.MachineName} {Path.GetFullPath(house.Folder)}")))[..16];
+        : Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{Environment.MachineName} {Path.GetFullPath(database.Folder)}")))[..16];
 
     public string Name => node.Name;
 
     /// <summary>That of the data folder.</summary>
-    public DriveInfo Disk => new(Path.GetFullPath(house.Folder));
+    public DriveInfo Disk => new(Path.GetFullPath(database.Folder));
 
     /// <summary>What it said at the last beat; null before the first.</summary>
     public ProgramReport? Last { get; private set; }
 
     public async Task<ProgramReport> Look(CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var (parts, broken) = (new List<HealthPart>(), 0);
         foreach (var source in scope.ServiceProvider.GetServices<IHealthSource>())
             try
@@ -113,7 +113,7 @@ internal sealed class Pulse(
     /// <summary>The runs that this program last reported. Those from before an upgrade, a restore or a change of law do not count.</summary>
     public async Task<List<JobRun>> EarlierRuns(CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var since = await scope.ServiceProvider.GetRequiredService<CaughtUp>().EndedAt(ct);
         var stored = await Stored(scope.ServiceProvider.GetRequiredService<PlatformDb>(), ct);
         return [.. stored.Where(report => report.Id == Id).SelectMany(report => report.Jobs).Where(run => run.StartedAt > since)];

@@ -19,13 +19,13 @@ internal static class RunningModule
         services.AddScoped<Standbys>().AddScoped<IHealthSource, Standbys>().AddSingleton<StandbyWatch>();
         services.AddWorkflow<PlatformDb, SystemAlarm>(SystemAlarmStateMachine.Table).AddScoped<TellAlarm>().AddRecurring<RaiseAlarms>(RaiseAlarms.Every);
         services.AddSingleton(TellAlarm.Message).AddScoped<Clocks.IClockHoldListener, TellClockHold>();
-        services.AddSingleton<HouseMeters>().AddRecurring<MeasureHouse>(TimeSpan.FromMinutes(1));
+        services.AddSingleton<PlatformMetrics>().AddRecurring<MeasureHouse>(TimeSpan.FromMinutes(1));
         services.AddScoped(all => new BackupBook(all.GetRequiredService<PlatformDb>()));
         services.AddSingleton(new JobsReport(typeof(TellPulse))).AddSingleton(all => new EarlierRuns(all.GetRequiredService<Pulse>().EarlierRuns));
         if (Background.Wanted)
             services
                 .AddHostedService(all => all.GetRequiredService<Jobs>())
-                .AddHostedService(all => all.GetRequiredService<HouseMeters>())
+                .AddHostedService(all => all.GetRequiredService<PlatformMetrics>())
                 .AddHostedService(all => all.GetRequiredService<StandbyWatch>());
     }
 

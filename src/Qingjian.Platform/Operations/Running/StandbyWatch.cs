@@ -7,7 +7,7 @@ namespace Qingjian.Platform.Running;
 
 /// <summary>Whether the database of a cluster has a synchronous standby. Without one its commits may wait for ever, and then no job, report or alarm
 /// can be written. So this only reads, apart from the jobs, and keeps its finding in memory for the log, the metrics and the banner of the pages.</summary>
-public sealed class StandbyWatch(HouseStore house, Node node, TimeProvider clock, ILogger<StandbyWatch> log) : BackgroundService
+public sealed class StandbyWatch(MainDatabase database, Node node, TimeProvider clock, ILogger<StandbyWatch> log) : BackgroundService
 {
     private const int LooksPerMinute = 12;
 
@@ -45,7 +45,7 @@ public sealed class StandbyWatch(HouseStore house, Node node, TimeProvider clock
                 committedAt = now;
             if (commits && CannotCommit)
                 log.LogWarning("数据库又可以写入了。");
-            if (Synchronous is not > 0 && (!commits || house.Postgres.Several))
+            if (Synchronous is not > 0 && (!commits || database.Postgres.Several))
                 await Disconnect();
             looksWithout = commits ? 0 : looksWithout + 1;
             if (looksWithout % LooksPerMinute == 2)
@@ -62,7 +62,7 @@ public sealed class StandbyWatch(HouseStore house, Node node, TimeProvider clock
     {
         try
         {
-            session ??= await house.OwnSession("qingjian standby watch", "", ct);
+            session ??= await database.OwnSession("qingjian standby watch", "", ct);
             await using var ask = new NpgsqlCommand(Question, session);
             await using var row = await ask.ExecuteReaderAsync(ct);
             await row.ReadAsync(ct);

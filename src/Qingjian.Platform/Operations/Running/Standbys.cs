@@ -30,7 +30,7 @@ internal sealed record Standby(string Name, StandbyState State, double? LagSecon
 
 /// <summary>The standbys that follow the database, and those that its settings name and that do not. A program that serves alone and has none has no
 /// such part.</summary>
-internal sealed partial class Standbys(HouseStore house, Node node, PlatformDb db) : IHealthSource
+internal sealed partial class Standbys(MainDatabase database, Node node, PlatformDb db) : IHealthSource
 {
     private const string Name = "数据库备库";
 
@@ -54,13 +54,13 @@ internal sealed partial class Standbys(HouseStore house, Node node, PlatformDb d
 
     // One program on one database server is no cluster, even if it has roles.
     private async Task<bool> Needed(CancellationToken ct) =>
-        house.Postgres.Several || (node.Clustered && await db.Set<ProgramRow>().CountAsync(row => row.Id.StartsWith("named "), ct) > 1);
+        database.Postgres.Several || (node.Clustered && await db.Set<ProgramRow>().CountAsync(row => row.Id.StartsWith("named "), ct) > 1);
 
     public async Task<IReadOnlyList<Standby>> Read(CancellationToken ct)
     {
-        if (house.Kind != StorageKind.Postgres)
+        if (database.Kind != StorageKind.Postgres)
             return [];
-        await using var ask = house.Postgres.CreateCommand($"{Followers}; {Expected}");
+        await using var ask = database.Postgres.CreateCommand($"{Followers}; {Expected}");
         await using var rows = await ask.ExecuteReaderAsync(ct);
         List<Standby> there = [];
         while (await rows.ReadAsync(ct))

@@ -13,9 +13,9 @@ namespace Qingjian.Platform.Schedule;
 /// <summary>One kind of recurring work.</summary>
 internal sealed record JobKind(Type Type, TimeSpan Every)
 {
-    public string Room => Type.Assembly.GetName().Name!.Split('.')[^1];
+    public string Project => Type.Assembly.GetName().Name!.Split('.')[^1];
 
-    public string Key => $"{Room}-{Type.Name}";
+    public string Key => $"{Project}-{Type.Name}";
 
     public string Title => Type.GetCustomAttribute<JobAttribute>()?.Title ?? Type.Name;
 
@@ -90,9 +90,9 @@ public sealed class Jobs : BackgroundService
     public void DemandTrustedClock() => services.GetService<ClockHold>()?.Demand();
 
     /// <summary>Has a job run in the programs whose job it is.</summary>
-    public void AskHouse(Type job) => AskHouse(slots[job].Kind);
+    public void AskInstallation(Type job) => AskInstallation(slots[job].Kind);
 
-    internal void AskHouse(JobKind job)
+    internal void AskInstallation(JobKind job)
     {
         if (node is null)
             Ask(job.Type);
@@ -171,7 +171,7 @@ public sealed class Jobs : BackgroundService
         slot.Change(run => run with { Running = true, StartedAt = clock.GetUtcNow(), NextAt = next ?? run.NextAt });
         try
         {
-            await using var scope = scopes.AsHouse();
+            await using var scope = scopes.AsSystem();
             slot.EarlyRun?.Dispose();
             work = (IRecurring)scope.ServiceProvider.GetRequiredService(job);
             await work.Run(ct);

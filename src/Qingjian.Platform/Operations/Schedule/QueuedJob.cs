@@ -43,7 +43,7 @@ public abstract class QueuedJob(string queueName) : IRecurring
         if (waiting.Count > AtOnce || waiting.Exists(item => item.HasFailed()))
             return false;
         if (waiting.Count > 0)
-            jobs.AskHouse(GetType());
+            jobs.AskInstallation(GetType());
         // What changes meanwhile is not waited for.
         for (var look = 0; waiting.Count > 0 && look < Looks; look++)
         {

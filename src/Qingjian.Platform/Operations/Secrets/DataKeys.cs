@@ -56,10 +56,10 @@ internal sealed class DataKeys(IServiceScopeFactory scopes, IDataProtectionProvi
     /// <exception cref="CryptographicException">There is none, or it does not open.</exception>
     public static DataKey Named(string head)
     {
-        foreach (var (house, _) in Houses)
-            if (house.opened.TryGetValue(head, out var key))
+        foreach (var (installation, _) in Houses)
+            if (installation.opened.TryGetValue(head, out var key))
                 return key;
-        return Houses.Keys.Select(house => house.Learn(head)).FirstOrDefault(key => key is not null) ?? throw new LostKeyException();
+        return Houses.Keys.Select(installation => installation.Learn(head)).FirstOrDefault(key => key is not null) ?? throw new LostKeyException();
     }
 
     /// <summary>The same in this house.</summary>
@@ -73,7 +73,7 @@ internal sealed class DataKeys(IServiceScopeFactory scopes, IDataProtectionProvi
     public bool Opens(DataKeyRow row) => opened.ContainsKey(row.Head);
 
     /// <summary>Whether any house of this process has it: the living one lends its keys to the copy in a drill.</summary>
-    public static bool OpensAnywhere(DataKeyRow row) => Houses.Keys.Any(house => house.Opens(row));
+    public static bool OpensAnywhere(DataKeyRow row) => Houses.Keys.Any(installation => installation.Opens(row));
 
     /// <summary>Asks the database anew; oldest first.</summary>
     public List<DataKeyRow> Read()
@@ -81,7 +81,7 @@ internal sealed class DataKeys(IServiceScopeFactory scopes, IDataProtectionProvi
         var at = clock.GetUtcNow();
         using var scope = scopes.CreateScope();
         var rows = scope
-            .ServiceProvider.GetRequiredService<HouseStore>()
+            .ServiceProvider.GetRequiredService<MainDatabase>()
             .RowsNow("SELECT number, id, suite, wrapped, made_at, made_by FROM platform_data_key ORDER BY number", row => new DataKeyRow
             {
                 Number = row.GetInt32(0),

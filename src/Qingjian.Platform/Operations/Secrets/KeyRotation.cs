@@ -36,12 +36,12 @@ public sealed class KeyRotation
             say($"第{row.Number}把数据密钥打不开，用它加密的笔录、文书和密码读不出来。请把备份中 keys/sealing 里的文件放回密钥目录，再重新启动。");
         if (rows is not [.., var newest] || !keys.Opens(newest))
         {
-            await using var house = services.AsHouse();
-            await new KeyRotation(house.ServiceProvider).Add(rows.Count + 1, rows.LastOrDefault()?.Suite ?? CipherSuite.Aes, ct);
+            await using var system = services.AsSystem();
+            await new KeyRotation(system.ServiceProvider).Add(rows.Count + 1, rows.LastOrDefault()?.Suite ?? CipherSuite.Aes, ct);
         }
         // Keys that were missing may be back: what did not decrypt is tried again.
         else if (rows.TrueForAll(keys.Opens))
-            await services.GetRequiredService<HouseStore>().Execute("DELETE FROM platform_key_walk WHERE finished AND unreadable > 0", ct);
+            await services.GetRequiredService<MainDatabase>().Execute("DELETE FROM platform_key_walk WHERE finished AND unreadable > 0", ct);
     }
 
     /// <summary>The keys without their secrets, and the progress.</summary>
@@ -80,7 +80,7 @@ public sealed class KeyRotation
     private async Task Add(int number, CipherSuite suite, CancellationToken ct)
     {
         var row = keys.Make(number, suite, db.Caller.Name);
-        SealingFolder.Sync(scope.GetRequiredService<HouseStore>());
+        SealingFolder.Sync(scope.GetRequiredService<MainDatabase>());
         db.Add(row);
         var act = new Act("data-key.make", "data-key", row.Id, $"生成第{number}把数据密钥（{(suite == CipherSuite.Sm4 ? "SM4" : "AES-256")}）");
         await db.Commit(number == 1 ? act : act.Enter(EntryTypes.Config, new { row.Number, row.Head }), ct);

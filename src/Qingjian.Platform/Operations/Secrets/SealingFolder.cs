@@ -8,34 +8,34 @@ public static class SealingFolder
 {
     /// <summary>Before the house is copied or carried elsewhere.</summary>
     /// <exception cref="DataFolderException">It has data keys, and the folder holds no key.</exception>
-    public static async Task Demand(HouseStore house, CancellationToken ct)
+    public static async Task Demand(MainDatabase database, CancellationToken ct)
     {
-        if (house.Shared || Files(house).Length > 0 || !await house.HasTable("platform_data_key", ct))
+        if (database.Shared || Files(database).Length > 0 || !await database.HasTable("platform_data_key", ct))
             return;
-        await using var connection = await house.Open(ct);
+        await using var connection = await database.Open(ct);
         await using var ask = connection.CreateCommand();
         ask.CommandText = "SELECT count(*) FROM platform_data_key";
         if (await ask.ExecuteScalarAsync(ct) is not 0L)
             throw new DataFolderException(
-                $"{house.SealingKeys} 里没有密封密钥，缺了它们，笔录和文书读不出来。请用 Storage:SealingKeys 指出系统原来使用的密钥目录。"
+                $"{database.SealingKeys} 里没有密封密钥，缺了它们，笔录和文书读不出来。请用 Storage:SealingKeys 指出系统原来使用的密钥目录。"
             );
     }
 
     /// <summary>Before a data key is stored under them: the framework does not promise that its files are on disk.</summary>
-    internal static void Sync(HouseStore house)
+    internal static void Sync(MainDatabase database)
     {
-        if (house.Shared || Files(house) is not { Length: > 0 } files)
+        if (database.Shared || Files(database) is not { Length: > 0 } files)
             return;
         foreach (var file in files)
         {
             using var opened = File.OpenHandle(file, share: FileShare.ReadWrite);
             RandomAccess.FlushToDisk(opened);
         }
-        Durable.SyncFolder(house.SealingKeys);
+        Durable.SyncFolder(database.SealingKeys);
     }
 
     /// <summary>Whether there is no file, although the running program may still hold the keys in its memory.</summary>
-    internal static bool IsEmpty(HouseStore house) => !house.Shared && Files(house).Length == 0;
+    internal static bool IsEmpty(MainDatabase database) => !database.Shared && Files(database).Length == 0;
 
-    private static string[] Files(HouseStore house) => Directory.Exists(house.SealingKeys) ? Directory.GetFiles(house.SealingKeys, "*.xml") : [];
+    private static string[] Files(MainDatabase database) => Directory.Exists(database.SealingKeys) ? Directory.GetFiles(database.SealingKeys, "*.xml") : [];
 }

@@ -15,11 +15,11 @@ internal static class SecretKeys
         services.AddDataProtection().SetApplicationName("qingjian");
         services
             .AddOptions<KeyManagementOptions>()
-            .Configure<HouseStore, Node, SharedRing, ILoggerFactory>(
-                (keys, house, node, shared, logs) =>
+            .Configure<MainDatabase, Node, SharedRing, ILoggerFactory>(
+                (keys, database, node, shared, logs) =>
                 {
                     keys.XmlRepository =
-                        node.Clustered || house.Shared ? shared : new FileSystemXmlRepository(Directory.CreateDirectory(house.SealingKeys), logs);
+                        node.Clustered || database.Shared ? shared : new FileSystemXmlRepository(Directory.CreateDirectory(database.SealingKeys), logs);
                     // A build must not leave a key among the sources, and has no need to hear that there is none.
                     keys.AutoGenerateKeys = Background.Wanted;
                 }

@@ -7,7 +7,7 @@ namespace Qingjian.Registry.Imports;
 /// <summary>Takes what lies in each watched folder as one batch. A file is removed from the folder once it is in the store of files, so a run that breaks
 /// off loses none; what it has kept and not yet read shows as a batch that waits.</summary>
 [Job("自动导入文件夹里的表格")]
-internal sealed class WatchFolders(RegistryDb db, IPostHolders holders, IServiceScopeFactory scopes, IOptions<ImportOptions> options, HouseStore house)
+internal sealed class WatchFolders(RegistryDb db, IPostHolders holders, IServiceScopeFactory scopes, IOptions<ImportOptions> options, MainDatabase database)
     : IRecurring
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(2);
@@ -41,7 +41,7 @@ internal sealed class WatchFolders(RegistryDb db, IPostHolders holders, IService
     {
         foreach (var folder in await db.Set<WatchedFolder>().ToListAsync(ct))
         {
-            var path = WatchedFolder.PathOf(folder.Division, options.Value, house);
+            var path = WatchedFolder.PathOf(folder.Division, options.Value, database);
             var fault = Prepare(path) ?? await Import(folder, path, ct);
             if (fault == folder.Fault)
                 continue;

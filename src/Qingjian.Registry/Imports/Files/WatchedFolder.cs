@@ -35,8 +35,8 @@ internal sealed class WatchedFolder : IScoped, IVersioned
     internal sealed record Request(bool Watched, bool Judges);
 
     // A page cannot name a folder: it would reach whatever the program may read.
-    public static string PathOf(string division, ImportOptions options, HouseStore house) =>
-        Path.GetFullPath(Path.Combine(options.Folder ?? Path.Combine(house.Folder, "incoming"), division));
+    public static string PathOf(string division, ImportOptions options, MainDatabase database) =>
+        Path.GetFullPath(Path.Combine(options.Folder ?? Path.Combine(database.Folder, "incoming"), division));
 
     /// <summary>Batches of the last week with files that need a person or were not taken.</summary>
     public static Task<List<OpenBatch>> OpenBatches(RegistryDb db, ImportKinds kinds, CancellationToken ct)
@@ -63,7 +63,7 @@ internal sealed class WatchedFolder : IScoped, IVersioned
         ImportKinds kinds,
         RegistryDb db,
         IOptions<ImportOptions> options,
-        HouseStore house,
+        MainDatabase database,
         CancellationToken ct
     )
     {
@@ -74,7 +74,7 @@ internal sealed class WatchedFolder : IScoped, IVersioned
         var own = db.Caller.DivisionCode;
         var folder = await db.Set<WatchedFolder>().AsNoTracking().SingleOrDefaultAsync(each => each.Division == own && each.Kind == kind, ct);
         return TypedResults.Ok(
-            new View(PathOf(own, options.Value, house), folder?.PersonName, folder?.Judges ?? true, folder?.Fault, await OpenBatches(db, kinds, ct))
+            new View(PathOf(own, options.Value, database), folder?.PersonName, folder?.Judges ?? true, folder?.Fault, await OpenBatches(db, kinds, ct))
         );
     }
 
@@ -84,7 +84,7 @@ internal sealed class WatchedFolder : IScoped, IVersioned
         ImportKinds kinds,
         RegistryDb db,
         IOptions<ImportOptions> options,
-        HouseStore house,
+        MainDatabase database,
         CancellationToken ct
     )
     {
@@ -106,12 +106,12 @@ internal sealed class WatchedFolder : IScoped, IVersioned
                 }
             ).Entity;
             (folder.PostId, folder.PersonName, folder.Judges, folder.At) = (caller.PostId, caller.Name, request.Judges, db.Now);
-            folder.Fault = WatchFolders.Prepare(PathOf(own, options.Value, house));
+            folder.Fault = WatchFolders.Prepare(PathOf(own, options.Value, database));
         }
         else if (folder is not null)
             db.Remove(folder);
         var title = request.Watched ? $"自动导入{export.Name}，{(request.Judges ? "导入后判定" : "不判定")}" : $"停止自动导入{export.Name}";
         await db.Commit(new Act("import.watch", "import", $"{kind} {own}", title), ct);
-        return await Show(kind, kinds, db, options, house, ct);
+        return await Show(kind, kinds, db, options, database, ct);
     }
 }

@@ -9,7 +9,7 @@ internal sealed class EndFutureSessions(SignInDb db) : IClockHoldListener
     {
         if (held)
             return;
-        var future = db.Now + HouseClock.Limit;
+        var future = db.Now + MachineClock.Limit;
         await db.Sessions.Where(session => session.Kind == Sessions.Browser && session.SeenAt > future).ExecuteDeleteAsync(ct);
     }
 }

@@ -3,9 +3,9 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Staff.Agencies.ModelUnits;
 
 /// <summary>The versions of <c>law/model-unit</c>.</summary>
-internal sealed class ModelUnitLaw(IOptions<HouseOptions> house)
+internal sealed class ModelUnitLaw(IOptions<StorageOptions> storage)
 {
-    private readonly LawTable<ModelUnitSheet> sheets = new(house.Value, "model-unit");
+    private readonly LawTable<ModelUnitSheet> sheets = new(storage.Value, "model-unit");
 
     public LawVersion<ModelUnitSheet> On(DateOnly day) => sheets.On(day);
 }

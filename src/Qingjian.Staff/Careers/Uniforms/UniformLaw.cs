@@ -3,9 +3,9 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Staff.Careers.Uniforms;
 
 /// <summary>What is issued in which climate and how long it has to last, as <c>law/uniforms</c> says.</summary>
-internal sealed class UniformLaw(IOptions<HouseOptions> house)
+internal sealed class UniformLaw(IOptions<StorageOptions> storage)
 {
-    private readonly LawTable<Body> tables = new(house.Value, "uniforms");
+    private readonly LawTable<Body> tables = new(storage.Value, "uniforms");
 
     public IReadOnlyList<Garment> On(DateOnly day) => tables.On(day).Body.Garments;
 

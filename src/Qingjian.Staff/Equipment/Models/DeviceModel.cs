@@ -7,7 +7,7 @@ namespace Qingjian.Staff.Equipment.Models;
 internal sealed record ModelGuide(string Maker, string Parameters, string Troubleshooting, IReadOnlyList<GuideFile> Videos, IReadOnlyList<GuideFile> Manuals);
 
 /// <summary>型号: what all devices of it have in common, once for the whole house. It begins with its first device.</summary>
-internal sealed class DeviceModel : IOfHouse, IVersioned
+internal sealed class DeviceModel : IInstallationWide, IVersioned
 {
     public const string Type = "equipment-model";
 

@@ -7,7 +7,7 @@ namespace Qingjian.Staff.Examining.Sittings;
 /// Saves the answers of all examinees. Each is one statement that checks owner, state and time itself; those that arrive while a transaction waits for the
 /// disk share the next one. So a thousand people hold one connection and cost few flushes, and nobody is answered before his text is safe.
 /// </summary>
-internal sealed class AnswerWriter(HouseStore store) : IDisposable
+internal sealed class AnswerWriter(MainDatabase store) : IDisposable
 {
     private const int MostAtOnce = 200;
 

@@ -24,7 +24,7 @@ internal static class ShippedScenes
     private static Scene Read(string id)
     {
         using var text = Open($"{id}.json")!;
-        var written = JsonSerializer.Deserialize<Written>(text, HouseJson.Options)!;
+        var written = JsonSerializer.Deserialize<Written>(text, StoredJson.Options)!;
         return new()
         {
             Id = id,

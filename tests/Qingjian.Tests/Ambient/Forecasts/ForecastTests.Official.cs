@@ -220,7 +220,7 @@ public abstract partial class ForecastTests
     [Fact]
     public void The_examples_of_the_range_around_an_index_hold()
     {
-        var law = new LawTable<ForecastRules>(new HouseOptions(), "forecast-evaluation");
+        var law = new LawTable<ForecastRules>(new StorageOptions(), "forecast-evaluation");
         foreach (var (day, example) in LawExamples.Of("forecast-evaluation"))
             law.On(day).Body.Around((int)Number(example, "index")).ShouldBe(((int)Number(example, "low"), (int)Number(example, "high")));
     }

@@ -13,7 +13,7 @@ namespace Qingjian.Tests.Ambient.Laboratories;
 /// <summary>The worked examples that the limits of a laboratory and the score sheet of the counties bring.</summary>
 public sealed class LaboratoryLawTests
 {
-    private static readonly IOptions<HouseOptions> House = Options.Create(new HouseOptions());
+    private static readonly IOptions<StorageOptions> House = Options.Create(new StorageOptions());
 
     [Fact]
     public void Duplicates_and_spikes_are_judged_as_the_examples_say()

@@ -12,8 +12,8 @@ namespace Qingjian.Tests.Ambient.Quality;
 /// <summary>A year of air against the standard and against its targets.</summary>
 public sealed class AirYearTests
 {
-    private static readonly QualityLaw Law = new(Options.Create(new HouseOptions()));
-    private static readonly AirEvaluation Air = new(new(Options.Create(new HouseOptions())), Law);
+    private static readonly QualityLaw Law = new(Options.Create(new StorageOptions()));
+    private static readonly AirEvaluation Air = new(new(Options.Create(new StorageOptions())), Law);
 
     [Fact]
     public void The_examples_of_limits_and_percentiles_hold()

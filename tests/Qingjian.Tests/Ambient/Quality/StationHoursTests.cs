@@ -16,8 +16,8 @@ public sealed class StationHoursTests
 {
     private const string Beijing = "series/beijing_changping_air_2016_2017_hourly.csv";
     private static readonly DateOnly Day = new(2026, 11, 1);
-    private static readonly AmbientLaw Standards = new(Options.Create(new HouseOptions()));
-    private static readonly StationReview Rules = new StationReviewLaw(Options.Create(new HouseOptions())).On(Day);
+    private static readonly AmbientLaw Standards = new(Options.Create(new StorageOptions()));
+    private static readonly StationReview Rules = new StationReviewLaw(Options.Create(new StorageOptions())).On(Day);
 
     [Fact]
     public void The_examples_of_inverted_particles_hold()

@@ -14,8 +14,8 @@ namespace Qingjian.Tests.Ambient.Quality;
 public sealed class WaterEvaluationTests
 {
     private static readonly DateOnly Day = new(2026, 7, 10);
-    private static readonly AmbientLaw Law = new(Options.Create(new HouseOptions()));
-    private static readonly WaterEvaluation Water = new(Law, new(Options.Create(new HouseOptions())));
+    private static readonly AmbientLaw Law = new(Options.Create(new StorageOptions()));
+    private static readonly WaterEvaluation Water = new(Law, new(Options.Create(new StorageOptions())));
     private static readonly AmbientSite Section = new("1", "W1", "桥下", SiteKind.Water, SiteLevel.City, "611002", 110, 34, "生态环境", false, false);
 
     [Theory]

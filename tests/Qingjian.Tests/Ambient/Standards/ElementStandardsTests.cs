@@ -12,7 +12,7 @@ namespace Qingjian.Tests.Ambient.Standards;
 /// <summary>The worked examples of the law files of noise, groundwater, soil and ecology.</summary>
 public sealed class ElementStandardsTests
 {
-    private static readonly IOptions<HouseOptions> House = Options.Create(new HouseOptions());
+    private static readonly IOptions<StorageOptions> House = Options.Create(new StorageOptions());
     private static readonly ElementLaw Law = new(House, new(House));
     private static readonly DateOnly Day = new(2026, 1, 1);
 

@@ -10,7 +10,7 @@ namespace Qingjian.Tests.Ambient.Standards;
 
 public sealed class StandardsTests
 {
-    private static readonly AmbientLaw Law = new(Options.Create(new HouseOptions()));
+    private static readonly AmbientLaw Law = new(Options.Create(new StorageOptions()));
     private static readonly DateOnly Revised = new(2026, 3, 1);
     private static readonly Dictionary<string, decimal> Clean = new()
     {

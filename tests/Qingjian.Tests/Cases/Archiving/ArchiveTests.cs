@@ -191,12 +191,12 @@ public abstract class ArchiveTests(HostFixture host)
             things = ids.Select(id => new { id, version = 1 }),
             body = new { term = "tenYears" },
         };
-        var house = host.Services.GetRequiredService<HouseStore>();
-        await RestoreMark.Leave(house, host.Clock.GetUtcNow(), host.Clock.GetUtcNow(), default);
-        await RestoreMark.Confirm(house, default);
-        await RestoreMark.Handle(house, host.Clock.GetUtcNow(), default);
-        await house.Execute("DELETE FROM platform_number_check", default);
-        await house.Execute("DELETE FROM platform_counter WHERE series = 'restore-floor'", default);
+        var database = host.Services.GetRequiredService<MainDatabase>();
+        await RestoreMark.Leave(database, host.Clock.GetUtcNow(), host.Clock.GetUtcNow(), default);
+        await RestoreMark.Confirm(database, default);
+        await RestoreMark.Handle(database, host.Clock.GetUtcNow(), default);
+        await database.Execute("DELETE FROM platform_number_check", default);
+        await database.Execute("DELETE FROM platform_counter WHERE series = 'restore-floor'", default);
         (await story.Officer.Take($"/api/case-volumes/{ids[0]}", "archive", many.body).Code()).ShouldBe("fonds-unchecked");
         await host.SetFonds("J007");
         (await story.Officer.PostAsJsonAsync("/api/many/take", many).Done()).GetProperty("refused").EnumerateArray().ShouldBeEmpty();
@@ -259,7 +259,7 @@ public abstract class ArchiveTests(HostFixture host)
         $"{(await story.Read(story.Officer))["case"]!["closing"]!["archived"]!["term"]}".ShouldBe("permanent");
 
         var digest = Convert.ToHexStringLower(SHA256.HashData(await story.Officer.GetByteArrayAsync($"/api/files/{photo}")));
-        var path = FileStore.PathOf(host.Services.GetRequiredService<HouseStore>(), digest);
+        var path = FileStore.PathOf(host.Services.GetRequiredService<MainDatabase>(), digest);
         File.Move(path, path + ".away");
         await story.Officer.Take(volume, "pack").Done();
         await host.RunJob<PackVolumes>();

@@ -99,7 +99,7 @@ internal static class MoneyStory
     /// <summary>Posts to a thing with a life, at its present version.</summary>
     public static async Task<HttpResponseMessage> Ask(this HttpClient who, string thing, string act, object body)
     {
-        var json = JsonSerializer.SerializeToNode(body, HouseJson.Options)!.AsObject();
+        var json = JsonSerializer.SerializeToNode(body, StoredJson.Options)!.AsObject();
         json["version"] = (await who.GetFromJsonAsync<JsonNode>(thing))!["version"]!.GetValue<long>();
         await who.Tick(json, thing, act);
         return await who.PostAsJsonAsync($"{thing}/{act}", json);

@@ -44,7 +44,7 @@ internal sealed record Track(CaseStory Story, string Kind, string Id)
 
     private async Task<HttpResponseMessage> Try(HttpClient who, string act, object body)
     {
-        var json = JsonSerializer.SerializeToNode(body, HouseJson.Options)!.AsObject();
+        var json = JsonSerializer.SerializeToNode(body, StoredJson.Options)!.AsObject();
         json["version"] = (await Read())["version"]!.GetValue<long>();
         await who.Tick(json, $"/api/{Kind}/{Id}", act);
         return await who.PostAsJsonAsync($"/api/{(who == Story.Party ? "my/" : "")}{Kind}/{Id}/{act}", json);
@@ -61,8 +61,8 @@ internal static class MeasureSteps
     /// <summary>The same fields with some changed.</summary>
     public static JsonObject With(this object body, object changes)
     {
-        var json = JsonSerializer.SerializeToNode(body, HouseJson.Options)!.AsObject();
-        foreach (var (name, value) in JsonSerializer.SerializeToNode(changes, HouseJson.Options)!.AsObject())
+        var json = JsonSerializer.SerializeToNode(body, StoredJson.Options)!.AsObject();
+        foreach (var (name, value) in JsonSerializer.SerializeToNode(changes, StoredJson.Options)!.AsObject())
             json[name] = value?.DeepClone();
         return json;
     }

@@ -46,7 +46,7 @@ public abstract class CaseBundleTests(HostFixture host)
         report.Description!.Withheld.ShouldHaveSingleItem().ShouldStartWith("现场检查笔录");
         report.Items.ShouldAllBe(item => item.State == ItemState.Whole);
         report.Description.Items.ShouldContain(item => item.Kind == "文书" && item.Facts.Any(fact => fact.Label == "制作人"));
-        var faults = (await host.Services.GetRequiredService<CheckHouse>().Run(default)).Faults;
+        var faults = (await host.Services.GetRequiredService<CheckIntegrity>().Run(default)).Faults;
         faults.ShouldContain(fault => fault.What == "封存的笔录的摘要不在存证日志里");
         faults.ShouldAllBe(fault => fault.Place.StartsWith("matters_"));
         using var archive = new ZipArchive(new MemoryStream(zip));

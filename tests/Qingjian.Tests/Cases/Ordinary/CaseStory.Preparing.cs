@@ -25,12 +25,12 @@ internal sealed partial class CaseStory
     private async Task<object> Prepared(HttpClient who, string act, object body, string? refusal)
     {
         if (act == "approve-filing" && refusal != "unit-opinion")
-            await Endorsed(JsonSerializer.SerializeToNode(body, HouseJson.Options)!["linked"]?.GetValue<bool>() == true);
+            await Endorsed(JsonSerializer.SerializeToNode(body, StoredJson.Options)!["linked"]?.GetValue<bool>() == true);
         if (act == "decide" && refusal is null)
             await DoubtsReviewed();
         if (act != "submit-report")
             return body;
-        var (file, report) = (await Read(Leader), JsonSerializer.SerializeToNode(body, HouseJson.Options)!.AsObject());
+        var (file, report) = (await Read(Leader), JsonSerializer.SerializeToNode(body, StoredJson.Options)!.AsObject());
         if (refusal != "monitor-unreviewed" && file["goal"]?["lacks"]!.AsArray().Any(lack => $"{lack!["act"]}" == "reviewMonitor") == true)
             await Besides(who, "review-monitor", SoundMonitor);
         if (refusal != "sampling-unentered")

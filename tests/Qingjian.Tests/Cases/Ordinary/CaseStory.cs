@@ -67,7 +67,7 @@ internal sealed partial class CaseStory
 
     public async Task<HttpResponseMessage> Try(HttpClient who, string act, object body)
     {
-        var json = JsonSerializer.SerializeToNode(body, HouseJson.Options)!.AsObject();
+        var json = JsonSerializer.SerializeToNode(body, StoredJson.Options)!.AsObject();
         json["version"] ??= Version;
         var path = who == Party ? $"/api/my/cases/{Case}/{act}" : $"/api/cases/{Case}/{act}";
         await who.Tick(json, $"/api/cases/{Case}", act);

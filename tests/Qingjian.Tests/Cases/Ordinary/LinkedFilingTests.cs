@@ -28,7 +28,7 @@ public sealed class LinkedFilingTests(SqliteHost host) : IClassFixture<SqliteHos
             responsible = new { persons = Names.Select(name => new { name, position = "总经理" }) },
             conditions = new FilingConditions(true, true, true, true),
         };
-        var firm = (await story.Officer.PostAsJsonAsync($"/api/clues/{story.Clue}/case", request, HouseJson.Options).Done()).Id();
+        var firm = (await story.Officer.PostAsJsonAsync($"/api/clues/{story.Clue}/case", request, StoredJson.Options).Done()).Id();
         await story.TurnTo(firm);
         using var head = await host.As(Role.EnforcementLead, "611000", name: "韩立新");
         await story.Act(head, "endorse-filing", new { opinion = "同意", linked = true });

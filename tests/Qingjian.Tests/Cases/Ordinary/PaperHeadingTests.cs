@@ -156,10 +156,10 @@ public abstract class PaperHeadingTests(HostFixture host)
     {
         using var keeper = await host.As(Role.SecurityAdministrator);
         var (now, path) = (host.Services.GetRequiredService<TimeProvider>().GetUtcNow(), $"/api/organisations/{bureau}/numbers");
-        var house = host.Services.GetRequiredService<HouseStore>();
-        await RestoreMark.Leave(house, now, now, default);
-        await RestoreMark.Confirm(house, default);
-        await RestoreMark.Handle(house, now, default);
+        var database = host.Services.GetRequiredService<MainDatabase>();
+        await RestoreMark.Leave(database, now, now, default);
+        await RestoreMark.Confirm(database, default);
+        await RestoreMark.Handle(database, now, default);
         var shown = await host.InScope(async all =>
         {
             var agency = (await all.GetRequiredService<IOfficers>().Agencies(default)).Single(each => each.Id == bureau).AsAgency();
@@ -172,7 +172,7 @@ public abstract class PaperHeadingTests(HostFixture host)
 
         await keeper.PutAsJsonAsync(path, new { series = new[] { new SeriesEntry("罚", "演环罚", 45) } }).Done();
         // A later start does not ask again.
-        await RestoreMark.Handle(house, now, default);
+        await RestoreMark.Handle(database, now, default);
         (await keeper.Box("todo")).ShouldNotContain($"numbers-{bureau}");
         (await Next()).ShouldBe("演环罚〔2026〕46号");
 
@@ -197,7 +197,7 @@ public abstract class PaperHeadingTests(HostFixture host)
         await story.Act(story.Reviewer, "review", new { items = CaseStory.ReviewItems(CaseStory.Art39), opinion = "同意" });
         await story.Act(story.Officer, "notice", new { });
         await story.Rewrite(stored => stored.Party = stored.Party with { Address = "", LegalRepresentative = null });
-        async Task<string> Findings() => JsonSerializer.Serialize(await story.Leader.Read($"/api/cases/{story.Case}/quality"), HouseJson.Options);
+        async Task<string> Findings() => JsonSerializer.Serialize(await story.Leader.Read($"/api/cases/{story.Case}/quality"), StoredJson.Options);
         (await Findings()).ShouldContain("缺当事人的法定代表人（负责人）、地址");
 
         await story.Act(story.Officer, "correct-party", await story.Party());

@@ -238,7 +238,7 @@ public abstract class PartyTests(HostFixture host)
             responsible,
             conditions = new FilingConditions(true, true, true, true),
         };
-        await story.TurnTo((await story.Officer.PostAsJsonAsync($"/api/clues/{story.Clue}/case", request, HouseJson.Options).Done()).Id());
+        await story.TurnTo((await story.Officer.PostAsJsonAsync($"/api/clues/{story.Clue}/case", request, StoredJson.Options).Done()).Id());
         await story.Act(story.Leader, "approve-filing", new { opinion = "同意立案" });
         await story.Act(story.Officer, "begin-investigation", new { noConflict = true });
     }

@@ -138,5 +138,5 @@ public sealed class SkippedRuleTests(SqliteHost host) : IClassFixture<SqliteHost
     }
 
     private static async Task<string> Findings(CaseStory story) =>
-        JsonSerializer.Serialize(await story.Leader.Read($"/api/cases/{story.Case}/quality"), HouseJson.Options);
+        JsonSerializer.Serialize(await story.Leader.Read($"/api/cases/{story.Case}/quality"), StoredJson.Options);
 }

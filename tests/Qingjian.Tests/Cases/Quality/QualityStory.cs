@@ -148,7 +148,7 @@ internal static class QualityStory
     /// <returns>Code of the refusal; null when it was done.</returns>
     public static async Task<string?> Try(this HttpClient who, string thing, string act, object body)
     {
-        var json = JsonSerializer.SerializeToNode(body, HouseJson.Options)!.AsObject();
+        var json = JsonSerializer.SerializeToNode(body, StoredJson.Options)!.AsObject();
         json["version"] = (await who.Json(thing))["version"]!.GetValue<long>();
         using var answer = await who.PostAsJsonAsync($"{thing}/{act}", json);
         return answer.IsSuccessStatusCode ? null : (await answer.Content.ReadFromJsonAsync<JsonNode>()).Text("code");

@@ -19,7 +19,7 @@ namespace Qingjian.Tests.Cases.Quality;
 /// <summary>The arithmetic of quality, without a house.</summary>
 public sealed class ScoringRuleTests
 {
-    private static readonly HouseOptions House = new() { LawFolder = LawFolder.Shipped };
+    private static readonly StorageOptions House = new() { LawFolder = LawFolder.Shipped };
     private static readonly ScoringRules Rules = new ScoringLaw(Options.Create(House)).On(new(2026, 11, 1)).Body;
 
     [Fact]

@@ -57,7 +57,7 @@ public sealed partial class SummaryTests(SqliteHost host) : IClassFixture<Sqlite
             ["receiver"] = "吕桐",
             ["refusedToSign"] = false,
         };
-        foreach (var (name, value) in JsonSerializer.SerializeToNode(but, HouseJson.Options)!.AsObject())
+        foreach (var (name, value) in JsonSerializer.SerializeToNode(but, StoredJson.Options)!.AsObject())
             body[name] = value?.DeepClone();
         return story.Officer.PostAsJsonAsync($"/api/clues/{story.Clue}/spot-penalty", body);
     }

@@ -14,7 +14,7 @@ public sealed class CrimeHintTests
 {
     private static readonly string Folder = Path.Combine(HostFixture.Repository, "law");
     private static readonly DateOnly Day = new(2026, 9, 8);
-    private static readonly LawTable<CrimeTriggers> Table = new(new HouseOptions { LawFolder = Folder }, "crime-triggers");
+    private static readonly LawTable<CrimeTriggers> Table = new(new StorageOptions { LawFolder = Folder }, "crime-triggers");
     private static readonly LawVersion<CrimeTriggers> Rules = Table.On(Day);
     private static readonly CrimeFacts Oxygen = new("V003", Day, "w01018", 880, 50, false, []);
 
@@ -37,7 +37,7 @@ public sealed class CrimeHintTests
                     {
                         Cause = $"{example!["cause"] ?? Oxygen.Cause}",
                     },
-                    example["figures"].Deserialize<CrimeFigures>(HouseJson.Options)!
+                    example["figures"].Deserialize<CrimeFigures>(StoredJson.Options)!
                 )
                 .Where(hint => hint.Reached)
                 .Select(hint => hint.Code)

@@ -7,7 +7,7 @@ namespace Qingjian.Tests.Fixtures.BothStores;
 /// <summary>The empty house on PostgreSQL that gets the questions of all stories, one at a time.</summary>
 internal static class SecondStore
 {
-    private static readonly Lazy<Task<HouseStore>> House = new(Open);
+    private static readonly Lazy<Task<MainDatabase>> House = new(Open);
     private static readonly SemaphoreSlim Free = new(1);
     private static readonly Dictionary<Type, DbContextOptions> Known = [];
 
@@ -28,14 +28,14 @@ internal static class SecondStore
         return Known[context] = builder.Options;
     }
 
-    private static async Task<HouseStore> Open()
+    private static async Task<MainDatabase> Open()
     {
         // Nothing is written there.
         var folder = AppContext.BaseDirectory;
-        var database = await PreparedHouse.Copy(StorageKind.Postgres, folder);
+        var database = await PreparedInstallation.Copy(StorageKind.Postgres, folder);
         return new(
             Options.Create(
-                new HouseOptions
+                new StorageOptions
                 {
                     Kind = StorageKind.Postgres,
                     Folder = folder,

@@ -58,7 +58,7 @@ internal sealed class Holdings(HostFixture host, List<Held> rows)
 
     public static async Task<List<string[]>> Query(HostFixture host, string sql)
     {
-        await using var connection = await host.Services.GetRequiredService<HouseStore>().Open(default);
+        await using var connection = await host.Services.GetRequiredService<MainDatabase>().Open(default);
         await using var command = connection.CreateCommand();
         command.CommandText = sql;
         await using var reader = await command.ExecuteReaderAsync();

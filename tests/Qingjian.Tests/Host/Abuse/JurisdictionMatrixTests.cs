@@ -34,7 +34,7 @@ public sealed class CountiesHost() : ReleasedHost(StorageKind.Embedded)
         where T : class, IStateful<TState>
         where TState : struct, Enum
     {
-        if (!typeof(IOfHouse).IsAssignableFrom(typeof(T)))
+        if (!typeof(IInstallationWide).IsAssignableFrom(typeof(T)))
             all[stateMachine.AuditPrefix] = (await this.Bear(stateMachine, Enum.GetValues<TState>()[0])).Id;
     }
 }

@@ -72,14 +72,14 @@ public abstract class DefaultBackupTests(HostFixture host) : IDisposable
             else
                 File.WriteAllText(Path.Combine(real, "partition"), "1");
         }
-        var disks = new Disks(host.Services.GetRequiredService<HouseStore>()) { Blocks = blocks, Mounts = OtherDisk.Mount(host, "/b", device, type).Mounts };
+        var disks = new Disks(host.Services.GetRequiredService<MainDatabase>()) { Blocks = blocks, Mounts = OtherDisk.Mount(host, "/b", device, type).Mounts };
         (disks.IsOnOtherDisk("/b/qingjian"), disks.SharesRoomWithData("/b/qingjian")).ShouldBe((other, false));
         (disks.IsOnOtherDisk("/backup"), disks.SharesRoomWithData("/backup")).ShouldBe((false, true));
     }
 
     private async Task ItIsRestoredWithoutAKey()
     {
-        var database = host.Services.GetRequiredService<HouseStore>().Kind == StorageKind.Postgres ? PostgresServer.NewDatabase() : null;
+        var database = host.Services.GetRequiredService<MainDatabase>().Kind == StorageKind.Postgres ? PostgresServer.NewDatabase() : null;
         string[] copy = [.. host.CommandSettings, $"--Storage:Folder={Path.Combine(outside, "restored")}", $"--Storage:ConnectionString={database}"];
         (await CommandLine.Run(["restore", host.BackupFolder, .. copy])).ShouldBe(0);
         string[] backUp = ["backup", Path.Combine(outside, "of-copy"), "--plain", .. copy];
@@ -146,7 +146,7 @@ public abstract class DefaultBackupTests(HostFixture host) : IDisposable
 
     private async Task NewKeysInPlaceOfLostOnesHideNoBackup()
     {
-        var (keys, away) = (host.Services.GetRequiredService<HouseStore>().SealingKeys, Path.Combine(host.Folder, "tmp", "lost"));
+        var (keys, away) = (host.Services.GetRequiredService<MainDatabase>().SealingKeys, Path.Combine(host.Folder, "tmp", "lost"));
         Directory.Move(keys, away);
         await File.WriteAllTextAsync(Path.Combine(Directory.CreateDirectory(keys).FullName, "key-new.xml"), "<key/>");
         (await After(10)).GetProperty("backups")[0].Text("fault").ShouldContain("数据目录可能丢失过");
@@ -173,7 +173,7 @@ public abstract class DefaultBackupTests(HostFixture host) : IDisposable
     private async Task<JsonElement> After(int minutes)
     {
         host.Clock.Advance(TimeSpan.FromMinutes(minutes));
-        await using (var scope = host.Services.AsHouse())
+        await using (var scope = host.Services.AsSystem())
             await scope.ServiceProvider.GetRequiredService<BackUpOnSchedule>().Run(default);
         return await admin.Read("/api/backups");
     }

@@ -24,7 +24,7 @@ public abstract class RestoredCopyTests(HostFixture host) : MessageScenes(host)
 {
     private const string ConfirmPath = "/api/backups/confirm-restore";
 
-    private HouseStore Store => Host.Services.GetRequiredService<HouseStore>();
+    private MainDatabase Store => Host.Services.GetRequiredService<MainDatabase>();
     private int GatewayPort => Host.Services.GetRequiredService<GatewayService>().Port;
 
     [Theory]

@@ -54,7 +54,7 @@ public abstract class ScheduledBackupTests(HostFixture host) : IDisposable
         (StateOf(late, "health"), StateOf(late, "drilling")).ShouldBe(("sound", "faulty"));
         Directory.GetFileSystemEntries(Path.Combine(host.Folder, "tmp"), "backup-*").ShouldBeEmpty();
 
-        var sealing = host.Services.GetRequiredService<HouseStore>().SealingKeys;
+        var sealing = host.Services.GetRequiredService<MainDatabase>().SealingKeys;
         Directory.Move(sealing, sealing + "-away");
         Newest(await After<BackUpOnSchedule>(10)).Text("fault").ShouldContain("没有密封密钥");
         Directory.Move(sealing + "-away", sealing);
@@ -147,7 +147,7 @@ public abstract class ScheduledBackupTests(HostFixture host) : IDisposable
         where TJob : IRecurring
     {
         host.Clock.Advance(TimeSpan.FromMinutes(minutes));
-        await using (var scope = host.Services.AsHouse())
+        await using (var scope = host.Services.AsSystem())
             await scope.ServiceProvider.GetRequiredService<TJob>().Run(default);
         return await View();
     }

@@ -21,7 +21,7 @@ public sealed class SecondPlaceHost() : HostFixture(StorageKind.Embedded)
 [Trait("run", "full")]
 public sealed class WaitingCopyTests(SecondPlaceHost host) : IClassFixture<SecondPlaceHost>
 {
-    private HouseStore Store => host.Services.GetRequiredService<HouseStore>();
+    private MainDatabase Store => host.Services.GetRequiredService<MainDatabase>();
 
     private Task Release() => host.Services.GetRequiredService<ReadOnlyCopy>().ReleaseIfConfirmed(default);
 
@@ -33,7 +33,7 @@ public sealed class WaitingCopyTests(SecondPlaceHost host) : IClassFixture<Secon
         await host.Services.GetRequiredService<WatchClockHold>().Look(default);
         await RestoreMark.Leave(Store, now, now, default);
         await host.Restart(_ => File.WriteAllText(checkpoint, "of the original"));
-        host.Services.GetRequiredService<HouseLog>().Sign();
+        host.Services.GetRequiredService<LocalEvidenceLog>().Sign();
         Directory.GetFiles(host.Place).Select(File.ReadAllText).ShouldBe(["of the original"]);
 
         await host.Restart(_ => host.Clock.Set(now.AddYears(-1)));
@@ -49,7 +49,7 @@ public sealed class WaitingCopyTests(SecondPlaceHost host) : IClassFixture<Secon
         (await host.InScope(all => all.GetRequiredService<PlatformDb>().NextNumber("test", "", now.Year, default))).ShouldBeGreaterThan(100_000);
         File.ReadAllText(Directory.GetFiles(host.Place, "checkpoint.before-*").ShouldHaveSingleItem()).ShouldBe("of the original");
         await host.Services.GetRequiredService<Sequencer>().Reopen(default);
-        host.Services.GetRequiredService<HouseLog>().Sign();
+        host.Services.GetRequiredService<LocalEvidenceLog>().Sign();
         File.ReadAllText(checkpoint).ShouldStartWith("qingjian.localhost/evidence");
     }
 }

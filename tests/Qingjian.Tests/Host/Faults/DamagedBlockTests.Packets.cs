@@ -126,13 +126,13 @@ public abstract partial class DamagedBlockTests
         logger.Deliver([Feed.Dust(plant.Mn, Ten.AddMinutes(minute))]);
     }
 
-    private Task<HouseReport> Check() => host.Services.GetRequiredService<CheckHouse>().Run(default);
+    private Task<IntegrityReport> Check() => host.Services.GetRequiredService<CheckIntegrity>().Run(default);
 
     private async Task Change(long chunk, string assignment)
     {
-        if (host.Services.GetRequiredService<HouseStore>() is { Kind: StorageKind.Postgres } house)
+        if (host.Services.GetRequiredService<MainDatabase>() is { Kind: StorageKind.Postgres } database)
         {
-            await house.Postgres.Sql($"UPDATE monitoring.raw_chunk SET {assignment} WHERE first = {chunk}").Run(default);
+            await database.Postgres.Sql($"UPDATE monitoring.raw_chunk SET {assignment} WHERE first = {chunk}").Run(default);
             return;
         }
         foreach (var path in Directory.GetFiles(host.Folder, "raw-*.db"))

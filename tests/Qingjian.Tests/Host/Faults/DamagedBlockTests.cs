@@ -64,9 +64,9 @@ public abstract partial class DamagedBlockTests(HostFixture host)
 
     private async Task Damage()
     {
-        if (host.Services.GetRequiredService<HouseStore>() is { Kind: StorageKind.Postgres } house)
+        if (host.Services.GetRequiredService<MainDatabase>() is { Kind: StorageKind.Postgres } database)
         {
-            await house.Postgres.Sql("UPDATE monitoring.reading_block SET hours = substr(hours, 9)").Run(default);
+            await database.Postgres.Sql("UPDATE monitoring.reading_block SET hours = substr(hours, 9)").Run(default);
             return;
         }
         foreach (var path in Directory.GetFiles(host.Folder, "readings-*.db"))

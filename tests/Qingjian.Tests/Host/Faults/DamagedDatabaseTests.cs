@@ -16,7 +16,7 @@ namespace Qingjian.Tests.Host.Faults;
 /// <summary>One table of the main database becomes unreadable while the program runs.</summary>
 public abstract class DamagedDatabaseTests(HostFixture host)
 {
-    private protected HouseStore Store => host.Services.GetRequiredService<HouseStore>();
+    private protected MainDatabase Store => host.Services.GetRequiredService<MainDatabase>();
 
     [Fact]
     public async Task All_work_stops_and_every_page_says_to_restore_also_after_a_restart()

@@ -25,7 +25,7 @@ public sealed class LostDatabaseTests(SqliteHost host) : IClassFixture<SqliteHos
         using var page = await visitor.GetAsync("/");
         page.StatusCode.ShouldBe(HttpStatusCode.ServiceUnavailable);
         (await page.Content.ReadAsStringAsync()).ShouldContain("从备份恢复");
-        (await lost.Services.GetRequiredService<HouseStore>().HasTable("platform_migration", default)).ShouldBeFalse();
+        (await lost.Services.GetRequiredService<MainDatabase>().HasTable("platform_migration", default)).ShouldBeFalse();
         File.Exists(Path.Combine(lost.Folder, DatabaseDamage.Mark)).ShouldBeFalse();
     }
 
@@ -35,7 +35,7 @@ public sealed class LostDatabaseTests(SqliteHost host) : IClassFixture<SqliteHos
         var above = Directory.CreateTempSubdirectory("qingjian-lost-");
         await File.WriteAllTextAsync(Path.Combine(above.CreateSubdirectory("data-backup/auto").FullName, "format"), "");
         var folder = Path.Combine(above.FullName, "data");
-        await using (var app = House.Build([$"--Storage:Folder={folder}", $"--Storage:LawFolder={Path.Combine(HostFixture.Repository, "law")}"]))
+        await using (var app = CompositionRoot.Build([$"--Storage:Folder={folder}", $"--Storage:LawFolder={Path.Combine(HostFixture.Repository, "law")}"]))
             (await Should.ThrowAsync<DataFolderException>(app.Start)).Message.ShouldContain($"qingjian restore {folder}-backup");
         File.Exists(Path.Combine(folder, "house.db")).ShouldBeFalse();
         above.Delete(recursive: true);

@@ -143,9 +143,9 @@ public sealed class TornWritesOfHouseData : TornWriteTests
 {
     private protected override List<int> Write(string folder, IEnumerable<int> numbers)
     {
-        using var house = new HouseStore(Options.Create(new HouseOptions { Folder = folder }));
-        house.Prove(default).GetAwaiter().GetResult();
-        using var connection = (SqliteConnection)house.Open(default).GetAwaiter().GetResult();
+        using var database = new MainDatabase(Options.Create(new StorageOptions { Folder = folder }));
+        database.Prove(default).GetAwaiter().GetResult();
+        using var connection = (SqliteConnection)database.Open(default).GetAwaiter().GetResult();
         // So that it really closes.
         SqliteConnection.ClearPool(connection);
         Ask("CREATE TABLE IF NOT EXISTS thing (number INTEGER PRIMARY KEY); CREATE TABLE IF NOT EXISTS record (number INTEGER PRIMARY KEY)");

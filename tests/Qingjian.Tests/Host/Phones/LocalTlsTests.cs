@@ -109,7 +109,7 @@ public sealed class LocalTlsTests(PhoneHost host, OfficeHost office) : IClassFix
     public void The_authority_is_kept_for_its_owner_alone_and_vouches_for_one_name_or_address()
     {
         var authority = host.Services.GetRequiredService<LocalAuthorities>().At(IPAddress.Loopback);
-        var again = new LocalAuthority(PhoneHost.Name, host.Services.GetRequiredService<HouseStore>(), host.Clock);
+        var again = new LocalAuthority(PhoneHost.Name, host.Services.GetRequiredService<MainDatabase>(), host.Clock);
         again.Fingerprint.ShouldBe(authority.Fingerprint);
         if (!OperatingSystem.IsWindows())
             File.GetUnixFileMode(Path.Combine(host.Folder, "keys", "tls", $"{PhoneHost.Name}.pem")).ShouldBe(UnixFileMode.UserRead | UnixFileMode.UserWrite);
@@ -119,7 +119,7 @@ public sealed class LocalTlsTests(PhoneHost host, OfficeHost office) : IClassFix
         Believed(names => names.AddDnsName("other.test")).ShouldBeFalse();
         Believed(names => names.AddIpAddress(IPAddress.Loopback)).ShouldBeFalse();
 
-        authority = again = new("192.0.2.5", host.Services.GetRequiredService<HouseStore>(), host.Clock);
+        authority = again = new("192.0.2.5", host.Services.GetRequiredService<MainDatabase>(), host.Clock);
         Believed(names => names.AddIpAddress(IPAddress.Parse("192.0.2.5"))).ShouldBeTrue();
         Believed(names => names.AddIpAddress(IPAddress.Parse("192.0.2.6"))).ShouldBeFalse();
         Believed(names => names.AddIpAddress(IPAddress.IPv6Loopback)).ShouldBeFalse();

@@ -70,7 +70,7 @@ public sealed class BackupSettingTests(BackingUpOnSqlite host) : IClassFixture<B
 
         Directory.Move(place, place + "-away");
         await Grow();
-        host.Services.GetRequiredService<HouseLog>().State.ShouldBe(LogState.Open);
+        host.Services.GetRequiredService<LocalEvidenceLog>().State.ShouldBe(LogState.Open);
         (await admin.Read("/api/settings/checkpoint")).GetProperty("away").GetBoolean().ShouldBeTrue();
         (await admin.Read("/api/system-health"))
             .GetProperty("parts")
@@ -85,7 +85,7 @@ public sealed class BackupSettingTests(BackingUpOnSqlite host) : IClassFixture<B
             using var form = new MultipartFormDataContent { { new StringContent($"a,b\n1,{Guid.NewGuid()}"), "file", "数据.csv" } };
             await admin.PostAsync("/api/files", form).Done();
             await sequencer.CatchUp(default);
-            await sequencer.SignUpTo(host.Services.GetRequiredService<HouseLog>().InFolder!.Size - 1, default);
+            await sequencer.SignUpTo(host.Services.GetRequiredService<LocalEvidenceLog>().InFolder!.Size - 1, default);
         }
     }
 

@@ -116,7 +116,7 @@ public sealed class SettingsOfClusterTests
             await using var worker = new BareProgram(database, folder, "worker", "worker", key);
             await web.Start();
             await worker.Start();
-            await using var scope = web.Get<IServiceScopeFactory>().AsHouse();
+            await using var scope = web.Get<IServiceScopeFactory>().AsSystem();
             var change = new SettingChange(0, "测试") { Secrets = { ["Site:PublicAddress"] = "https://sthjj.example.test" } };
             await scope.ServiceProvider.GetRequiredService<SettingsStore>().Save(Qingjian.Platform.SettingsPage.SiteSettings.Address, change, default);
 

@@ -15,7 +15,7 @@ internal static class EveryColumn
     private static readonly string[] Keys = ["id", "notebook_id,n", "notebook_id,file_id"];
 
     /// <summary>What the check of the rows finds.</summary>
-    public static Task<IReadOnlyList<HouseFault>> Faults(HostFixture host) =>
+    public static Task<IReadOnlyList<IntegrityFault>> Faults(HostFixture host) =>
         host.InScope(async scope =>
         {
             var check = new RowCheck(scope.GetRequiredService<PlatformDb>());
@@ -26,7 +26,7 @@ internal static class EveryColumn
     /// <summary>Each column in turn is changed in a row of each table, and put back: the check names that row and that column, and else nothing.</summary>
     public static async Task IsWatched(HostFixture host, params string[] tables)
     {
-        await using var connection = await host.Services.GetRequiredService<HouseStore>().Open(default);
+        await using var connection = await host.Services.GetRequiredService<MainDatabase>().Open(default);
         var rows = new List<Row>();
         foreach (var table in tables)
             rows.Add(await First(connection, table));

@@ -32,7 +32,7 @@ internal sealed class Flips(int seed)
     }
 
     /// <summary>What is seen while a bit of the column is changed in one of the rows, and the key of that row.</summary>
-    public async Task<(string Key, T Seen)> InRow<T>(HouseStore store, string table, string key, string column, Func<Task<T>> look)
+    public async Task<(string Key, T Seen)> InRow<T>(MainDatabase store, string table, string key, string column, Func<Task<T>> look)
     {
         await using var connection = await store.Open(default);
         var rows = new List<(object Key, object Value)>();
@@ -57,7 +57,7 @@ internal sealed class Flips(int seed)
     }
 
     /// <summary>As whoever owns the database can: takes away the triggers that refuse changes of audit records.</summary>
-    public static async Task UnguardAudit(HouseStore store)
+    public static async Task UnguardAudit(MainDatabase store)
     {
         await using var connection = await store.Open(default);
         await using var drop = Command(

@@ -25,7 +25,7 @@ namespace Qingjian.Tests.Host.Tampering;
 
 /// <summary>One house with a sealed and amended record. A hundred bits are changed one by one, in files, rows, log, bundle and backup: each is found,
 /// and its place is named. The long form changes a thousand on each store.</summary>
-[Drives(typeof(AskHouseCheck))]
+[Drives(typeof(RequestIntegrityCheck))]
 public abstract class TamperTests(HostFixture host)
 {
     private sealed record Scene(string Record, byte[] Bundle);
@@ -54,7 +54,7 @@ public abstract class TamperTests(HostFixture host)
     public async Task Changed_bits_in_45_rows_are_found_at_their_rows()
     {
         await Whole();
-        var store = host.Services.GetRequiredService<HouseStore>();
+        var store = host.Services.GetRequiredService<MainDatabase>();
         Kept.Sum(kept => kept.Columns.Length).ShouldBe(45);
         foreach (var (table, key, named, columns) in Kept)
         foreach (var column in Round([.. columns], columns.Length))
@@ -70,7 +70,7 @@ public abstract class TamperTests(HostFixture host)
     {
         await Whole();
         await EveryColumn.IsWatched(host, "platform_file", "matters_inspection", "matters_inspection_photo", "matters_inspection_amendment");
-        var (row, places) = await flips.InRow(host.Services.GetRequiredService<HouseStore>(), "matters_inspection_photo", "id", "name", Places);
+        var (row, places) = await flips.InRow(host.Services.GetRequiredService<MainDatabase>(), "matters_inspection_photo", "id", "name", Places);
         places.ShouldBe([$"matters_inspection_photo/{row}"]);
     }
 
@@ -78,7 +78,7 @@ public abstract class TamperTests(HostFixture host)
     public async Task A_row_that_is_gone_and_one_that_was_slipped_in_are_found_and_a_new_start_does_not_vouch_for_them()
     {
         await Whole();
-        await using var connection = await host.Services.GetRequiredService<HouseStore>().Open(default);
+        await using var connection = await host.Services.GetRequiredService<MainDatabase>().Open(default);
         await using var rename = Flips.Command(connection, "UPDATE matters_inspection_amendment SET id = 'x' || id");
         await using var undo = Flips.Command(connection, "UPDATE matters_inspection_amendment SET id = substr(id, 2)");
         await rename.ExecuteNonQueryAsync();
@@ -224,7 +224,7 @@ public abstract class TamperTests(HostFixture host)
         (await officer.PostAsync("/api/evidence/check", null)).StatusCode.ShouldBe(HttpStatusCode.Forbidden);
         (await auditor.PostAsync("/api/evidence/check", null)).StatusCode.ShouldBe(HttpStatusCode.OK);
         (await auditor.PostAsync("/api/evidence/check", null).Code()).ShouldBe("check-running");
-        var (_, code) = await flips.InRow(host.Services.GetRequiredService<HouseStore>(), "matters_inspection", "id", "sealed_text", () => host.InScope(
+        var (_, code) = await flips.InRow(host.Services.GetRequiredService<MainDatabase>(), "matters_inspection", "id", "sealed_text", () => host.InScope(
                 async all =>
                 {
                     await all.GetRequiredService<RunHouseChecks>().Run(default);
@@ -243,11 +243,11 @@ public abstract class TamperTests(HostFixture host)
         await host.InScope(all => all.GetRequiredService<AuditBatches>().Next(default));
         var sequencer = host.Services.GetRequiredService<Sequencer>();
         await sequencer.CatchUp(default);
-        await sequencer.SignUpTo(host.Services.GetRequiredService<HouseLog>().Current!.Size - 1, default);
-        (await host.Services.GetRequiredService<CheckHouse>().Run(default)).Faults.ShouldBeEmpty();
+        await sequencer.SignUpTo(host.Services.GetRequiredService<LocalEvidenceLog>().Current!.Size - 1, default);
+        (await host.Services.GetRequiredService<CheckIntegrity>().Run(default)).Faults.ShouldBeEmpty();
     }
 
-    private async Task<List<string>> Places() => [.. (await host.Services.GetRequiredService<CheckHouse>().Run(default)).Faults.Select(fault => fault.Place)];
+    private async Task<List<string>> Places() => [.. (await host.Services.GetRequiredService<CheckIntegrity>().Run(default)).Faults.Select(fault => fault.Place)];
 
     private Task<Scene> Set() => Scenes.GetValue(host, _ => Inspect());
 

@@ -185,7 +185,7 @@ public sealed class TelemetryTests(WatchedHost host) : IClassFixture<WatchedHost
     {
         var http = new DefaultHttpContext { Connection = { RemoteIpAddress = IPAddress.Parse(peer) }, Request = { Host = new(asked) } };
         http.Request.Headers.Authorization = brought;
-        MetricsDoor.Admits(http, token).ShouldBe(admitted);
+        MetricsEndpoint.Admits(http, token).ShouldBe(admitted);
     }
 
     [Theory]

@@ -48,7 +48,7 @@ public abstract class CountingTests(ReleasedHost host)
     public async Task What_the_database_counts_is_what_the_rows_come_to_one_by_one()
     {
         await SmallCity.Build(host);
-        await using var scope = host.Services.AsHouse();
+        await using var scope = host.Services.AsSystem();
         var shared = scope.ServiceProvider.GetRequiredService<SharedDimensions>();
         var spared = 0;
         foreach (var dataset in scope.ServiceProvider.GetServices<IDataset>().OfType<IStoredDataset>())
@@ -77,7 +77,7 @@ public abstract class CountingTests(ReleasedHost host)
     [Fact]
     public async Task The_warm_up_gets_an_answer_to_each_of_its_questions_and_writes_nothing()
     {
-        var store = host.Services.GetRequiredService<HouseStore>();
+        var store = host.Services.GetRequiredService<MainDatabase>();
         var (before, asked) = (await Audited(), 0);
         using var warmUp = ActivatorUtilities.CreateInstance<WarmUp>(host.Services);
         (await warmUp.AskAll(() => Task.FromResult(asked++), default)).ShouldBeEmpty();

@@ -341,7 +341,7 @@ public abstract partial class EvaluationTests(HostFixture host)
             Number(await who.GetAsync($"/api{cell.Path}").Done(), "total").ShouldBe(cell.Rows, cell.Path);
     }
 
-    private static async Task<T> Read<T>(HttpClient who, string path) => (await who.GetAsync(path).Done()).Deserialize<T>(HouseJson.Options)!;
+    private static async Task<T> Read<T>(HttpClient who, string path) => (await who.GetAsync(path).Done()).Deserialize<T>(StoredJson.Options)!;
 
     private static decimal Number(JsonElement of, string field) => of.GetProperty(field).GetDecimal();
 

@@ -117,7 +117,7 @@ public sealed partial class PublicityOnSqlite
         files.Single(each => each != cells)["处罚种类"].ShouldBe("罚款;吊销许可证件;责令停产整治");
 
         // What an earlier version sealed on the same day keeps the headings with which it was sent.
-        await Host.Services.GetRequiredService<HouseStore>().Execute("UPDATE insight_credit_batch SET fields_on = NULL", default);
+        await Host.Services.GetRequiredService<MainDatabase>().Execute("UPDATE insight_credit_batch SET fields_on = NULL", default);
         foreach (var batch in await story.Things("信用报送"))
         {
             using var xlsx = new MemoryStream(await story.Legal.GetByteArrayAsync($"{batch}/file"));

@@ -205,7 +205,7 @@ public class FollowAlarmTests
                     var (next, events) = FollowAlarm.To(rule, state, feed, Start.AddMinutes(cut), Law.Book.Calendar);
                     pieces.AddRange(events);
                     // As the store keeps it between two starts.
-                    state = JsonSerializer.Deserialize<AlarmState>(JsonSerializer.Serialize(next, HouseJson.Options), HouseJson.Options)!;
+                    state = JsonSerializer.Deserialize<AlarmState>(JsonSerializer.Serialize(next, StoredJson.Options), StoredJson.Options)!;
                 }
                 return whole.SequenceEqual(pieces) && end.SameAs(state);
             })

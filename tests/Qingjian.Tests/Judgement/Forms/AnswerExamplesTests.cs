@@ -28,8 +28,8 @@ public class AnswerExamplesTests
         foreach (var question in file["questions"]!.AsArray())
         foreach (var (name, value) in file["usual"]!.AsObject())
             question![name] ??= value?.DeepClone();
-        var form = new FormDefinition("F", "清单", "1", [], file["questions"].Deserialize<List<FormQuestion>>(HouseJson.Options)!);
-        var examples = file["cases"].Deserialize<List<Example>>(HouseJson.Options)!;
+        var form = new FormDefinition("F", "清单", "1", [], file["questions"].Deserialize<List<FormQuestion>>(StoredJson.Options)!);
+        var examples = file["cases"].Deserialize<List<Example>>(StoredJson.Options)!;
         examples.ShouldNotBeEmpty();
         foreach (var example in examples)
         {
@@ -54,7 +54,7 @@ public class AnswerExamplesTests
             """{"id":"a","group":"","question":"问","how":"","evidence":[],"answerType":"yes_no_na","violationCodes":[],"evidenceOnNo":false,"key":true,"""
             + """ "unit":null,"choices":[],"shownWhen":{"item":"b","answers":["no"]},"article":null,"says":null,"factor":null,"sameAs":null}""";
         JsonSerializer
-            .Serialize(JsonSerializer.Deserialize<FormQuestion>(stored, HouseJson.Options), HouseJson.Options)
+            .Serialize(JsonSerializer.Deserialize<FormQuestion>(stored, StoredJson.Options), StoredJson.Options)
             .ShouldBe(stored.Replace(" ", "", StringComparison.Ordinal));
     }
 }

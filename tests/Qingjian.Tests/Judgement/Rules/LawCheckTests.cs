@@ -81,9 +81,9 @@ public sealed class LawCheckTests
     [Fact]
     public void The_tables_of_the_rooms_say_the_same()
     {
-        var house = new HouseOptions { LawFolder = LawFolder.Shipped };
-        new LawTable<JsonElement>(house, "disclosure-items").On(Law.Day).Trust.ShouldBe("text");
-        new LawTable<JsonElement>(house, "task-steps").All.ShouldAllBe(version => version.Setting && version.Trust == "memory");
+        var storage = new StorageOptions { LawFolder = LawFolder.Shipped };
+        new LawTable<JsonElement>(storage, "disclosure-items").On(Law.Day).Trust.ShouldBe("text");
+        new LawTable<JsonElement>(storage, "task-steps").All.ShouldAllBe(version => version.Setting && version.Trust == "memory");
     }
 
     [Fact]

@@ -371,7 +371,7 @@ public abstract class ComplaintTests(HostFixture host)
     [Fact]
     public void A_reward_follows_its_table()
     {
-        var law = new RewardLaw(Options.Create(new HouseOptions()));
+        var law = new RewardLaw(Options.Create(new StorageOptions()));
         var table = law.On(new DateOnly(2026, 11, 18));
         using var file = JsonDocument.Parse(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "law", table.Path)));
         foreach (var example in file.RootElement.GetProperty("examples").EnumerateArray())

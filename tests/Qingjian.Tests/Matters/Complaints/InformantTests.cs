@@ -68,7 +68,7 @@ public abstract class InformantTests(HostFixture host)
         var (code, id) = await Send(stranger, lead, "河边", "有味", "孙满仓");
         await lead.Take($"/api/complaints/{id}", "accept", new { matter = "有味", enterpriseId = scene.EnterpriseId }).Done();
         // What is known of stored texts holds for the whole process, so each store has a door of its own.
-        var store = host.Services.GetRequiredService<HouseStore>();
+        var store = host.Services.GetRequiredService<MainDatabase>();
         var door = store.Kind == StorageKind.Embedded ? "602室" : "703室";
         var (text, place) = ($"砂场扬尘，孙满仓路过看见，家住梧桐巷41号2单元{door}，回13955506789。", $"梧桐巷41号2单元{door}对面的砂场");
         var clue = await host.InScope(async scope =>
@@ -156,7 +156,7 @@ public abstract class InformantTests(HostFixture host)
         var scene = await MattersScene.Set(host);
         using var stranger = host.Stranger();
         using var lead = await scene.Lead();
-        var store = host.Services.GetRequiredService<HouseStore>();
+        var store = host.Services.GetRequiredService<MainDatabase>();
         await store.Execute("UPDATE registry_enterprise SET contact_phone = '0914-2388123' WHERE id = @p0", default, scene.EnterpriseId);
         var firm = await store.Rows("SELECT name FROM registry_enterprise WHERE id = @p0", row => row.GetString(0), default, scene.EnterpriseId);
         const string text = "夜里冒烟，该厂电话0914 2388123没人接，请回13955507777",
@@ -285,7 +285,7 @@ public abstract class InformantTests(HostFixture host)
         }
 
         bool Stored(byte[] content) =>
-            File.Exists(FileStore.PathOf(host.Services.GetRequiredService<HouseStore>(), Convert.ToHexStringLower(SHA256.HashData(content))));
+            File.Exists(FileStore.PathOf(host.Services.GetRequiredService<MainDatabase>(), Convert.ToHexStringLower(SHA256.HashData(content))));
 
         static byte[] Picture(int more) => [.. MattersScene.Png, .. RandomNumberGenerator.GetBytes(more)];
     }
@@ -350,7 +350,7 @@ public abstract class InformantTests(HostFixture host)
     private async Task Whole()
     {
         await host.Services.GetRequiredService<Sequencer>().CatchUp(default);
-        (await host.InScope(scope => scope.GetRequiredService<CheckHouse>().Run(default))).Faults.ShouldBeEmpty();
+        (await host.InScope(scope => scope.GetRequiredService<CheckIntegrity>().Run(default))).Faults.ShouldBeEmpty();
     }
 
     private static async Task<(string Code, string Id)> Send(HttpClient stranger, HttpClient lead, string place, string text, string? name = null)

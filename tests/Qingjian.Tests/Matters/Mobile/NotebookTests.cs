@@ -152,10 +152,10 @@ public abstract partial class NotebookTests(HostFixture host)
         var receipt = (await first.Submit()).GetProperty("receipt");
         (await first.Submit()).GetProperty("receipt").ToString().ShouldBe(receipt.ToString());
         var (index, at) = (receipt.GetProperty("logIndex").GetInt64(), receipt.GetProperty("at").GetDateTimeOffset().ToUnixTimeMilliseconds());
-        using var house = RSA.Create();
-        house.ImportSubjectPublicKeyInfo(Convert.FromBase64String(outing.Wang.Enrolled.Text("receiptKey")), out _);
+        using var installation = RSA.Create();
+        installation.ImportSubjectPublicKeyInfo(Convert.FromBase64String(outing.Wang.Enrolled.Text("receiptKey")), out _);
         var said = Encoding.UTF8.GetBytes($"qingjian-receipt\n{first.Id}\n{first.Head}\n{index}\n{at}");
-        house.VerifyData(said, Convert.FromBase64String(receipt.Text("signature")), HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1).ShouldBeTrue();
+        installation.VerifyData(said, Convert.FromBase64String(receipt.Text("signature")), HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1).ShouldBeTrue();
 
         var zip = await outing.Lead.GetByteArrayAsync($"/api/evidence/inspection/{record.Text("id")}/bundle");
         var report = new VerificationReport();
@@ -164,7 +164,7 @@ public abstract partial class NotebookTests(HostFixture host)
         (await anybody.GetStringAsync($"/api/log/entry/{index}")).ShouldContain(first.Head);
         zip.AsSpan().IndexOf(second.Files[later]).ShouldBeGreaterThan(0);
         Encoding.UTF8.GetString(zip).ShouldContain("不在笔录签名的范围内");
-        (await host.Services.GetRequiredService<CheckHouse>().Run(default)).Faults.ShouldBeEmpty();
+        (await host.Services.GetRequiredService<CheckIntegrity>().Run(default)).Faults.ShouldBeEmpty();
         await EveryColumn.IsWatched(host, "matters_phone", "matters_notebook", "matters_notebook_note", "matters_notebook_file", "matters_inspection_photo");
     }
 

@@ -30,9 +30,9 @@ internal sealed class TestPhone(HttpClient officer, ECDsa key, JsonElement enrol
     /// <summary>For the house, in base64.</summary>
     public string Wrap(byte[] secret)
     {
-        using var house = RSA.Create();
-        house.ImportSubjectPublicKeyInfo(Convert.FromBase64String(enrolled.Text("sealingKey")), out _);
-        return Convert.ToBase64String(house.Encrypt(secret, RSAEncryptionPadding.OaepSHA256));
+        using var installation = RSA.Create();
+        installation.ImportSubjectPublicKeyInfo(Convert.FromBase64String(enrolled.Text("sealingKey")), out _);
+        return Convert.ToBase64String(installation.Encrypt(secret, RSAEncryptionPadding.OaepSHA256));
     }
 
     public static byte[] Seal(byte[] secret, byte[] plain, string place)

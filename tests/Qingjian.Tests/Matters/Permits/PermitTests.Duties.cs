@@ -51,9 +51,9 @@ public abstract partial class PermitTests
         (await Rows(neighbour, "dues?q=存表")).ShouldBeEmpty();
 
         // Only a change that the program does not know of shows that the list reads the stored rows.
-        await host.Services.GetRequiredService<HouseStore>().Execute($"DELETE FROM matters_permit_due_row WHERE enterprise_id = '{id}'", default);
+        await host.Services.GetRequiredService<MainDatabase>().Execute($"DELETE FROM matters_permit_due_row WHERE enterprise_id = '{id}'", default);
         (await Rows(later, "dues?q=存表水泥")).ShouldBeEmpty();
-        await host.Services.GetRequiredService<HouseStore>().Execute("DELETE FROM platform_job_pass WHERE queue = 'permit-due'", default);
+        await host.Services.GetRequiredService<MainDatabase>().Execute("DELETE FROM platform_job_pass WHERE queue = 'permit-due'", default);
 
         async Task<List<string>> Same()
         {

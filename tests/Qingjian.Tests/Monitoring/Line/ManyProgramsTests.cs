@@ -51,7 +51,7 @@ public sealed class ManyProgramsTests : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         MasterKey.Make(Key);
-        database = (await PreparedHouse.Copy(StorageKind.Postgres, folder))!;
+        database = (await PreparedInstallation.Copy(StorageKind.Postgres, folder))!;
     }
 
     [Fact]
@@ -256,7 +256,7 @@ public sealed class ManyProgramsTests : IAsyncLifetime
 
     private static async Task Run(Member at, string sql)
     {
-        await using var command = at.Get<HouseStore>().Postgres.CreateCommand(sql);
+        await using var command = at.Get<MainDatabase>().Postgres.CreateCommand(sql);
         await command.ExecuteNonQueryAsync();
     }
 

@@ -18,10 +18,10 @@ public sealed class ManyWritersTests
     private const long Nov22 = 1795276800000,
         Day = 86_400_000;
 
-    private static HouseStore House(string database) =>
+    private static MainDatabase House(string database) =>
         new(
             Options.Create(
-                new HouseOptions
+                new StorageOptions
                 {
                     Kind = StorageKind.Postgres,
                     ConnectionString = database,
@@ -53,9 +53,9 @@ public sealed class ManyWritersTests
 
     private static Task<T> Beside<T>(Func<T> work) => Task.Factory.StartNew(work, default, TaskCreationOptions.LongRunning, TaskScheduler.Default);
 
-    private static object? Ask(HouseStore house, string sql)
+    private static object? Ask(MainDatabase database, string sql)
     {
-        using var command = house.Postgres.CreateCommand(sql);
+        using var command = database.Postgres.CreateCommand(sql);
         return command.ExecuteScalar();
     }
 
@@ -64,9 +64,9 @@ public sealed class ManyWritersTests
     public async Task What_comes_to_two_gateways_at_once_is_stored_once_and_a_reader_skips_nothing()
     {
         const int rounds = 40;
-        using var house = House(PostgresServer.NewDatabase());
-        var stores = await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => Beside(() => new PostgresRawStore(house.Postgres, house))));
-        Should.Throw<UnfitStoreException>(() => new PostgresRawStore(house.Postgres));
+        using var database = House(PostgresServer.NewDatabase());
+        var stores = await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => Beside(() => new PostgresRawStore(database.Postgres, database))));
+        Should.Throw<UnfitStoreException>(() => new PostgresRawStore(database.Postgres));
         var writing = Task.WhenAll(
             Enumerable
                 .Range(0, 2)
@@ -105,9 +105,9 @@ public sealed class ManyWritersTests
     [Fact]
     public async Task One_worker_archives_the_hour_that_another_corrects_and_no_correction_is_lost()
     {
-        using var house = House(PostgresServer.NewDatabase());
-        using PostgresReadingStore one = new(house.Postgres, house),
-            two = new(house.Postgres, house);
+        using var database = House(PostgresServer.NewDatabase());
+        using PostgresReadingStore one = new(database.Postgres, database),
+            two = new(database.Postgres, database);
         var correcting = Beside(() =>
         {
             var packer = new PartPacker();
@@ -130,14 +130,14 @@ public sealed class ManyWritersTests
     [Fact]
     public void A_gateway_that_froze_in_its_turn_is_ended_and_a_line_that_broke_costs_no_packet()
     {
-        using var house = House(PostgresServer.NewDatabase());
-        using var store = new PostgresRawStore(house.Postgres, house);
-        using var frozen = new PostgresWriter(house.Postgres, PostgresWriter.Raw, house);
+        using var database = House(PostgresServer.NewDatabase());
+        using var store = new PostgresRawStore(database.Postgres, database);
+        using var frozen = new PostgresWriter(database.Postgres, PostgresWriter.Raw, database);
         var transaction = frozen.Begin(frozen.Turn);
         store.Commit(Batch(("A", Nov22)));
         Should.Throw<NpgsqlException>(transaction.Commit);
 
-        Ask(house, "SELECT pg_terminate_backend(pid, 10000) FROM pg_stat_activity WHERE application_name = 'qingjian raw' AND datname = current_database()");
+        Ask(database, "SELECT pg_terminate_backend(pid, 10000) FROM pg_stat_activity WHERE application_name = 'qingjian raw' AND datname = current_database()");
         store.Commit(Batch(("B", Nov22)));
         store.LastChunk.ShouldBe(2);
     }
@@ -146,23 +146,23 @@ public sealed class ManyWritersTests
     [Fact]
     public async Task Nothing_is_answered_or_handed_on_that_no_standby_has()
     {
-        using var house = House(PostgresServer.Apart("standby"));
-        using PostgresRawStore one = new(house.Postgres, house),
-            two = new(house.Postgres, house);
+        using var database = House(PostgresServer.Apart("standby"));
+        using PostgresRawStore one = new(database.Postgres, database),
+            two = new(database.Postgres, database);
         one.Commit(Batch(("A", Nov22)));
         two.Commit(Batch(("A", Nov22)));
-        Ask(house, "ALTER SYSTEM SET synchronous_standby_names = 'absent'");
-        Ask(house, "SELECT pg_reload_conf()");
+        Ask(database, "ALTER SYSTEM SET synchronous_standby_names = 'absent'");
+        Ask(database, "SELECT pg_reload_conf()");
         // The server takes a moment to begin waiting.
         while (await Cancelled(() => one.Prove(0)) is null) { }
 
         (await Cancelled(() => one.Commit(Batch(("A", Nov22 + 1))))).ShouldBeOfType<StoreException>();
-        Ask(house, "SELECT count(*) FROM monitoring.raw_packet").ShouldBe(2L);
+        Ask(database, "SELECT count(*) FROM monitoring.raw_packet").ShouldBe(2L);
         (await Cancelled(() => two.Commit(Batch(("A", Nov22 + 1))))).ShouldBeOfType<StoreException>();
         (await Cancelled(() => two.Next(1))).ShouldBeOfType<StoreException>();
 
-        Ask(house, "ALTER SYSTEM RESET synchronous_standby_names");
-        Ask(house, "SELECT pg_reload_conf()");
+        Ask(database, "ALTER SYSTEM RESET synchronous_standby_names");
+        Ask(database, "SELECT pg_reload_conf()");
         var again = Batch(("A", Nov22 + 1));
         two.Commit(again);
         again.Entries[0].Outcome.ShouldBe(RawOutcome.Repeat);
@@ -172,7 +172,7 @@ public sealed class ManyWritersTests
         {
             var done = Beside(() => Record.Exception(work));
             while (await Task.WhenAny(done, Task.Delay(20)) != done)
-                Ask(house, "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'");
+                Ask(database, "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'");
             return await done;
         }
     }
@@ -180,14 +180,14 @@ public sealed class ManyWritersTests
     [Fact]
     public void Lanes_go_on_from_the_one_cursor_and_back_and_a_worker_who_wakes_writes_nothing()
     {
-        using var house = House(PostgresServer.NewDatabase());
+        using var database = House(PostgresServer.NewDatabase());
         var lane = Lanes.From([Lanes.Of("A")]);
         var rest = new Lanes(Lanes.All.Bits & ~lane.Bits);
-        using (var alone = new PostgresReadingStore(house.Postgres))
+        using (var alone = new PostgresReadingStore(database.Postgres))
             alone.Write([], 7, Nov22);
         using (
-            PostgresReadingStore sleeper = new(house.Postgres, house),
-                other = new(house.Postgres, house)
+            PostgresReadingStore sleeper = new(database.Postgres, database),
+                other = new(database.Postgres, database)
         )
         {
             var before = sleeper.PlacesOf(lane);
@@ -199,9 +199,9 @@ public sealed class ManyWritersTests
             sleeper.ReadAll(PeriodKind.Hour, 0, long.MaxValue).ShouldHaveSingleItem().Cells().ShouldHaveSingleItem().Code.ShouldBe("a21026");
         }
         SpinWait.SpinUntil(() =>
-            Ask(house, "SELECT count(*) FROM pg_stat_activity WHERE application_name = 'qingjian readings' AND datname = current_database()") is 0L
+            Ask(database, "SELECT count(*) FROM pg_stat_activity WHERE application_name = 'qingjian readings' AND datname = current_database()") is 0L
         );
-        using var again = new PostgresReadingStore(house.Postgres);
+        using var again = new PostgresReadingStore(database.Postgres);
         (again.Cursor, again.PlacesOf(Lanes.All).Lack("A", 10), again.PlacesOf(Lanes.All).Behind(9)).ShouldBe((8, false, rest));
 
         static IncomingReading Hour(string mn)

@@ -53,7 +53,7 @@ public abstract class ClockHoldTests(HostFixture host) : IAsyncLifetime
     private async Task StartAt(DateTimeOffset time, string sql = "SELECT 1")
     {
         await Look();
-        using var store = new HouseStore(Get<IOptions<HouseOptions>>());
+        using var store = new MainDatabase(Get<IOptions<StorageOptions>>());
         await host.Restart(services =>
         {
             host.Clock.Set(time);

@@ -48,9 +48,9 @@ internal sealed class BareProgram : IAsyncDisposable
     {
         await using var turn = await host.Services.TakeTurnToStart(_ => { }, default);
         // The tables of a whole house would be those of a newer version to it.
-        if (!await Get<HouseStore>().HasTable("platform_migration", default))
+        if (!await Get<MainDatabase>().HasTable("platform_migration", default))
             await Get<Migrations>().Run(default);
-        await host.Services.JoinHouse(_ => { }, default);
+        await host.Services.JoinInstallation(_ => { }, default);
         await host.StartAsync();
     }
 
@@ -58,7 +58,7 @@ internal sealed class BareProgram : IAsyncDisposable
 
     public async Task Enter(int entries)
     {
-        await using var scope = host.Services.AsHouse();
+        await using var scope = host.Services.AsSystem();
         var act = new Act("test.act", "case", NewId.Make(), "测试");
         for (var step = 0; step < entries; step++)
             act.Enter("case.step", new { step });

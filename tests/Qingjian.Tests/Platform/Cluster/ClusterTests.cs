@@ -52,7 +52,7 @@ public sealed class ClusterTests : IAsyncLifetime
     [Trait("run", "long")]
     public async Task A_house_that_was_served_alone_goes_on_as_a_cluster_and_outlives_its_first_machine()
     {
-        database = Kept((await PreparedHouse.Copy(StorageKind.Postgres, folder))!);
+        database = Kept((await PreparedInstallation.Copy(StorageKind.Postgres, folder))!);
         var first = await Start("first", null);
         var (old, film) = (Table(100), Table(3 * SharedContents.Piece));
         using var before = await first.As(Role.EnforcementOfficer, "611002");
@@ -97,7 +97,7 @@ public sealed class ClusterTests : IAsyncLifetime
 
     private async Task NothingIsMigratedBesideOlderPrograms(Whole running)
     {
-        await running.Services.GetRequiredService<HouseStore>().Postgres.Sql("DELETE FROM platform_migration WHERE number = 200").Run(default);
+        await running.Services.GetRequiredService<MainDatabase>().Postgres.Sql("DELETE FROM platform_migration WHERE number = 200").Run(default);
         (await Should.ThrowAsync<UnfitStoreException>(() => Start("newer", "web"))).Message.ShouldContain("（one、site、two、worker）");
     }
 
@@ -150,8 +150,8 @@ public sealed class ClusterTests : IAsyncLifetime
         all.ShouldAllBe(each => !Knows(each));
         (await admin.PostAsJsonAsync("/api/calendar/", year)).EnsureSuccessStatusCode();
         await Until(() => all.All(Knows));
-        var house = at.Services.GetRequiredService<HouseStore>();
-        await Until(() => house.Postgres.Sql("SELECT count(*) FROM platform_outbox WHERE told_at IS NULL").Value() is 0L);
+        var database = at.Services.GetRequiredService<MainDatabase>();
+        await Until(() => database.Postgres.Sql("SELECT count(*) FROM platform_outbox WHERE told_at IS NULL").Value() is 0L);
     }
 
     private static bool Knows(Whole program) => program.Services.GetRequiredService<ILawInForce>().Book.Calendar.Years.Any(year => year.Year == 2031);
@@ -200,14 +200,14 @@ public sealed class ClusterTests : IAsyncLifetime
         await Until(() => workers.Sum(each => each.Runs) > 0);
         var (leader, next) = workers[0].Runs > 0 ? (workers[0], workers[1]) : (workers[1], workers[0]);
         var (ran, job) = (leader.Runs, web.Get<Jobs>().Kinds.Single(kind => kind.Type == typeof(BareProgram.Count)));
-        web.Get<Jobs>().AskHouse(job);
+        web.Get<Jobs>().AskInstallation(job);
         await Until(() => leader.Runs > ran);
         (await next.Get<Jobs>().RunDue(job.Type, null, default)).ShouldBeFalse();
         (next.Runs, web.Runs).ShouldBe((0, 0));
 
-        var (log, sequencer) = (web.Get<HouseLog>(), web.Get<Sequencer>());
+        var (log, sequencer) = (web.Get<LocalEvidenceLog>(), web.Get<Sequencer>());
         var older = await Signed(300);
-        var writer = workers.Single(each => each.Get<HouseLog>().IsWritten);
+        var writer = workers.Single(each => each.Get<LocalEvidenceLog>().IsWritten);
         var other = workers.Single(each => each != writer);
         await writer.Stop();
         if (writer != leader)
@@ -221,15 +221,15 @@ public sealed class ClusterTests : IAsyncLifetime
         ConsistencyProof
             .Verify(Sha256TreeHash.Instance, older.Size, older.Root, newer.Size, newer.Root, log.Current!.Consistency(older.Size, newer.Size))
             .ShouldBeTrue();
-        (await web.Get<CheckHouse>().Run(default)).Faults.ShouldBeEmpty();
+        (await web.Get<CheckIntegrity>().Run(default)).Faults.ShouldBeEmpty();
 
         // A database that has lost what was signed, as after a change to a server that lagged.
         await Until(() =>
-            File.ReadAllText(Path.Combine(other.Get<HouseLog>().SecondPlace, "checkpoint")).Contains(newer.Root.ToBase64(), StringComparison.Ordinal)
+            File.ReadAllText(Path.Combine(other.Get<LocalEvidenceLog>().SecondPlace, "checkpoint")).Contains(newer.Root.ToBase64(), StringComparison.Ordinal)
         );
-        await web.Get<HouseStore>().Postgres.Sql("DELETE FROM platform_log_head").Run(default);
+        await web.Get<MainDatabase>().Postgres.Sql("DELETE FROM platform_log_head").Run(default);
         await web.Enter(1);
-        await Until(() => other.Get<HouseLog>() is { State: LogState.Broken, IsWritten: false });
+        await Until(() => other.Get<LocalEvidenceLog>() is { State: LogState.Broken, IsWritten: false });
         log.Current!.Head().ShouldBeNull();
 
         async Task<Qingjian.Evidence.Notes.Checkpoint> Signed(int entries)
@@ -274,13 +274,13 @@ public sealed class ClusterTests : IAsyncLifetime
     [Trait("run", "long")]
     public async Task An_export_of_one_program_is_followed_and_fetched_at_another_and_is_in_no_dump()
     {
-        database = Kept((await PreparedHouse.Copy(StorageKind.Postgres, folder))!);
+        database = Kept((await PreparedInstallation.Copy(StorageKind.Postgres, folder))!);
         var (one, two) = (await Start("one", "web"), await Start("two", "web"));
         using var here = await one.As(Role.EnforcementLead);
         using var there = At(two, here);
         here.DefaultRequestHeaders.Add("Prefer", "respond-async, wait=0");
         const string cases = "/api/cases/export?format=csv";
-        await using var session = await one.Services.GetRequiredService<HouseStore>().Postgres.OpenConnectionAsync(default);
+        await using var session = await one.Services.GetRequiredService<MainDatabase>().Postgres.OpenConnectionAsync(default);
         await session.Sql("BEGIN; LOCK TABLE matters_case").Run(default);
         var (cancelled, kept) = ((await here.Read(cases)).Id(), (await here.Read(cases)).Id());
         (await there.Read(ExportsModule.Root)).EnumerateArray().Select(each => each.Text("state")).ShouldBe(["running", "running"]);

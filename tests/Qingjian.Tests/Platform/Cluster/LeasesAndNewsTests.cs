@@ -12,9 +12,9 @@ namespace Qingjian.Tests.Platform.Cluster;
 public sealed class LeasesAndNewsTests : IDisposable
 {
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
-    private readonly HouseStore house = new(
+    private readonly MainDatabase database = new(
         Options.Create(
-            new HouseOptions
+            new StorageOptions
             {
                 Kind = StorageKind.Postgres,
                 ConnectionString = PostgresServer.NewDatabase(),
@@ -26,8 +26,8 @@ public sealed class LeasesAndNewsTests : IDisposable
     [Fact]
     public async Task A_lease_has_one_holder_and_passes_on_when_his_line_breaks()
     {
-        await using Leases one = new(house, Named("one")),
-            two = new(house, Named("two"));
+        await using Leases one = new(database, Named("one")),
+            two = new(database, Named("two"));
         var first = (await one.TryTake("log", default)).ShouldNotBeNull();
         (await one.TryTake("log", default)).ShouldBeNull();
         (await two.TryTake("log", default)).ShouldBeNull();
@@ -48,8 +48,8 @@ public sealed class LeasesAndNewsTests : IDisposable
     [Fact]
     public async Task News_reaches_the_others_and_a_broken_line_makes_them_look_at_everything()
     {
-        using NodeNews one = new(house, Named("one"), NullLogger<NodeNews>.Instance),
-            two = new(house, Named("two"), NullLogger<NodeNews>.Instance);
+        using NodeNews one = new(database, Named("one"), NullLogger<NodeNews>.Instance),
+            two = new(database, Named("two"), NullLogger<NodeNews>.Instance);
         var heard = Channel.CreateUnbounded<string?>();
         two.On("live.", topic => heard.Writer.TryWrite(topic));
         Task<string?> Next() => heard.Reader.ReadAsync().AsTask().WaitAsync(Patience);
@@ -72,12 +72,12 @@ public sealed class LeasesAndNewsTests : IDisposable
 
     private async Task Cut(string sessions)
     {
-        await using var cut = house.Postgres.CreateCommand(
+        await using var cut = database.Postgres.CreateCommand(
             "SELECT pg_terminate_backend(pid, 10000) FROM pg_stat_activity WHERE application_name LIKE $1 AND datname = current_database()"
         );
         cut.Parameters.Add(new() { Value = sessions });
         await cut.ExecuteNonQueryAsync();
     }
 
-    public void Dispose() => house.Dispose();
+    public void Dispose() => database.Dispose();
 }

@@ -20,7 +20,7 @@ public abstract class EnteredOnceTests(HostFixture host)
     private const int Rounds = 5,
         Senders = 4;
 
-    private HouseStore House => host.Services.GetRequiredService<HouseStore>();
+    private MainDatabase House => host.Services.GetRequiredService<MainDatabase>();
 
     [Fact]
     public async Task Copies_of_a_request_get_one_answer_also_after_a_restart_and_another_key_or_person_enters_another_thing()

@@ -89,7 +89,7 @@ public sealed class ReadingTurnsTests : IDisposable
 
     private static DefaultHttpContext Request(string path = "/api/cases", string method = "GET") => new() { Request = { Path = path, Method = method } };
 
-    private Task Ask(ReadingTurns house, HttpContext http) => house.Take(http, _ =>
+    private Task Ask(ReadingTurns installation, HttpContext http) => installation.Take(http, _ =>
         {
             Interlocked.Increment(ref begun);
             return answered.Task;

@@ -208,7 +208,7 @@ public abstract class SharedAnswerTests(HostFixture host)
 
     private async Task Plainly(string sql)
     {
-        await using var line = await host.Services.GetRequiredService<HouseStore>().Open(default);
+        await using var line = await host.Services.GetRequiredService<MainDatabase>().Open(default);
         await using var command = line.CreateCommand();
         command.CommandText = sql;
         (await command.ExecuteNonQueryAsync()).ShouldBe(1);

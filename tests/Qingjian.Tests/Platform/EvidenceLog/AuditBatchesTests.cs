@@ -11,7 +11,7 @@ namespace Qingjian.Tests.Platform.EvidenceLog;
 
 public abstract class AuditBatchesTests(StorageKind kind) : IDisposable
 {
-    private readonly EvidenceHouse _house = new(kind);
+    private readonly EvidenceInstallation _house = new(kind);
 
     public void Dispose()
     {
@@ -48,7 +48,7 @@ public abstract class AuditBatchesTests(StorageKind kind) : IDisposable
         var root = (await _house.Rows()).Single(r => r.Type == EntryTypes.AuditBatch).Sha256;
         await _house.InScope(async db =>
         {
-            await Flips.UnguardAudit(db.GetService<HouseStore>());
+            await Flips.UnguardAudit(db.GetService<MainDatabase>());
             return await db.Database.ExecuteSqlAsync($"UPDATE platform_audit SET person_name = '别人' WHERE position = 2");
         });
         var audit = await _house.InScope(db => db.Audit.AsNoTracking().OrderBy(r => r.Position).ToListAsync());

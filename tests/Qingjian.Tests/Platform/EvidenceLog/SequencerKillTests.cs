@@ -10,7 +10,7 @@ namespace Qingjian.Tests.Platform.EvidenceLog;
 public abstract class SequencerKillTests(StorageKind kind) : IDisposable
 {
     private static readonly int Kills = Campaign.Size(20, 50);
-    private readonly EvidenceHouse _house = new(kind);
+    private readonly EvidenceInstallation _house = new(kind);
 
     public void Dispose()
     {

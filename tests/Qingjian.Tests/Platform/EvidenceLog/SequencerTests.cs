@@ -11,9 +11,9 @@ namespace Qingjian.Tests.Platform.EvidenceLog;
 
 public abstract class SequencerTests(StorageKind kind) : IDisposable
 {
-    private readonly EvidenceHouse _house = new(kind);
+    private readonly EvidenceInstallation _house = new(kind);
 
-    private protected EvidenceHouse House => _house;
+    private protected EvidenceInstallation House => _house;
 
     public void Dispose()
     {

@@ -12,7 +12,7 @@ namespace Qingjian.Tests.Platform.Facts;
 /// <summary>All names of types and members that the running program writes into rows, one line for each place.</summary>
 internal static class StoredNames
 {
-    private static readonly JsonSerializerOptions Json = new(HouseJson.Options) { TypeInfoResolver = new DefaultJsonTypeInfoResolver() };
+    private static readonly JsonSerializerOptions Json = new(StoredJson.Options) { TypeInfoResolver = new DefaultJsonTypeInfoResolver() };
 
     public static IEnumerable<string> Of(IServiceProvider services)
     {

@@ -58,7 +58,7 @@ public abstract class CatchUpTests(HostFixture host)
         await host.Restart();
         (await EntryOf(host, step)).ShouldBeNull();
 
-        await host.Services.GetRequiredService<HouseStore>().Execute("DELETE FROM platform_data_migration WHERE number = 2", default);
+        await host.Services.GetRequiredService<MainDatabase>().Execute("DELETE FROM platform_data_migration WHERE number = 2", default);
         await host.Restart();
         (await EntryOf(host, step)).ShouldNotBeNull();
     }

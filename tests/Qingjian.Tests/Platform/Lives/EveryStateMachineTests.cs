@@ -241,7 +241,7 @@ public sealed class EveryStateMachineTests(SqliteHost host) : IClassFixture<Sqli
                 await Expect(route, $"{state}, older page", Place, entity.Id, entity.Version - 1, "理由", (409, "changed-by-other"));
                 if (route.NeedsReason)
                     await Expect(route, $"{state}, no reason", Place, entity.Id, entity.Version, " ", (422, "reason-missing"));
-                if (entity is not IOfHouse)
+                if (entity is not IInstallationWide)
                     await Expect(route, $"{state}, of another city", "610100", entity.Id, entity.Version, "理由", (404, "not-found"));
             }
         }

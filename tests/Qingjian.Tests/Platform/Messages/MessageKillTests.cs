@@ -13,16 +13,16 @@ namespace Qingjian.Tests.Platform.Messages;
 [Trait("run", "long")]
 public sealed class MessageKillTests : IDisposable
 {
-    private readonly EvidenceHouse house = new(StorageKind.Embedded);
+    private readonly EvidenceInstallation installation = new(StorageKind.Embedded);
 
-    public void Dispose() => house.Dispose();
+    public void Dispose() => installation.Dispose();
 
     [Fact]
     public async Task A_kill_between_commit_and_sending_loses_nothing()
     {
         var port = Ports.Free();
-        await house.Start(run: false);
-        await house.InScope(async db =>
+        await installation.Start(run: false);
+        await installation.InScope(async db =>
         {
             db.Channels.Add(
                 new MessageChannel
@@ -51,7 +51,7 @@ public sealed class MessageKillTests : IDisposable
             return 0;
         });
         // Gone right after the commit: nobody has heard the fact yet.
-        await house.Stop(crash: true);
+        await installation.Stop(crash: true);
 
         using (var program = Start())
         {
@@ -72,7 +72,7 @@ public sealed class MessageKillTests : IDisposable
 
     private long Attempts()
     {
-        using var connection = new SqliteConnection($"Data Source={Path.Combine(house.Folder, "house.db")};Mode=ReadOnly;Pooling=False");
+        using var connection = new SqliteConnection($"Data Source={Path.Combine(installation.Folder, "house.db")};Mode=ReadOnly;Pooling=False");
         connection.Open();
         using var command = connection.CreateCommand();
         command.CommandText = "SELECT COALESCE(MAX(attempts), 0) FROM platform_outside_message WHERE fault IS NOT NULL";
@@ -92,7 +92,7 @@ public sealed class MessageKillTests : IDisposable
 
     private Process Start()
     {
-        string[] settings = [.. house.Settings.Where(s => s.Value is not null).Select(s => $"--{s.Key}={s.Value}")];
+        string[] settings = [.. installation.Settings.Where(s => s.Value is not null).Select(s => $"--{s.Key}={s.Value}")];
         return Process.Start(
             new ProcessStartInfo(
                 "dotnet",

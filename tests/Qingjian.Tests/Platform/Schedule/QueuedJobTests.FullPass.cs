@@ -124,7 +124,7 @@ public abstract partial class QueuedJobTests
 
     private async Task<List<string>> RunAll()
     {
-        var (jobs, store) = (host.Services.GetRequiredService<Jobs>(), host.Services.GetRequiredService<HouseStore>());
+        var (jobs, store) = (host.Services.GetRequiredService<Jobs>(), host.Services.GetRequiredService<MainDatabase>());
         foreach (var job in jobs.Kinds.Where(kind => kind.Type.IsAssignableTo(typeof(QueuedJob))))
             await jobs.Run(job.Type, null, default);
         jobs.Runs.Select(run => run.Fault).OfType<string>().ShouldBeEmpty();

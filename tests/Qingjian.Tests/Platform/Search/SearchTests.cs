@@ -131,8 +131,8 @@ public abstract class SearchTests(HostFixture host)
         using var lead = await scene.Lead();
         var id = (await Order(lead, "QT78", "旧版本存下的鸭棚")).Id();
         await lead.Take($"/api/complaints/{id}", "accept", new { matter = "鸭粪直排", enterpriseId = scene.EnterpriseId }).Done();
-        var (house, written) = (host.Services.GetRequiredService<HouseStore>(), await Rows());
-        await house.Execute("DELETE FROM platform_search", default);
+        var (database, written) = (host.Services.GetRequiredService<MainDatabase>(), await Rows());
+        await database.Execute("DELETE FROM platform_search", default);
         (await Find(lead, "鸭棚")).Each("hits", "id").ShouldBeEmpty();
         await host.Migrate(DataMigration.SearchIndex);
         await host.Migrate(DataMigration.SearchIndex);
@@ -141,7 +141,7 @@ public abstract class SearchTests(HostFixture host)
 
         Task<List<string>> Rows() =>
             host
-                .Services.GetRequiredService<HouseStore>()
+                .Services.GetRequiredService<MainDatabase>()
                 .Rows("SELECT thing || thing_id || area || words FROM platform_search", row => row.GetString(0), default);
     }
 

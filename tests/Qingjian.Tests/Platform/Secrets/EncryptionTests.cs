@@ -82,7 +82,7 @@ public abstract class EncryptionTests(HostFixture host)
         (await host.InScope(all => all.GetRequiredService<PlatformDb>().Audit.AnyAsync(row => row.Kind == "data-key.done"))).ShouldBeTrue();
         // The story of the penalty seeds a sealed record past the log; nothing else is at fault.
         var seeded = await host.InScope(all => all.GetRequiredService<MattersDb>().Inspections.SingleAsync(record => record.Id != planted.Record));
-        var faults = (await host.Services.GetRequiredService<CheckHouse>().Run(default)).Faults;
+        var faults = (await host.Services.GetRequiredService<CheckIntegrity>().Run(default)).Faults;
         faults
             .Select(fault => $"{fault.Place} {fault.What}")
             .ShouldBe([$"matters_inspection/{seeded.Id} 封存的笔录的摘要不在存证日志里", $"matters_inspection/{seeded.Id} 封存的笔录与摘要不符"]);
@@ -95,7 +95,7 @@ public abstract class EncryptionTests(HostFixture host)
         var (read, written, damaged) = (box.Seal("read"), box.Seal("written"), box.Seal("damaged")[..^4]);
         await Sql("INSERT INTO matters_informant (id, sealed_name, sealed_phone) VALUES ('1', @p0, @p1)", written, damaged);
         var column = await host.InScope(all => Task.FromResult(EncryptedColumn.All(all).Single(each => each.Name == "matters_informant.sealed_name")));
-        await using (var connection = await host.Services.GetRequiredService<HouseStore>().Open(default))
+        await using (var connection = await host.Services.GetRequiredService<MainDatabase>().Open(default))
             (await column.Exchange(connection, ["1"], read, box.Seal("read"), default)).ShouldBeFalse();
 
         await Rotate("aes");
@@ -152,7 +152,7 @@ public abstract class EncryptionTests(HostFixture host)
     public async Task The_database_refuses_to_change_or_remove_an_audit_record()
     {
         List<string> attempts = ["UPDATE platform_audit SET title = ''", "DELETE FROM platform_audit WHERE position = 1", "DELETE FROM platform_audit"];
-        if (host.Services.GetRequiredService<HouseStore>().Kind == StorageKind.Postgres)
+        if (host.Services.GetRequiredService<MainDatabase>().Kind == StorageKind.Postgres)
             attempts.Add("TRUNCATE platform_audit");
         foreach (var attempt in attempts)
             (await Should.ThrowAsync<DbException>(Sql(attempt))).Message.ShouldContain("never changed or removed");
@@ -215,7 +215,7 @@ public abstract class EncryptionTests(HostFixture host)
 
     private async Task Sql(string text, params object[] values)
     {
-        await using var connection = await host.Services.GetRequiredService<HouseStore>().Open(default);
+        await using var connection = await host.Services.GetRequiredService<MainDatabase>().Open(default);
         await using var command = Flips.Command(connection, text, values);
         await command.ExecuteNonQueryAsync();
     }

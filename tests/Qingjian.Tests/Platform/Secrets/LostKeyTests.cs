@@ -59,7 +59,7 @@ public sealed class LostKeyTests(SqliteHost host) : IClassFixture<SqliteHost>
             File.Move(file, Path.Combine(keys, Path.GetRelativePath(aside, file)));
         await host.Restart();
         (await Figures()).ShouldBe(("齐全", "齐全"));
-        host.Services.GetRequiredService<HouseLog>().State.ShouldBe(LogState.Open);
+        host.Services.GetRequiredService<LocalEvidenceLog>().State.ShouldBe(LogState.Open);
         (await Release()).ShouldBe(1);
         Held().Count.ShouldBe(1);
         using var again = await host.As(Role.EnforcementLead);

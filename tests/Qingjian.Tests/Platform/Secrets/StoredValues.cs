@@ -15,7 +15,7 @@ internal static class StoredValues
     /// <summary>Every text and blob that is not empty, with table and column.</summary>
     public static async Task<List<(string Column, string Value)>> Stored(this HostFixture host)
     {
-        var store = host.Services.GetRequiredService<HouseStore>();
+        var store = host.Services.GetRequiredService<MainDatabase>();
         await using var connection = await store.Open(default);
         var names =
             store.Kind == StorageKind.Embedded

@@ -17,7 +17,7 @@ public sealed class MigrationTests : IDisposable
     public async Task An_empty_store_is_migrated_once_and_a_changed_or_newer_one_is_refused(StorageKind kind)
     {
         var database = kind == StorageKind.Postgres ? PostgresServer.NewDatabase() : null;
-        await PreparedHouse.Migrate(kind, folder, database);
+        await PreparedInstallation.Migrate(kind, folder, database);
         var applied = await Applied();
         var other = kind == StorageKind.Postgres ? ".sqlite.sql" : ".postgres.sql";
         var files = Directory
@@ -26,20 +26,20 @@ public sealed class MigrationTests : IDisposable
         applied.Count.ShouldBe(files.Count());
 
         await Task.Delay(5);
-        await PreparedHouse.Migrate(kind, folder, database);
+        await PreparedInstallation.Migrate(kind, folder, database);
         (await Applied()).ShouldBe(applied);
 
         await Change("UPDATE platform_migration SET digest = 'x' || digest WHERE module = 'matters' AND number = 1");
-        (await Should.ThrowAsync<InvalidOperationException>(() => PreparedHouse.Migrate(kind, folder, database))).Message.ShouldContain(
+        (await Should.ThrowAsync<InvalidOperationException>(() => PreparedInstallation.Migrate(kind, folder, database))).Message.ShouldContain(
             "was changed after it ran"
         );
         await Change("UPDATE platform_migration SET digest = substr(digest, 2) WHERE module = 'matters' AND number = 1");
         await Change(
             "INSERT INTO platform_migration SELECT module, 9999, name, digest, applied_at FROM platform_migration WHERE module = 'matters' AND number = 1"
         );
-        (await Should.ThrowAsync<UnfitStoreException>(() => PreparedHouse.Migrate(kind, folder, database))).Message.ShouldContain("请使用新版本启动");
+        (await Should.ThrowAsync<UnfitStoreException>(() => PreparedInstallation.Migrate(kind, folder, database))).Message.ShouldContain("请使用新版本启动");
         await Change("UPDATE platform_migration SET module = 'tomorrow' WHERE number = 9999");
-        (await Should.ThrowAsync<UnfitStoreException>(() => PreparedHouse.Migrate(kind, folder, database))).Message.ShouldContain("tomorrow");
+        (await Should.ThrowAsync<UnfitStoreException>(() => PreparedInstallation.Migrate(kind, folder, database))).Message.ShouldContain("tomorrow");
 
         async Task<List<string>> Applied()
         {

@@ -15,7 +15,7 @@ namespace Qingjian.Tests.Platform.Storage;
 [Trait("run", "full")]
 public sealed class PostgresVersionTests(PostgresHost host) : IClassFixture<PostgresHost>
 {
-    private HouseStore Store => host.Services.GetRequiredService<HouseStore>();
+    private MainDatabase Store => host.Services.GetRequiredService<MainDatabase>();
 
     [Fact]
     public async Task The_health_page_warns_of_an_old_server_only()
@@ -35,9 +35,9 @@ public sealed class PostgresVersionTests(PostgresHost host) : IClassFixture<Post
         var (database, user) = (PostgresServer.NewDatabase(), $"Bureau-{Environment.ProcessId}");
         PostgresServer.Ask(database, "GRANT CREATE ON SCHEMA public TO PUBLIC", $"CREATE ROLE \"{user}\" LOGIN");
         var own = $"{database};Username={user}";
-        using var store = new HouseStore(
+        using var store = new MainDatabase(
             Options.Create(
-                new HouseOptions
+                new StorageOptions
                 {
                     Kind = StorageKind.Postgres,
                     Folder = Store.Folder,

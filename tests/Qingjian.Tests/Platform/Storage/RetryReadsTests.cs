@@ -27,8 +27,8 @@ public sealed class RetryReadsTests(PostgresHost host) : IClassFixture<PostgresH
 
     private async Task EndLines()
     {
-        var house = host.Services.GetRequiredService<HouseStore>();
-        await using var own = new NpgsqlConnection(new NpgsqlConnectionStringBuilder(house.Postgres.ConnectionString) { Pooling = false }.ToString());
+        var database = host.Services.GetRequiredService<MainDatabase>();
+        await using var own = new NpgsqlConnection(new NpgsqlConnectionStringBuilder(database.Postgres.ConnectionString) { Pooling = false }.ToString());
         await own.OpenAsync();
         // The locks of the program's writers are another matter.
         await using var end = new NpgsqlCommand(

@@ -15,8 +15,8 @@ public sealed class SettingCheckTests
     public void A_value_out_of_range_is_refused_in_Chinese_under_the_name_of_its_setting()
     {
         Fault<MapOptions>("Map", "CacheMegabytes", "-1").ShouldBe("Map:CacheMegabytes 应在 0 到 16384 之间");
-        Fault<HouseOptions>("Storage", "ReserveMegabytes", "1").ShouldBe("Storage:ReserveMegabytes 不能小于 16");
-        Fault<HouseOptions>("Storage", "Folder", " ").ShouldBe("Storage:Folder 不能为空");
+        Fault<StorageOptions>("Storage", "ReserveMegabytes", "1").ShouldBe("Storage:ReserveMegabytes 不能小于 16");
+        Fault<StorageOptions>("Storage", "Folder", " ").ShouldBe("Storage:Folder 不能为空");
         Fault<HttpsOptions>("Https", "Address", "here").ShouldBe("Https:Address“here”不是 IP 地址");
     }
 

@@ -65,11 +65,11 @@ public abstract class SharedPrefixTests(HostFixture host)
 
         async Task Restore(DateTimeOffset now)
         {
-            var house = host.Services.GetRequiredService<HouseStore>();
-            await house.Execute("DELETE FROM platform_counter WHERE last > 100000", default);
-            await RestoreMark.Leave(house, backupAt, now, default);
-            await RestoreMark.Confirm(house, default);
-            await RestoreMark.Handle(house, now, default);
+            var database = host.Services.GetRequiredService<MainDatabase>();
+            await database.Execute("DELETE FROM platform_counter WHERE last > 100000", default);
+            await RestoreMark.Leave(database, backupAt, now, default);
+            await RestoreMark.Confirm(database, default);
+            await RestoreMark.Handle(database, now, default);
         }
     }
 

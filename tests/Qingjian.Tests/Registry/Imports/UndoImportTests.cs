@@ -87,7 +87,7 @@ public abstract class UndoImportTests(HostFixture host)
         (await Faults()).Except(seeded).ShouldBeEmpty();
 
         async Task<List<string>> Faults() =>
-            [.. (await host.Services.GetRequiredService<CheckHouse>().Run(default)).Faults.Select(fault => $"{fault.What} {fault.Subject}")];
+            [.. (await host.Services.GetRequiredService<CheckIntegrity>().Run(default)).Faults.Select(fault => $"{fault.What} {fault.Subject}")];
     }
 
     [Fact]
@@ -381,12 +381,12 @@ public abstract class UndoImportTests(HostFixture host)
 
     private Task<List<string>> Tables()
     {
-        var house = host.Services.GetRequiredService<HouseStore>();
+        var database = host.Services.GetRequiredService<MainDatabase>();
         var text =
-            house.Kind == StorageKind.Embedded
+            database.Kind == StorageKind.Embedded
                 ? "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite%'"
                 : "SELECT tablename::text FROM pg_tables WHERE schemaname = current_schema()";
-        return house.Rows(text, row => row.GetString(0), default);
+        return database.Rows(text, row => row.GetString(0), default);
     }
 
     // Every row of the rooms and of the inbox in clear, without what counts or dates its writes. Rows that wait for their import are none of them.
@@ -394,7 +394,7 @@ public abstract class UndoImportTests(HostFixture host)
     {
         await host.TellFacts();
         var tables = (await Tables()).Except([.. Logs, "registry_import_part"]);
-        await using var store = await host.Services.GetRequiredService<HouseStore>().Open(default);
+        await using var store = await host.Services.GetRequiredService<MainDatabase>().Open(default);
         HashSet<string> rows = [];
         foreach (
             var table in tables.Where(name => name is "platform_turn" or "platform_change_trace" || !name.StartsWith("platform_", StringComparison.Ordinal))

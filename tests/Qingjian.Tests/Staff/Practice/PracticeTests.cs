@@ -175,7 +175,7 @@ public abstract class PracticeTests(HostFixture host)
         }
     }
 
-    private static JsonElement Sent(params HotSpot[] spots) => JsonSerializer.SerializeToElement(spots, Qingjian.Platform.Storage.HouseJson.Options);
+    private static JsonElement Sent(params HotSpot[] spots) => JsonSerializer.SerializeToElement(spots, Qingjian.Platform.Storage.StoredJson.Options);
 
     private static async Task<HttpResponseMessage> Do(HttpClient who, string run, string act, object body)
     {

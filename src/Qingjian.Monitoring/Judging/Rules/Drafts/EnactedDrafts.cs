@@ -6,12 +6,12 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 
 /// <summary>Gives the drafts that were put in force to the law of this program, at whichever program that was done.</summary>
-internal sealed class EnactedDrafts(HouseStore house, LawInForce law, OwnLaw own, Node node, NodeNews news, ILogger<EnactedDrafts> log)
+internal sealed class EnactedDrafts(MainDatabase database, LawInForce law, OwnLaw own, Node node, NodeNews news, ILogger<EnactedDrafts> log)
     : KeptInStep("drafts", node, news, log)
 {
     protected override async Task Read(CancellationToken ct)
     {
-        var files = await house.Rows(
+        var files = await database.Rows(
             "SELECT path, text FROM monitoring_rule_draft WHERE state = @p0",
             row => new LawFile(row.GetString(0), Encoding.UTF8.GetBytes(row.GetString(1))),
             ct,

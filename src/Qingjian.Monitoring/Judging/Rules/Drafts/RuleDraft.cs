@@ -5,7 +5,7 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 
 /// <summary>规则草案: a law file that is not yet law. It is tried on past data before anybody puts it in force; then its text never changes.</summary>
-internal sealed class RuleDraft : IStateful<DraftState>, IOfHouse
+internal sealed class RuleDraft : IStateful<DraftState>, IInstallationWide
 {
     public required string Id { get; init; }
 

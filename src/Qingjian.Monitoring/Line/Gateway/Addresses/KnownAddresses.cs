@@ -31,9 +31,9 @@ internal sealed class KnownAddresses(IOptions<GatewayOptions> options)
     public bool MaySpeakTo(Station station, IPAddress peer) => Trusts(station.Mn, peer) || !station.AcceptWrongPassword && !confirmed.ContainsKey(station.Mn);
 
     /// <summary>Reads what has been confirmed.</summary>
-    public async Task Load(HouseStore house, CancellationToken ct)
+    public async Task Load(MainDatabase database, CancellationToken ct)
     {
-        var rows = await house.Rows("SELECT mn, address FROM monitoring_confirmed_address", row => (Mn: row.GetString(0), Address: row.GetString(1)), ct);
+        var rows = await database.Rows("SELECT mn, address FROM monitoring_confirmed_address", row => (Mn: row.GetString(0), Address: row.GetString(1)), ct);
         confirmed = rows.GroupBy(row => row.Mn, StringComparer.OrdinalIgnoreCase)
             .ToFrozenDictionary(group => group.Key, group => group.Select(row => IPAddress.Parse(row.Address)).ToFrozenSet(), StringComparer.OrdinalIgnoreCase);
         Interlocked.Increment(ref generation);
@@ -41,11 +41,11 @@ internal sealed class KnownAddresses(IOptions<GatewayOptions> options)
 }
 
 /// <summary>The addresses engineers have confirmed: read before the port opens, and when they change.</summary>
-internal sealed class LoadAddresses(HouseStore house, KnownAddresses addresses, Node node, NodeNews news, ILogger<LoadAddresses> log)
+internal sealed class LoadAddresses(MainDatabase database, KnownAddresses addresses, Node node, NodeNews news, ILogger<LoadAddresses> log)
     : KeptInStep("line.addresses", node, news, log),
         IStartsEarly
 {
     public Task StartingAsync(CancellationToken ct) => Renew(ct);
 
-    protected override Task Read(CancellationToken ct) => addresses.Load(house, ct);
+    protected override Task Read(CancellationToken ct) => addresses.Load(database, ct);
 }

@@ -229,7 +229,7 @@ internal sealed class PullBack(
 
     private async Task<IReadOnlyList<AskedBefore>> Before(Station station, int command, DateTime since, CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var from = BeijingTime.InstantOf(since);
         var rows = await scope
             .ServiceProvider.GetRequiredService<GatewayDb>()

@@ -33,7 +33,7 @@ internal sealed class StopsOfSources(IServiceScopeFactory scopes)
     /// <summary>Reads what is stopped since a moment.</summary>
     public async Task<Stopped> Read(DateTimeOffset since, CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var sources = scope.ServiceProvider.GetRequiredService<ISources>();
         var outlets = await sources.MonitoredOutlets(ct);
         var working = (await sources.Enterprises([.. outlets.Select(outlet => outlet.EnterpriseId)], ct))

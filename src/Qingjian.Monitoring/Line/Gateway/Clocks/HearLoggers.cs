@@ -3,7 +3,7 @@ using Qingjian.Platform.Clocks;
 namespace Qingjian.Monitoring.Line.Gateway.Clocks;
 
 /// <summary>Most loggers together are a witness of the time: when they are all off by the same amount, it is the clock of this machine that is off.</summary>
-internal sealed class HearLoggers(LinkBoard links, HouseClock houseClock, TimeProvider clock)
+internal sealed class HearLoggers(LinkBoard links, MachineClock machineClock, TimeProvider clock)
 {
     private const string Witness = "多数数采仪";
     private const int Fewest = 5;
@@ -12,10 +12,10 @@ internal sealed class HearLoggers(LinkBoard links, HouseClock houseClock, TimePr
     {
         var off = links.All.Select(link => link.ClockDifference).OfType<TimeSpan>().Order().ToList();
         var middle = off.Count == 0 ? TimeSpan.Zero : off[off.Count / 2];
-        var agreeing = off.Count(each => (each - middle).Duration() < HouseClock.Limit);
+        var agreeing = off.Count(each => (each - middle).Duration() < MachineClock.Limit);
         if (off.Count >= Fewest && agreeing * 3 >= off.Count * 2)
-            houseClock.Hear(Witness, clock.GetUtcNow() + middle);
+            machineClock.Hear(Witness, clock.GetUtcNow() + middle);
         else
-            houseClock.Forget(Witness);
+            machineClock.Forget(Witness);
     }
 }

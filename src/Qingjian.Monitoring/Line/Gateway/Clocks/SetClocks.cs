@@ -18,7 +18,7 @@ internal sealed class SetClocks(
     HearLoggers loggers,
     Node node,
     IOptions<GatewayOptions> options,
-    HouseClock houseClock,
+    MachineClock machineClock,
     ClockHold hold,
     TimeProvider clock,
     ILogger<SetClocks> log
@@ -79,7 +79,7 @@ internal sealed class SetClocks(
         {
             // A wrong clock of ours would be passed on to every logger. Theirs are heard at each look, for after a start nobody has heard them yet.
             loggers.Listen();
-            if (hold.IsHeld || houseClock.Doubted() is not null)
+            if (hold.IsHeld || machineClock.Doubted() is not null)
                 return 0;
             var now = clock.GetUtcNow();
             var due = links.All.SelectMany(link => Due(link, now).Select(polId => (Link: link, PolId: polId))).ToList();
@@ -157,7 +157,7 @@ internal sealed class SetClocks(
 
     private async Task<ILookup<(string, string), DateTimeOffset>> ToldSince(DateTimeOffset since, CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var rows = await scope
             .ServiceProvider.GetRequiredService<GatewayDb>()
             .Conversations.AsNoTracking()

@@ -12,7 +12,7 @@ namespace Qingjian.Monitoring.Line.Gateway.Commands;
 /// <summary>Commands under way over the connections of this program, one for each logger at a time, and what loggers say to them.</summary>
 internal sealed class Conversations(
     IServiceScopeFactory scopes,
-    HouseStore house,
+    MainDatabase database,
     IStations stations,
     LinkBoard links,
     LiveSignals live,
@@ -139,7 +139,7 @@ internal sealed class Conversations(
             links.Find(talk.Record.Mn)?.ClockSet();
         try
         {
-            await using var scope = scopes.AsHouse();
+            await using var scope = scopes.AsSystem();
             var db = scope.ServiceProvider.GetRequiredService<GatewayDb>();
             db.Update(talk.Record);
             await db.Commit(
@@ -159,7 +159,7 @@ internal sealed class Conversations(
     {
         try
         {
-            await using var scope = scopes.AsHouse();
+            await using var scope = scopes.AsSystem();
             await scope.ServiceProvider.GetRequiredService<IMonitorKeys>().Confirm(station, key, CancellationToken.None);
         }
         catch (Exception fault)
@@ -179,7 +179,7 @@ internal sealed class Conversations(
                 continue;
             try
             {
-                await using var scope = scopes.AsHouse();
+                await using var scope = scopes.AsSystem();
                 await scope
                     .ServiceProvider.GetRequiredService<GatewayDb>()
                     .Conversations.Where(row => row.Id == id && row.EndedAt == null)
@@ -244,14 +244,14 @@ internal sealed class Conversations(
     public async Task StartAsync(CancellationToken ct)
     {
         var (alone, name) = (!node.Clustered, node.Name);
-        if (await house.Any("SELECT 1 FROM monitoring_conversation WHERE ended_at IS NULL", ct))
+        if (await database.Any("SELECT 1 FROM monitoring_conversation WHERE ended_at IS NULL", ct))
             await Interrupt(row => alone || row.Gateway == name, "系统重启，命令中断；请重新发送", "重启后关闭未完成的命令", ct);
     }
 
     /// <summary>Closes open conversations that nobody carries on.</summary>
     public async Task Interrupt(Expression<Func<Conversation, bool>> which, string outcome, string title, CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var db = scope.ServiceProvider.GetRequiredService<GatewayDb>();
         var open = await db.Conversations.Where(row => row.EndedAt == null).Where(which).ToListAsync(ct);
         if (open.Count == 0)

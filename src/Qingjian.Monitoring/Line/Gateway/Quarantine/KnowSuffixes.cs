@@ -5,7 +5,7 @@ using Qingjian.Platform.Cluster;
 namespace Qingjian.Monitoring.Line.Gateway.Quarantine;
 
 /// <summary>The makers' suffixes engineers have let in: read before the port opens, and when one is added.</summary>
-internal sealed class KnowSuffixes(HouseStore house, ProtocolRules rules, Node node, NodeNews news, ILogger<KnowSuffixes> log)
+internal sealed class KnowSuffixes(MainDatabase database, ProtocolRules rules, Node node, NodeNews news, ILogger<KnowSuffixes> log)
     : KeptInStep("line.suffixes", node, news, log),
         IStartsEarly
 {
@@ -15,7 +15,7 @@ internal sealed class KnowSuffixes(HouseStore house, ProtocolRules rules, Node n
 
     protected override async Task Read(CancellationToken ct)
     {
-        var suffixes = await house.Rows("SELECT id FROM monitoring_makers_suffix ORDER BY id", row => row.GetString(0), ct);
+        var suffixes = await database.Rows("SELECT id FROM monitoring_makers_suffix ORDER BY id", row => row.GetString(0), ct);
         if (!suffixes.SequenceEqual(known))
             rules.Know(known = suffixes);
     }

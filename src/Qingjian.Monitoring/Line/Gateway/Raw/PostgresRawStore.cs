@@ -36,7 +36,7 @@ internal sealed class PostgresRawStore : IRawStore
     private int wary;
 
     private readonly PostgresServers source;
-    private readonly HouseStore? cluster;
+    private readonly MainDatabase? cluster;
     private readonly PostgresRawBlocks blocks;
     private readonly PostgresNames<string> stations;
     private readonly ArrayBufferWriter<byte> buffer = new(256 * 1024);
@@ -50,7 +50,7 @@ internal sealed class PostgresRawStore : IRawStore
 
     /// <param name="source">To read by.</param>
     /// <param name="cluster">The house, where other programs write it too.</param>
-    public PostgresRawStore(PostgresServers source, HouseStore? cluster = null)
+    public PostgresRawStore(PostgresServers source, MainDatabase? cluster = null)
     {
         (this.source, this.cluster) = (source, cluster);
         blocks = new(source);

@@ -17,7 +17,7 @@ internal sealed class Stamper(PlatformDb db, PdfConverter converter, IServiceSco
 
     public async Task<SealKeys?> KeysOf(OfficialSeal seal, CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var keys = scope.ServiceProvider.GetRequiredService<SigningKeys>();
         var ofd = await keys.Find(seal.KeyId, ct);
         var pdf = seal.PdfKeyId is null ? ofd : await keys.Find(seal.PdfKeyId, ct);
@@ -27,14 +27,14 @@ internal sealed class Stamper(PlatformDb db, PdfConverter converter, IServiceSco
     /// <summary>Why an issued seal cannot be used now with a key; null when it can.</summary>
     public async Task<Refusal?> Unusable(IssuedSeal issued, string keyId, CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var keys = scope.ServiceProvider.GetRequiredService<SigningKeys>();
         return (await keys.Open(keyId, ct)).Try(out var key, out var why) ? issued.FaultAt(db.Now, key.Certificate) : why;
     }
 
     public async Task<Outcome<Result>> Stamp(OfficialSeal seal, byte[] docx, string title, CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var keys = scope.ServiceProvider.GetRequiredService<SigningKeys>();
         if (!(await keys.Open(seal.KeyId, ct)).Try(out var ofdKey, out var why))
             return why;

@@ -7,7 +7,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Papers;
 
 /// <summary>Fonts as fontconfig sees them: those of the machine, and the uploaded ones, which each program copies out of the stored files.</summary>
-internal sealed class FontFiles(HouseStore house, IOptions<FontOptions> options, IServiceScopeFactory scopes)
+internal sealed class FontFiles(MainDatabase database, IOptions<FontOptions> options, IServiceScopeFactory scopes)
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
 
@@ -73,11 +73,11 @@ internal sealed class FontFiles(HouseStore house, IOptions<FontOptions> options,
     public async Task<List<string>> Folders(CancellationToken ct)
     {
         var folders = new List<string>();
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var store = scope.ServiceProvider.GetRequiredService<FileStore>();
         foreach (var file in await store.FindNamed(options.Value.Files.ConvertAll(font => font.Id), ct))
         {
-            folders.Add(Directory.CreateDirectory(Path.Combine(house.Folder, "tmp", "fonts", file.Sha256)).FullName);
+            folders.Add(Directory.CreateDirectory(Path.Combine(database.Folder, "tmp", "fonts", file.Sha256)).FullName);
             var path = Path.Combine(folders[^1], "font.ttf");
             if (new FileInfo(path) is { Exists: true } there && there.Length == file.Size)
                 continue;

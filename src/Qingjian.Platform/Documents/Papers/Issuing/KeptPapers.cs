@@ -29,7 +29,7 @@ internal sealed class KeptPapers(PlatformDb db) : IKeptEvidence
             }
             catch (Exception fault) when (RowCheck.IsDamage(fault))
             {
-                check.Add(new HouseFault(place, subject, "文书正文或者文书文件读不出来"));
+                check.Add(new IntegrityFault(place, subject, "文书正文或者文书文件读不出来"));
             }
         }
     }
@@ -41,7 +41,7 @@ internal sealed class KeptPapers(PlatformDb db) : IKeptEvidence
             check.Digest(place, subject, "文书正文", Encoding.UTF8.GetBytes(paper.Content), paper.ContentSha256)
             && PaperContent.FromJson(paper.Content).Number != paper.Number
         )
-            check.Add(new HouseFault(place, subject, "文号与文书正文中的不同"));
+            check.Add(new IntegrityFault(place, subject, "文号与文书正文中的不同"));
         var file = await db.Set<PaperFile>().AsNoTracking().SingleOrDefaultAsync(each => each.PaperId == id, ct);
         check.Digest(place, subject, "文书文件", file?.Docx, paper.DocxSha256);
         await check.Entered(place, subject, "文书文件", paper.DocxSha256, paper.OwnerId, ct);

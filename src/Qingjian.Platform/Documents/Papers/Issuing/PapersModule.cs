@@ -11,7 +11,7 @@ internal static class PapersModule
             .AddScoped<PaperIssuer>()
             .AddScoped<IIssued, IssuedPapers>()
             .AddSingleton(all => new PdfConverter(
-                all.GetRequiredService<HouseStore>(),
+                all.GetRequiredService<MainDatabase>(),
                 all.GetRequiredService<PaperFaces>(),
                 all.GetRequiredService<FontFiles>()
             ))

@@ -17,14 +17,14 @@ public sealed class PdfConverter : IDisposable
 
     // Setting it up is a third of a conversion, so it lasts as long as the program.
     private readonly string profile = Path.Combine(Path.GetTempPath(), $"qj-office-{NewId.Make()}");
-    private readonly HouseStore house;
+    private readonly MainDatabase database;
     private readonly PaperFaces faces;
     private readonly FontFiles fonts;
 
     // One conversion at a time: LibreOffice locks its profile and takes a whole core.
     private readonly SemaphoreSlim turn = new(1);
 
-    internal PdfConverter(HouseStore house, PaperFaces faces, FontFiles fonts) => (this.house, this.faces, this.fonts) = (house, faces, fonts);
+    internal PdfConverter(MainDatabase database, PaperFaces faces, FontFiles fonts) => (this.database, this.faces, this.fonts) = (database, faces, fonts);
 
     /// <summary>The PDF bytes, or why there are none: LibreOffice or a Chinese font is missing, or the conversion took longer than 60 s.</summary>
     public async Task<Outcome<byte[]>> Convert(byte[] docx, string sha256, CancellationToken ct) =>
@@ -54,7 +54,7 @@ public sealed class PdfConverter : IDisposable
     /// <summary>Whether the PDF of the DOCX with this digest is there already.</summary>
     internal bool Has(string sha256) => File.Exists(Kept(sha256));
 
-    private string Kept(string sha256) => Path.Combine(house.Folder, "pdf", $"{sha256}.pdf");
+    private string Kept(string sha256) => Path.Combine(database.Folder, "pdf", $"{sha256}.pdf");
 
     private async Task<Refusal?> Print(IReadOnlyList<(byte[] Docx, string Sha256)> papers, Func<int, Task> done, CancellationToken ct)
     {
@@ -83,7 +83,7 @@ public sealed class PdfConverter : IDisposable
                 await File.WriteAllTextAsync(Path.Combine(work.FullName, FontTable), PaperFaces.Configuration(table, await fonts.Folders(ct)), ct);
             if (!await Run(soffice, work.FullName, sources, done, ct))
                 return Refusal.Of("pdf-failed", "生成 PDF 超时或者失败，请稍后再试；也可以下载 Word 文档。");
-            Directory.CreateDirectory(Path.Combine(house.Folder, "pdf"));
+            Directory.CreateDirectory(Path.Combine(database.Folder, "pdf"));
             foreach (var source in sources)
             {
                 var made = Path.ChangeExtension(source, ".pdf");

@@ -43,7 +43,7 @@ internal sealed class KeySigners(SecretBox box, SigningDevices devices, SealServ
     // The note stops the other processes too, and outlasts a restart.
     private async Task NoteRefusedPin(SigningKeyRow used)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var db = scope.ServiceProvider.GetRequiredService<PlatformDb>();
         if (await db.Set<SigningKeyRow>().FirstOrDefaultAsync(each => each.Id == used.Id && each.Version == used.Version) is not { } row)
             return;

@@ -5,7 +5,7 @@ namespace Qingjian.Platform.EvidenceLog;
 
 /// <summary>Enters the rows that earlier builds stored in vouched tables, as they stand. The log then says that the table is caught up, so this happens
 /// once: a row that is slipped in later stays a fault, however often the house starts.</summary>
-internal sealed class EarlierRows(PlatformDb db, HouseStore store, IServiceProvider scope) : IDataMigration
+internal sealed class EarlierRows(PlatformDb db, MainDatabase store, IServiceProvider scope) : IDataMigration
 {
     private const int AtOnce = 500;
     private const string Log = "log",

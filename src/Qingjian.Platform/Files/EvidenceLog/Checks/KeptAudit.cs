@@ -41,12 +41,12 @@ internal sealed class KeptAudit(PlatformDb db) : IKeptEvidence
             {
                 var found = today.GetValueOrDefault(each.RowPosition);
                 var place = FormattableString.Invariant($"platform_audit/{each.RowPosition}");
-                check.Add(new HouseFault(place, subject, found is null ? "审计记录被删除" : "审计记录与存证时不同", each.Sha256, found));
+                check.Add(new IntegrityFault(place, subject, found is null ? "审计记录被删除" : "审计记录与存证时不同", each.Sha256, found));
             }
             if (changed.Count == 0)
             {
                 var place = FormattableString.Invariant($"platform_audit/{positions.FirstOrDefault()}-{positions.LastOrDefault()}");
-                check.Add(new HouseFault(place, subject, "这一批审计记录与存证时不同", batch.Sha256, root));
+                check.Add(new IntegrityFault(place, subject, "这一批审计记录与存证时不同", batch.Sha256, root));
             }
         }
     }

@@ -26,7 +26,7 @@ internal sealed class KeptEntries(PlatformDb db, string folder, long signed, IRe
         for (var index = 0; index < claimed.Length; index++)
             if (!claimed[index])
                 check.Add(
-                    new HouseFault(
+                    new IntegrityFault(
                         FormattableString.Invariant($"platform_evidence/log_index={index}"),
                         Subjects.Of(Read(index)),
                         "日志中有这一条，数据库里没有它的行"
@@ -42,18 +42,18 @@ internal sealed class KeptEntries(PlatformDb db, string folder, long signed, IRe
                 if (index < signed)
                     claimed[(int)index] = true;
                 if (Differs(row, entered) is { } fields)
-                    check.Add(new HouseFault(place, Subjects.Of(entered) ?? subject, FormattableString.Invariant($"与日志第 {index} 条不同：{fields}")));
+                    check.Add(new IntegrityFault(place, Subjects.Of(entered) ?? subject, FormattableString.Invariant($"与日志第 {index} 条不同：{fields}")));
             }
             if (row.Salt.Length > 0 && ContentDigest(row) is var found && found != row.Sha256)
-                check.Add(new HouseFault(place, subject, "记录内容与摘要不符", row.Sha256, found));
+                check.Add(new IntegrityFault(place, subject, "记录内容与摘要不符", row.Sha256, found));
             return Task.CompletedTask;
         }
 
         Task LookAtCheckpoint(KeptCheckpoint kept, string place)
         {
             var note = Encoding.UTF8.GetBytes(kept.Note);
-            if (!CheckHouse.AllSigned(note, keys) || Checkpoint.Open(note, keys, out var head) != NoteRefusal.None || head!.Size != kept.Size)
-                check.Add(new HouseFault(place, null, "公布过的检查点与签名不符"));
+            if (!CheckIntegrity.AllSigned(note, keys) || Checkpoint.Open(note, keys, out var head) != NoteRefusal.None || head!.Size != kept.Size)
+                check.Add(new IntegrityFault(place, null, "公布过的检查点与签名不符"));
             return Task.CompletedTask;
         }
 

@@ -3,7 +3,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.EvidenceLog;
 
 /// <summary>Each column of each vouched row has the digest that was last entered for it; no such row is gone, and none came beside the gate.</summary>
-internal sealed class KeptRows(PlatformDb db, HouseStore store, IServiceProvider scope) : IKeptEvidence
+internal sealed class KeptRows(PlatformDb db, MainDatabase store, IServiceProvider scope) : IKeptEvidence
 {
     private sealed record Entered(string Owner, int Records, bool Removed);
 
@@ -30,11 +30,11 @@ internal sealed class KeptRows(PlatformDb db, HouseStore store, IServiceProvider
                 if (records.Count != entered.Records || (records.Count == 0 && !caughtUp.Contains(table.Name)))
                     continue;
                 if ((entered.Removed ? "这一行没有存证条目" : Differs(records, today)) is { } fault)
-                    check.Add(new HouseFault(today.Row, $"{table.OwnerType}/{entered.Owner}", fault));
+                    check.Add(new IntegrityFault(today.Row, $"{table.OwnerType}/{entered.Owner}", fault));
             }
             foreach (var (row, entered) in known.Where(each => !each.Value.Removed && each.Key.StartsWith($"{table.Name}/", StringComparison.Ordinal)))
                 if ((await Records(entered.Owner, row, ct)).Count == entered.Records)
-                    check.Add(new HouseFault(row, $"{table.OwnerType}/{entered.Owner}", "存证过的这一行已被删除"));
+                    check.Add(new IntegrityFault(row, $"{table.OwnerType}/{entered.Owner}", "存证过的这一行已被删除"));
         }
     }
 

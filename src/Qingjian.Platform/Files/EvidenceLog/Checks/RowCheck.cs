@@ -16,19 +16,19 @@ public interface IKeptEvidence
 public sealed class RowCheck
 {
     private readonly PlatformDb db;
-    private readonly List<HouseFault> faults = [];
+    private readonly List<IntegrityFault> faults = [];
 
     internal RowCheck(PlatformDb db) => this.db = db;
 
     /// <summary>Damage that the administrator has acknowledged. It is named, and does not fail the check: else no backup would pass its drill again.</summary>
-    public ICollection<HouseFault> Acknowledged { get; } = [];
+    public ICollection<IntegrityFault> Acknowledged { get; } = [];
 
     internal long Rows { get; set; }
     internal long FaultCount { get; private set; }
-    internal IReadOnlyList<HouseFault> Faults => faults;
+    internal IReadOnlyList<IntegrityFault> Faults => faults;
 
     /// <summary>Notes a fault.</summary>
-    public void Add(HouseFault fault)
+    public void Add(IntegrityFault fault)
     {
         if (FaultCount++ < VerificationReport.MostFaults)
             faults.Add(fault);
@@ -54,7 +54,7 @@ public sealed class RowCheck
         }
         catch (Exception fault) when (IsDamage(fault))
         {
-            Add(new HouseFault(place ?? table, null, place is null ? "第一行读不出来，这张表没有核对" : "这一行或者下一行读不出来，其后各行没有核对"));
+            Add(new IntegrityFault(place ?? table, null, place is null ? "第一行读不出来，这张表没有核对" : "这一行或者下一行读不出来，其后各行没有核对"));
         }
     }
 
@@ -75,7 +75,7 @@ public sealed class RowCheck
     {
         var found = SaltedDigest.Of(content).ToHex();
         if (found != sha256)
-            Add(new HouseFault(place, subject, $"{what}与摘要不符", sha256, found));
+            Add(new IntegrityFault(place, subject, $"{what}与摘要不符", sha256, found));
         return found == sha256;
     }
 
@@ -89,7 +89,7 @@ public sealed class RowCheck
     public async Task Entered(string place, string subject, string what, string? sha256, string? objectId, CancellationToken ct)
     {
         if (!await db.Evidence.AnyAsync(row => row.Sha256 == sha256 && (objectId == null || row.ObjectId == objectId), ct))
-            Add(new HouseFault(place, subject, $"{what}的摘要不在存证日志里", null, sha256));
+            Add(new IntegrityFault(place, subject, $"{what}的摘要不在存证日志里", null, sha256));
     }
 
     /// <summary>Where a record that is written today differs from the one that was entered. Fields that the record had not yet are passed over.</summary>

@@ -11,7 +11,7 @@ namespace Qingjian.Platform.EvidenceLog;
 
 /// <summary><see cref="DataVerification"/> for a cluster. The log is written out as the files of a house that is served alone, so the same verifier reads
 /// both; stored files are read where they lie.</summary>
-internal sealed class CheckShared(HouseStore house, SharedContents contents)
+internal sealed class CheckShared(MainDatabase database, SharedContents contents)
 {
     /// <param name="folder">Gets the copy of the log.</param>
     /// <param name="keys">To trust.</param>
@@ -53,7 +53,7 @@ internal sealed class CheckShared(HouseStore house, SharedContents contents)
     // What is signed, as it is at one moment.
     private void WriteOut(string folder)
     {
-        using var session = house.Postgres.OpenConnection();
+        using var session = database.Postgres.OpenConnection();
         using var moment = session.BeginTransaction(IsolationLevel.RepeatableRead);
         var log = new SharedView(session.Sql);
         File.WriteAllText(Path.Combine(Directory.CreateDirectory(folder).FullName, LogLayout.Keys), log.Keys);

@@ -9,7 +9,7 @@ namespace Qingjian.Platform.EvidenceLog;
 
 /// <summary>The log of a cluster: entries, tiles and checkpoints in the database. Each write is one transaction under one lock and goes on from what it
 /// finds there, so not even two programs that both take themselves for the sequencer can fork it.</summary>
-internal sealed class SharedLog(HouseStore house, SharedKeys keys, MasterKey master, IOptions<LogOptions> options, TimeProvider clock)
+internal sealed class SharedLog(MainDatabase database, SharedKeys keys, MasterKey master, IOptions<LogOptions> options, TimeProvider clock)
 {
     private const long WriterLock = 0x716A_6C6F_6773; // "qjlogs"
     private readonly Lock _second = new();
@@ -23,7 +23,7 @@ internal sealed class SharedLog(HouseStore house, SharedKeys keys, MasterKey mas
     /// <summary>The public keys, one a line. A command that was given no master key has to believe the published ones.</summary>
     public string Keys => master.IsSet ? string.Concat(TreesOf(Read()).Select(KeysOf)) : Read().Keys;
 
-    public SharedView Read() => new(house.Postgres.Sql);
+    public SharedView Read() => new(database.Postgres.Sql);
 
     /// <summary>Makes the next signing key; it signs the next checkpoint beside the old one.</summary>
     public NoteKey NextKey() => new LogKeys(new SharedShelf(keys)).Next(options.Value.Origin, clock.GetUtcNow());
@@ -33,7 +33,7 @@ internal sealed class SharedLog(HouseStore house, SharedKeys keys, MasterKey mas
     public async Task Append(IReadOnlyList<EvidenceRow> rows, CancellationToken ct)
     {
         var (positions, entries) = (rows.Select(static row => row.Position).ToArray(), rows.Select(static row => LogEntries.Of(row).ToBytes()).ToArray());
-        await using var session = await house.Postgres.OpenConnectionAsync(ct);
+        await using var session = await database.Postgres.OpenConnectionAsync(ct);
         await using var transaction = await Begin(session, ct);
         var size = new SharedView(session.Sql).Size;
         if (session.Sql("SELECT max(log_index) FROM platform_evidence").Value() is long claimed && claimed >= size)
@@ -53,7 +53,7 @@ internal sealed class SharedLog(HouseStore house, SharedKeys keys, MasterKey mas
     public async Task Sign(CancellationToken ct)
     {
         AwaitStandby();
-        await using (var session = await house.Postgres.OpenConnectionAsync(ct))
+        await using (var session = await database.Postgres.OpenConnectionAsync(ct))
         {
             await using var transaction = await Begin(session, ct);
             var log = new SharedView(session.Sql);
@@ -94,7 +94,7 @@ internal sealed class SharedLog(HouseStore house, SharedKeys keys, MasterKey mas
     /// <summary>Takes over the signed log of a house that was served alone, with its checkpoints; its keys are here already.</summary>
     public async Task Import(TransparencyLog own, CancellationToken ct)
     {
-        await using var session = await house.Postgres.OpenConnectionAsync(ct);
+        await using var session = await database.Postgres.OpenConnectionAsync(ct);
         await using var transaction = await Begin(session, ct);
         for (var first = 0L; first < own.Size; first += MoveEntries.Batch)
             await Insert(session, first, [.. Enumerable.Range(0, (int)Math.Min(MoveEntries.Batch, own.Size - first)).Select(n => own.Entry(first + n))], ct);
@@ -110,9 +110,9 @@ internal sealed class SharedLog(HouseStore house, SharedKeys keys, MasterKey mas
     }
 
     // A primary that is cut off shows rows that no standby has and a promotion takes back. This commit ends only when one has all before it.
-    private void AwaitStandby() => house.Postgres.Sql("SELECT pg_logical_emit_message(true, 'qingjian', '')::text").Value();
+    private void AwaitStandby() => database.Postgres.Sql("SELECT pg_logical_emit_message(true, 'qingjian', '')::text").Value();
 
-    private string SecondPlace => options.Value.SecondPlaceOf(house);
+    private string SecondPlace => options.Value.SecondPlaceOf(database);
 
     // A tree that was begun is carried on, whatever the settings of this program say.
     private IReadOnlyList<LogTree> TreesOf(SharedView log) =>

@@ -14,7 +14,7 @@ namespace Qingjian.Platform.EvidenceLog;
 /// own second place; a program that needs an entry signed asks, and waits.</summary>
 internal sealed class SharedSequencer(
     SharedLog shared,
-    HouseStore house,
+    MainDatabase database,
     Node node,
     Leases leases,
     NodeNews news,
@@ -38,8 +38,8 @@ internal sealed class SharedSequencer(
     public async Task CatchUp(CancellationToken ct)
     {
         const string waiting = "SELECT max(position) FROM platform_evidence WHERE log_index IS NULL AND position <= $1";
-        if (house.Postgres.Sql(waiting, long.MaxValue).Value() is long last)
-            await Until(() => house.Postgres.Sql(waiting, last).Value() is null, ct);
+        if (database.Postgres.Sql(waiting, long.MaxValue).Value() is long last)
+            await Until(() => database.Postgres.Sql(waiting, last).Value() is null, ct);
     }
 
     /// <summary>A checkpoint that covers an index; null when the entry has not entered, or nobody signed.</summary>
@@ -98,7 +98,7 @@ internal sealed class SharedSequencer(
 
     private async Task Round(CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var db = scope.ServiceProvider.GetRequiredService<PlatformDb>();
         var wanted = Interlocked.Exchange(ref _wanted, 0) == 1;
         var rows = await db.Evidence.AsNoTracking().Where(row => row.LogIndex == null).OrderBy(row => row.Position).Take(MoveEntries.Batch).ToListAsync(ct);
@@ -122,7 +122,7 @@ internal sealed class SharedSequencer(
         if (rows.Count > 0 || due)
             live.Raise("evidence");
         if (rows.Count < MoveEntries.Batch)
-            await house.Committed.Evidence.Wait(LookAgain, ct);
+            await database.Committed.Evidence.Wait(LookAgain, ct);
     }
 
     // Never the answer yet. News does not come back to its teller, who may be the sequencer himself.
@@ -136,7 +136,7 @@ internal sealed class SharedSequencer(
     private void Want()
     {
         Volatile.Write(ref _wanted, 1);
-        house.Committed.Evidence.Ring();
+        database.Committed.Evidence.Ring();
     }
 
     private static async Task<bool> Until(Func<bool> done, CancellationToken ct)

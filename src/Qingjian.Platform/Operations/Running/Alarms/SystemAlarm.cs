@@ -17,7 +17,7 @@ internal enum SystemAlarmState
 }
 
 /// <summary>系统告警: a part of the installation is faulty, from when it began until it is well again. A part has one at a time, whoever sees it.</summary>
-internal sealed class SystemAlarm : IStateful<SystemAlarmState>, IOfHouse
+internal sealed class SystemAlarm : IStateful<SystemAlarmState>, IInstallationWide
 {
     public required string Id { get; init; }
 

@@ -21,7 +21,7 @@ internal sealed class KeyUse(IServiceScopeFactory scopes, TimeProvider clock, IL
                 continue;
             try
             {
-                await using var scope = scopes.AsHouse();
+                await using var scope = scopes.AsSystem();
                 await scope
                     .ServiceProvider.GetRequiredService<SignInDb>()
                     .Database.ExecuteSqlAsync(

@@ -28,7 +28,7 @@ public sealed class IdentityServiceOptions
     internal IdentityProvider? Service =>
         field ??=
             Authority.Length > 0 ? new(IdentityProtocol.Oidc, Name, Authority, Enabled: true, ClientId: ClientId)
-            : Stored.Length > 0 ? JsonSerializer.Deserialize<IdentityProvider>(Stored, HouseJson.Options)
+            : Stored.Length > 0 ? JsonSerializer.Deserialize<IdentityProvider>(Stored, StoredJson.Options)
             : null;
 
     internal bool IsFit => Authority.Length == 0 || (IsGuarded(Authority) && ClientId.Length > 0 && Seconds is >= 1 and <= 60);

@@ -70,7 +70,7 @@ internal static class IdentitySettings
         );
         if (service is not null)
         {
-            change.Values["SignIn:Outside:Stored"] = JsonSerializer.Serialize(service, HouseJson.Options);
+            change.Values["SignIn:Outside:Stored"] = JsonSerializer.Serialize(service, StoredJson.Options);
             change.Secrets["SignIn:Outside:ClientSecret"] = secret;
         }
         // A trial says nothing of other settings.

@@ -53,7 +53,7 @@ public abstract class LoadCalendarYearTests(HostFixture host)
     // To count all clocks again in one commit would hold up every other writer. This one has a wrong day, which such a count would change.
     private async Task RecountBesideAClockThatDidNotWait()
     {
-        await using var scope = host.Services.AsHouse();
+        await using var scope = host.Services.AsSystem();
         var db = scope.ServiceProvider.GetRequiredService<MattersDb>();
         var other = ((DeadlineInstance)BareThings.Filled(typeof(DeadlineInstance)))
             .With(nameof(DeadlineInstance.Key), "case_filing")
@@ -138,7 +138,7 @@ public abstract class LoadCalendarYearTests(HostFixture host)
         await host.TellFacts();
 
         // Inbox items that an earlier build counted differently follow without an act on the case.
-        await using (var scope = host.Services.AsHouse())
+        await using (var scope = host.Services.AsSystem())
         {
             var turns = scope.ServiceProvider.GetRequiredService<PlatformDb>().Set<TurnRow>().Where(row => row.ObjectId == story.Case && row.DueAt != null);
             var dues = turns.OrderBy(row => row.Ordinal).Select(row => row.DueAt);

@@ -143,7 +143,7 @@ public abstract class RecountDuesTests(HostFixture host)
 
     private async Task RunJob()
     {
-        await using var scope = host.Services.AsHouse();
+        await using var scope = host.Services.AsSystem();
         await scope.ServiceProvider.GetRequiredService<RecountDues>().Run(default);
     }
 

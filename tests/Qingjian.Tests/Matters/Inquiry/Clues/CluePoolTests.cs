@@ -444,9 +444,9 @@ public sealed class PriorityRuleTests
     [Fact]
     public void The_points_are_those_of_the_worked_examples()
     {
-        var house = new HouseOptions { LawFolder = Path.Combine(HostFixture.Repository, "law") };
-        var (law, day) = (new InquiryLaw(Options.Create(house)), new DateOnly(2026, 12, 25));
-        using var file = JsonDocument.Parse(File.ReadAllText(Path.Combine(house.LawFolder, "clue-priority", "2026-12-25.json")));
+        var storage = new StorageOptions { LawFolder = Path.Combine(HostFixture.Repository, "law") };
+        var (law, day) = (new InquiryLaw(Options.Create(storage)), new DateOnly(2026, 12, 25));
+        using var file = JsonDocument.Parse(File.ReadAllText(Path.Combine(storage.LawFolder, "clue-priority", "2026-12-25.json")));
         foreach (var example in file.RootElement.GetProperty("examples").EnumerateArray())
         {
             var clue = new NewClue

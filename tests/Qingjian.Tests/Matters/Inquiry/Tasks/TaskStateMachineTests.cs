@@ -136,5 +136,5 @@ public sealed class TaskStateMachineTests
         EscalateTasks.Reached(task, law.Steps(new DateOnly(2026, 11, 18)).Body, since.AddMinutes(percent)).ShouldBe(expected);
     }
 
-    private static InquiryLaw Law() => new(Options.Create(new HouseOptions { LawFolder = Path.Combine(HostFixture.Repository, "law") }));
+    private static InquiryLaw Law() => new(Options.Create(new StorageOptions { LawFolder = Path.Combine(HostFixture.Repository, "law") }));
 }

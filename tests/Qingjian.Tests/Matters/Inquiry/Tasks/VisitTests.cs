@@ -17,7 +17,7 @@ namespace Qingjian.Tests.Matters.Inquiry.Tasks;
     typeof(JoinVisit),
     typeof(RecordOutreach),
     typeof(NoteVisit),
-    typeof(VisitDoor),
+    typeof(VisitCode),
     typeof(ScanVisit),
     typeof(RateVisit),
     typeof(BeginAlert),

@@ -142,7 +142,7 @@ public abstract class AlarmConditionTests(HostFixture host)
         if (oneFails)
             act.Tell(new AlarmConditionRaised(NewId.Make(), condition, outlets[1], null!, "", "red", host.Clock.GetUtcNow()));
 
-        await using var scope = host.Services.GetRequiredService<IServiceScopeFactory>().AsHouse();
+        await using var scope = host.Services.GetRequiredService<IServiceScopeFactory>().AsSystem();
         var db = scope.ServiceProvider.GetRequiredService<PlatformDb>();
         var facts = db.Outbox.Where(row => row.Content.Contains(condition));
         await db.Commit(act, default);

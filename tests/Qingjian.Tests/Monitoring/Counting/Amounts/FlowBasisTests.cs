@@ -46,7 +46,7 @@ public abstract class FlowBasisTests(HostFixture host)
         // As an earlier version left it: a volume without a basis.
         await scene.WithoutFlowBasis();
         using var migration = new StreamReader(typeof(FlowBasis).Assembly.GetManifestResourceStream("Migrations.2351-recount-flows.sql")!);
-        await host.Services.GetRequiredService<HouseStore>().Execute(await migration.ReadToEndAsync(), default);
+        await host.Services.GetRequiredService<MainDatabase>().Execute(await migration.ReadToEndAsync(), default);
         await scene.Run<CloseAmounts>();
         (await First(officer, scene)).Flow.ShouldBeNull();
 

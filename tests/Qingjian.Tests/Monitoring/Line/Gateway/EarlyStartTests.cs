@@ -70,7 +70,7 @@ public sealed class EarlyStartTests(SqliteHost host) : IClassFixture<SqliteHost>
 
         async Task NobodyIsTold()
         {
-            Until(() => Get<HouseClock>().Doubted() is not null);
+            Until(() => Get<MachineClock>().Doubted() is not null);
             await Get<SetClocks>().Look(default);
             (await host.InScope(all => all.GetRequiredService<GatewayDb>().Conversations.CountAsync())).ShouldBe(0);
         }

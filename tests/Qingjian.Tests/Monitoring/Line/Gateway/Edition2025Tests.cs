@@ -187,13 +187,13 @@ public abstract partial class Edition2025Tests(HostFixture host)
 
         // The same command as earlier versions stored it, and the migration that masks its key.
         await GatewayHosts.Until(() => engineer.Read($"/api/conversations?monitor={monitor}&state=done"), seen => seen.Each("items", "id").Count > 0);
-        var house = host.Services.GetRequiredService<HouseStore>();
+        var database = host.Services.GetRequiredService<MainDatabase>();
         const string asBefore = "UPDATE monitoring_conversation SET fields = @p0, steps = replace(steps, '******', 'Abcdefgh') WHERE monitor_id = @p1";
-        await house.Execute(asBefore, default, """{"NewSK":"Abcdefgh"}""", monitor);
+        await database.Execute(asBefore, default, """{"NewSK":"Abcdefgh"}""", monitor);
         (await engineer.Read($"/api/conversations?monitor={monitor}")).ToString().ShouldContain("NewSK=Abcdefgh");
-        var engine = house.Kind == StorageKind.Postgres ? "postgres" : "sqlite";
+        var engine = database.Kind == StorageKind.Postgres ? "postgres" : "sqlite";
         using var migration = new StreamReader(typeof(ChangeKeys).Assembly.GetManifestResourceStream($"Migrations.1411-mask-sent-keys.{engine}.sql")!);
-        await house.Execute(await migration.ReadToEndAsync(), default);
+        await database.Execute(await migration.ReadToEndAsync(), default);
         (await engineer.Read($"/api/conversations?monitor={monitor}")).ToString().ShouldNotContain("Abcdefgh");
     }
 

@@ -389,7 +389,7 @@ public abstract class GatewayHttpTests(HostFixture host)
         var board = new LinkBoard(_ => null, TimeSpan.Zero);
         using var after = new KeepLinks(
             host.Services.GetRequiredService<IServiceScopeFactory>(),
-            host.Services.GetRequiredService<HouseStore>(),
+            host.Services.GetRequiredService<MainDatabase>(),
             board,
             host.Services.GetRequiredService<Node>(),
             host.Clock,

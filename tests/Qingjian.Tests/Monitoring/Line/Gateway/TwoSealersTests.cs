@@ -63,7 +63,7 @@ public abstract class TwoSealersTests(HostFixture host)
 
     private async Task Seal(TimeProvider clock)
     {
-        await using var scope = host.Services.AsHouse();
+        await using var scope = host.Services.AsSystem();
         await using var db = ActivatorUtilities.CreateInstance<GatewayDb>(scope.ServiceProvider, clock);
         await new SealPackets(host.Services.GetRequiredService<IRawStore>(), db).Run(default);
     }

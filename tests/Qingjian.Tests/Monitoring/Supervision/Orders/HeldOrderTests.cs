@@ -45,7 +45,7 @@ public abstract class HeldOrderTests(HostFixture host)
         (await scene.Orders(officer)).Each("items", "id").Count.ShouldBe(2);
 
         // The standard was confirmed under a release that did not name its amendment yet.
-        await host.Services.GetRequiredService<HouseStore>().Execute("UPDATE monitoring_rule_confirmation SET known_changes = 0", default);
+        await host.Services.GetRequiredService<MainDatabase>().Execute("UPDATE monitoring_rule_confirmation SET known_changes = 0", default);
         (await State()).ShouldBe("waiting");
         await legal.PostAsJsonAsync($"/api/rules/{standard.Text("digest")}/confirm", new { source = "新的修改单", note = "限值不变" }).Done();
         (await State()).ShouldBe("confirmed");

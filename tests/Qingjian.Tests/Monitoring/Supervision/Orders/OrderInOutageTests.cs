@@ -17,7 +17,7 @@ public sealed class OrderInOutageTests(SqliteHost host) : IClassFixture<SqliteHo
         scene.Dust(8, 35.2m);
         await scene.Judge();
         using var officer = await scene.Officer();
-        var store = host.Services.GetRequiredService<HouseStore>();
+        var store = host.Services.GetRequiredService<MainDatabase>();
         var since = host.Clock.GetUtcNow().AddHours(1);
         const string outage =
             "INSERT INTO monitoring_outage (id, cause, since, ended_at, deducted, state, version) " + "VALUES ('down', 'NoGateway', @p0, @p1, TRUE, 'Ours', 1)";

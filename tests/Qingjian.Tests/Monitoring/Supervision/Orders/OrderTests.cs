@@ -220,7 +220,7 @@ public abstract class OrderTests(HostFixture host)
         await scene.Check(officer, "uphold").Done();
         var id = (await scene.Order(officer)).GetProperty("id").GetString()!;
 
-        await using var scope = host.Services.GetRequiredService<IServiceScopeFactory>().AsHouse();
+        await using var scope = host.Services.GetRequiredService<IServiceScopeFactory>().AsSystem();
         await scope.ServiceProvider.GetRequiredService<IOrders>().CloseOrder(id, "案件已结案", "/cases", established, default);
 
         var conduct = scope.ServiceProvider.GetServices<IConduct>().OfType<SupervisionConduct>().Single();

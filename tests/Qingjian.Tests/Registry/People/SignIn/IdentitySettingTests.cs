@@ -205,7 +205,7 @@ public sealed class IdentitySettingTests(IdentitySettingTests.WithServices host)
     private static async Task<HttpResponseMessage> Set(HttpClient who, IdentityProvider? service, string? secret = null, bool rebind = true)
     {
         var version = (await who.Read(Path)).GetProperty("state").GetProperty("version").GetInt64();
-        return await who.PutAsJsonAsync(Path, new IdentitySettings.Choice(version, service, secret, rebind), HouseJson.Options);
+        return await who.PutAsJsonAsync(Path, new IdentitySettings.Choice(version, service, secret, rebind), StoredJson.Options);
     }
 
     private static async Task<JsonElement> Try(HttpClient who)

@@ -54,14 +54,14 @@ public abstract class PolicyGraceTests(HostFixture host)
 
         using var guard = await host.SignedIn(await host.NewAccount(Role.SecurityAdministrator));
         await host.SetUpFactor(guard);
-        var policy = (await guard.Read(Path)).GetProperty("policy").Deserialize<SignInPolicy>(HouseJson.Options)!;
+        var policy = (await guard.Read(Path)).GetProperty("policy").Deserialize<SignInPolicy>(StoredJson.Options)!;
         (await Save(policy with { RefusesWeak = false })).ShouldBe("policy-lowered");
         (await Save(policy with { FactorOutside = false })).ShouldBe("policy-lowered");
         (await Save(policy with { FactorRoles = [Role.BureauLeader] })).ShouldBe("policy-lowered");
         (await Save(policy with { ExportsPerHour = 50 })).ShouldBe("");
         (await guard.Read(Path)).GetProperty("policy").GetProperty("exportsPerHour").GetInt32().ShouldBe(50);
 
-        Task<string> Save(SignInPolicy wanted) => guard.PutAsJsonAsync(Path, new { policy = wanted, version = 0 }, HouseJson.Options).Outcome();
+        Task<string> Save(SignInPolicy wanted) => guard.PutAsJsonAsync(Path, new { policy = wanted, version = 0 }, StoredJson.Options).Outcome();
     }
 
     [Fact]

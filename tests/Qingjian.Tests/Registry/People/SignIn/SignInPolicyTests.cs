@@ -33,7 +33,7 @@ public sealed class SignInPolicyTests(SqliteHost host) : IClassFixture<SqliteHos
                 "callsOfStrangers",
                 "exportsPerHour",
             ]);
-        var raised = before.GetProperty("levelThree").Deserialize<SignInPolicy>(HouseJson.Options)!;
+        var raised = before.GetProperty("levelThree").Deserialize<SignInPolicy>(StoredJson.Options)!;
         raised.IdleMinutes.ShouldBe(10, "what is stricter stays");
         (await Save(county, raised, version)).ShouldBe("policy-of-superior");
         (await Save(security, raised with { LeastLength = 6 }, version)).ShouldBe("policy-range");
@@ -56,7 +56,7 @@ public sealed class SignInPolicyTests(SqliteHost host) : IClassFixture<SqliteHos
                 .OfType<string>();
 
         static Task<string> Save(HttpClient who, SignInPolicy policy, long version) =>
-            who.PutAsJsonAsync(Path, new { policy, version }, HouseJson.Options).Outcome();
+            who.PutAsJsonAsync(Path, new { policy, version }, StoredJson.Options).Outcome();
     }
 
     [Theory]

@@ -14,7 +14,7 @@ internal enum VisitRating
 
 /// <summary>扫码入企 (国办发〔2024〕54号): the officers show a code at the door; whoever scans it sees who they are, why they come and that the visit was
 /// approved, and may say afterwards how it went.</summary>
-internal static class VisitDoor
+internal static class VisitCode
 {
     /// <param name="On">Beijing day of the visit.</param>
     /// <param name="Approval">Number of the approval.</param>
@@ -49,24 +49,24 @@ internal static class VisitDoor
         return TypedResults.File(PublicSite.Picture(address), "image/png");
     }
 
-    private static Task<FieldTask?> Find(IServiceProvider house, string code, CancellationToken ct)
+    private static Task<FieldTask?> Find(IServiceProvider system, string code, CancellationToken ct)
     {
         var typed = CodeText.Normalise(code, out _);
-        return house.GetRequiredService<MattersDb>().Tasks.SingleOrDefaultAsync(task => task.VisitCode == typed && task.VisitCode != null, ct);
+        return system.GetRequiredService<MattersDb>().Tasks.SingleOrDefaultAsync(task => task.VisitCode == typed && task.VisitCode != null, ct);
     }
 
     private static async Task<Results<Ok<Door>, ProblemHttpResult>> Look(string code, IServiceScopeFactory scopes, CancellationToken ct)
     {
-        await using var scope = scopes.AsHouse();
-        var house = scope.ServiceProvider;
-        if (await Find(house, code, ct) is not { } task)
+        await using var scope = scopes.AsSystem();
+        var system = scope.ServiceProvider;
+        if (await Find(system, code, ct) is not { } task)
             return Problems.NotFound();
-        if (task.ScannedAt is null && await house.GetRequiredService<Workflow<FieldTask>>().Run<ScanVisit, ScanVisit.Seen>(task, new(), ct) is { } early)
+        if (task.ScannedAt is null && await system.GetRequiredService<Workflow<FieldTask>>().Run<ScanVisit, ScanVisit.Seen>(task, new(), ct) is { } early)
             return early.ToProblem();
-        var approval = (await house.GetRequiredService<MattersDb>().Papers(task.Id, ct)).LastOrDefault(paper => paper.Code == "DOC02");
+        var approval = (await system.GetRequiredService<MattersDb>().Papers(task.Id, ct)).LastOrDefault(paper => paper.Code == "DOC02");
         return TypedResults.Ok(
             new Door(
-                (await house.GetRequiredService<IOfficers>().OrganisationFor(task.Division, OrganisationKind.Bureau, ct))?.Name ?? task.Crew[0].Unit,
+                (await system.GetRequiredService<IOfficers>().OrganisationFor(task.Division, OrganisationKind.Bureau, ct))?.Name ?? task.Crew[0].Unit,
                 task.Target,
                 task.ClueId is null && task.ProblemId is null ? "按计划检查遵守生态环境法律法规的情况" : "按线索核实生态环境问题",
                 task.VisitOn!.Value,
@@ -87,7 +87,7 @@ internal static class VisitDoor
     {
         if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         if (await Find(scope.ServiceProvider, code, ct) is not { } task)
             return Problems.NotFound();
         return await scope.ServiceProvider.GetRequiredService<Workflow<FieldTask>>().Run<RateVisit, RateVisit.Request>(task, request, ct) is { } refused

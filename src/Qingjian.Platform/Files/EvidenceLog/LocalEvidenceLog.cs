@@ -21,10 +21,10 @@ internal enum LogState
 
 /// <summary>The log of this house, opened once in the program. Reading is free for all; <see cref="Sequencer"/> alone writes. That of a
 /// cluster is the <see cref="SharedLog"/>, and is never opened in a folder.</summary>
-internal sealed class HouseLog(HouseStore house, SharedLog shared, IOptions<LogOptions> options, TimeProvider clock) : IDisposable
+internal sealed class LocalEvidenceLog(MainDatabase database, SharedLog shared, IOptions<LogOptions> options, TimeProvider clock) : IDisposable
 {
     private const long WriterLock = 0x716A_6576_6964; // "qjevid"
-    private readonly LogKeys _keys = new(new FolderShelf(house.Folder));
+    private readonly LogKeys _keys = new(new FolderShelf(database.Folder));
     private TransparencyLog? _log;
     private NpgsqlConnection? _writer;
     private DateTimeOffset? _bothUntil;
@@ -36,7 +36,7 @@ internal sealed class HouseLog(HouseStore house, SharedLog shared, IOptions<LogO
 
     /// <summary>The log to read from, or null while it is not open. In a cluster each look asks the database and shows one moment.</summary>
     public ISignedLog? Current =>
-        house.Shared ? shared.Read()
+        database.Shared ? shared.Read()
         : InFolder is { } log ? new FolderLog(log)
         : null;
 
@@ -44,7 +44,7 @@ internal sealed class HouseLog(HouseStore house, SharedLog shared, IOptions<LogO
     public TransparencyLog? InFolder => Volatile.Read(ref _log);
 
     public LogState State =>
-        !house.Shared ? _state
+        !database.Shared ? _state
         : shared.Fault is null ? LogState.Open
         : LogState.Broken;
 
@@ -52,20 +52,20 @@ internal sealed class HouseLog(HouseStore house, SharedLog shared, IOptions<LogO
     public bool IsWritten => InFolder is not null || shared.IsWritten;
 
     /// <summary>The log was signed with a key that is no longer in the folder.</summary>
-    public bool KeyIsLost => !house.Shared && (_keyLost || (InFolder is not null && _keys.AreMissing));
+    public bool KeyIsLost => !database.Shared && (_keyLost || (InFolder is not null && _keys.AreMissing));
 
     /// <summary>Why it waits or is broken, for the status page.</summary>
     public string? Why => shared.Fault ?? _why;
 
-    public string Folder => Path.Combine(house.Folder, DataVerification.LogFolder);
+    public string Folder => Path.Combine(database.Folder, DataVerification.LogFolder);
 
-    public string SecondPlace => options.Value.SecondPlaceOf(house);
+    public string SecondPlace => options.Value.SecondPlaceOf(database);
 
     /// <summary>When the newest checkpoint was signed; null before the first.</summary>
-    public DateTimeOffset? SignedAt => house.Shared ? shared.Read().SignedAt : _signedAt;
+    public DateTimeOffset? SignedAt => database.Shared ? shared.Read().SignedAt : _signedAt;
 
     /// <summary>The public keys, one a line, as published.</summary>
-    public string Keys => house.Shared ? shared.Keys : string.Concat(_trees.SelectMany(static t => t.Known).Select(static v => v.Key + "\n"));
+    public string Keys => database.Shared ? shared.Keys : string.Concat(_trees.SelectMany(static t => t.Known).Select(static v => v.Key + "\n"));
 
     private IReadOnlyList<LogTree> _trees = [];
 
@@ -79,7 +79,7 @@ internal sealed class HouseLog(HouseStore house, SharedLog shared, IOptions<LogO
             if (!HoldDatabase())
                 return false;
             // A cluster may have taken the house over while this program stood by.
-            if (house.LookIfShared())
+            if (database.LookIfShared())
             {
                 ReleaseDatabase();
                 return false;
@@ -137,7 +137,7 @@ internal sealed class HouseLog(HouseStore house, SharedLog shared, IOptions<LogO
     public bool OldKeyIsDone => _bothUntil is { } until && clock.GetUtcNow() >= until;
 
     /// <summary>Makes the next signing key; it signs once the log is opened anew.</summary>
-    public NoteKey NextKey() => house.Shared ? shared.NextKey() : _keys.Next(options.Value.Origin, clock.GetUtcNow());
+    public NoteKey NextKey() => database.Shared ? shared.NextKey() : _keys.Next(options.Value.Origin, clock.GetUtcNow());
 
     /// <summary>Signs the log as it is.</summary>
     public SignedCheckpoint Sign()
@@ -184,9 +184,9 @@ internal sealed class HouseLog(HouseStore house, SharedLog shared, IOptions<LogO
     // With PostgreSQL several programs may share the rows, each with a folder of its own: the database says who writes.
     private bool HoldDatabase()
     {
-        if (house.Kind != StorageKind.Postgres || _writer is not null)
+        if (database.Kind != StorageKind.Postgres || _writer is not null)
             return true;
-        var connection = house.Postgres.OpenConnection();
+        var connection = database.Postgres.OpenConnection();
         if (PostgresLock.TryTake(connection, WriterLock))
         {
             _writer = connection;

@@ -4,19 +4,19 @@ using Microsoft.Data.Sqlite;
 namespace Qingjian.Host.Moving;
 
 /// <summary>The tables of <c>house.db</c> as they stand at one moment, whichever its schema names.</summary>
-internal sealed class CarryHouseTables(ICarrier carrier, SqliteConnection source)
+internal sealed class CopyMainTables(ICarrier carrier, SqliteConnection source)
 {
     private const int Slices = 4096;
 
     // The new database has run migrations of its own, its programs report for themselves, and it makes its own index of the searched words.
     private static readonly string[] LeftBehind = ["platform_migration", "platform_program", "platform_beat"];
 
-    public static void Run(ICarrier carrier, HouseStore house)
+    public static void Run(ICarrier carrier, MainDatabase database)
     {
-        using var source = new SqliteConnection(new SqliteConnectionStringBuilder(house.SqliteConnectionString) { Pooling = false }.ToString());
+        using var source = new SqliteConnection(new SqliteConnectionStringBuilder(database.SqliteConnectionString) { Pooling = false }.ToString());
         source.Open();
         using var moment = source.BeginTransaction(deferred: true);
-        carrier.Part("house.db", null, new CarryHouseTables(carrier, source).Carry);
+        carrier.Part("house.db", null, new CopyMainTables(carrier, source).Carry);
     }
 
     // Triggers would add once more what is carried anyway. Foreign keys are taken off and put on again, which checks each row once and needs no order

@@ -5,7 +5,7 @@ namespace Qingjian.Platform.Clocks;
 
 /// <summary>Watches the clock of this machine. A wrong one refuses the data of loggers, breaks the signatures of robots and falsifies every deadline. Others
 /// say what time it is: the servers that messages go to, the database, the loggers, and the kernel, which knows whether a time server sets it.</summary>
-public sealed class HouseClock(TimeProvider clock, Func<bool>? synchronized = null)
+public sealed class MachineClock(TimeProvider clock, Func<bool>? synchronized = null)
 {
     /// <summary>A witness is believed for so long.</summary>
     private static readonly TimeSpan Remembered = TimeSpan.FromHours(12);

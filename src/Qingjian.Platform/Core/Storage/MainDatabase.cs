@@ -9,19 +9,19 @@ using Npgsql;
 namespace Qingjian.Platform.Storage;
 
 /// <summary>The main database, which holds the business data (sources, people, orders, matters): one SQLite file or one PostgreSQL schema.</summary>
-public sealed class HouseStore : IDisposable
+public sealed class MainDatabase : IDisposable
 {
     // Entity Framework keeps 1,000 compiled queries. The pages ask more than that, and beyond it every one is compiled again. A query weighs 10.
     internal static readonly Dictionary<StorageKind, MemoryCache> Queries = Enum.GetValues<StorageKind>()
         .ToDictionary(kind => kind, _ => new MemoryCache(new MemoryCacheOptions { SizeLimit = 100_000 }));
 
-    private readonly HouseOptions options;
+    private readonly StorageOptions options;
     private readonly PostgresServers? postgres;
     private DataFolder? folder;
     private bool? shared;
 
     /// <summary>Reads the settings; opens nothing yet.</summary>
-    public HouseStore(IOptions<HouseOptions> options)
+    public MainDatabase(IOptions<StorageOptions> options)
     {
         this.options = options.Value;
         Damage = new(this.options.Folder);
@@ -45,7 +45,7 @@ public sealed class HouseStore : IDisposable
             throw Wrong($"Storage:ConnectionString 写得不对（{fault.Message}）");
         }
 
-        static OptionsValidationException Wrong(string sentence) => new("Storage", typeof(HouseOptions), [sentence]);
+        static OptionsValidationException Wrong(string sentence) => new("Storage", typeof(StorageOptions), [sentence]);
     }
 
     /// <summary>The engine in use.</summary>

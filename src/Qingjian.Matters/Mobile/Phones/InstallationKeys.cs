@@ -18,7 +18,7 @@ internal sealed class FieldKey
 /// Two RSA keys, made when the first phone comes and never changed. With one the house opens whatever a phone sealed, also when nobody can unlock that
 /// phone; with the other it signs orders and receipts. Its signatures are the same for the same text, so a receipt need not be stored.
 /// </summary>
-internal sealed class HouseKeys(IServiceScopeFactory scopes, SecretBox box)
+internal sealed class InstallationKeys(IServiceScopeFactory scopes, SecretBox box)
 {
     private const string Only = "house";
     private const int Bits = 3072;
@@ -28,7 +28,7 @@ internal sealed class HouseKeys(IServiceScopeFactory scopes, SecretBox box)
     {
         if (read is { } known)
             return known;
-        await using var scope = scopes.AsHouse();
+        await using var scope = scopes.AsSystem();
         var db = scope.ServiceProvider.GetRequiredService<MattersDb>();
         var row = await db.Set<FieldKey>().SingleOrDefaultAsync(ct) ?? await Make(db, ct);
         return read = new(Read(row.Opening), Read(row.Signing));

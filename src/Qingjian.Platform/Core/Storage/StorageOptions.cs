@@ -3,7 +3,7 @@ using System.ComponentModel.DataAnnotations;
 namespace Qingjian.Platform.Storage;
 
 /// <summary>Where the house keeps its data (configuration section <c>Storage</c>).</summary>
-public sealed class HouseOptions
+public sealed class StorageOptions
 {
     /// <summary>Embedded (SQLite files, default) or Postgres.</summary>
     public StorageKind Kind { get; set; } = StorageKind.Embedded;

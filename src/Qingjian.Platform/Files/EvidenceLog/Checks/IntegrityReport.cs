@@ -6,10 +6,10 @@ namespace Qingjian.Platform.EvidenceLog;
 /// <param name="Rows">Rows of the database that were held against the log.</param>
 /// <param name="FaultCount">All faults; 0 when everything is as it was entered.</param>
 /// <param name="Faults">The first thousand of them.</param>
-public sealed record HouseReport(long Entries, long Files, long Rows, long FaultCount, IReadOnlyList<HouseFault> Faults)
+public sealed record IntegrityReport(long Entries, long Files, long Rows, long FaultCount, IReadOnlyList<IntegrityFault> Faults)
 {
     /// <summary>Damaged blocks that the administrator has acknowledged; they are not among the faults.</summary>
-    public IReadOnlyList<HouseFault> Acknowledged { get; init; } = [];
+    public IReadOnlyList<IntegrityFault> Acknowledged { get; init; } = [];
 }
 
 /// <summary>One thing that is not as it was entered.</summary>
@@ -18,4 +18,4 @@ public sealed record HouseReport(long Entries, long Files, long Rows, long Fault
 /// <param name="What">What is wrong, in Chinese.</param>
 /// <param name="Expected">Digest or value that was entered; never words of a record, which the checker may not be entitled to read.</param>
 /// <param name="Found">What stands there instead.</param>
-public sealed record HouseFault(string Place, string? Subject, string What, string? Expected = null, string? Found = null);
+public sealed record IntegrityFault(string Place, string? Subject, string What, string? Expected = null, string? Found = null);

@@ -13,14 +13,14 @@ using Shouldly;
 namespace Qingjian.Tests.Platform.EvidenceLog;
 
 /// <summary>The plumbing alone on a data folder that outlives it, so that a test can stop it, spoil something and start it again.</summary>
-public sealed class EvidenceHouse : IDisposable
+public sealed class EvidenceInstallation : IDisposable
 {
     private readonly Dictionary<string, string?> _settings;
     private readonly bool _owner = true;
     private IHost? _host;
     private string? _address;
 
-    public EvidenceHouse(StorageKind kind)
+    public EvidenceInstallation(StorageKind kind)
     {
         Directory.CreateDirectory(Folder);
         _settings = new()
@@ -32,10 +32,10 @@ public sealed class EvidenceHouse : IDisposable
         };
     }
 
-    private EvidenceHouse(EvidenceHouse beside) => (Folder, _settings, _owner) = (beside.Folder, beside._settings, false);
+    private EvidenceInstallation(EvidenceInstallation beside) => (Folder, _settings, _owner) = (beside.Folder, beside._settings, false);
 
     /// <summary>Another program on the same folder and database.</summary>
-    public EvidenceHouse Beside() => new(this);
+    public EvidenceInstallation Beside() => new(this);
 
     public string Folder { get; } = Path.Combine(Path.GetTempPath(), $"qingjian-evidence-{Guid.NewGuid():N}");
 
@@ -43,7 +43,7 @@ public sealed class EvidenceHouse : IDisposable
 
     public SettableClock Clock { get; } = new(DateTimeOffset.UtcNow);
 
-    internal HouseLog Log => _host!.Services.GetRequiredService<HouseLog>();
+    internal LocalEvidenceLog Log => _host!.Services.GetRequiredService<LocalEvidenceLog>();
 
     internal Sequencer Sequencer => _host!.Services.GetRequiredService<Sequencer>();
 
@@ -55,9 +55,9 @@ public sealed class EvidenceHouse : IDisposable
         builder.Services.AddPlatform(builder.Configuration);
         builder.Services.AddSingleton<TimeProvider>(Clock);
         _host = builder.Build();
-        _address = _host.Services.GetRequiredService<HouseStore>().SqliteConnectionString;
+        _address = _host.Services.GetRequiredService<MainDatabase>().SqliteConnectionString;
         // Once the whole program has run here, its tables are those of a newer version to the plumbing alone.
-        if (!await _host.Services.GetRequiredService<HouseStore>().HasTable("platform_migration", default))
+        if (!await _host.Services.GetRequiredService<MainDatabase>().HasTable("platform_migration", default))
             await _host.Services.GetRequiredService<Migrations>().Run(default);
         if (run)
             await _host.StartAsync();

@@ -11,7 +11,7 @@ namespace Qingjian.Platform.Running;
 
 /// <summary>The metrics of the plumbing. Reading them never asks the database, so they answer while it is away; what lies there is as of the last
 /// minute.</summary>
-internal sealed class HouseMeters(IMeterFactory meters, Pulse pulse, StandbyWatch watch, TimeProvider clock) : IHostedService
+internal sealed class PlatformMetrics(IMeterFactory meters, Pulse pulse, StandbyWatch watch, TimeProvider clock) : IHostedService
 {
     /// <param name="LogLag">How long the oldest entry has waited for the evidence log.</param>
     internal sealed record Figures(
@@ -67,7 +67,7 @@ internal sealed class HouseMeters(IMeterFactory meters, Pulse pulse, StandbyWatc
 
 /// <summary>Reads from the database what the metrics tell of it.</summary>
 [Job("更新运行指标", InEach = Node.AnyRole, StoresNothing = true)]
-internal sealed class MeasureHouse(HouseMeters meters, PlatformDb db, HouseLog log, BackupBook backups, Standbys standbys) : IRecurring
+internal sealed class MeasureHouse(PlatformMetrics meters, PlatformDb db, LocalEvidenceLog log, BackupBook backups, Standbys standbys) : IRecurring
 {
     public async Task Run(CancellationToken ct)
     {

@@ -4,11 +4,11 @@ namespace Qingjian.Host;
 
 /// <summary>Which addresses a program of a cluster answers. One that plays <c>web</c> answers all; the others have only those named here, and
 /// <c>/metrics</c>, which has a door of its own before this.</summary>
-internal static class RoleDoors
+internal static class RoleRoutes
 {
     private static readonly PathString[] PublicSite = ["/public", "/assets", "/qingjian.svg", "/api/public", "/api/log", "/api/regions"];
 
-    public static void UseRoleDoors(this WebApplication app)
+    public static void UseRoleRoutes(this WebApplication app)
     {
         var node = app.Services.GetRequiredService<Node>();
         if (node.Plays(NodeRoles.Web))

@@ -26,7 +26,7 @@ namespace Qingjian.Bench;
 
 /// <summary>The whole program with a crowd of registered loggers: cement kilns under GB 4915-2013 in one county. Unless the settings name a store, it is
 /// SQLite in a folder that goes with the house.</summary>
-internal sealed class CrowdHouse : IAsyncDisposable
+internal sealed class CrowdInstallation : IAsyncDisposable
 {
     /// <summary>Names of the enterprises: this and the MN of the logger.</summary>
     public const string NamePrefix = "演示";
@@ -37,11 +37,11 @@ internal sealed class CrowdHouse : IAsyncDisposable
     private readonly string? folder;
     private readonly WebApplication app;
 
-    private CrowdHouse(IReadOnlyDictionary<string, string?> settings, ShiftedClock clock)
+    private CrowdInstallation(IReadOnlyDictionary<string, string?> settings, ShiftedClock clock)
     {
         Clock = clock;
         folder = settings.ContainsKey("Storage:Folder") ? null : Directory.CreateTempSubdirectory("qj-crowd").FullName;
-        app = House.Build([], builder =>
+        app = CompositionRoot.Build([], builder =>
         {
             builder.Configuration.AddInMemoryCollection(
                 new Dictionary<string, string?>
@@ -71,14 +71,14 @@ internal sealed class CrowdHouse : IAsyncDisposable
 
     /// <param name="clock">Its time, where several programs share one.</param>
     /// <param name="apart">So many of the first loggers lie in <see cref="SmallCounty"/>.</param>
-    public static async Task<CrowdHouse> Open(int loggers, IReadOnlyDictionary<string, string?> settings, ShiftedClock? clock = null, int apart = 0)
+    public static async Task<CrowdInstallation> Open(int loggers, IReadOnlyDictionary<string, string?> settings, ShiftedClock? clock = null, int apart = 0)
     {
-        var house = new CrowdHouse(settings, clock ?? new());
-        await house.app.Start();
-        house.Plants = [.. Enumerable.Range(0, loggers).Select(PlantAt)];
+        var installation = new CrowdInstallation(settings, clock ?? new());
+        await installation.app.Start();
+        installation.Plants = [.. Enumerable.Range(0, loggers).Select(PlantAt)];
         if (loggers > 0)
-            await house.Register(apart);
-        return house;
+            await installation.Register(apart);
+        return installation;
     }
 
     public static Plant PlantAt(int place) => Plant.OfCrowd(place + 1, "0BE0");

@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 namespace Qingjian.Platform.Storage;
 
 /// <summary>The one way the house writes JSON: camelCase, enums as camelCase words, Chinese as it is.</summary>
-public static class HouseJson
+public static class StoredJson
 {
     /// <summary>Shared options; never changed after start.</summary>
     public static JsonSerializerOptions Options { get; } = Apply(new JsonSerializerOptions(JsonSerializerDefaults.Web));

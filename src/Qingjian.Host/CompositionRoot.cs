@@ -18,7 +18,7 @@ using Qingjian.Staff;
 namespace Qingjian.Host;
 
 /// <summary>The composition root: every module, every setting, in the order in which a request meets them.</summary>
-internal static class House
+internal static class CompositionRoot
 {
     /// <summary>Builds the program; nothing runs and no port is open yet.</summary>
     /// <param name="args">Command line.</param>
@@ -85,8 +85,8 @@ internal static class House
 
         var app = builder.Build();
         app.UsePlatformEdge();
-        app.UseMetricsDoor();
-        app.UseRoleDoors();
+        app.UseMetricsEndpoint();
+        app.UseRoleRoutes();
         app.UseLocalTls();
         app.Use(DamageNotice.Guard);
         app.UsePages();

@@ -9,22 +9,22 @@ namespace Qingjian.Platform.EvidenceLog;
 
 /// <summary>Holds the whole house against its signed log: the log itself, the stored files, and every row that keeps what was entered. It changes nothing,
 /// and the house may be running.</summary>
-public sealed class CheckHouse
+public sealed class CheckIntegrity
 {
     private static readonly string[] Trees = ["sha256", "sm3"];
-    private readonly HouseLog house;
-    private readonly HouseStore store;
+    private readonly LocalEvidenceLog evidenceLog;
+    private readonly MainDatabase store;
     private readonly CheckShared shared;
     private readonly IServiceScopeFactory scopes;
 
-    internal CheckHouse(HouseLog house, HouseStore store, CheckShared shared, IServiceScopeFactory scopes) =>
-        (this.house, this.store, this.shared, this.scopes) = (house, store, shared, scopes);
+    internal CheckIntegrity(LocalEvidenceLog evidenceLog, MainDatabase store, CheckShared shared, IServiceScopeFactory scopes) =>
+        (this.evidenceLog, this.store, this.shared, this.scopes) = (evidenceLog, store, shared, scopes);
 
     /// <summary>Reads everything once; takes about as long as reading the stored files does.</summary>
-    public async Task<HouseReport> Run(CancellationToken ct)
+    public async Task<IntegrityReport> Run(CancellationToken ct)
     {
         if (!store.LookIfShared())
-            return await Run(house.Folder, OnDisk, ct);
+            return await Run(evidenceLog.Folder, OnDisk, ct);
         var copy = NewCopy();
         try
         {
@@ -50,7 +50,7 @@ public sealed class CheckHouse
         }
     }
 
-    private string Second => Path.GetFullPath(Path.Combine(house.SecondPlace, "checkpoint"));
+    private string Second => Path.GetFullPath(Path.Combine(evidenceLog.SecondPlace, "checkpoint"));
 
     private string NewCopy() => Path.Combine(store.Folder, "tmp", $"log-{NewId.Make()}");
 
@@ -60,9 +60,9 @@ public sealed class CheckHouse
             Directory.Delete(copy, recursive: true);
     }
 
-    private async Task<HouseReport> Run(string folder, Func<IReadOnlyCollection<INoteVerifier>, VerificationReport> verify, CancellationToken ct)
+    private async Task<IntegrityReport> Run(string folder, Func<IReadOnlyCollection<INoteVerifier>, VerificationReport> verify, CancellationToken ct)
     {
-        await using var asking = scopes.AsHouse();
+        await using var asking = scopes.AsSystem();
         var check = new RowCheck(asking.ServiceProvider.GetRequiredService<PlatformDb>());
         var keys = Keys();
         var dataKeys = asking.ServiceProvider.GetRequiredService<DataKeys>();
@@ -70,35 +70,35 @@ public sealed class CheckHouse
         var disk = await Task.Run(() => verify(keys), ct);
         foreach (var fault in disk.Faults)
             check.Add(FaultOf(fault));
-        foreach (var file in new[] { folder, house.SecondPlace }.SelectMany(Checkpoints))
+        foreach (var file in new[] { folder, evidenceLog.SecondPlace }.SelectMany(Checkpoints))
             if (
                 !AllSigned(await File.ReadAllBytesAsync(file, ct), keys)
                 && Shown(file, folder) is var place
                 && check.Faults.All(fault => fault.Place != place)
             )
-                check.Add(new HouseFault(place, null, "检查点的签名不成立"));
+                check.Add(new IntegrityFault(place, null, "检查点的签名不成立"));
 
-        await using var reading = scopes.AsHouse();
+        await using var reading = scopes.AsSystem();
         await new KeptEntries(reading.ServiceProvider.GetRequiredService<PlatformDb>(), folder, disk.Checkpoint?.Size ?? 0, keys).Check(check, ct);
         foreach (var kept in reading.ServiceProvider.GetServices<IKeptEvidence>())
             await kept.Check(check, ct);
         // What cannot be decrypted looks changed, so the likely cause stands first.
-        List<HouseFault> causes = [.. shut.Where(key => check.FaultCount > 0 || DataKeys.OpensAnywhere(key)).Select(Shut)];
+        List<IntegrityFault> causes = [.. shut.Where(key => check.FaultCount > 0 || DataKeys.OpensAnywhere(key)).Select(Shut)];
         var count = causes.Count + check.FaultCount + disk.FaultCount - disk.Faults.Count;
-        return new HouseReport(disk.Entries, disk.Files, check.Rows, count, [.. causes, .. check.Faults]) { Acknowledged = [.. check.Acknowledged] };
+        return new IntegrityReport(disk.Entries, disk.Files, check.Rows, count, [.. causes, .. check.Faults]) { Acknowledged = [.. check.Acknowledged] };
 
-        static HouseFault Shut(DataKeyRow key) =>
+        static IntegrityFault Shut(DataKeyRow key) =>
             new($"platform_data_key/{key.Number}", null, "这把数据密钥打不开，用它加密的行因此都显示为不符。请给出密钥目录（集群是主密钥）再核验");
     }
 
     /// <summary>A fault of the offline verifier in the words of the house; files of the log are named from the data folder on.</summary>
-    public static HouseFault FaultOf(Fault fault)
+    public static IntegrityFault FaultOf(Fault fault)
     {
         var place =
             Path.IsPathRooted(fault.File) || fault.File.StartsWith(DataVerification.FilesFolder, StringComparison.Ordinal)
                 ? fault.File
                 : $"{DataVerification.LogFolder}/{fault.File}";
-        return new HouseFault(
+        return new IntegrityFault(
             place,
             fault.Subject,
             fault.Offset is { } at ? FormattableString.Invariant($"{fault.Words}（偏移 {at}）") : fault.Words,
@@ -125,7 +125,7 @@ public sealed class CheckHouse
         var copy = NewCopy();
         try
         {
-            LogCopy.Run(house.Folder, copy);
+            LogCopy.Run(evidenceLog.Folder, copy);
             var again = new VerificationReport();
             DataVerification.Run(store.Folder, copy, keys, kept, Second, [Sm3TreeHash.Instance], again);
             return again;
@@ -141,8 +141,8 @@ public sealed class CheckHouse
     }
 
     private long Lengths() =>
-        Directory.Exists(house.Folder)
-            ? new DirectoryInfo(house.Folder)
+        Directory.Exists(evidenceLog.Folder)
+            ? new DirectoryInfo(evidenceLog.Folder)
                 .EnumerateFiles("*", SearchOption.AllDirectories)
                 .Where(file => !file.Name.StartsWith("checkpoint", StringComparison.Ordinal))
                 .Sum(file => file.Length)
@@ -151,9 +151,9 @@ public sealed class CheckHouse
     // A running house has them from its signing keys; the command reads the published list.
     private List<INoteVerifier> Keys()
     {
-        var published = Path.Combine(house.Folder, LogLayout.Keys);
+        var published = Path.Combine(evidenceLog.Folder, LogLayout.Keys);
         var lines =
-            house.Keys is { Length: > 0 } own ? own
+            evidenceLog.Keys is { Length: > 0 } own ? own
             : File.Exists(published) ? File.ReadAllText(published)
             : "";
         return [.. lines.Split('\n').Select(static line => NoteKey.TryParse(line, out var key) ? LogKeys.VerifierOf(key!) : null).OfType<INoteVerifier>()];

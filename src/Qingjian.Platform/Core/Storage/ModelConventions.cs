@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore.Storage.ValueConversion;
 namespace Qingjian.Platform.Storage;
 
 /// <summary>How values lie in the house's tables, the same on both engines, so that sorting and comparing agree.</summary>
-public static class HouseConventions
+public static class ModelConventions
 {
     internal static void Apply(ModelConfigurationBuilder builder)
     {
@@ -20,12 +20,12 @@ public static class HouseConventions
     public static PropertyBuilder<T> AsJson<T>(this PropertyBuilder<T> property)
     {
         property.HasConversion(
-            value => JsonSerializer.Serialize(value, HouseJson.Options),
-            text => JsonSerializer.Deserialize<T>(text, HouseJson.Options)!,
+            value => JsonSerializer.Serialize(value, StoredJson.Options),
+            text => JsonSerializer.Deserialize<T>(text, StoredJson.Options)!,
             new ValueComparer<T>(
-                (a, b) => JsonSerializer.Serialize(a, HouseJson.Options) == JsonSerializer.Serialize(b, HouseJson.Options),
-                value => JsonSerializer.Serialize(value, HouseJson.Options).GetHashCode(StringComparison.Ordinal),
-                value => JsonSerializer.Deserialize<T>(JsonSerializer.Serialize(value, HouseJson.Options), HouseJson.Options)!
+                (a, b) => JsonSerializer.Serialize(a, StoredJson.Options) == JsonSerializer.Serialize(b, StoredJson.Options),
+                value => JsonSerializer.Serialize(value, StoredJson.Options).GetHashCode(StringComparison.Ordinal),
+                value => JsonSerializer.Deserialize<T>(JsonSerializer.Serialize(value, StoredJson.Options), StoredJson.Options)!
             )
         );
         return property;

@@ -9,7 +9,7 @@ namespace Qingjian.Tests.Fixtures;
 
 /// <summary>One empty house of each kind, migrated once a run. Every test host starts on a copy, so that a host costs the same however many migrations there
 /// are.</summary>
-internal static class PreparedHouse
+internal static class PreparedInstallation
 {
     private static readonly Lazy<Task<byte[]>> File = new(MakeFile);
     private static readonly Lazy<Task<string>> Database = new(MakeDatabase);
@@ -27,7 +27,7 @@ internal static class PreparedHouse
     /// <summary>Runs the migrations of all modules on a store, and nothing else of the program.</summary>
     public static async Task Migrate(StorageKind kind, string folder, string? database)
     {
-        await using var app = House.Build([], builder =>
+        await using var app = CompositionRoot.Build([], builder =>
         {
             builder.Configuration.AddInMemoryCollection(
                 new Dictionary<string, string?>

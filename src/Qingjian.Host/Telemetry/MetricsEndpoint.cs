@@ -4,14 +4,14 @@ using Qingjian.Platform;
 namespace Qingjian.Host.Telemetry;
 
 /// <summary><c>/metrics</c> for Prometheus, in every role and without the database.</summary>
-internal static class MetricsDoor
+internal static class MetricsEndpoint
 {
     public const string Path = "/metrics";
 
     // The framework renames to X-Original-… what it has believed of a proxy.
     private static readonly string[] OfProxy = ["X-Forwarded-", "X-Original-", "X-Real-IP", "Forwarded", "Via"];
 
-    public static void UseMetricsDoor(this WebApplication app)
+    public static void UseMetricsEndpoint(this WebApplication app)
     {
         var options = app.Services.GetRequiredService<TelemetryOptions>();
         app.MapWhen(

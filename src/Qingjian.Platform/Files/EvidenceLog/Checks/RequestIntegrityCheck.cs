@@ -15,7 +15,7 @@ internal sealed class HouseCheck
 
     /// <summary>Null while it waits or runs.</summary>
     public DateTimeOffset? EndedAt { get; set; }
-    public HouseReport? Result { get; set; }
+    public IntegrityReport? Result { get; set; }
 
     /// <summary>By the sequence of their audit records: one that a wrong clock dated ahead must not hide a later result.</summary>
     public static IQueryable<HouseCheck> NewestFirst(PlatformDb db) =>
@@ -23,7 +23,7 @@ internal sealed class HouseCheck
 }
 
 /// <summary>全面核验. Its faults name objects of every area, so it is the audit administrator's.</summary>
-internal static class AskHouseCheck
+internal static class RequestIntegrityCheck
 {
     /// <param name="Check">Null when none was ever asked for.</param>
     internal sealed record Newest(Asked? Check)
@@ -32,7 +32,7 @@ internal static class AskHouseCheck
             new(check is null ? null : new Asked(check.Id, check.AskedAt, check.AskedBy, check.EndedAt, check.Result));
     }
 
-    internal sealed record Asked(string Id, DateTimeOffset AskedAt, string AskedBy, DateTimeOffset? EndedAt, HouseReport? Result);
+    internal sealed record Asked(string Id, DateTimeOffset AskedAt, string AskedBy, DateTimeOffset? EndedAt, IntegrityReport? Result);
 
     public static void Map(RouteGroupBuilder evidence)
     {
@@ -61,7 +61,7 @@ internal static class AskHouseCheck
 
 /// <summary>Runs the checks that were asked for: they may take hours, and one that a restart cut off begins again.</summary>
 [Job("执行存证全面核验")]
-internal sealed class RunHouseChecks(PlatformDb db, CheckHouse house, HouseLog log, LiveSignals live) : IRecurring
+internal sealed class RunHouseChecks(PlatformDb db, CheckIntegrity installation, LocalEvidenceLog log, LiveSignals live) : IRecurring
 {
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(10);
 
@@ -70,7 +70,7 @@ internal sealed class RunHouseChecks(PlatformDb db, CheckHouse house, HouseLog l
         // Of several programs the one that has the log checks it.
         if (log.State == LogState.Waiting || await db.Set<HouseCheck>().Where(check => check.EndedAt == null).ToListAsync(ct) is not [var first, ..] asked)
             return;
-        var report = await house.Run(ct);
+        var report = await installation.Run(ct);
         foreach (var check in asked)
             (check.Result, check.EndedAt) = (report, db.Now);
         var outcome =

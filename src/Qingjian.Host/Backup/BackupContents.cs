@@ -7,7 +7,7 @@ namespace Qingjian.Host.Backup;
 
 /// <summary>What belongs into a backup beside the databases. Its parts fit together when they are taken in this order: <see cref="CopyLog"/>, the
 /// databases, <see cref="Rest"/>. A cluster has log, files and keys in its database.</summary>
-internal sealed class HouseContents(HouseStore house, IConfiguration settings)
+internal sealed class BackupContents(MainDatabase database, IConfiguration settings)
 {
     /// <summary>Where the rule files of the bureau's own lie in a backup; in a house they may lie anywhere.</summary>
     public const string LocalLaw = "local-law";
@@ -18,12 +18,12 @@ internal sealed class HouseContents(HouseStore house, IConfiguration settings)
     // Of one run of the program, or copied in a way of their own.
     private static readonly string[] Apart = ["in-use", "tmp", DatabaseDamage.Mark, FileParts.Folder, DataVerification.LogFolder, "evidence-second"];
 
-    private string Folder => Path.GetFullPath(house.Folder);
+    private string Folder => Path.GetFullPath(database.Folder);
 
     /// <summary>The first entry of its evidence log tells one house from another; null while it has none.</summary>
-    public static async Task<string?> FirstEntry(HouseStore house)
+    public static async Task<string?> FirstEntry(MainDatabase database)
     {
-        await using var connection = await house.Open(CancellationToken.None);
+        await using var connection = await database.Open(CancellationToken.None);
         await using var first = connection.CreateCommand();
         first.CommandText = "SELECT id FROM platform_evidence ORDER BY position LIMIT 1";
         return await first.ExecuteScalarAsync() as string;
@@ -34,11 +34,11 @@ internal sealed class HouseContents(HouseStore house, IConfiguration settings)
     {
         if (File.Exists(Path.Combine(Folder, DatabaseDamage.Mark)))
             throw new DataFolderException(DatabaseDamage.Refusal.Message);
-        if (!await house.HasTable("platform_migration", CancellationToken.None))
+        if (!await database.HasTable("platform_migration", CancellationToken.None))
             throw new DataFolderException($"数据目录 {Folder} 里没有数据。请用 --Storage:Folder 指出要备份的目录。");
-        if (await RestoreMark.Unconfirmed(house, CancellationToken.None) is not null)
+        if (await RestoreMark.Unconfirmed(database, CancellationToken.None) is not null)
             throw new DataFolderException("这是从备份恢复的只读副本，不做备份。如原系统已停用，请先执行 qingjian confirm-restore。");
-        await SealingFolder.Demand(house, CancellationToken.None);
+        await SealingFolder.Demand(database, CancellationToken.None);
         if (Disk.IsWithin(Folder, to))
             throw new DataFolderException($"备份不能放在数据目录 {Folder} 里。请换一个目录，最好在另一块磁盘上。");
         string?[] unfit = [Folder, to, Setting("Backup:Folder"), Setting("Backup:SecondFolder"), Setting("Storage:SealingKeys"), Setting("Law:LocalFolder")];
@@ -51,9 +51,9 @@ internal sealed class HouseContents(HouseStore house, IConfiguration settings)
     /// <returns>How many entries it has.</returns>
     public async Task<long> CopyLog(string to)
     {
-        if (!house.Shared)
+        if (!database.Shared)
             return LogCopy.Run(Path.Combine(Folder, DataVerification.LogFolder), Path.Combine(to, DataVerification.LogFolder))?.Size ?? 0;
-        await using var ask = house.Postgres.CreateCommand("SELECT min(size) FROM platform_log_head");
+        await using var ask = database.Postgres.CreateCommand("SELECT min(size) FROM platform_log_head");
         return (long)(await ask.ExecuteScalarAsync())!;
     }
 
@@ -63,7 +63,7 @@ internal sealed class HouseContents(HouseStore house, IConfiguration settings)
     {
         string?[] others = [Setting("Evidence:SecondPlace"), Setting("Backup:WorkFolder")];
         var own =
-            from entry in house.Shared ? [] : new DirectoryInfo(Folder).GetFileSystemInfos()
+            from entry in database.Shared ? [] : new DirectoryInfo(Folder).GetFileSystemInfos()
             where !Apart.Contains(entry.Name) && !others.Contains(entry.FullName)
             where entry is DirectoryInfo || !entry.Name.Contains(".db", StringComparison.Ordinal)
             from file in entry is DirectoryInfo ? Below(entry.FullName, entry.Name) : [(entry.Name, entry.FullName)]

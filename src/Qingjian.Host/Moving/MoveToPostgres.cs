@@ -9,7 +9,7 @@ namespace Qingjian.Host.Moving;
 
 /// <summary>The command <c>move</c>: carries the SQLite files of a house to an empty PostgreSQL database. Beside the running house it carries what is
 /// there; with the house stopped it carries what changed since, and ends the move. Files, evidence log and keys stay in the data folder.</summary>
-internal static class MoveHouse
+internal static class MoveToPostgres
 {
     /// <summary>Exit code of a pass beside the running house.</summary>
     public const int RunAgain = 2;
@@ -19,26 +19,26 @@ internal static class MoveHouse
     public static async Task<int> Run(string[] settings, TextWriter output)
     {
         var began = Stopwatch.GetTimestamp();
-        await using var old = House.Build(settings, builder =>
+        await using var old = CompositionRoot.Build(settings, builder =>
             (builder.Configuration["Storage:Kind"], builder.Configuration["Cluster:Roles"]) = ("Embedded", null)
         );
-        var house = old.Services.GetRequiredService<HouseStore>();
+        var database = old.Services.GetRequiredService<MainDatabase>();
         await using var target = new NpgsqlConnection(AddressOf(old.Configuration["To"]));
-        await DemandCurrent(old.Services.GetRequiredService<Migrations>(), house);
-        var last = TryHold(house);
+        await DemandCurrent(old.Services.GetRequiredService<Migrations>(), database);
+        var last = TryHold(database);
         await target.OpenAsync();
         var carrier = new Carrier(target, output);
-        await Claim(carrier, house);
+        await Claim(carrier, database);
 
-        await using var fresh = House.Build(settings, builder =>
+        await using var fresh = CompositionRoot.Build(settings, builder =>
         {
             (builder.Configuration["Storage:Kind"], builder.Configuration["Storage:ConnectionString"]) = ("Postgres", old.Configuration["To"]);
             builder.Logging.AddFilter(typeof(Migrations).FullName, LogLevel.Warning);
         });
         await fresh.Services.GetRequiredService<Migrations>().Run(CancellationToken.None);
         await output.WriteLineAsync(last ? "原系统已停止，这是最后一遍。" : "原系统正在运行，先迁移已有的数据。");
-        carrier.CarryLine(house.Folder);
-        CarryHouseTables.Run(carrier, house);
+        carrier.CarryLine(database.Folder);
+        CopyMainTables.Run(carrier, database);
         if (!last)
         {
             await output.WriteLineAsync(
@@ -46,8 +46,8 @@ internal static class MoveHouse
             );
             return RunAgain;
         }
-        await End(carrier, house, fresh.Services);
-        await output.WriteLineAsync(Report(carrier, house, Stopwatch.GetElapsedTime(began)));
+        await End(carrier, database, fresh.Services);
+        await output.WriteLineAsync(Report(carrier, database, Stopwatch.GetElapsedTime(began)));
         return 0;
     }
 
@@ -69,25 +69,25 @@ internal static class MoveHouse
             throw Wrong($"--to 写得不对（{fault.Message}），{example}");
         }
 
-        static OptionsValidationException Wrong(string sentence) => new("To", typeof(MoveHouse), [sentence]);
+        static OptionsValidationException Wrong(string sentence) => new("To", typeof(MoveToPostgres), [sentence]);
     }
 
-    private static async Task DemandCurrent(Migrations migrations, HouseStore house)
+    private static async Task DemandCurrent(Migrations migrations, MainDatabase database)
     {
         var state = await migrations.Look(CancellationToken.None);
         if (state.RanAt.Count == 0)
-            throw new DataFolderException($"数据目录 {Path.GetFullPath(house.Folder)} 里没有 SQLite 数据。请用 --Storage:Folder 指出要迁移的目录。");
+            throw new DataFolderException($"数据目录 {Path.GetFullPath(database.Folder)} 里没有 SQLite 数据。请用 --Storage:Folder 指出要迁移的目录。");
         if (state.Foreign.Count > 0)
             throw new UnfitStoreException("数据由更新版本的程序写成，请用那个版本迁移。");
         if (state.Waiting.Count > 0)
             throw new UnfitStoreException("数据还是旧版本的格式。请先备份，用这个版本启动一次，再迁移。");
     }
 
-    private static bool TryHold(HouseStore house)
+    private static bool TryHold(MainDatabase database)
     {
         try
         {
-            house.Hold();
+            database.Hold();
             return true;
         }
         catch (DataFolderException running) when (running.Held)
@@ -97,24 +97,24 @@ internal static class MoveHouse
     }
 
     // The database is empty, or this very house is on its way into it.
-    private static async Task Claim(Carrier carrier, HouseStore house)
+    private static async Task Claim(Carrier carrier, MainDatabase database)
     {
         PostgresFitness.Demand(carrier.Target);
         PostgresFitness.DemandPrivateSchema(carrier.Target);
         if (!PostgresLock.TryTake(carrier.Target, Turn))
             throw new UnfitStoreException("另一个 move 正在写这个数据库。请等它结束；如果它刚被中止，请稍后再运行。");
-        var own = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(await HouseContents.FirstEntry(house) ?? "")));
+        var own = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(await BackupContents.FirstEntry(database) ?? "")));
         if (MoveMarks.IsUnderWay(carrier.Target))
         {
             await using var whose = new NpgsqlCommand($"SELECT obj_description('{MoveMarks.Schema}'::regnamespace, 'pg_namespace')", carrier.Target);
             if (!own.Equals(await whose.ExecuteScalarAsync()))
                 throw new UnfitStoreException("另一个系统正在迁入这个数据库。请新建一个空数据库，写进 --to。");
             // A move that was killed at its very end may be ended; one that was given up for another database may not.
-            var mark = Path.Combine(house.Folder, MoveMarks.Moved);
+            var mark = Path.Combine(database.Folder, MoveMarks.Moved);
             if (!File.Exists(mark) || (await File.ReadAllTextAsync(mark)).EndsWith(PlaceOf(carrier.Target), StringComparison.Ordinal))
                 return;
         }
-        MoveMarks.DemandInhabited(house.Folder);
+        MoveMarks.DemandInhabited(database.Folder);
         await using var tables = new NpgsqlCommand("SELECT 1 FROM pg_tables WHERE schemaname NOT IN ('pg_catalog', 'information_schema')", carrier.Target);
         if (await tables.ExecuteScalarAsync() is not null)
             throw new UnfitStoreException("PostgreSQL 数据库里已经有表。请新建一个空数据库，写进 --to。");
@@ -124,25 +124,25 @@ internal static class MoveHouse
     private static string PlaceOf(NpgsqlConnection target) => $"，{target.Host}:{target.Port} 上的 {target.Database}\n";
 
     // The old files are closed before the new database is opened: killed in between, neither is served, and the command is run again.
-    private static async Task End(Carrier carrier, HouseStore house, IServiceProvider fresh)
+    private static async Task End(Carrier carrier, MainDatabase database, IServiceProvider fresh)
     {
-        await using var scope = fresh.AsHouse();
+        await using var scope = fresh.AsSystem();
         var title = $"数据从 SQLite 迁到 PostgreSQL：{carrier.Tables.Count} 张表，{carrier.Tables.Values.Sum(table => table.Rows)} 行";
         await scope.ServiceProvider.GetRequiredService<AuditTrail>().Note(new Act("backup.move", "backup", NewId.Make(), title), CancellationToken.None);
         var (now, target) = (BeijingTime.ClockOf(fresh.GetRequiredService<TimeProvider>().GetUtcNow()), carrier.Target);
-        var draft = Path.Combine(house.Folder, $"{MoveMarks.Moved}.new");
+        var draft = Path.Combine(database.Folder, $"{MoveMarks.Moved}.new");
         await File.WriteAllTextAsync(draft, $"{now:yyyy-MM-dd HH:mm}{PlaceOf(target)}");
-        File.Move(draft, Path.Combine(house.Folder, MoveMarks.Moved), overwrite: true);
-        DurableCopy.Seal(Path.Combine(house.Folder, MoveMarks.Moved));
+        File.Move(draft, Path.Combine(database.Folder, MoveMarks.Moved), overwrite: true);
+        DurableCopy.Seal(Path.Combine(database.Folder, MoveMarks.Moved));
         await using var transaction = await target.BeginTransactionAsync();
         carrier.SettleLine();
         carrier.Run($"DROP SCHEMA {MoveMarks.Schema} CASCADE");
         await transaction.CommitAsync();
     }
 
-    private static string Report(Carrier carrier, HouseStore house, TimeSpan took)
+    private static string Report(Carrier carrier, MainDatabase database, TimeSpan took)
     {
-        var checkpoint = Path.Combine(house.Folder, DataVerification.LogFolder, "checkpoint");
+        var checkpoint = Path.Combine(database.Folder, DataVerification.LogFolder, "checkpoint");
         string[] lines =
         [
             "",

@@ -1,10 +1,10 @@
 namespace Qingjian.Platform.Access;
 
 /// <summary>A service scope that runs as the system user, who sees every area. Background work and the public pages use it.</summary>
-public static class HouseScope
+public static class SystemScope
 {
     /// <summary>A scope whose caller is <see cref="Caller.System"/>. It finds the rows of every area: let out only what the asker may know.</summary>
-    public static AsyncServiceScope AsHouse(this IServiceScopeFactory scopes)
+    public static AsyncServiceScope AsSystem(this IServiceScopeFactory scopes)
     {
         var scope = scopes.CreateAsyncScope();
         scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
@@ -12,5 +12,5 @@ public static class HouseScope
     }
 
     /// <summary>The same from the services of the program.</summary>
-    public static AsyncServiceScope AsHouse(this IServiceProvider services) => services.GetRequiredService<IServiceScopeFactory>().AsHouse();
+    public static AsyncServiceScope AsSystem(this IServiceProvider services) => services.GetRequiredService<IServiceScopeFactory>().AsSystem();
 }
