@@ -48,7 +48,7 @@ public static class InsightModule
             );
         services
             .AddWorkflow<InsightDb, FigureDoubt>(DoubtStateMachine.Table)
-            .Corrects<FigureDoubt>(it => it.By(Permission.ReviewData).Later(x => x.Answer).ReliedOn(_ => true, "质疑人已经看到答复").WithdrawnBy("dismiss"))
+            .Corrects<FigureDoubt>(it => it.RequiresAny(Permission.ReviewData).LaterField(x => x.Answer).ReliedOn(_ => true, "质疑人已经看到答复").WithdrawnBy("dismiss"))
             .AddSingleton<PublicSources>()
             .AddSingleton<ExceedingMonths>();
         services.AddDue<FigureDoubt, Rulebook>("答复期限", doubt => doubt.State == DoubtState.Raised, doubt => doubt.DueAt, RaiseDoubt.SetDue);
@@ -61,7 +61,7 @@ public static class InsightModule
             .AddRecurring<WatchAnnouncements>(TakeDownInTime.Every);
         services
             .AddWorkflow<InsightDb, CreditRepair>(RepairStateMachine.Table)
-            .Corrects<CreditRepair>(it => it.By(Permission.Publish).Later(x => x.Answer).ReliedOn(_ => true, "企业已经看到答复").WithdrawnBy("refuse"))
+            .Corrects<CreditRepair>(it => it.RequiresAny(Permission.Publish).LaterField(x => x.Answer).ReliedOn(_ => true, "企业已经看到答复").WithdrawnBy("refuse"))
             .AddDue<CreditRepair, ApplyForRepair>("答复期限", r => r.State == CreditRepairState.Asked, r => r.DueAt, (r, apply) => apply.SetDue(r))
             .AddAttachments<InsightDb, CreditRepair>(nameof(CreditRepair.FileIds), Permission.ReadPublicity)
             .AddScoped<RepairConditions>()
@@ -69,8 +69,8 @@ public static class InsightModule
         services
             .AddWorkflow<InsightDb, CreditBatch>(BatchStateMachine.Table)
             .Corrects<CreditBatch>(it =>
-                it.By(Permission.Publish)
-                    .Later(x => x.Receipt)
+                it.RequiresAny(Permission.Publish)
+                    .LaterField(x => x.Receipt)
                     .NotCorrected("报送的内容取自公开的决定，请在决定公开里修改。")
                     .NotWithdrawn("已经报送的由撤回公开产生撤回批次。")
             )
@@ -79,14 +79,14 @@ public static class InsightModule
         services
             .AddWorkflow<InsightDb, JointLetter>(LetterStateMachine.Table)
             .Corrects<JointLetter>(it =>
-                it.By(Permission.Publish)
+                it.RequiresAny(Permission.Publish)
                     .Field(x => x.Recipient)
                     .While(IsDraft)
                     .Field(x => x.Measures)
                     .While(IsDraft)
                     .Field(x => x.Basis)
                     .While(IsDraft)
-                    .Later(x => x.Reply)
+                    .LaterField(x => x.Reply)
                     .WithdrawnBy("drop", "recall")
             )
             .AddAttachments<InsightDb, JointLetter>(nameof(JointLetter.FileIds), Permission.ReadPublicity);

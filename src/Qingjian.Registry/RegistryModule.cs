@@ -71,13 +71,13 @@ public static class RegistryModule
         services
             .AddWorkflow<RegistryDb, Listings.Listing>(ListingStateMachine.Table)
             .Corrects<Listings.Listing>(it =>
-                it.By(Permission.EditSources, Permission.DispatchTasks)
+                it.RequiresAny(Permission.EditSources, Permission.DispatchTasks)
                     .Field(x => x.Reason)
-                    .Later(x => x.From)
+                    .LaterField(x => x.From)
                     .While(x => x.Year is null)
-                    .Later(x => x.Until)
+                    .LaterField(x => x.Until)
                     .While(x => x.Year is null)
-                    .Then(slip => Task.FromResult(CorrectListing.Days(slip)))
+                    .AfterChange(correction => Task.FromResult(CorrectListing.Days(correction)))
                     .NotCorrected("企业或名单选错的，请不予列入或者移出，再重新提出。")
                     .WithdrawnBy("refuse", "remove")
             )
@@ -101,7 +101,7 @@ public static class RegistryModule
         services
             .AddWorkflow<RegistryDb, ThirdParty>(ThirdPartyStateMachine.Table)
             .Corrects<ThirdParty>(it =>
-                it.CorrectedBy("edit", "readmit").By(Permission.EditSources).Withdraws().KeptWhen(x => x.BarredOn is not null, "列入过禁入的机构不能撤回。")
+                it.CorrectedBy("edit", "readmit").RequiresAny(Permission.EditSources).Withdraws().KeptWhen(x => x.BarredOn is not null, "列入过禁入的机构不能撤回。")
             )
             .AddRecurring<Barred>(TimeSpan.FromHours(1))
             .AddScoped<IThirdParties, Barred>();

@@ -48,7 +48,7 @@ public static class SignInModule
         services
             .AddWorkflow<RegistryDb, ApiKey>(ApiKeyStateMachine.Table)
             .Corrects<ApiKey>(it =>
-                it.By(Permission.ManagePeople)
+                it.RequiresAny(Permission.ManagePeople)
                     .Field(x => x.Contact)
                     .CorrectedBy("limit", "renew")
                     .NotCorrected("权限和数据范围只能通过签发新的密钥改变。")

@@ -16,7 +16,7 @@ internal static class EpisodesModule
             .AddScoped<IImportKind, ImportCuts>()
             .AddWorkflow<AmbientDb, Episode>(EpisodeStateMachine.Table)
             .Corrects<Episode>(it =>
-                it.By(Permission.WriteReports, Permission.ApproveReports)
+                it.RequiresAny(Permission.WriteReports, Permission.ApproveReports)
                     .Field(x => x.Reason)
                     .ReliedOn(x => x.State != EpisodeState.Proposed, "预警已经批准")
                     .CorrectedBy("raise", "lower", "extend")

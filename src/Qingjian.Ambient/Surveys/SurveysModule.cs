@@ -14,10 +14,10 @@ internal static class SurveysModule
             .AddScoped<IImportKind, ImportOffsiteFindings>()
             .AddScoped<ISourceHappenings, OffsiteHappenings>()
             .AddWorkflow<AmbientDb, Survey>(SurveyStateMachine.Table)
-            .Corrects<Survey>(it => it.By(Permission.CheckOrders).Field(x => x.Name).Field(x => x.Craft).Field(x => x.Device).WithdrawnBy("withdraw"))
+            .Corrects<Survey>(it => it.RequiresAny(Permission.CheckOrders).Field(x => x.Name).Field(x => x.Craft).Field(x => x.Device).WithdrawnBy("withdraw"))
             .AddWorkflow<AmbientDb, OffsiteFinding>(OffsiteStateMachine.Table)
             .Corrects<OffsiteFinding>(it =>
-                it.By(Permission.CheckOrders, Permission.TriageClues)
+                it.RequiresAny(Permission.CheckOrders, Permission.TriageClues)
                     .NotWhen(x => x.State != OffsiteState.Open, "已经发起任务或者排除，请在它的线索上办理。")
                     .Firm(x => x.EnterpriseId, x => x.EnterpriseName)
                     .While(x => x.SurveyId is null)

@@ -16,7 +16,7 @@ internal static class TracingModule
             .AddScoped<BeginTrace>()
             .AddScoped<IDataset, TraceSet>()
             .AddWorkflow<AmbientDb, SourceTrace>(TraceStateMachine.Table)
-            .Corrects<SourceTrace>(it => it.By(Permission.CheckOrders, Permission.TriageClues).Later(x => x.Conclusion).CorrectedBy("retrace").WithdrawnBy("conclude"))
+            .Corrects<SourceTrace>(it => it.RequiresAny(Permission.CheckOrders, Permission.TriageClues).LaterField(x => x.Conclusion).CorrectedBy("retrace").WithdrawnBy("conclude"))
             .Hears<ResponseAnswered, HearTraceResult>()
             .Hears<ResponseCalledOff, HearTraceResult>()
             .AddRecurring<WatchSites>(WatchSites.Every);

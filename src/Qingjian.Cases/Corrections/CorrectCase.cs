@@ -14,43 +14,43 @@ internal sealed class CorrectCase(CaseServices services, Debts debts)
     public async Task<IEnumerable<CorrectedPart>> Parts(SpotPenalty spot, CancellationToken ct) =>
         spot.Cash is null && await services.StandIns.Find(spot.Id, ct) is { } file ? await Parts(file, ct) : [];
 
-    public Task<Refusal?> Correct(Correcting<Case> slip) => Correct(slip, slip.Entity, owed =>
+    public Task<Refusal?> Correct(CorrectionContext<Case> correction) => Correct(correction, correction.Entity, owed =>
         {
-            var file = slip.Entity;
+            var file = correction.Entity;
             var moves =
                 file.State == CaseState.Closed
-                    ? owed && slip.Decide("结案", "款项没有缴清，结案的理由不再成立；恢复执行后才能催告、申请强制执行", "撤销结案，恢复执行")
+                    ? owed && correction.Decide("结案", "款项没有缴清，结案的理由不再成立；恢复执行后才能催告、申请强制执行", "撤销结案，恢复执行")
                     : file is { State: CaseState.InExecution, Execution: { Payments.Count: 0, Deferral: null } };
             if (!moves)
                 return Task.FromResult<Refusal?>(null);
-            slip.Follows("案件状态", $"由“{file.State.InChinese()}”改为“{ResumeExecution.StateOf(file).InChinese()}”");
-            return slip.Work.Along<Case, ResumeExecution, EmptyRequest>(file, new(file.Version));
+            correction.NoteConsequence("案件状态", $"由“{file.State.InChinese()}”改为“{ResumeExecution.StateOf(file).InChinese()}”");
+            return correction.Work.Along<Case, ResumeExecution, EmptyRequest>(file, new(file.Version));
         });
 
-    public async Task<Refusal?> Correct(Correcting<SpotPenalty> slip)
+    public async Task<Refusal?> Correct(CorrectionContext<SpotPenalty> correction)
     {
-        if (await services.StandIns.Find(slip.Entity.Id, slip.Work.Cancellation) is not { } file)
+        if (await services.StandIns.Find(correction.Entity.Id, correction.Work.Cancellation) is not { } file)
             return SpotCases.NoAgency;
-        var why = await Correct(slip, file, owed =>
+        var why = await Correct(correction, file, owed =>
         {
             if (owed && file.State == CaseState.Closed)
-                slip.Unlawful("结案", "结案时罚款没有缴清。请通知当事人补缴，并在这里“登记缴款”");
+                correction.Unlawful("结案", "结案时罚款没有缴清。请通知当事人补缴，并在这里“登记缴款”");
             return Task.FromResult<Refusal?>(null);
         });
         if (why is null)
-            await services.StandIns.Keep(file, slip.Work.Cancellation);
+            await services.StandIns.Keep(file, correction.Work.Cancellation);
         return why;
     }
 
     // The state is moved by whoever knows the life; he is told whether money is owed that no court has taken over.
-    private async Task<Refusal?> Correct<T>(Correcting<T> slip, Case file, Func<bool, Task<Refusal?>> move)
+    private async Task<Refusal?> Correct<T>(CorrectionContext<T> correction, Case file, Func<bool, Task<Refusal?>> move)
         where T : class, IStateful
     {
-        var (work, ct) = (new CaseWork(services, file, slip.Work), slip.Work.Cancellation);
+        var (work, ct) = (new CaseWork(services, file, correction.Work), correction.Work.Cancellation);
         var (before, payments) = ((await debts.Book(file, ct)).On(work.Today), file.Execution?.Payments);
         var received = file.Decision?.ReceivedOn;
-        slip.ReliedOn("送达和缴款决定当事人的期限和应缴的数额");
-        if ((await slip.Get<CorrectService>().Correct(slip, work) ?? await CorrectPayment.Correct(slip, work, debts)) is { } why)
+        correction.ReliedOn("送达和缴款决定当事人的期限和应缴的数额");
+        if ((await correction.Get<CorrectService>().Correct(correction, work) ?? await CorrectPayment.Correct(correction, work, debts)) is { } why)
             return why;
         var clocks = await debts.ClocksOf(file, ct);
         if (file.Decision?.ReceivedOn != received || !ReferenceEquals(payments, file.Execution?.Payments))
@@ -73,12 +73,12 @@ internal sealed class CorrectCase(CaseServices services, Debts debts)
                 ("应退当事人", before.ToRefund, after.ToRefund),
             ];
             foreach (var (name, was, now) in sums.Where(each => each.Was != each.Now))
-                slip.Follows(name, $"截至今天，由 {was} 元改为 {now} 元");
+                correction.NoteConsequence(name, $"截至今天，由 {was} 元改为 {now} 元");
             if (before != after && file.Execution?.DemandPaperId is not null)
-                slip.Stays("催告书和强制执行申请书", "写的是更正前的数额，请“补正文书”；已经申请的，书面告知法院");
+                correction.NoteUnchanged("催告书和强制执行申请书", "写的是更正前的数额，请“补正文书”；已经申请的，书面告知法院");
             if (before != after && file.Refunds.Count > 0)
-                slip.Stays("已登记的退款", "不变，请核对是否多退");
-            slip.Follows("罚没台账和统计", "按更正后的日期和数额重算");
+                correction.NoteUnchanged("已登记的退款", "不变，请核对是否多退");
+            correction.NoteConsequence("罚没台账和统计", "按更正后的日期和数额重算");
         }
         file.Watch(await services.Clocks.Running(file.Id, ct));
         return null;

@@ -23,11 +23,11 @@ internal static class CorrectPayment
         }
     }
 
-    public static async Task<Refusal?> Correct<T>(Correcting<T> slip, CaseWork work, Debts debts)
+    public static async Task<Refusal?> Correct<T>(CorrectionContext<T> correction, CaseWork work, Debts debts)
         where T : class, IStateful
     {
         var file = work.Case;
-        var all = (file.Execution?.Payments ?? []).Select((was, at) => (Was: was, Now: Entered(slip, Key(file, at), was))).ToList();
+        var all = (file.Execution?.Payments ?? []).Select((was, at) => (Was: was, Now: Entered(correction, Key(file, at), was))).ToList();
         var changed = all.FindAll(each => each.Now != each.Was);
         if (changed.Count > 0)
             file.Execution = file.Execution! with { Payments = [.. all.Select(each => each.Now).OfType<Payment>()] };
@@ -39,14 +39,14 @@ internal static class CorrectPayment
         {
             if (now is null)
             {
-                slip.Follows($"票据{was.ReceiptNo}", "不再计入本案，也不产生退款；属于别的案件的，请在那个案件登记");
+                correction.NoteConsequence($"票据{was.ReceiptNo}", "不再计入本案，也不产生退款；属于别的案件的，请在那个案件登记");
                 continue;
             }
             // A late fee that was really paid stays, though the right day bears less: the rest is then to be given back.
             var asked = now.LateFee == was.LateFee && now.Sum() > now.LateFee ? now with { LateFee = Money.Zero } : now;
             if (PaymentGuard.Fault(account with { Payments = [.. account.Payments.Where(each => !ReferenceEquals(each, now))] }, asked, work.Today) is { } why)
                 return why;
-            if (now.ReceiptNo != was.ReceiptNo && await slip.Get<IReceipts>().Claim(now.ReceiptNo, file.Id, "receiptNo", work.Cancellation) is { } twice)
+            if (now.ReceiptNo != was.ReceiptNo && await correction.Get<IReceipts>().Claim(now.ReceiptNo, file.Id, "receiptNo", work.Cancellation) is { } twice)
                 return twice;
         }
         return null;
@@ -55,17 +55,17 @@ internal static class CorrectPayment
     // Payments are only added behind the others, until another decision takes their place.
     private static string Key(Case file, int at) => $"payment.{file.Decision?.PaperId}.{at}.";
 
-    private static Payment? Entered<T>(Correcting<T> slip, string key, Payment was)
+    private static Payment? Entered<T>(CorrectionContext<T> correction, string key, Payment was)
         where T : class, IStateful =>
-        slip.Part($"{key}withdrawn", false)
+        correction.Part($"{key}withdrawn", false)
             ? null
             : was with
             {
-                On = slip.Part($"{key}on", was.On),
-                Principal = slip.Part($"{key}principal", was.Principal),
-                LateFee = slip.Part($"{key}lateFee", was.LateFee),
-                Confiscated = slip.Part($"{key}confiscated", was.Confiscated),
-                ReceiptNo = slip.Part($"{key}receiptNo", was.ReceiptNo),
-                Channel = slip.Part($"{key}channel", was.Channel),
+                On = correction.Part($"{key}on", was.On),
+                Principal = correction.Part($"{key}principal", was.Principal),
+                LateFee = correction.Part($"{key}lateFee", was.LateFee),
+                Confiscated = correction.Part($"{key}confiscated", was.Confiscated),
+                ReceiptNo = correction.Part($"{key}receiptNo", was.ReceiptNo),
+                Channel = correction.Part($"{key}channel", was.Channel),
             };
 }

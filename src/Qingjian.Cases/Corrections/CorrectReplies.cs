@@ -23,17 +23,17 @@ internal sealed class CorrectReplies(MattersDb db, Rulebook book)
         }
     }
 
-    public async Task<Refusal?> Correct<T>(Correcting<T> slip)
+    public async Task<Refusal?> Correct<T>(CorrectionContext<T> correction)
         where T : Correspondence, IStateful
     {
-        if (!slip.HasPart("reply."))
+        if (!correction.HasPart("reply."))
             return null;
-        slip.ReliedOn("对方机关的回执和答复是案卷的一部分");
-        var (track, before, days, ct) = (slip.Entity, slip.Entity.Replies, new Redating(db, book, slip.Follows), slip.Work.Cancellation);
+        correction.ReliedOn("对方机关的回执和答复是案卷的一部分");
+        var (track, before, days, ct) = (correction.Entity, correction.Entity.Replies, new Redating(db, book, correction.NoteConsequence), correction.Work.Cancellation);
         var file = await db.Set<Case>().SingleAsync(each => each.Id == track.CaseId, ct);
         var clocks = await db.Set<DeadlineInstance>().Where(clock => clock.OwnerId == track.Id || clock.OwnerId == file.Id).ToListAsync(ct);
         var own = clocks.FindAll(clock => clock.OwnerId == track.Id);
-        var replies = before.Select((reply, at) => Entered(slip, $"reply.{at}.", reply)).ToList();
+        var replies = before.Select((reply, at) => Entered(correction, $"reply.{at}.", reply)).ToList();
         var delivered = (track as Transfer)?.DeliveredAt;
         // Which clock hangs on which answer is read before any of them moves.
         var moves = new List<Func<Refusal?>>();
@@ -43,7 +43,7 @@ internal sealed class CorrectReplies(MattersDb db, Rulebook book)
                 at > 0 ? replies[at - 1].On
                 : delivered is { } sent ? BeijingTime.DayOf(sent)
                 : file.FoundOn;
-            if (now.On < since || now.On > now.ToldOn || now.ToldOn > slip.Work.Today || (at + 1 < replies.Count && now.On > replies[at + 1].On))
+            if (now.On < since || now.On > now.ToldOn || now.ToldOn > correction.Work.Today || (at + 1 < replies.Count && now.On > replies[at + 1].On))
                 return Refusal.Of("reply-day", $"“{now.Word}”的作出日期应在{BeijingTime.InChinese(since)}以后，不晚于收到日期和下一步；收到日期不能晚于今天。");
             foreach (var clock in own)
                 moves.AddRange(Moves(clock, was, now, at == 0, delivered, days));
@@ -66,14 +66,14 @@ internal sealed class CorrectReplies(MattersDb db, Rulebook book)
 
     private static (DateOnly, DateOnly) Days(TransferReply reply) => (reply.On, reply.ToldOn);
 
-    private static TransferReply Entered<T>(Correcting<T> slip, string key, TransferReply was)
+    private static TransferReply Entered<T>(CorrectionContext<T> correction, string key, TransferReply was)
         where T : class, IStateful =>
         was with
         {
-            On = slip.Part($"{key}on", was.On),
-            ToldOn = slip.Part($"{key}toldOn", was.ToldOn),
-            Number = slip.Part($"{key}number", was.Number) is { Length: > 0 } number ? number : null,
-            Text = slip.Part($"{key}text", was.Text),
+            On = correction.Part($"{key}on", was.On),
+            ToldOn = correction.Part($"{key}toldOn", was.ToldOn),
+            Number = correction.Part($"{key}number", was.Number) is { Length: > 0 } number ? number : null,
+            Text = correction.Part($"{key}text", was.Text),
         };
 
     // The first answer is the receipt, or the opinion by which the procuratorate demands a transfer.

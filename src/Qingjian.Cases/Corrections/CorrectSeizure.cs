@@ -30,31 +30,31 @@ internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law
         return parts;
     }
 
-    public async Task<Refusal?> Correct(Correcting<Seizure> slip)
+    public async Task<Refusal?> Correct(CorrectionContext<Seizure> correction)
     {
-        var (track, today, days) = (slip.Entity, slip.Work.Today, new Redating(db, book, slip.Follows));
+        var (track, today, days) = (correction.Entity, correction.Work.Today, new Redating(db, book, correction.NoteConsequence));
         if (track.InEffectAt is not { } was)
             return null;
-        slip.ReliedOn("查封扣押已经实施");
-        var (clocks, at) = (await ClocksOf(track).ToListAsync(slip.Work.Cancellation), slip.Part("seized.at", was).ToUniversalTime());
-        if (at != was && await Begin(slip, was, at, clocks, days) is { } why)
+        correction.ReliedOn("查封扣押已经实施");
+        var (clocks, at) = (await ClocksOf(track).ToListAsync(correction.Work.Cancellation), correction.Part("seized.at", was).ToUniversalTime());
+        if (at != was && await Begin(correction, was, at, clocks, days) is { } why)
             return why;
-        foreach (var clock in clocks.Where(each => slip.HasPart($"applied.{each.Id}")))
+        foreach (var clock in clocks.Where(each => correction.HasPart($"applied.{each.Id}")))
         {
-            var on = slip.Part($"applied.{clock.Id}", clock.StartOn);
+            var on = correction.Part($"applied.{clock.Id}", clock.StartOn);
             if (on < BeijingTime.DayOf(at) || on > (clock.DoneOn ?? today))
                 return Refusal.Of("measure-time", "收到解除申请的日期应在实施之后，不晚于今天和答复的那天。");
             if (days.Start(clock, on) is { } failed)
                 return failed;
         }
-        foreach (var clock in clocks.Where(each => slip.HasPart($"fetched.{each.Id}")))
+        foreach (var clock in clocks.Where(each => correction.HasPart($"fetched.{each.Id}")))
         {
-            var on = slip.Part($"fetched.{clock.Id}", today);
+            var on = correction.Part($"fetched.{clock.Id}", today);
             if (on < track.EndedOn || on > today)
                 return HandBack.WrongDay;
             days.End(clock, on);
         }
-        track.Releases = track.Releases.ConvertAll(part => part with { ReturnedOn = slip.Part($"returned.{part.PaperId}", part.ReturnedOn) });
+        track.Releases = track.Releases.ConvertAll(part => part with { ReturnedOn = correction.Part($"returned.{part.PaperId}", part.ReturnedOn) });
         if (track.Releases.Exists(part => part.ReturnedOn < part.On || part.ReturnedOn > today))
             return HandBack.WrongDay;
         track.Things =
@@ -63,28 +63,28 @@ internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law
                 (thing, line) =>
                     thing with
                     {
-                        Quantity = slip.Part($"thing.{line}.quantity", thing.Quantity),
-                        Seal = slip.Part($"thing.{line}.seal", thing.Seal),
+                        Quantity = correction.Part($"thing.{line}.quantity", thing.Quantity),
+                        Seal = correction.Part($"thing.{line}.seal", thing.Seal),
                     }
             ),
         ];
-        if (at != was || slip.HasPart("thing."))
-            slip.Stays("决定书、清单和现场笔录", "写的是更正前的内容，请在案件里“补正文书”并送达");
+        if (at != was || correction.HasPart("thing."))
+            correction.NoteUnchanged("决定书、清单和现场笔录", "写的是更正前的内容，请在案件里“补正文书”并送达");
         track.Acted(track.ActedAt, clocks.Where(clock => clock.DoneOn is null));
         return null;
     }
 
     /// <summary>The seizure takes its last day from its recounted term.</summary>
-    public static Task<Refusal?> Term(Correcting<Seizure> slip, DeadlineInstance term, MeasureLaw law)
+    public static Task<Refusal?> Term(CorrectionContext<Seizure> correction, DeadlineInstance term, MeasureLaw law)
     {
-        var (track, today) = (slip.Entity, slip.Work.Today);
+        var (track, today) = (correction.Entity, correction.Work.Today);
         (track.EndsOn, track.WarnOn) = (term.DueOn, term.DueOn?.AddDays(-law.On(today).SeizureWarnDays));
         if (term.DueOn < (track.EndedOn ?? today))
-            slip.Unlawful("查封扣押的期限", $"期限至{term.Shown}，到期没有解除（行政强制法第二十八条）{(track.EndedOn is null ? "，请立即解除" : "")}");
+            correction.Unlawful("查封扣押的期限", $"期限至{term.Shown}，到期没有解除（行政强制法第二十八条）{(track.EndedOn is null ? "，请立即解除" : "")}");
         else if (track.State == SeizureState.Overdue)
         {
-            slip.Follows("状态", "期限尚未届满，不再是“超期应解除”");
-            return slip.Work.Along<Seizure, ResumeSeizure, EmptyRequest>(track, new(track.Version));
+            correction.NoteConsequence("状态", "期限尚未届满，不再是“超期应解除”");
+            return correction.Work.Along<Seizure, ResumeSeizure, EmptyRequest>(track, new(track.Version));
         }
         return Task.FromResult<Refusal?>(null);
     }
@@ -92,10 +92,10 @@ internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law
     private IQueryable<DeadlineInstance> ClocksOf(Seizure track) =>
         db.Set<DeadlineInstance>().Where(clock => clock.OwnerId == track.Id).OrderBy(clock => clock.Position).ThenBy(clock => clock.OpenedAt);
 
-    private async Task<Refusal?> Begin(Correcting<Seizure> slip, DateTimeOffset was, DateTimeOffset at, List<DeadlineInstance> clocks, Redating days)
+    private async Task<Refusal?> Begin(CorrectionContext<Seizure> correction, DateTimeOffset was, DateTimeOffset at, List<DeadlineInstance> clocks, Redating days)
     {
-        var (track, day, term) = (slip.Entity, BeijingTime.DayOf(at), clocks.First(clock => clock.Key == Seizure.Term));
-        var found = await db.Set<Case>().Where(file => file.Id == track.CaseId).Select(file => file.FoundOn).SingleAsync(slip.Work.Cancellation);
+        var (track, day, term) = (correction.Entity, BeijingTime.DayOf(at), clocks.First(clock => clock.Key == Seizure.Term));
+        var found = await db.Set<Case>().Where(file => file.Id == track.CaseId).Select(file => file.FoundOn).SingleAsync(correction.Work.Cancellation);
         // Its clock was opened when the seizure was entered.
         if (day < found || at > term.OpenedAt || track.Tests.Exists(test => test.From < day))
             return Refusal.Of("measure-time", "实施时间应在发现违法行为之后，不晚于登记实施的时间和检测开始的那天。");
@@ -108,9 +108,9 @@ internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law
                 Redating.Finish(backfill, done, approved);
         }
         if (OnSite.Early(at, track.ApprovedAt) && !OnSite.Early(was, track.ApprovedAt))
-            slip.Unlawful("审批", "实施早于负责人批准，只有情况紧急才可以（行政强制法第十九条）。请在理由里写明当时的情况");
+            correction.Unlawful("审批", "实施早于负责人批准，只有情况紧急才可以（行政强制法第十九条）。请在理由里写明当时的情况");
         if (track.HaltedOn is not null && day != BeijingTime.DayOf(was))
-            slip.Follows("停止排污的日期", $"改为{BeijingTime.InChinese(day)}；有按日连续处罚的，请在该案“重新计罚”");
-        return days.Start(term, day) ?? await Term(slip, term, law);
+            correction.NoteConsequence("停止排污的日期", $"改为{BeijingTime.InChinese(day)}；有按日连续处罚的，请在该案“重新计罚”");
+        return days.Start(term, day) ?? await Term(correction, term, law);
     }
 }

@@ -62,7 +62,7 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
         return parts;
     }
 
-    public async Task<Refusal?> Correct<T>(Correcting<T> slip, CaseWork work)
+    public async Task<Refusal?> Correct<T>(CorrectionContext<T> correction, CaseWork work)
         where T : class, IStateful
     {
         var (file, owners) = (work.Case, work.Case.Owners());
@@ -70,25 +70,25 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
         var clocks = await work.Db.Set<DeadlineInstance>().Where(clock => owners.Contains(clock.OwnerId)).ToListAsync(work.Cancellation);
         var own = await debts.ClocksOf(file, work.Cancellation);
         var early = EarlySteps.Of(file, papers, own, book);
-        foreach (var paper in papers.Where(each => slip.HasPart(Key(each.Id))).OldestFirst())
+        foreach (var paper in papers.Where(each => correction.HasPart(Key(each.Id))).OldestFirst())
         {
             var was = paper.Service!;
-            if (!(await Entered(slip, work, paper, was)).Try(out var now, out var why))
+            if (!(await Entered(correction, work, paper, was)).Try(out var now, out var why))
                 return why;
             paper.Service = now;
-            if (now.ReceivedOn != was.ReceivedOn && await Follow(slip, work, paper, was.ReceivedOn, clocks) is { } failed)
+            if (now.ReceivedOn != was.ReceivedOn && await Follow(correction, work, paper, was.ReceivedOn, clocks) is { } failed)
                 return failed;
-            slip.Follows($"《{paper.Title}》的送达回证", "另出一份更正的回证；原回证和当事人签收的凭证留在案卷里");
-            if (!slip.IsPreview)
-                await Prove(work, paper, slip.Reason, clocks);
+            correction.NoteConsequence($"《{paper.Title}》的送达回证", "另出一份更正的回证；原回证和当事人签收的凭证留在案卷里");
+            if (!correction.IsPreview)
+                await Prove(work, paper, correction.Reason, clocks);
         }
         foreach (var step in EarlySteps.Of(file, papers, own, book).Except(early))
-            slip.Unlawful("后面的步骤", $"{step}。案卷自查会列出这一项；请交法制审核，需要的撤销或者作废后重作");
+            correction.Unlawful("后面的步骤", $"{step}。案卷自查会列出这一项；请交法制审核，需要的撤销或者作废后重作");
         return null;
     }
 
     /// <summary>Enters what a signed receipt says, as if somebody had typed it.</summary>
-    public static void Enter<T>(Correcting<T> slip, string paperId, Service signed)
+    public static void Enter<T>(CorrectionContext<T> correction, string paperId, Service signed)
         where T : class, IStateful
     {
         (string Name, object? Value)[] parts =
@@ -103,20 +103,20 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
             ("refusal", signed.RefusalReason),
         ];
         foreach (var (name, value) in parts)
-            slip.Enter(Key(paperId) + name, value ?? "");
+            correction.Enter(Key(paperId) + name, value ?? "");
     }
 
     private static string Key(string paperId) => $"service.{paperId}.";
 
-    private async Task<Outcome<Service>> Entered<T>(Correcting<T> slip, CaseWork work, Paper paper, Service was)
+    private async Task<Outcome<Service>> Entered<T>(CorrectionContext<T> correction, CaseWork work, Paper paper, Service was)
         where T : class, IStateful
     {
         var key = Key(paper.Id);
         var now = was with
         {
-            ReceivedOn = slip.Part($"{key}receivedOn", was.ReceivedOn),
-            Method = Enum.Parse<ServiceMethod>(slip.Part($"{key}method", $"{was.Method}")),
-            Receiver = slip.Part($"{key}receiver", was.Receiver),
+            ReceivedOn = correction.Part($"{key}receivedOn", was.ReceivedOn),
+            Method = Enum.Parse<ServiceMethod>(correction.Part($"{key}method", $"{was.Method}")),
+            Receiver = correction.Part($"{key}receiver", was.Receiver),
             ReceiverRelation = Text("relation", was.ReceiverRelation),
             Place = Text("place", was.Place) ?? "未记载",
             Through = Text("through", was.Through),
@@ -152,15 +152,15 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
         return now with { Through = through.Length > 0 ? through : null };
 
         string? Text(string name, string? old) =>
-            slip.Part<string?>($"{key}{name}", null) is not { } text ? old
+            correction.Part<string?>($"{key}{name}", null) is not { } text ? old
             : text.Length > 0 ? text
             : null;
     }
 
-    private async Task<Refusal?> Follow<T>(Correcting<T> slip, CaseWork work, Paper paper, DateOnly was, List<DeadlineInstance> clocks)
+    private async Task<Refusal?> Follow<T>(CorrectionContext<T> correction, CaseWork work, Paper paper, DateOnly was, List<DeadlineInstance> clocks)
         where T : class, IStateful
     {
-        var (file, now, days) = (work.Case, paper.Service!.ReceivedOn, new Redating(work.Db, book, slip.Follows));
+        var (file, now, days) = (work.Case, paper.Service!.ReceivedOn, new Redating(work.Db, book, correction.NoteConsequence));
         if (paper.IsDecision() && file.Decision?.PaperId != paper.Id)
             return Refusal.Of("correction-barred", $"这份决定已经撤销或者变更，按它算出的款项已经结转。{OnPaperOnly}");
         foreach (var clock in clocks)
@@ -178,7 +178,7 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
         if (file.Notice is { } notice && notice.PaperId == paper.Id)
         {
             file.Notice = notice with { ReceivedOn = now };
-            slip.Stays("已经收到的陈述申辩、听证申请和放弃声明", "照旧有效");
+            correction.NoteUnchanged("已经收到的陈述申辩、听证申请和放弃声明", "照旧有效");
         }
         if (file.Decision is { } decision && decision.PaperId == paper.Id)
         {
@@ -186,7 +186,7 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
             file.Undone = file.Undone.ConvertAll(each =>
                 each.Decision.PaperId == paper.Id ? each with { Decision = each.Decision with { ReceivedOn = now } } : each
             );
-            slip.Stays("公开的期限", "从作出决定之日起算，与送达日期无关");
+            correction.NoteUnchanged("公开的期限", "从作出决定之日起算，与送达日期无关");
         }
         if (file.Execution is { } execution && execution.DemandPaperId == paper.Id)
             file.Execution = execution with { DemandedOn = now };
@@ -197,15 +197,15 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
             file.EarlierOrders = file.EarlierOrders.ConvertAll(Served);
             file.Rectification = Served(file.Rectification!);
             if (await work.Db.Set<Case>().AnyAsync(each => each.OriginalId == file.Id, work.Cancellation))
-                slip.Unlawful("按日连续处罚", "计罚日数是按原来的日期算的。还没有决定的，请在该案“重新计罚”；已经决定的，请“变更决定”或者“撤销决定”");
+                correction.Unlawful("按日连续处罚", "计罚日数是按原来的日期算的。还没有决定的，请在该案“重新计罚”；已经决定的，请“变更决定”或者“撤销决定”");
         }
-        slip.Stays("引用这个日期的其他文书", "不改写；已经发出的，请在案件里“补正文书”");
-        return await OnTrack(slip, work, paper, was, clocks.FindAll(clock => clock.OwnerId == paper.OwnerId), days);
+        correction.NoteUnchanged("引用这个日期的其他文书", "不改写；已经发出的，请在案件里“补正文书”");
+        return await OnTrack(correction, work, paper, was, clocks.FindAll(clock => clock.OwnerId == paper.OwnerId), days);
 
         Rectification Served(Rectification order) => order.PaperId == paper.Id ? order with { ServedOn = now } : order;
     }
 
-    private async Task<Refusal?> OnTrack<T>(Correcting<T> slip, CaseWork work, Paper paper, DateOnly was, List<DeadlineInstance> clocks, Redating days)
+    private async Task<Refusal?> OnTrack<T>(CorrectionContext<T> correction, CaseWork work, Paper paper, DateOnly was, List<DeadlineInstance> clocks, Redating days)
         where T : class, IStateful
     {
         var (track, now) = (await services.Tracks.Find(new(paper.OwnerType, paper.OwnerId), work.Cancellation), paper.Service!.ReceivedOn);
@@ -214,15 +214,15 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
         {
             if (curb.EndedOn is { } lifted && (curb.EndsOn < lifted || now > lifted))
                 return Refusal.Of("correction-barred", $"{curb.Word}已经解除，解除的日期按原来的送达日期认定。{OnPaperOnly}");
-            slip.With(curb).Tell(label, old, told);
+            correction.With(curb).AddHistory(label, old, told);
             (curb.InEffectAt, curb.EndsOn) = (BeijingTime.StartOf(now), clocks.Find(clock => clock.Key == Curb.Term)?.DueOn);
         }
         if (track is Seizure seizure)
         {
-            slip.With(seizure).Tell(label, old, told);
+            correction.With(seizure).AddHistory(label, old, told);
             seizure.Releases = seizure.Releases.ConvertAll(part => part.PaperId == paper.Id ? part with { ServedOn = now } : part);
             if (seizure.Tests.Find(each => each.PaperId == paper.Id) is { } test && clocks.Find(clock => clock.Key == Seizure.Term) is { } term)
-                if (await Tested(slip.With(seizure), test, term, now, days) is { } why)
+                if (await Tested(correction.With(seizure), test, term, now, days) is { } why)
                     return why;
         }
         track?.Acted(track.ActedAt, clocks.Where(clock => clock.DoneOn is null));
@@ -230,22 +230,22 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
     }
 
     // Days of testing leave the term only where the party had them in writing before it was over.
-    private async Task<Refusal?> Tested(Correcting<Seizure> slip, TestDays test, DeadlineInstance term, DateOnly served, Redating days)
+    private async Task<Refusal?> Tested(CorrectionContext<Seizure> correction, TestDays test, DeadlineInstance term, DateOnly served, Redating days)
     {
-        var (seizure, kept) = (slip.Entity, term.Pauses);
+        var (seizure, kept) = (correction.Entity, term.Pauses);
         var others = kept.FindAll(pause => (pause.From, pause.Until) != (test.From, test.To.AddDays(1)));
         term.Pauses = test.Excluded ? others : kept;
-        if (Clocks.Compute(term, book, slip.Work.Today) is { } unknown)
+        if (Clocks.Compute(term, book, correction.Work.Today) is { } unknown)
             return unknown;
         var inTime = served <= term.DueOn && !(served > seizure.EndedOn);
         term.Pauses = kept;
-        if (Clocks.Compute(term, book, slip.Work.Today) is { } again)
+        if (Clocks.Compute(term, book, correction.Work.Today) is { } again)
             return again;
         if (inTime == test.Excluded)
             return null;
         term.Pauses = inTime ? [.. kept, new(test.From, test.To.AddDays(1), "test", "检测、鉴定")] : others;
         seizure.Tests = seizure.Tests.ConvertAll(each => each == test ? test with { Excluded = inTime } : each);
-        return days.Recount(term) ?? await CorrectSeizure.Term(slip, term, law);
+        return days.Recount(term) ?? await CorrectSeizure.Term(correction, term, law);
     }
 
     private static async Task Prove(CaseWork work, Paper paper, string reason, List<DeadlineInstance> clocks)

@@ -26,7 +26,7 @@ internal static class MeasuresModule
         services
             .AddTrack<Preservation, PreservationServed>(PreservationStateMachine.Table)
             .Corrects<Preservation>(it =>
-                it.By(Permission.InvestigateCases)
+                it.RequiresAny(Permission.InvestigateCases)
                     .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
                     .Field(x => x.Reason)
                     .While(x => x.State == PreservationState.Proposed)
@@ -36,12 +36,12 @@ internal static class MeasuresModule
         services
             .AddTrack<Seizure, SeizureServed>(SeizureStateMachine.Table)
             .Corrects<Seizure>(it =>
-                it.By(Permission.InvestigateCases)
+                it.RequiresAny(Permission.InvestigateCases)
                     .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
                     .Field(x => x.Reason)
                     .While(x => x.State == SeizureState.Proposed)
                     .Parts<CorrectSeizure>((finder, x, ct) => finder.Parts(x, ct))
-                    .Then(slip => slip.Get<CorrectSeizure>().Correct(slip))
+                    .AfterChange(correction => correction.Get<CorrectSeizure>().Correct(correction))
                     .NotCorrected("文书的送达日期在案件里更正。文书的文字有误的，请在案件里补正文书。")
                     .WithdrawnBy("refuse", "release")
             );

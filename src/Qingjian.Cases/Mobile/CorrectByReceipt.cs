@@ -15,33 +15,33 @@ internal sealed class CorrectByReceipt(MattersDb db)
     public static IEnumerable<CorrectedPart> Parts(PhoneService service) =>
         service.Differs ? [new(Counts, "两次登记不一致", "以哪一次为准", Office) { Choices = [new(Office, "已登记的送达"), new(Phone, "这份手机回证")] }] : [];
 
-    public async Task<Refusal?> Correct(Correcting<PhoneService> slip)
+    public async Task<Refusal?> Correct(CorrectionContext<PhoneService> correction)
     {
-        var (entity, work) = (slip.Entity, slip.Work);
+        var (entity, work) = (correction.Entity, correction.Work);
         var paper = await db.Set<Paper>().SingleAsync(each => each.Id == entity.PaperId, work.Cancellation);
-        slip.Stays("签过名的回证", "不改写");
-        if (slip.Part(Counts, Office) == Office)
+        correction.NoteUnchanged("签过名的回证", "不改写");
+        if (correction.Part(Counts, Office) == Office)
             return !entity.IsOfCase() && paper.Service?.ProofFileId == entity.ReceiptId ? FileReceipt.WithoutClocks(entity, paper, work.Today) : null;
-        return await Replace(slip, paper) ?? await work.Along<PhoneService, PreferReceipt, EmptyRequest>(entity, new(entity.Version));
+        return await Replace(correction, paper) ?? await work.Along<PhoneService, PreferReceipt, EmptyRequest>(entity, new(entity.Version));
     }
 
-    private async Task<Refusal?> Replace(Correcting<PhoneService> slip, Paper paper)
+    private async Task<Refusal?> Replace(CorrectionContext<PhoneService> correction, Paper paper)
     {
-        var (entity, signed, ct) = (slip.Entity, slip.Entity.AsService(), slip.Work.Cancellation);
+        var (entity, signed, ct) = (correction.Entity, correction.Entity.AsService(), correction.Work.Cancellation);
         if (!entity.IsOfCase())
-            return FileReceipt.WithoutClocks(entity, paper, slip.Work.Today);
+            return FileReceipt.WithoutClocks(entity, paper, correction.Work.Today);
         var was = paper.Service!;
         paper.Service = was with { ProofFileId = entity.ReceiptId, ServedByNames = signed.ServedByNames };
         if (await db.Set<Case>().FindAsync([entity.OwnerId], ct) is not { } file)
-            return await slip.Get<CorrectCase>().Correct(Entered(await db.Set<SpotPenalty>().SingleAsync(each => each.Id == entity.OwnerId, ct)));
+            return await correction.Get<CorrectCase>().Correct(Entered(await db.Set<SpotPenalty>().SingleAsync(each => each.Id == entity.OwnerId, ct)));
         return file.Closing?.Archived is not null
             ? Refusal.Of("case-archived", "案卷已经归档，不得修改（生态环境行政处罚办法第八十条）。请写出说明，交档案人员记入备考表。")
-            : await slip.Get<CorrectCase>().Correct(Entered(file));
+            : await correction.Get<CorrectCase>().Correct(Entered(file));
 
-        Correcting<T> Entered<T>(T owner)
+        CorrectionContext<T> Entered<T>(T owner)
             where T : class, IStateful
         {
-            var other = slip.With(owner).Tell($"《{paper.Title}》的送达", FileReceipt.Told(was), FileReceipt.Told(signed));
+            var other = correction.With(owner).AddHistory($"《{paper.Title}》的送达", FileReceipt.Told(was), FileReceipt.Told(signed));
             CorrectService.Enter(other, paper.Id, signed);
             return other;
         }

@@ -11,7 +11,7 @@ internal static class OversightModule
         services
             .AddWorkflow<MattersDb, OversightRound>(OversightStateMachines.OfRound)
             .Corrects<OversightRound>(it =>
-                it.By(Permission.ScoreFiles)
+                it.RequiresAny(Permission.ScoreFiles)
                     .NotFor((x, caller) => !x.ByDivision.StartsWith(caller.Division, StringComparison.Ordinal), "稽查由组织它的机关更正。")
                     .NotWhen(x => x.State != OversightState.Planned, "已经抽取案卷，稽查的范围不再改。")
                     .Field(x => x.Subject)

@@ -18,71 +18,71 @@ internal sealed class CorrectRemedy(CaseServices services, Debts debts, Rulebook
     public static IEnumerable<CorrectedPart> Parts(Remedy track) =>
         track.Outcome is { } outcome ? [new(Withdrawn, $"结果“{outcome.InChinese()}”", "撤回，重新登记", false)] : [];
 
-    public async Task<Refusal?> Correct(Correcting<Remedy> slip)
+    public async Task<Refusal?> Correct(CorrectionContext<Remedy> correction)
     {
-        var (track, ct) = (slip.Entity, slip.Work.Cancellation);
-        if (slip.Part(Withdrawn, false))
-            return await Reopen(slip);
+        var (track, ct) = (correction.Entity, correction.Work.Cancellation);
+        if (correction.Part(Withdrawn, false))
+            return await Reopen(correction);
         var file = await services.Db.Set<Case>().IgnoreQueryFilters().SingleOrDefaultAsync(each => each.Id == track.CaseId, ct)
             ?? (await services.StandIns.Find(track.CaseId, ct))!;
-        if (Unfit(slip, file) is { } why)
+        if (Unfit(correction, file) is { } why)
             return why;
-        if (slip.Changed(nameof(track.CopyReceivedOn)) && await services.Clocks.Latest(track.Id, track.AnswerKey(), ct) is { } answer)
+        if (correction.Changed(nameof(track.CopyReceivedOn)) && await services.Clocks.Latest(track.Id, track.AnswerKey(), ct) is { } answer)
         {
             if (services.Clocks.Limits(track.CopyReceivedOn).Find(track.AnswerKey()) is null)
                 return Refusal.OfField("remedy-day", "copyReceivedOn", "期限表中没有这一天适用的答复期限，请核对日期。");
-            if (Restart(slip, answer, track.CopyReceivedOn) is { } refused)
+            if (Restart(correction, answer, track.CopyReceivedOn) is { } refused)
                 return refused;
             track.Acted(track.ActedAt, await services.Clocks.Running(track.Id, ct));
         }
-        var moved = slip.Changed(nameof(track.AppliedOn), nameof(track.EndedOn));
-        if (!moved && (track.EndedOn is null || !slip.Changed(nameof(track.Outcome), nameof(track.Body), nameof(track.OutcomeNumber))))
+        var moved = correction.Changed(nameof(track.AppliedOn), nameof(track.EndedOn));
+        if (!moved && (track.EndedOn is null || !correction.Changed(nameof(track.Outcome), nameof(track.Body), nameof(track.OutcomeNumber))))
             return null;
         file.Note(track, contest => contest with { From = track.AppliedOn, Until = track.EndedOn, Result = track.Outcome is null ? null : track.Result() });
         if (moved)
         {
-            if (await Follow(slip, file) is { } failed)
+            if (await Follow(correction, file) is { } failed)
                 return failed;
-            await debts.Settle(new CaseWork(services, file, slip.Work, track));
-            slip.Follows("加处罚款和申请强制执行的期限", "按更正后的日期重新计算");
-            slip.ReliedOn("这个日期决定加处罚款和案件的期限");
+            await debts.Settle(new CaseWork(services, file, correction.Work, track));
+            correction.NoteConsequence("加处罚款和申请强制执行的期限", "按更正后的日期重新计算");
+            correction.ReliedOn("这个日期决定加处罚款和案件的期限");
         }
         if (file.OnTheSpot)
             await services.StandIns.Keep(file, ct);
         return null;
     }
 
-    private static Task<Refusal?> Reopen(Correcting<Remedy> slip)
+    private static Task<Refusal?> Reopen(CorrectionContext<Remedy> correction)
     {
-        var track = slip.Entity;
+        var track = correction.Entity;
         string[] days = [nameof(track.AppliedOn), nameof(track.CopyReceivedOn), nameof(track.EndedOn)];
-        if (slip.Changed([.. days, nameof(track.Outcome), nameof(track.OutcomeNumber), nameof(track.Reason)]))
+        if (correction.Changed([.. days, nameof(track.Outcome), nameof(track.OutcomeNumber), nameof(track.Reason)]))
             return Task.FromResult<Refusal?>(Refusal.Of("correction-value", "撤回结果请单独提交，日期、文号和理由在重新登记时填写。"));
-        slip.ReliedOn("复议、诉讼的结果决定处罚是否执行");
-        slip.Follows(track.Kind.InChinese(), "回到登记结果以前；生效后请立即“登记结果”，填写正确的");
-        slip.Follows("加处罚款和各项期限", "按审理期间处理，重新登记后按正确的结果计算");
+        correction.ReliedOn("复议、诉讼的结果决定处罚是否执行");
+        correction.NoteConsequence(track.Kind.InChinese(), "回到登记结果以前；生效后请立即“登记结果”，填写正确的");
+        correction.NoteConsequence("加处罚款和各项期限", "按审理期间处理，重新登记后按正确的结果计算");
         if (!LeftStanding(track))
         {
-            slip.Follows(track.DecisionNumber, "决定、罚款、已缴的款项、案件状态和随之作废的文书恢复原状，不再统计为被纠正的决定");
-            slip.Follows("决定公开", "还没有撤回的继续公开，还没有公开的回到待公开；已经撤回的，请在“处罚公示”里重新公开");
-            slip.Stays("联合惩戒函和典型案例", "已经因此停止或者撤下的不恢复，需要的请重新办理");
-            slip.Stays("当事人", "可能已经在企业端看到登记错的结果，请书面告知");
+            correction.NoteConsequence(track.DecisionNumber, "决定、罚款、已缴的款项、案件状态和随之作废的文书恢复原状，不再统计为被纠正的决定");
+            correction.NoteConsequence("决定公开", "还没有撤回的继续公开，还没有公开的回到待公开；已经撤回的，请在“处罚公示”里重新公开");
+            correction.NoteUnchanged("联合惩戒函和典型案例", "已经因此停止或者撤下的不恢复，需要的请重新办理");
+            correction.NoteUnchanged("当事人", "可能已经在企业端看到登记错的结果，请书面告知");
         }
         if (track.Outcome == RemedyOutcome.Changed)
-            slip.Follows("变更后的缴款通知", "作废；已经公开的，请按待办撤回公开");
-        slip.Stays("此后的催告、强制执行申请和缴款", "不变；实际结果是撤销或者变更而已经申请执行的，请书面告知法院");
-        return slip.Work.Along<Remedy, ReopenRemedy, EmptyRequest>(track, new(track.Version));
+            correction.NoteConsequence("变更后的缴款通知", "作废；已经公开的，请按待办撤回公开");
+        correction.NoteUnchanged("此后的催告、强制执行申请和缴款", "不变；实际结果是撤销或者变更而已经申请执行的，请书面告知法院");
+        return correction.Work.Along<Remedy, ReopenRemedy, EmptyRequest>(track, new(track.Version));
     }
 
-    private static Refusal? Unfit(Correcting<Remedy> slip, Case file)
+    private static Refusal? Unfit(CorrectionContext<Remedy> correction, Case file)
     {
-        var (track, today) = (slip.Entity, slip.Work.Today);
-        if (slip.Changed(nameof(track.Outcome)) && !Unheard(track.Outcome))
+        var (track, today) = (correction.Entity, correction.Work.Today);
+        if (correction.Changed(nameof(track.Outcome)) && !Unheard(track.Outcome))
             return Refusal.OfField("correction-value", "outcome", "这里只能在撤回申请（撤诉）和驳回申请（驳回起诉）之间更正。其他结果请点“撤回，重新登记”。");
-        if (slip.Changed(nameof(track.AppliedOn), nameof(track.CopyReceivedOn)))
+        if (correction.Changed(nameof(track.AppliedOn), nameof(track.CopyReceivedOn)))
             if (track.CopyReceivedOn < track.AppliedOn || track.CopyReceivedOn > (track.AnsweredOn ?? today))
                 return Refusal.OfField("remedy-day", "copyReceivedOn", "收到副本的日期应在申请之后，不晚于今天和提交答复的那天。");
-        if (!slip.Changed(nameof(track.AppliedOn), nameof(track.EndedOn)))
+        if (!correction.Changed(nameof(track.AppliedOn), nameof(track.EndedOn)))
             return null;
         var contests = file.Execution?.Contests.ToList() ?? [];
         var at = contests.FindIndex(each => each.TrackId == track.Id);
@@ -97,19 +97,19 @@ internal sealed class CorrectRemedy(CaseServices services, Debts debts, Rulebook
             : null;
     }
 
-    private async Task<Refusal?> Follow(Correcting<Remedy> slip, Case file)
+    private async Task<Refusal?> Follow(CorrectionContext<Remedy> correction, Case file)
     {
-        var (track, applied) = (slip.Entity, slip.Was(each => each.AppliedOn));
-        var clocks = await debts.ClocksOf(file, slip.Work.Cancellation);
+        var (track, applied) = (correction.Entity, correction.Was(each => each.AppliedOn));
+        var clocks = await debts.ClocksOf(file, correction.Work.Cancellation);
         foreach (var clock in clocks.Where(each => each.DoneOn == applied && each.Result == "当事人已提出"))
             clock.DoneOn = track.AppliedOn;
-        if (!slip.Changed(nameof(track.EndedOn)) || track is not { Outcome: RemedyOutcome.Upheld, EndedOn: { } ended })
+        if (!correction.Changed(nameof(track.EndedOn)) || track is not { Outcome: RemedyOutcome.Upheld, EndedOn: { } ended })
             return null;
         var final = ended;
         var suit = clocks.LastOrDefault(each => each.Key == Remedy.SuitAfterReview && each.PaperId == track.DecisionPaperId);
         if (track.Kind == RemedyKind.Review && suit is not null)
         {
-            if (Restart(slip, suit, ended) is { } why)
+            if (Restart(correction, suit, ended) is { } why)
                 return why;
             final = suit.DueOn ?? suit.NotBefore ?? ended;
         }
@@ -117,15 +117,15 @@ internal sealed class CorrectRemedy(CaseServices services, Debts debts, Rulebook
         return null;
     }
 
-    private Refusal? Restart(Correcting<Remedy> slip, DeadlineInstance clock, DateOnly from)
+    private Refusal? Restart(CorrectionContext<Remedy> correction, DeadlineInstance clock, DateOnly from)
     {
         services.Db.Entry(clock).Property(each => each.StartOn).CurrentValue = from;
-        if (Clocks.Recount(clock, book, slip.Work.Today, "更正起算的日期") is { } why)
+        if (Clocks.Recount(clock, book, correction.Work.Today, "更正起算的日期") is { } why)
             return why;
         // Whether it was done late is said anew.
         if (clock is { DoneOn: { } done, Result: { } result })
-            clock.End(done, result.Split('（')[0], slip.Work.Now);
-        slip.Follows(clock.Name, $"期限改为{clock.Shown}");
+            clock.End(done, result.Split('（')[0], correction.Work.Now);
+        correction.NoteConsequence(clock.Name, $"期限改为{clock.Shown}");
         return null;
     }
 }

@@ -26,7 +26,7 @@ internal static class SpecialModule
             .AddRows(Map)
             .AddTrack(StateMachine)
             .Corrects<SpecialCase>(it =>
-                it.By(Permission.DecideCases).Field(x => x.Name).Field(x => x.Aim).Later(x => x.Result).CorrectedBy("add-member", "remove-member").WithdrawnBy("end")
+                it.RequiresAny(Permission.DecideCases).Field(x => x.Name).Field(x => x.Aim).LaterField(x => x.Result).CorrectedBy("add-member", "remove-member").WithdrawnBy("end")
             );
 
     public static void Acts(StateMachine<Case, CaseState> stateMachine) =>

@@ -55,9 +55,9 @@ internal static class SummaryModule
             .AddSingleton<SummaryLaw>()
             .AddWorkflow<MattersDb, SpotPenalty>(StateMachine)
             .Corrects<SpotPenalty>(it =>
-                it.By(Permission.ExecuteDecisions)
+                it.RequiresAny(Permission.ExecuteDecisions)
                     .Parts<CorrectCase>((finder, x, ct) => finder.Parts(x, ct))
-                    .Then(slip => slip.Get<CorrectCase>().Correct(slip))
+                    .AfterChange(correction => correction.Get<CorrectCase>().Correct(correction))
                     .NotCorrected("决定书已经当场交给当事人，它和当场收缴的记录不能改写。有错的请撤销决定，重新作出。")
                     .WithdrawnBy("revoke")
             )

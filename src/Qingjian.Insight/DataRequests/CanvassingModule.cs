@@ -9,7 +9,7 @@ internal static class CanvassingModule
         services
             .AddWorkflow<InsightDb, Canvass>(CanvassStateMachine.Table)
             .Corrects<Canvass>(it =>
-                it.By(Permission.DispatchTasks)
+                it.RequiresAny(Permission.DispatchTasks)
                     .Field(x => x.Note)
                     .NotCorrected("名称、列和期限已经发到各单位的填报表上。设错的请截止后重新发出。")
                     .WithdrawnBy("close")

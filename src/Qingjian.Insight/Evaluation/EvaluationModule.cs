@@ -14,7 +14,7 @@ internal static class EvaluationModule
             .Corrects<ConcludedEvaluation>(it => it.NotCorrected("结论和当时的指标一起存档。写错的请作废后重新作出。").WithdrawnBy("withdraw"))
             .AddWorkflow<InsightDb, Improvement>(ImprovementStateMachine.Table)
             .Corrects<Improvement>(it =>
-                it.By(Permission.ApproveReports)
+                it.RequiresAny(Permission.ApproveReports)
                     .NotFor((x, caller) => !x.ByDivision.StartsWith(caller.Division, StringComparison.Ordinal), "改进事项由交办的机关更正。")
                     .Field(x => x.Title)
                     .Field(x => x.Demand)

@@ -58,7 +58,7 @@ internal static class AssistanceModule
             .AddRows(Map)
             .AddWorkflow<MattersDb, AssistRequest>(AssistStateMachine.Table)
             .Corrects<AssistRequest>(it =>
-                it.By(Permission.HandleTasks)
+                it.RequiresAny(Permission.HandleTasks)
                     .NotWhen(x => x.State != AssistState.Asked, "对方已经签收。内容有误的，请撤回后重新发函，或者请求补充。")
                     .Field(x => x.Matter)
                     .Field(x => x.Contact)

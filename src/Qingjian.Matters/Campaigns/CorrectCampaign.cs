@@ -5,62 +5,62 @@ namespace Qingjian.Matters.Campaigns;
 /// <summary>更正 and 撤回 of a campaign, its points and its exam sites.</summary>
 internal static class CorrectCampaign
 {
-    public static Task<Refusal?> FollowCampaign(Correcting<Campaign> slip)
+    public static Task<Refusal?> FollowCampaign(CorrectionContext<Campaign> correction)
     {
-        if (slip.Entity is { Approval: { } approval } campaign && (campaign.From < approval.From || campaign.Until > approval.Until))
-            slip.Stays(
+        if (correction.Entity is { Approval: { } approval } campaign && (campaign.From < approval.From || campaign.Until > approval.Until))
+            correction.NoteUnchanged(
                 "批准和公布的期间",
                 $"仍是{BeijingTime.InChinese(approval.From)}至{BeijingTime.InChinese(approval.Until)}；超出的部分须重新报批，再更正批准"
             );
         return Task.FromResult<Refusal?>(null);
     }
 
-    public static async Task<Refusal?> WithdrawCampaign(Correcting<Campaign> slip)
+    public static async Task<Refusal?> WithdrawCampaign(CorrectionContext<Campaign> correction)
     {
-        var (db, id) = (slip.Get<MattersDb>(), slip.Entity.Id);
-        var points = await db.Set<CampaignPoint>().EvenWithheld().Where(each => each.CampaignId == id).ToListAsync(slip.Work.Cancellation);
+        var (db, id) = (correction.Get<MattersDb>(), correction.Entity.Id);
+        var points = await db.Set<CampaignPoint>().EvenWithheld().Where(each => each.CampaignId == id).ToListAsync(correction.Work.Cancellation);
         if (points.Exists(point => point.VisitedAt is not null || point.TaskId is not null))
             return Refusal.Of("campaign-begun", "已经有点位检查过或者派发了检查，不能撤回；请结束行动，并在总结里写明原因。");
         foreach (var point in points)
-            slip.With(point).Withdraw();
-        foreach (var site in await db.Set<ExamSite>().Where(each => each.CampaignId == id).ToListAsync(slip.Work.Cancellation))
-            slip.With(site).Withdraw();
-        slip.Follows("点位", $"{points.Count}个点位和考点一并撤回");
+            correction.With(point).Withdraw();
+        foreach (var site in await db.Set<ExamSite>().Where(each => each.CampaignId == id).ToListAsync(correction.Work.Cancellation))
+            correction.With(site).Withdraw();
+        correction.NoteConsequence("点位", $"{points.Count}个点位和考点一并撤回");
         return null;
     }
 
-    public static async Task<Refusal?> FollowPoint(Correcting<CampaignPoint> slip)
+    public static async Task<Refusal?> FollowPoint(CorrectionContext<CampaignPoint> correction)
     {
-        var point = slip.Entity;
-        if (await slip.Get<MattersDb>().Set<Problem>().FirstOrDefaultAsync(each => each.Id == point.ProblemId, slip.Work.Cancellation) is not { } problem)
+        var point = correction.Entity;
+        if (await correction.Get<MattersDb>().Set<Problem>().FirstOrDefaultAsync(each => each.Id == point.ProblemId, correction.Work.Cancellation) is not { } problem)
             return null;
         if (problem.State != ProblemState.Listed)
         {
-            slip.Stays($"问题 {problem.Number}", "已经交办或者办结，需要时请在问题的页面更正");
+            correction.NoteUnchanged($"问题 {problem.Number}", "已经交办或者办结，需要时请在问题的页面更正");
             return null;
         }
-        slip.With(problem).Set(p => p.Target, point.Name, "对象").Set(p => p.Matter, point.Note ?? problem.Matter, "问题");
-        slip.Follows($"问题 {problem.Number}", "对象和问题随之更正");
+        correction.With(problem).Set(p => p.Target, point.Name, "对象").Set(p => p.Matter, point.Note ?? problem.Matter, "问题");
+        correction.NoteConsequence($"问题 {problem.Number}", "对象和问题随之更正");
         return null;
     }
 
-    public static async Task<Refusal?> FollowSite(Correcting<ExamSite> slip)
+    public static async Task<Refusal?> FollowSite(CorrectionContext<ExamSite> correction)
     {
-        var (site, rings) = (slip.Entity, slip.Get<ExamRings>());
+        var (site, rings) = (correction.Entity, correction.Get<ExamRings>());
         if (AddSites.Reversed(site.BeginsAt, site.EndsAt) is { } reversed)
             return reversed;
         if (!QuietTimes.Read(site.QuietHours).Try(out var hours, out var why))
             return why;
-        if (AddPoints.DivisionAt(site.Longitude, site.Latitude, slip.Work.Caller, slip.Get<IDivisions>()) is not { } division)
+        if (AddPoints.DivisionAt(site.Longitude, site.Latitude, correction.Work.Caller, correction.Get<IDivisions>()) is not { } division)
             return Refusal.Of("campaign-place", AddPoints.Outside);
-        if ((await rings.Sites(site.CampaignId, slip.Work.Cancellation)).Exists(other => other.Id != site.Id && UserInput.NameKey(other.Name) == UserInput.NameKey(site.Name)))
+        if ((await rings.Sites(site.CampaignId, correction.Work.Cancellation)).Exists(other => other.Id != site.Id && UserInput.NameKey(other.Name) == UserInput.NameKey(site.Name)))
             return Refusal.Of("campaign-places", $"已经有考点“{site.Name}”；同名的请加上区县或者校区。");
         (site.QuietHours, site.Division) = (hours, division);
-        if (!slip.Changed(nameof(ExamSite.Name), nameof(ExamSite.Longitude), nameof(ExamSite.Latitude), nameof(ExamSite.Radius)))
+        if (!correction.Changed(nameof(ExamSite.Name), nameof(ExamSite.Longitude), nameof(ExamSite.Latitude), nameof(ExamSite.Radius)))
             return null;
-        slip.Follows("点位", "新进入圈内的单位列为点位，不在任何圈内的待查点位移除");
-        slip.Stays("已经检查的点位", "结果和问题不变");
-        return await rings.Follow(site, slip.Was(s => s.Name), slip.Work);
+        correction.NoteConsequence("点位", "新进入圈内的单位列为点位，不在任何圈内的待查点位移除");
+        correction.NoteUnchanged("已经检查的点位", "结果和问题不变");
+        return await rings.Follow(site, correction.Was(s => s.Name), correction.Work);
     }
 }
 

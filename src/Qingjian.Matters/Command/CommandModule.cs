@@ -15,7 +15,7 @@ internal static class CommandModule
             .AddScoped<Attendees>()
             .AddWorkflow<MattersDb, JointSession>(JointSessionStateMachine.Table)
             .Corrects<JointSession>(it =>
-                it.By(Permission.TriageClues)
+                it.RequiresAny(Permission.TriageClues)
                     .NotWhen(x => x.State != JointSessionState.Open, "会商记录已经形成或取消，不再改写。议定事项可以逐项更正。")
                     .Field(x => x.Topic)
                     .Field(x => x.Place)
@@ -25,10 +25,10 @@ internal static class CommandModule
             )
             .AddWorkflow<MattersDb, Resolution>(ResolutionStateMachine.Table)
             .Corrects<Resolution>(it =>
-                it.By(Permission.TriageClues)
+                it.RequiresAny(Permission.TriageClues)
                     .Field(x => x.Text)
                     .While(x => x.State == ResolutionState.Open)
-                    .Later(x => x.Result)
+                    .LaterField(x => x.Result)
                     .ReliedOn(_ => true, "事项是会商议定的")
                     .CorrectedBy("change")
                     .WithdrawnBy("drop")

@@ -16,7 +16,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
 
     public static void Declare(CorrectionRules<Clue> it)
     {
-        it.By(Permission.RegisterClues, Permission.TriageClues);
+        it.RequiresAny(Permission.RegisterClues, Permission.TriageClues);
         it.NotWhen(clue => clue.CaseId is not null || clue.State == ClueState.Punished, "线索已经提请立案或当场处罚，当事人和事实请在案件里更正。");
         it.NotFor((clue, caller) => caller.OnlyReports && IsInHand(clue), "线索已经在办理。有错的请告诉承办机构，由它更正。");
         it.Firm(clue => clue.EnterpriseId, clue => clue.Target).While(IsOpenToChange);
@@ -29,13 +29,13 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
         it.Field(clue => clue.SourceCode).Among((all, _, _) => Sources(all)).Only(Permission.ReadClues);
         it.While(clue => IsTyped(clue) && clue.SourceCode != FromPublic && clue.PatrolId is null);
         // It says how a planned visit is to be made, and the time line of the clue would show it.
-        it.Later(clue => clue.Opinion).Guarded().Only(Permission.TriageClues).While(clue => clue.State != ClueState.Inspecting);
-        it.Later(clue => clue.Reply).Guarded().Only(Permission.ReadClues);
-        it.Later(clue => clue.TransferOutcome).Only(Permission.ReadClues);
+        it.LaterField(clue => clue.Opinion).Guarded().Only(Permission.TriageClues).While(clue => clue.State != ClueState.Inspecting);
+        it.LaterField(clue => clue.Reply).Guarded().Only(Permission.ReadClues);
+        it.LaterField(clue => clue.TransferOutcome).Only(Permission.ReadClues);
         it.Meets<ClueRules>((rules, clue) => rules.Stored(clue));
         it.ReliedOn(clue => clue.FindingsAt is not null, "线索已经核查");
-        it.Then(slip => slip.Get<CorrectClue>().Correct(slip));
-        it.Withdraws(slip => slip.Get<CorrectClue>().Withdraw(slip));
+        it.AfterChange(correction => correction.Get<CorrectClue>().Correct(correction));
+        it.Withdraws(correction => correction.Get<CorrectClue>().Withdraw(correction));
         it.KeptWhen(clue => !IsTyped(clue), "这条线索不是人工登记的。不属实的请排除，结果会反馈给它的来源。");
         it.KeptWhen(clue => !IsOpenToChange(clue), "线索已经核查、移送或作出决定，不能撤回。");
     }
@@ -74,139 +74,139 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
     }
 
     /// <summary>The clue with its new values, also where it follows a complaint.</summary>
-    public async Task<Refusal?> Correct(Correcting<Clue> slip)
+    public async Task<Refusal?> Correct(CorrectionContext<Clue> correction)
     {
-        var (clue, ct) = (slip.Entity, slip.Work.Cancellation);
-        await informants.Hide(slip);
-        if (slip.Changed(nameof(clue.SourceCode)))
-            slip.Set(each => each.SourceSubcode, null);
-        if (slip.Changed(nameof(clue.FoundAt)))
-            Recount(slip);
-        var moves = slip.Changed(nameof(clue.EnterpriseId), nameof(clue.Division));
+        var (clue, ct) = (correction.Entity, correction.Work.Cancellation);
+        await informants.Hide(correction);
+        if (correction.Changed(nameof(clue.SourceCode)))
+            correction.Set(each => each.SourceSubcode, null);
+        if (correction.Changed(nameof(clue.FoundAt)))
+            Recount(correction);
+        var moves = correction.Changed(nameof(clue.EnterpriseId), nameof(clue.Division));
         if (moves && await Fixed(clue, ct) is { } why)
             return Refusal.OfField("correction-visited", "enterpriseId", $"这条线索{why}，不能再改对象。请先撤回任务，或者另行登记线索。");
-        if (slip.Changed(nameof(clue.EnterpriseId)))
-            await Move(slip);
+        if (correction.Changed(nameof(clue.EnterpriseId)))
+            await Move(correction);
         string[] shared = [nameof(clue.Target), nameof(clue.Place), nameof(clue.Content), nameof(clue.Element)];
-        if (!moves && !slip.Changed(shared))
+        if (!moves && !correction.Changed(shared))
             return null;
-        if (await Withheld(slip) is { } barred)
+        if (await Withheld(correction) is { } barred)
             return barred;
         if (await SightingOf(clue, ct) is { } sighting)
         {
             if (sighting.EnterpriseId != clue.EnterpriseId)
-                slip.Work.Tell(new SightingLinked(sighting.Id, Registered: false));
-            slip.With(sighting)
+                correction.Work.Tell(new SightingLinked(sighting.Id, Registered: false));
+            correction.With(sighting)
                 .Set(each => each.EnterpriseId, clue.EnterpriseId)
                 .Set(each => each.Target, clue.Target)
                 .Set(each => each.Place, clue.Place)
                 .Set(each => each.Matter, clue.Content);
         }
         foreach (var task in await TasksOf(clue, ct))
-            if (await Follow(slip, task) is { } refused)
+            if (await Follow(correction, task) is { } refused)
                 return refused;
         return null;
     }
 
     /// <summary>Ends it with its tasks, or takes it out of a task that other clues still need.</summary>
-    public async Task<Refusal?> Withdraw(Correcting<Clue> slip, bool withComplaints = false)
+    public async Task<Refusal?> Withdraw(CorrectionContext<Clue> correction, bool withComplaints = false)
     {
-        var (clue, work) = (slip.Entity, slip.Work);
+        var (clue, work) = (correction.Entity, correction.Work);
         if (!withComplaints && await db.Set<Complaint>().AnyAsync(each => each.ClueId == clue.Id, work.Cancellation))
             return Refusal.Of("correction-complaint", "这条线索来自举报件。请在举报件上更正或撤回，线索和任务会随之办理。");
-        if (await Withheld(slip) is { } barred)
+        if (await Withheld(correction) is { } barred)
             return barred;
-        await informants.Hide(slip);
+        await informants.Hide(correction);
         (clue.OuterChannel, clue.OuterDueAt) = (null, null);
-        var tasks = slip.Get<CorrectTask>();
+        var tasks = correction.Get<CorrectTask>();
         foreach (var task in await TasksOf(clue, work.Cancellation))
         {
-            var name = await tasks.Named(task, slip.IsPreview, work.Cancellation);
+            var name = await tasks.Named(task, correction.IsPreview, work.Cancellation);
             if (CorrectTask.WasVisited(task))
                 return Refusal.Of("correction-visited", "执法人员已经到场检查，线索不能撤回。");
             if (task.MergedInto is not null || await db.Clues.EvenWithheld().AnyAsync(each => each.TaskId == task.Id && each.Id != clue.Id, work.Cancellation))
-                slip.Stays(name, "还要核查其他线索，照常办理");
-            else if (await tasks.Withdraw(slip.With(task), withClue: true) is { } why)
+                correction.NoteUnchanged(name, "还要核查其他线索，照常办理");
+            else if (await tasks.Withdraw(correction.With(task), withClue: true) is { } why)
                 return why;
             else
-                slip.Follows(name, "一并撤回");
+                correction.NoteConsequence(name, "一并撤回");
         }
-        slip.Withdraw();
+        correction.Withdraw();
         if (await SightingOf(clue, work.Cancellation) is { } sighting)
-            slip.With(sighting).Withdraw();
+            correction.With(sighting).Withdraw();
         return clue.State == ClueState.Dismissed ? null : await work.Along<Clue, WithdrawClue, EmptyRequest>(clue, new(clue.Version));
     }
 
     // Whoever may not know of the visit gets one answer however far it has come, and cannot hold it up by a request.
-    private async Task<Refusal?> Withheld(Correcting<Clue> slip)
+    private async Task<Refusal?> Withheld(CorrectionContext<Clue> correction)
     {
-        var coming = (await TasksOf(slip.Entity, slip.Work.Cancellation)).Where(task => !CorrectTask.WasVisited(task)).Select(task => task.Id).ToList();
-        return !slip.IsApproved && await db.WithheldVisits().AnyAsync(visit => coming.Contains(visit.ObjectId), slip.Work.Cancellation)
+        var coming = (await TasksOf(correction.Entity, correction.Work.Cancellation)).Where(task => !CorrectTask.WasVisited(task)).Select(task => task.Id).ToList();
+        return !correction.IsApproved && await db.WithheldVisits().AnyAsync(visit => coming.Contains(visit.ObjectId), correction.Work.Cancellation)
             ? Refusal.Of("correction-barred", "线索已经在办理。有错的请告诉大队长，由他更正或撤回。")
             : null;
     }
 
     private Task<Sighting?> SightingOf(Clue clue, CancellationToken ct) => db.Set<Sighting>().FirstOrDefaultAsync(each => each.ClueId == clue.Id, ct);
 
-    private void Recount(Correcting<Clue> slip)
+    private void Recount(CorrectionContext<Clue> correction)
     {
-        var (clue, before) = (slip.Entity, slip.Entity.FilingDue);
+        var (clue, before) = (correction.Entity, correction.Entity.FilingDue);
         clue.FilingFrom = BeijingTime.DayOf(clue.FoundAt);
         (clue.FilingWarn, clue.FilingDue) = clue.FilingExtendedOn is { } asked ? filing.Extended(clue.FilingFrom, asked) : filing.Start(clue.FilingFrom);
         if (before == clue.FilingDue)
             return;
-        slip.Follows("立案期限", clue.FilingDue is { } last ? $"从新的发现时间起算，改为{BeijingTime.InChinese(last)}" : "从新的发现时间起算");
-        if (clue.FilingDue > before && before < slip.Work.Today)
-            slip.ReliedOn("原来的立案期限已经过去，更正后会延后");
+        correction.NoteConsequence("立案期限", clue.FilingDue is { } last ? $"从新的发现时间起算，改为{BeijingTime.InChinese(last)}" : "从新的发现时间起算");
+        if (clue.FilingDue > before && before < correction.Work.Today)
+            correction.ReliedOn("原来的立案期限已经过去，更正后会延后");
     }
 
-    private async Task Move(Correcting<Clue> slip)
+    private async Task Move(CorrectionContext<Clue> correction)
     {
-        var (clue, ct) = (slip.Entity, slip.Work.Cancellation);
+        var (clue, ct) = (correction.Entity, correction.Work.Cancellation);
         var firm = clue.EnterpriseId is { } id ? await sources.Enterprise(id, ct) : null;
         if (clue.EnterpriseId is null)
-            slip.Set(each => each.Target, Unknown);
-        var old = slip.Was(each => each.EnterpriseId) is { } was ? await sources.Enterprise(was, ct) : null;
+            correction.Set(each => each.Target, Unknown);
+        var old = correction.Was(each => each.EnterpriseId) is { } was ? await sources.Enterprise(was, ct) : null;
         // A place that was taken from the wrong file goes with it; one that somebody typed stays.
-        if (old is not null && !slip.Changed(nameof(clue.Place)) && clue.Place.StartsWith(Raised.Place(old, null), StringComparison.Ordinal))
-            slip.Set(each => each.Place, Raised.Place(firm, null), "地点");
-        slip.Set(each => each.OutletId, null).Set(each => each.OutletName, null);
+        if (old is not null && !correction.Changed(nameof(clue.Place)) && clue.Place.StartsWith(Raised.Place(old, null), StringComparison.Ordinal))
+            correction.Set(each => each.Place, Raised.Place(firm, null), "地点");
+        correction.Set(each => each.OutletId, null).Set(each => each.OutletName, null);
         clue.ThreadId = clue.Id;
         var complaints = await db.Set<Complaint>().Where(each => each.ClueId == clue.Id).ToListAsync(ct);
         foreach (var complaint in complaints.Where(each => each.EnterpriseId != clue.EnterpriseId))
         {
-            slip.With(complaint).Tell("被反映方", complaint.EnterpriseName ?? Unknown, clue.Target);
-            slip.With(complaint)
+            correction.With(complaint).AddHistory("被反映方", complaint.EnterpriseName ?? Unknown, clue.Target);
+            correction.With(complaint)
                 .Set(each => each.EnterpriseId, clue.EnterpriseId)
                 .Set(each => each.EnterpriseName, clue.EnterpriseId is null ? null : clue.Target);
-            slip.With(complaint).Set(each => each.Division, clue.Division);
-            slip.Follows(db.Caller.May(Permission.ReadCases) ? $"举报件 {complaint.Number}" : "举报件", $"被反映方改为{clue.Target}");
+            correction.With(complaint).Set(each => each.Division, clue.Division);
+            correction.NoteConsequence(db.Caller.May(Permission.ReadCases) ? $"举报件 {complaint.Number}" : "举报件", $"被反映方改为{clue.Target}");
         }
     }
 
-    private static async Task<Refusal?> Follow(Correcting<Clue> slip, FieldTask task)
+    private static async Task<Refusal?> Follow(CorrectionContext<Clue> correction, FieldTask task)
     {
-        var (clue, tasks) = (slip.Entity, slip.Get<CorrectTask>());
-        var name = await tasks.Named(task, slip.IsPreview, slip.Work.Cancellation);
+        var (clue, tasks) = (correction.Entity, correction.Get<CorrectTask>());
+        var name = await tasks.Named(task, correction.IsPreview, correction.Work.Cancellation);
         if (CorrectTask.WasVisited(task))
         {
-            slip.Stays(name, "已经到场检查，任务和笔录保持原样");
+            correction.NoteUnchanged(name, "已经到场检查，任务和笔录保持原样");
             return null;
         }
-        var follower = slip.With(task);
-        if (slip.Changed(nameof(clue.EnterpriseId), nameof(clue.Target), nameof(clue.Division)))
+        var follower = correction.With(task);
+        if (correction.Changed(nameof(clue.EnterpriseId), nameof(clue.Target), nameof(clue.Division)))
             follower
                 .Set(each => each.EnterpriseId, clue.EnterpriseId)
-                .Set(each => each.Target, clue.Target, "检查对象", guarded: slip.Was(each => each.EnterpriseId) is null)
+                .Set(each => each.Target, clue.Target, "检查对象", guarded: correction.Was(each => each.EnterpriseId) is null)
                 .Set(each => each.Division, clue.Division)
                 .Set(each => each.ThreadId, clue.ThreadId);
-        if (task.Place == slip.Was(each => each.Place))
+        if (task.Place == correction.Was(each => each.Place))
             follower.Set(each => each.Place, clue.Place, "检查地点", guarded: true);
         if (task.ClueId == clue.Id)
             follower.Set(each => each.Element, clue.Element);
-        if (slip.Was(each => each.Content) is { Length: > 0 } content)
+        if (correction.Was(each => each.Content) is { Length: > 0 } content)
             follower.Set(each => each.Facts, task.Facts.Replace(content, clue.Content, StringComparison.Ordinal), "检查事项", guarded: true);
-        slip.Follows(name, slip.Changed(nameof(clue.Target)) ? $"对象改为{clue.Target}，地址一并改" : "内容一并改");
+        correction.NoteConsequence(name, correction.Changed(nameof(clue.Target)) ? $"对象改为{clue.Target}，地址一并改" : "内容一并改");
         return await tasks.Correct(follower);
     }
 }

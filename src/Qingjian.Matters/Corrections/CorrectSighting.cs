@@ -10,7 +10,7 @@ internal sealed class CorrectSighting(MattersDb db)
 
     public static void Declare(CorrectionRules<Sighting> it)
     {
-        it.By(Permission.HandleTasks, Permission.TriageClues);
+        it.RequiresAny(Permission.HandleTasks, Permission.TriageClues);
         it.Field(x => x.PartyForm);
         it.Field(x => x.PartyName);
         it.Field(x => x.CreditCode);
@@ -21,53 +21,53 @@ internal sealed class CorrectSighting(MattersDb db)
         it.Field(x => x.Place).While(x => x.ClueId is null);
         it.Field(x => x.Matter).Guarded().While(x => x.ClueId is null);
         it.CorrectedBy("link");
-        it.Then(slip => slip.Get<CorrectSighting>().Correct(slip));
-        it.Withdraws(slip => slip.Get<CorrectSighting>().Withdraw(slip));
+        it.AfterChange(correction => correction.Get<CorrectSighting>().Correct(correction));
+        it.Withdraws(correction => correction.Get<CorrectSighting>().Withdraw(correction));
         it.KeptWhen(x => x.State == SightingState.Unapproved, "已经当场检查，须先由局领导审批。不予批准以后可以撤回。");
         it.KeptWhen(x => x.State == SightingState.Approved, "检查已经批准，不能撤回。笔录有误的请补正。");
     }
 
-    private async Task<Refusal?> Correct(Correcting<Sighting> slip)
+    private async Task<Refusal?> Correct(CorrectionContext<Sighting> correction)
     {
-        var (sighting, ct) = (slip.Entity, slip.Work.Cancellation);
-        if (slip.Changed(nameof(sighting.CreditCode)) && sighting.CreditCode.Length > 0)
+        var (sighting, ct) = (correction.Entity, correction.Work.Cancellation);
+        if (correction.Changed(nameof(sighting.CreditCode)) && sighting.CreditCode.Length > 0)
         {
             if (!CreditCode.Read(sighting.CreditCode).Try(out var read, out var why))
                 return Refusal.OfField(why.Code, "creditCode", $"{why.Message}。");
             sighting.CreditCode = read.Code.Value;
         }
-        if (slip.Secrets.TryGetValue(Identity, out var typed))
+        if (correction.Secrets.TryGetValue(Identity, out var typed))
         {
             sighting.PartyIdentity = CodeText.Normalise(typed, out _);
             if (IdentityNumber.IsMistyped(sighting.PartyIdentity))
                 return Refusal.OfField("correction-value", "partyIdentity", "身份证号码校验不对，请对照证件核对。");
         }
-        if (slip.Changed(nameof(sighting.Division)))
-            slip.With(await db.Set<Notebook>().SingleAsync(book => book.Id == sighting.NotebookId, ct)).Set(book => book.Division, sighting.Division);
+        if (correction.Changed(nameof(sighting.Division)))
+            correction.With(await db.Set<Notebook>().SingleAsync(book => book.Id == sighting.NotebookId, ct)).Set(book => book.Division, sighting.Division);
         if (sighting.SecondId is not null)
-            slip.Stays("笔录", "签过字的文字不改写，入卷后请另附补正");
+            correction.NoteUnchanged("笔录", "签过字的文字不改写，入卷后请另附补正");
         if (sighting.EnterpriseId is not null)
-            slip.Stays("污染源档案", "请在档案里修改");
+            correction.NoteUnchanged("污染源档案", "请在档案里修改");
         else
             sighting.Target = sighting.PartyName.Length > 0 ? sighting.PartyName : sighting.Place;
 
         var clue = await db.Clues.FirstOrDefaultAsync(each => each.Id == sighting.ClueId, ct);
         if (clue?.CaseId is not null)
-            slip.Stays("案件", "当事人请在案件里更正");
-        if (clue is null || !slip.Changed(nameof(sighting.Target)) || !CorrectClue.IsOpenToChange(clue))
+            correction.NoteUnchanged("案件", "当事人请在案件里更正");
+        if (clue is null || !correction.Changed(nameof(sighting.Target)) || !CorrectClue.IsOpenToChange(clue))
             return null;
-        slip.Follows($"线索 {clue.Number}", "对象一并改");
-        return await slip.Get<CorrectClue>().Correct(slip.With(clue).Set(each => each.Target, sighting.Target, "被反映的单位或个人", guarded: true));
+        correction.NoteConsequence($"线索 {clue.Number}", "对象一并改");
+        return await correction.Get<CorrectClue>().Correct(correction.With(clue).Set(each => each.Target, sighting.Target, "被反映的单位或个人", guarded: true));
     }
 
-    private async Task<Refusal?> Withdraw(Correcting<Sighting> slip)
+    private async Task<Refusal?> Withdraw(CorrectionContext<Sighting> correction)
     {
-        slip.Stays("手机上的现场记录", "照片和记录留存");
-        if (await db.Clues.FirstOrDefaultAsync(each => each.Id == slip.Entity.ClueId, slip.Work.Cancellation) is not { } clue)
+        correction.NoteUnchanged("手机上的现场记录", "照片和记录留存");
+        if (await db.Clues.FirstOrDefaultAsync(each => each.Id == correction.Entity.ClueId, correction.Work.Cancellation) is not { } clue)
             return null;
         if (!CorrectClue.IsOpenToChange(clue))
             return Refusal.Of("correction-visited", "线索已经核查、移送或作出决定，不能撤回。");
-        slip.Follows($"线索 {clue.Number}", "一并撤回");
-        return await slip.Get<CorrectClue>().Withdraw(slip.With(clue));
+        correction.NoteConsequence($"线索 {clue.Number}", "一并撤回");
+        return await correction.Get<CorrectClue>().Withdraw(correction.With(clue));
     }
 }

@@ -22,21 +22,21 @@ internal sealed class CorrectTask(
 
     public static void Declare(CorrectionRules<FieldTask> it)
     {
-        it.By(Permission.HandleTasks, Permission.TriageClues);
+        it.RequiresAny(Permission.HandleTasks, Permission.TriageClues);
         it.Firm(task => task.EnterpriseId, task => task.Target).While(task => IsComing(task) && task.ClueId is null && !IsOrdered(task));
         it.Field(task => task.Place).Guarded().While(IsComing);
         it.Field(task => task.Facts).Guarded().While(IsComing);
         it.Field(task => task.Element).Among((all, _, _) => Elements(all)).While(task => IsComing(task) && task.ClueId is null);
-        it.Later(task => task.VisitOn).While(IsSent);
-        it.Later(task => task.LeadPersonId).Among(Officers).While(task => IsSent(task) && task.DrawId is null);
-        it.Later(task => task.SecondPersonId).Among(Officers).While(task => IsSent(task) && task.DrawId is null);
-        it.Later(task => task.Instruction).Guarded().While(IsComing);
+        it.LaterField(task => task.VisitOn).While(IsSent);
+        it.LaterField(task => task.LeadPersonId).Among(Officers).While(task => IsSent(task) && task.DrawId is null);
+        it.LaterField(task => task.SecondPersonId).Among(Officers).While(task => IsSent(task) && task.DrawId is null);
+        it.LaterField(task => task.Instruction).Guarded().While(IsComing);
         it.Field(task => task.Priority).While(task => IsComing(task) && task.State != TaskState.Initiated);
-        it.Later(task => task.DueAt).While(task => !TaskStateMachine.Ended.Contains(task.State) && task.DrawId is null);
+        it.LaterField(task => task.DueAt).While(task => !TaskStateMachine.Ended.Contains(task.State) && task.DrawId is null);
         it.Meets<TaskRules>((rules, _) => rules.Stored);
-        it.Then(slip => slip.Get<CorrectTask>().Correct(slip));
+        it.AfterChange(correction => correction.Get<CorrectTask>().Correct(correction));
         it.NotCorrected("随线索发起的任务，对象请在线索或举报件上更正。到场以后的内容以笔录为准，请补正笔录。");
-        it.Withdraws(slip => slip.Get<CorrectTask>().Withdraw(slip));
+        it.Withdraws(correction => correction.Get<CorrectTask>().Withdraw(correction));
         it.KeptWhen(task => WasVisited(task) || task.MergedInto is not null, "已经检查过的任务不能撤回：入企检查是发生过的事实，要如实计数。");
         it.KeptWhen(task => IsOrdered(task) && task.State == TaskState.Dismissed, "任务已经撤销；它属于抽查、行动、案件或回头看，仍要列在那里。");
     }
@@ -84,32 +84,32 @@ internal sealed class CorrectTask(
     }
 
     /// <summary>The task with its new values: checks them as a dispatch does, and sends it out anew where it was approved.</summary>
-    public async Task<Refusal?> Correct(Correcting<FieldTask> slip)
+    public async Task<Refusal?> Correct(CorrectionContext<FieldTask> correction)
     {
-        var (task, work) = (slip.Entity, slip.Work);
-        await informants.Hide(slip);
+        var (task, work) = (correction.Entity, correction.Work);
+        await informants.Hide(correction);
         var relied = await IsReliedOn(task, work);
         if (relied)
-            slip.ReliedOn("任务已经派发");
-        if (slip.Changed(nameof(task.Target)) && slip.Was(each => each.Target) is var old && task.Title.StartsWith(old, StringComparison.Ordinal))
-            slip.Set(each => each.Title, task.Target + task.Title[old.Length..]);
-        if (slip.Changed(nameof(task.EnterpriseId)) && await Move(slip) is { } unfit)
+            correction.ReliedOn("任务已经派发");
+        if (correction.Changed(nameof(task.Target)) && correction.Was(each => each.Target) is var old && task.Title.StartsWith(old, StringComparison.Ordinal))
+            correction.Set(each => each.Title, task.Target + task.Title[old.Length..]);
+        if (correction.Changed(nameof(task.EnterpriseId)) && await Move(correction) is { } unfit)
             return unfit;
 
-        if (slip.Changed(nameof(task.DueAt), nameof(task.Priority)))
+        if (correction.Changed(nameof(task.DueAt), nameof(task.Priority)))
         {
             var (roles, form) = (task.StepRoles, task.StepForm);
             clock.Start(task, task.StepSince);
             (task.StepRoles, task.StepForm) = (roles, form);
-            slip.Follows("当前环节的期限", "按更正后的紧急程度和办结期限重新计算");
+            correction.NoteConsequence("当前环节的期限", "按更正后的紧急程度和办结期限重新计算");
         }
         string[] approved = [nameof(task.EnterpriseId), nameof(task.Target), nameof(task.Place), nameof(task.Facts), nameof(task.VisitOn)];
-        if (!IsSent(task) || !slip.Changed([.. approved, nameof(task.LeadPersonId), nameof(task.SecondPersonId)]))
+        if (!IsSent(task) || !correction.Changed([.. approved, nameof(task.LeadPersonId), nameof(task.SecondPersonId)]))
             return null;
         var visit = new ResendTask.Visit(task.LeadPersonId!, task.SecondPersonId!, task.VisitOn > work.Today ? task.VisitOn.Value : work.Today);
         // The cap of a year is asked of a visit that moves into it.
-        task.VisitOn = slip.Was(each => each.VisitOn);
-        slip.Follows(
+        task.VisitOn = correction.Was(each => each.VisitOn);
+        correction.NoteConsequence(
             "检查审批表和通知书",
             relied ? "执法负责人或局领导批准后换发新的，两名执法人员重新接受，手机随之同步；批准前不能开始检查" : "换发新的，手机随之同步"
         );
@@ -117,33 +117,33 @@ internal sealed class CorrectTask(
     }
 
     /// <summary>Calls it off where it still runs. Its clues wait for a review again.</summary>
-    public async Task<Refusal?> Withdraw(Correcting<FieldTask> slip, bool withClue = false)
+    public async Task<Refusal?> Withdraw(CorrectionContext<FieldTask> correction, bool withClue = false)
     {
-        var (task, work) = (slip.Entity, slip.Work);
-        await informants.Hide(slip);
+        var (task, work) = (correction.Entity, correction.Work);
+        await informants.Hide(correction);
         (task.OuterChannel, task.OuterDueAt) = (null, null);
         var clues = await db.Clues.Where(clue => clue.TaskId == task.Id && clue.State == ClueState.Inspecting).ToListAsync(work.Cancellation);
         foreach (var clue in withClue ? [] : clues)
-            slip.Follows($"线索 {clue.Number}", "回到已核实，可以另派任务或者排除；它的期限照旧");
+            correction.NoteConsequence($"线索 {clue.Number}", "回到已核实，可以另派任务或者排除；它的期限照旧");
         if (IsSent(task))
         {
             var relied = await IsReliedOn(task, work);
             if (relied)
-                slip.ReliedOn("任务已经派发");
-            slip.Follows("执法人员", $"任务从他们的待办和手机上撤下{(relied ? "；批准前不能开始检查" : "")}");
+                correction.ReliedOn("任务已经派发");
+            correction.NoteConsequence("执法人员", $"任务从他们的待办和手机上撤下{(relied ? "；批准前不能开始检查" : "")}");
             if (await budget.Of(task, task.VisitOn ?? work.Today, work.Cancellation) is { } visits)
-                slip.Follows("今年入企检查次数", $"含已排的：{task.Target} {visits.Made + 1} → {visits.Made} 次");
+                correction.NoteConsequence("今年入企检查次数", $"含已排的：{task.Target} {visits.Made + 1} → {visits.Made} 次");
         }
         if (task.DrawId is not null)
-            slip.ReliedOn("任务是随机抽中的");
+            correction.ReliedOn("任务是随机抽中的");
         if (IsOrdered(task))
-            slip.Stays("抽查、行动、案件或回头看", "任务仍列在那里，标为撤销，不算完成");
+            correction.NoteUnchanged("抽查、行动、案件或回头看", "任务仍列在那里，标为撤销，不算完成");
         foreach (var check in await db.Set<RemoteCheck>().Where(each => each.TaskId == task.Id).ToListAsync(work.Cancellation))
-            slip.With(check).Withdraw();
+            correction.With(check).Withdraw();
         foreach (var invitation in (await advice.On([task.Id], work.Cancellation)).Where(each => each.Open))
-            slip.Stays($"对专家{invitation.Expert}的邀请", "不随任务撤回；不再需要的，请邀请人到“专家咨询”点“撤回邀请”");
-        slip.Withdraw(listed: IsOrdered(task));
-        var reason = slip.Reason.Length > 0 ? slip.Reason : "登记有误";
+            correction.NoteUnchanged($"对专家{invitation.Expert}的邀请", "不随任务撤回；不再需要的，请邀请人到“专家咨询”点“撤回邀请”");
+        correction.Withdraw(listed: IsOrdered(task));
+        var reason = correction.Reason.Length > 0 ? correction.Reason : "登记有误";
         return task.State == TaskState.Dismissed ? null : await work.Along<FieldTask, DismissTask, ReasonRequest>(task, new(task.Version, reason));
     }
 
@@ -153,30 +153,30 @@ internal sealed class CorrectTask(
             ? "检查任务"
             : $"任务 {task.Number}";
 
-    private async Task<Refusal?> Move(Correcting<FieldTask> slip)
+    private async Task<Refusal?> Move(CorrectionContext<FieldTask> correction)
     {
-        var (task, work) = (slip.Entity, slip.Work);
+        var (task, work) = (correction.Entity, correction.Work);
         if (task.EnterpriseId is null)
         {
-            slip.Set(each => each.OutletId, null).Set(each => each.OutletName, null);
+            correction.Set(each => each.OutletId, null).Set(each => each.OutletName, null);
             return null;
         }
         if (await sources.Enterprise(task.EnterpriseId, work.Cancellation) is not { } firm)
             return Refusal.OfField("check-source", "enterpriseId", "没有找到这家单位，或不在您的管辖范围内。");
-        slip.Set(each => each.OutletId, null).Set(each => each.OutletName, null);
-        if (task.ClueId is null && !slip.Changed(nameof(task.Place)))
-            slip.Set(each => each.Place, Raised.Place(firm, null), "检查地点");
+        correction.Set(each => each.OutletId, null).Set(each => each.OutletName, null);
+        if (task.ClueId is null && !correction.Changed(nameof(task.Place)))
+            correction.Set(each => each.Place, Raised.Place(firm, null), "检查地点");
         (task.ExtraReason, task.ExtraAskedBy, task.ExtraApprovedBy) = (null, null, null);
         var fitting = law.Matters(work.Today).Body.At(firm);
         if (
             task.Matters.Count > 0
             && !task.Matters.SequenceEqual(fitting)
-            && slip.Decide("检查清单", "原来的检查事项是按另一家企业选的", "换为这家企业适用的事项")
+            && correction.Decide("检查清单", "原来的检查事项是按另一家企业选的", "换为这家企业适用的事项")
         )
             task.Matters = fitting;
         if (task.FollowsUp)
         {
-            slip.Stays("今年入企检查次数", "核查线索的检查不计入年度频次");
+            correction.NoteUnchanged("今年入企检查次数", "核查线索的检查不计入年度频次");
             return null;
         }
 
@@ -189,11 +189,11 @@ internal sealed class CorrectTask(
                 "enterpriseId",
                 $"{firm.Name}{day.Year}年已安排检查{visits.Made}次，达到上限。请撤回任务，另行申请超频次检查。"
             );
-        var was = slip.Was(each => each.EnterpriseId);
+        var was = correction.Was(each => each.EnterpriseId);
         var had = await VisitBudget
             .In(db.Tasks.EvenWithheld(), day.Year)
             .CountAsync(each => each.EnterpriseId == was && each.ClueId == null && each.ProblemId == null, work.Cancellation);
-        slip.Follows("今年入企检查次数", $"含已排的：{slip.Was(each => each.Target)} {had} → {had - 1} 次；{firm.Name} {visits.Made} → {visits.Made + 1} 次");
+        correction.NoteConsequence("今年入企检查次数", $"含已排的：{correction.Was(each => each.Target)} {had} → {had - 1} 次；{firm.Name} {visits.Made} → {visits.Made + 1} 次");
         return null;
     }
 }

@@ -8,36 +8,36 @@ namespace Qingjian.Matters.Corrections;
 /// <summary>What is typed into a clue or task by a correction, or leaves with a clue, hides the informants, as on entry.</summary>
 internal sealed class HiddenInformants(MattersDb db, InformantMasks masks, SealInformant seal) : IClueInformants
 {
-    public async Task Hide(Correcting<Clue> slip)
+    public async Task Hide(CorrectionContext<Clue> correction)
     {
-        if (slip.IsPreview)
+        if (correction.IsPreview)
             return;
-        var clue = slip.Entity;
-        foreach (var mask in await Of(clue, slip.Work.Cancellation))
+        var clue = correction.Entity;
+        foreach (var mask in await Of(clue, correction.Work.Cancellation))
         {
-            slip.Reason = mask.Hide(slip.Reason);
-            if (!slip.Changed(nameof(clue.Content), nameof(clue.Place), nameof(clue.Target), nameof(clue.Reply), nameof(clue.Opinion)))
+            correction.Reason = mask.Hide(correction.Reason);
+            if (!correction.Changed(nameof(clue.Content), nameof(clue.Place), nameof(clue.Target), nameof(clue.Reply), nameof(clue.Opinion)))
                 continue;
             clue.Content = db.Seal(clue.Id, "事项", clue.Content, mask);
-            slip.Set(each => each.Place, db.Seal(clue.Id, "地点", clue.Place, mask));
+            correction.Set(each => each.Place, db.Seal(clue.Id, "地点", clue.Place, mask));
             if (clue.EnterpriseId is null)
-                slip.Set(each => each.Target, db.Seal(clue.Id, "对象", clue.Target, mask));
-            if (slip.Changed(nameof(clue.Reply), nameof(clue.Opinion)))
+                correction.Set(each => each.Target, db.Seal(clue.Id, "对象", clue.Target, mask));
+            if (correction.Changed(nameof(clue.Reply), nameof(clue.Opinion)))
                 (clue.Reply, clue.Opinion) = (clue.Reply is { } reply ? mask.Hide(reply, true) : null, clue.Opinion is { } said ? mask.Hide(said) : null);
         }
     }
 
-    public async Task Hide(Correcting<FieldTask> slip)
+    public async Task Hide(CorrectionContext<FieldTask> correction)
     {
-        if (slip.IsPreview)
+        if (correction.IsPreview)
             return;
-        var task = slip.Entity;
-        if (await db.Clues.AsNoTracking().FirstOrDefaultAsync(each => each.Id == task.ClueId, slip.Work.Cancellation) is not { } clue)
+        var task = correction.Entity;
+        if (await db.Clues.AsNoTracking().FirstOrDefaultAsync(each => each.Id == task.ClueId, correction.Work.Cancellation) is not { } clue)
             return;
-        foreach (var mask in await Of(clue, slip.Work.Cancellation))
+        foreach (var mask in await Of(clue, correction.Work.Cancellation))
         {
-            slip.Reason = mask.Hide(slip.Reason);
-            if (!slip.Changed(nameof(task.Facts), nameof(task.Place), nameof(task.Instruction)))
+            correction.Reason = mask.Hide(correction.Reason);
+            if (!correction.Changed(nameof(task.Facts), nameof(task.Place), nameof(task.Instruction)))
                 continue;
             (task.Facts, task.Place) = (mask.Hide(task.Facts), mask.Hide(task.Place));
             task.Instruction = task.Instruction is { } said ? mask.Hide(said) : null;

@@ -5,22 +5,22 @@ namespace Qingjian.Matters.Draws;
 /// <summary>更正 of a draw. Only its last days can be corrected: whatever decides who is drawn was made public when the lists were sealed.</summary>
 internal static class CorrectDraw
 {
-    public static async Task<Refusal?> MoveTasks(Correcting<Draw> slip)
+    public static async Task<Refusal?> MoveTasks(CorrectionContext<Draw> correction)
     {
-        slip.Stays("抽取结果", "名单、随机种子和抽中的对象不变");
-        if (!slip.Changed(nameof(Draw.PublishBy)))
+        correction.NoteUnchanged("抽取结果", "名单、随机种子和抽中的对象不变");
+        if (!correction.Changed(nameof(Draw.PublishBy)))
             return null;
-        var (id, was, now) = (slip.Entity.Id, BeijingTime.EndOf(slip.Was(draw => draw.PublishBy)), BeijingTime.EndOf(slip.Entity.PublishBy));
-        var open = slip.Get<MattersDb>().Tasks.Where(task => task.DrawId == id && task.DueAt == was && !TaskStateMachine.Ended.Contains(task.State));
-        var tasks = await open.ToListAsync(slip.Work.Cancellation);
+        var (id, was, now) = (correction.Entity.Id, BeijingTime.EndOf(correction.Was(draw => draw.PublishBy)), BeijingTime.EndOf(correction.Entity.PublishBy));
+        var open = correction.Get<MattersDb>().Tasks.Where(task => task.DrawId == id && task.DueAt == was && !TaskStateMachine.Ended.Contains(task.State));
+        var tasks = await open.ToListAsync(correction.Work.Cancellation);
         foreach (var task in tasks)
         {
-            slip.With<FieldTask>(task).Set(each => each.DueAt, now, "办结期限");
+            correction.With<FieldTask>(task).Set(each => each.DueAt, now, "办结期限");
             if (task.StepDue == was)
                 (task.StepDue, task.Escalated) = (now, 0);
         }
         if (tasks.Count > 0)
-            slip.Follows("任务", $"{tasks.Count}项没有办结的任务，办结期限随之调整；已批准的检查日期不变");
+            correction.NoteConsequence("任务", $"{tasks.Count}项没有办结的任务，办结期限随之调整；已批准的检查日期不变");
         return null;
     }
 }

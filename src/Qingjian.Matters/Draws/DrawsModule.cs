@@ -18,7 +18,7 @@ internal static class DrawsModule
             .AddScoped<IDataset, KeyCheckSet>()
             .AddWorkflow<MattersDb, Draw>(DrawStateMachine.Table)
             .Corrects<Draw>(it =>
-                it.By(Permission.DispatchTasks)
+                it.RequiresAny(Permission.DispatchTasks)
                     .Field(draw => draw.VisitBy)
                     .Field(draw => draw.PublishBy)
                     .NotWhen(draw => draw.State is DrawState.Published or DrawState.Voided, "这次抽查已经结束，不再更正。")
@@ -28,7 +28,7 @@ internal static class DrawsModule
                         ),
                     ])
                     .ReliedOn(_ => true, "期限已经向社会公开")
-                    .Then(CorrectDraw.MoveTasks)
+                    .AfterChange(CorrectDraw.MoveTasks)
                     .NotCorrected("名单、数量和公开随机数的来源封存后不能改，否则结果无法复算；错了的请作废后重新准备。")
                     .WithdrawnBy("void", "annul")
             )

@@ -72,7 +72,7 @@ internal static class InquiryModule
         services
             .AddWorkflow<MattersDb, RemoteCheck>(RemoteStateMachine.Table)
             .Corrects<RemoteCheck>(it =>
-                it.By(Permission.Inspect, Permission.DispatchTasks)
+                it.RequiresAny(Permission.Inspect, Permission.DispatchTasks)
                     .Field(x => x.Matter)
                     .While(x => x.DoneAt is null)
                     .NotCorrected("结论已经反馈给任务的，请在任务上退回返工。")
@@ -80,7 +80,7 @@ internal static class InquiryModule
             )
             .AddWorkflow<MattersDb, MaterialRequest>(RemoteStateMachine.Materials)
             .Corrects<MaterialRequest>(it =>
-                it.By(Permission.CheckOrders)
+                it.RequiresAny(Permission.CheckOrders)
                     .NotWhen(x => x.State != MaterialState.Asked, "企业已经提交或者已经撤回，不再更正。还需要材料的请另行调取。")
                     .Field(x => x.What)
                     .Field(x => x.DueOn)
@@ -88,7 +88,7 @@ internal static class InquiryModule
             )
             .AddAttachments<MattersDb, MaterialRequest>(nameof(MaterialRequest.FileIds), Permission.ReadOrders)
             .AddWorkflow<MattersDb, AlertMode>(AlertStateMachine.Table)
-            .Corrects<AlertMode>(it => it.By(Permission.TriageClues).Field(x => x.Title).WithdrawnBy("lift"))
+            .Corrects<AlertMode>(it => it.RequiresAny(Permission.TriageClues).Field(x => x.Title).WithdrawnBy("lift"))
             .AddScoped<AlertsInForce>()
             .AddScoped<BeginAlert>()
             .AddScoped<AlertClock>()

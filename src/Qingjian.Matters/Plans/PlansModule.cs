@@ -31,7 +31,7 @@ internal static class PlansModule
             .AddRows(Map)
             .AddWorkflow<MattersDb, YearPlan>(PlanStateMachine.Table)
             .AddScoped<IVisitPlans, ApprovedPlans>()
-            .Corrects<YearPlan>(it => it.By(Permission.DispatchTasks, Permission.ApproveFiling).CorrectedBy("change", "revise").WithdrawnBy("drop"));
+            .Corrects<YearPlan>(it => it.RequiresAny(Permission.DispatchTasks, Permission.ApproveFiling).CorrectedBy("change", "revise").WithdrawnBy("drop"));
 
     public static void MapPlans(this IEndpointRouteBuilder app)
     {

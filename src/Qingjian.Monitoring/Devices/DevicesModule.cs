@@ -27,11 +27,11 @@ public static class DevicesModule
         services
             .AddWorkflow<MonitoringDb, Sample>(SampleStateMachine.Table)
             .Corrects<Sample>(it =>
-                it.By(Permission.CheckOrders)
-                    .Later(x => x.SealNo)
-                    .Later(x => x.ReportNo)
-                    .Later(x => x.ResultValue)
-                    .Later(x => x.ResultUnit)
+                it.RequiresAny(Permission.CheckOrders)
+                    .LaterField(x => x.SealNo)
+                    .LaterField(x => x.ReportNo)
+                    .LaterField(x => x.ResultValue)
+                    .LaterField(x => x.ResultUnit)
                     .Meets([new("correction-value", "检测结果不是负数", "", x => x.ResultValue < 0 ? "检测结果不能是负数。" : null)])
                     .ReliedOn(_ => true, "留样和检测结果是证据")
                     .WithdrawnBy("discard")

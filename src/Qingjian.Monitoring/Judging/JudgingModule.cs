@@ -85,7 +85,7 @@ public static class JudgingModule
             .AddAttachments<MonitoringDb, HourReview>(nameof(HourReview.FileIds), Permission.ReviewData)
             .AddWorkflow<MonitoringDb, QualityCheck>(QualityStateMachine.Table)
             .Corrects<QualityCheck>(it =>
-                it.By(Permission.ManageMonitors, Permission.ReviewData)
+                it.RequiresAny(Permission.ManageMonitors, Permission.ReviewData)
                     .Field(x => x.Worker)
                     .Field(x => x.Note)
                     .NotCorrected("时间和漂移决定了哪些数据有效。填错的请不予采纳，重新登记。")

@@ -15,7 +15,7 @@ internal static class AgenciesModule
             .AddScoped<UnitGauges>()
             .AddWorkflow<StaffDb, ModelUnitReview>(ModelUnitStateMachine.Table)
             .Corrects<ModelUnitReview>(it =>
-                it.By(Permission.KeepStaffFiles)
+                it.RequiresAny(Permission.KeepStaffFiles)
                     .Field(x => x.Statement)
                     .While(x => x.State == ModelUnitState.Applied)
                     .CorrectedBy("score")

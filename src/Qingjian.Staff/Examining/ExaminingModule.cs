@@ -25,7 +25,7 @@ internal static class ExaminingModule
             .AddRecurring<WatchExams>(TimeSpan.FromSeconds(10))
             .AddWorkflow<StaffDb, Exam>(ExamStateMachine.Table)
             .Corrects<Exam>(it =>
-                it.By(Permission.RunTraining)
+                it.RequiresAny(Permission.RunTraining)
                     .Field(x => x.Title)
                     .NotCorrected("题数、分值和时间对所有考生必须相同。设错的请提前结束，重新安排。")
                     .WithdrawnBy("close")

@@ -15,12 +15,12 @@ internal static class PracticeModule
             .Corrects<TrainingBase>(it => it.CorrectedBy("amend").WithdrawnBy("close"))
             .AddWorkflow<StaffDb, BaseBooking>(BookingStateMachine.Table)
             .Corrects<BaseBooking>(it =>
-                it.By(Permission.KeepStaffFiles)
+                it.RequiresAny(Permission.KeepStaffFiles)
                     .Field(x => x.Purpose)
                     .Field(x => x.People)
-                    .Then(slip =>
+                    .AfterChange(correction =>
                         Task.FromResult(
-                            slip.Entity.People > 0 && slip.Entity.People <= slip.Was(x => x.People)
+                            correction.Entity.People > 0 && correction.Entity.People <= correction.Was(x => x.People)
                                 ? null
                                 : Refusal.OfField("correction-value", "people", "人数只能减少，至少为1。要增加的请另行预约。")
                         )

@@ -6,20 +6,20 @@ namespace Qingjian.Cases.Ordinary.SiteOrders;
 [Issues("DOC36")]
 internal sealed class CorrectSiteOrder(MattersDb db, Rulebook book)
 {
-    public async Task<Refusal?> Correct(Correcting<SiteOrder> slip)
+    public async Task<Refusal?> Correct(CorrectionContext<SiteOrder> correction)
     {
-        var (order, work) = (slip.Entity, slip.Work);
+        var (order, work) = (correction.Entity, correction.Work);
         var paper = await db.Set<Paper>().SingleAsync(each => each.Id == order.PaperId, work.Cancellation);
-        if (slip.Changed(nameof(SiteOrder.ServedOn)) && (order.ServedOn < paper.PrintedOn || order.ServedOn > (order.ReinspectedOn ?? work.Today)))
+        if (correction.Changed(nameof(SiteOrder.ServedOn)) && (order.ServedOn < paper.PrintedOn || order.ServedOn > (order.ReinspectedOn ?? work.Today)))
             return Refusal.Of("received-day", "送达日期不能早于决定书的日期，也不能晚于复查日期和今天。决定书的日期有错的，请撤销后重新作出。");
         var service = paper.Service = paper.Service! with { ReceivedOn = order.ServedOn, Receiver = order.Receiver, ReceiverRelation = order.Relation };
         order.SetDue(book);
-        slip.Follows("复查期限", $"至{BeijingTime.InChinese(BeijingTime.DayOf(order.DueAt))}");
-        slip.Follows("送达回证", "另出一份更正的回证；原回证和当事人签收的凭证留存");
-        if (!slip.IsPreview)
+        correction.NoteConsequence("复查期限", $"至{BeijingTime.InChinese(BeijingTime.DayOf(order.DueAt))}");
+        correction.NoteConsequence("送达回证", "另出一份更正的回证；原回证和当事人签收的凭证留存");
+        if (!correction.IsPreview)
             await work.Issue(
                 "DOC36",
-                _ => [.. ServiceProof.Blocks(order.Cause, order.PartyName, paper, service), ServiceProof.Correction(service, slip.Reason)],
+                _ => [.. ServiceProof.Blocks(order.Cause, order.PartyName, paper, service), ServiceProof.Correction(service, correction.Reason)],
                 correctsId: service.ProofPaperId
             );
         return null;

@@ -81,15 +81,15 @@ internal static class AlertedTasks
         it.Field(alert => alert.Element)
             .Among((_, _, _) => Task.FromResult<IEnumerable<CorrectionChoice>>([new("air", "大气"), new("water", "水")]))
             .Field(alert => alert.Label)
-            .Then(async slip =>
+            .AfterChange(async correction =>
             {
-                var (alert, label) = (slip.Entity, slip.Entity.Label);
-                if (alert.State != AlertState.On || !slip.Changed(nameof(AlertMode.Element), nameof(AlertMode.Label)))
+                var (alert, label) = (correction.Entity, correction.Entity.Label);
+                if (alert.State != AlertState.On || !correction.Changed(nameof(AlertMode.Element), nameof(AlertMode.Label)))
                     return null;
-                if (label is not null && !await slip.Get<MattersDb>().Segments.AnyAsync(each => each.Name == label, slip.Work.Cancellation))
+                if (label is not null && !await correction.Get<MattersDb>().Segments.AnyAsync(each => each.Name == label, correction.Work.Cancellation))
                     return Refusal.OfField("alert-label", "label", "没有企业带这个标签，请核对名称。");
-                slip.Work.Tell(new AlertChanged(alert.Title, alert.Division, slip.Was(each => each.Element), slip.Was(each => each.Label)));
-                slip.Follows("在办任务", "不再涉及的恢复平时的优先级和时限，新涉及的转入战时");
+                correction.Work.Tell(new AlertChanged(alert.Title, alert.Division, correction.Was(each => each.Element), correction.Was(each => each.Label)));
+                correction.NoteConsequence("在办任务", "不再涉及的恢复平时的优先级和时限，新涉及的转入战时");
                 return null;
             });
 

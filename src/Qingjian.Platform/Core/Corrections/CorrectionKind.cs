@@ -148,17 +148,17 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
         if (KeptLines.Types.Contains(stateMachine.Type) && InformantMask.IsNeededFor(run.Reason))
             run.Reason = InformantMask.Plain.Hide(run.Reason);
         run.Reliances.AddRange(Rules.Reliances.Select(why => why(entity)).OfType<string>());
-        var slip = new Correcting<T>(run, entity);
+        var correction = new CorrectionContext<T>(run, entity);
         var withdraws = wish.Purpose == CorrectionPurpose.Withdraw;
-        if ((withdraws ? await Withdraw(slip, run) : await Correct(slip, run, wish, asker)) is { } refused)
+        if ((withdraws ? await Withdraw(correction, run) : await Correct(correction, run, wish, asker)) is { } refused)
             return refused;
         if (!approved && await Others(db, entity.Id, withdraws, ct) is { } others)
             run.Reliances.Add(others);
         var papers = await db.Set<Paper>().CountAsync(paper => paper.OwnerId == entity.Id, ct);
         if (papers > 0)
-            slip.Stays("已出具的文书", $"{papers}份文书保持原样，不会改写");
-        slip.Stays("编号和办理记录", withdraws ? "编号不再使用；原记录保留，随时可查" : "编号照旧；原来的内容留在办理记录里");
-        return new TriedCorrection(run, standing, division, state, version, slip.Line(), slip.Secrets.Count > 0);
+            correction.NoteUnchanged("已出具的文书", $"{papers}份文书保持原样，不会改写");
+        correction.NoteUnchanged("编号和办理记录", withdraws ? "编号不再使用；原记录保留，随时可查" : "编号照旧；原来的内容留在办理记录里");
+        return new TriedCorrection(run, standing, division, state, version, correction.Line(), correction.Secrets.Count > 0);
     }
 
     // The parts are made anew each time, so each may hold its new value.
@@ -170,25 +170,25 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
         return fields;
     }
 
-    private async Task<Refusal?> Withdraw(Correcting<T> slip, CorrectionRun run)
+    private async Task<Refusal?> Withdraw(CorrectionContext<T> correction, CorrectionRun run)
     {
         if (!Rules.CanWithdraw)
             return Refusal.Of("correction-barred", $"{stateMachine!.Label}不在这里撤回。{string.Concat(Advice())}");
-        if (Kept(slip.Entity) is { } kept)
+        if (Kept(correction.Entity) is { } kept)
             return Refusal.Of("correction-barred", kept);
-        await Screen(slip, run);
+        await Screen(correction, run);
         foreach (var follow in Rules.AfterWithdrawal)
-            if (await follow(slip) is { } why)
+            if (await follow(correction) is { } why)
                 return why;
-        slip.Withdraw();
-        if (run.Services.GetRequiredService<Workflow<T>>().Db.Withdrawals.Local.Any(mark => mark.Id == slip.Entity.Id))
-            slip.Follows("待办、台账和统计", $"这个{stateMachine!.Label}不再计时，不再列入清单、导出、统计和企业档案");
+        correction.Withdraw();
+        if (run.Services.GetRequiredService<Workflow<T>>().Db.Withdrawals.Local.Any(mark => mark.Id == correction.Entity.Id))
+            correction.NoteConsequence("待办、台账和统计", $"这个{stateMachine!.Label}不再计时，不再列入清单、导出、统计和企业档案");
         return null;
     }
 
-    private async Task<Refusal?> Correct(Correcting<T> slip, CorrectionRun run, CorrectionWish wish, Caller asker)
+    private async Task<Refusal?> Correct(CorrectionContext<T> correction, CorrectionRun run, CorrectionWish wish, Caller asker)
     {
-        var (entity, lookups) = (slip.Entity, run.Services.GetRequiredService<ICorrectionLookups>());
+        var (entity, lookups) = (correction.Entity, run.Services.GetRequiredService<ICorrectionLookups>());
         var asked = new List<(CorrectedField<T> Field, IReadOnlyList<CorrectionChoice>? Choices, object? Value, string Old, string OldValue)>();
         var fields = await FieldsOf(run.Services, entity, run.Stop);
         // Everything is read against the thing as it was, before anything is set.
@@ -199,42 +199,42 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
             var choices = await field.Choices(run.Services, entity, run.Stop);
             if (!field.IsSecret && entry.Value == field.ValueOf(entity))
                 continue;
-            if (field.Read(entry.Value, choices, slip.Work.Today, out var value) is { } unfit)
+            if (field.Read(entry.Value, choices, correction.Work.Today, out var value) is { } unfit)
                 return unfit;
             asked.Add((field, choices, value, await Shown(field, entity, choices, lookups, run.Stop), field.ValueOf(entity)));
         }
         var binding = new List<Rule<T>>();
-        foreach (var rule in Rules.RuleLists.SelectMany(list => list(slip)))
+        foreach (var rule in Rules.RuleLists.SelectMany(list => list(correction)))
             if (asked.Exists(each => each.Field.Key == rule.Field) || await rule.Why(entity) is null)
                 binding.Add(rule);
         // The enterprise comes last: its name and county replace what was typed.
         foreach (var each in asked.OrderBy(each => each.Field.Control == "firm"))
-            if (await Put(slip, run, each.Field, each.Value, lookups) is { } why)
+            if (await Put(correction, run, each.Field, each.Value, lookups) is { } why)
                 return why;
         // Compared before masking: "nothing has changed" would confirm a name that was typed in place of its mask.
         asked.RemoveAll(each => !each.Field.IsSecret && each.Field.ValueOf(entity) == each.OldValue);
-        if (await slip.Work.Check(binding, entity) is { } broken)
+        if (await correction.Work.Check(binding, entity) is { } broken)
             return broken;
-        await Screen(slip, run);
+        await Screen(correction, run);
         foreach (var field in asked.Select(each => each.Field).Where(each => each.Part is not null))
-            slip.Entered[field.Key] = field.Part!.Value;
+            correction.Entered[field.Key] = field.Part!.Value;
         if (asked.Count == 0)
             return Refusal.Of("correction-same", "还没有改动任何一项。");
-        if (slip.Secrets.Count > 0 && slip.Secrets.Count < asked.Count)
+        if (correction.Secrets.Count > 0 && correction.Secrets.Count < asked.Count)
             return Refusal.Of("correction-secret", "封存的信息请单独更正，不和其他内容一起提交。");
         foreach (var follow in Rules.AfterCorrection)
-            if (await follow(slip) is { } why)
+            if (await follow(correction) is { } why)
                 return why;
         foreach (var (at, (field, choices, _, old, oldValue)) in asked.Index())
         {
             var now = field.IsSecret ? "已重新封存" : await Shown(field, entity, choices, lookups, run.Stop);
             run.Changes.Insert(at, new(field.Key, field.Label, old, now, oldValue, field.ValueOf(entity)));
-            slip.Tell(field.Label, old, now, field.Guarded);
+            correction.AddHistory(field.Label, old, now, field.Guarded);
         }
         return null;
     }
 
-    private async Task<Refusal?> Put(Correcting<T> slip, CorrectionRun run, CorrectedField<T> field, object? value, ICorrectionLookups lookups)
+    private async Task<Refusal?> Put(CorrectionContext<T> correction, CorrectionRun run, CorrectedField<T> field, object? value, ICorrectionLookups lookups)
     {
         if (field.Part is { } part)
         {
@@ -243,16 +243,16 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
         }
         if (field.Property is null)
         {
-            slip.Secrets[field.Key] = (string)value!;
+            correction.Secrets[field.Key] = (string)value!;
             return null;
         }
-        var row = slip.Work.Db.Entry(slip.Entity);
+        var row = correction.Work.Db.Entry(correction.Entity);
         if (field.Control == "county" && value is string code)
-            if (lookups.County(code) is null || !code.StartsWith(slip.Work.Caller.Division, StringComparison.Ordinal))
+            if (lookups.County(code) is null || !code.StartsWith(correction.Work.Caller.Division, StringComparison.Ordinal))
                 return field.Fault("请选择管辖范围内的区县。");
         if (field.Control == "firm")
         {
-            var old = field.ValueOf(slip.Entity) is { Length: > 0 } was ? await lookups.Firm(was, run.Stop) : null;
+            var old = field.ValueOf(correction.Entity) is { Length: > 0 } was ? await lookups.Firm(was, run.Stop) : null;
             var firm = value is string id ? await lookups.Firm(id, run.Stop) : null;
             if (value is string { Length: > 0 } && firm is null)
                 return field.Fault("没有找到这家企业，或不在您的管辖范围内。");
@@ -266,19 +266,19 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
                     run.Changes.Add(new("", label, old?.Facts.FirstOrDefault(fact => fact.Label == label).Text ?? "未填写", text));
             }
             string?[] moves = [old is null ? null : $"从{old.Name}的档案移出", firm is null ? null : $"记入{firm.Name}的档案"];
-            slip.Follows("一源一档", $"这个{stateMachine!.Label}{string.Join("，", moves.OfType<string>())}");
+            correction.NoteConsequence("一源一档", $"这个{stateMachine!.Label}{string.Join("，", moves.OfType<string>())}");
         }
         row.Property(field.Property.Name).CurrentValue = value;
         return null;
     }
 
     // What holds for every act on the thing holds here too: a complaint hides its informant in the new texts and in the reason.
-    private static async Task Screen(Correcting<T> slip, CorrectionRun run)
+    private static async Task Screen(CorrectionContext<T> correction, CorrectionRun run)
     {
         if (run.IsPreview || run.Services.GetService<IAfterEachAction<T>>() is not { } after)
             return;
-        await after.Run(slip.Entity, slip.Work);
-        run.Reason = slip.Work.Act.Reason ?? "";
+        await after.Run(correction.Entity, correction.Work);
+        run.Reason = correction.Work.Act.Reason ?? "";
     }
 
     private static async Task<string> Shown(

@@ -21,10 +21,10 @@ public sealed class CorrectionRules<T>
     internal List<CorrectedField<T>> Fields { get; } = [];
     internal List<Func<IServiceProvider, T, CancellationToken, Task<IEnumerable<CorrectedPart>>>> PartSources { get; } = [];
     internal List<Func<T, Caller, string?>> Bars { get; } = [];
-    internal List<Func<Correcting<T>, IEnumerable<Rule<T>>>> RuleLists { get; } = [];
+    internal List<Func<CorrectionContext<T>, IEnumerable<Rule<T>>>> RuleLists { get; } = [];
     internal List<Func<T, string?>> Reliances { get; } = [];
-    internal List<Func<Correcting<T>, Task<Refusal?>>> AfterCorrection { get; } = [];
-    internal List<Func<Correcting<T>, Task<Refusal?>>> AfterWithdrawal { get; } = [];
+    internal List<Func<CorrectionContext<T>, Task<Refusal?>>> AfterCorrection { get; } = [];
+    internal List<Func<CorrectionContext<T>, Task<Refusal?>>> AfterWithdrawal { get; } = [];
     internal List<Func<T, string?>> WithdrawalBars { get; } = [];
     internal bool CanWithdraw { get; private set; }
     internal List<string> CorrectingActs { get; } = [];
@@ -33,7 +33,7 @@ public sealed class CorrectionRules<T>
     internal string? WhyNotWithdrawn { get; private set; }
 
     /// <summary>Whoever holds one of these may correct and withdraw, or ask for it.</summary>
-    public CorrectionRules<T> By(params Permission[] permissions) => With(() => Permissions.AddRange(permissions));
+    public CorrectionRules<T> RequiresAny(params Permission[] permissions) => With(() => Permissions.AddRange(permissions));
 
     /// <summary>A field that is typed in on entry.</summary>
     /// <param name="property">A text, number, day, instant, flag or enumeration. It may be init-only.</param>
@@ -46,7 +46,7 @@ public sealed class CorrectionRules<T>
     }
 
     /// <summary>A field that a later act fills in. It can be corrected once it has a value, and not be emptied.</summary>
-    public CorrectionRules<T> Later<TValue>(Expression<Func<T, TValue>> property)
+    public CorrectionRules<T> LaterField<TValue>(Expression<Func<T, TValue>> property)
     {
         var field = Field(property).Fields[^1];
         field.Asks.Optional = false;
@@ -64,11 +64,11 @@ public sealed class CorrectionRules<T>
     /// <summary>A division of the caller's area.</summary>
     public CorrectionRules<T> County(Expression<Func<T, string>> property) => Field(property).Picked("county");
 
-    /// <summary>A text that is kept elsewhere and never shown, such as an informant's telephone. <see cref="Then"/> stores it.</summary>
+    /// <summary>A text that is kept elsewhere and never shown, such as an informant's telephone. <see cref="AfterChange"/> stores it.</summary>
     public CorrectionRules<T> Secret(string name, string label, int most, bool phone = false) =>
         With(() => Fields.Add(new(name, null, new FormFieldAttribute(label) { MaxLength = most, Phone = phone })));
 
-    /// <summary>Values within the thing, as many as it has. <see cref="Then"/> reads them by <see cref="Correcting{T}.Part"/> and stores them.</summary>
+    /// <summary>Values within the thing, as many as it has. <see cref="AfterChange"/> reads them by <see cref="CorrectionContext{T}.Part"/> and stores them.</summary>
     public CorrectionRules<T> Parts(Func<T, IEnumerable<CorrectedPart>> parts) => With(() => PartSources.Add((_, entity, _) => Task.FromResult(parts(entity))));
 
     /// <summary>The same where a class that is made of services has to look them up.</summary>
@@ -106,14 +106,14 @@ public sealed class CorrectionRules<T>
 
     /// <summary>The same where a class that is made of services has the list.</summary>
     public CorrectionRules<T> Meets<TRules>(Func<TRules, T, IEnumerable<Rule<T>>> rules) =>
-        With(() => RuleLists.Add(slip => rules(slip.Get<TRules>(), slip.Entity)));
+        With(() => RuleLists.Add(correction => rules(correction.Get<TRules>(), correction.Entity)));
 
     /// <summary>Runs when the new values are set: checks them further, and changes and names what follows. It saves nothing.</summary>
-    public CorrectionRules<T> Then(Func<Correcting<T>, Task<Refusal?>> follow) => With(() => AfterCorrection.Add(follow));
+    public CorrectionRules<T> AfterChange(Func<CorrectionContext<T>, Task<Refusal?>> follow) => With(() => AfterCorrection.Add(follow));
 
     /// <summary>It can be withdrawn as entered by mistake. The thing has to be <see cref="Storage.IWithdrawable"/>.</summary>
     /// <param name="follow">Changes and names what follows.</param>
-    public CorrectionRules<T> Withdraws(Func<Correcting<T>, Task<Refusal?>>? follow = null)
+    public CorrectionRules<T> Withdraws(Func<CorrectionContext<T>, Task<Refusal?>>? follow = null)
     {
         CanWithdraw = true;
         if (follow is not null)

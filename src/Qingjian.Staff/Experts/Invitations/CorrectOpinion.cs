@@ -6,19 +6,19 @@ namespace Qingjian.Staff.Experts.Invitations;
 [Issues("EXPERT-OPINION")]
 internal sealed class CorrectOpinion(StaffDb db, IEnumerable<IAdvisable> matters)
 {
-    public async Task<Refusal?> Correct(Correcting<ExpertInvitation> slip)
+    public async Task<Refusal?> Correct(CorrectionContext<ExpertInvitation> correction)
     {
-        var (entity, ct) = (slip.Entity, slip.Work.Cancellation);
+        var (entity, ct) = (correction.Entity, correction.Work.Cancellation);
         foreach (var kind in matters)
             if (await kind.IsArchived(entity.MatterId, ct))
                 return Refusal.Of("invitation-archived", "案卷已经归档，不能再增加材料。意见以专家签名的原件为准。");
-        slip.Follows("专家意见书", "另出一份更正的；原来的和专家签名的原件留在案卷里");
-        slip.Stays("引用这份意见的报告和决定", "不改写；结论有出入的，请交承办人复核");
-        if (slip.IsPreview)
+        correction.NoteConsequence("专家意见书", "另出一份更正的；原来的和专家签名的原件留在案卷里");
+        correction.NoteUnchanged("引用这份意见的报告和决定", "不改写；结论有出入的，请交承办人复核");
+        if (correction.IsPreview)
             return null;
         var papers = db.Set<Paper>().Where(paper => paper.OwnerId == entity.Id && paper.CorrectsId == null);
         var first = await papers.Select(paper => paper.Id).FirstOrDefaultAsync(ct);
-        await GiveOpinion.Write(entity, slip.Work, $"按签名原件更正录入，以最后一份为准。更正理由：{slip.Reason}", first);
+        await GiveOpinion.Write(entity, correction.Work, $"按签名原件更正录入，以最后一份为准。更正理由：{correction.Reason}", first);
         return null;
     }
 }

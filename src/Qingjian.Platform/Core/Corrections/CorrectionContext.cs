@@ -29,7 +29,7 @@ internal sealed class CorrectionRun(string id, IServiceProvider services, IReadO
 
 /// <summary>One thing while it is corrected or withdrawn. Rules change further rows through it, and say what follows.</summary>
 /// <typeparam name="T">The thing.</typeparam>
-public sealed class Correcting<T>
+public sealed class CorrectionContext<T>
     where T : class, IStateful
 {
     private const int Context = 8,
@@ -41,7 +41,7 @@ public sealed class Correcting<T>
     private readonly List<(CorrectedValue Value, bool Guarded)> told = [];
     private bool withdrawn;
 
-    internal Correcting(CorrectionRun run, T entity)
+    internal CorrectionContext(CorrectionRun run, T entity)
     {
         (this.run, Entity, first) = (run, entity, run.Parts.Count == 0);
         workflow = run.Services.GetRequiredService<Workflow<T>>();
@@ -97,27 +97,27 @@ public sealed class Correcting<T>
     public bool Changed(params string[] properties) => properties.Any(name => !Equals(before[name], workflow.Db.Entry(Entity).Property(name).CurrentValue));
 
     /// <summary>Gives a property another value, also an init-only one. With a label, both values stand on the time line of the thing.</summary>
-    public Correcting<T> Set<TValue>(Expression<Func<T, TValue>> property, TValue value, string? label = null, bool guarded = false)
+    public CorrectionContext<T> Set<TValue>(Expression<Func<T, TValue>> property, TValue value, string? label = null, bool guarded = false)
     {
         var entry = workflow.Db.Entry(Entity).Property(property);
         var (old, now) = (CorrectedField<T>.Written(entry.CurrentValue), CorrectedField<T>.Written(value));
         entry.CurrentValue = value;
-        return label is null || old == now ? this : Tell(label, old, now, guarded);
+        return label is null || old == now ? this : AddHistory(label, old, now, guarded);
     }
 
     /// <summary>Puts an old and a new value on the time line of the thing.</summary>
-    public Correcting<T> Tell(string label, string old, string now, bool guarded = false)
+    public CorrectionContext<T> AddHistory(string label, string old, string now, bool guarded = false)
     {
         told.Add((new("", label, old, now), guarded));
         return this;
     }
 
     /// <summary>Another thing of the same module that changes with this one. It gets a line of its own, in the same commit.</summary>
-    public Correcting<TOther> With<TOther>(TOther other)
+    public CorrectionContext<TOther> With<TOther>(TOther other)
         where TOther : class, IStateful
     {
         ArgumentNullException.ThrowIfNull(other);
-        return run.Parts.GetValueOrDefault(other.Id) as Correcting<TOther> ?? new(run, other);
+        return run.Parts.GetValueOrDefault(other.Id) as CorrectionContext<TOther> ?? new(run, other);
     }
 
     /// <summary>Takes the thing out of all lists, counts and inboxes; with <paramref name="listed"/> it only gets its line, and ends by an act of its
@@ -130,13 +130,13 @@ public sealed class Correcting<T>
     }
 
     /// <summary>Says what changes with it.</summary>
-    public void Follows(string subject, string text) => Add(new(ConsequenceKind.Follows, subject, text));
+    public void NoteConsequence(string subject, string text) => Add(new(ConsequenceKind.Follows, subject, text));
 
     /// <summary>Says what was done against the law, if the new values are true, and what to do about it. It is corrected all the same.</summary>
     public void Unlawful(string subject, string text) => Add(new(ConsequenceKind.Unlawful, subject, text));
 
     /// <summary>Says what stays as it is.</summary>
-    public void Stays(string subject, string text) => Add(new(ConsequenceKind.Unchanged, subject, text));
+    public void NoteUnchanged(string subject, string text) => Add(new(ConsequenceKind.Unchanged, subject, text));
 
     /// <summary>Offers something to decide, and says whether it is to be done. It is, unless the person unticks it.</summary>
     public bool Decide(string subject, string text, string choice)
