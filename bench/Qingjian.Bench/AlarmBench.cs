@@ -59,7 +59,7 @@ internal static class AlarmBench
             TimeSpan before;
             await using (var scope = installation.Services.CreateAsyncScope())
             await using (
-                await installation.Services.GetRequiredService<JudgingTurn>().Take(scope.ServiceProvider.GetRequiredService<Monitoring.MonitoringDb>(), default)
+                await installation.Services.GetRequiredService<JudgingLock>().Take(scope.ServiceProvider.GetRequiredService<Monitoring.MonitoringDb>(), default)
             )
             {
                 await Parallel.ForEachAsync(lines, new ParallelOptions { MaxDegreeOfParallelism = 64 }, async (line, ct) =>

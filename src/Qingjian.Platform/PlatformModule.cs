@@ -61,11 +61,11 @@ public static class PlatformModule
         services.TryAddSingleton(all => new ScheduleHold(all.GetRequiredService<RestoredCopy>().Confirmed));
         services.AddCluster(configuration);
         services.AddSingleton(all => all.GetRequiredService<MainDatabase>().Writes).AddSingleton<KeptAnswers>().AddSingleton<AnswerSharing>();
-        services.AddSingleton(_ => new ReadingTurns(Environment.ProcessorCount));
+        services.AddSingleton(_ => new ReadLimiter(Environment.ProcessorCount));
         services.AddHealthChecks().AddCheck<StoreCheck>("store", failureStatus: null, tags: [], timeout: TimeSpan.FromSeconds(5));
         services.AddModuleDb<PlatformDb>("platform");
         services.AddScoped<CallerContext>();
-        services.AddScoped<TurnInbox>().AddScoped<KeptInbox>().AddSingleton<OpenTurns>().AddMatterSearch();
+        services.AddScoped<StoredInbox>().AddScoped<KeptInbox>().AddSingleton<OpenInboxEntries>().AddMatterSearch();
         services.AddSingleton<Law.OwnLaw>();
         services.AddScoped(scope => new StepFeed(scope.GetRequiredService<PlatformDb>()));
         services.AddScoped(scope => new AuditTrail(scope.GetRequiredService<PlatformDb>()));
@@ -144,7 +144,7 @@ public static class PlatformModule
         app.Use(UploadRoom.Guard);
         app.Use(VisitLooks.Record);
         app.Use((http, next) => http.RequestServices.GetRequiredService<AnswerSharing>().Run(http, next));
-        app.Use(app.ApplicationServices.GetRequiredService<ReadingTurns>().Take);
+        app.Use(app.ApplicationServices.GetRequiredService<ReadLimiter>().Take);
     }
 
     /// <summary>Refuses a body that is too large for its route; right after routing, before anything reads one.</summary>

@@ -58,7 +58,7 @@ internal sealed class Episode : IStateful<EpisodeState>, INumbered, IShared
     public EpisodeState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "episode",
             "重污染天气",
@@ -70,14 +70,14 @@ internal sealed class Episode : IStateful<EpisodeState>, INumbered, IShared
             {
                 EpisodeState.Proposed =>
                 [
-                    new Turn("批准启动", ProposedAt)
+                    new InboxEntry("批准启动", ProposedAt)
                     {
                         Permission = Permission.ApproveReports,
                         Except = [ProposedById],
                         Due = Recorded ? null : FromAt,
                     },
                 ],
-                EpisodeState.Running => [new Turn("解除", ProposedAt, WorkGroup.Watch) { Permission = Permission.ApproveReports, Due = UntilAt }],
+                EpisodeState.Running => [new InboxEntry("解除", ProposedAt, WorkGroup.Watch) { Permission = Permission.ApproveReports, Due = UntilAt }],
                 _ => [],
             }
         );

@@ -39,7 +39,7 @@ internal sealed class ForecastWarning : IStateful<ForecastWarningState>
     public ForecastWarningState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "forecast-warning",
             "预报提醒",
@@ -50,8 +50,8 @@ internal sealed class ForecastWarning : IStateful<ForecastWarningState>
             State == ForecastWarningState.Open
                 ?
                 [
-                    new Turn("研判", RaisedAt) { Permission = Permission.ReviewData, ShowsUntil = UntilAt },
-                    new Turn("查看", RaisedAt)
+                    new InboxEntry("研判", RaisedAt) { Permission = Permission.ReviewData, ShowsUntil = UntilAt },
+                    new InboxEntry("查看", RaisedAt)
                     {
                         Box = InboxBox.Copied,
                         Permission = Permission.ApproveReports,

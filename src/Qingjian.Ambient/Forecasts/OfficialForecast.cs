@@ -50,7 +50,7 @@ internal sealed class OfficialForecast : IStateful<OfficialForecastState>, IShar
         return $"订正为{wording.InWords()}；原为{Wordings[^2].InWords()}";
     }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(Type, "正式预报", $"{AreaName}{BeijingTime.InChinese(Day)}空气质量预报", Issuer, State.InChinese(), $"/official-forecasts/{Id}", []);
 }
 

@@ -29,7 +29,7 @@ internal sealed class DustPeriod : IStateful<DustPeriodState>
 
     public string Said() => Area + BeijingTime.InChinese(FirstDay) + (LastDay == FirstDay ? "" : $"至{LastDay.Month}月{LastDay.Day}日");
 
-    public Standing Standing() => new("dust-period", "沙尘天气", $"{Said()}沙尘天气", "", State.InChinese(), $"/dust-periods/{Id}", []);
+    public InboxSummary DescribeForInbox() => new("dust-period", "沙尘天气", $"{Said()}沙尘天气", "", State.InChinese(), $"/dust-periods/{Id}", []);
 }
 
 internal static class DustPeriodStateMachine

@@ -54,7 +54,7 @@ internal sealed class QualityBulletin : IStateful<QualityBulletinState>, IShared
 
     public void WorkedOnBy(Caller caller) => Writers = NameList.Of([.. NameList.In(Writers), caller.PersonId]);
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             BulletinStateMachine.Type,
             "环境质量通报",
@@ -64,8 +64,8 @@ internal sealed class QualityBulletin : IStateful<QualityBulletinState>, IShared
             Path,
             State switch
             {
-                QualityBulletinState.Draft => [new Turn("提交签发", StandsSince) { Permission = Permission.WriteReports, People = NameList.In(Writers) }],
-                QualityBulletinState.Submitted => [new Turn("签发并公开", StandsSince) { Permission = Permission.ApproveReports, Except = NameList.In(Writers) }],
+                QualityBulletinState.Draft => [new InboxEntry("提交签发", StandsSince) { Permission = Permission.WriteReports, People = NameList.In(Writers) }],
+                QualityBulletinState.Submitted => [new InboxEntry("签发并公开", StandsSince) { Permission = Permission.ApproveReports, Except = NameList.In(Writers) }],
                 _ => [],
             }
         );

@@ -46,7 +46,7 @@ internal sealed class DataRelease : IStateful<DataReleaseState>
 
     public DaySpan Days() => new(Month, Month.AddMonths(1).AddDays(-1));
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "data-release",
             Kind: "统一发布",
@@ -56,10 +56,10 @@ internal sealed class DataRelease : IStateful<DataReleaseState>
             $"/data-releases/{Id}",
             State switch
             {
-                DataReleaseState.Drafted => [new Turn("报批", DraftedAt) { Permission = Permission.WriteReports }],
+                DataReleaseState.Drafted => [new InboxEntry("报批", DraftedAt) { Permission = Permission.WriteReports }],
                 DataReleaseState.Submitted =>
                 [
-                    new Turn("批准发布", SubmittedAt ?? DraftedAt) { Permission = Permission.ApproveReports, Except = SubmitterId is null ? [] : [SubmitterId] },
+                    new InboxEntry("批准发布", SubmittedAt ?? DraftedAt) { Permission = Permission.ApproveReports, Except = SubmitterId is null ? [] : [SubmitterId] },
                 ],
                 _ => [],
             }

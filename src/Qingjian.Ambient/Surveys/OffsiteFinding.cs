@@ -98,7 +98,7 @@ internal sealed class OffsiteFinding : IStateful<OffsiteState>
             EnteredAt = db.Now,
         };
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "offsite-finding",
             "非现场发现",
@@ -106,7 +106,7 @@ internal sealed class OffsiteFinding : IStateful<OffsiteState>
             ByName,
             State.InChinese(),
             Pages + Id,
-            State is OffsiteState.Open ? [new Turn("研判", EnteredAt) { Permission = Permission.TriageClues }] : []
+            State is OffsiteState.Open ? [new InboxEntry("研判", EnteredAt) { Permission = Permission.TriageClues }] : []
         )
         {
             EnterpriseId = EnterpriseId,

@@ -33,7 +33,7 @@ internal sealed class OffsiteSet(AmbientDb db) : IDataset
             .In(slice.Division)
             .Between(slice, one => one.FoundAt)
             .ToCounted(
-                one => new Row(one.Standing().Title, OffsiteFinding.Pages + one.Id, one.Division, BeijingTime.DayOf(one.FoundAt), one.Kind, one.State)
+                one => new Row(one.DescribeForInbox().Title, OffsiteFinding.Pages + one.Id, one.Division, BeijingTime.DayOf(one.FoundAt), one.Kind, one.State)
                 {
                     EnterpriseId = one.EnterpriseId,
                 },

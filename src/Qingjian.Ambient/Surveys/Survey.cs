@@ -51,7 +51,7 @@ internal sealed class Survey : IStateful<SurveyState>
     public SurveyState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() => new("survey", "走航", Name, ByName, State.InChinese(), $"/surveys/{Id}");
+    public InboxSummary DescribeForInbox() => new("survey", "走航", Name, ByName, State.InChinese(), $"/surveys/{Id}");
 }
 
 /// <summary>What a mission measured and what was made of it; lies apart, because it is large.</summary>

@@ -74,7 +74,7 @@ internal sealed class SourceTrace : IStateful<TraceState>, INumbered
             : "站点所在区县以外的来源";
     }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "tracing",
             "溯源",
@@ -84,8 +84,8 @@ internal sealed class SourceTrace : IStateful<TraceState>, INumbered
             Pages + Id,
             State switch
             {
-                TraceState.Open => [new Turn("研判", BegunAt) { Permission = Permission.TriageClues }],
-                TraceState.Answered => [new Turn("办结", AnsweredAt ?? BegunAt) { Permission = Permission.TriageClues }],
+                TraceState.Open => [new InboxEntry("研判", BegunAt) { Permission = Permission.TriageClues }],
+                TraceState.Answered => [new InboxEntry("办结", AnsweredAt ?? BegunAt) { Permission = Permission.TriageClues }],
                 _ => [],
             }
         );

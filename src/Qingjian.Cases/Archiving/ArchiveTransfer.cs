@@ -59,7 +59,7 @@ internal sealed class ArchiveTransfer : IStateful<ArchiveTransferState>
         return null;
     }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "archive-transfer",
             "档案移交",
@@ -67,7 +67,7 @@ internal sealed class ArchiveTransfer : IStateful<ArchiveTransferState>
             Archive,
             State.InChinese(),
             $"/archive-transfers/{Id}",
-            State == ArchiveTransferState.Open ? [new Turn("登记签收", MadeAt) { Permission = Permission.CloseCases, People = [ById] }] : []
+            State == ArchiveTransferState.Open ? [new InboxEntry("登记签收", MadeAt) { Permission = Permission.CloseCases, People = [ById] }] : []
         );
 }
 

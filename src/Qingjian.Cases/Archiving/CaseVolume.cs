@@ -99,7 +99,7 @@ internal sealed class CaseVolume : IStateful<VolumeState>
         return VolumeState.Packing;
     }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             ArchivePackage.ObjectType,
             "档案",
@@ -108,7 +108,7 @@ internal sealed class CaseVolume : IStateful<VolumeState>
             State.InChinese(),
             $"/case-volumes/{Id}",
             State is VolumeState.Failed or VolumeState.Returned or VolumeState.Outdated
-                ? [new Turn("重新制作档案包", ActedAt) { Permission = Permission.CloseCases, People = AskerId is null ? [] : [AskerId] }]
+                ? [new InboxEntry("重新制作档案包", ActedAt) { Permission = Permission.CloseCases, People = AskerId is null ? [] : [AskerId] }]
                 : []
         );
 }

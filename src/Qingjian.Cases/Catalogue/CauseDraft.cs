@@ -71,24 +71,24 @@ internal sealed class CauseDraft : IStateful<CauseDraftState>, IInstallationWide
 
     public void WrittenBy(Caller caller) => Writers = NameList.Of(NameList.In(Writers).Union([caller.PersonId]));
 
-    Standing IStateful.Standing() =>
-        new("cause-draft", "案由草案", $"{Code} {(Name.Length > 0 ? Name : "新案由")}", DraftedByName, State.InChinese(), $"/causes/{Code}", [.. Turns()]);
+    InboxSummary IStateful.DescribeForInbox() =>
+        new("cause-draft", "案由草案", $"{Code} {(Name.Length > 0 ? Name : "新案由")}", DraftedByName, State.InChinese(), $"/causes/{Code}", [.. InboxEntries()]);
 
-    private IEnumerable<Turn> Turns()
+    private IEnumerable<InboxEntry> InboxEntries()
     {
         if (State == CauseDraftState.Drafting)
-            yield return new Turn(ReturnedText is null ? "写完后送确认" : "按退回意见修改", MovedAt)
+            yield return new InboxEntry(ReturnedText is null ? "写完后送确认" : "按退回意见修改", MovedAt)
             {
                 Permission = Permission.ConfirmRules,
-                In = Area,
+                Division = Area,
                 People = [DraftedBy],
             };
         else if (State == CauseDraftState.Waiting)
             foreach (var permission in new[] { Permission.ConfirmRules, Permission.DecideCases })
-                yield return new Turn("核对原文并确认", MovedAt)
+                yield return new InboxEntry("核对原文并确认", MovedAt)
                 {
                     Permission = permission,
-                    In = Area,
+                    Division = Area,
                     Except = [.. NameList.In(Writers)],
                 };
     }

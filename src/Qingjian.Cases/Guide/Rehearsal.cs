@@ -63,10 +63,10 @@ internal sealed class Rehearsal : IStateful<RehearsalState>
     /// <summary>Ids of the officers who have taken part.</summary>
     public List<string> Officers() => [.. Roles.Where(each => each.Role == CaseRoleKind.Investigator).Select(each => each.PersonId)];
 
-    public Standing Standing() =>
-        new("rehearsal", "演练", Title, BegunBy, State.InChinese(), $"/rehearsals/{Id}", RehearsalStateMachine.DeskOf(State) is { } stage ? [TurnAt(stage)] : []);
+    public InboxSummary DescribeForInbox() =>
+        new("rehearsal", "演练", Title, BegunBy, State.InChinese(), $"/rehearsals/{Id}", RehearsalStateMachine.DeskOf(State) is { } stage ? [InboxEntryAt(stage)] : []);
 
-    private Turn TurnAt(RehearsalStage stage) =>
+    private InboxEntry InboxEntryAt(RehearsalStage stage) =>
         new(stage.Word, ActedAt)
         {
             Permission = stage.Duty,

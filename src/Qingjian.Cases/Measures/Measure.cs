@@ -31,14 +31,14 @@ internal abstract class Measure : SideTrack
     /// <summary>Whether and when it was carried out, for whoever ticks.</summary>
     protected (string, string?) CarriedOut() => ("实施情况", InEffectAt is { } at ? $"已于{PaperWords.Of(at)}实施" : "尚未实施");
 
-    protected Standing Stands(string type, string word, string state, string path, IEnumerable<Turn> turns) =>
-        new(type, word, $"{Number} {PartyName}".Trim(), CaseNumber, state, path, [.. Unserved > 0 ? turns.Prepend(ByOfficers("送达文书")) : turns])
+    protected InboxSummary Stands(string type, string word, string state, string path, IEnumerable<InboxEntry> entries) =>
+        new(type, word, $"{Number} {PartyName}".Trim(), CaseNumber, state, path, [.. Unserved > 0 ? entries.Prepend(ByOfficers("送达文书")) : entries])
         {
             Group = WorkGroup.Cases,
         };
 
     /// <summary>A turn of the party, on its own page.</summary>
-    protected Turn ByParty(string step) =>
+    protected InboxEntry ByParty(string step) =>
         new(step, ActedAt)
         {
             Permission = Permission.StateDefence,

@@ -61,7 +61,7 @@ internal static class PartyMeasures
                     new(
                         PublicRestraints.View(one),
                         $"/api/my/{path}/{one.Id}",
-                        one.Standing().State,
+                        one.DescribeForInbox().State,
                         one.Version,
                         demands(one),
                         clocks.ConvertAll(View),

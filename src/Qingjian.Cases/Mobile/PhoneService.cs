@@ -67,7 +67,7 @@ internal sealed class PhoneService : IStateful<PhoneServiceState>, IHoldsFiles
         return new(method, Receiver, Relation, ReceivedOn, names, Witness, RefusalReason, ReceiptId, "", ArrivedAt, names[0]) { Place = Place };
     }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "phone-service",
             "手机送达",
@@ -76,7 +76,7 @@ internal sealed class PhoneService : IStateful<PhoneServiceState>, IHoldsFiles
             State.InChinese(),
             $"/phone-services/{Id}",
             State == PhoneServiceState.Waiting
-                ? [new Turn("核对送达", ArrivedAt) { Permission = Permission.ServeDocuments, People = [SentBy] }, new Turn("核对送达", ArrivedAt) { Permission = Permission.DispatchTasks }]
+                ? [new InboxEntry("核对送达", ArrivedAt) { Permission = Permission.ServeDocuments, People = [SentBy] }, new InboxEntry("核对送达", ArrivedAt) { Permission = Permission.DispatchTasks }]
                 : []
         );
 

@@ -268,10 +268,10 @@ internal sealed class Case : IStateful<CaseState>, INumbered, IOfEnterprise
             State = CaseState.Notified;
     }
 
-    Standing IStateful.Standing() =>
-        new("case", "案件", Number.Length > 0 ? $"{Number} {Title}" : Title, Agency.ShortName, State.InChinese(), $"/cases/{Id}", [.. CaseTurns.Of(this)])
+    InboxSummary IStateful.DescribeForInbox() =>
+        new("case", "案件", Number.Length > 0 ? $"{Number} {Title}" : Title, Agency.ShortName, State.InChinese(), $"/cases/{Id}", [.. CaseInboxEntries.Of(this)])
         {
             Group = WorkGroup.Cases,
-            Matter = CaseTurns.Matter(this),
+            Matter = CaseInboxEntries.Matter(this),
         };
 }

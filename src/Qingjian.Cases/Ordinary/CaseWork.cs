@@ -156,7 +156,7 @@ internal sealed class CaseWork(CaseServices services, Case file, Work work, Side
         track.Acted(Now, []);
         Approval?.OwnerId = track.Id;
         file.Tracks = [.. file.Tracks, new(services.Tracks.TypeOf(track), track.Id)];
-        work.Begins(track, name, title, new { track.CaseId }).At(track.Standing().Path);
+        work.Begins(track, name, title, new { track.CaseId }).At(track.DescribeForInbox().Path);
     }
 
     /// <summary>Another case begins with this act.</summary>

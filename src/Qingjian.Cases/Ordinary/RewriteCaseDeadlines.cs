@@ -15,7 +15,7 @@ internal sealed class RewriteCaseDeadlines(MattersDb db, Workflow<Case> workflow
             caveat: null,
             ct
         );
-        await OutdatedTurns.Rewrite<Case>(db, file => file.State != CaseState.Closed, ct);
+        await OutdatedInboxEntries.Rewrite<Case>(db, file => file.State != CaseState.Closed, ct);
         return finished;
     }
 }

@@ -102,10 +102,10 @@ internal sealed class OversightFinding : IStateful<OversightFindingState>, IOver
     /// <summary>Why the caller may not judge it, or null.</summary>
     public Refusal? Partial(Caller caller) => this.NotInspecting(caller) ?? (caller.IsAmong(Involved) || caller.Is(OwnerId) ? OversightSides.OwnWork : null);
 
-    public Standing Standing() =>
-        new("oversight-finding", "稽查整改", $"{Number} {Sort.InChinese()}", OrganisationName, State.InChinese(), $"/oversight-findings/{Id}", Turns());
+    public InboxSummary DescribeForInbox() =>
+        new("oversight-finding", "稽查整改", $"{Number} {Sort.InChinese()}", OrganisationName, State.InChinese(), $"/oversight-findings/{Id}", InboxEntries());
 
-    private Turn[] Turns() =>
+    private InboxEntry[] InboxEntries() =>
         State switch
         {
             OversightFindingState.Open => [.. Heads("明确责任人"), Late()],
@@ -115,19 +115,19 @@ internal sealed class OversightFinding : IStateful<OversightFindingState>, IOver
                 new("验收", ActedAt)
                 {
                     Permission = Permission.ScoreFiles,
-                    In = ByDivision,
+                    Division = ByDivision,
                     Except = [.. Involved, OwnerId ?? ""],
                 },
             ],
             _ => [],
         };
 
-    private Turn Owed(string step) => new(step, ActedAt) { Due = DueAt, Urges = true };
+    private InboxEntry Owed(string step) => new(step, ActedAt) { Due = DueAt, EscalatesWhenDue = true };
 
-    private IEnumerable<Turn> Heads(string step) =>
+    private IEnumerable<InboxEntry> Heads(string step) =>
         Units.DefaultIfEmpty(OrganisationId).Select(unit => Owed(step) with { Permission = Permission.DispatchTasks, Organisation = unit, Except = [OwnerId ?? ""] });
 
-    private Turn Late() =>
+    private InboxEntry Late() =>
         new("整改逾期", DueAt ?? ActedAt)
         {
             Box = InboxBox.Urged,

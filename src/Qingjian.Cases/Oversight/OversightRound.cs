@@ -108,22 +108,22 @@ internal sealed class OversightRound : IStateful<OversightState>, IOverseen
     public Refusal? NotMember(Caller caller) =>
         caller.IsAmong(TeamIds()) ? this.NotInspecting(caller) : Refusal.OfCaller("oversight-not-member", "您不是这个稽查组的成员，请组长把您加入。");
 
-    public Standing Standing() =>
-        new("oversight", "执法稽查", $"{Number} {OrganisationName}", Kind.InChinese(), State.InChinese(), $"/oversights/{Id}", Turns());
+    public InboxSummary DescribeForInbox() =>
+        new("oversight", "执法稽查", $"{Number} {OrganisationName}", Kind.InChinese(), State.InChinese(), $"/oversights/{Id}", InboxEntries());
 
-    private Turn[] Turns()
+    private InboxEntry[] InboxEntries()
     {
-        var team = new Turn("稽查", ActedAt)
+        var team = new InboxEntry("稽查", ActedAt)
         {
             People = TeamIds(),
             Due = BeijingTime.EndOf(FinishBy),
-            Urges = true,
+            EscalatesWhenDue = true,
         };
         return State switch
         {
             OversightState.Planned => [team with { Step = "抽取", Permission = Permission.ScoreFiles, ShowsFrom = Draw is null ? null : BeijingTime.StartOf(Draw.ValueOn) }],
             OversightState.Examining => [team with { Permission = Permission.ReadCases }],
-            OversightState.Concluded => [new("签发稽查意见书", ActedAt) { Permission = Permission.DecideCases, In = ByDivision }],
+            OversightState.Concluded => [new("签发稽查意见书", ActedAt) { Permission = Permission.DecideCases, Division = ByDivision }],
             _ => [],
         };
     }

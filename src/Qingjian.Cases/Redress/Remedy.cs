@@ -85,7 +85,7 @@ internal sealed class Remedy : SideTrack, IStateful<RemedyState>
 
     public override string? BeforeClosing() => State == RemedyState.Ended ? null : $"登记{Kind.InChinese()}的结果";
 
-    public override Standing Standing() =>
+    public override InboxSummary DescribeForInbox() =>
         new(
             "remedy",
             Kind.InChinese(),

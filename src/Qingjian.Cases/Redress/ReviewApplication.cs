@@ -25,7 +25,7 @@ internal sealed class ReviewApplication : SideTrack, IStateful<ReviewApplication
 
     public override string? BeforeClosing() => State == ReviewApplicationState.Received ? "处理收到的复议申请" : null;
 
-    public override Standing Standing() =>
+    public override InboxSummary DescribeForInbox() =>
         new(
             "review-application",
             "复议申请",

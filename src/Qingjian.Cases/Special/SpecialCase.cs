@@ -53,28 +53,28 @@ internal sealed class SpecialCase : SideTrack, IStateful<SpecialState>
 
     public Refusal? NotMember(Caller caller) => Has(caller.PersonId) ? null : Refusal.OfCaller("not-member", "这一步由专案组成员办理。");
 
-    public override Standing Standing() =>
-        new("special-case", "专案", $"{Name} {CaseNumber}", PartyName, State.InChinese(), $"/special-cases/{Id}", State == SpecialState.Ended ? [] : Turns());
+    public override InboxSummary DescribeForInbox() =>
+        new("special-case", "专案", $"{Name} {CaseNumber}", PartyName, State.InChinese(), $"/special-cases/{Id}", State == SpecialState.Ended ? [] : InboxEntries());
 
     public override string? BeforeClosing() => State == SpecialState.Working ? "作出专案总结" : null;
 
-    private List<Turn> Turns()
+    private List<InboxEntry> InboxEntries()
     {
-        List<Turn> open =
+        List<InboxEntry> open =
         [
             .. from task in Tasks
             where task.DoneOn is null
             orderby task.DueOn
-            select new Turn($"专案任务：{task.What}", ActedAt)
+            select new InboxEntry($"专案任务：{task.What}", ActedAt)
             {
                 Permission = Permission.ReadCases,
                 People = [task.PersonId],
                 Due = BeijingTime.EndOf(task.DueOn),
-                Urges = true,
+                EscalatesWhenDue = true,
             },
         ];
         return open.Count > 0
             ? open
-            : [new Turn("安排任务或者作出总结", ActedAt) { Permission = Permission.DecideCases, People = [.. Members.Select(each => each.PersonId)] }];
+            : [new InboxEntry("安排任务或者作出总结", ActedAt) { Permission = Permission.DecideCases, People = [.. Members.Select(each => each.PersonId)] }];
     }
 }

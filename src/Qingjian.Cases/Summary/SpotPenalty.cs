@@ -98,36 +98,36 @@ internal sealed class SpotPenalty : IStateful<SpotState>, INumbered, IOfEnterpri
 
     public IEnumerable<string> Companions() => Tracks.Select(track => track.Id);
 
-    public Standing Standing() =>
-        new("spot-penalty", "当场处罚", $"{Number} {PartyName}".Trim(), ClueNumber, State.InChinese(), $"/spot-penalties/{Id}", [.. Turns()])
+    public InboxSummary DescribeForInbox() =>
+        new("spot-penalty", "当场处罚", $"{Number} {PartyName}".Trim(), ClueNumber, State.InChinese(), $"/spot-penalties/{Id}", [.. InboxEntries()])
         {
             Group = WorkGroup.Cases,
         };
 
-    private IEnumerable<Turn> Turns()
+    private IEnumerable<InboxEntry> InboxEntries()
     {
         string[] officers = [.. Officers.Select(each => each.PersonId)];
-        var turn = new Turn("", ActedAt)
+        var entry = new InboxEntry("", ActedAt)
         {
             Permission = Permission.ExecuteDecisions,
             Due = DueAt,
-            Urges = true,
+            EscalatesWhenDue = true,
         };
         if (State == SpotState.Issued)
-            yield return turn with
+            yield return entry with
             {
                 Step = "报机关备案",
                 People = officers,
             };
         if (State is SpotState.Issued or SpotState.Filed && Execution?.Deferral is { AnsweredOn: null })
-            yield return turn with
+            yield return entry with
             {
                 Step = "答复延期（分期）缴纳申请",
                 Permission = Permission.DecideCases,
                 Except = officers,
             };
         if (CourtBy is { } last)
-            yield return new Turn("申请强制执行的期限将满", ActedAt)
+            yield return new InboxEntry("申请强制执行的期限将满", ActedAt)
             {
                 Box = InboxBox.Urged,
                 Permission = Permission.ExecuteDecisions,
@@ -136,19 +136,19 @@ internal sealed class SpotPenalty : IStateful<SpotState>, INumbered, IOfEnterpri
                 ShowsFrom = BeijingTime.StartOf(last.AddDays(-CourtWindow.WarnedDays)),
             };
         if (Cash is { BankedOn: null } cash)
-            yield return turn with
+            yield return entry with
             {
                 Step = cash.HandedInOn is null ? "收到交来的罚款" : "罚款缴付银行",
                 Except = officers,
             };
         else if (StepOfOfficers() is { } step)
-            yield return turn with
+            yield return entry with
             {
                 Step = step,
                 People = officers,
             };
         else if (State is SpotState.Filed or SpotState.Demanded or SpotState.Court && Contested() is null)
-            yield return turn with
+            yield return entry with
             {
                 Step = "批准结案",
                 Permission = Permission.DecideCases,

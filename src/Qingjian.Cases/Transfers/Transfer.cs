@@ -30,19 +30,19 @@ internal abstract class Transfer : Correspondence
             ? Enclosures.Where(each => each.Kind == EnclosureKind.Upload).Select(each => new ItemMaterial(each.Name, FileId: each.Id))
             : [];
 
-    protected Standing Standing(string type, string kind, string state, IEnumerable<Turn> turns) =>
-        new(type, kind, $"{(Number.Length > 0 ? Number : CaseNumber)} {PartyName}", Sender, state, $"/{type}s/{Id}", [.. turns]) { Group = WorkGroup.Cases };
+    protected InboxSummary DescribeForInbox(string type, string kind, string state, IEnumerable<InboxEntry> entries) =>
+        new(type, kind, $"{(Number.Length > 0 ? Number : CaseNumber)} {PartyName}", Sender, state, $"/{type}s/{Id}", [.. entries]) { Group = WorkGroup.Cases };
 
     /// <summary>A turn of the authority that got it. The officers find it too, for its answer may come on paper.</summary>
-    protected IEnumerable<Turn> ByOutside(Role role, string step) =>
+    protected IEnumerable<InboxEntry> ByOutside(Role role, string step) =>
         [
             new(step, ActedAt)
             {
                 Permission = Permission.ReadTransfers,
                 Roles = [role],
-                In = AddressedTo,
+                Division = AddressedTo,
                 Due = DueAt,
-                Urges = true,
+                EscalatesWhenDue = true,
             },
             ByOfficers($"等候{(role == Role.Police ? "公安机关" : "检察院")}：{step}") with
             {

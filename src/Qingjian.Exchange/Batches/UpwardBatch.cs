@@ -59,7 +59,7 @@ internal sealed class UpwardBatch : IStateful<UpwardBatchState>
     public UpwardBatchState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             UpwardBatchStateMachine.Type,
             "上报批次",
@@ -70,7 +70,7 @@ internal sealed class UpwardBatch : IStateful<UpwardBatchState>
             State is Draft or Sealed
                 ?
                 [
-                    new Turn(
+                    new InboxEntry(
                         State == Draft ? "定稿"
                             : Form.Partner is null ? "登记上报"
                             : "制成交换包",

@@ -45,7 +45,7 @@ internal static class ReadMatter
             return Problems.NotFound();
         if (await services.GetServices<EntityLookup>().Single(lookup => lookup.Type == kind).Find(services, id, ct) is not var (entity, state, history))
             return Problems.NotFound();
-        var inbox = entity.Standing();
+        var inbox = entity.DescribeForInbox();
         var times = history.Where(entry => entry.ObjectId == id).Select(entry => (DateTimeOffset?)entry.At).ToList();
         return TypedResults.Ok(
             new Answer(
@@ -58,7 +58,7 @@ internal static class ReadMatter
                 entity.Division,
                 times.Min()?.ToOffset(BeijingTime.Offset),
                 times.Max()?.ToOffset(BeijingTime.Offset),
-                inbox.Turns.Min(item => item.Due)?.ToOffset(BeijingTime.Offset),
+                inbox.Entries.Min(item => item.Due)?.ToOffset(BeijingTime.Offset),
                 settings["Site:PublicAddress"]?.TrimEnd('/') + inbox.Path
             )
         );

@@ -93,30 +93,30 @@ internal sealed class OutsideEntry : IStateful<OutsideEntryState>
     public List<string> Differing(Dictionary<string, string> now) =>
         [.. now.Where(cell => Cells?.GetValueOrDefault(cell.Key) is { } was && was != cell.Value).Select(cell => cell.Key)];
 
-    public Standing Standing() =>
-        new(Type, "外部系统录入", Title, FormName, State.InChinese(), $"/outside-entries/{Id}", [.. Turns()])
+    public InboxSummary DescribeForInbox() =>
+        new(Type, "外部系统录入", Title, FormName, State.InChinese(), $"/outside-entries/{Id}", [.. InboxEntries()])
         {
             Matter = State == Changed ? $"{FormName}里要改：{Changes}" : $"录入{FormName}",
             Alike = FormName,
         };
 
     // Whoever reports hears of what others have left undone.
-    private IEnumerable<Turn> Turns()
+    private IEnumerable<InboxEntry> InboxEntries()
     {
         if (State is not (Waiting or Changed))
             yield break;
-        var turn = new Turn("登记已录入", BeijingTime.StartOf(RunsFrom))
+        var entry = new InboxEntry("登记已录入", BeijingTime.StartOf(RunsFrom))
         {
             Permission = Permission.ReportUpward,
             Due = DueAt,
-            Urges = true,
+            EscalatesWhenDue = true,
         };
         if (People.Length > 0)
-            yield return turn with
+            yield return entry with
             {
                 Permission = Permission.MendReturns,
                 People = [.. NameList.In(People)],
             };
-        yield return People.Length == 0 ? turn : turn with { Box = InboxBox.Urged, ShowsFrom = DueAt, Urges = false, Except = [.. NameList.In(People)] };
+        yield return People.Length == 0 ? entry : entry with { Box = InboxBox.Urged, ShowsFrom = DueAt, EscalatesWhenDue = false, Except = [.. NameList.In(People)] };
     }
 }

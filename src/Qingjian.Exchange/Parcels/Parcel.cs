@@ -55,7 +55,7 @@ internal sealed class Parcel : IStateful<ParcelState>
             []
         );
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "parcel",
             "交换包",
@@ -63,7 +63,7 @@ internal sealed class Parcel : IStateful<ParcelState>
             Sender,
             State.InChinese(),
             $"/parcels/{Id}",
-            State == ParcelState.Arrived ? [new Turn("办结", ReceivedAt) { Permission = Permission.ReportUpward, People = [ReceiverId] }] : []
+            State == ParcelState.Arrived ? [new InboxEntry("办结", ReceivedAt) { Permission = Permission.ReportUpward, People = [ReceiverId] }] : []
         );
 }
 

@@ -44,7 +44,7 @@ internal sealed class ReturnedRow : IStateful<ReturnedRowState>
     public ReturnedRowState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "returned-row",
             "上报退回",
@@ -52,7 +52,7 @@ internal sealed class ReturnedRow : IStateful<ReturnedRowState>
             FormName,
             State.InChinese(),
             $"/returned-rows/{Id}",
-            State == Open ? [new Turn("更正后再报", ReturnedAt) { Permission = Matter.Mends, People = Matter.People }] : []
+            State == Open ? [new InboxEntry("更正后再报", ReturnedAt) { Permission = Matter.Mends, People = Matter.People }] : []
         );
 }
 

@@ -37,9 +37,9 @@ internal sealed class BackupQueue(Leases leases, LiveSignals live)
     /// <returns>False while the house works on another.</returns>
     public async Task<bool> Take(BackupWish wish)
     {
-        if (await leases.TryTake(Turn, CancellationToken.None) is not { } turn)
+        if (await leases.TryTake(Turn, CancellationToken.None) is not { } lease)
             return false;
-        taken = new(wish, turn, await leases.TryTake(SignOf(wish.Chore), CancellationToken.None));
+        taken = new(wish, lease, await leases.TryTake(SignOf(wish.Chore), CancellationToken.None));
         live.Raise("backups");
         return true;
     }

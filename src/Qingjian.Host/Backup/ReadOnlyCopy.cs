@@ -11,7 +11,7 @@ internal sealed class ReadOnlyCopy(MainDatabase database, ClockHold hold, IConfi
     // People have to sign in to read, and to confirm the restore and the date.
     private static readonly PathString[] Allowed = ["/api/session", "/api/backups/confirm-restore", "/api/server-clock/confirm"];
 
-    private readonly SemaphoreSlim turn = new(1, 1);
+    private readonly SemaphoreSlim mutex = new(1, 1);
 
     /// <summary>Answers 503, so that phones and connected programs keep what they wanted to send. It stands after the routing.</summary>
     public static Task Guard(HttpContext http, RequestDelegate next) =>
@@ -24,7 +24,7 @@ internal sealed class ReadOnlyCopy(MainDatabase database, ClockHold hold, IConfi
     /// <summary>The numbers are made safe before anything may take one. They go on from the time of day, so a held clock keeps the copy waiting.</summary>
     public async Task ReleaseIfConfirmed(CancellationToken ct)
     {
-        await turn.WaitAsync(ct);
+        await mutex.WaitAsync(ct);
         try
         {
             if (!database.Restored.OnlyReads || hold.IsHeld || await RestoreMark.Unconfirmed(database, ct) is not null)
@@ -36,7 +36,7 @@ internal sealed class ReadOnlyCopy(MainDatabase database, ClockHold hold, IConfi
         }
         finally
         {
-            turn.Release();
+            mutex.Release();
         }
     }
 
@@ -71,7 +71,7 @@ internal sealed class ReadOnlyCopy(MainDatabase database, ClockHold hold, IConfi
 
     public override void Dispose()
     {
-        turn.Dispose();
+        mutex.Dispose();
         base.Dispose();
     }
 }

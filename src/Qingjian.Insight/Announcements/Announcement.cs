@@ -50,12 +50,12 @@ internal sealed class Announcement : IStateful<AnnouncementState>
     public AnnouncementState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() => new("announcement", "公告", Title, Agency, State.InChinese(), $"/announcements/{Id}", [.. Turns()]);
+    public InboxSummary DescribeForInbox() => new("announcement", "公告", Title, Agency, State.InChinese(), $"/announcements/{Id}", [.. InboxEntries()]);
 
-    private IEnumerable<Turn> Turns()
+    private IEnumerable<InboxEntry> InboxEntries()
     {
         if (State == Ran)
-            yield return new Turn("登记送达", BeijingTime.EndOf(LastDay))
+            yield return new InboxEntry("登记送达", BeijingTime.EndOf(LastDay))
             {
                 Permission = Permission.ServeDocuments,
                 People = [PostedBy],

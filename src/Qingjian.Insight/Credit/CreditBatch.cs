@@ -64,17 +64,17 @@ internal sealed class CreditBatch : IStateful<CreditBatchState>
     public CreditBatchState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() =>
-        new("credit-batch", "信用报送", $"{FormatName}：{Purpose.InChinese()}{Count}件", Agency, State.InChinese(), $"/credit-batches/{Id}", [.. Turns()]);
+    public InboxSummary DescribeForInbox() =>
+        new("credit-batch", "信用报送", $"{FormatName}：{Purpose.InChinese()}{Count}件", Agency, State.InChinese(), $"/credit-batches/{Id}", [.. InboxEntries()]);
 
-    private IEnumerable<Turn> Turns()
+    private IEnumerable<InboxEntry> InboxEntries()
     {
         if (State is Collecting or Sealed)
-            yield return new Turn(State == Collecting ? "定稿" : "登记报送", OpenedAt)
+            yield return new InboxEntry(State == Collecting ? "定稿" : "登记报送", OpenedAt)
             {
                 Permission = Permission.Publish,
                 Due = DueOn is { } day ? BeijingTime.EndOf(day) : null,
-                Urges = true,
+                EscalatesWhenDue = true,
             };
     }
 }

@@ -36,18 +36,18 @@ internal sealed class CreditRepair : IStateful<CreditRepairState>, IOfEnterprise
     public CreditRepairState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() => new("credit-repair", "信用修复", $"{Party} {Number}", Party, State.InChinese(), $"/credit-repairs/{Id}", [.. Turns()]);
+    public InboxSummary DescribeForInbox() => new("credit-repair", "信用修复", $"{Party} {Number}", Party, State.InChinese(), $"/credit-repairs/{Id}", [.. InboxEntries()]);
 
-    private IEnumerable<Turn> Turns()
+    private IEnumerable<InboxEntry> InboxEntries()
     {
         if (State == CreditRepairState.Asked)
-            yield return new Turn("准予修复", AskedAt)
+            yield return new InboxEntry("准予修复", AskedAt)
             {
                 Permission = Permission.Publish,
                 Due = DueAt,
-                Urges = true,
+                EscalatesWhenDue = true,
             };
-        yield return new Turn("", AskedAt)
+        yield return new InboxEntry("", AskedAt)
         {
             Box = InboxBox.Done,
             Permission = Permission.StateDefence,

@@ -23,9 +23,9 @@ internal sealed class Canvass : IStateful<CanvassState>, IShared
     public DateTimeOffset AskedAt { get; init; }
     public DateTimeOffset DueAt { get; init; }
 
-    public Standing Standing()
+    public InboxSummary DescribeForInbox()
     {
-        var close = new Turn("截止并汇总", DueAt)
+        var close = new InboxEntry("截止并汇总", DueAt)
         {
             Permission = Permission.DispatchTasks,
             People = [AskerId],

@@ -38,17 +38,17 @@ internal sealed class CanvassReply : IStateful<CanvassReplyState>
     public OutsideNotice Notice(string kind) =>
         new(kind, "", Number, Division, null, [Division.EndsWith("00", StringComparison.Ordinal) ? "city" : "county"]) { Path = Path };
 
-    public Standing Standing() => new("canvass-reply", "调度表", $"{Title}（{Area}）", AskerName, State.InChinese(), Path, [.. Turns()]);
+    public InboxSummary DescribeForInbox() => new("canvass-reply", "调度表", $"{Title}（{Area}）", AskerName, State.InChinese(), Path, [.. InboxEntries()]);
 
-    private IEnumerable<Turn> Turns()
+    private IEnumerable<InboxEntry> InboxEntries()
     {
         if (State is not CanvassReplyState.Waiting)
             yield break;
-        var owed = new Turn("填报", StandsSince)
+        var owed = new InboxEntry("填报", StandsSince)
         {
             Permission = Permission.HandleTasks,
             Due = DueAt,
-            Urges = UrgedAt is null,
+            EscalatesWhenDue = UrgedAt is null,
         };
         foreach (var fill in Offices.Select(office => owed with { Organisation = office }).DefaultIfEmpty(owed with { Step = "代为填报", People = [AskerId] }))
         {

@@ -83,26 +83,26 @@ internal sealed class Publication : IStateful<PublicationState>
     public DateOnly UndoBy(Rulebook book, DateOnly today) =>
         WithdrawBy ?? book.Calendar.WorkdaysAfter(today, book.DeadlinesOn(today)!["disclosure_withdraw"].Limit).Day;
 
-    Standing IStateful.Standing() => new("publication", "决定公开", $"{Number} {Title}", "处罚决定", State.InChinese(), $"/publication/{Id}", [.. Turns()]);
+    InboxSummary IStateful.DescribeForInbox() => new("publication", "决定公开", $"{Number} {Title}", "处罚决定", State.InChinese(), $"/publication/{Id}", [.. InboxEntries()]);
 
-    private IEnumerable<Turn> Turns()
+    private IEnumerable<InboxEntry> InboxEntries()
     {
         if (State == PublicationState.Prepared)
-            yield return new Turn("核对脱敏文本并公开", PreparedAt) { Permission = Permission.Publish, Due = End(DueOn) };
+            yield return new InboxEntry("核对脱敏文本并公开", PreparedAt) { Permission = Permission.Publish, Due = End(DueOn) };
         if (State == PublicationState.Withholding)
-            yield return new Turn("批准不予公开", PreparedAt)
+            yield return new InboxEntry("批准不予公开", PreparedAt)
             {
                 Permission = Permission.DecideCases,
                 Except = [WithheldAskedBy ?? ""],
                 Due = End(DueOn),
-                Urges = true,
+                EscalatesWhenDue = true,
             };
         if (State == PublicationState.Fallen)
-            yield return new Turn("撤回公开", FellOn is { } fell ? BeijingTime.StartOf(fell) : PreparedAt)
+            yield return new InboxEntry("撤回公开", FellOn is { } fell ? BeijingTime.StartOf(fell) : PreparedAt)
             {
                 Permission = Permission.Publish,
                 Due = End(WithdrawBy),
-                Urges = true,
+                EscalatesWhenDue = true,
             };
     }
 

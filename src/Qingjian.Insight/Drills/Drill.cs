@@ -40,7 +40,7 @@ internal sealed class Drill : IStateful<DrillState>, IShared
     public DrillState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "drill",
             "练兵比武",
@@ -51,7 +51,7 @@ internal sealed class Drill : IStateful<DrillState>, IShared
             State == DrillState.Running
                 ?
                 [
-                    new Turn("公布名次", BeijingTime.EndOf(ToDay))
+                    new InboxEntry("公布名次", BeijingTime.EndOf(ToDay))
                     {
                         Permission = Permission.RunTraining,
                         Organisation = OrganiserId,

@@ -61,25 +61,25 @@ internal sealed class JointLetter : IStateful<JointLetterState>
     public JointLetterState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() => new("joint-letter", "联合惩戒", $"致{Recipient}：{Party}", Decision, State.InChinese(), $"/joint-letters/{Id}", [.. Turns()]);
+    public InboxSummary DescribeForInbox() => new("joint-letter", "联合惩戒", $"致{Recipient}：{Party}", Decision, State.InChinese(), $"/joint-letters/{Id}", [.. InboxEntries()]);
 
-    private IEnumerable<Turn> Turns()
+    private IEnumerable<InboxEntry> InboxEntries()
     {
         if (State == Drafted)
-            yield return new Turn("签发", DraftedAt) { Permission = Permission.DecideCases, Except = [DraftedBy] };
+            yield return new InboxEntry("签发", DraftedAt) { Permission = Permission.DecideCases, Except = [DraftedBy] };
         if (State == Sent)
-            yield return new Turn("登记回复", DraftedAt)
+            yield return new InboxEntry("登记回复", DraftedAt)
             {
                 Permission = Permission.Publish,
                 Due = BeijingTime.EndOf(ReplyBy),
-                Urges = true,
+                EscalatesWhenDue = true,
             };
         if (State == Recalling)
-            yield return new Turn("通知停止", DraftedAt)
+            yield return new InboxEntry("通知停止", DraftedAt)
             {
                 Permission = Permission.Publish,
                 Due = RecallBy is { } day ? BeijingTime.EndOf(day) : null,
-                Urges = true,
+                EscalatesWhenDue = true,
             };
     }
 }

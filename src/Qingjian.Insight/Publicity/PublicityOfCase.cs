@@ -70,18 +70,18 @@ internal static class PublicityOfCase
 
         Line LineOf(IStateful entity, string? publicationId)
         {
-            var standing = entity.Standing();
+            var summary = entity.DescribeForInbox();
             return new(
-                standing.Kind,
-                standing.Title,
-                standing.State,
-                publicationId is null || db.Caller.May(Permission.ReadPublicity) ? standing.Path : null,
+                summary.Kind,
+                summary.Title,
+                summary.State,
+                publicationId is null || db.Caller.May(Permission.ReadPublicity) ? summary.Path : null,
                 publicationId
             )
             {
                 Next =
-                    entity is Publication && standing.Turns is [var turn, ..]
-                        ? new(turn.Step, turn.Permission == Permission.DecideCases ? "局领导" : "法制审核人员", turn.Due)
+                    entity is Publication && summary.Entries is [var entry, ..]
+                        ? new(entry.Step, entry.Permission == Permission.DecideCases ? "局领导" : "法制审核人员", entry.Due)
                         : null,
             };
         }

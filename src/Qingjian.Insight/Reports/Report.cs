@@ -83,11 +83,11 @@ internal sealed class Report : IStateful<ReportState>
     /// <summary>Who answers for its words, and so does not approve them.</summary>
     public IReadOnlyList<string> Writers => SubmittedBy is { } by && by != MadeBy ? [MadeBy, by] : [MadeBy];
 
-    Standing IStateful.Standing() => new("report", "报告", $"{Number} {Title}", MadeByName, State.InChinese(), $"/reports/{Id}", [.. Turns()]);
+    InboxSummary IStateful.DescribeForInbox() => new("report", "报告", $"{Number} {Title}", MadeByName, State.InChinese(), $"/reports/{Id}", [.. InboxEntries()]);
 
-    private IEnumerable<Turn> Turns()
+    private IEnumerable<InboxEntry> InboxEntries()
     {
-        var write = new Turn("修改并提交审批", StandsSince) { Permission = Permission.WriteReports };
+        var write = new InboxEntry("修改并提交审批", StandsSince) { Permission = Permission.WriteReports };
         switch (State)
         {
             case ReportState.Draft:
@@ -99,7 +99,7 @@ internal sealed class Report : IStateful<ReportState>
                     };
                 break;
             case ReportState.Submitted:
-                yield return new Turn("审批", StandsSince) { Permission = Permission.ApproveReports, Except = Writers };
+                yield return new InboxEntry("审批", StandsSince) { Permission = Permission.ApproveReports, Except = Writers };
                 break;
             case ReportState.Approved:
                 yield return write with
@@ -108,7 +108,7 @@ internal sealed class Report : IStateful<ReportState>
                 };
                 break;
             case ReportState.Sent:
-                yield return new Turn("阅读", StandsSince)
+                yield return new InboxEntry("阅读", StandsSince)
                 {
                     Permission = Permission.ReadReports,
                     Box = InboxBox.Forwarded,

@@ -46,7 +46,7 @@ internal sealed class FigureDoubt : IStateful<DoubtState>
     public DoubtState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "doubt",
             "公众质疑",
@@ -57,11 +57,11 @@ internal sealed class FigureDoubt : IStateful<DoubtState>
             State == DoubtState.Raised
                 ?
                 [
-                    new Turn("答复", RaisedAt)
+                    new InboxEntry("答复", RaisedAt)
                     {
                         Permission = Permission.ReviewData,
                         Due = DueAt,
-                        Urges = true,
+                        EscalatesWhenDue = true,
                     },
                 ]
                 : []

@@ -56,14 +56,14 @@ internal sealed class TypicalCase : IStateful<TypicalCaseState>
         (Title, Editors) = (Fields.Said("title"), [.. Editors.Union([editor])]);
     }
 
-    public Standing Standing() => new("typical-case", "典型案例", Title, Number, State.InChinese(), $"/typical-cases/{Id}", [.. Turns()]);
+    public InboxSummary DescribeForInbox() => new("typical-case", "典型案例", Title, Number, State.InChinese(), $"/typical-cases/{Id}", [.. InboxEntries()]);
 
-    private IEnumerable<Turn> Turns()
+    private IEnumerable<InboxEntry> InboxEntries()
     {
         if (State == Drafted)
-            yield return new Turn("提交审定", BegunAt) { Permission = Permission.Publish, People = Editors };
+            yield return new InboxEntry("提交审定", BegunAt) { Permission = Permission.Publish, People = Editors };
         if (State == Submitted)
-            yield return new Turn("审定发布", BegunAt) { Permission = Permission.ApproveReports, Except = Editors };
+            yield return new InboxEntry("审定发布", BegunAt) { Permission = Permission.ApproveReports, Except = Editors };
     }
 }
 

@@ -102,24 +102,24 @@ internal sealed class YearlyReport : IStateful<YearlyState>
 
     public string Heading(YearFigure figure) => figure.Money ? $"{figure.Title}（{(InYuan ? "元" : "万元")}）" : figure.Title;
 
-    public Standing Standing() => new(Type, Word, $"{Year}年度行政执法统计年报", Agency, State.InChinese(), $"/yearly-reports/{Id}", [.. Turns()]);
+    public InboxSummary DescribeForInbox() => new(Type, Word, $"{Year}年度行政执法统计年报", Agency, State.InChinese(), $"/yearly-reports/{Id}", [.. InboxEntries()]);
 
     // It waits from the end of its year, and no longer once the next one is due.
-    private IEnumerable<Turn> Turns()
+    private IEnumerable<InboxEntry> InboxEntries()
     {
         var from = BeijingTime.StartOf(new DateOnly(DueOn.Year, 1, 1));
-        var turn = new Turn("核对并提交", from)
+        var entry = new InboxEntry("核对并提交", from)
         {
             Permission = Permission.Publish,
             Due = BeijingTime.EndOf(DueOn),
-            Urges = true,
+            EscalatesWhenDue = true,
             ShowsFrom = from,
             ShowsUntil = from.AddYears(1),
         };
         if (State == YearlyState.Draft)
-            yield return turn;
+            yield return entry;
         else if (State == YearlyState.Submitted)
-            yield return turn with
+            yield return entry with
             {
                 Step = "批准并公开",
                 Permission = Permission.ApproveReports,
@@ -127,7 +127,7 @@ internal sealed class YearlyReport : IStateful<YearlyState>
                 ShowsUntil = null,
             };
         else if (SentOn is null)
-            yield return turn with
+            yield return entry with
             {
                 Step = "登记报送",
             };

@@ -73,7 +73,7 @@ internal sealed class AssistRequest : IStateful<AssistState>, IShared
     public AssistState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() => new("assist-request", "协助调查", $"{Number} {Target}", Asker, State.InChinese(), $"/assist-requests/{Id}", [.. Turns()]);
+    public InboxSummary DescribeForInbox() => new("assist-request", "协助调查", $"{Number} {Target}", Asker, State.InChinese(), $"/assist-requests/{Id}", [.. InboxEntries()]);
 
     /// <summary>A refusal when the caller does not speak for the bureau that is asked.</summary>
     public Refusal? NotHelper(Caller caller) =>
@@ -82,19 +82,19 @@ internal sealed class AssistRequest : IStateful<AssistState>, IShared
     /// <summary>A refusal when he does: a bureau above sees the request as its own area's, and is still not who asked.</summary>
     public Refusal? NotAsker(Caller caller) => HelperDivision == caller.DivisionCode ? Refusal.OfCaller("not-asker", $"这一步由{Asker}办理。") : null;
 
-    private IEnumerable<Turn> Turns()
+    private IEnumerable<InboxEntry> InboxEntries()
     {
         if (State is AssistState.Asked or AssistState.Taken)
-            yield return new Turn(State == AssistState.Asked ? "签收" : "交回证据", AskedAt)
+            yield return new InboxEntry(State == AssistState.Asked ? "签收" : "交回证据", AskedAt)
             {
                 Permission = Permission.HandleTasks,
-                In = HelperDivision,
+                Division = HelperDivision,
                 People = HelperDivision is null ? [AskedById] : [],
                 Except = HelperDivision is null ? [] : [AskedById],
                 Due = BeijingTime.EndOf(DueOn),
-                Urges = true,
+                EscalatesWhenDue = true,
             };
         if (State == AssistState.Answered)
-            yield return new Turn("核对并接收", Custodies is [.., var last] ? last.HandedAt : AskedAt) { Permission = Permission.HandleTasks, People = [AskedById] };
+            yield return new InboxEntry("核对并接收", Custodies is [.., var last] ? last.HandedAt : AskedAt) { Permission = Permission.HandleTasks, People = [AskedById] };
     }
 }

@@ -114,42 +114,42 @@ internal sealed class Campaign : IStateful<CampaignState>, IShared, IWithdrawabl
 
     public Refusal? Unapproved() => Approval is null ? Refusal.Of("campaign-unapproved", "还没有登记批准。请先点“登记批准”。") : null;
 
-    public Standing Standing() => new("campaign", "专项行动", Title, BegunBy, State.InChinese(), $"/campaigns/{Id}", [.. AfterApproval(), .. Turns()]);
+    public InboxSummary DescribeForInbox() => new("campaign", "专项行动", Title, BegunBy, State.InChinese(), $"/campaigns/{Id}", [.. AfterApproval(), .. InboxEntries()]);
 
-    private Turn[] Turns() =>
+    private InboxEntry[] InboxEntries() =>
         State switch
         {
-            CampaignState.Preparing => [new Turn("启动", BegunAt) { Permission = Permission.DispatchTasks }],
+            CampaignState.Preparing => [new InboxEntry("启动", BegunAt) { Permission = Permission.DispatchTasks }],
             CampaignState.Running =>
             [
-                new Turn("检查点位", BeijingTime.StartOf(From)) { Permission = Permission.CheckOrders, Due = BeijingTime.EndOf(Until) },
+                new InboxEntry("检查点位", BeijingTime.StartOf(From)) { Permission = Permission.CheckOrders, Due = BeijingTime.EndOf(Until) },
                 .. NameList
                     .In(Guests)
-                    .Select(county => new Turn("检查点位", BeijingTime.StartOf(From))
+                    .Select(county => new InboxEntry("检查点位", BeijingTime.StartOf(From))
                     {
                         Permission = Permission.CheckOrders,
                         Due = BeijingTime.EndOf(Until),
-                        In = county,
+                        Division = county,
                     }),
-                new Turn("结束", BeijingTime.StartOf(Until))
+                new InboxEntry("结束", BeijingTime.StartOf(Until))
                 {
                     Permission = Permission.DispatchTasks,
                     Due = BeijingTime.EndOf(Until),
                     ShowsFrom = BeijingTime.StartOf(Until),
-                    Urges = true,
+                    EscalatesWhenDue = true,
                 },
             ],
             _ => [],
         };
 
     // What was ordered from above is published by those who ordered it.
-    private IEnumerable<Turn> AfterApproval()
+    private IEnumerable<InboxEntry> AfterApproval()
     {
         if (Approval is not { } approval || State == CampaignState.Ended)
             yield break;
         if (Filing is null)
-            yield return new Turn("登记备案", BeijingTime.StartOf(approval.On)) { Permission = Permission.DispatchTasks };
+            yield return new InboxEntry("登记备案", BeijingTime.StartOf(approval.On)) { Permission = Permission.DispatchTasks };
         else if (Notice is null && !approval.FromAbove)
-            yield return new Turn("向社会公布", BeijingTime.StartOf(Filing.On)) { Permission = Permission.DispatchTasks };
+            yield return new InboxEntry("向社会公布", BeijingTime.StartOf(Filing.On)) { Permission = Permission.DispatchTasks };
     }
 }

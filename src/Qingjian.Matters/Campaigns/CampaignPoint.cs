@@ -63,5 +63,5 @@ internal sealed class CampaignPoint : IStateful<PointState>, ITellsOfTask, IWith
 
     public string? TaskTold() => State == PointState.Inspecting ? TaskId : null;
 
-    public Standing Standing() => new("campaign-point", "点位", Name, "", State.InChinese(), $"/campaigns/{CampaignId}", []) { EnterpriseId = EnterpriseId };
+    public InboxSummary DescribeForInbox() => new("campaign-point", "点位", Name, "", State.InChinese(), $"/campaigns/{CampaignId}", []) { EnterpriseId = EnterpriseId };
 }

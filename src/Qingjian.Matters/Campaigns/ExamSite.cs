@@ -70,7 +70,7 @@ internal sealed class ExamSite : IStateful<ExamSiteState>, IWithdrawable
                 .Any(span => time.IsBetween(span.From, span.Until) && (span.Until < span.From || BeijingTime.DayOf(at) >= BeijingTime.DayOf(BeginsAt)));
     }
 
-    public Standing Standing() => new("exam-site", "考点", Name, "", State.InChinese(), $"/exam-sites/{Id}", []);
+    public InboxSummary DescribeForInbox() => new("exam-site", "考点", Name, "", State.InChinese(), $"/exam-sites/{Id}", []);
 }
 
 /// <summary>Reads hours of the day as people write them: 22:00至次日6:00、8:30-11:30.</summary>

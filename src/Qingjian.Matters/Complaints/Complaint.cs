@@ -234,7 +234,7 @@ internal sealed class Complaint : IStateful<ComplaintState>, INumbered, IWithdra
             _ => null,
         };
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "complaint",
             "信访举报",
@@ -244,15 +244,15 @@ internal sealed class Complaint : IStateful<ComplaintState>, INumbered, IWithdra
             $"/complaints/{Id}",
             State switch
             {
-                ComplaintState.Received => [Turn("受理", ReceivedAt)],
-                ComplaintState.Accepted => [Turn("答复", AcceptedAt ?? ReceivedAt)],
+                ComplaintState.Received => [InboxEntry("受理", ReceivedAt)],
+                ComplaintState.Accepted => [InboxEntry("答复", AcceptedAt ?? ReceivedAt)],
                 ComplaintState.Replied when OpenAppeal is { } open =>
                 [
-                    new Turn($"登记{open.Stage.InChinese()}意见", BeijingTime.StartOf(open.AskedOn)) { Permission = Permission.TriageClues, Due = open.AnswerBy },
+                    new InboxEntry($"登记{open.Stage.InChinese()}意见", BeijingTime.StartOf(open.AskedOn)) { Permission = Permission.TriageClues, Due = open.AnswerBy },
                 ],
                 ComplaintState.Replied when Satisfaction == Complaints.Satisfaction.Discontent && CalledBack is null && ImportedOn is null =>
                 [
-                    new Turn("回访", RepliedAt ?? ReceivedAt) { Permission = Permission.TriageClues },
+                    new InboxEntry("回访", RepliedAt ?? ReceivedAt) { Permission = Permission.TriageClues },
                 ],
                 _ => [],
             }
@@ -264,15 +264,15 @@ internal sealed class Complaint : IStateful<ComplaintState>, INumbered, IWithdra
             Tag = Channel.InChinese().Replace("热线", "", StringComparison.Ordinal),
             Alike = State == ComplaintState.Received ? $"{Channel}" : null,
             // The place may be the informant's home.
-            TrailTitle = $"{Number} {Kind.InChinese()}",
+            AuditTitle = $"{Number} {Kind.InChinese()}",
         };
 
-    private Turn Turn(string step, DateTimeOffset since) =>
+    private InboxEntry InboxEntry(string step, DateTimeOffset since) =>
         new(step, since)
         {
             Permission = Permission.TriageClues,
             Due = DueAt,
-            Urges = true,
+            EscalatesWhenDue = true,
         };
 }
 

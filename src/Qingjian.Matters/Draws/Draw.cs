@@ -95,27 +95,27 @@ internal sealed class Draw : IStateful<DrawState>
 
     public DateOnly LastVisitDay() => VisitBy ?? PublishBy;
 
-    Standing IStateful.Standing() =>
-        new("draw", "抽查", Number, Agency, State.InChinese(), $"/draws/{Id}", [.. Turns()]) { Matter = $"双随机抽查{State.InChinese()}" };
+    InboxSummary IStateful.DescribeForInbox() =>
+        new("draw", "抽查", Number, Agency, State.InChinese(), $"/draws/{Id}", [.. InboxEntries()]) { Matter = $"双随机抽查{State.InChinese()}" };
 
-    private IEnumerable<Turn> Turns()
+    private IEnumerable<InboxEntry> InboxEntries()
     {
         if (State is DrawState.Sealed)
-            yield return new Turn("录入公开随机数", PreparedAt)
+            yield return new InboxEntry("录入公开随机数", PreparedAt)
             {
                 Permission = Permission.TriageClues,
                 ShowsFrom = ValueAt ?? BeijingTime.StartOf(ValueOn),
                 Due = BeijingTime.EndOf(ValueOn),
-                Urges = true,
+                EscalatesWhenDue = true,
             };
         if (State is DrawState.Entered)
-            yield return new Turn("复核并抽取", EnteredAt ?? BeijingTime.StartOf(ValueOn))
+            yield return new InboxEntry("复核并抽取", EnteredAt ?? BeijingTime.StartOf(ValueOn))
             {
                 Permission = Permission.TriageClues,
                 Except = EnteredBy is { } first ? [first] : [],
             };
         if (State is DrawState.Drawn && BlockedSince is { } since)
-            yield return new Turn("递补或重新排期", since) { Permission = Permission.DispatchTasks };
+            yield return new InboxEntry("递补或重新排期", since) { Permission = Permission.DispatchTasks };
     }
 }
 

@@ -61,7 +61,7 @@ internal sealed class DutyItem : IStateful<DutyState>, IWithdrawable
     public DutyState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "duty-item",
             "责任清单",
@@ -73,7 +73,7 @@ internal sealed class DutyItem : IStateful<DutyState>, IWithdrawable
             {
                 DutyState.Running =>
                 [
-                    new Turn("报进展", ChangedAt)
+                    new InboxEntry("报进展", ChangedAt)
                     {
                         Permission = Permission.CheckOrders,
                         Organisation = LeadOrganisationId,
@@ -81,10 +81,10 @@ internal sealed class DutyItem : IStateful<DutyState>, IWithdrawable
                         Due = BeijingTime.EndOf(NextOn),
                         // A list of a year would bury what is to be done today.
                         ShowsFrom = BeijingTime.StartOf(NextOn.AddDays(-30)),
-                        Urges = true,
+                        EscalatesWhenDue = true,
                     },
                 ],
-                DutyState.Reported => [new Turn("确认完成", ChangedAt) { Permission = Permission.TriageClues, Except = [ReportedBy ?? ""] }],
+                DutyState.Reported => [new InboxEntry("确认完成", ChangedAt) { Permission = Permission.TriageClues, Except = [ReportedBy ?? ""] }],
                 _ => [],
             }
         );

@@ -94,27 +94,27 @@ internal sealed class Emergency : IStateful<EmergencyState>, IWithdrawable
             .. Steps.Select(each => each.Name == step && each.DoneAt is null ? each with { DoneAt = work.Now, By = work.Caller.Name, Note = note } : each),
         ];
 
-    public Standing Standing() => new("emergency", "突发环境事件", Named, ReportedBy, State.InChinese(), $"/emergencies/{Id}", [.. Turns()]);
+    public InboxSummary DescribeForInbox() => new("emergency", "突发环境事件", Named, ReportedBy, State.InChinese(), $"/emergencies/{Id}", [.. InboxEntries()]);
 
-    private IEnumerable<Turn> Turns()
+    private IEnumerable<InboxEntry> InboxEntries()
     {
         if (State == EmergencyState.Over)
-            yield return new Turn("总结", ReportedAt) { Permission = Permission.DispatchTasks };
+            yield return new InboxEntry("总结", ReportedAt) { Permission = Permission.DispatchTasks };
         if (State != EmergencyState.Responding)
             yield break;
         if (WatchPlan.Of(this, ReportedAt).Where(line => line.DueAt is not null).MinBy(line => line.DueAt) is { } sample)
-            yield return new Turn("录入监测结果", ReportedAt)
+            yield return new InboxEntry("录入监测结果", ReportedAt)
             {
                 Permission = Permission.StandDuty,
                 Due = sample.DueAt,
-                Urges = true,
+                EscalatesWhenDue = true,
             };
         var next = Steps.Where(step => step.DoneAt is null).MinBy(step => step.DueAt);
-        yield return new Turn(next is null ? "终止响应" : "完成步骤", ReportedAt)
+        yield return new InboxEntry(next is null ? "终止响应" : "完成步骤", ReportedAt)
         {
             Permission = next is null ? Permission.DispatchTasks : Permission.StandDuty,
             Due = next?.DueAt,
-            Urges = next is not null,
+            EscalatesWhenDue = next is not null,
         };
     }
 }

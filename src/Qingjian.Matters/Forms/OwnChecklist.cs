@@ -68,7 +68,7 @@ internal sealed class OwnChecklist : IStateful<ChecklistState>, IShared
     public ChecklistState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "checklist",
             "检查清单",
@@ -78,8 +78,8 @@ internal sealed class OwnChecklist : IStateful<ChecklistState>, IShared
             $"/checklists/{Id}",
             State switch
             {
-                ChecklistState.Editing => [new Turn("报请启用", ImportedAt) { Permission = Permission.DispatchTasks, People = [ImportedBy] }],
-                ChecklistState.Drafted => [new Turn("启用", ImportedAt) { Permission = Permission.ApproveFiling, Except = [ImportedBy] }],
+                ChecklistState.Editing => [new InboxEntry("报请启用", ImportedAt) { Permission = Permission.DispatchTasks, People = [ImportedBy] }],
+                ChecklistState.Drafted => [new InboxEntry("启用", ImportedAt) { Permission = Permission.ApproveFiling, Except = [ImportedBy] }],
                 _ => [],
             }
         );

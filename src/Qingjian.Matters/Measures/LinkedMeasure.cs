@@ -65,7 +65,7 @@ internal sealed class LinkedMeasure : IStateful<MeasureState>, IWithdrawable
     public MeasureState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "linked-measure",
             "联动措施",
@@ -75,14 +75,14 @@ internal sealed class LinkedMeasure : IStateful<MeasureState>, IWithdrawable
             $"/linked-measures/{Id}",
             State switch
             {
-                MeasureState.Asked => [new Turn("登记执行", AskedAt) { Permission = Permission.ExecuteDecisions }],
+                MeasureState.Asked => [new InboxEntry("登记执行", AskedAt) { Permission = Permission.ExecuteDecisions }],
                 MeasureState.InForce =>
                 [
-                    new Turn("解除", AskedAt)
+                    new InboxEntry("解除", AskedAt)
                     {
                         Permission = Permission.ExecuteDecisions,
                         Due = Until is { } day ? BeijingTime.EndOf(day) : null,
-                        Urges = true,
+                        EscalatesWhenDue = true,
                     },
                 ],
                 _ => [],

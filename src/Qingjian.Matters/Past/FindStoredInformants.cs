@@ -54,7 +54,7 @@ internal sealed class FindStoredInformants(MattersDb db, MainDatabase database, 
             var (mask, whole) = await seal.Recall(one, one.EnterpriseId, ct);
             foreach (var (label, text, officePhones) in SealInformant.TextsOf(one))
                 Note(("complaint", one.Id, one.Number), label, text, mask, officePhones);
-            quotes.UnionWith(mask.QuotesIn(one.Standing().Title));
+            quotes.UnionWith(mask.QuotesIn(one.DescribeForInbox().Title));
             var clue = clues.GetValueOrDefault(one.ClueId ?? "");
             if (clue is not null)
                 Note(clue, mask);

@@ -38,7 +38,7 @@ internal sealed class YearPlan : IStateful<PlanState>
     public PlanState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "year-plan",
             "检查计划",
@@ -46,7 +46,7 @@ internal sealed class YearPlan : IStateful<PlanState>
             MadeByName,
             State.InChinese(),
             $"/year-plans/{Id}",
-            State == PlanState.Drafted ? [new Turn("批准", MadeAt) { Permission = Permission.ApproveFiling, Except = [MadeBy] }] : []
+            State == PlanState.Drafted ? [new InboxEntry("批准", MadeAt) { Permission = Permission.ApproveFiling, Except = [MadeBy] }] : []
         );
 }
 

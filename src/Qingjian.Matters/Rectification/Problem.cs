@@ -195,26 +195,26 @@ internal sealed class Problem : IStateful<ProblemState>, INumbered, IOfEnterpris
     private DateTimeOffset? LastInstant() => MendBy is { } day ? BeijingTime.EndOf(day) : null;
 
     // They come before the mending: a head fits that turn too, and an inbox shows the first that fits.
-    private IEnumerable<Turn> Decisions()
+    private IEnumerable<InboxEntry> Decisions()
     {
         if (DelayUntil is not null)
-            yield return new Turn("审批延期", DelayAskedAt ?? ListedAt)
+            yield return new InboxEntry("审批延期", DelayAskedAt ?? ListedAt)
             {
                 Permission = Permission.TriageClues,
-                In = AssignedIn,
+                Division = AssignedIn,
                 Due = LastInstant(),
                 Except = [DelayAskedBy ?? ""],
             };
         if (Proposal() is { } step && !FollowsCase())
-            yield return new Turn($"签发{step}", ProposedAt!.Value)
+            yield return new InboxEntry($"签发{step}", ProposedAt!.Value)
             {
                 Permission = Permission.TriageClues,
-                In = AssignedIn,
+                Division = AssignedIn,
                 Due = LastInstant(),
             };
     }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "problem",
             "问题清单",
@@ -226,19 +226,19 @@ internal sealed class Problem : IStateful<ProblemState>, INumbered, IOfEnterpris
             {
                 // An enterprise still reports its own mending, and may ask for more time.
                 _ when FollowsCase() && (State != ProblemState.Assigned || EnterpriseId is null) => [],
-                ProblemState.Listed => [new Turn("交办", ListedAt) { Permission = Permission.TriageClues }],
+                ProblemState.Listed => [new InboxEntry("交办", ListedAt) { Permission = Permission.TriageClues }],
                 ProblemState.Assigned or ProblemState.Urged or ProblemState.Summoned or ProblemState.HandedOver =>
                 [
                     .. Decisions(),
-                    new Turn("提交整改", ListedAt)
+                    new InboxEntry("提交整改", ListedAt)
                     {
                         Permission = EnterpriseId is null || FollowedIn is not null ? Permission.CheckOrders : Permission.AnswerOrders,
-                        In = FollowedIn,
+                        Division = FollowedIn,
                         Due = LastInstant(),
-                        Urges = true,
+                        EscalatesWhenDue = true,
                     },
                 ],
-                ProblemState.Mended => [new Turn("销号", MendedAt ?? ListedAt) { Permission = Permission.TriageClues, Except = [MendedBy ?? ""] }],
+                ProblemState.Mended => [new InboxEntry("销号", MendedAt ?? ListedAt) { Permission = Permission.TriageClues, Except = [MendedBy ?? ""] }],
                 _ => [],
             }
         )

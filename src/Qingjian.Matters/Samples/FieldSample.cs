@@ -70,15 +70,15 @@ internal sealed class FieldSample : IStateful<FieldSampleState>, IHoldsFiles
     /// <summary>When the bottle last changed hands before the laboratory.</summary>
     public DateTimeOffset LastMoved() => Handovers is [.., var last] ? last.At : TakenAt;
 
-    public Standing Standing() =>
-        new("field-sample", "样品", $"{Bottle} {Target}", TakenBy, State.InChinese(), $"/samples/{Id}", Turns())
+    public InboxSummary DescribeForInbox() =>
+        new("field-sample", "样品", $"{Bottle} {Target}", TakenBy, State.InChinese(), $"/samples/{Id}", InboxEntries())
         {
             Group = WorkGroup.Materials,
             EnterpriseId = EnterpriseId,
             Matter = $"现场采样：{State.InChinese()}",
         };
 
-    private Turn[] Turns()
+    private InboxEntry[] InboxEntries()
     {
         var reported = Reports is [.., var last] ? last.EnteredAt : TakenAt;
         return State switch
@@ -99,7 +99,7 @@ internal sealed class FieldSample : IStateful<FieldSampleState>, IHoldsFiles
         };
     }
 
-    private Turn OfOfficers(string step, DateTimeOffset since) => new(step, since) { Permission = Permission.HandleTasks, People = OfficerIds };
+    private InboxEntry OfOfficers(string step, DateTimeOffset since) => new(step, since) { Permission = Permission.HandleTasks, People = OfficerIds };
 
     IEnumerable<string> IHoldsFiles.Files() => Files().Select(file => file.Id);
 }

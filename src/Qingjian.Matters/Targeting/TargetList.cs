@@ -34,7 +34,7 @@ internal sealed class TargetList : IStateful<TargetListState>
     public TargetListState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "target-list",
             "检查名单",
@@ -42,7 +42,7 @@ internal sealed class TargetList : IStateful<TargetListState>
             MadeByName,
             State.InChinese(),
             $"/target-lists/{Id}",
-            State == TargetListState.Made ? [new Turn("下达任务", MadeAt) { Permission = Permission.DispatchTasks }] : []
+            State == TargetListState.Made ? [new InboxEntry("下达任务", MadeAt) { Permission = Permission.DispatchTasks }] : []
         );
 
     /// <summary>Those of a pool that the lot falls on: whose SHA-256 over <c>seed:id</c> is least.</summary>

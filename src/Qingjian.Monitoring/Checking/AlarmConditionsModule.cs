@@ -13,7 +13,7 @@ public static class AlarmConditionsModule
     public static IServiceCollection AddAlarmConditions(this IServiceCollection services)
     {
         services
-            .AddSingleton<AlarmTurn>()
+            .AddSingleton<AlarmLock>()
             .AddSingleton<WatchConditions>()
             .AddScoped<GatherFeed>()
             .AddScoped<FollowConditions>()

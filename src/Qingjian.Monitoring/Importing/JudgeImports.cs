@@ -20,7 +20,7 @@ internal sealed class JudgeImports(
     NoteUnjudged note,
     GatherHours gather,
     DamagedHours damaged,
-    JudgingTurn turn,
+    JudgingLock judgingLock,
     IOptions<JudgementOptions> options,
     LiveSignals live
 ) : IRecurring
@@ -94,7 +94,7 @@ internal sealed class JudgeImports(
     {
         if (days.Count == 0)
             return;
-        await using var mine = await turn.Take(db, ct);
+        await using var mine = await judgingLock.Take(db, ct);
         var unjudged = new List<UnjudgedDay>();
         var fresh = await judge.Judge(days, unjudged, ct);
         var gone = left is null ? [] : await WithoutValues(days, left, ct);

@@ -34,7 +34,7 @@ public static class JudgingModule
             .AddSingleton<IPaperCatalogue>(all => all.GetRequiredService<LawInForce>());
         services.AddSingleton<EnactedDrafts>();
         services.AddTransient(all => all.GetRequiredService<LawInForce>().Book);
-        services.AddSingleton<GatherHours>().AddSingleton<JudgingTurn>().AddSingleton<JudgeArrivals>().AddSingleton<WaitingRound>();
+        services.AddSingleton<GatherHours>().AddSingleton<JudgingLock>().AddSingleton<JudgeArrivals>().AddSingleton<WaitingRound>();
         services.AddScoped<JudgeDays>().AddScoped<WriteVerdicts>().AddScoped<Replay>().AddScoped<RuleConfirmations>();
         services
             .AddScoped<IRuleConfirmations>(all => all.GetRequiredService<RuleConfirmations>())

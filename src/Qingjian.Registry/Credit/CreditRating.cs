@@ -103,33 +103,33 @@ internal sealed class CreditRating : IStateful<RatingState>, IOfEnterprise
     public Refusal? EarlyOn(DateOnly day) =>
         day < BeijingTime.DayOf(RatedAt) ? Refusal.OfField("rating-day", "on", $"不能早于初评的{BeijingTime.DayOf(RatedAt):yyyy年M月d日}，请核对日期。") : null;
 
-    public Standing Standing() =>
-        new("credit-rating", "信用评价", $"{EnterpriseName} {Year}年度", $"{Points}分，{Level.InChinese()}", State.InChinese(), $"/credit/{Id}", [.. Turns()]);
+    public InboxSummary DescribeForInbox() =>
+        new("credit-rating", "信用评价", $"{EnterpriseName} {Year}年度", $"{Points}分，{Level.InChinese()}", State.InChinese(), $"/credit/{Id}", [.. InboxEntries()]);
 
     // The party learns its result in its inbox; the bureau publishes once nobody may object any more.
-    private IEnumerable<Turn> Turns()
+    private IEnumerable<InboxEntry> InboxEntries()
     {
         var over = BeijingTime.EndOf(ObjectUntil);
         switch (State)
         {
             case RatingState.Told when Untold:
-                yield return new Turn("登记书面告知", RatedAt) { Permission = Permission.EditSources };
-                yield return new Turn("提出异议", RatedAt) { Permission = Permission.AnswerOrders };
+                yield return new InboxEntry("登记书面告知", RatedAt) { Permission = Permission.EditSources };
+                yield return new InboxEntry("提出异议", RatedAt) { Permission = Permission.AnswerOrders };
                 break;
             case RatingState.Told:
-                yield return new Turn("提出异议", RatedAt)
+                yield return new InboxEntry("提出异议", RatedAt)
                 {
                     Permission = Permission.AnswerOrders,
                     Due = over,
                     ShowsUntil = over,
                 };
-                yield return new Turn("公布", over) { Permission = Permission.Publish, ShowsFrom = over };
+                yield return new InboxEntry("公布", over) { Permission = Permission.Publish, ShowsFrom = over };
                 break;
             case RatingState.Reviewed:
-                yield return new Turn("公布", AskedAt ?? RatedAt) { Permission = Permission.Publish };
+                yield return new InboxEntry("公布", AskedAt ?? RatedAt) { Permission = Permission.Publish };
                 break;
             case RatingState.Disputed or RatingState.Repairing:
-                yield return new Turn(State == RatingState.Disputed ? "复核" : "同意修复", AskedAt ?? RatedAt) { Permission = Permission.TriageClues, Except = [RatedBy] };
+                yield return new InboxEntry(State == RatingState.Disputed ? "复核" : "同意修复", AskedAt ?? RatedAt) { Permission = Permission.TriageClues, Except = [RatedBy] };
                 break;
         }
     }

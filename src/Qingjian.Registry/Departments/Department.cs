@@ -55,7 +55,7 @@ internal sealed class Department : IStateful<DepartmentState>, IInstallationWide
             ? null
             : Refusal.OfCaller("department-foreign", "这个部门由其他地市登记，请由当地修改。");
 
-    public Standing Standing() => new("department", "部门名录", Name, "", State.InChinese(), $"/departments/{Id}");
+    public InboxSummary DescribeForInbox() => new("department", "部门名录", Name, "", State.InChinese(), $"/departments/{Id}");
 }
 
 internal static class DepartmentStateMachine

@@ -18,7 +18,7 @@ internal sealed class OwnPlaces(
     ILogger<OwnPlaces> log
 ) : BackgroundService
 {
-    private readonly SemaphoreSlim turn = new(1, 1);
+    private readonly SemaphoreSlim mutex = new(1, 1);
     private HashSet<string> laid = [];
 
     /// <summary>After a commit that changed a zone or a border. It does not end with the request, whose sender may have left.</summary>
@@ -31,7 +31,7 @@ internal sealed class OwnPlaces(
     /// <summary>Reads the borders again only where something was written since.</summary>
     public async Task Look(CancellationToken ct)
     {
-        await turn.WaitAsync(ct);
+        await mutex.WaitAsync(ct);
         try
         {
             const string stamps = "SELECT id FROM registry_division_border UNION ALL SELECT id || ' ' || version FROM registry_development_zone";
@@ -49,7 +49,7 @@ internal sealed class OwnPlaces(
         }
         finally
         {
-            turn.Release();
+            mutex.Release();
         }
     }
 
@@ -61,7 +61,7 @@ internal sealed class OwnPlaces(
 
     public override void Dispose()
     {
-        turn.Dispose();
+        mutex.Dispose();
         base.Dispose();
     }
 

@@ -23,7 +23,7 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
     {
         var batch = await db.Imports.AsNoTracking().SingleAsync(b => b.Id == id, ct);
         var kind = kinds.Named(batch.Kind)!;
-        await using var turn = await WaitForTurn(kind, ct);
+        await using var lease = await WaitForTurn(kind, ct);
         var columns = await ImportFile.Open(batch, kind, db, ct);
         var check = (await kind.Begin(columns, batch.Changes, ct)).WithClashes().WithUnread();
         var (taken, left) = (0, 0);
@@ -99,7 +99,7 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
     {
         try
         {
-            await using var turn = await WaitForTurn(kind, ct);
+            await using var lease = await WaitForTurn(kind, ct);
             var batch = await db.Imports.SingleAsync(b => b.Id == id, ct);
             var check = (await kind.Begin(await kind.Columns(ct), batch.Changes, ct)).WithUnread();
             var rows = 0;
@@ -133,7 +133,7 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
     {
         try
         {
-            await using var turn = await WaitForTurn(kind, ct);
+            await using var lease = await WaitForTurn(kind, ct);
             if (await db.ImportParts.AsNoTracking().SingleOrDefaultAsync(p => p.ImportId == id, ct) is not { } part)
                 return Refusal.Of("import-taken", "这份名单已经导入或者放弃了。没有拿到口令条的，请到“账号与岗位”重发。");
             (kind.ImportId, kind.Rows) = (id, part.Rows);

@@ -52,7 +52,7 @@ internal sealed class Listing : IStateful<ListingState>, IOfEnterprise, IKept
     string IKept.FileId => EnterpriseId!;
     public long Version { get; set; }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "listing",
             "名单",
@@ -60,6 +60,6 @@ internal sealed class Listing : IStateful<ListingState>, IOfEnterprise, IKept
             Reason,
             State.InChinese(),
             $"/listings/{Id}",
-            State == ListingState.Proposed ? [new Turn("审核", ProposedAt) { Permission = Permission.DispatchTasks, Except = [ProposedBy] }] : []
+            State == ListingState.Proposed ? [new InboxEntry("审核", ProposedAt) { Permission = Permission.DispatchTasks, Except = [ProposedBy] }] : []
         );
 }

@@ -41,7 +41,7 @@ internal static class BaseMaps
     /// <param name="tiles">Fetches.</param>
     /// <param name="http">The answer may be kept for a day.</param>
     /// <param name="ct">Cancels.</param>
-    [OutOfTurn]
+    [NoReadLimit]
     private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Tile(
         int number,
         int part,

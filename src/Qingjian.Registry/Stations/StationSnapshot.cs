@@ -20,7 +20,7 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, MainDatabase 
     public const string Topic = "stations";
     private const int LongestMn = 64;
     private readonly StoredStations stored = new(database, secrets, log);
-    private readonly SemaphoreSlim turn = new(1, 1);
+    private readonly SemaphoreSlim mutex = new(1, 1);
     private volatile Table table = Make([], [], 0);
     private (HashSet<StationShares.Stamp> Own, string Others) stamps = ([], "");
 
@@ -43,7 +43,7 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, MainDatabase 
 
     public IReadOnlyList<Station> SpeakingFor(string outletId) => table.ByOutlet.GetValueOrDefault(outletId, []);
 
-    public void Dispose() => turn.Dispose();
+    public void Dispose() => mutex.Dispose();
 
     public Task Reload(CancellationToken ct)
     {
@@ -60,7 +60,7 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, MainDatabase 
     /// <summary>After an act on one source: reads its stations, and asks the store nothing about the others.</summary>
     public async Task RefreshOf(string enterpriseId, CancellationToken ct)
     {
-        await turn.WaitAsync(ct);
+        await mutex.WaitAsync(ct);
         try
         {
             if (await stored.OfEnterprise(enterpriseId, ct) is not { Count: > 0 } read)
@@ -71,7 +71,7 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, MainDatabase 
         }
         finally
         {
-            turn.Release();
+            mutex.Release();
         }
         news.Tell(Topic);
     }
@@ -81,7 +81,7 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, MainDatabase 
 
     private async Task Load(bool always, CancellationToken ct)
     {
-        await turn.WaitAsync(ct);
+        await mutex.WaitAsync(ct);
         try
         {
             await using var scope = scopes.AsSystem();
@@ -100,7 +100,7 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, MainDatabase 
         }
         finally
         {
-            turn.Release();
+            mutex.Release();
         }
     }
 

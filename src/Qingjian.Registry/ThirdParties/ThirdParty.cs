@@ -43,7 +43,7 @@ internal sealed class ThirdParty : IStateful<ThirdPartyState>, IInstallationWide
     public ThirdPartyState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() => new("third-party", "第三方机构", Name, Services, State.InChinese(), $"/third-parties/{Id}");
+    public InboxSummary DescribeForInbox() => new("third-party", "第三方机构", Name, Services, State.InChinese(), $"/third-parties/{Id}");
 }
 
 /// <summary>From registration to a bar and back.</summary>

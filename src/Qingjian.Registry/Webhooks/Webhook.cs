@@ -56,7 +56,7 @@ internal sealed class Webhook : IStateful<WebhookState>
 
     public void MakeSecret(SecretBox box) => SealedSecret = box.Seal(Secret = WebhookSignature.NewSecret());
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "webhook",
             "事件推送",
@@ -64,6 +64,6 @@ internal sealed class Webhook : IStateful<WebhookState>
             "",
             State.InChinese(),
             $"/webhooks/{Id}",
-            State == WebhookState.Off ? [new Turn("重新启用", OffAt ?? MadeAt) { Permission = Permission.ManagePeople }] : []
+            State == WebhookState.Off ? [new InboxEntry("重新启用", OffAt ?? MadeAt) { Permission = Permission.ManagePeople }] : []
         );
 }

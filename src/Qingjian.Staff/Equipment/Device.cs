@@ -104,28 +104,28 @@ internal sealed class Device : IStateful<EquipmentState>, IShared
         division.StartsWith(DivisionScope.Prefix(Division[..4]), StringComparison.Ordinal)
         && Regex.IsMatch(DeviceNumber.Of(text), $"(?<![A-Z0-9]-?){Regex.Escape(Number)}(?!-?[A-Z0-9])");
 
-    public Standing Standing() =>
-        new("equipment", "装备", $"{Number} {KindName}", BorrowerName ?? OrganisationName, State.InChinese(), $"/equipment/{Id}", [.. Turns()])
+    public InboxSummary DescribeForInbox() =>
+        new("equipment", "装备", $"{Number} {KindName}", BorrowerName ?? OrganisationName, State.InChinese(), $"/equipment/{Id}", [.. InboxEntries()])
         {
             Matter = State switch
             {
                 EquipmentState.Repairing => $"{KindName}送修送检，还没有取回",
                 EquipmentState.Lent => $"{KindName}借出未还",
-                _ => Turns().Any(turn => turn.Step == "登记检定") ? $"{KindName}到期须检定" : null,
+                _ => InboxEntries().Any(entry => entry.Step == "登记检定") ? $"{KindName}到期须检定" : null,
             },
         };
 
-    private IEnumerable<Turn> Turns()
+    private IEnumerable<InboxEntry> InboxEntries()
     {
         if (State == EquipmentState.Repairing)
             yield return new("取回入库", Since) { Permission = Permission.KeepEquipment };
         if (State == EquipmentState.Lent)
         {
-            var late = new Turn("归还", DueAt ?? Since)
+            var late = new InboxEntry("归还", DueAt ?? Since)
             {
                 Due = DueAt,
                 ShowsFrom = DueAt,
-                Urges = true,
+                EscalatesWhenDue = true,
             };
             string[] borrower = [BorrowerId ?? ""];
             yield return late with
@@ -136,7 +136,7 @@ internal sealed class Device : IStateful<EquipmentState>, IShared
             yield return late with
             {
                 People = borrower,
-                In = BorrowerDivision,
+                Division = BorrowerDivision,
             };
         }
         if (!NeedsCalibration || IsGone())
@@ -152,7 +152,7 @@ internal sealed class Device : IStateful<EquipmentState>, IShared
             Permission = Permission.KeepEquipment,
             ShowsFrom = warned,
             Due = BeijingTime.EndOf(last),
-            Urges = true,
+            EscalatesWhenDue = true,
         };
     }
 }

@@ -49,7 +49,7 @@ internal sealed class UnfitValues(StaffDb db) : IInstruments
                 value,
                 device.Number,
                 why,
-                device.Division.StartsWith(caller.Division, StringComparison.Ordinal) ? device.Standing().Path : null
+                device.Division.StartsWith(caller.Division, StringComparison.Ordinal) ? device.DescribeForInbox().Path : null
             ),
         ];
 }

@@ -82,5 +82,5 @@ internal sealed class Expert : IStateful<ExpertState>, IShared
     public ExpertState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() => new("expert", "专家", Name, Unit, State.InChinese(), $"/experts/{Id}");
+    public InboxSummary DescribeForInbox() => new("expert", "专家", Name, Unit, State.InChinese(), $"/experts/{Id}");
 }

@@ -73,7 +73,7 @@ internal sealed class StationAudit : IStateful<StationAuditState>
             ? null
             : Refusal.Of("station-audit-auditor", "这一步由核查方办理；被核查的监测站请等待反馈或者复核。");
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "station-audit",
             "质量核查",
@@ -91,7 +91,7 @@ internal sealed class StationAudit : IStateful<StationAuditState>
                         Permission = Permission.WriteReports,
                         Except = [AuditorId],
                         Due = DueAt,
-                        Urges = true,
+                        EscalatesWhenDue = true,
                     },
                 ],
                 StationAuditState.Mended => [new("复核通过", Since) { Permission = Permission.WriteReports, People = [AuditorId] }],

@@ -57,7 +57,7 @@ internal sealed class MonitoringPlan : IStateful<MonitoringPlanState>
     public MonitoringPlanState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "monitoring-plan",
             "监测方案",

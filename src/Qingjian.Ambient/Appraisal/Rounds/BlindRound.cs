@@ -66,9 +66,9 @@ internal sealed class BlindRound : IStateful<BlindRoundState>, IShared
     public BlindRoundState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() => new("blind-round", "盲样考核", Title, Organiser, State.InChinese(), $"/blind-rounds/{Id}", [.. Turns()]);
+    public InboxSummary DescribeForInbox() => new("blind-round", "盲样考核", Title, Organiser, State.InChinese(), $"/blind-rounds/{Id}", [.. InboxEntries()]);
 
-    private IEnumerable<Turn> Turns()
+    private IEnumerable<InboxEntry> InboxEntries()
     {
         if (State is not BlindRoundState.Open)
             yield break;
@@ -77,7 +77,7 @@ internal sealed class BlindRound : IStateful<BlindRoundState>, IShared
             yield return new("报送结果", SentAt)
             {
                 Permission = Permission.ReviewData,
-                In = division,
+                Division = division,
                 Except = [OrganiserId],
                 Due = DueAt,
                 ShowsUntil = DueAt,

@@ -99,7 +99,7 @@ internal sealed class ScoreCounties(AmbientDb db, AppraisalLaw law, PlanCompleti
                 where tally.Due > 0
                 let line = tally.Line
                 let note = $"{line.Pace.InChinese()}：{string.Join("、", line.Factors.Select(factor => factor.Name))}"
-                let row = new CountyScores.Row(line.Site, plan.Standing().Path, tally.Done, tally.Due, note)
+                let row = new CountyScores.Row(line.Site, plan.DescribeForInbox().Path, tally.Done, tally.Due, note)
                 select new Counted(plan.Division, tally.Automatic ? AppraisalMeasure.Capture : AppraisalMeasure.Plan, row)
             );
         return counted;
@@ -112,7 +112,7 @@ internal sealed class ScoreCounties(AmbientDb db, AppraisalLaw law, PlanCompleti
         return from round in await closed.OrderBy(each => each.SentAt).ToListAsync(ct)
             from answer in round.Answers
             let note = $"{answer.Laboratory}：{answer.Verdict?.InChinese()}"
-            let row = new CountyScores.Row(round.Title, round.Standing().Path, answer.Verdict is BlindVerdict.Satisfactory ? 1 : 0, 1, note)
+            let row = new CountyScores.Row(round.Title, round.DescribeForInbox().Path, answer.Verdict is BlindVerdict.Satisfactory ? 1 : 0, 1, note)
             select new Counted(answer.Division, AppraisalMeasure.Control, row);
     }
 
@@ -125,6 +125,6 @@ internal sealed class ScoreCounties(AmbientDb db, AppraisalLaw law, PlanCompleti
         return from audit in await told.OrderBy(each => each.Day).ToListAsync(ct)
             let left = Math.Max(0, 100 - audit.Findings.Sum(each => rules.Deductions.GetValueOrDefault(each.Severity)))
             let note = $"{BeijingTime.InChinese(audit.Day)}，{audit.Findings.Count}个问题"
-            select new Counted(audit.Division, AppraisalMeasure.Audit, new(audit.LaboratoryName, audit.Standing().Path, left, 100, note));
+            select new Counted(audit.Division, AppraisalMeasure.Audit, new(audit.LaboratoryName, audit.DescribeForInbox().Path, left, 100, note));
     }
 }

@@ -31,7 +31,7 @@ internal sealed class YearAppraisal : IStateful<YearAppraisalState>, IShared
     public YearAppraisalState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "monitoring-appraisal",
             "绩效评估",
@@ -39,6 +39,6 @@ internal sealed class YearAppraisal : IStateful<YearAppraisalState>, IShared
             Submitter,
             State.InChinese(),
             $"/monitoring-appraisals/{Id}",
-            State is YearAppraisalState.Submitted ? [new Turn("审定", SubmittedAt) { Permission = Permission.ApproveReports, Except = [SubmitterId] }] : []
+            State is YearAppraisalState.Submitted ? [new InboxEntry("审定", SubmittedAt) { Permission = Permission.ApproveReports, Except = [SubmitterId] }] : []
         );
 }

@@ -95,7 +95,7 @@ internal sealed class LabSample : IStateful<LabSampleState>, IHoldsFiles
 
     public IEnumerable<string> Files() => Analyses.SelectMany(each => each.FileIds);
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "lab-sample",
             "实验室",

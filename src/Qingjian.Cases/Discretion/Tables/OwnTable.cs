@@ -106,7 +106,7 @@ internal sealed class OwnTable : IStateful<OwnTableState>, IShared
 
     private Rule Dated(Rule rule) => rule with { InForceFrom = FirstDay, InForceUntil = LastDay };
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "discretion-table",
             "裁量表",
@@ -114,6 +114,6 @@ internal sealed class OwnTable : IStateful<OwnTableState>, IShared
             ImportedByName,
             State.InChinese(),
             $"/discretion-tables/{Id}",
-            State == OwnTableState.Drafted ? [new Turn("核对原文并确认", ImportedAt) { Permission = Permission.ConfirmRules, Except = [AmendedBy ?? ImportedBy] }] : []
+            State == OwnTableState.Drafted ? [new InboxEntry("核对原文并确认", ImportedAt) { Permission = Permission.ConfirmRules, Except = [AmendedBy ?? ImportedBy] }] : []
         );
 }

@@ -82,7 +82,7 @@ internal sealed class Curb : Restraint, IStateful<CurbState>, IHoldsFiles
             _ => [],
         };
 
-    public override Standing Standing() => Stands(PenaltyKinds.CurbTrack, "限产停产", State.InChinese(), $"/curbs/{Id}", Turns());
+    public override InboxSummary DescribeForInbox() => Stands(PenaltyKinds.CurbTrack, "限产停产", State.InChinese(), $"/curbs/{Id}", InboxEntries());
 
     public override string? BeforeClosing() =>
         State switch
@@ -103,7 +103,7 @@ internal sealed class Curb : Restraint, IStateful<CurbState>, IHoldsFiles
         await work.Start(FollowUp, on);
     }
 
-    private IEnumerable<Turn> Turns()
+    private IEnumerable<InboxEntry> InboxEntries()
     {
         if (InEffectAt is not null)
             yield return ByParty("") with

@@ -69,7 +69,7 @@ internal sealed class Preservation : Measure, IStateful<PreservationState>
             _ => [],
         };
 
-    public override Standing Standing() => Stands("preservation", "先行登记保存", State.InChinese(), $"/preservations/{Id}", Turns());
+    public override InboxSummary DescribeForInbox() => Stands("preservation", "先行登记保存", State.InChinese(), $"/preservations/{Id}", InboxEntries());
 
     public override string? BeforeClosing() =>
         State is not (PreservationState.Disposed or PreservationState.Lapsed or PreservationState.Dropped)
@@ -87,7 +87,7 @@ internal sealed class Preservation : Measure, IStateful<PreservationState>
             "超过期限未作出处理决定，先行登记保存措施已自动解除（生态环境行政处罚办法第三十三条），不能再办理。仍需取证的，请另行提请。"
         );
 
-    private IEnumerable<Turn> Turns() =>
+    private IEnumerable<InboxEntry> InboxEntries() =>
         State switch
         {
             PreservationState.Proposed => [By(Permission.DecideCases, "审批先行登记保存")],

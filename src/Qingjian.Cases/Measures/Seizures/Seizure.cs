@@ -139,7 +139,7 @@ internal sealed class Seizure : Restraint, IStateful<SeizureState>, IHoldsFiles
             _ => [],
         };
 
-    public override Standing Standing() => Stands("seizure", "查封扣押", State.InChinese(), $"/seizures/{Id}", Turns());
+    public override InboxSummary DescribeForInbox() => Stands("seizure", "查封扣押", State.InChinese(), $"/seizures/{Id}", InboxEntries());
 
     public override string? BeforeClosing() =>
         State switch
@@ -180,7 +180,7 @@ internal sealed class Seizure : Restraint, IStateful<SeizureState>, IHoldsFiles
         WarnOn = EndsOn?.AddDays(-law.On(work.Today).SeizureWarnDays);
     }
 
-    private IEnumerable<Turn> Turns()
+    private IEnumerable<InboxEntry> InboxEntries()
     {
         if (InEffectAt is not null)
             yield return ByParty("") with
@@ -188,21 +188,21 @@ internal sealed class Seizure : Restraint, IStateful<SeizureState>, IHoldsFiles
                 Box = InboxBox.Done,
             };
         if (State == SeizureState.Seized && WarnOn is { } day)
-            foreach (var turn in new[] { ByOfficers("即将期满，报请延长或者解除"), By(Permission.DecideCases, "即将期满，延长或者解除") })
-                yield return turn with
+            foreach (var entry in new[] { ByOfficers("即将期满，报请延长或者解除"), By(Permission.DecideCases, "即将期满，延长或者解除") })
+                yield return entry with
                 {
                     Box = InboxBox.Urged,
                     ShowsFrom = BeijingTime.StartOf(day),
                     ShowsUntil = DueAt,
-                    Urges = false,
+                    EscalatesWhenDue = false,
                 };
-        foreach (var turn in OfState())
-            yield return turn;
+        foreach (var entry in OfState())
+            yield return entry;
         if (Holding.Contains(State) && Unreturned().Exists(part => part.ServedOn is not null))
             yield return ByOfficers("登记部分领回");
     }
 
-    private IEnumerable<Turn> OfState() =>
+    private IEnumerable<InboxEntry> OfState() =>
         State switch
         {
             SeizureState.Proposed => [By(Permission.DecideCases, "审批查封扣押")],

@@ -35,7 +35,7 @@ internal abstract class SideTrack : IStateful, IOfEnterprise
     /// <summary>Last instant of its clock that ends first; null while none runs.</summary>
     public DateTimeOffset? DueAt { get; private set; }
 
-    public abstract Standing Standing();
+    public abstract InboxSummary DescribeForInbox();
 
     /// <summary>What has to be done here before the case may be closed, e.g. 解除查封; null when nothing has.</summary>
     public virtual string? BeforeClosing() => null;
@@ -74,26 +74,26 @@ internal abstract class SideTrack : IStateful, IOfEnterprise
         (ActedAt, DueAt) = (at, running.Where(clock => clock.Watched).Min(clock => clock.EndsAt));
 
     /// <summary>A turn of the officers of the case.</summary>
-    protected Turn ByOfficers(string step) =>
+    protected InboxEntry ByOfficers(string step) =>
         new(step, ActedAt)
         {
             Permission = Permission.ReadCases,
             People = Officers(),
             Due = DueAt,
-            Urges = true,
+            EscalatesWhenDue = true,
         };
 
     /// <summary>Somebody else has ended it, and the officers are to know for a while: in 退回 what they asked for in vain, else in 抄送.</summary>
-    protected Turn Tells(string what, InboxBox box) => ByOfficers(what) with { Box = box, Due = null, ShowsUntil = ActedAt + Remembered };
+    protected InboxEntry Tells(string what, InboxBox box) => ByOfficers(what) with { Box = box, Due = null, ShowsUntil = ActedAt + Remembered };
 
     /// <summary>A turn of everybody with the duty who does not handle the case.</summary>
-    protected Turn By(Permission permission, string step) =>
+    protected InboxEntry By(Permission permission, string step) =>
         new(step, ActedAt)
         {
             Permission = permission,
             Except = Officers(),
             Due = DueAt,
-            Urges = true,
+            EscalatesWhenDue = true,
         };
 
     private string[] Officers() => Handlers.Split('|', StringSplitOptions.RemoveEmptyEntries);

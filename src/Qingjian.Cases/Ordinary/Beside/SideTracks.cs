@@ -22,7 +22,7 @@ internal sealed record TrackLine(string Id, string Kind, string Title, string St
 
     /// <summary>As one reader sees it: a step of his own goes before those of others.</summary>
     public static TrackLine For(SideTrack track, Caller reader, DateTimeOffset now) =>
-        track.Standing().Turns.FirstOrDefault(turn => turn.Box == InboxBox.Todo && turn.IsFor(reader, now)) is { } own
+        track.DescribeForInbox().Entries.FirstOrDefault(entry => entry.Box == InboxBox.Todo && entry.IsFor(reader, now)) is { } own
             ? Of(track) with
             {
                 Step = own.Step,
@@ -32,9 +32,9 @@ internal sealed record TrackLine(string Id, string Kind, string Title, string St
 
     public static TrackLine Of(SideTrack track)
     {
-        var standing = track.Standing();
-        var step = standing.Turns.FirstOrDefault(turn => turn.Box == InboxBox.Todo)?.Step;
-        return new(track.Id, standing.Kind, standing.Title, standing.State, standing.Path, step, track.DueAt, track.BegunAt);
+        var summary = track.DescribeForInbox();
+        var step = summary.Entries.FirstOrDefault(entry => entry.Box == InboxBox.Todo)?.Step;
+        return new(track.Id, summary.Kind, summary.Title, summary.State, summary.Path, step, track.DueAt, track.BegunAt);
     }
 }
 

@@ -48,10 +48,10 @@ internal static class ClosingGrounds
     /// <summary>The file bears out the ground.</summary>
     public static Rule<(CaseWork Work, string Ground)> Fits(Debts debts) => new("closing-ground", "结案理由与案卷相符", Article, async it =>
         {
-            var standing = new Standing(it.Work.Case, await Balance(it.Work, debts), await it.Work.Tracks());
+            var summary = new Standing(it.Work.Case, await Balance(it.Work, debts), await it.Work.Tracks());
             return !All.Contains(it.Ground) ? "请从列表中选择结案理由。"
-                : Table.Single(each => each.Word == it.Ground).Lacks(standing) is { } lack
-                    ? $"{lack}，不能以“{it.Ground}”结案。与案卷相符的理由：{string.Join("；", Fitting(standing.File, standing.Balance, standing.Tracks))}。"
+                : Table.Single(each => each.Word == it.Ground).Lacks(summary) is { } lack
+                    ? $"{lack}，不能以“{it.Ground}”结案。与案卷相符的理由：{string.Join("；", Fitting(summary.File, summary.Balance, summary.Tracks))}。"
                 : null;
         }) { Field = "ground" };
 
@@ -117,7 +117,7 @@ internal static class ClosingGrounds
 
     private static string? NotTransferred(Standing it) =>
         it.File.Decision is { NoPenalty: false } ? "本案已经作出处罚决定"
-        : it.Tracks.Any(track => track.Standing().Kind.Contains("移送", StringComparison.Ordinal)) ? null
+        : it.Tracks.Any(track => track.DescribeForInbox().Kind.Contains("移送", StringComparison.Ordinal)) ? null
         : "本案没有移送";
 
     private sealed record Standing(Case File, FineBalance Balance, IReadOnlyList<SideTrack> Tracks);

@@ -25,7 +25,7 @@ internal sealed class CaseInterview : SideTrack, IStateful<InterviewState>
 
     public override string? BeforeClosing() => Step() is null ? null : "把询问笔录入卷或者作废";
 
-    public override Standing Standing() =>
+    public override InboxSummary DescribeForInbox() =>
         new("interview", "询问笔录", $"{Number} {PartyName}", "", State.InChinese(), $"/interviews/{Id}", Step() is { } step ? [ByOfficers(step)] : [])
         {
             Group = WorkGroup.Cases,

@@ -272,14 +272,14 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
         from track in tracks
         let why = track.BeforeDeciding(file.Notice?.Penalty)
         where why is not null
-        select new Lack($"{track.Standing().Kind}：现在不得作出所告知的处罚", null, null) { Why = why.Message };
+        select new Lack($"{track.DescribeForInbox().Kind}：现在不得作出所告知的处罚", null, null) { Why = why.Message };
 
     private static Lack Fit(Refusal unfit) =>
         unfit.Code == "no-duty" ? new("退回调查，补充违反的条款", null, CaseDesks.Reviewer) : new("确认本案依据的规则", null, Legal) { Why = unfit.Message };
 
     // Whoever the track waits for.
     private static Lack? BeforeClosing(SideTrack track, string officers) =>
-        track.BeforeClosing() is { } what ? new(what, null, track.Standing().Turns is [{ Permission: Permission.LegalReview }, ..] ? Legal : officers) : null;
+        track.BeforeClosing() is { } what ? new(what, null, track.DescribeForInbox().Entries is [{ Permission: Permission.LegalReview }, ..] ? Legal : officers) : null;
 
     private static IEnumerable<Lack> BeforeClosing(Case file, Money owed, string officers)
     {

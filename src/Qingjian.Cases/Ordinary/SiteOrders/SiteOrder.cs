@@ -84,8 +84,8 @@ internal sealed class SiteOrder : IStateful<SiteOrderState>, IHoldsFiles
     public void SetDue(Rulebook book) =>
         DueAt = BeijingTime.EndOf((Finding is null && FindingNote is not null ? MendBy : ServedOn).AddDays(book.DeadlinesOn(ServedOn)?[Clock].Limit ?? 0));
 
-    public Standing Standing() =>
-        new("site-order", "现场责令改正", $"{Number} {PartyName}", Officers, State.InChinese(), $"/site-orders/{Id}", [.. Turns()])
+    public InboxSummary DescribeForInbox() =>
+        new("site-order", "现场责令改正", $"{Number} {PartyName}", Officers, State.InChinese(), $"/site-orders/{Id}", [.. InboxEntries()])
         {
             Matter = Cause,
             EnterpriseId = EnterpriseId,
@@ -93,7 +93,7 @@ internal sealed class SiteOrder : IStateful<SiteOrderState>, IHoldsFiles
 
     IEnumerable<string> IHoldsFiles.Files() => [ReceiptId, .. FileIds];
 
-    private IEnumerable<Turn> Turns()
+    private IEnumerable<InboxEntry> InboxEntries()
     {
         string[] crew = [.. NameList.In(OfficerIds)];
         if (ReviewedBy is null && State != SiteOrderState.Revoked)
@@ -107,13 +107,13 @@ internal sealed class SiteOrder : IStateful<SiteOrderState>, IHoldsFiles
             Permission = Permission.HandleTasks,
             People = crew,
             Due = DueAt,
-            Urges = true,
+            EscalatesWhenDue = true,
         };
         yield return new("安排复查", MadeAt)
         {
             Permission = Permission.DispatchTasks,
             Due = DueAt,
-            Urges = true,
+            EscalatesWhenDue = true,
             ShowsFrom = BeijingTime.EndOf(MendBy),
         };
     }

@@ -71,9 +71,9 @@ internal sealed class FileReview : IStateful<FileReviewState>
     public Refusal? NotHandler(Caller caller) =>
         caller.IsAmong(Handlers) ? null : Refusal.OfCaller("review-not-handler", "评查结果由本案的承办人确认或者提出异议。");
 
-    public Standing Standing() => new("file-review", "案卷评查", $"{CaseNumber} {Title}", RoundNumber, State.InChinese(), $"/file-reviews/{Id}", Turns());
+    public InboxSummary DescribeForInbox() => new("file-review", "案卷评查", $"{CaseNumber} {Title}", RoundNumber, State.InChinese(), $"/file-reviews/{Id}", InboxEntries());
 
-    private Turn[] Turns() =>
+    private InboxEntry[] InboxEntries() =>
         State switch
         {
             FileReviewState.Waiting => [new("评分", ActedAt) { Permission = Permission.ScoreFiles, Except = Involved }],

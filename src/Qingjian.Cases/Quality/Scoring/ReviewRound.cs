@@ -45,7 +45,7 @@ internal sealed class ReviewRound : IStateful<ReviewRoundState>
     public string? Value { get; set; }
     public DateTimeOffset SealedAt { get; init; }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "review-round",
             "评查批次",
@@ -53,7 +53,7 @@ internal sealed class ReviewRound : IStateful<ReviewRoundState>
             "",
             State.InChinese(),
             $"/review-rounds/{Id}",
-            State == ReviewRoundState.Sealed ? [new Turn("抽取案卷", SealedAt) { Permission = Permission.ScoreFiles, ShowsFrom = BeijingTime.StartOf(ValueOn) }] : []
+            State == ReviewRoundState.Sealed ? [new InboxEntry("抽取案卷", SealedAt) { Permission = Permission.ScoreFiles, ShowsFrom = BeijingTime.StartOf(ValueOn) }] : []
         );
 }
 

@@ -145,7 +145,7 @@ internal sealed class CrimeTransfer : Transfer, IStateful<CrimeState>
             _ => base.Shows(material),
         };
 
-    public override Standing Standing() => Standing(Type, "移送涉嫌犯罪", State.InChinese(), Turns());
+    public override InboxSummary DescribeForInbox() => DescribeForInbox(Type, "移送涉嫌犯罪", State.InChinese(), InboxEntries());
 
     public override string? BeforeClosing() =>
         State is not (Refused or Prosecuting or Returned or Convicted) ? $"办完涉嫌犯罪移送（现为“{State.InChinese()}”）"
@@ -165,7 +165,7 @@ internal sealed class CrimeTransfer : Transfer, IStateful<CrimeState>
             )
         : null;
 
-    private IEnumerable<Turn> Turns() =>
+    private IEnumerable<InboxEntry> InboxEntries() =>
         [
             .. State switch
             {
@@ -182,17 +182,17 @@ internal sealed class CrimeTransfer : Transfer, IStateful<CrimeState>
                 Prosecuting => ByOutside(Role.Prosecutor, "告知刑事处理结果"),
                 Refused => [Tells("负责人不批准移送", InboxBox.Returned)],
                 Convicted => ToOfficersAndHeads(Tells("刑事处理结果已告知", InboxBox.Copied)),
-                _ => Enumerable.Empty<Turn>(),
+                _ => Enumerable.Empty<InboxEntry>(),
             },
-            .. ToEnter ? [ByOfficers("录入衔接平台") with { Due = EnterBy }] : Array.Empty<Turn>(),
+            .. ToEnter ? [ByOfficers("录入衔接平台") with { Due = EnterBy }] : Array.Empty<InboxEntry>(),
             .. CopyToProsecutor(),
         ];
 
     // It is a head who ends the case after a conviction.
-    private static Turn[] ToOfficersAndHeads(Turn news) => [news, news with { Permission = Permission.DecideCases, People = [], Except = news.People }];
+    private static InboxEntry[] ToOfficersAndHeads(InboxEntry news) => [news, news with { Permission = Permission.DecideCases, People = [], Except = news.People }];
 
     // He supervises the filing (衔接办法 arts 6, 15), so his copy lies before him until the next step is his own.
-    private IEnumerable<Turn> CopyToProsecutor() =>
+    private IEnumerable<InboxEntry> CopyToProsecutor() =>
         State is Delivered or Received or Supplementing or Declined or Reconsidering or Upheld or CrimeState.Ordered or Filed or Dropped
             ?
             [
@@ -201,7 +201,7 @@ internal sealed class CrimeTransfer : Transfer, IStateful<CrimeState>
                     Box = InboxBox.Copied,
                     Permission = Permission.ReadTransfers,
                     Roles = [Role.Prosecutor],
-                    In = AddressedTo,
+                    Division = AddressedTo,
                 },
             ]
             : [];

@@ -140,10 +140,10 @@ internal sealed class DamageClaim : SideTrack, IStateful<DamageState>, IHoldsFil
             _ => [],
         };
 
-    public override Standing Standing() =>
-        new("damage-claim", "生态环境损害赔偿", $"{CaseNumber} {Liable}", PartyName, State.InChinese(), $"/damage-claims/{Id}", Turns());
+    public override InboxSummary DescribeForInbox() =>
+        new("damage-claim", "生态环境损害赔偿", $"{CaseNumber} {Liable}", PartyName, State.InChinese(), $"/damage-claims/{Id}", InboxEntries());
 
-    private Turn[] Turns() =>
+    private InboxEntry[] InboxEntries() =>
         State switch
         {
             Raised => [ByOfficers("初步核查")],

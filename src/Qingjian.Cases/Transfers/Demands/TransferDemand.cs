@@ -47,8 +47,8 @@ internal sealed class TransferDemand : Correspondence, IStateful<DemandState>
     public Refusal Forbids(string what) =>
         Refusal.Of("transfer-demanded", $"{Procuratorate}已提出建议移送的检察意见（{Number}），应当移送公安机关，不能{what}（{Article}）。");
 
-    public override Standing Standing() =>
-        new("transfer-demand", "检察意见", $"{Number} {PartyName}", Procuratorate, State.InChinese(), $"/transfer-demands/{Id}", Turns());
+    public override InboxSummary DescribeForInbox() =>
+        new("transfer-demand", "检察意见", $"{Number} {PartyName}", Procuratorate, State.InChinese(), $"/transfer-demands/{Id}", InboxEntries());
 
     public override string? BeforeClosing() =>
         State is DemandState.Open or DemandState.Met ? $"按检察意见移送公安机关，并回复{Procuratorate}（{Article}）" : null;
@@ -57,7 +57,7 @@ internal sealed class TransferDemand : Correspondence, IStateful<DemandState>
     public override Refusal? BeforeDeciding(Penalty? penalty) =>
         State == DemandState.Open && penalty is not { Fine: null } ? Forbids("先决定罚款或者不予处罚") : null;
 
-    private Turn[] Turns() =>
+    private InboxEntry[] InboxEntries() =>
         State switch
         {
             DemandState.Open =>

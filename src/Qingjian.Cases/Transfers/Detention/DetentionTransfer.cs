@@ -101,11 +101,11 @@ internal sealed class DetentionTransfer : Transfer, IStateful<DetentionState>
             _ => base.Shows(material),
         };
 
-    public override Standing Standing() => Standing(Type, "移送行政拘留", State.InChinese(), Turns());
+    public override InboxSummary DescribeForInbox() => DescribeForInbox(Type, "移送行政拘留", State.InChinese(), InboxEntries());
 
     public override string? BeforeClosing() => State is Refused or Detained or Returned ? null : $"办完行政拘留移送（现为“{State.InChinese()}”）";
 
-    private IEnumerable<Turn> Turns() =>
+    private IEnumerable<InboxEntry> InboxEntries() =>
         State switch
         {
             Proposed => [By(Permission.LegalReview, "法制审核")],

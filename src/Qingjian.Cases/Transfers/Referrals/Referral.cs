@@ -60,11 +60,11 @@ internal sealed class Referral : Transfer, IStateful<ReferralState>
             _ => base.Shows(material),
         };
 
-    public override Standing Standing() => Standing(Type, "移送其他机关", State.InChinese(), Turns());
+    public override InboxSummary DescribeForInbox() => DescribeForInbox(Type, "移送其他机关", State.InChinese(), InboxEntries());
 
     public override string? BeforeClosing() => State is Proposed or Approved or Delivered ? $"办完向{Recipient}的移送（现为“{State.InChinese()}”）" : null;
 
-    private IEnumerable<Turn> Turns() =>
+    private IEnumerable<InboxEntry> InboxEntries() =>
         State switch
         {
             Proposed => [By(Permission.DecideCases, "批准移送")],

@@ -40,7 +40,7 @@ internal sealed class ConcludedEvaluation : IStateful<EvaluationState>
             ? null
             : Refusal.OfCaller("evaluation-from-above", "这是上级作出的评估，交办和作废由作出评估的机关办理。");
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "evaluation",
             "效能评估",
@@ -48,7 +48,7 @@ internal sealed class ConcludedEvaluation : IStateful<EvaluationState>
             ConcludedByName,
             State.InChinese(),
             $"/evaluations/{Id}",
-            State == EvaluationState.Concluded ? [new Turn("交办改进事项", ConcludedAt) { Permission = Permission.ApproveReports, People = [ConcludedBy] }] : []
+            State == EvaluationState.Concluded ? [new InboxEntry("交办改进事项", ConcludedAt) { Permission = Permission.ApproveReports, People = [ConcludedBy] }] : []
         );
 }
 

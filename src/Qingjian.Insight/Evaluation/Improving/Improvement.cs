@@ -76,9 +76,9 @@ internal sealed class Improvement : IStateful<ImprovementState>
         : ByDivision.StartsWith(caller.Division, StringComparison.Ordinal) ? null
         : Refusal.OfCaller("improvement-from-above", "这是上级交办的改进事项，验收、调整和撤销由交办的机关办理。");
 
-    public Standing Standing() => new("improvement", "改进事项", Title, EvaluationTitle, State.InChinese(), $"/improvements/{Id}", Turns());
+    public InboxSummary DescribeForInbox() => new("improvement", "改进事项", Title, EvaluationTitle, State.InChinese(), $"/improvements/{Id}", InboxEntries());
 
-    private Turn[] Turns() =>
+    private InboxEntry[] InboxEntries() =>
         State switch
         {
             ImprovementState.Assigned =>
@@ -88,7 +88,7 @@ internal sealed class Improvement : IStateful<ImprovementState>
                     Permission = Permission.ReadReports,
                     People = [OwnerId],
                     Due = DueAt,
-                    Urges = true,
+                    EscalatesWhenDue = true,
                 },
                 new("催办", DueAt)
                 {
@@ -105,7 +105,7 @@ internal sealed class Improvement : IStateful<ImprovementState>
                 new("验收", ReportedAt ?? AssignedAt)
                 {
                     Permission = Permission.ApproveReports,
-                    In = ByDivision,
+                    Division = ByDivision,
                     Except = [OwnerId],
                 },
             ],

@@ -63,7 +63,7 @@ internal sealed class JointSession : IStateful<JointSessionState>, IShared
     /// <summary>Who took part, or has to see to something, reads it from any county.</summary>
     public void Share() => Guests = NameList.Of([.. Attendees.Select(each => each.PersonId), .. Motions.Select(each => each.OwnerId)]);
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "joint-session",
             "会商",
@@ -71,6 +71,6 @@ internal sealed class JointSession : IStateful<JointSessionState>, IShared
             Chair,
             State.InChinese(),
             $"/joint-sessions/{Id}",
-            State == JointSessionState.Open ? [new Turn("形成记录", HeldAt) { Permission = Permission.TriageClues, People = [ChairId] }] : []
+            State == JointSessionState.Open ? [new InboxEntry("形成记录", HeldAt) { Permission = Permission.TriageClues, People = [ChairId] }] : []
         );
 }

@@ -46,7 +46,7 @@ internal sealed class Resolution : IStateful<ResolutionState>, IShared
     public ResolutionState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "resolution",
             "议定事项",
@@ -57,12 +57,12 @@ internal sealed class Resolution : IStateful<ResolutionState>, IShared
             State == ResolutionState.Open
                 ?
                 [
-                    new Turn("报告完成", GivenAt)
+                    new InboxEntry("报告完成", GivenAt)
                     {
                         People = [OwnerId],
-                        In = OwnerPost,
+                        Division = OwnerPost,
                         Due = BeijingTime.EndOf(DueOn),
-                        Urges = true,
+                        EscalatesWhenDue = true,
                     },
                 ]
                 : []

@@ -57,7 +57,7 @@ internal sealed class Reward : IStateful<RewardState>
     public RewardState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "reward",
             "举报奖励",
@@ -65,6 +65,6 @@ internal sealed class Reward : IStateful<RewardState>
             ProposedByName,
             State.InChinese(),
             $"/rewards/{Id}",
-            State == RewardState.Proposed ? [new Turn("批准", ProposedAt) { Permission = Permission.ApproveFiling, Except = [ProposedBy] }] : []
+            State == RewardState.Proposed ? [new InboxEntry("批准", ProposedAt) { Permission = Permission.ApproveFiling, Except = [ProposedBy] }] : []
         );
 }

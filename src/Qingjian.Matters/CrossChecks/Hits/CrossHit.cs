@@ -77,6 +77,6 @@ internal sealed class CrossHit : IStateful<CrossHitState>
         return this;
     }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new("cross-hit", "碰撞结果", $"{Party} {Title}", "数据碰撞", State.InChinese(), Pages + Id, []) { EnterpriseId = EnterpriseId };
 }

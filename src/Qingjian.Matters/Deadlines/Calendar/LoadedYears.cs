@@ -7,14 +7,14 @@ namespace Qingjian.Matters.Deadlines.Calendar;
 internal sealed class LoadedYears(MainDatabase database, ILawInForce law, NodeNews news) : BackgroundService
 {
     public const string Topic = "calendar";
-    private readonly SemaphoreSlim turn = new(1);
+    private readonly SemaphoreSlim mutex = new(1);
     private readonly HashSet<string> taken = [];
 
     private sealed record Loading(string Id, int Year, bool Provisional, string Text);
 
     public async Task Take(CancellationToken ct)
     {
-        await turn.WaitAsync(ct);
+        await mutex.WaitAsync(ct);
         try
         {
             var published = law.Book.Calendar.Years.Where(year => !year.Provisional).Select(year => year.Year).ToHashSet();
@@ -31,7 +31,7 @@ internal sealed class LoadedYears(MainDatabase database, ILawInForce law, NodeNe
         }
         finally
         {
-            turn.Release();
+            mutex.Release();
         }
     }
 
@@ -39,7 +39,7 @@ internal sealed class LoadedYears(MainDatabase database, ILawInForce law, NodeNe
 
     public override void Dispose()
     {
-        turn.Dispose();
+        mutex.Dispose();
         base.Dispose();
     }
 }

@@ -8,7 +8,7 @@ namespace Qingjian.Matters.Handbook.Loading;
 internal sealed class LoadedStatutes(MainDatabase database, Statutes statutes, NodeNews news) : BackgroundService
 {
     private const string Topic = "statutes";
-    private readonly SemaphoreSlim turn = new(1);
+    private readonly SemaphoreSlim mutex = new(1);
     private List<string> taken = [];
 
     /// <summary>After an act was committed: it holds here at once, and in the other programs in a moment.</summary>
@@ -20,7 +20,7 @@ internal sealed class LoadedStatutes(MainDatabase database, Statutes statutes, N
 
     public async Task Take(CancellationToken ct)
     {
-        await turn.WaitAsync(ct);
+        await mutex.WaitAsync(ct);
         try
         {
             const string inUse = "FROM matters_statute_text WHERE state = 'InUse' AND first_day IS NOT NULL AND article_count > 0 ORDER BY confirmed_at, id";
@@ -52,7 +52,7 @@ internal sealed class LoadedStatutes(MainDatabase database, Statutes statutes, N
         }
         finally
         {
-            turn.Release();
+            mutex.Release();
         }
     }
 
@@ -60,7 +60,7 @@ internal sealed class LoadedStatutes(MainDatabase database, Statutes statutes, N
 
     public override void Dispose()
     {
-        turn.Dispose();
+        mutex.Dispose();
         base.Dispose();
     }
 

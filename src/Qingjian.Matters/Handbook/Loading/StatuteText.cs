@@ -59,7 +59,7 @@ internal sealed class StatuteText : IStateful<StatuteTextState>, IInstallationWi
     public StatuteTextState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "statute-text",
             "法规文本",
@@ -68,8 +68,8 @@ internal sealed class StatuteText : IStateful<StatuteTextState>, IInstallationWi
             State.InChinese(),
             $"/statute-texts/{Id}",
             State != StatuteTextState.Drafted ? []
-                : Faults().Count > 0 ? [new Turn("补全", EnteredAt) { Permission = Permission.ConfirmRules, People = [EnteredBy] }]
-                : [.. Confirming.Select(permission => new Turn("核对并启用", EnteredAt) { Permission = permission, Except = [EnteredBy] })]
+                : Faults().Count > 0 ? [new InboxEntry("补全", EnteredAt) { Permission = Permission.ConfirmRules, People = [EnteredBy] }]
+                : [.. Confirming.Select(permission => new InboxEntry("核对并启用", EnteredAt) { Permission = permission, Except = [EnteredBy] })]
         );
 
     /// <summary>Takes these articles, and notes who last had a hand in it.</summary>

@@ -43,7 +43,7 @@ internal sealed class SelfAudit : IStateful<AuditState>, IOfEnterprise
     public AuditState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "self-audit",
             "企业自查",
@@ -54,11 +54,11 @@ internal sealed class SelfAudit : IStateful<AuditState>, IOfEnterprise
             State == AuditState.Open
                 ?
                 [
-                    new Turn("登记整改", MadeAt)
+                    new InboxEntry("登记整改", MadeAt)
                     {
                         Permission = Permission.AnswerOrders,
                         Due = MendBy is { } day ? BeijingTime.EndOf(day) : null,
-                        Urges = true,
+                        EscalatesWhenDue = true,
                     },
                 ]
                 : []

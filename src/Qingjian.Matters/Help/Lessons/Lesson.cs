@@ -41,7 +41,7 @@ internal sealed class Lesson : IStateful<LessonState>, IOfEnterprise
     public LessonState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "lesson",
             "培训",
@@ -52,11 +52,11 @@ internal sealed class Lesson : IStateful<LessonState>, IOfEnterprise
             State == LessonState.Waiting
                 ?
                 [
-                    new Turn("确认已学", PublishedAt)
+                    new InboxEntry("确认已学", PublishedAt)
                     {
                         Permission = Permission.TakeLessons,
                         Due = DueAt,
-                        Urges = true,
+                        EscalatesWhenDue = true,
                     },
                 ]
                 : []

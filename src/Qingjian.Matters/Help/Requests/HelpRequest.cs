@@ -52,7 +52,7 @@ internal sealed class HelpRequest : IStateful<HelpState>, IOfEnterprise
     public HelpState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "help",
             "咨询帮扶",
@@ -64,20 +64,20 @@ internal sealed class HelpRequest : IStateful<HelpState>, IOfEnterprise
             {
                 HelpState.Waiting =>
                 [
-                    new Turn("答复", AskedAt)
+                    new InboxEntry("答复", AskedAt)
                     {
                         Permission = Permission.CheckOrders,
                         Due = DueAt,
-                        Urges = true,
+                        EscalatesWhenDue = true,
                     },
                 ],
                 HelpState.Agreed =>
                 [
-                    new Turn("登记帮扶", AskedAt)
+                    new InboxEntry("登记帮扶", AskedAt)
                     {
                         Permission = Permission.CheckOrders,
                         Due = Day is { } day ? BeijingTime.EndOf(day) : null,
-                        Urges = true,
+                        EscalatesWhenDue = true,
                     },
                 ],
                 _ => [],

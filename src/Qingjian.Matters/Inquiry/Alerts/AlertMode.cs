@@ -43,7 +43,7 @@ internal sealed class AlertMode : IStateful<AlertState>
     public AlertState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "alert-mode",
             "战时",
@@ -53,7 +53,7 @@ internal sealed class AlertMode : IStateful<AlertState>
             $"/alert-modes/{Id}",
             // A week on, somebody looks whether it still holds.
             State == AlertState.On
-                ? [new Turn("解除", BegunAt) { Permission = Permission.TriageClues, ShowsFrom = BegunAt.AddDays(7) }]
+                ? [new InboxEntry("解除", BegunAt) { Permission = Permission.TriageClues, ShowsFrom = BegunAt.AddDays(7) }]
                 : []
         );
 }

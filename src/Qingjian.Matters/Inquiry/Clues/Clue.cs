@@ -216,7 +216,7 @@ internal sealed class Clue : IStateful<ClueState>, INumbered, IHoldsFiles, IWith
             CallOff(work);
     }
 
-    Standing IStateful.Standing() =>
+    InboxSummary IStateful.DescribeForInbox() =>
         new(
             "clue",
             "线索",
@@ -230,7 +230,7 @@ internal sealed class Clue : IStateful<ClueState>, INumbered, IHoldsFiles, IWith
                 : RegisteredByName,
             State.InChinese(),
             $"/clues/{Id}",
-            [.. Turns()]
+            [.. InboxEntries()]
         )
         {
             EnterpriseId = EnterpriseId,
@@ -243,35 +243,35 @@ internal sealed class Clue : IStateful<ClueState>, INumbered, IHoldsFiles, IWith
             },
         };
 
-    private IEnumerable<Turn> Turns()
+    private IEnumerable<InboxEntry> InboxEntries()
     {
         if (Dispute is { Outcome: null } dispute && ClueStateMachine.Disputable.Contains(State))
-            yield return new Turn("指定管辖", dispute.At) { Permission = Permission.TriageClues, In = dispute.ArbiterDivision };
+            yield return new InboxEntry("指定管辖", dispute.At) { Permission = Permission.TriageClues, Division = dispute.ArbiterDivision };
         if (State is ClueState.Transferred && TransferOutcome is null)
-            yield return new Turn(TransferReceivedOn is null ? "登记签收" : "登记办理结果", ReviewedAt ?? RegisteredAt)
+            yield return new InboxEntry(TransferReceivedOn is null ? "登记签收" : "登记办理结果", ReviewedAt ?? RegisteredAt)
             {
                 Permission = Permission.TriageClues,
                 Due = (TransferReceivedOn is null ? TransferReceiptBy : TransferOutcomeBy) is { } day ? BeijingTime.EndOf(day) : null,
-                Urges = true,
+                EscalatesWhenDue = true,
             };
         // The inbox shows the first turn that fits, so the nearer limit leads.
-        foreach (var turn in FilingDue < AnswerBy ? Filing().Concat(Answer()) : Answer().Concat(Filing()))
-            yield return turn;
+        foreach (var entry in FilingDue < AnswerBy ? Filing().Concat(Answer()) : Answer().Concat(Filing()))
+            yield return entry;
     }
 
-    private IEnumerable<Turn> Answer()
+    private IEnumerable<InboxEntry> Answer()
     {
         if (AnsweredOn is null && AnswerBy is { } answerBy)
-            yield return new Turn(SourceCode == FromAbove ? "答复交办单位" : "函复移送单位", RegisteredAt)
+            yield return new InboxEntry(SourceCode == FromAbove ? "答复交办单位" : "函复移送单位", RegisteredAt)
             {
                 Permission = Permission.TriageClues,
                 Due = BeijingTime.EndOf(answerBy),
-                Urges = true,
+                EscalatesWhenDue = true,
             };
     }
 
     // Once a case is proposed, the next step is that of the case; but the filing clock goes on urging until the decision.
-    private IEnumerable<Turn> Filing()
+    private IEnumerable<InboxEntry> Filing()
     {
         if (!ClueStateMachine.FilingRuns(State, FilingDone))
             yield break;
@@ -281,7 +281,7 @@ internal sealed class Clue : IStateful<ClueState>, INumbered, IHoldsFiles, IWith
             (due, late) = (due < sendBy ? due : sendBy, late < sendBy ? late : sendBy);
         if (CaseId is null && State is ClueState.Registered or ClueState.Verified && OuterDueAt is { } outer)
             (due, late) = (due < outer ? due : outer, late < outer ? late : outer);
-        var triage = new Turn(Awaits.Step, FindingsAt ?? ReviewedAt ?? RegisteredAt, Awaits.Group) { Permission = Permission.TriageClues, Due = due };
+        var triage = new InboxEntry(Awaits.Step, FindingsAt ?? ReviewedAt ?? RegisteredAt, Awaits.Group) { Permission = Permission.TriageClues, Due = due };
         if (CaseId is null && State is ClueState.Registered or ClueState.Verified)
             yield return triage;
         if (CaseId is null && State is ClueState.Confirmed)

@@ -63,7 +63,7 @@ internal sealed class Inspection : IStateful<InspectionState>, INumbered, IHolds
     public string? SheetSha256 { get; set; }
 
     // It waits for nobody by itself: the task that it was begun for lies before the two officers.
-    Standing IStateful.Standing() =>
+    InboxSummary IStateful.DescribeForInbox() =>
         new("inspection", "笔录", $"{Number} {Target}", string.Join("、", Crew.Select(member => member.Name)), State.InChinese(), $"/inspections/{Id}");
 
     IEnumerable<string> IHoldsFiles.Files() => Signatures.Select(signature => signature.FileId).OfType<string>();

@@ -38,7 +38,7 @@ internal sealed class RemoteCheck : IStateful<RemoteState>, IWithdrawable
     public RemoteState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "remote-check",
             "非现场检查",
@@ -46,7 +46,7 @@ internal sealed class RemoteCheck : IStateful<RemoteState>, IWithdrawable
             BegunBy,
             State.InChinese(),
             $"/remote-checks/{Id}",
-            State == RemoteState.Looking ? [new Turn("作出结论", BegunAt) { Permission = Permission.Inspect }] : []
+            State == RemoteState.Looking ? [new InboxEntry("作出结论", BegunAt) { Permission = Permission.Inspect }] : []
         );
 }
 
@@ -83,7 +83,7 @@ internal sealed class MaterialRequest : IStateful<MaterialState>, IOfEnterprise
     public MaterialState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "material-request",
             "调取材料",
@@ -94,11 +94,11 @@ internal sealed class MaterialRequest : IStateful<MaterialState>, IOfEnterprise
             State == MaterialState.Asked
                 ?
                 [
-                    new Turn("提交材料", AskedAt)
+                    new InboxEntry("提交材料", AskedAt)
                     {
                         Permission = Permission.AnswerOrders,
                         Due = BeijingTime.EndOf(DueOn),
-                        Urges = true,
+                        EscalatesWhenDue = true,
                     },
                 ]
                 : []

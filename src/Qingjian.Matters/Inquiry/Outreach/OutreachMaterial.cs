@@ -51,7 +51,7 @@ internal sealed class OutreachMaterial : IStateful<OutreachMaterialState>, IInst
             ? null
             : Refusal.OfCaller("material-foreign", "这份材料由别的单位登记，可以使用，不能更改。");
 
-    public Standing Standing() => new("outreach-material", "普法材料", Title, MadeBy, State.InChinese(), $"/outreach-materials/{Id}");
+    public InboxSummary DescribeForInbox() => new("outreach-material", "普法材料", Title, MadeBy, State.InChinese(), $"/outreach-materials/{Id}");
 }
 
 /// <summary>A material that was used on a visit.</summary>

@@ -23,7 +23,7 @@ internal sealed record Companion(string PersonId, string Name, string Unit, stri
     public bool OwesNote() => Joining != Joining.Informed && Note is null;
 
     /// <summary>He is told of the task while it runs; whoever goes along says what he did once the officers were there.</summary>
-    public IEnumerable<Turn> Turns(FieldTask task, Turn step)
+    public IEnumerable<InboxEntry> InboxEntries(FieldTask task, InboxEntry step)
     {
         if (FromElsewhere)
             yield break;
@@ -31,14 +31,14 @@ internal sealed record Companion(string PersonId, string Name, string Unit, stri
         {
             Box = InboxBox.Copied,
             People = [PersonId],
-            In = Division,
+            Division = Division,
         };
         if (OwesNote() && task.ArrivedAt is { } since)
-            yield return new Turn("登记协同情况", since, WorkGroup.Other)
+            yield return new InboxEntry("登记协同情况", since, WorkGroup.Other)
             {
                 Permission = Permission.RegisterClues,
                 People = [PersonId],
-                In = Division,
+                Division = Division,
             };
     }
 }

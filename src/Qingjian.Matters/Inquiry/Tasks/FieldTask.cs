@@ -206,7 +206,7 @@ internal sealed class FieldTask : IStateful<TaskState>, INumbered, IShared, ITel
 
     string? ITellsOfTask.TaskTold() => FeedbackAt is null || State is TaskState.Accepted ? Id : null;
 
-    Standing IStateful.Standing() =>
+    InboxSummary IStateful.DescribeForInbox() =>
         new(
             "task",
             "任务",
@@ -214,7 +214,7 @@ internal sealed class FieldTask : IStateful<TaskState>, INumbered, IShared, ITel
             OuterLimit.Words(OuterChannel, OuterDueAt) ?? InitiatedUnit ?? InitiatedByName,
             State.InChinese(),
             $"/tasks/{Id}",
-            [.. Turns()]
+            [.. InboxEntries()]
         )
         {
             Group = State switch
@@ -232,12 +232,12 @@ internal sealed class FieldTask : IStateful<TaskState>, INumbered, IShared, ITel
         };
 
     // Who initiated it triages and checks, the unit sends two officers, these go there; nobody checks his own work.
-    private IEnumerable<Turn> Turns()
+    private IEnumerable<InboxEntry> InboxEntries()
     {
         if (WaitsFor is null)
             yield break;
         List<string> crew = [.. Crew.Select(member => member.PersonId)];
-        var step = new Turn(WaitsFor, StepSince) { Due = StepDue };
+        var step = new InboxEntry(WaitsFor, StepSince) { Due = StepDue };
         var mine = State switch
         {
             TaskState.Initiated => step with { Permission = Permission.TriageClues },
@@ -258,8 +258,8 @@ internal sealed class FieldTask : IStateful<TaskState>, INumbered, IShared, ITel
         {
             ShowsFrom = InInboxFrom(),
         };
-        foreach (var turn in Companions.SelectMany(each => each.Turns(this, step)))
-            yield return turn;
+        foreach (var entry in Companions.SelectMany(each => each.InboxEntries(this, step)))
+            yield return entry;
         // What stays undone climbs: to the head of enforcement when its time is over, to the leader at the next mark.
         if (Escalated >= 100)
             yield return step with

@@ -19,10 +19,10 @@ internal sealed class FillStepForm : EntityAction<FieldTask, FillStepForm.Reques
     ];
 
     private static bool LiesBefore(FieldTask task, Caller caller) =>
-        ((IStateful)task).Standing().Turns is [{ Permission: { } permission } turn, ..]
+        ((IStateful)task).DescribeForInbox().Entries is [{ Permission: { } permission } entry, ..]
         && caller.May(permission)
-        && !caller.IsAmong(turn.Except)
-        && (turn.People.Count == 0 || caller.IsAmong(turn.People));
+        && !caller.IsAmong(entry.Except)
+        && (entry.People.Count == 0 || caller.IsAmong(entry.People));
 
     public override Task<Refusal?> Guard(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
 

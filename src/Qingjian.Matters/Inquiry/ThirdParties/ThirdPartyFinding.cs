@@ -50,7 +50,7 @@ internal sealed class ThirdPartyFinding : IStateful<ThirdPartyFindingState>
     public ThirdPartyFindingState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() => new("third-party-finding", "第三方上报", Target, BodyName, State.InChinese(), $"/third-party-findings/{Id}");
+    public InboxSummary DescribeForInbox() => new("third-party-finding", "第三方上报", Target, BodyName, State.InChinese(), $"/third-party-findings/{Id}");
 }
 
 internal static class ThirdPartyFindingStateMachine

@@ -83,7 +83,7 @@ internal sealed class Notebook : IStateful<NotebookState>
     /// <summary>What it tells was done by its officer, whoever takes it in.</summary>
     public Doer Writer() => new(PersonId, PersonName, "执法人员");
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "notebook",
             "现场记录",
@@ -91,7 +91,7 @@ internal sealed class Notebook : IStateful<NotebookState>
             PersonName,
             State.InChinese(),
             $"/notebooks/{Id}",
-            State == NotebookState.Parked ? [new Turn("采用入卷", CompleteAt ?? HeardAt) { Permission = Permission.DispatchTasks }] : []
+            State == NotebookState.Parked ? [new InboxEntry("采用入卷", CompleteAt ?? HeardAt) { Permission = Permission.DispatchTasks }] : []
         )
         {
             Group = WorkGroup.Materials,

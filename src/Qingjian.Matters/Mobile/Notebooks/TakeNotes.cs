@@ -59,7 +59,7 @@ internal static class TakeNotes
         if (book.Count > before)
         {
             book.HeardAt = db.Now;
-            await db.Commit(act with { Title = $"{book.Standing().Title} 传来第 {before + 1} 至 {book.Count} 条记录" }, ct);
+            await db.Commit(act with { Title = $"{book.DescribeForInbox().Title} 传来第 {before + 1} 至 {book.Count} 条记录" }, ct);
             live.Raise("notebooks");
         }
         return TypedResults.Ok(new Answer(replies, await intake.Of(book, await intake.Arrive(book, ct), ct)));

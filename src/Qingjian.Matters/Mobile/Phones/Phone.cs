@@ -35,7 +35,7 @@ internal sealed class Phone : IStateful<PhoneState>
     public async Task<(string PersonId, string Name)> Owner(IPostHolders holders, CancellationToken ct) =>
         (await holders.Joined(ct)).GetValueOrDefault(PersonId, (PersonId, PersonName));
 
-    public Standing Standing() => new("phone", "执法手机", $"{PersonName}的{Name}", PersonName, State.InChinese(), $"/phones/{Id}");
+    public InboxSummary DescribeForInbox() => new("phone", "执法手机", $"{PersonName}的{Name}", PersonName, State.InChinese(), $"/phones/{Id}");
 
     /// <summary>Whether it made this signature (r and s, base64) over the text in UTF-8.</summary>
     public bool Signed(string text, string signature)

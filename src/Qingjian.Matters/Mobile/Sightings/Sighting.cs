@@ -95,36 +95,36 @@ internal sealed class Sighting : IStateful<SightingState>, IWithdrawable
     public SightingState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() =>
-        new("sighting", "现场发现", Target, PersonName, State.InChinese(), $"/sightings/{Id}", [.. Turns()])
+    public InboxSummary DescribeForInbox() =>
+        new("sighting", "现场发现", Target, PersonName, State.InChinese(), $"/sightings/{Id}", [.. InboxEntries()])
         {
             EnterpriseId = EnterpriseId,
             Matter = State == SightingState.Unapproved ? $"因{Urgency}当场检查" : null,
         };
 
-    private IEnumerable<Turn> Turns()
+    private IEnumerable<InboxEntry> InboxEntries()
     {
         string[] crew = [PersonId, SecondId ?? PersonId];
         if (State == SightingState.Unapproved)
         {
-            yield return new Turn("补办审批", ReportedAt, WorkGroup.Approve)
+            yield return new InboxEntry("补办审批", ReportedAt, WorkGroup.Approve)
             {
                 Permission = Permission.ApproveFiling,
                 Except = crew,
                 Due = DueAt,
-                Urges = true,
+                EscalatesWhenDue = true,
             };
-            yield return new Turn("提醒局领导审批", ReportedAt)
+            yield return new InboxEntry("提醒局领导审批", ReportedAt)
             {
                 Permission = Permission.DispatchTasks,
                 Due = DueAt,
-                Urges = true,
+                EscalatesWhenDue = true,
                 ShowsFrom = DueAt,
             };
         }
         if (State == SightingState.Approved && SecondChanged)
-            yield return new Turn("批准更正检查人员", DecidedAt ?? ReportedAt) { Permission = Permission.ApproveFiling, Except = crew };
+            yield return new InboxEntry("批准更正检查人员", DecidedAt ?? ReportedAt) { Permission = Permission.ApproveFiling, Except = crew };
         if (State == SightingState.Approved && EnterpriseId is null && !NeedsNoFile)
-            yield return new Turn("建立污染源档案", DecidedAt ?? ReportedAt) { Permission = Permission.Inspect, People = crew };
+            yield return new InboxEntry("建立污染源档案", DecidedAt ?? ReportedAt) { Permission = Permission.Inspect, People = crew };
     }
 }

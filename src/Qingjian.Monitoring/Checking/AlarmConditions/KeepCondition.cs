@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Checking.AlarmConditions;
 
 /// <summary>设置、修改、停用、启用报警条件. Each change keeps what the condition was before, and begins anew: what stood by the old words says nothing about the new
 /// ones.</summary>
-internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmTurn turn, LiveSignals live)
+internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmLock turn, LiveSignals live)
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Reason">Why.</param>

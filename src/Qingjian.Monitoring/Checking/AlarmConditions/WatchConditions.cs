@@ -13,7 +13,7 @@ internal sealed class WatchConditions(
     IServiceScopeFactory scopes,
     IReadings readings,
     IStations stations,
-    AlarmTurn turn,
+    AlarmLock turn,
     OwnLanes own,
     TimeProvider clock,
     ILogger<WatchConditions> log
@@ -53,7 +53,7 @@ internal sealed class NewestArrivals : Dictionary<string, Dictionary<PeriodKind,
 
 /// <summary>Looks again by the clock: momentary values, which no list of changes names, silences, and what only time moves.</summary>
 [Job("按时检查报警条件")]
-internal sealed class TickConditions(MonitoringDb db, FollowConditions follow, AlarmTurn turn) : IRecurring
+internal sealed class TickConditions(MonitoringDb db, FollowConditions follow, AlarmLock turn) : IRecurring
 {
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(30);
 
@@ -69,4 +69,4 @@ internal sealed class TickConditions(MonitoringDb db, FollowConditions follow, A
 }
 
 /// <summary>One looks at an outlet at a time.</summary>
-internal sealed class AlarmTurn(Node node, Leases leases) : LaneLock("alarm", node, leases);
+internal sealed class AlarmLock(Node node, Leases leases) : LaneLock("alarm", node, leases);

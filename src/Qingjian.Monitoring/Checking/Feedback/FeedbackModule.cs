@@ -14,7 +14,7 @@ internal static class FeedbackModule
             .AddScoped<UnvisitedMatters>()
             .AddScoped<IModelHits, ModelHits>()
             .AddScoped<LookTwice>()
-            .AddSingleton<TrialTurns>()
+            .AddSingleton<TrialLimiter>()
             .AddScoped<IModelThresholds, TryThresholds>()
             .AddScoped<IClueTrial, CompareClues>()
             .AddScoped<IDataset, HitSet>()

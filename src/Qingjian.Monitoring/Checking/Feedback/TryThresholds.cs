@@ -7,7 +7,7 @@ namespace Qingjian.Monitoring.Checking.Feedback;
 
 /// <summary>Runs a model again under other thresholds: over its findings, which tell what would be lost, and over a sample of all outlets, which tells what
 /// would be added. The caller's sight chooses both; the house's reckons them, as in the night.</summary>
-internal sealed class TryThresholds(MonitoringDb db, ISources sources, Rulebook book, TrialTurns turns, IServiceScopeFactory scopes) : IModelThresholds
+internal sealed class TryThresholds(MonitoringDb db, ISources sources, Rulebook book, TrialLimiter turns, IServiceScopeFactory scopes) : IModelThresholds
 {
     // Somebody waits for the answer. The trial of a draft looks at every outlet.
     private const int MostFindings = 50,

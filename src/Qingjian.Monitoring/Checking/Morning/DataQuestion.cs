@@ -56,7 +56,7 @@ internal sealed class DataQuestion : IStateful<DataQuestionState>, IOfEnterprise
     public DataQuestionState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "data-question",
             "数据问询",
@@ -67,11 +67,11 @@ internal sealed class DataQuestion : IStateful<DataQuestionState>, IOfEnterprise
             State == DataQuestionState.Asked
                 ?
                 [
-                    new Turn("答复问询", AskedAt)
+                    new InboxEntry("答复问询", AskedAt)
                     {
                         Permission = Permission.AnswerOrders,
                         Due = DueAt,
-                        Urges = true,
+                        EscalatesWhenDue = true,
                     },
                 ]
                 : []

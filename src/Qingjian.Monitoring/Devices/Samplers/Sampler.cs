@@ -129,22 +129,22 @@ internal sealed class Sample : IStateful<SampleState>, IOfEnterprise
     public IReadOnlyList<CustodyStep> Custody { get; set; } = [];
     public long Version { get; set; }
 
-    Standing IStateful.Standing() =>
-        new("sample", "留样", $"{Number} {EnterpriseName}", $"{OutletName} {VaseNo}号瓶", State.InChinese(), $"/samplers/{SamplerId}", [.. Turns()])
+    InboxSummary IStateful.DescribeForInbox() =>
+        new("sample", "留样", $"{Number} {EnterpriseName}", $"{OutletName} {VaseNo}号瓶", State.InChinese(), $"/samplers/{SamplerId}", [.. InboxEntries()])
         {
             Group = WorkGroup.Monitoring,
             Matter = State == SampleState.Full ? "自动留下的水样还没有取走" : $"自动留下的水样{State.InChinese()}",
         };
 
-    private IEnumerable<Turn> Turns()
+    private IEnumerable<InboxEntry> InboxEntries()
     {
         var held = Custody is [.., var last] ? last.At : SampledAt;
         if (State is SampleState.Full or SampleState.Expired)
-            yield return new Turn("取样", SampledAt) { Permission = Permission.CheckOrders, Due = KeepsUntil };
+            yield return new InboxEntry("取样", SampledAt) { Permission = Permission.CheckOrders, Due = KeepsUntil };
         if (State is SampleState.Taken)
-            yield return new Turn("送检", held) { Permission = Permission.CheckOrders, Due = KeepsUntil };
+            yield return new InboxEntry("送检", held) { Permission = Permission.CheckOrders, Due = KeepsUntil };
         if (State is SampleState.Received)
-            yield return new Turn("登记检测结果", held) { Permission = Permission.CheckOrders };
+            yield return new InboxEntry("登记检测结果", held) { Permission = Permission.CheckOrders };
     }
 }
 

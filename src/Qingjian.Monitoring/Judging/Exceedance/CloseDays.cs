@@ -17,12 +17,12 @@ internal sealed class JudgementOptions
 
 /// <summary>日终判定: when a natural day is over, judges the day mean of every outlet, also of those that sent nothing.</summary>
 [Job("日终判定")]
-internal sealed class CloseDays(MonitoringDb db, JudgeDays judge, WriteVerdicts write, JudgingTurn turn, IOptions<JudgementOptions> options, TimeProvider clock)
+internal sealed class CloseDays(MonitoringDb db, JudgeDays judge, WriteVerdicts write, JudgingLock judgingLock, IOptions<JudgementOptions> options, TimeProvider clock)
     : IRecurring
 {
     public async Task Run(CancellationToken ct)
     {
-        await using var mine = await turn.Take(db, ct);
+        await using var mine = await judgingLock.Take(db, ct);
         var last = BeijingTime.DayOf(clock.GetUtcNow() - options.Value.CloseDayAfter).AddDays(-1);
         var known = await db.States.AsNoTracking().FirstOrDefaultAsync(state => state.Key == JudgementState.ClosedDay, ct);
         var first =

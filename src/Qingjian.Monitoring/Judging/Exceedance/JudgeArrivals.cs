@@ -14,11 +14,11 @@ internal sealed class JudgeArrivals(
     IServiceScopeFactory scopes,
     IReadings readings,
     IStations stations,
-    JudgingTurn turn,
+    JudgingLock judgingLock,
     OwnLanes own,
     TimeProvider clock,
     ILogger<JudgeArrivals> log
-) : FollowArrivals(JudgementState.Cursor, TimeSpan.FromMilliseconds(200), turn, scopes, readings, stations, own, clock, log)
+) : FollowArrivals(JudgementState.Cursor, TimeSpan.FromMilliseconds(200), judgingLock, scopes, readings, stations, own, clock, log)
 {
     private const int ChangesAtOnce = 4_000;
 

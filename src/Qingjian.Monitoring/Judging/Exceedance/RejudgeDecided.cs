@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Judging.Exceedance;
 /// <summary>Judges the hours that people decided about anew: covered by a mark that begins or ceases to hold, or reviewed. Their day with them, once it was
 /// closed; of a furnace also the later hours that its accounts let come out differently.</summary>
 [StoredName("Qingjian.Monitoring.Exceedance.RejudgeDecided", Title = "重新判定受影响的数据")]
-internal sealed class RejudgeDecided(MonitoringDb db, JudgeDays judge, WriteVerdicts write, FurnaceSpread spread, JudgingTurn turn)
+internal sealed class RejudgeDecided(MonitoringDb db, JudgeDays judge, WriteVerdicts write, FurnaceSpread spread, JudgingLock judgingLock)
     : IHear<MarkAccepted>,
         IHear<MarkEnded>,
         IHear<HoursReviewed>,
@@ -38,7 +38,7 @@ internal sealed class RejudgeDecided(MonitoringDb db, JudgeDays judge, WriteVerd
 
     private async Task Again(string? markId, string outletId, DateTimeOffset fromAt, DateTimeOffset toAt, string why, CancellationToken ct)
     {
-        await using var mine = await turn.Take(db, ct);
+        await using var mine = await judgingLock.Take(db, ct);
         // A day that still goes on has no mean yet: it is judged with the others when it is over.
         var closed = await db.States.AsNoTracking().FirstOrDefaultAsync(state => state.Key == JudgementState.ClosedDay, ct) is { } known
             ? DateOnly.FromDayNumber((int)known.Value)

@@ -14,7 +14,7 @@ internal sealed class RejudgeOutages(
     OutageRecounts recounts,
     JudgeDays judge,
     WriteVerdicts write,
-    JudgingTurn turn
+    JudgingLock judgingLock
 ) : IRecurring
 {
     public const string Why = "按平台中断记录重新判定";
@@ -26,7 +26,7 @@ internal sealed class RejudgeOutages(
         for (var day = days[0]; QuarterOf(day) <= days[^1]; day = day.AddDays(1))
         {
             // The turn is taken for each day, so that arriving hours are judged in between.
-            await using var mine = await turn.Take(db, ct);
+            await using var mine = await judgingLock.Take(db, ct);
             if (day.DayNumber > await db.States.Where(state => state.Key == JudgementState.ClosedDay).Select(state => state.Value).FirstOrDefaultAsync(ct))
                 return;
             if (days.Contains(day))

@@ -49,7 +49,7 @@ internal sealed class DeviceFlag : IStateful<DeviceFlagState>, IOfEnterprise
             FoundAt = now,
         };
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "device-flag",
             "设备自定标记",
@@ -57,6 +57,6 @@ internal sealed class DeviceFlag : IStateful<DeviceFlagState>, IOfEnterprise
             LoggerName,
             State.InChinese(),
             $"/device-flags/{Id}",
-            State == DeviceFlagState.Unknown ? [new Turn("登记含义", FoundAt) { Permission = Permission.ManageMonitors }] : []
+            State == DeviceFlagState.Unknown ? [new InboxEntry("登记含义", FoundAt) { Permission = Permission.ManageMonitors }] : []
         );
 }

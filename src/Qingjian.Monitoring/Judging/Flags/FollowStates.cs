@@ -8,7 +8,7 @@ namespace Qingjian.Monitoring.Judging.Flags;
 
 /// <summary>Marks the states of p99101 in the last hours for which no hour value came after them, as at a plant that has stopped.</summary>
 [Job("按数采仪上报的工况作标记")]
-internal sealed class FollowStates(MonitoringDb db, IReadingStore store, IStations stations, MarkReportedStates states, JudgingTurn turn) : IRecurring
+internal sealed class FollowStates(MonitoringDb db, IReadingStore store, IStations stations, MarkReportedStates states, JudgingLock judgingLock) : IRecurring
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(30);
 
@@ -24,7 +24,7 @@ internal sealed class FollowStates(MonitoringDb db, IReadingStore store, IStatio
             var mns = store.ReadAll(PeriodKind.FacilityState, hour, hour + Hour).Where(NoticeFlags.ReportsState).Select(reading => reading.Mn).Distinct();
             foreach (var station in mns.Select(mn => stations.Find(mn)).OfType<Station>())
             {
-                await using var mine = await turn.Take(db, ct);
+                await using var mine = await judgingLock.Take(db, ct);
                 foreach (var binding in station.Bindings.Where(each => each.Holds(BeijingTime.DayOf(start))))
                     await states.Of(station, binding.OutletId, start, start.AddHours(1), ct);
                 db.ChangeTracker.Clear();

@@ -7,7 +7,7 @@ using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 namespace Qingjian.Monitoring.Judging.Flags;
 
 /// <summary>Looks at the flags of hours before they are judged: an unknown one goes to the engineers, and an operating state becomes a mark, so that no
-/// order is issued for an hour that is exempt. The caller holds the <see cref="JudgingTurn"/>.</summary>
+/// order is issued for an hour that is exempt. The caller holds the <see cref="JudgingLock"/>.</summary>
 internal sealed class NoticeFlags(
     MonitoringDb db,
     IReadingStore store,

@@ -83,8 +83,8 @@ internal sealed class Mark : IStateful<MarkState>, IOfEnterprise, ISequenced
     /// <summary>E.g. 7月1日08:00至7月1日10:30.</summary>
     public string Span => $"{BeijingTime.ClockOf(FromAt):M月d日HH:mm}至{BeijingTime.ClockOf(ToAt):M月d日HH:mm}";
 
-    Standing IStateful.Standing() =>
-        new("mark", "标记", $"{EnterpriseName} {Name}", $"{OutletName} {Span}", Word, $"/marks/{Id}", [.. Turns()])
+    InboxSummary IStateful.DescribeForInbox() =>
+        new("mark", "标记", $"{EnterpriseName} {Name}", $"{OutletName} {Span}", Word, $"/marks/{Id}", [.. InboxEntries()])
         {
             Group = WorkGroup.Monitoring,
             Matter = $"“{Name}”标记：{Word}",
@@ -96,12 +96,12 @@ internal sealed class Mark : IStateful<MarkState>, IOfEnterprise, ISequenced
         : WantsReview && Late ? "逾期补标"
         : State.InChinese();
 
-    private IEnumerable<Turn> Turns()
+    private IEnumerable<InboxEntry> InboxEntries()
     {
         if (WantsReview)
-            yield return new Turn("审核", MadeAt) { Permission = Permission.ReviewData };
+            yield return new InboxEntry("审核", MadeAt) { Permission = Permission.ReviewData };
         if (State == MarkState.Refused)
-            yield return new Turn("核对", EndedAt ?? MadeAt)
+            yield return new InboxEntry("核对", EndedAt ?? MadeAt)
             {
                 Permission = Permission.MarkData,
                 Box = InboxBox.Returned,

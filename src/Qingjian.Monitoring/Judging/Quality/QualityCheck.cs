@@ -58,7 +58,7 @@ internal sealed class QualityCheck : IStateful<QualityState>, IOfEnterprise
     public DateTimeOffset? TouchedTo { get; set; }
     public long Version { get; set; }
 
-    Standing IStateful.Standing() =>
+    InboxSummary IStateful.DescribeForInbox() =>
         new(
             "quality-check",
             "质控",
@@ -66,7 +66,7 @@ internal sealed class QualityCheck : IStateful<QualityState>, IOfEnterprise
             $"{OutletName} {Say}",
             State.InChinese(),
             $"/quality-checks/{Id}",
-            [.. State == QualityState.Waiting ? [new Turn("审核", MadeAt) { Permission = Permission.ReviewData }] : Array.Empty<Turn>()]
+            [.. State == QualityState.Waiting ? [new InboxEntry("审核", MadeAt) { Permission = Permission.ReviewData }] : Array.Empty<InboxEntry>()]
         )
         {
             Group = WorkGroup.Monitoring,

@@ -9,7 +9,7 @@ namespace Qingjian.Monitoring.Judging.Spans;
 /// stays. What changed since the last run is followed, however old the days are, and exactly the spans that hang on it are compared with what is kept: the
 /// order in which data came does not matter.</summary>
 [Job("多日累计判定")]
-internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue due, Rulebook book, JudgingTurn turn, LiveSignals live) : IRecurring
+internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue due, Rulebook book, JudgingLock judgingLock, LiveSignals live) : IRecurring
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(5);
 
@@ -63,7 +63,7 @@ internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue d
         {
             var to = from.AddDays(days - 1) < each.To ? from.AddDays(days - 1) : each.To;
             // New rules go over all the years; what arrives meanwhile is judged between two stretches.
-            await using var mine = await turn.Take(db, ct);
+            await using var mine = await judgingLock.Take(db, ct);
             await Compare(each with { From = from, To = to }, await spans.Of(from, to, each.EnterpriseId, each.Kinds, ct), ct);
         }
     }

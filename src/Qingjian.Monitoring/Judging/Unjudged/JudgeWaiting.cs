@@ -17,7 +17,7 @@ internal sealed class JudgeWaiting(
     NoticeFlags flags,
     JudgeDays judge,
     WriteVerdicts write,
-    JudgingTurn turn,
+    JudgingLock judgingLock,
     ISources sources,
     IStations stations,
     Rulebook book,
@@ -38,13 +38,13 @@ internal sealed class JudgeWaiting(
         var subjects = await find.Of(ids, ct);
         if (Bound(subjects) is { Count: > 0 } bound)
         {
-            await using var mine = await turn.Take(db, ct);
+            await using var mine = await judgingLock.Take(db, ct);
             await HandToOutlets(bound, ct);
             subjects = await find.Of(ids, ct);
         }
         foreach (var some in Ready(await WithFactors(subjects, ids, ct)).Chunk(OutletsAtOnce))
         {
-            await using var mine = await turn.Take(db, ct);
+            await using var mine = await judgingLock.Take(db, ct);
             await Judge(some, DaysAtOnce, ct);
         }
     }

@@ -54,7 +54,7 @@ internal sealed class DamagedBlock : IStateful<DamagedBlockState>, IInstallation
             ? Name
             : $"{BeijingTime.ClockOf(FromAt):yyyy年M月d日HH:mm}至{BeijingTime.ClockOf(ToAt):M月d日HH:mm}收到的{Packets:0条}原始报文（{Name}）";
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "damaged-block",
             "系统",
@@ -62,6 +62,6 @@ internal sealed class DamagedBlock : IStateful<DamagedBlockState>, IInstallation
             "系统自检",
             State.InChinese(),
             $"/damaged-blocks/{Id}",
-            State == DamagedBlockState.Found ? [new Turn("检查磁盘和备份", FoundAt) { Permission = Permission.ManageSettings }] : []
+            State == DamagedBlockState.Found ? [new InboxEntry("检查磁盘和备份", FoundAt) { Permission = Permission.ManageSettings }] : []
         );
 }

@@ -25,8 +25,8 @@ internal sealed class RecordDamage(
             raw.Blocks.Holding(first);
         if (!raw.Blocks.Damaged.Any() && !hours.All.Any())
             return;
-        await using var turn = await leases.TryTake("monitoring.damage", ct);
-        if (turn is null)
+        await using var lease = await leases.TryTake("monitoring.damage", ct);
+        if (lease is null)
             return;
         var known = (await Recorded.ToListAsync(ct)).Select(block => (block.Mn, block.Start)).ToHashSet();
         // Each is read once more, because it may have been put back since it was met.

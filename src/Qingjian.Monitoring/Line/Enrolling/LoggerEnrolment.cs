@@ -43,7 +43,7 @@ internal sealed class LoggerEnrolment : IStateful<LoggerEnrolmentState>, IInstal
 
     public void Assign(string? mn) => (Mn, SentAt, ConversationId, Trouble) = (mn, null, null, null);
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "logger-enrolment",
             "入网申请",
@@ -53,8 +53,8 @@ internal sealed class LoggerEnrolment : IStateful<LoggerEnrolmentState>, IInstal
             $"/logger-enrolments/{Id}",
             State switch
             {
-                LoggerEnrolmentState.Waiting => [new Turn("审核入网", AskedAt) { Permission = Permission.ManageMonitors }],
-                LoggerEnrolmentState.Assigned => [new Turn("跟进入网", AskedAt) { Permission = Permission.ManageMonitors }],
+                LoggerEnrolmentState.Waiting => [new InboxEntry("审核入网", AskedAt) { Permission = Permission.ManageMonitors }],
+                LoggerEnrolmentState.Assigned => [new InboxEntry("跟进入网", AskedAt) { Permission = Permission.ManageMonitors }],
                 _ => [],
             }
         );

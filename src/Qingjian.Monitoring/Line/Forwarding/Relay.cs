@@ -37,7 +37,7 @@ internal sealed class Relay : IStateful<RelayState>
 
     public TimeSpan Patience() => TimeSpan.FromSeconds(AnswerSeconds);
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "relay",
             "数据转发",
@@ -45,7 +45,7 @@ internal sealed class Relay : IStateful<RelayState>
             "",
             State.InChinese(),
             $"/relays/{Id}",
-            State == RelayState.Paused ? [new Turn("恢复转发", CreatedAt) { Permission = Permission.ManageMonitors }] : []
+            State == RelayState.Paused ? [new InboxEntry("恢复转发", CreatedAt) { Permission = Permission.ManageMonitors }] : []
         )
         {
             Group = WorkGroup.Monitoring,

@@ -50,7 +50,7 @@ internal sealed class Outage : IStateful<OutageState>, IInstallationWide
     /// <summary>Beginning and end as people read them.</summary>
     public string Times() => $"{BeijingTime.ClockOf(Since):yyyy年M月d日HH:mm}{(EndedAt is { } end ? $"至{BeijingTime.ClockOf(end):M月d日HH:mm}" : "起")}";
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "outage",
             "平台中断",
@@ -59,7 +59,7 @@ internal sealed class Outage : IStateful<OutageState>, IInstallationWide
             State.InChinese(),
             $"/outages/{Id}",
             this is { State: OutageState.Ours, EndedAt: null }
-                ? [new Turn(Cause == OutageCause.Entered ? "恢复后填写恢复时间" : "查明原因", Since) { Permission = Permission.ManageMonitors }]
+                ? [new InboxEntry(Cause == OutageCause.Entered ? "恢复后填写恢复时间" : "查明原因", Since) { Permission = Permission.ManageMonitors }]
                 : []
         );
 }

@@ -35,9 +35,9 @@ internal sealed class WatchOutages(
 
     public async Task Run(CancellationToken ct)
     {
-        await using var turn = await leases.TryTake("outages", ct);
+        await using var lease = await leases.TryTake("outages", ct);
         // A house that never had a packet misses none.
-        if (turn is null || !listening.IsKnown || links.All.Max(link => link.LastPacketAt) is not { } newest)
+        if (lease is null || !listening.IsKnown || links.All.Max(link => link.LastPacketAt) is not { } newest)
             return;
         // As it is stored: the finer instant would be later than the outage that began with it, and end it.
         var heard = DateTimeOffset.FromUnixTimeMilliseconds(newest.ToUnixTimeMilliseconds());

@@ -63,7 +63,7 @@ internal sealed class Card : IStateful<CardState>, IOfEnterprise
 
     public string Period => $"{Year}年第{Quarter}季度";
 
-    Standing IStateful.Standing() =>
+    InboxSummary IStateful.DescribeForInbox() =>
         new(
             "card",
             "黄红牌",
@@ -71,7 +71,7 @@ internal sealed class Card : IStateful<CardState>, IOfEnterprise
             $"{Period}{(Preview ? "（预测算）" : "")}",
             State.InChinese(),
             $"/cards/{Id}",
-            [.. Turns()]
+            [.. InboxEntries()]
         )
         {
             Group = WorkGroup.Monitoring,
@@ -79,16 +79,16 @@ internal sealed class Card : IStateful<CardState>, IOfEnterprise
         };
 
     // A preview is only to look at; whoever may order correction verifies it when it is due.
-    private IEnumerable<Turn> Turns()
+    private IEnumerable<InboxEntry> InboxEntries()
     {
         if (State == CardState.Candidate && !Preview)
-            yield return new Turn("审定", CreatedAt) { Permission = Permission.DecideCases };
+            yield return new InboxEntry("审定", CreatedAt) { Permission = Permission.DecideCases };
         if (State == CardState.Approved)
-            yield return new Turn("公布", CreatedAt) { Permission = Permission.Publish };
+            yield return new InboxEntry("公布", CreatedAt) { Permission = Permission.Publish };
         if (State == CardState.Published && CorrectionDue is null)
-            yield return new Turn("责令整改", PublishedAt ?? CreatedAt) { Permission = Permission.CheckOrders };
+            yield return new InboxEntry("责令整改", PublishedAt ?? CreatedAt) { Permission = Permission.CheckOrders };
         if (State == CardState.Published && CorrectionDue is { } due)
-            yield return new Turn("核查整改", BeijingTime.StartOf(due)) { Permission = Permission.CheckOrders, ShowsFrom = BeijingTime.StartOf(due) };
+            yield return new InboxEntry("核查整改", BeijingTime.StartOf(due)) { Permission = Permission.CheckOrders, ShowsFrom = BeijingTime.StartOf(due) };
     }
 }
 

@@ -127,8 +127,8 @@ internal sealed class SupervisionOrder : IStateful<OrderState>, INumbered, IOfEn
     /// <summary>Verdicts that still stand.</summary>
     public IReadOnlyList<Occurrence> Standing => [.. Occurrences.Where(each => each.Withdrawn is null)];
 
-    Standing IStateful.Standing() =>
-        new("order", "督办", $"{Number} {EnterpriseName}", Title, State.InChinese(), $"/orders/{Id}", [.. Turns()])
+    InboxSummary IStateful.DescribeForInbox() =>
+        new("order", "督办", $"{Number} {EnterpriseName}", Title, State.InChinese(), $"/orders/{Id}", [.. InboxEntries()])
         {
             Group = WorkGroup.Monitoring,
             Matter = Title,
@@ -137,11 +137,11 @@ internal sealed class SupervisionOrder : IStateful<OrderState>, INumbered, IOfEn
         };
 
     // The enterprise answers, an officer checks; who lets time pass is urged by both boxes.
-    private IEnumerable<Turn> Turns()
+    private IEnumerable<InboxEntry> InboxEntries()
     {
         var (answer, check) = (
-            new Turn("反馈", IssuedAt) { Permission = Permission.AnswerOrders, Due = DueAt },
-            new Turn("核查", AnsweredAt ?? IssuedAt) { Permission = Permission.CheckOrders, Due = CheckDueAt }
+            new InboxEntry("反馈", IssuedAt) { Permission = Permission.AnswerOrders, Due = DueAt },
+            new InboxEntry("核查", AnsweredAt ?? IssuedAt) { Permission = Permission.CheckOrders, Due = CheckDueAt }
         );
         switch (State)
         {

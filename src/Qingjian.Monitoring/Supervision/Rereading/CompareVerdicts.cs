@@ -13,7 +13,7 @@ internal sealed class CompareVerdicts(
     NoticeFlags notice,
     JudgeDays judge,
     WriteVerdicts write,
-    JudgingTurn turn,
+    JudgingLock judgingLock,
     ISources sources,
     Rulebook book,
     Workflow<VerdictChange> workflow
@@ -58,7 +58,7 @@ internal sealed class CompareVerdicts(
                 .ToListAsync(ct)
         )
         {
-            await using var mine = await turn.Take(db, ct);
+            await using var mine = await judgingLock.Take(db, ct);
             var closed = await db.States.AnyAsync(state => state.Key == JudgementState.ClosedDay && state.Value >= day.DayNumber, ct);
             JudgeDays.Wanted[] wanted = [new(row.OutletId, day, row.Hours, closed)];
             await notice.In(wanted, ct);

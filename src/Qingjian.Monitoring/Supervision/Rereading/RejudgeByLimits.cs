@@ -16,7 +16,7 @@ internal sealed class RejudgeByLimits(
     WriteVerdicts write,
     NoteUnjudged note,
     CompareVerdicts compare,
-    JudgingTurn turn
+    JudgingLock judgingLock
 )
 {
     private const string Why = "限值变更后重新判定";
@@ -41,7 +41,7 @@ internal sealed class RejudgeByLimits(
 
     private async Task<int> Month(string outletId, List<DateOnly> days, bool changed, CancellationToken ct)
     {
-        await using var mine = await turn.Take(db, ct);
+        await using var mine = await judgingLock.Take(db, ct);
         var stored = (await Stored(outletId, days, ct)).Where(row => days.Contains(DayOf(row))).ToLookup(DayOf);
         if (stored.Count == 0)
             return 0;

@@ -42,7 +42,7 @@ internal sealed class VerdictChange : IStateful<VerdictChangeState>, IOfEnterpri
     public long Version { get; set; }
 
     // An order may have become a case, so the enforcement officers see it too.
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "verdict-change",
             "判定变更",
@@ -50,7 +50,7 @@ internal sealed class VerdictChange : IStateful<VerdictChangeState>, IOfEnterpri
             OutletName,
             State.InChinese(),
             $"/verdict-changes/{Id}",
-            State == VerdictChangeState.Open ? [new Turn("复核", FoundAt) { Permission = Orders.Count > 0 ? Permission.CheckOrders : Permission.ReviewData }] : []
+            State == VerdictChangeState.Open ? [new InboxEntry("复核", FoundAt) { Permission = Orders.Count > 0 ? Permission.CheckOrders : Permission.ReviewData }] : []
         )
         {
             Matter = Summary,

@@ -27,7 +27,7 @@ internal sealed partial class WatchClockHold(
     // Earlier versions stored no time. Their last audit record tells only when somebody last did something, and they may have run long after that.
     private static readonly TimeSpan MostAfterLastRecord = TimeSpan.FromDays(60);
 
-    private readonly SemaphoreSlim turn = new(1, 1);
+    private readonly SemaphoreSlim mutex = new(1, 1);
     private long confirmations;
     private long? storedAt;
     private bool holdIsRecorded;
@@ -59,7 +59,7 @@ internal sealed partial class WatchClockHold(
     /// <summary>One look. What cannot be written now is written at a later one.</summary>
     public async Task Look(CancellationToken ct)
     {
-        await turn.WaitAsync(ct);
+        await mutex.WaitAsync(ct);
         try
         {
             await Begin(ct);
@@ -78,7 +78,7 @@ internal sealed partial class WatchClockHold(
         }
         finally
         {
-            turn.Release();
+            mutex.Release();
         }
     }
 

@@ -106,7 +106,7 @@ internal sealed class AskCorrection(
             ObjectType = tried.Standing.ObjectType,
             ObjectId = request.ObjectId,
             Kind = run.Word,
-            Title = tried.Standing.TrailTitle ?? tried.Standing.Title,
+            Title = tried.Standing.AuditTitle ?? tried.Standing.Title,
             Path = tried.Standing.Path,
             Purpose = request.Purpose,
             Summary = request.Purpose == CorrectionPurpose.Withdraw ? $"撤回{run.Word}" : $"更正{labels}",

@@ -129,7 +129,7 @@ internal sealed class Correction : IStateful<CorrectionState>
 
     public bool LiesBefore(Caller caller) => !IsAskedBy(caller) && Approvers().Any(caller.May);
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "correction",
             "更正撤回",
@@ -138,7 +138,7 @@ internal sealed class Correction : IStateful<CorrectionState>
             State.InChinese(),
             $"/corrections/{Id}",
             State == CorrectionState.Waiting
-                ? [.. Approvers().Select(permission => new Turn($"批准{Purpose.InChinese()}", AskedAt) { Permission = permission, Except = [AskedById] })]
+                ? [.. Approvers().Select(permission => new InboxEntry($"批准{Purpose.InChinese()}", AskedAt) { Permission = permission, Except = [AskedById] })]
                 : []
         );
 

@@ -29,7 +29,7 @@ internal sealed record CorrectionWish(
 }
 
 /// <summary>A correction that was made on the tracked rows, and is not committed.</summary>
-internal sealed record TriedCorrection(CorrectionRun Run, Standing Standing, string Division, string State, long Version, string Line, bool Secret);
+internal sealed record TriedCorrection(CorrectionRun Run, InboxSummary Standing, string Division, string State, long Version, string Line, bool Secret);
 
 /// <summary>The corrections of one kind of thing, for code that serves all kinds.</summary>
 internal interface ICorrectionKind
@@ -105,8 +105,8 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
             fields.Add(new(field.Key, field.Label, field.Input, value, shown, !formField.Optional, formField.MaxLength, choices, formField.Picker) { Of = field.Part?.Of });
         }
         var begun = await db.Set<Step>().AsNoTracking().Where(step => step.ObjectId == id).OrderBy(step => step.Position).FirstOrDefaultAsync(ct);
-        var standing = entity.Standing();
-        return offer with { Thing = new(stateMachine!.Label, standing.Title, standing.State, standing.Path, entity.Version, begun?.PersonName, begun?.At, fields) };
+        var summary = entity.DescribeForInbox();
+        return offer with { Thing = new(stateMachine!.Label, summary.Title, summary.State, summary.Path, entity.Version, begun?.PersonName, begun?.At, fields) };
     }
 
     public async Task<string?> Stale(IServiceProvider services, Correction request, CancellationToken ct)
@@ -137,7 +137,7 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
         var asker = approved ? Caller.System : caller;
         if (Bar(entity, asker) is { } bar)
             return Refusal.Of("correction-barred", bar);
-        var (standing, division, state, version) = (entity.Standing(), entity.Division, $"{stateMachine!.StateOf(entity)}", entity.Version);
+        var (summary, division, state, version) = (entity.DescribeForInbox(), entity.Division, $"{stateMachine!.StateOf(entity)}", entity.Version);
         var run = new CorrectionRun(id, services, wish.Declined, ct)
         {
             Reason = UserInput.Text(wish.Reason),
@@ -158,7 +158,7 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
         if (papers > 0)
             correction.NoteUnchanged("已出具的文书", $"{papers}份文书保持原样，不会改写");
         correction.NoteUnchanged("编号和办理记录", withdraws ? "编号不再使用；原记录保留，随时可查" : "编号照旧；原来的内容留在办理记录里");
-        return new TriedCorrection(run, standing, division, state, version, correction.Line(), correction.Secrets.Count > 0);
+        return new TriedCorrection(run, summary, division, state, version, correction.Line(), correction.Secrets.Count > 0);
     }
 
     // The parts are made anew each time, so each may hold its new value.

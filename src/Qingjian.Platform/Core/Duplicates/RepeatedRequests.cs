@@ -35,7 +35,7 @@ public static class RepeatedRequests
         var (services, ct) = (http.RequestServices, http.RequestAborted);
         var secret = await DigestRequest(http.Request, key, ct);
         var (id, database) = (Convert.ToHexStringLower(SHA256.HashData(secret)), services.GetRequiredService<MainDatabase>());
-        await using var turn = await services.GetRequiredService<Leases>().Take($"request {id}", ct, forReading: true);
+        await using var lease = await services.GetRequiredService<Leases>().Take($"request {id}", ct, forReading: true);
         const string find = "SELECT answer FROM platform_sent_request WHERE id = @p0";
         if (await database.Rows(find, row => row.IsDBNull(0) ? null : row.GetString(0), ct, id) is [var stored])
         {

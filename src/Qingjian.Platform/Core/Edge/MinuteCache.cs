@@ -18,8 +18,8 @@ public sealed class MinuteCache<T>(TimeProvider clock)
     public async Task<T> Of(string key, Func<Task<T>> work, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(work);
-        var turn = turns.GetOrAdd(key, _ => new(1));
-        await turn.WaitAsync(ct);
+        var mutex = turns.GetOrAdd(key, _ => new(1));
+        await mutex.WaitAsync(ct);
         try
         {
             var now = clock.GetUtcNow();
@@ -29,7 +29,7 @@ public sealed class MinuteCache<T>(TimeProvider clock)
         }
         finally
         {
-            turn.Release();
+            mutex.Release();
         }
     }
 }

@@ -33,7 +33,7 @@ public sealed class EntityLine
 /// <param name="DueAt">When it is due, or null.</param>
 /// <param name="Path">Its page in the console.</param>
 /// <param name="People">Ids of those whose turn it is.</param>
-public sealed record NamedTurn(
+public sealed record NamedInboxEntry(
     string Id,
     string Kind,
     string Title,
@@ -65,7 +65,7 @@ public static class AllEntities
     }
 
     /// <summary>The steps of the caller's area that wait for one of some people by name, those due first.</summary>
-    public static async Task<IReadOnlyList<NamedTurn>> WaitingFor(this ModuleDb db, IReadOnlyList<string> people, CancellationToken ct)
+    public static async Task<IReadOnlyList<NamedInboxEntry>> WaitingFor(this ModuleDb db, IReadOnlyList<string> people, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(db);
         var (area, marks) = (db.Caller.Division, people.Select(person => NameList.Of([person])).ToList());
@@ -78,7 +78,7 @@ public static class AllEntities
             .. rows.OrderBy(row => row.DueAt ?? DateTimeOffset.MaxValue)
                 .ThenBy(row => row.ObjectId, StringComparer.Ordinal)
                 .DistinctBy(row => row.ObjectId)
-                .Select(row => new NamedTurn(row.ObjectId, row.Kind, row.Title, row.Step, row.Since, row.DueAt, row.Path, NameList.In(row.People))),
+                .Select(row => new NamedInboxEntry(row.ObjectId, row.Kind, row.Title, row.Step, row.Since, row.DueAt, row.Path, NameList.In(row.People))),
         ];
     }
 

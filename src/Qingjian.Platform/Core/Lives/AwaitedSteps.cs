@@ -5,10 +5,10 @@ namespace Qingjian.Platform.Lives;
 /// <summary>Finds entities by their stored inbox items, without reading the entities themselves.</summary>
 public static class AwaitedSteps
 {
-    /// <summary>Ids of the entities of a type that have a <see cref="Turn"/> with this text, whoever is to take it.</summary>
+    /// <summary>Ids of the entities of a type that have a <see cref="InboxEntry"/> with this text, whoever is to take it.</summary>
     public static IQueryable<string> Awaiting(this ModuleDb db, string type, string step)
     {
         ArgumentNullException.ThrowIfNull(db);
-        return db.Set<TurnRow>().Where(turn => turn.ObjectType == type && turn.Step == step).Select(turn => turn.ObjectId);
+        return db.Set<TurnRow>().Where(entry => entry.ObjectType == type && entry.Step == step).Select(entry => entry.ObjectId);
     }
 }

@@ -31,7 +31,7 @@ public sealed record EntityDetails<TRow>(TRow Thing, long Version, IReadOnlyList
                                 await workflow.Papers(entity, ct)
                             )
                             {
-                                Running = runs?.Invoke(entity) ?? entity.Standing().Turns.Any(turn => turn.Due is not null),
+                                Running = runs?.Invoke(entity) ?? entity.DescribeForInbox().Entries.Any(entry => entry.Due is not null),
                             }
                         )
                         : Problems.NotFound()

@@ -12,7 +12,7 @@ public interface IStateful : IScoped, IVersioned
     string Id { get; }
 
     /// <summary>Whose turn it is now, worked out from the row alone. Written beside the thing at each commit; the inbox reads it there.</summary>
-    Standing Standing();
+    InboxSummary DescribeForInbox();
 }
 
 /// <summary>The same with the states it can be in.</summary>

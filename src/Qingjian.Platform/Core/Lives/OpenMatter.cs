@@ -53,7 +53,7 @@ public static class OpenMatters
             return
             [
                 .. waiting
-                    .Values.Select(turns => turns.OrderByDescending(row => row.IsFor(db.Caller)).ThenBy(row => row.Ordinal).First())
+                    .Values.Select(entries => entries.OrderByDescending(row => row.IsFor(db.Caller)).ThenBy(row => row.Ordinal).First())
                     .OrderBy(row => row.DueAt ?? DateTimeOffset.MaxValue)
                     .ThenBy(row => row.Since)
                     .Select(row => new OpenMatter(

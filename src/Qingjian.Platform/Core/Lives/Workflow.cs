@@ -357,8 +357,8 @@ public sealed partial class Workflow<T>
         if (!to.Equals(from))
             stateMachine.Entered?.Invoke(services, entity, work.Now);
         var line = work.Act.Title;
-        var standing = entity.Standing();
-        work.Say($"{standing.TrailTitle ?? standing.Title} {line}");
+        var summary = entity.DescribeForInbox();
+        work.Say($"{summary.AuditTitle ?? summary.Title} {line}");
         db.Note(work.Act, from, to, work.Sha256, work.Path, work.Detail, line, declared: true);
     }
 

@@ -32,7 +32,7 @@ public static class WorkflowsModule
             .AddSingleton(EntityLookup.CreateFor(stateMachine))
             .AddSingleton<IManyActs>(new ManyActs<T>(stateMachine))
             .AddSingleton(new RowActions(typeof(T), new ManyActs<T>(stateMachine).Duties))
-            .AddSingleton(new TurnsOf((scope, ct) => WriteMissingTurns.Turns<T>(scope.GetRequiredService<TDb>(), ct)));
+            .AddSingleton(new InboxEntriesOf((scope, ct) => WriteMissingTurns.Turns<T>(scope.GetRequiredService<TDb>(), ct)));
         return services.AddScoped(scope => new Workflow<T>(
             scope.GetRequiredService<TDb>(),
             stateMachine,

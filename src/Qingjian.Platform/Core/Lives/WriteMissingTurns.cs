@@ -3,10 +3,10 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Lives;
 
 /// <summary>Turns of one kind of thing, for those stored without.</summary>
-internal sealed record TurnsOf(Func<IServiceProvider, CancellationToken, Task> Write);
+internal sealed record InboxEntriesOf(Func<IServiceProvider, CancellationToken, Task> Write);
 
 /// <summary>Writes the inbox items that are missing. Where none is, it costs one look at an index for each kind of entity.</summary>
-internal sealed class WriteMissingTurns(IEnumerable<TurnsOf> kinds, IServiceProvider scope) : IDataMigration
+internal sealed class WriteMissingTurns(IEnumerable<InboxEntriesOf> kinds, IServiceProvider scope) : IDataMigration
 {
     private const int AtOnce = 500,
         HeadlineDays = 90;
@@ -55,7 +55,7 @@ internal sealed class WriteMissingTurns(IEnumerable<TurnsOf> kinds, IServiceProv
                 .Where(entity => lacking.Contains(entity.Id))
                 .OrderBy(entity => entity.Id)
                 .Take(AtOnce)
-                .ToDictionaryAsync(entity => entity.Id, entity => entity.Standing(), ct);
+                .ToDictionaryAsync(entity => entity.Id, entity => entity.DescribeForInbox(), ct);
             if (some.Count == 0)
                 return;
             var ids = some.Keys.ToList();

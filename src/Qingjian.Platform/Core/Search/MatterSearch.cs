@@ -44,13 +44,13 @@ internal sealed class MatterSearch(
         var readable = kinds.For(db.Caller).ToDictionary(kind => kind.List.Thing.Name);
         var (candidates, cut) = await CandidatesFor(words, ending, [.. readable.Keys, nameof(Paper)], looked, ct);
         var byKind = candidates.ToLookup(each => each.Thing, each => each.Id);
-        var turns = await Turns([.. candidates.Where(each => each.Thing != nameof(Paper)).Select(each => each.Id).Distinct()], ct);
+        var entries = await Turns([.. candidates.Where(each => each.Thing != nameof(Paper)).Select(each => each.Id).Distinct()], ct);
         var found = new HashSet<string>();
         foreach (var some in byKind.Where(some => readable.ContainsKey(some.Key)))
-            found.UnionWith(await Confirmed(readable[some.Key], [.. some], words, turns, ct));
+            found.UnionWith(await Confirmed(readable[some.Key], [.. some], words, entries, ct));
 
         var fit = candidates.GroupBy(each => each.Id).ToDictionary(same => same.Key, same => Fit(same.SelectMany(each => each.Words.Split('\n')), ending));
-        var entities = turns.Where(rows => found.Contains(rows.Key) && readable.Values.Any(kind => kind.Life?.Type == rows.First().ObjectType)).ToList();
+        var entities = entries.Where(rows => found.Contains(rows.Key) && readable.Values.Any(kind => kind.Life?.Type == rows.First().ObjectType)).ToList();
         var first = entities
             .OrderByDescending(rows => fit[rows.Key])
             .ThenByDescending(rows => rows.Any(row => row.Box == InboxBox.Todo))
@@ -109,7 +109,7 @@ internal sealed class MatterSearch(
 
     // Each word stands in a field that the list searches, or in the title. 12345 扬尘 asks for where a matter came from too; one word alone would so find
     // every matter of a kind.
-    private async Task<List<string>> Confirmed(SearchedKind kind, List<string> ids, string[] words, ILookup<string, TurnRow> turns, CancellationToken ct)
+    private async Task<List<string>> Confirmed(SearchedKind kind, List<string> ids, string[] words, ILookup<string, TurnRow> entries, CancellationToken ct)
     {
         var asked = false;
         foreach (var word in words)
@@ -117,7 +117,7 @@ internal sealed class MatterSearch(
             var titled = ids.FindAll(id =>
                 Official
                 && kind.Life is not null
-                && turns[id].Any(row => row.Ordinal == 0 && new ListQuery(word).Says(words.Length > 1 ? row.Texts() : row.Texts()[..2]))
+                && entries[id].Any(row => row.Ordinal == 0 && new ListQuery(word).Says(words.Length > 1 ? row.Texts() : row.Texts()[..2]))
             );
             asked |= titled.Count == 0;
             ids = titled.Count == ids.Count ? ids : [.. titled, .. await kind.List.Among([.. ids.Except(titled)], word, services, ct)];
@@ -186,11 +186,11 @@ internal sealed class MatterSearch(
         return [.. all.Select(rows => hits.GetValueOrDefault(rows.Key)).OfType<MatterHit>()];
     }
 
-    private MatterHit Hit(SearchedKind kind, DescribedRow row, IGrouping<string, TurnRow> turns)
+    private MatterHit Hit(SearchedKind kind, DescribedRow row, IGrouping<string, TurnRow> entries)
     {
-        var entity = turns.First(turn => turn.Ordinal == 0);
-        var his = turns.Where(turn => turn.Ordinal != 0 && turn.IsFor(db.Caller)).MinBy(turn => turn.Ordinal);
-        var next = turns.Where(turn => turn.Box == InboxBox.Todo && (Official || turn.IsFor(db.Caller))).MinBy(turn => turn.Ordinal);
+        var entity = entries.First(entry => entry.Ordinal == 0);
+        var his = entries.Where(entry => entry.Ordinal != 0 && entry.IsFor(db.Caller)).MinBy(entry => entry.Ordinal);
+        var next = entries.Where(entry => entry.Box == InboxBox.Todo && (Official || entry.IsFor(db.Caller))).MinBy(entry => entry.Ordinal);
         var title = Official ? entity.Title : string.Join(' ', row.Facts.Take(3).Select(fact => fact.Text));
         return new(row.Id, kind.Life!.Word, title, row.Numbers, entity.State, (Official ? null : his?.Path) ?? entity.Path, row.Facts)
         {

@@ -27,7 +27,7 @@ internal sealed class Change
     internal bool IsKnown => Areas.Count > 0 && Ids.Count <= MostIds;
 
     /// <summary>Notes a commit that is about to be saved.</summary>
-    public void Add(ModuleDb db, IReadOnlyList<EntityEntry> changed, IEnumerable<string> actedOn, IReadOnlyList<TurnRow> turns)
+    public void Add(ModuleDb db, IReadOnlyList<EntityEntry> changed, IEnumerable<string> actedOn, IReadOnlyList<TurnRow> entries)
     {
         Ids.UnionWith(actedOn.TakeWhile(_ => Ids.Count <= MostIds));
         foreach (var entry in changed.TakeWhile(_ => Ids.Count <= MostIds))
@@ -37,12 +37,12 @@ internal sealed class Change
         // An act may change only what hangs on its thing.
         foreach (var entry in db.ChangeTracker.Entries<IStateful>().Where(each => each.State == EntityState.Unchanged && Ids.Contains(each.Entity.Id)))
             Add(entry);
-        foreach (var turn in turns)
+        foreach (var inboxEntry in entries)
         {
-            var before = db.Entry(turn) is { State: EntityState.Modified } entry ? (TurnRow)entry.OriginalValues.ToObject() : turn;
-            Removes |= before.EnterpriseId != turn.EnterpriseId;
+            var before = db.Entry(inboxEntry) is { State: EntityState.Modified } entry ? (TurnRow)entry.OriginalValues.ToObject() : inboxEntry;
+            Removes |= before.EnterpriseId != inboxEntry.EnterpriseId;
             Turns.UnionWith(
-                from row in new[] { before, turn }
+                from row in new[] { before, inboxEntry }
                 where row.Box != InboxBox.Done
                 select new Addressee(row.Division, row.EnterpriseId, row.Duty, row.People, row.Roles, row.OrganisationId)
             );

@@ -128,10 +128,10 @@ public abstract partial class ModuleDb
         }
         lines.AddRange(steps);
         lines.AddRange(await CaseSeal.Spread(this, acts, ct));
-        var turns = await WorkflowRecords.Turns(this, stateful, now, ct);
-        lines.AddRange(turns);
-        lines.AddRange(await SearchRow.Of(this, changed, turns, ct));
-        (change ??= new()).Add(this, changed, acts.Select(act => act.ObjectId).Concat(steps.Select(step => step.ObjectId)), turns);
+        var entries = await WorkflowRecords.Turns(this, stateful, now, ct);
+        lines.AddRange(entries);
+        lines.AddRange(await SearchRow.Of(this, changed, entries, ct));
+        (change ??= new()).Add(this, changed, acts.Select(act => act.ObjectId).Concat(steps.Select(step => step.ObjectId)), entries);
         await AppendWithRequest(lines, now, ct);
     }
 

@@ -67,9 +67,9 @@ internal sealed class SearchRow
     }
 
     /// <summary>The rows that a commit adds, changes or removes. Most acts change no word, and cost no query.</summary>
-    public static async Task<List<SearchRow>> Of(ModuleDb db, IEnumerable<EntityEntry> changed, IReadOnlyList<TurnRow> turns, CancellationToken ct)
+    public static async Task<List<SearchRow>> Of(ModuleDb db, IEnumerable<EntityEntry> changed, IReadOnlyList<TurnRow> entries, CancellationToken ct)
     {
-        var titled = turns.Where(turn => turn.Ordinal == 0).ToLookup(turn => turn.ObjectId);
+        var titled = entries.Where(inboxEntry => inboxEntry.Ordinal == 0).ToLookup(inboxEntry => inboxEntry.ObjectId);
         var touched = changed.Where(entry => entry.Entity is IStateful or ISearched && Differs(entry)).ToList();
         var ids = touched.Where(entry => entry.State != EntityState.Added).Select(IdOf).ToList();
         var known = ids.Count == 0 ? [] : await db.Set<SearchRow>().Where(row => ids.Contains(row.ThingId)).ToListAsync(ct);
@@ -88,7 +88,7 @@ internal sealed class SearchRow
                 type,
                 ((IScoped)entry.Entity).Division,
                 (entry.Entity as IShared)?.Guests ?? "",
-                texts.Concat(Titles(entry).SelectMany(turn => turn.Texts()))
+                texts.Concat(Titles(entry).SelectMany(inboxEntry => inboxEntry.Texts()))
             );
             if (own.Count == 0)
                 rows.Add(row);

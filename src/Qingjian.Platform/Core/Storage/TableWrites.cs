@@ -84,7 +84,7 @@ internal sealed partial class TableWrites : IDbCommandInterceptor, IDbTransactio
             if (row.Entity is IVersioned && row.Metadata.FindProperty(StateProperty) is { } state)
                 writes.UnionWith([$"{table}:{row.OriginalValues[state]}", $"{table}:{row.CurrentValues[state]}"]);
             else
-                writes.Add(row.Entity is Lives.TurnRow turn ? TurnsOfThing + turn.ObjectId : $"{table}:{Any}");
+                writes.Add(row.Entity is Lives.TurnRow entry ? TurnsOfThing + entry.ObjectId : $"{table}:{Any}");
         }
         return new(result);
     }

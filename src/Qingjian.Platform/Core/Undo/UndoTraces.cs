@@ -248,7 +248,7 @@ public sealed class UndoTraces
         foreach (var record in row.Records.Where(each => each.Entry.Entity is IStateful))
         {
             var (entity, state) = (record.As<IStateful>(), record.Entry.Property(nameof(IStateful<>.State)));
-            var type = entity.Standing().ObjectType;
+            var type = entity.DescribeForInbox().ObjectType;
             Moved.Add(type);
             if (record.Made)
                 continue;
@@ -271,8 +271,8 @@ public sealed class UndoTraces
         var own = row.Records.SelectMany(record => rules[record.Change.Table].Select(rule => (Rule: rule, Record: record))).ToList();
         if (row.Hidden)
             return new(row.Traced.Place, "");
-        if (row.Records.Select(each => each.Entry.Entity).OfType<IStateful>().FirstOrDefault()?.Standing() is { } standing)
-            return new(row.Traced.Place, $"{standing.Title} {row.Traced.Label}".Trim(), standing.Path);
+        if (row.Records.Select(each => each.Entry.Entity).OfType<IStateful>().FirstOrDefault()?.DescribeForInbox() is { } summary)
+            return new(row.Traced.Place, $"{summary.Title} {row.Traced.Label}".Trim(), summary.Path);
         var path = own.Select(each => each.Rule.PathOf(each.Record)).FirstOrDefault(each => each is not null)
             ?? row.Records.Select(each => (each.Entry.Entity as IOfEnterprise)?.EnterpriseId).OfType<string>().Select(id => $"/sources/{id}").FirstOrDefault();
         var name = row.Traced.Label ?? row.Records.Select(NameOf).FirstOrDefault(each => each is not null);

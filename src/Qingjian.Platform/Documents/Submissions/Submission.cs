@@ -57,7 +57,7 @@ internal sealed class Submission : IStateful<SubmissionState>, IOfEnterprise
     public SubmissionState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "submission",
             "报送签署",
@@ -69,16 +69,16 @@ internal sealed class Submission : IStateful<SubmissionState>, IOfEnterprise
             {
                 SubmissionState.Waiting =>
                 [
-                    new Turn("签署", FilledAt)
+                    new InboxEntry("签署", FilledAt)
                     {
                         Permission = Permission.SignStatements,
                         Due = DueAt,
-                        Urges = true,
+                        EscalatesWhenDue = true,
                     },
                 ],
                 SubmissionState.SentBack =>
                 [
-                    new Turn("重新填报", DecidedAt ?? FilledAt)
+                    new InboxEntry("重新填报", DecidedAt ?? FilledAt)
                     {
                         Box = InboxBox.Returned,
                         People = [FilledById],

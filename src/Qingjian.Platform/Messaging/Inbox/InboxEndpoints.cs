@@ -44,7 +44,7 @@ internal static class InboxEndpoints
     private static async Task<Ok<InboxSlice>> Box(WholeInbox inbox, CancellationToken ct, [FromQuery(Name = "box")] Word<InboxBox>? named = null) =>
         TypedResults.Ok(await inbox.Read(named?.Value ?? InboxBox.Todo, null, MostOnWorkbench, ct));
 
-    private static async Task<Ok<InboxSlice>> Team(TurnInbox turns, CancellationToken ct, string? step = null) =>
+    private static async Task<Ok<InboxSlice>> Team(StoredInbox turns, CancellationToken ct, string? step = null) =>
         TypedResults.Ok(await turns.OfTeam(step, MostOnWorkbench, ct));
 
     // The bell of every page asks this. What somebody has handled in all his years is counted only when he looks at it.

@@ -4,22 +4,22 @@ using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Inbox;
 
-/// <summary>The caller's part of the <see cref="OpenTurns"/>: the same rows that <see cref="TurnInbox"/> would find in the database.</summary>
-internal sealed class KeptInbox(PlatformDb db, OpenTurns open)
+/// <summary>The caller's part of the <see cref="OpenInboxEntries"/>: the same rows that <see cref="StoredInbox"/> would find in the database.</summary>
+internal sealed class KeptInbox(PlatformDb db, OpenInboxEntries open)
 {
     /// <summary>Whether it can answer now; ask this first. It serves only officials who share answers, so no enterprise has to be looked at here.</summary>
     public async Task<bool> Serves(CancellationToken ct) => SharedAnswers.Asker == db.Caller && await open.CatchUp(ct);
 
     /// <summary>His lines in a box of open turns, or in all of them; of one kind, or of all.</summary>
-    public Task<List<FoundTurns>> Mine(InboxBox? box, string? kind, int most, CancellationToken ct)
+    public Task<List<FoundInboxEntries>> Mine(InboxBox? box, string? kind, int most, CancellationToken ct)
     {
         var his = Addressed(box == InboxBox.Overdue ? InboxBox.Todo : box);
-        var asked = new TurnQuestion(row => (string.IsNullOrEmpty(kind) || row.Kind == kind) && his(row), db.Now, most);
+        var asked = new InboxEntryQuery(row => (string.IsNullOrEmpty(kind) || row.Kind == kind) && his(row), db.Now, most);
         return Seen(asked with { PersonIds = [db.Caller.PersonId, db.Caller.FirstPersonId], OnlyOverdue = box == InboxBox.Overdue }, ct);
     }
 
     /// <summary>Open turns without the sealed cases and planned visits of which he may not know.</summary>
-    public async Task<List<FoundTurns>> Seen(TurnQuestion asked, CancellationToken ct)
+    public async Task<List<FoundInboxEntries>> Seen(InboxEntryQuery asked, CancellationToken ct)
     {
         while (true)
         {
@@ -36,8 +36,8 @@ internal sealed class KeptInbox(PlatformDb db, OpenTurns open)
     public List<string> WithOthers(IEnumerable<string> ids)
     {
         var (his, now) = (Addressed(InboxBox.Todo), db.Now);
-        return open.Among(ids, turns =>
-            Array.Exists(turns, row => row.Box == InboxBox.Todo) && !Array.Exists(turns, row => his(row) && !(row.ShowsFrom > now || row.ShowsUntil <= now))
+        return open.Among(ids, entries =>
+            Array.Exists(entries, row => row.Box == InboxBox.Todo) && !Array.Exists(entries, row => his(row) && !(row.ShowsFrom > now || row.ShowsUntil <= now))
         );
     }
 

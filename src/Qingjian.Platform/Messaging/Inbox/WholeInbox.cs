@@ -5,7 +5,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Inbox;
 
 /// <summary>Turns and further sources together. Rows, counts and kinds are all read here, so that they agree.</summary>
-internal sealed class WholeInbox(TurnInbox turns, IEnumerable<IInboxSource> sources, PlatformDb db)
+internal sealed class WholeInbox(StoredInbox turns, IEnumerable<IInboxSource> sources, PlatformDb db)
 {
     /// <summary>No box is read deeper.</summary>
     public const int DeepestRow = 2000;
@@ -20,7 +20,7 @@ internal sealed class WholeInbox(TurnInbox turns, IEnumerable<IInboxSource> sour
         var mine = await turns.Read(box, kind, most, ct);
         var others = await OfSources(box, kind, most, ct);
         var items = mine.Items.Concat(others.Items);
-        var sorted = TurnInbox.LooksBack(box)
+        var sorted = StoredInbox.LooksBack(box)
             ? items.OrderByDescending(i => i.ArrivedAt)
             : items.OrderBy(i => i.OfAnotherPost).ThenBy(i => i.DueAt ?? DateTimeOffset.MaxValue).ThenBy(i => i.ArrivedAt);
         return new([.. sorted.Take(most)], mine.Total + others.Total);

@@ -10,7 +10,7 @@ internal static class LiveEndpoint
 {
     public static void Map(IEndpointRouteBuilder app) => app.MapGet("/api/live", Listen).Requires(Permission.SignedIn).WithTags("live").ExcludeFromDescription();
 
-    [OutOfTurn]
+    [NoReadLimit]
     private static async Task Listen(
         LiveLines lines,
         CallerContext caller,

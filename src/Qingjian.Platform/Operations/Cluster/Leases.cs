@@ -11,7 +11,7 @@ public sealed class Leases(MainDatabase database, Node node) : IAsyncDisposable
 {
     private static readonly TimeSpan Renewal = TimeSpan.FromSeconds(3);
 
-    private readonly SemaphoreSlim turn = new(1);
+    private readonly SemaphoreSlim mutex = new(1);
     private readonly ConcurrentDictionary<string, Lease> held = new(StringComparer.Ordinal);
     private NpgsqlConnection? session;
     private Timer? renewing;
@@ -22,7 +22,7 @@ public sealed class Leases(MainDatabase database, Node node) : IAsyncDisposable
     {
         if (database.Restored.OnlyReads && !forReading)
             return null;
-        await turn.WaitAsync(ct);
+        await mutex.WaitAsync(ct);
         try
         {
             if (held.ContainsKey(name) || (node.Clustered && !await Ask("SELECT pg_try_advisory_lock(hashtextextended($1, 0))", name)))
@@ -31,7 +31,7 @@ public sealed class Leases(MainDatabase database, Node node) : IAsyncDisposable
         }
         finally
         {
-            turn.Release();
+            mutex.Release();
         }
     }
 
@@ -54,14 +54,14 @@ public sealed class Leases(MainDatabase database, Node node) : IAsyncDisposable
                 AND database = (SELECT oid FROM pg_database WHERE datname = current_database())
                 AND ((classid::bigint << 32) | objid::bigint) = hashtextextended($1, 0))
             """;
-        await turn.WaitAsync(ct);
+        await mutex.WaitAsync(ct);
         try
         {
             return held.ContainsKey(name) || (node.Clustered && await Ask(anybody, name));
         }
         finally
         {
-            turn.Release();
+            mutex.Release();
         }
     }
 
@@ -89,7 +89,7 @@ public sealed class Leases(MainDatabase database, Node node) : IAsyncDisposable
 
     private async Task Release(Lease lease)
     {
-        await turn.WaitAsync();
+        await mutex.WaitAsync();
         try
         {
             // One that was lost keeps its name here until now, so that its work has ended before the same begins anew.
@@ -98,13 +98,13 @@ public sealed class Leases(MainDatabase database, Node node) : IAsyncDisposable
         }
         finally
         {
-            turn.Release();
+            mutex.Release();
         }
     }
 
     private async Task Renew()
     {
-        if (!await turn.WaitAsync(TimeSpan.Zero))
+        if (!await mutex.WaitAsync(TimeSpan.Zero))
             return;
         try
         {
@@ -113,7 +113,7 @@ public sealed class Leases(MainDatabase database, Node node) : IAsyncDisposable
         }
         finally
         {
-            turn.Release();
+            mutex.Release();
         }
     }
 
@@ -145,10 +145,10 @@ public sealed class Leases(MainDatabase database, Node node) : IAsyncDisposable
     /// <summary>Lets go of all.</summary>
     public async ValueTask DisposeAsync()
     {
-        await turn.WaitAsync();
+        await mutex.WaitAsync();
         renewing?.Dispose();
         await LoseAll();
-        turn.Release();
+        mutex.Release();
     }
 }
 

@@ -48,7 +48,7 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
     /// <param name="judge">What is taken is judged.</param>
     public async Task Run(string id, IExportKind kind, bool judge, CancellationToken ct)
     {
-        await using var turn = await take.WaitForTurn(kind, ct);
+        await using var lease = await take.WaitForTurn(kind, ct);
         var columns = await kind.Columns(ct);
         var sheets = await ImportSheets.For(kind, columns, db, sources, ct);
         var memory = await WordMemory.Of(db, kind.Key, columns, ct);

@@ -63,9 +63,9 @@ internal sealed class ModelUnitReview : IStateful<ModelUnitState>
         : Points < PassPoints ? Refusal.Of("model-unit-points", $"评审得分{Points}分，不到{PassPoints}分，不能认定。")
         : null;
 
-    public Standing Standing() => new("model-unit", "示范单位", OrganisationName, "", State.InChinese(), $"/model-units/{Id}", Turns());
+    public InboxSummary DescribeForInbox() => new("model-unit", "示范单位", OrganisationName, "", State.InChinese(), $"/model-units/{Id}", InboxEntries());
 
-    private Turn[] Turns() =>
+    private InboxEntry[] InboxEntries() =>
         State switch
         {
             ModelUnitState.Applied =>
@@ -73,7 +73,7 @@ internal sealed class ModelUnitReview : IStateful<ModelUnitState>
                 new("评审", ActedAt)
                 {
                     Permission = Permission.KeepStaffFiles,
-                    In = ReviewedIn,
+                    Division = ReviewedIn,
                     Except = [ApplicantId],
                 },
             ],
@@ -82,7 +82,7 @@ internal sealed class ModelUnitReview : IStateful<ModelUnitState>
                 new("认定", ActedAt)
                 {
                     Permission = Permission.DecideCases,
-                    In = ReviewedIn,
+                    Division = ReviewedIn,
                     Except = [ApplicantId],
                 },
             ],

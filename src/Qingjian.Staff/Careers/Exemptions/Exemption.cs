@@ -59,7 +59,7 @@ internal sealed class Exemption : IStateful<ExemptionState>
     public Refusal? Involved(Caller caller) =>
         caller.Is(PersonId) || caller.Is(ReviewerId) ? Refusal.OfCaller("own-exemption", "申请、核查和认定须由不同的人办理，请交给其他人员。") : null;
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "exemption",
             "尽职免责",
@@ -69,8 +69,8 @@ internal sealed class Exemption : IStateful<ExemptionState>
             $"/exemptions/{Id}",
             State switch
             {
-                ExemptionState.Applied => [new Turn("核查", AppliedAt) { Permission = Permission.LegalReview, Except = [PersonId] }],
-                ExemptionState.Reviewed => [new Turn("认定", ReviewedAt ?? AppliedAt) { Permission = Permission.DecideCases, Except = [PersonId, ReviewerId ?? PersonId] }],
+                ExemptionState.Applied => [new InboxEntry("核查", AppliedAt) { Permission = Permission.LegalReview, Except = [PersonId] }],
+                ExemptionState.Reviewed => [new InboxEntry("认定", ReviewedAt ?? AppliedAt) { Permission = Permission.DecideCases, Except = [PersonId, ReviewerId ?? PersonId] }],
                 _ => [],
             }
         );

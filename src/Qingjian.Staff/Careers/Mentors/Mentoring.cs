@@ -43,7 +43,7 @@ internal sealed class Mentoring : IStateful<MentoringState>
     public Refusal? OwnPair(Caller caller) =>
         caller.Is(MentorId) || caller.Is(LearnerId) ? Refusal.OfCaller("own-mentoring", "师徒本人不能考核自己的结对，请其他负责人办理。") : null;
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "mentoring",
             "结对",
@@ -55,15 +55,15 @@ internal sealed class Mentoring : IStateful<MentoringState>
             {
                 MentoringState.Running =>
                 [
-                    new Turn("提交总结", BegunAt)
+                    new InboxEntry("提交总结", BegunAt)
                     {
                         Permission = Permission.ReadPeople,
                         People = [MentorId],
                         Due = DueAt,
-                        Urges = true,
+                        EscalatesWhenDue = true,
                     },
                 ],
-                MentoringState.Summed => [new Turn("考核合格", SummedAt ?? BegunAt) { Permission = Permission.KeepStaffFiles, Except = [MentorId, LearnerId] }],
+                MentoringState.Summed => [new InboxEntry("考核合格", SummedAt ?? BegunAt) { Permission = Permission.KeepStaffFiles, Except = [MentorId, LearnerId] }],
                 _ => [],
             }
         );

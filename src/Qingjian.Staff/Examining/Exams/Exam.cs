@@ -53,7 +53,7 @@ internal sealed class Exam : IStateful<ExamState>, IShared
     public ExamState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() => new("exam", "考试", Title, Award.Title, State.InChinese(), $"/exams/{Id}");
+    public InboxSummary DescribeForInbox() => new("exam", "考试", Title, Award.Title, State.InChinese(), $"/exams/{Id}");
 
     public static Refusal? UnfitTimes(DateTimeOffset opensAt, DateTimeOffset closesAt, int minutes, DateTimeOffset now) =>
         (closesAt - (opensAt > now ? opensAt : now)).TotalMinutes < minutes - 1 || closesAt <= now || closesAt <= opensAt

@@ -85,7 +85,7 @@ internal sealed class Sitting : IStateful<SittingState>
     public SittingState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "sitting",
             "答卷",
@@ -95,14 +95,14 @@ internal sealed class Sitting : IStateful<SittingState>
             $"/sittings/{Id}/paper",
             State switch
             {
-                SittingState.Writing => [new Turn("交卷", BegunAt) { People = [PersonId], Due = EndsAt }],
+                SittingState.Writing => [new InboxEntry("交卷", BegunAt) { People = [PersonId], Due = EndsAt }],
                 SittingState.Marking =>
                 [
-                    new Turn("阅卷", HandedAt ?? BegunAt)
+                    new InboxEntry("阅卷", HandedAt ?? BegunAt)
                     {
                         Permission = Permission.RunTraining,
                         Except = [PersonId],
-                        In = CentreDivision,
+                        Division = CentreDivision,
                         Path = $"/sittings/{Id}",
                     },
                 ],

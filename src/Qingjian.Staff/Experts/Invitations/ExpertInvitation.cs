@@ -72,17 +72,17 @@ internal sealed class ExpertInvitation : IStateful<InvitationState>, IShared, IH
         : caller.Is(PersonId) ? null
         : Refusal.OfCaller("invitation-expert", "由受邀的专家本人答复。");
 
-    public Standing Standing()
+    public InboxSummary DescribeForInbox()
     {
-        var turn = new Turn(State == InvitationState.Invited ? "接受邀请" : "出具意见", InvitedAt)
+        var entry = new InboxEntry(State == InvitationState.Invited ? "接受邀请" : "出具意见", InvitedAt)
         {
             Permission = Permission.ReadCases,
             People = [PersonId ?? InviterId],
-            In = PersonDivision,
+            Division = PersonDivision,
             Due = DueAt,
-            Urges = true,
+            EscalatesWhenDue = true,
         };
         var waits = State is InvitationState.Invited or InvitationState.Accepted;
-        return new("expert-invitation", "专家咨询", Matter, InviterName, State.InChinese(), Path(), waits ? [turn] : []);
+        return new("expert-invitation", "专家咨询", Matter, InviterName, State.InChinese(), Path(), waits ? [entry] : []);
     }
 }

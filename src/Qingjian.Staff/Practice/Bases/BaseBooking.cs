@@ -57,7 +57,7 @@ internal sealed class BaseBooking : IStateful<BaseBookingState>
     public static int Busiest(IReadOnlyList<BaseBooking> bookings, DateTimeOffset from) =>
         bookings.Select(each => each.StartsAt).Where(at => at > from).Append(from).Max(at => Taken(bookings, at));
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "base-booking",
             "基地预约",

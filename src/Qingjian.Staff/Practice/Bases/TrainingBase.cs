@@ -46,5 +46,5 @@ internal sealed class TrainingBase : IStateful<TrainingBaseState>, IShared
 
     public bool IsBookedBy(Caller caller) => State == TrainingBaseState.Open && caller.May(Permission.KeepStaffFiles) && Centre.Serves(Division, caller);
 
-    public Standing Standing() => new("training-base", "实训基地", Name, Address, State.InChinese(), $"/training-bases/{Id}");
+    public InboxSummary DescribeForInbox() => new("training-base", "实训基地", Name, Address, State.InChinese(), $"/training-bases/{Id}");
 }

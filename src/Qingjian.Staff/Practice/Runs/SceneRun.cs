@@ -62,7 +62,7 @@ internal sealed class SceneRun : IStateful<SceneRunState>
         Seconds = (int)((now < EndsAt ? now : EndsAt) - BegunAt).TotalSeconds;
     }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "scene-run",
             "模拟实训",
@@ -70,6 +70,6 @@ internal sealed class SceneRun : IStateful<SceneRunState>
             Unit,
             State.InChinese(),
             $"/scene-runs/{Id}",
-            State == SceneRunState.Playing ? [new Turn("结束实训", BegunAt) { People = [PersonId], Due = EndsAt }] : []
+            State == SceneRunState.Playing ? [new InboxEntry("结束实训", BegunAt) { People = [PersonId], Due = EndsAt }] : []
         );
 }

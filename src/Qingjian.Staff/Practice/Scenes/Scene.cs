@@ -33,5 +33,5 @@ internal sealed class Scene : IStateful<SceneState>, IShared
     public static Refusal? Unfit(int minutes) =>
         minutes is < 1 or > MostMinutes ? Refusal.OfField("scene-minutes", "minutes", $"限时应在1到{MostMinutes}分钟之间。") : null;
 
-    public Standing Standing() => new("scene", "模拟场景", Title, Maker, State.InChinese(), $"/scenes/{Id}");
+    public InboxSummary DescribeForInbox() => new("scene", "模拟场景", Title, Maker, State.InChinese(), $"/scenes/{Id}");
 }

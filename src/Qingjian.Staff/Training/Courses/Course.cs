@@ -37,5 +37,5 @@ internal sealed class Course : IStateful<CourseState>, IShared
     public CourseState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() => new("course", "课程", Title, Provider, State.InChinese(), $"/courses/{Id}");
+    public InboxSummary DescribeForInbox() => new("course", "课程", Title, Provider, State.InChinese(), $"/courses/{Id}");
 }

@@ -59,7 +59,7 @@ internal sealed class TrainingOrder : IStateful<TrainingOrderState>
     public TrainingOrderState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "training-order",
             "培训点单",
@@ -70,10 +70,10 @@ internal sealed class TrainingOrder : IStateful<TrainingOrderState>
             State == TrainingOrderState.Ordered
                 ?
                 [
-                    new Turn("安排培训", OrderedAt)
+                    new InboxEntry("安排培训", OrderedAt)
                     {
                         Permission = Permission.RunTraining,
-                        In = CentreDivision,
+                        Division = CentreDivision,
                         Due = BeijingTime.EndOf(WishedBy),
                         Path = "/training-demand",
                     },

@@ -59,7 +59,7 @@ internal sealed class TrainingSession : IStateful<TrainingSessionState>, IShared
 
     public bool IsLedBy(Caller caller) => caller.Is(TrainerId) || Centre.IsOf(Division, caller);
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "training-session",
             "培训班",
@@ -71,16 +71,16 @@ internal sealed class TrainingSession : IStateful<TrainingSessionState>, IShared
             {
                 TrainingSessionState.Proposed when TrainerId is { } trainer =>
                 [
-                    new Turn("接受授课", InvitedAt)
+                    new InboxEntry("接受授课", InvitedAt)
                     {
                         People = [trainer],
-                        In = TrainerDivision,
+                        Division = TrainerDivision,
                         Due = StartsAt,
                     },
                 ],
-                TrainingSessionState.Proposed => [new Turn("接受授课", InvitedAt) { Permission = Permission.RunTraining, Due = StartsAt }],
-                TrainingSessionState.Declined => [new Turn("另请讲师", InvitedAt) { Permission = Permission.RunTraining, Due = StartsAt }],
-                TrainingSessionState.Enrolling => [new Turn("登记出勤", StartsAt) { Permission = Permission.RunTraining, ShowsFrom = StartsAt }],
+                TrainingSessionState.Proposed => [new InboxEntry("接受授课", InvitedAt) { Permission = Permission.RunTraining, Due = StartsAt }],
+                TrainingSessionState.Declined => [new InboxEntry("另请讲师", InvitedAt) { Permission = Permission.RunTraining, Due = StartsAt }],
+                TrainingSessionState.Enrolling => [new InboxEntry("登记出勤", StartsAt) { Permission = Permission.RunTraining, ShowsFrom = StartsAt }],
                 _ => [],
             }
         );

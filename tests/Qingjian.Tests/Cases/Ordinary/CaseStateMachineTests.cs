@@ -86,7 +86,7 @@ public class CaseStateMachineTests
     public void A_case_that_has_not_ended_waits_in_somebodys_inbox()
     {
         foreach (var state in Enum.GetValues<CaseState>())
-            ((IStateful)In(state)).Standing().Turns.Any(turn => turn.Box == InboxBox.Todo && turn.Permission is not null).ShouldBe(!Ended.Contains(state), $"{state}");
+            ((IStateful)In(state)).DescribeForInbox().Entries.Any(entry => entry.Box == InboxBox.Todo && entry.Permission is not null).ShouldBe(!Ended.Contains(state), $"{state}");
     }
 
     [Fact]
@@ -98,7 +98,7 @@ public class CaseStateMachineTests
         file.Report = report;
         file.Notice = new(Elsewhere.Id, penalty, true, "", default) { ReceivedOn = new DateOnly(2026, 10, 13) };
         file.HeardUntil = new DateOnly(2026, 10, 20);
-        var discussing = CaseTurns.Of(file).Single(each => each.Permission == Permission.DecideCases);
+        var discussing = CaseInboxEntries.Of(file).Single(each => each.Permission == Permission.DecideCases);
         (discussing.Step, discussing.ShowsFrom).ShouldBe(("期满后集体讨论", BeijingTime.StartOf(new DateOnly(2026, 10, 21))));
 
         file.State = CaseState.Collective;
@@ -114,11 +114,11 @@ public class CaseStateMachineTests
         Only(Permission.DecideCases).Step.ShouldBe("作出决定");
         Only(Permission.DecideCases).ShowsFrom.ShouldBe(BeijingTime.StartOf(new DateOnly(2026, 10, 21)));
 
-        Turn Only(Permission permission)
+        InboxEntry Only(Permission permission)
         {
-            var turn = CaseTurns.Of(file).Where(each => each.Permission != Permission.StateDefence).ShouldHaveSingleItem();
-            turn.Permission.ShouldBe(permission);
-            return turn;
+            var entry = CaseInboxEntries.Of(file).Where(each => each.Permission != Permission.StateDefence).ShouldHaveSingleItem();
+            entry.Permission.ShouldBe(permission);
+            return entry;
         }
     }
 

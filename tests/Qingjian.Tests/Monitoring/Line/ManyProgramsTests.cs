@@ -222,7 +222,7 @@ public sealed class ManyProgramsTests : IAsyncLifetime
         worker.InScope(async all =>
         {
             var db = all.GetRequiredService<MonitoringDb>();
-            await using var turn = await worker.Get<JudgingTurn>().Take(db, default);
+            await using var turn = await worker.Get<JudgingLock>().Take(db, default);
             await all.GetRequiredService<WriteVerdicts>().Write([], "", [("probe", 1)], default);
             await Run(worker, "UPDATE monitoring_judgement_state SET value = value + 1 WHERE key = 'judging-turn-3'");
             await Should.ThrowAsync<DbUpdateConcurrencyException>(() => all.GetRequiredService<WriteVerdicts>().Write([], "", [("probe", 2)], default));

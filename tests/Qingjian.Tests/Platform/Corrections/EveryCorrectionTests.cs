@@ -77,7 +77,7 @@ public sealed class EveryCorrectionTests(SqliteHost host) : IClassFixture<Sqlite
             ((values > 0 || rules.CanWithdraw) && rules.Permissions.Count == 0, "nobody may"),
             (rules.CanWithdraw && !typeof(IWithdrawable).IsAssignableFrom(typeof(T)), "a withdrawn one would stay in lists: mark it IWithdrawable"),
             (rules.Fields.Exists(field => field.Key is "state" or "id" or "version"), "its state changes by acts alone"),
-            (((T)BareThings.Filled(typeof(T))).Standing().ObjectType != stateMachine.Type, "its standing names another kind, so its rules are not found"),
+            (((T)BareThings.Filled(typeof(T))).DescribeForInbox().ObjectType != stateMachine.Type, "its standing names another kind, so its rules are not found"),
         ];
         return Task.FromResult<List<string>>([.. checks.Where(each => each.Fails).Select(each => each.Fault), .. unknown.Select(act => $"no act {act}")]);
     }

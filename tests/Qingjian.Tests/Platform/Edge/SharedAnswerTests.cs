@@ -142,7 +142,7 @@ public abstract class SharedAnswerTests(HostFixture host)
     {
         var scene = await MattersScene.Set(host);
         using var lead = await scene.Lead();
-        var open = ActivatorUtilities.CreateInstance<OpenTurns>(host.Services);
+        var open = ActivatorUtilities.CreateInstance<OpenInboxEntries>(host.Services);
         var first = await Register(lead, scene);
         await host.TellFacts();
         (await open.CatchUp(default)).ShouldBeTrue();
@@ -156,9 +156,9 @@ public abstract class SharedAnswerTests(HostFixture host)
         using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(1));
         while (!await IsSeen())
             await Task.Delay(20, patience.Token);
-        open.Among([first, second], turns => turns.Length > 0).ShouldBe([first, second]);
+        open.Among([first, second], entries => entries.Length > 0).ShouldBe([first, second]);
 
-        async Task<bool> IsSeen() => await open.CatchUp(default) && open.Among([first], turns => turns.Any(turn => turn.Tag == "外部修改")) is [_];
+        async Task<bool> IsSeen() => await open.CatchUp(default) && open.Among([first], entries => entries.Any(entry => entry.Tag == "外部修改")) is [_];
     }
 
     [Fact]

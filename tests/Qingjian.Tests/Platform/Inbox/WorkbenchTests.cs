@@ -42,7 +42,7 @@ public sealed class WorkbenchOnSqlite(SqliteHost host) : IClassFixture<SqliteHos
         var (late, permits, kinds) = await host.InScope(async services =>
         {
             var db = services.GetRequiredService<PlatformDb>();
-            var inbox = new WholeInbox(services.GetRequiredService<TurnInbox>(), [new Renewals(Line("许可", -75), Line("许可", 9), Line("证件", 3))], db);
+            var inbox = new WholeInbox(services.GetRequiredService<StoredInbox>(), [new Renewals(Line("许可", -75), Line("许可", 9), Line("证件", 3))], db);
             return (
                 await inbox.Read(InboxBox.Overdue, "许可", 20, default),
                 await inbox.Read(InboxBox.Todo, "许可", 1, default),

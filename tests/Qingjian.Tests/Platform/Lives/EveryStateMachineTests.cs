@@ -287,8 +287,8 @@ public sealed class EveryStateMachineTests(SqliteHost host) : IClassFixture<Sqli
             stateMachine.Entered?.Invoke(host.Services, entity, host.Clock.GetUtcNow());
             var acts = stateMachine.Actions.Where(row => row.Permission is not null && row.IsAllowedFor(entity)).Select(row => row.Name).ToList();
             var somebody = Should
-                .NotThrow(entity.Standing, $"this {stateMachine.Type} is {state} with every nullable field empty, and Standing() has to bear that: LentAt ?? AskedAt")
-                .Turns.Any(turn => turn.Box is not (InboxBox.Done or InboxBox.Returned));
+                .NotThrow(entity.DescribeForInbox, $"this {stateMachine.Type} is {state} with every nullable field empty, and Standing() has to bear that: LentAt ?? AskedAt")
+                .Entries.Any(entry => entry.Box is not (InboxBox.Done or InboxBox.Returned));
             if (AtRest.ContainsKey($"{stateMachine.Type} {state}") == somebody && acts.Count > 0)
                 yield return somebody
                     ? $"{state} has a turn: take it off {nameof(AtRest)}"

@@ -26,7 +26,7 @@ public sealed class RegisterTests
         public PassState State { get; set; }
         public long Version { get; set; }
 
-        public Standing Standing() => new("pass", "来访", Visitor, "", State.InChinese(), "/", []);
+        public InboxSummary DescribeForInbox() => new("pass", "来访", Visitor, "", State.InChinese(), "/", []);
     }
 
     private sealed record Row(string Id, string Visitor, PassState State, Money Deposit, DateTimeOffset? ReturnedAt);

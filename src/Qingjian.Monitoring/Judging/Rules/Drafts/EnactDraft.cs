@@ -63,7 +63,7 @@ internal sealed class EnactDraft(MonitoringDb db, ILawInForce law, RuleArea area
         CancellationToken ct
     )
     {
-        await using var turn = await leases.Await("monitoring.enacting", ct);
+        await using var lease = await leases.Await("monitoring.enacting", ct);
         await enacted.Renew(ct);
         if (!(await workflow.RunForUser<EnactDraft, ReasonRequest>(id, request, ct)).Try(out _, out var problem))
             return problem;

@@ -66,10 +66,10 @@ internal sealed class RuleDraft : IStateful<DraftState>, IInstallationWide
     /// <summary>The legal desk checks a draft, or a head of the bureau: a small one has no second legal reviewer.</summary>
     public static bool MayEnact(Caller caller) => caller.May(Permission.ConfirmRules) || caller.May(Permission.DecideCases);
 
-    Standing IStateful.Standing() =>
-        new("rule-draft", "规则草案", $"{Title}（自{InForceFrom:yyyy-MM-dd}）", DraftedByName, State.InChinese(), $"/rule-drafts/{Id}", [.. Turns()]);
+    InboxSummary IStateful.DescribeForInbox() =>
+        new("rule-draft", "规则草案", $"{Title}（自{InForceFrom:yyyy-MM-dd}）", DraftedByName, State.InChinese(), $"/rule-drafts/{Id}", [.. InboxEntries()]);
 
-    private IEnumerable<Turn> Turns()
+    private IEnumerable<InboxEntry> InboxEntries()
     {
         if (State != DraftState.Draft)
             yield break;
@@ -78,16 +78,16 @@ internal sealed class RuleDraft : IStateful<DraftState>, IInstallationWide
             // It lies before the posts that cover the division for which it was brought in.
             var area = (string?)JsonNode.Parse(Text)![RuleArea.Field];
             foreach (var permission in new[] { Permission.ConfirmRules, Permission.DecideCases })
-                yield return new Turn("核对原文并施行", DraftedAt)
+                yield return new InboxEntry("核对原文并施行", DraftedAt)
                 {
                     Permission = permission,
-                    In = area,
+                    Division = area,
                     Except = [DraftedBy],
                 };
         }
         else
             // One that the bureau wrote itself is of use only before its first day.
-            yield return new Turn("试算、核对并施行", DraftedAt)
+            yield return new InboxEntry("试算、核对并施行", DraftedAt)
             {
                 Permission = Permission.ConfirmRules,
                 Except = [DraftedBy],

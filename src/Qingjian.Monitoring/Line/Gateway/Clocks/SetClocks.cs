@@ -33,7 +33,7 @@ internal sealed class SetClocks(
     private static readonly TimeSpan Pause = TimeSpan.FromHours(1),
         AroundHour = TimeSpan.FromMinutes(2);
     private readonly SemaphoreSlim asked = new(0),
-        turn = new(1, 1);
+        mutex = new(1, 1);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -74,7 +74,7 @@ internal sealed class SetClocks(
     /// <returns>Commands sent.</returns>
     public async Task<int> Look(CancellationToken ct)
     {
-        await turn.WaitAsync(ct);
+        await mutex.WaitAsync(ct);
         try
         {
             // A wrong clock of ours would be passed on to every logger. Theirs are heard at each look, for after a start nobody has heard them yet.
@@ -94,7 +94,7 @@ internal sealed class SetClocks(
         }
         finally
         {
-            turn.Release();
+            mutex.Release();
         }
     }
 
@@ -175,7 +175,7 @@ internal sealed class SetClocks(
     public override void Dispose()
     {
         asked.Dispose();
-        turn.Dispose();
+        mutex.Dispose();
         base.Dispose();
     }
 }

@@ -14,7 +14,7 @@ internal sealed record ReplayResult(int Released, IReadOnlyDictionary<string, in
 internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, IStations stations, ProtocolRules rules, TimeProvider clock) : IDisposable
 {
     private const int AtOnce = 1000;
-    private readonly SemaphoreSlim turn = new(1, 1);
+    private readonly SemaphoreSlim mutex = new(1, 1);
 
     private long? generationSeen;
 
@@ -26,7 +26,7 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
         var (generation, released, passed) = (stations.Generation, 0, 0);
         if (generation == generationSeen)
             return 0;
-        await turn.WaitAsync(ct);
+        await mutex.WaitAsync(ct);
         try
         {
             var query = new QuarantineQuery
@@ -45,21 +45,21 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
         }
         finally
         {
-            turn.Release();
+            mutex.Release();
         }
     }
 
     /// <summary>Everything held of one MN, once it is registered. Who registered it and the fact of it may ask at the same time.</summary>
     public async Task<ReplayResult> RunFor(string mn, CancellationToken ct)
     {
-        await turn.WaitAsync(ct);
+        await mutex.WaitAsync(ct);
         try
         {
             return await Run(Held(mn, null), allowTime: false, ct);
         }
         finally
         {
-            turn.Release();
+            mutex.Release();
         }
     }
 
@@ -125,7 +125,7 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
     /// <summary>Now, for callers that write who did it.</summary>
     public DateTimeOffset Now => clock.GetUtcNow();
 
-    public void Dispose() => turn.Dispose();
+    public void Dispose() => mutex.Dispose();
 
     private sealed class Waiting : IAwaitCommit
     {

@@ -87,7 +87,7 @@ internal sealed class StampRequest : IStateful<StampRequestState>, ITellsOfTask
             _ => null,
         };
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "stamp-request",
             "用印",
@@ -97,21 +97,21 @@ internal sealed class StampRequest : IStateful<StampRequestState>, ITellsOfTask
             $"/stamp-requests/{Id}",
             State switch
             {
-                StampRequestState.Asked => [TurnTo("批准用印", AskedAt)],
-                StampRequestState.Approved => [TurnTo(WaitsFor.Count > 0 ? "盖章" : "指定盖章人", ApprovedAt ?? AskedAt)],
-                StampRequestState.Refused => [new Turn("重新申请或者撤回", AskedAt) { Permission = Permission.ReadCases, People = [AskedById] }],
+                StampRequestState.Asked => [InboxEntryTo("批准用印", AskedAt)],
+                StampRequestState.Approved => [InboxEntryTo(WaitsFor.Count > 0 ? "盖章" : "指定盖章人", ApprovedAt ?? AskedAt)],
+                StampRequestState.Refused => [new InboxEntry("重新申请或者撤回", AskedAt) { Permission = Permission.ReadCases, People = [AskedById] }],
                 _ => [],
             }
         )
         {
-            TrailTitle = $"{Title}{Number}",
+            AuditTitle = $"{Title}{Number}",
         };
 
-    private Turn TurnTo(string step, DateTimeOffset since) =>
+    private InboxEntry InboxEntryTo(string step, DateTimeOffset since) =>
         new(step, since, WorkGroup.Seal)
         {
             Permission = WaitsFor.Count > 0 ? Permission.ReadCases : Permission.ManageSeals,
-            In = WaitsFor.Count > 0 ? null : SealDivision,
+            Division = WaitsFor.Count > 0 ? null : SealDivision,
             People = [.. WaitsFor.Select(each => each.Id)],
         };
 }

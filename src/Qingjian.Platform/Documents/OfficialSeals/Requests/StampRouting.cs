@@ -34,7 +34,7 @@ internal sealed class StampRouting(PlatformDb db, PaperReaders readers, IArchive
         && await db.Set<Step>().AnyAsync(step => step.ObjectId == paper.OwnerId && step.Kind == "task.feedback" && step.At > paper.IssuedAt, ct)
             ? "检查已经结束"
         : paper.OwnerType == "task"
-        && !await db.Set<TurnRow>().AnyAsync(turn => turn.ObjectType == "task" && turn.ObjectId == paper.OwnerId && turn.Ordinal > 0, ct)
+        && !await db.Set<TurnRow>().AnyAsync(entry => entry.ObjectType == "task" && entry.ObjectId == paper.OwnerId && entry.Ordinal > 0, ct)
             ? "任务已经结束"
         : null;
 

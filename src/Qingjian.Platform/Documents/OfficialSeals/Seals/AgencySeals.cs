@@ -37,12 +37,12 @@ public static class AgencySeals
     {
         var stamps = db.Set<StampRequest>().AsNoTracking().Where(each => entities.Contains(each.OwnerId) && StampRequest.Open.Contains(each.State));
         if (await stamps.OrderBy(each => each.Id).FirstOrDefaultAsync(ct) is { } stamp)
-            return Refusal.Of("paper-unstamped", $"《{stamp.Title}》{stamp.Waiting()}。请办完或者撤回申请后再归档。") with { Path = stamp.Standing().Path };
+            return Refusal.Of("paper-unstamped", $"《{stamp.Title}》{stamp.Waiting()}。请办完或者撤回申请后再归档。") with { Path = stamp.DescribeForInbox().Path };
         var signatures = db.Set<Countersignature>().AsNoTracking().Where(each => entities.Contains(each.OwnerId) && each.State == CountersignatureState.Waiting);
         return await signatures.OrderBy(each => each.Id).FirstOrDefaultAsync(ct) is { } asked
             ? Refusal.Of("paper-unsigned", $"《{asked.Title}》等{asked.Signer}签名。请签完或者取消网上签名后再归档。") with
             {
-                Path = asked.Standing().Path,
+                Path = asked.DescribeForInbox().Path,
             }
             : null;
     }

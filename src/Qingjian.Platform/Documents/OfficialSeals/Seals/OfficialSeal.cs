@@ -65,7 +65,7 @@ internal sealed class OfficialSeal : IStateful<OfficialSealState>
 
     public bool IsApprovedBy(string personId) => Approvers.Any(each => each.Id == personId);
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "official-seal",
             "电子印章",
@@ -73,6 +73,6 @@ internal sealed class OfficialSeal : IStateful<OfficialSealState>
             AgencyName,
             State.InChinese(),
             $"/official-seals/{Id}",
-            State is OfficialSealState.Draft or OfficialSealState.Suspended ? [new Turn("启用或者注销印章", MadeAt) { Permission = Permission.ManageSeals }] : []
+            State is OfficialSealState.Draft or OfficialSealState.Suspended ? [new InboxEntry("启用或者注销印章", MadeAt) { Permission = Permission.ManageSeals }] : []
         );
 }

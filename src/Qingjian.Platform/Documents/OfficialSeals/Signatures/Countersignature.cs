@@ -61,7 +61,7 @@ internal sealed class Countersignature : IStateful<CountersignatureState>
     public Refusal? NotSigner(Caller caller) =>
         (SignerId is null ? caller.May(Permission.ApproveFiling) : caller.Is(SignerId)) ? null : Refusal.OfCaller("not-signer", $"须由{Signer}本人签名。");
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "countersignature",
             "文书签名",
@@ -72,7 +72,7 @@ internal sealed class Countersignature : IStateful<CountersignatureState>
             State == CountersignatureState.Declined
                     ?
                     [
-                        new Turn("查看不签名的理由", AnsweredAt ?? AskedAt)
+                        new InboxEntry("查看不签名的理由", AnsweredAt ?? AskedAt)
                         {
                             Permission = Permission.ReadCases,
                             People = [AskedById],
@@ -84,8 +84,8 @@ internal sealed class Countersignature : IStateful<CountersignatureState>
                 : [ToSign() with { Permission = Permission.ReadCases, People = [SignerId] }]
         )
         {
-            TrailTitle = $"{Title}{Number}",
+            AuditTitle = $"{Title}{Number}",
         };
 
-    private Turn ToSign() => new("签名", AskedAt, NeededBy is null ? WorkGroup.Seal : WorkGroup.Depart) { Due = NeededBy };
+    private InboxEntry ToSign() => new("签名", AskedAt, NeededBy is null ? WorkGroup.Seal : WorkGroup.Depart) { Due = NeededBy };
 }

@@ -22,7 +22,7 @@ public sealed class PdfConverter : IDisposable
     private readonly FontFiles fonts;
 
     // One conversion at a time: LibreOffice locks its profile and takes a whole core.
-    private readonly SemaphoreSlim turn = new(1);
+    private readonly SemaphoreSlim mutex = new(1);
 
     internal PdfConverter(MainDatabase database, PaperFaces faces, FontFiles fonts) => (this.database, this.faces, this.fonts) = (database, faces, fonts);
 
@@ -69,7 +69,7 @@ public sealed class PdfConverter : IDisposable
         if (faces.NoneInstalled)
             return Refusal.Of("no-chinese-font", $"{PaperFaces.NoFont}；也可以下载 Word 文档。");
 
-        await turn.WaitAsync(ct);
+        await mutex.WaitAsync(ct);
         var work = Directory.CreateTempSubdirectory("qj-pdf-");
         try
         {
@@ -99,7 +99,7 @@ public sealed class PdfConverter : IDisposable
         }
         finally
         {
-            turn.Release();
+            mutex.Release();
             work.Delete(recursive: true);
         }
     }
@@ -140,7 +140,7 @@ public sealed class PdfConverter : IDisposable
     /// <inheritdoc/>
     public void Dispose()
     {
-        turn.Dispose();
+        mutex.Dispose();
         ForgetProfile();
     }
 

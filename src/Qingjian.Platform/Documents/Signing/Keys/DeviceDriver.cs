@@ -28,7 +28,7 @@ internal sealed class DeviceDriver(string path, TimeSpan timeout) : IDisposable
     private static readonly Refusal Silent = Refusal.Of(Away, "签名设备没有响应。请检查它的连接，或者拔下后重新插上，然后再试。");
     private static readonly Pkcs11InteropFactories Factories = new();
 
-    private readonly SemaphoreSlim turn = new(1);
+    private readonly SemaphoreSlim mutex = new(1);
     private readonly HashSet<string> refusedPins = [];
     private volatile Task overdue = Task.CompletedTask;
     private IPkcs11Library? library;
@@ -42,7 +42,7 @@ internal sealed class DeviceDriver(string path, TimeSpan timeout) : IDisposable
     /// <summary>Runs the work in a session that is logged in; it also gets the label of the token.</summary>
     public async Task<Outcome<T>> Use<T>(DeviceLogin login, Func<ISession, string, Outcome<T>> work, CancellationToken ct)
     {
-        while (!await turn.WaitAsync(TimeSpan.FromMilliseconds(100), ct))
+        while (!await mutex.WaitAsync(TimeSpan.FromMilliseconds(100), ct))
             if (!overdue.IsCompleted)
                 return Silent;
         var call = Task.Factory.StartNew(() => InTurn(login, work), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
@@ -59,10 +59,10 @@ internal sealed class DeviceDriver(string path, TimeSpan timeout) : IDisposable
 
     public void Dispose()
     {
-        if (!turn.Wait(0))
+        if (!mutex.Wait(0))
             return;
         Unload();
-        turn.Dispose();
+        mutex.Dispose();
     }
 
     private Outcome<T> InTurn<T>(DeviceLogin login, Func<ISession, string, Outcome<T>> work)
@@ -84,7 +84,7 @@ internal sealed class DeviceDriver(string path, TimeSpan timeout) : IDisposable
         }
         finally
         {
-            turn.Release();
+            mutex.Release();
         }
     }
 

@@ -15,8 +15,8 @@ internal sealed class RaiseAlarms(PlatformDb db, Workflow<SystemAlarm> workflow,
 
     public async Task Run(CancellationToken ct)
     {
-        await using (var turn = await leases.TryTake("system alarms", ct))
-            if (turn is not null)
+        await using (var lease = await leases.TryTake("system alarms", ct))
+            if (lease is not null)
                 await Agree(ct);
         if (node.Plays(NodeRoles.Web) && !node.Plays(NodeRoles.Worker))
             await SendForWorkers(ct);

@@ -46,7 +46,7 @@ internal sealed class SystemAlarm : IStateful<SystemAlarmState>, IInstallationWi
         Programs = [.. Programs.Union(trouble.Programs)];
     }
 
-    public Standing Standing() =>
+    public InboxSummary DescribeForInbox() =>
         new(
             "system-alarm",
             "系统",
@@ -54,6 +54,6 @@ internal sealed class SystemAlarm : IStateful<SystemAlarmState>, IInstallationWi
             "系统告警",
             State.InChinese(),
             $"/system-alarms/{Id}",
-            State == SystemAlarmState.Raised ? [new Turn("接手", BeganAt) { Permission = Permission.ManageSettings }] : []
+            State == SystemAlarmState.Raised ? [new InboxEntry("接手", BeganAt) { Permission = Permission.ManageSettings }] : []
         );
 }

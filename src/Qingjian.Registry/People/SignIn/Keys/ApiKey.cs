@@ -63,18 +63,18 @@ internal sealed class ApiKey : IStateful<ApiKeyState>
         (Hash, Ending) = (Sessions.HashOf(Secret), Secret[^4..]);
     }
 
-    public Standing Standing()
+    public InboxSummary DescribeForInbox()
     {
         var soon = BeijingTime.StartOf(LastDay.AddDays(-WarnDays));
-        var renew = new Turn("续期", soon)
+        var renew = new InboxEntry("续期", soon)
         {
             Permission = Permission.ManagePeople,
             ShowsFrom = soon,
             Due = BeijingTime.EndOf(LastDay),
         };
-        var draw = new Turn("领取密钥", IssuedAt) { Permission = Permission.ManageSettings, Due = FormerUntil };
-        Turn[] turns = AwaitsDrawing ? [renew, draw] : [renew];
-        return new("api-key", "接口密钥", Name, "", State.InChinese(), $"/api-keys/{Id}", State == ApiKeyState.InUse ? turns : []);
+        var draw = new InboxEntry("领取密钥", IssuedAt) { Permission = Permission.ManageSettings, Due = FormerUntil };
+        InboxEntry[] entries = AwaitsDrawing ? [renew, draw] : [renew];
+        return new("api-key", "接口密钥", Name, "", State.InChinese(), $"/api-keys/{Id}", State == ApiKeyState.InUse ? entries : []);
     }
 }
 

@@ -140,11 +140,11 @@ public abstract class LoadCalendarYearTests(HostFixture host)
         // Inbox items that an earlier build counted differently follow without an act on the case.
         await using (var scope = host.Services.AsSystem())
         {
-            var turns = scope.ServiceProvider.GetRequiredService<PlatformDb>().Set<TurnRow>().Where(row => row.ObjectId == story.Case && row.DueAt != null);
-            var dues = turns.OrderBy(row => row.Ordinal).Select(row => row.DueAt);
+            var entries = scope.ServiceProvider.GetRequiredService<PlatformDb>().Set<TurnRow>().Where(row => row.ObjectId == story.Case && row.DueAt != null);
+            var dues = entries.OrderBy(row => row.Ordinal).Select(row => row.DueAt);
             var right = await dues.ToListAsync();
             DateTimeOffset? early = right[0]!.Value.AddDays(-1);
-            await turns.ExecuteUpdateAsync(set => set.SetProperty(row => row.DueAt, early));
+            await entries.ExecuteUpdateAsync(set => set.SetProperty(row => row.DueAt, early));
             await host.Migrate(DataMigration.CaseDeadlines);
             (await dues.ToListAsync()).ShouldBe(right);
         }

@@ -154,8 +154,8 @@ public abstract class RecountDuesTests(HostFixture host)
 
     private async Task<IEnumerable<string>> DaysInInbox(IStateful entity)
     {
-        var turns = await host.InScope(scope => scope.GetRequiredService<PlatformDb>().Set<TurnRow>().Where(turn => turn.ObjectId == entity.Id).ToListAsync());
-        return turns.Select(turn => turn.DueAt).OfType<DateTimeOffset>().Distinct().Select(due => BeijingTime.InChinese(BeijingTime.DayOf(due)));
+        var entries = await host.InScope(scope => scope.GetRequiredService<PlatformDb>().Set<TurnRow>().Where(entry => entry.ObjectId == entity.Id).ToListAsync());
+        return entries.Select(entry => entry.DueAt).OfType<DateTimeOffset>().Distinct().Select(due => BeijingTime.InChinese(BeijingTime.DayOf(due)));
     }
 }
 

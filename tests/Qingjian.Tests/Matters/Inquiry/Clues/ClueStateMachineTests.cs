@@ -76,6 +76,6 @@ public sealed class ClueStateMachineTests
             Waits(clue).ShouldBe(state == Transferred, state.ToString());
         }
 
-        static bool Waits(IStateful clue) => clue.Standing().Turns.Any(turn => turn.Box == InboxBox.Todo);
+        static bool Waits(IStateful clue) => clue.DescribeForInbox().Entries.Any(entry => entry.Box == InboxBox.Todo);
     }
 }

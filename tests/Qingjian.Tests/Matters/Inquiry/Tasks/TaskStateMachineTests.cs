@@ -91,10 +91,10 @@ public sealed class TaskStateMachineTests
         {
             var task = In(state);
             clock.Start(task, new DateTimeOffset(2026, 12, 28, 10, 0, 0, TimeSpan.FromHours(8)));
-            var turns = ((IStateful)task).Standing().Turns.Where(turn => turn.Box == InboxBox.Todo).ToList();
-            turns.Count.ShouldBe(TaskStateMachine.Ended.Contains(state) ? 0 : 1, state.ToString());
+            var entries = ((IStateful)task).DescribeForInbox().Entries.Where(entry => entry.Box == InboxBox.Todo).ToList();
+            entries.Count.ShouldBe(TaskStateMachine.Ended.Contains(state) ? 0 : 1, state.ToString());
             if (state is Feedback or Verified)
-                turns[0].Except.ShouldBe(["a", "b"]);
+                entries[0].Except.ShouldBe(["a", "b"]);
         }
     }
 

@@ -177,8 +177,8 @@ public abstract class ModelLibraryTests(HostFixture host)
         (await stranger.GetAsync("/api/model-results/what-if/P27?thresholds=P27.level_change:0.1,P27.z:1").Done()).Each("rows", "path").ShouldBeEmpty();
 
         // While one trial runs and others wait, the next is refused at once.
-        var turns = host.Services.GetRequiredService<TrialTurns>();
-        var taken = Enumerable.Range(0, 1 + TrialTurns.MostWaiting).Select(_ => turns.Take(default).AsTask()).ToList();
+        var turns = host.Services.GetRequiredService<TrialLimiter>();
+        var taken = Enumerable.Range(0, 1 + TrialLimiter.MostWaiting).Select(_ => turns.Take(default).AsTask()).ToList();
         (await supervisor.GetAsync("/api/model-results/what-if/P27?thresholds=P27.z:1").Code()).ShouldBe("tuning-busy");
         foreach (var turn in taken)
             (await turn).Dispose();

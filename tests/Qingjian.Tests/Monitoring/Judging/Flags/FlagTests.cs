@@ -332,7 +332,7 @@ public abstract class FlagTests(HostFixture host)
         await host.InScope(async all =>
         {
             var db = all.GetRequiredService<MonitoringDb>();
-            await using var turn = await all.GetRequiredService<JudgingTurn>().Take(db, default);
+            await using var turn = await all.GetRequiredService<JudgingLock>().Take(db, default);
             Replace(3, cell => cell with { Flag = 'M', Origin = cell.Origin with { Raw = new RawId(1_000_000, 3) } });
             Replace(4, cell => cell);
             await db.MoveTo(JudgementState.Cursor, Store.Changes(0, 100_000)[^1].Position, default);

@@ -10,14 +10,14 @@ namespace Qingjian.Platform.Lives;
 /// <param name="From">Who or what it came from.</param>
 /// <param name="State">Chinese word for its state.</param>
 /// <param name="Path">Address of its page in the console.</param>
-/// <param name="Turns">Whose turn it is; none once it has ended.</param>
-public sealed record Standing(string ObjectType, string Kind, string Title, string From, string State, string Path, params IReadOnlyList<Turn> Turns)
+/// <param name="Entries">Whose turn it is; none once it has ended.</param>
+public sealed record InboxSummary(string ObjectType, string Kind, string Title, string From, string State, string Path, params IReadOnlyList<InboxEntry> Entries)
 {
     /// <summary>The enterprise in whose file it stands while it is open. Things that belong to one (<see cref="IOfEnterprise"/>) need not say it.</summary>
     public string? EnterpriseId { get; init; }
 
     /// <summary>How the audit trail names it, where the title says more than an auditor needs.</summary>
-    public string? TrailTitle { get; init; }
+    public string? AuditTitle { get; init; }
 
     /// <summary>What is wrong, in a line (<see cref="Headline"/>). Rows lead with it; without it they lead with the title.</summary>
     public string? Matter { get; init; }
@@ -35,8 +35,8 @@ public sealed record Standing(string ObjectType, string Kind, string Title, stri
 /// <summary>An inbox item (a to-do): the step that waits, and who is shown it. A user sees it only if all conditions that are set hold for him.</summary>
 /// <param name="Step">What is to be done, e.g. 初核.</param>
 /// <param name="Since">When it came to him.</param>
-/// <param name="Group">Its section of the workbench, where that is not <see cref="Standing.Group"/>.</param>
-public sealed record Turn(string Step, DateTimeOffset Since, WorkGroup? Group = null)
+/// <param name="Group">Its section of the workbench, where that is not <see cref="InboxSummary.Group"/>.</param>
+public sealed record InboxEntry(string Step, DateTimeOffset Since, WorkGroup? Group = null)
 {
     /// <summary>The box it lies in. Lies in two: say it twice. 已办 is filled by itself; said here, it only gives those with the duty another page.</summary>
     public InboxBox Box { get; init; } = InboxBox.Todo;
@@ -57,7 +57,7 @@ public sealed record Turn(string Step, DateTimeOffset Since, WorkGroup? Group = 
     public IReadOnlyList<Role> Roles { get; init; } = [];
 
     /// <summary>Division in whose inbox it lies, where that is not the thing's own: that of a guest, or of the bureau above.</summary>
-    public string? In { get; init; }
+    public string? Division { get; init; }
 
     /// <summary>When the step is due.</summary>
     public DateTimeOffset? Due { get; init; }
@@ -69,7 +69,7 @@ public sealed record Turn(string Step, DateTimeOffset Since, WorkGroup? Group = 
     public DateTimeOffset? ShowsUntil { get; init; }
 
     /// <summary>From <see cref="Due"/> on it lies in 督办 of the inbox as well.</summary>
-    public bool Urges { get; init; }
+    public bool EscalatesWhenDue { get; init; }
 
     /// <summary>Another page than the thing's own, e.g. that of the party.</summary>
     public string? Path { get; init; }
@@ -134,45 +134,45 @@ internal sealed class TurnRow : ITellsOfTask
 
     public static IEnumerable<TurnRow> Of(IStateful entity, DateTimeOffset now)
     {
-        var standing = entity.Standing();
-        var enterprise = standing.EnterpriseId ?? (entity as IOfEnterprise)?.EnterpriseId;
-        yield return Row(0, new Turn("", now) { Box = InboxBox.Done });
+        var summary = entity.DescribeForInbox();
+        var enterprise = summary.EnterpriseId ?? (entity as IOfEnterprise)?.EnterpriseId;
+        yield return Row(0, new InboxEntry("", now) { Box = InboxBox.Done });
         var ordinal = 0;
-        foreach (var turn in standing.Turns)
+        foreach (var entry in summary.Entries)
         {
-            yield return turn.Box == InboxBox.Done ? Row(-1, turn with { Since = now }) : Row(++ordinal, turn);
-            if (turn is { Urges: true, Due: { } due })
-                yield return Row(++ordinal, turn with { Box = InboxBox.Urged, Since = due, ShowsFrom = due });
+            yield return entry.Box == InboxBox.Done ? Row(-1, entry with { Since = now }) : Row(++ordinal, entry);
+            if (entry is { EscalatesWhenDue: true, Due: { } due })
+                yield return Row(++ordinal, entry with { Box = InboxBox.Urged, Since = due, ShowsFrom = due });
         }
 
-        TurnRow Row(int at, Turn turn) =>
+        TurnRow Row(int at, InboxEntry entry) =>
             new()
             {
-                ObjectType = standing.ObjectType,
+                ObjectType = summary.ObjectType,
                 ObjectId = entity.Id,
                 Ordinal = at,
-                Division = turn.In ?? entity.Division,
+                Division = entry.Division ?? entity.Division,
                 EnterpriseId = enterprise,
-                Kind = standing.Kind,
-                Title = standing.Title,
-                Matter = standing.Matter ?? "",
-                Tag = standing.Tag,
-                Alike = standing.Alike,
-                FromWhom = standing.From,
-                State = standing.State,
-                Path = turn.Path ?? standing.Path,
-                Box = turn.Box,
-                WorkGroup = turn.Box == InboxBox.Done ? WorkGroup.Other : turn.Group ?? standing.Group,
-                Step = turn.Step,
-                Since = turn.Since,
-                Duty = turn.Permission,
-                People = NameList.Of(turn.People),
-                NotPeople = NameList.Of(turn.Except),
-                Roles = NameList.Of(turn.Roles.Select(role => $"{role}")),
-                OrganisationId = turn.Organisation,
-                DueAt = turn.Due,
-                ShowsFrom = turn.ShowsFrom,
-                ShowsUntil = turn.ShowsUntil,
+                Kind = summary.Kind,
+                Title = summary.Title,
+                Matter = summary.Matter ?? "",
+                Tag = summary.Tag,
+                Alike = summary.Alike,
+                FromWhom = summary.From,
+                State = summary.State,
+                Path = entry.Path ?? summary.Path,
+                Box = entry.Box,
+                WorkGroup = entry.Box == InboxBox.Done ? WorkGroup.Other : entry.Group ?? summary.Group,
+                Step = entry.Step,
+                Since = entry.Since,
+                Duty = entry.Permission,
+                People = NameList.Of(entry.People),
+                NotPeople = NameList.Of(entry.Except),
+                Roles = NameList.Of(entry.Roles.Select(role => $"{role}")),
+                OrganisationId = entry.Organisation,
+                DueAt = entry.Due,
+                ShowsFrom = entry.ShowsFrom,
+                ShowsUntil = entry.ShowsUntil,
             };
     }
 

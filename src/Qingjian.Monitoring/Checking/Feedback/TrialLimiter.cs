@@ -3,7 +3,7 @@ using System.Threading.RateLimiting;
 namespace Qingjian.Monitoring.Checking.Feedback;
 
 /// <summary>A trial of thresholds keeps a core busy for many seconds, so one runs at a time and few wait. Each process counts for itself.</summary>
-internal sealed class TrialTurns : IDisposable
+internal sealed class TrialLimiter : IDisposable
 {
     public const int MostWaiting = 3;
 

@@ -7,7 +7,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Inbox;
 
 /// <summary>The inbox of everything that has a life: one table says whose turn it is, so one question fills a box and one counts them all.</summary>
-internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
+internal sealed class StoredInbox(PlatformDb db, KeptInbox kept)
 {
     private static readonly InboxBox[] Boxes = Enum.GetValues<InboxBox>();
     private static readonly string[] Teamwork = ["complaint", "clue", "task", "problem", "case"];
@@ -107,12 +107,12 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
             .ThenBy(row => row.Since);
 
     // Null where the database has to be asked.
-    private async Task<List<FoundTurns>?> Kept(InboxBox box, string? kind, int most, CancellationToken ct) =>
+    private async Task<List<FoundInboxEntries>?> Kept(InboxBox box, string? kind, int most, CancellationToken ct) =>
         LooksBack(box) || !await kept.Serves(ct) ? null : await kept.Mine(box, kind, most, ct);
 
-    private InboxSlice First(List<FoundTurns> found, int most, bool ownFirst = false)
+    private InboxSlice First(List<FoundInboxEntries> found, int most, bool ownFirst = false)
     {
-        var some = TurnPiles.Sorted(found.SelectMany(each => each.First)).OrderBy(row => ownFirst && IsOfOthers(row)).Take(most).ToList();
+        var some = InboxEntryGroups.Sorted(found.SelectMany(each => each.First)).OrderBy(row => ownFirst && IsOfOthers(row)).Take(most).ToList();
         db.LooksAt(some.Select(row => row.TaskTold()).OfType<string>());
         return new(some.ConvertAll(row => ItemOf(row, row.Box)), found.Sum(each => each.Count));
     }
@@ -174,9 +174,9 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
     private async Task NameNextSteps(List<TurnRow> entities, CancellationToken ct)
     {
         var ids = entities.ConvertAll(row => row.ObjectId);
-        var turns = await db.Set<TurnRow>().AsNoTracking().Where(row => row.Box == InboxBox.Todo && ids.Contains(row.ObjectId)).ToListAsync(ct);
+        var entries = await db.Set<TurnRow>().AsNoTracking().Where(row => row.Box == InboxBox.Todo && ids.Contains(row.ObjectId)).ToListAsync(ct);
         foreach (var entity in entities)
-            if (turns.Where(turn => turn.ObjectId == entity.ObjectId).MinBy(turn => turn.Ordinal) is { } next)
+            if (entries.Where(entry => entry.ObjectId == entity.ObjectId).MinBy(entry => entry.Ordinal) is { } next)
                 (entity.Step, entity.DueAt) = (next.Step, next.DueAt);
     }
 

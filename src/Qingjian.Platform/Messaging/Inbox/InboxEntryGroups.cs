@@ -7,7 +7,7 @@ namespace Qingjian.Platform.Inbox;
 /// <param name="Addressed">Looks only at the box, the kind and type, the area and whose turn it is.</param>
 /// <param name="Now">Turns that do not show at this time are left out.</param>
 /// <param name="Most">So many of the first turns are wanted beside the counts.</param>
-internal sealed record TurnQuestion(Func<TurnRow, bool> Addressed, DateTimeOffset Now, int Most)
+internal sealed record InboxEntryQuery(Func<TurnRow, bool> Addressed, DateTimeOffset Now, int Most)
 {
     /// <summary>Turns that name only other people are left out; null for none.</summary>
     public string[]? PersonIds { get; init; }
@@ -19,11 +19,11 @@ internal sealed record TurnQuestion(Func<TurnRow, bool> Addressed, DateTimeOffse
 }
 
 /// <summary>How many turns of a kind lie in a box, and those that are due first. Nobody may change the rows.</summary>
-internal sealed record FoundTurns(InboxBox Box, string Kind, int Count, List<TurnRow> First);
+internal sealed record FoundInboxEntries(InboxBox Box, string Kind, int Count, List<TurnRow> First);
 
 /// <summary>Open turns, grouped by everything that decides who is shown them. A head has tens of thousands, and his bell counts them after each act in his
 /// area. Not for several threads at once.</summary>
-internal sealed class TurnPiles
+internal sealed class InboxEntryGroups
 {
     private const string Anybody = "";
 
@@ -46,7 +46,7 @@ internal sealed class TurnPiles
     public TurnRow[] Of(string id) => entities.GetValueOrDefault(id, []);
 
     /// <summary>One answer for each pile that has fitting turns, without those of some hidden things.</summary>
-    public List<FoundTurns> Find(TurnQuestion asked, HashSet<string> hidden)
+    public List<FoundInboxEntries> Find(InboxEntryQuery asked, HashSet<string> hidden)
     {
         var candidates = asked.PersonIds is { } people ? people.Prepend(Anybody).Distinct().SelectMany(PilesOf) : piles.Values;
         var chosen = candidates.Where(pile => asked.Addressed(pile.Sample)).ToHashSet();
@@ -57,7 +57,7 @@ internal sealed class TurnPiles
 
         bool Shows(in Line line) => line.From <= now && (asked.EvenLapsed || line.Until > now);
 
-        FoundTurns In(Pile pile)
+        FoundInboxEntries In(Pile pile)
         {
             var (count, first, hides) = (0, new List<TurnRow>(), typesHidden.Contains(pile.Sample.ObjectType));
             foreach (ref readonly var line in (pile.Lines ??= [.. Sorted(pile.Rows).Select(LineOf)]).AsSpan())
@@ -74,10 +74,10 @@ internal sealed class TurnPiles
     }
 
     /// <summary>Takes all open turns of a thing that has none here.</summary>
-    public void Add(TurnRow[] turns)
+    public void Add(TurnRow[] entries)
     {
-        entities.Add(turns[0].ObjectId, turns);
-        foreach (var row in turns)
+        entities.Add(entries[0].ObjectId, entries);
+        foreach (var row in entries)
         {
             if (!piles.TryGetValue(AddressOf(row), out var pile))
             {
@@ -92,8 +92,8 @@ internal sealed class TurnPiles
 
     public void Remove(string id)
     {
-        entities.Remove(id, out var turns);
-        foreach (var row in turns ?? [])
+        entities.Remove(id, out var entries);
+        foreach (var row in entries ?? [])
         {
             var pile = piles[AddressOf(row)];
             pile.Rows.Remove(row);

@@ -5,9 +5,9 @@ using Xunit;
 
 namespace Qingjian.Tests.Platform.Edge;
 
-public sealed class ReadingTurnsTests : IDisposable
+public sealed class ReadLimiterTests : IDisposable
 {
-    private readonly ReadingTurns turns = new(cores: 2) { Longest = Timeout.InfiniteTimeSpan, LongestUnasked = Timeout.InfiniteTimeSpan };
+    private readonly ReadLimiter turns = new(cores: 2) { Longest = Timeout.InfiniteTimeSpan, LongestUnasked = Timeout.InfiniteTimeSpan };
     private readonly TaskCompletionSource answered = new();
     private int begun;
 
@@ -27,7 +27,7 @@ public sealed class ReadingTurnsTests : IDisposable
         for (var reader = 0; reader < 9; reader++)
             _ = Ask(turns, Request());
         var line = Request("/api/live");
-        line.SetEndpoint(new(null, new(new OutOfTurnAttribute()), null));
+        line.SetEndpoint(new(null, new(new NoReadLimitAttribute()), null));
         foreach (var other in new[] { Request(method: "POST"), Request("/assets/index.js"), Request("/health/ready"), line })
             _ = Ask(turns, other);
         begun.ShouldBe(4 + 4);
@@ -63,7 +63,7 @@ public sealed class ReadingTurnsTests : IDisposable
     [Fact]
     public async Task Nobody_waits_for_the_end_of_a_long_question()
     {
-        using var brief = new ReadingTurns(cores: 1) { Longest = TimeSpan.FromMilliseconds(1) };
+        using var brief = new ReadLimiter(cores: 1) { Longest = TimeSpan.FromMilliseconds(1) };
         List<Task> exports = [Ask(brief, Request()), Ask(brief, Request())];
         await brief.Take(Request(), _ => Task.CompletedTask).WaitAsync(TimeSpan.FromMinutes(1));
         exports.ShouldAllBe(export => !export.IsCompleted);
@@ -89,7 +89,7 @@ public sealed class ReadingTurnsTests : IDisposable
 
     private static DefaultHttpContext Request(string path = "/api/cases", string method = "GET") => new() { Request = { Path = path, Method = method } };
 
-    private Task Ask(ReadingTurns installation, HttpContext http) => installation.Take(http, _ =>
+    private Task Ask(ReadLimiter installation, HttpContext http) => installation.Take(http, _ =>
         {
             Interlocked.Increment(ref begun);
             return answered.Task;

@@ -7,7 +7,7 @@ namespace Qingjian.Platform.Inbox;
 
 /// <summary>The open turns of the whole installation in memory, for requests that share answers. Every act writes this table, so an answer about all of it
 /// would never last. Here only the turns of the things that were written are read again.</summary>
-internal sealed class OpenTurns(MainDatabase database, IServiceScopeFactory scopes, TimeProvider clock, ILogger<OpenTurns> log)
+internal sealed class OpenInboxEntries(MainDatabase database, IServiceScopeFactory scopes, TimeProvider clock, ILogger<OpenInboxEntries> log)
 {
     // For what was written outside the program.
     private static readonly TimeSpan Longest = TimeSpan.FromHours(1);
@@ -17,7 +17,7 @@ internal sealed class OpenTurns(MainDatabase database, IServiceScopeFactory scop
     private static readonly TimeSpan AfterFault = TimeSpan.FromSeconds(30);
 
     private readonly Lock gate = new();
-    private readonly TurnPiles piles = new();
+    private readonly InboxEntryGroups piles = new();
     private Task reading = Task.CompletedTask;
     private Task<Whole>? next;
     private long? failedAt;
@@ -31,7 +31,7 @@ internal sealed class OpenTurns(MainDatabase database, IServiceScopeFactory scop
     public int Secrets { get; private set; }
 
     /// <summary>No filter of access applies but the hidden things that are given.</summary>
-    public List<FoundTurns> Find(TurnQuestion asked, HashSet<string> hidden)
+    public List<FoundInboxEntries> Find(InboxEntryQuery asked, HashSet<string> hidden)
     {
         lock (gate)
             return piles.Find(asked, hidden);
@@ -110,8 +110,8 @@ internal sealed class OpenTurns(MainDatabase database, IServiceScopeFactory scop
     private void Replace(List<string> ids, List<TurnRow> rows)
     {
         ids.ForEach(piles.Remove);
-        foreach (var turns in rows.GroupBy(row => row.ObjectId))
-            piles.Add([.. turns]);
+        foreach (var entries in rows.GroupBy(row => row.ObjectId))
+            piles.Add([.. entries]);
     }
 
     private async Task<Whole> ReadWhole()

@@ -4,12 +4,12 @@ namespace Qingjian.Platform.Edge;
 
 /// <summary>Lets only a few questions to the interface be worked on at once, so that packets and acts find a thread and a connection however many people read.
 /// What pages ask by themselves shares fewer turns still. Each process counts for itself: this spares the house, nothing depends on it.</summary>
-internal sealed class ReadingTurns : IDisposable
+internal sealed class ReadLimiter : IDisposable
 {
     private readonly ConcurrencyLimiter asked,
         unasked;
 
-    public ReadingTurns(int cores)
+    public ReadLimiter(int cores)
     {
         // After an act dozens of pages ask at once. Half of the cores stay free for people.
         (asked, unasked) = (AtOnce(2 * cores), AtOnce(Math.Max(1, cores / 2)));
@@ -31,7 +31,7 @@ internal sealed class ReadingTurns : IDisposable
         if (
             !HttpMethods.IsGet(http.Request.Method)
             || !http.Request.Path.StartsWithSegments("/api", StringComparison.OrdinalIgnoreCase)
-            || http.GetEndpoint()?.Metadata.GetMetadata<OutOfTurnAttribute>() is not null
+            || http.GetEndpoint()?.Metadata.GetMetadata<NoReadLimitAttribute>() is not null
         )
         {
             await next(http);

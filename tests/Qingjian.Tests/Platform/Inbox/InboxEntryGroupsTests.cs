@@ -5,7 +5,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Platform.Inbox;
 
-public sealed class TurnPilesTests
+public sealed class InboxEntryGroupsTests
 {
     private static readonly DateTimeOffset Now = new(2026, 11, 18, 0, 0, 0, TimeSpan.Zero);
     private readonly Random random = new(7);
@@ -13,19 +13,19 @@ public sealed class TurnPilesTests
     [Fact]
     public void After_every_change_the_piles_answer_as_a_look_at_each_row_does()
     {
-        var (piles, rows, shown) = (new TurnPiles(), new List<TurnRow>(), 0);
+        var (piles, rows, shown) = (new InboxEntryGroups(), new List<TurnRow>(), 0);
         for (var round = 0; round < 2_000; round++)
         {
             var entity = random.Next(40);
-            var turns = Enumerable.Range(1, random.Next(5)).Select(ordinal => Row(entity, ordinal)).ToArray();
+            var entries = Enumerable.Range(1, random.Next(5)).Select(ordinal => Row(entity, ordinal)).ToArray();
             rows.RemoveAll(row => row.ObjectId == $"{entity}");
-            rows.AddRange(turns);
+            rows.AddRange(entries);
             piles.Remove($"{entity}");
-            if (turns.Length > 0)
-                piles.Add(turns);
+            if (entries.Length > 0)
+                piles.Add(entries);
 
             var (box, area) = (Any(InboxBox.Todo, InboxBox.Urged), Any("6110", "611002"));
-            var asked = new TurnQuestion(row => row.Box == box && row.Division.StartsWith(area, StringComparison.Ordinal), Now, random.Next(6))
+            var asked = new InboxEntryQuery(row => row.Box == box && row.Division.StartsWith(area, StringComparison.Ordinal), Now, random.Next(6))
             {
                 PersonIds = Any("a a", "b", "a b", null)?.Split(' '),
                 EvenLapsed = Any(true, false),
@@ -34,13 +34,13 @@ public sealed class TurnPilesTests
             HashSet<string> hidden = [$"{random.Next(50)}", $"{random.Next(50)}"];
             var (found, expected) = (piles.Find(asked, hidden), Expected(rows, asked, hidden));
             found.Sum(each => each.Count).ShouldBe(expected.Count);
-            TurnPiles.Sorted(found.SelectMany(each => each.First)).Take(asked.Most).ShouldBe(expected.Take(asked.Most));
+            InboxEntryGroups.Sorted(found.SelectMany(each => each.First)).Take(asked.Most).ShouldBe(expected.Take(asked.Most));
             shown += expected.Count;
         }
         shown.ShouldBeGreaterThan(2_000);
     }
 
-    private static List<TurnRow> Expected(List<TurnRow> rows, TurnQuestion asked, HashSet<string> hidden) =>
+    private static List<TurnRow> Expected(List<TurnRow> rows, InboxEntryQuery asked, HashSet<string> hidden) =>
         [
             .. rows.Where(row => asked.Addressed(row) && !hidden.Contains(row.ObjectId))
                 .Where(row => asked.PersonIds is null || row.People.Length == 0 || row.People.Split('|').Intersect(asked.PersonIds).Any())

@@ -4,7 +4,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Lives;
 
 /// <summary>Writes again the inbox items that an earlier build counted differently. The thing does not change, so its time line gets no line.</summary>
-public static class OutdatedTurns
+public static class OutdatedInboxEntries
 {
     private const int AtOnce = 200;
 

@@ -5,7 +5,7 @@ using Qingjian.Matters.Deadlines;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>Whose turn a case is. Whoever fits two turns finds the first.</summary>
-internal static class CaseTurns
+internal static class CaseInboxEntries
 {
     /// <summary>The violation, and what is outstanding where the state alone says that.</summary>
     public static string Matter(Case file) =>
@@ -17,7 +17,7 @@ internal static class CaseTurns
             _ => "",
         };
 
-    public static IEnumerable<Turn> Of(Case file)
+    public static IEnumerable<InboxEntry> Of(Case file)
     {
         if (file.Extension is { Open: true } && CaseStateMachine.Undecided.Contains(file.State))
             yield return file.Approves(Permission.DecideCases, CaseRoleKind.Decider, "审批延期");
@@ -30,7 +30,7 @@ internal static class CaseTurns
             yield return file.ByOfficers("复核陈述申辩");
         // The hearing is held whatever the agency does meanwhile; its chair records it.
         if (file is { Hearing: { RecordedAt: null } hearing, State: CaseState.Notified or CaseState.Hearing or CaseState.LegalReview or CaseState.Collective })
-            yield return new Turn("登记听证笔录", file.ActedAt)
+            yield return new InboxEntry("登记听证笔录", file.ActedAt)
             {
                 Permission = Permission.LegalReview,
                 People = [hearing.ChairId],
@@ -56,12 +56,12 @@ internal static class CaseTurns
             yield return file.Approves(Permission.DispatchTasks, null, "补签机构意见");
         if (file.LacksPaperFile())
             yield return file.ByOfficers("登记原案卷的证据、依据和裁量");
-        foreach (var turn in OfStage(file).Concat(OfCourtWindow(file)))
-            yield return turn;
+        foreach (var entry in OfStage(file).Concat(OfCourtWindow(file)))
+            yield return entry;
         if (CaseStateMachine.Underway.Contains(file.State) && file.Rectification is { ServedOn: not null, PlannedOn: null, ReinspectedOn: null })
             yield return file.ByOfficers("登记复查", WorkGroup.Visit);
-        foreach (var turn in OfParty(file))
-            yield return turn;
+        foreach (var entry in OfParty(file))
+            yield return entry;
         if (file.WorkDueOn is not { } last)
             yield break;
         yield return file.ByOfficers("法定期限将至") with
@@ -78,7 +78,7 @@ internal static class CaseTurns
         };
     }
 
-    private static IEnumerable<Turn> OfStage(Case file)
+    private static IEnumerable<InboxEntry> OfStage(Case file)
     {
         switch (file.State)
         {
@@ -86,8 +86,8 @@ internal static class CaseTurns
                 yield return file.Decides("移送后不再处罚");
                 break;
             case CaseState.Filing:
-                foreach (var turn in OfFiling(file))
-                    yield return turn;
+                foreach (var entry in OfFiling(file))
+                    yield return entry;
                 break;
             case CaseState.Filed:
                 yield return file.ByOfficers("开始调查");
@@ -111,8 +111,8 @@ internal static class CaseTurns
                     : file.Approves(Permission.ReviewCases, CaseRoleKind.Reviewer, "案件审查");
                 break;
             case CaseState.Notified or CaseState.Hearing:
-                foreach (var turn in OfHearing(file))
-                    yield return turn;
+                foreach (var entry in OfHearing(file))
+                    yield return entry;
                 break;
             case CaseState.LegalReview when !file.LegalReviewStands():
                 yield return file.Approves(Permission.LegalReview, CaseRoleKind.LegalReviewer, "法制审核");
@@ -149,7 +149,7 @@ internal static class CaseTurns
     }
 
     // The agency head hears of a filing that waits for the head of the unit once its time is nearly over: he may have to refuse it, or the post is gone.
-    private static IEnumerable<Turn> OfFiling(Case file)
+    private static IEnumerable<InboxEntry> OfFiling(Case file)
     {
         var approve = file.Approves(Permission.ApproveFiling, CaseRoleKind.FilingApprover, "审批立案");
         if (file.Filing.Unit?.Standing == UnitStanding.Asked)
@@ -168,7 +168,7 @@ internal static class CaseTurns
     }
 
     // The officers see that the party is heard; the heads decide once it was, or its time is over.
-    private static IEnumerable<Turn> OfHearing(Case file)
+    private static IEnumerable<InboxEntry> OfHearing(Case file)
     {
         var step = ToHear(file) ?? $"期满后{ToSubmit(file) ?? "作出决定"}";
         yield return file.ByOfficers(step);
@@ -198,20 +198,20 @@ internal static class CaseTurns
         && HearingRules.Answered.WhyNow(file) is null
         && (file.Notice is null ? file.Report?.Proposed.IsNone() == true : (ToHear(file) ?? ToSubmit(file)) is null);
 
-    private static Turn DecidesAfterWindow(this Case file, string step, WorkGroup? group = null) =>
+    private static InboxEntry DecidesAfterWindow(this Case file, string step, WorkGroup? group = null) =>
         file.Decides(step, group) with
         {
             ShowsFrom = file.HeardUntil is { } last && !file.WindowWaived() ? BeijingTime.StartOf(last.AddDays(1)) : null,
         };
 
     // The right to ask the court lapses for good, so the heads hear of it too.
-    private static IEnumerable<Turn> OfCourtWindow(Case file)
+    private static IEnumerable<InboxEntry> OfCourtWindow(Case file)
     {
         if (file is not { CourtBy: { } last, State: CaseState.Served or CaseState.InExecution or CaseState.Demanded })
             yield break;
         const string step = "申请强制执行的期限将满";
-        foreach (var turn in new[] { file.ByOfficers(step), file.By(Permission.DecideCases, null, step) })
-            yield return turn with
+        foreach (var entry in new[] { file.ByOfficers(step), file.By(Permission.DecideCases, null, step) })
+            yield return entry with
             {
                 Box = InboxBox.Urged,
                 Due = BeijingTime.EndOf(last),
@@ -219,12 +219,12 @@ internal static class CaseTurns
             };
     }
 
-    private static IEnumerable<Turn> OfParty(Case file)
+    private static IEnumerable<InboxEntry> OfParty(Case file)
     {
         if (!file.ToldParty)
             yield break;
         DateTimeOffset? over = file.HeardUntil is { } last ? BeijingTime.StartOf(last.AddDays(1)) : null;
-        var party = new Turn("查看文书、陈述申辩", file.ActedAt)
+        var party = new InboxEntry("查看文书、陈述申辩", file.ActedAt)
         {
             Permission = Permission.StateDefence,
             Path = $"/my-cases/{file.Id}",
@@ -260,7 +260,7 @@ internal static class CaseTurns
     }
 
     // Whoever handles it, with whatever post.
-    private static Turn ByOfficers(this Case file, string step, WorkGroup? group = null) =>
+    private static InboxEntry ByOfficers(this Case file, string step, WorkGroup? group = null) =>
         new(step, file.ActedAt, group)
         {
             Permission = Permission.ReadCases,
@@ -269,7 +269,7 @@ internal static class CaseTurns
         };
 
     // The party's last day is no deadline of the heads: theirs is the time to decide.
-    private static Turn Decides(this Case file, string step, WorkGroup? group = null) =>
+    private static InboxEntry Decides(this Case file, string step, WorkGroup? group = null) =>
         file.By(Permission.DecideCases, CaseRoleKind.Decider, step) with
         {
             Due = file.WorkDue(),
@@ -282,14 +282,14 @@ internal static class CaseTurns
         : file.DueOn > last ? file.Due()
         : BeijingTime.EndOf(last);
 
-    private static Turn Approves(this Case file, Permission permission, CaseRoleKind? role, string step, params IEnumerable<string> except) =>
+    private static InboxEntry Approves(this Case file, Permission permission, CaseRoleKind? role, string step, params IEnumerable<string> except) =>
         file.By(permission, role, step, except) with
         {
             Group = WorkGroup.Approve,
         };
 
     // Everybody with the duty whose part in the case does not exclude the role.
-    private static Turn By(this Case file, Permission permission, CaseRoleKind? role, string step, params IEnumerable<string> except) =>
+    private static InboxEntry By(this Case file, Permission permission, CaseRoleKind? role, string step, params IEnumerable<string> except) =>
         new(step, file.ActedAt)
         {
             Permission = permission,
