@@ -130,7 +130,7 @@ internal sealed class CrowdInstallation : IAsyncDisposable
                 EndsAt = db.Now.AddDays(3),
             }
         );
-        await db.Commit(new Act("bench.sign-in", "account", account, "测量登录"), default);
+        await db.Commit(new AuditRecord("bench.sign-in", "account", account, "测量登录"), default);
         var client = new HttpClient { BaseAddress = Pages, DefaultRequestHeaders = { { "X-Requested-With", "qingjian" } } };
         client.DefaultRequestHeaders.Add("Cookie", $"{Sessions.Cookie}={secret}");
         return client;
@@ -271,7 +271,7 @@ internal sealed class CrowdInstallation : IAsyncDisposable
             );
             if (outlets.Count % 500 > 0 && outlets.Count < Plants.Count)
                 continue;
-            await db.Commit(new Act("bench.register", "monitor", NewId.Make(), "登记测试数采仪"), default);
+            await db.Commit(new AuditRecord("bench.register", "monitor", NewId.Make(), "登记测试数采仪"), default);
             db.ChangeTracker.Clear();
         }
         OutletIds = outlets;

@@ -84,7 +84,7 @@ internal static class DeskBench
                     "make",
                     "校准"
                 );
-        await db.Commit(new Act("bench.marks", "mark", NewId.Make(), "登记一年的标记"), default);
+        await db.Commit(new AuditRecord("bench.marks", "mark", NewId.Make(), "登记一年的标记"), default);
     }
 
     private static void Fill(CrowdInstallation installation, int place, DateOnly today)

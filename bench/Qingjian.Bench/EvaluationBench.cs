@@ -51,10 +51,10 @@ internal static class EvaluationBench
     }
 
     // The played case and its task, copied over two years. Every visit has the tracks of both officers.
-    private static async Task Fill(Copies copies, Case file, int percent)
+    private static async Task Fill(Copies copies, Case caseFile, int percent)
     {
         var (officers, firms, visits, cases) = (12 * percent, 50 * percent, 2 * 500 * percent, 2 * 50 * percent);
-        var pair = file.Investigators.Select(role => role.PersonId).ToList();
+        var pair = caseFile.Investigators.Select(role => role.PersonId).ToList();
         var (first, second) = ($"'officer' || (1 + n.i % {officers})", $"'officer' || (1 + (n.i + 1) % {officers})");
         var (firm, county, own) = (("enterprise_id", $"'firm' || (1 + n.i % {firms})"), ("division", County), ("id", "n.i || '-' || one.id"));
         var (number, thread) = (("number", "one.number || n.i"), ("thread_id", "'thread' || n.i"));
@@ -62,7 +62,7 @@ internal static class EvaluationBench
 
         await copies.Rows(
             "registry_enterprise",
-            $"id = '{file.EnterpriseId}'",
+            $"id = '{caseFile.EnterpriseId}'",
             Of(firms),
             ("id", "'firm' || n.i"),
             ("name", "one.name || n.i"),
@@ -94,7 +94,7 @@ internal static class EvaluationBench
         var roles = $"replace(replace(one.roles, '{pair[0]}', {first}), '{pair[1]}', {second})";
         await copies.Rows("matters_case", "TRUE", Of(cases), ("id", id), ("clue_id", id), number, thread, firm, county, ("roles", roles));
         await copies.Rows("matters_case_tally", "TRUE", Of(cases), ("id", id), firm, county);
-        await copies.Rows("matters_deadline_instance", $"owner_id = '{file.Id}'", Of(cases), own, ("owner_id", id), county);
+        await copies.Rows("matters_deadline_instance", $"owner_id = '{caseFile.Id}'", Of(cases), own, ("owner_id", id), county);
         await copies.Rows("matters_fine_stretch", "TRUE", Of(cases), own, ("account_id", id), firm, county);
         await copies.Rows("insight_publication", "TRUE", Of(cases), own, ("case_id", id), ("paper_id", id), number, county);
 

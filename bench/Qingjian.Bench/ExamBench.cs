@@ -140,7 +140,7 @@ internal sealed class ExamBench(CrowdInstallation installation, string exam)
         var db = scope.ServiceProvider.GetRequiredService<SignInDb>();
         var account = db.Set<Account>().First();
         account.PasswordHash = scope.ServiceProvider.GetRequiredService<IPasswordHasher<Account>>().HashPassword(account, Password);
-        await db.Commit(new Act("bench.password", "account", account.Id, "测量口令"), default);
+        await db.Commit(new AuditRecord("bench.password", "account", account.Id, "测量口令"), default);
         using var browser = new HttpClient { BaseAddress = installation.Pages, DefaultRequestHeaders = { { "X-Requested-With", "qingjian" } } };
         using var pace = new PeriodicTimer(every);
         for (var left = TimeSpan.FromMinutes(1); left > TimeSpan.Zero && await pace.WaitForNextTickAsync(); left -= every)

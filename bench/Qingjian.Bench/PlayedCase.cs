@@ -261,7 +261,7 @@ internal sealed class PlayedCase(HttpClient officer, DateOnly today)
                 }
             );
         }
-        await db.Commit(new Act("bench.officers", "organisation", bureau.Id, "测量人员"), default);
+        await db.Commit(new AuditRecord("bench.officers", "organisation", bureau.Id, "测量人员"), default);
         return pair;
     }
 }

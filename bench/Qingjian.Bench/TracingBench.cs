@@ -73,7 +73,7 @@ internal static class TracingBench
         var across = (int)Math.Ceiling(Math.Sqrt(firms.Count));
         foreach (var (number, firm) in firms.Index())
             (firm.Longitude, firm.Latitude) = (Middle.Longitude + Off(number % across) / 92.3, Middle.Latitude + Off(number / across) / 111.2);
-        await db.Commit(new Act("bench.place", "source", "all", "布置位置"), default);
+        await db.Commit(new AuditRecord("bench.place", "source", "all", "布置位置"), default);
         return firms.Count(firm => Middle.MetresTo(new(firm.Longitude!.Value, firm.Latitude!.Value)) <= 15_000);
 
         double Off(int place) => Side * ((place + 0.5) / across - 0.5);

@@ -36,7 +36,7 @@ internal static class ExportEmissions
         columns["sum"] = new("合计", row => row.Sum, 12);
         var title = $"{found.Area}各月{found.Pairing.Name}排放量";
         var scope = string.IsNullOrEmpty(asked.Industry) ? null : $"行业：{industries.FirstOrDefault()?.Name ?? asked.Industry}";
-        return await sheet.Answer(title, scope, columns, rows, new Act("emissions.export", "list", "emissions", $"导出{title}"), ct);
+        return await sheet.Answer(title, scope, columns, rows, new AuditRecord("emissions.export", "list", "emissions", $"导出{title}"), ct);
 
         static IEnumerable<Row> Lines(string group, IEnumerable<CompareEmissions.Line> lines) =>
             lines.Select(line => new Row(group, line.Name, line.Months, line.Tonnes));

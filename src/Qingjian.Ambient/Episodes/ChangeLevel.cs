@@ -6,16 +6,16 @@ internal abstract class ChangeLevel(Staging staging, int direction, string word)
 {
     internal sealed record Request(long Version, [FormField("调整为")] ControlLevel Level, [FormField("理由", MaxLength = 1000)] string Reason) : IRequest, IHasReason;
 
-    public override Task<bool> IsOffered(Episode entity, Work work) => Task.FromResult(Enum.IsDefined(entity.Level + direction));
+    public override Task<bool> IsOffered(Episode entity, UnitOfWork work) => Task.FromResult(Enum.IsDefined(entity.Level + direction));
 
-    public override async Task<Refusal?> Execute(Episode entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Episode entity, Request request, UnitOfWork work)
     {
         if (!Enum.IsDefined(request.Level) || Math.Sign(request.Level - entity.Level) != direction)
             return Refusal.OfField("episode-direction", "level", $"现在是{entity.Level.InChinese()}预警，不能{word}为这个级别，请重新选择。");
         var (at, until) = (entity.Within(work.Now), entity.UntilAt);
         entity.HoldUntil(at);
         var bound = await staging.Begin(entity, request.Level, at, until, work.Cancellation);
-        work.Say($"{word}为{request.Level.InChinese()}预警，{bound}").Tell(entity.Changed(work));
+        work.AddHistory($"{word}为{request.Level.InChinese()}预警，{bound}").Tell(entity.Changed(work));
         entity.TellBound(work);
         return null;
     }

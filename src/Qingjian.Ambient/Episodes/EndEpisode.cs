@@ -3,10 +3,10 @@ namespace Qingjian.Ambient.Episodes;
 /// <summary>解除: its orders and its alert end with it.</summary>
 internal sealed class EndEpisode : EntityAction<Episode, ReasonRequest>
 {
-    public override Task<Refusal?> Execute(Episode entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(Episode entity, ReasonRequest request, UnitOfWork work)
     {
         entity.HoldUntil(entity.Within(work.Now));
-        work.Say("解除预警").Tell(entity.Changed(work, over: true));
+        work.AddHistory("解除预警").Tell(entity.Changed(work, over: true));
         return Task.FromResult<Refusal?>(null);
     }
 }

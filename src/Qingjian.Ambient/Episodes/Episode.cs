@@ -92,7 +92,7 @@ internal sealed class Episode : IStateful<EpisodeState>, INumbered, IShared
         : at;
 
     /// <summary>Each enterprise that the present level binds gets a message, as it does of a supervision order.</summary>
-    public void TellBound(Work work)
+    public void TellBound(UnitOfWork work)
     {
         foreach (var order in Stages[^1].Cuts.Select(cut => cut.Order))
             work.Tell(
@@ -105,13 +105,13 @@ internal sealed class Episode : IStateful<EpisodeState>, INumbered, IShared
     }
 
     /// <summary>What the orders and the alert follow.</summary>
-    public PollutionWarningChanged Changed(Work work, bool over = false) =>
+    public PollutionWarningChanged Changed(UnitOfWork work, bool over = false) =>
         new(
             Id,
             Number,
             Division,
             work.Caller.Name,
-            $"{work.Act.Title}。{work.Act.Reason}",
+            $"{work.Audit.Title}。{work.Audit.Reason}",
             over,
             [.. Stages.Select(stage => new WarningStage(stage.Id, stage.Level, stage.From, stage.To, [.. stage.Cuts.Select(cut => cut.Order)]))]
         )

@@ -5,7 +5,7 @@ internal sealed class ExtendEpisode(Staging staging) : EntityAction<Episode, Ext
 {
     internal sealed record Request(long Version, [FormField("预计解除时间")] DateTimeOffset UntilAt, [FormField("理由", MaxLength = 1000)] string Reason) : IRequest, IHasReason;
 
-    public override async Task<Refusal?> Execute(Episode entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Episode entity, Request request, UnitOfWork work)
     {
         if (request.UntilAt <= entity.UntilAt)
             return Refusal.OfField("episode-shorter", "untilAt", "延长后的时间应晚于原定的解除时间；要提前结束，请用“解除”。");
@@ -15,7 +15,7 @@ internal sealed class ExtendEpisode(Staging staging) : EntityAction<Episode, Ext
         entity.HoldUntil(request.UntilAt);
         if (await staging.TakeOver(entity, work) is { } why)
             return why;
-        work.Say($"预警延长至{BeijingTime.ClockOf(request.UntilAt):yyyy-MM-dd HH:mm}").Tell(entity.Changed(work));
+        work.AddHistory($"预警延长至{BeijingTime.ClockOf(request.UntilAt):yyyy-MM-dd HH:mm}").Tell(entity.Changed(work));
         entity.TellBound(work);
         return null;
     }

@@ -64,7 +64,7 @@ internal static class ProposeEpisode
         };
         if (await staging.Unfit(episode, episode.UntilAt, ct) is { } unfit)
         {
-            await db.Forget();
+            await db.DiscardChanges();
             return unfit.ToProblem();
         }
         await workflow.Commit(episode, workflow.BeginCreate(episode, "propose", $"{(episode.Recorded ? "补录" : "提请启动")}{level.InChinese()}预警", ct));

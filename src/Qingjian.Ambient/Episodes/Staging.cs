@@ -48,7 +48,7 @@ internal sealed class Staging(AmbientDb db, ISources sources)
     }
 
     /// <summary>The episodes that run below it give way, from its beginning or from now. A higher level is not lowered unseen.</summary>
-    public async Task<Refusal?> TakeOver(Episode episode, Work work)
+    public async Task<Refusal?> TakeOver(Episode episode, UnitOfWork work)
     {
         var (from, until) = (episode.FromAt > work.Now ? episode.FromAt : work.Now, episode.UntilAt);
         var below = await db
@@ -67,7 +67,7 @@ internal sealed class Staging(AmbientDb db, ISources sources)
                     "episode-later-below",
                     $"{other.AreaName}的预警（{other.Number}）还没有开始，解除得更晚，并入后它的后一段就没有指令了。请把解除时间定到不早于它，或者不晚于它的开始。"
                 );
-            if (await work.Along<Episode, YieldEpisode, YieldEpisode.Above>(other, new(episode.Number, from)) is { } why)
+            if (await work.RunAction<Episode, YieldEpisode, YieldEpisode.Above>(other, new(episode.Number, from)) is { } why)
                 return why;
         }
         return null;

@@ -3,14 +3,14 @@ namespace Qingjian.Ambient.Episodes;
 /// <summary>批准启动: the level gives its orders. Nobody is held to hours before he could know of them.</summary>
 internal sealed class StartEpisode(Staging staging) : EntityAction<Episode, EmptyRequest>
 {
-    public override async Task<Refusal?> Guard(Episode entity, Work work) =>
+    public override async Task<Refusal?> Guard(Episode entity, UnitOfWork work) =>
         work.Caller.Is(entity.ProposedById) ? Refusal.Of("episode-own", "自己提请的预警不能自己批准，请由其他负责人办理。")
         : !entity.Recorded && entity.UntilAt <= work.Now ? Refusal.Of("episode-late", "预计解除时间已过，请选择不予启动；仍需预警的，请重新提请。")
         : await staging.Rival(entity, Beginning(entity, work), entity.UntilAt, work.Cancellation) is { } number
             ? Refusal.Of("episode-overlap", $"提请之后，这段时间已经启动了{number}，请选择不予启动。")
         : null;
 
-    public override async Task<Refusal?> Execute(Episode entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(Episode entity, EmptyRequest request, UnitOfWork work)
     {
         await staging.Queue(work.Cancellation);
         if (await Guard(entity, work) is { } meanwhile)
@@ -22,11 +22,11 @@ internal sealed class StartEpisode(Staging staging) : EntityAction<Episode, Empt
             entity.State = EpisodeState.Ended;
         else if (await staging.TakeOver(entity, work) is { } why)
             return why;
-        work.Say($"批准启动{entity.Level.InChinese()}预警，{bound}").Tell(entity.Changed(work, over));
+        work.AddHistory($"批准启动{entity.Level.InChinese()}预警，{bound}").Tell(entity.Changed(work, over));
         if (!over)
             entity.TellBound(work);
         return null;
     }
 
-    private static DateTimeOffset Beginning(Episode entity, Work work) => entity.Recorded || entity.FromAt > work.Now ? entity.FromAt : work.Now;
+    private static DateTimeOffset Beginning(Episode entity, UnitOfWork work) => entity.Recorded || entity.FromAt > work.Now ? entity.FromAt : work.Now;
 }

@@ -5,13 +5,13 @@ internal sealed class YieldEpisode : EntityAction<Episode, YieldEpisode.Above>
 {
     internal sealed record Above(string Number, DateTimeOffset From);
 
-    public override Task<Refusal?> Execute(Episode entity, Above request, Work work)
+    public override Task<Refusal?> Execute(Episode entity, Above request, UnitOfWork work)
     {
         entity.HoldUntil(entity.Within(request.From));
         var over = entity.UntilAt <= work.Now || entity.UntilAt == entity.FromAt;
         if (over)
             entity.State = EpisodeState.Ended;
-        work.Say($"自{BeijingTime.ClockOf(entity.UntilAt):yyyy-MM-dd HH:mm}起并入{request.Number}").Because("此后按上级预警的指令执行。");
+        work.AddHistory($"自{BeijingTime.ClockOf(entity.UntilAt):yyyy-MM-dd HH:mm}起并入{request.Number}").WithReason("此后按上级预警的指令执行。");
         work.Tell(entity.Changed(work, over));
         return Task.FromResult<Refusal?>(null);
     }

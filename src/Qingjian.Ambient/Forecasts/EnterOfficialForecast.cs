@@ -39,9 +39,9 @@ internal static class EnterOfficialForecast
             return Refusal
                 .OfField("forecast-known", "days", $"{BeijingTime.InChinese(twice.Day)}的这份预报已经录入。有误的请打开它订正；是新一期的，请改发布时间。")
                 .ToProblem();
-        var work = workflow.BeginCreate(first, "enter", $"发布：{first.Wordings[0].InWords()}", ct).Keep(first.Wordings[0]);
+        var work = workflow.BeginCreate(first, "enter", $"发布：{first.Wordings[0].InWords()}", ct).AddEvidenceDetail(first.Wordings[0]);
         foreach (var other in forecasts.Skip(1))
-            work.Begins(other, "enter", $"发布：{other.Wordings[0].InWords()}", other.Wordings[0]);
+            work.Create(other, "enter", $"发布：{other.Wordings[0].InWords()}", other.Wordings[0]);
         try
         {
             await workflow.Commit(first, work);

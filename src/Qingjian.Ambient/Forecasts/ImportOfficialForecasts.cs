@@ -70,7 +70,7 @@ internal sealed partial class ImportOfficialForecasts(
         {
             var cells = new Cells(columns, row);
             if (Read(cells, now) is not { } forecast)
-                return cells.Close(Titles, () => Task.FromResult<Act?>(null));
+                return cells.Close(Titles, () => Task.FromResult<AuditRecord?>(null));
             if (!stored.TryGetValue(forecast.Day, out var ofDay))
                 stored[forecast.Day] = ofDay = await db.OfficialForecasts.AsNoTracking().Where(each => each.Day == forecast.Day).ToListAsync(ct);
             var (said, key) = (forecast.Wordings[0], (forecast.Division, forecast.Day, forecast.Issuer, forecast.IssuedAt));
@@ -108,14 +108,14 @@ internal sealed partial class ImportOfficialForecasts(
         return same.Find(each => each.Wordings[^1].SaysSame(read.Wordings[0])) ?? same.Find(each => each.WithdrawnAt is null && each.IssuedAt == read.IssuedAt);
     }
 
-    private Task<Act?> Take(OfficialForecast forecast, OfficialForecast? known)
+    private Task<AuditRecord?> Take(OfficialForecast forecast, OfficialForecast? known)
     {
         var said = forecast.Wordings[0];
         if (known is null)
             workflow.AddNew(forecast, "enter", $"导入：{said.InWords()}", said);
         else
             workflow.AddNew(db.Attach(known).Entity, "revise", known.Revise(said), said, "按导入的表格");
-        return Task.FromResult<Act?>(null);
+        return Task.FromResult<AuditRecord?>(null);
     }
 
     private OfficialForecast? Read(Cells cells, DateTimeOffset now)

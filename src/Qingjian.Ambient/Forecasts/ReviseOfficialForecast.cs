@@ -12,14 +12,14 @@ internal sealed class ReviseOfficialForecast(ForecastReader reader) : EntityActi
         [FormField<ForecastReader.Line>(Optional = true, Hint = "向社会公开")] string? Words = null
     ) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Execute(OfficialForecast entity, Request request, Work work)
+    public override Task<Refusal?> Execute(OfficialForecast entity, Request request, UnitOfWork work)
     {
         List<Refusal> faults = [];
         if (reader.Wording(new(entity.Day, request.Range, request.Grade, request.Primary, request.Words), faults) is not { } wording)
             return Task.FromResult<Refusal?>(faults.Join());
         if (wording.SaysSame(entity.Wordings[^1]))
             return Task.FromResult<Refusal?>(Refusal.OfField("forecast-same", "range", "内容没有变化，请改动要订正的一项。"));
-        work.Say(entity.Revise(wording)).Keep(wording);
+        work.AddHistory(entity.Revise(wording)).AddEvidenceDetail(wording);
         return Task.FromResult<Refusal?>(null);
     }
 }

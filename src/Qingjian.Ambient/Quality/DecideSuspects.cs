@@ -72,7 +72,7 @@ internal static class DecideSuspects
         db.Add(decision);
         foreach (var (row, codes) in reviewed)
             row.Review(codes, decision.Valid, decision.ByName, decision.At, decision.Reason, decision.Id);
-        await db.Commit(new Act(decision.Valid ? "site.confirm" : "site.void", "site", site.Id, Said(site, decision)) { Reason = decision.Reason }, ct);
+        await db.Commit(new AuditRecord(decision.Valid ? "site.confirm" : "site.void", "site", site.Id, Said(site, decision)) { Reason = decision.Reason }, ct);
         live.Raise(Site.Topic);
         return TypedResults.Ok(new Decided(decision.Id, decision.Hours));
     }
@@ -102,7 +102,7 @@ internal static class DecideSuspects
             if (since is [var decided, .. var later])
                 row.Review([.. decided.Values.Keys.Except(later.SelectMany(entry => entry.Values.Keys))], null, db.Caller.Name, db.Now, $"撤销核实：{reason}");
         }
-        await db.Commit(new Act("site.undo-review", "site", site.Id, $"撤销：{Said(site, decision)}") { Reason = reason }, ct);
+        await db.Commit(new AuditRecord("site.undo-review", "site", site.Id, $"撤销：{Said(site, decision)}") { Reason = reason }, ct);
         live.Raise(Site.Topic);
         return TypedResults.NoContent();
     }

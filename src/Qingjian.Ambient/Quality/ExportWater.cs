@@ -31,7 +31,7 @@ internal static class ExportWater
             $"数据至{period.To:yyyy-MM-dd}",
             columns,
             found.Sections,
-            new Act("water.export", "list", "water", $"导出{title}"),
+            new AuditRecord("water.export", "list", "water", $"导出{title}"),
             ct
         );
     }

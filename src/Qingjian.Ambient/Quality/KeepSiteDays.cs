@@ -30,7 +30,7 @@ internal sealed class KeepSiteDays(AmbientDb db, ISites sites, SiteDays days, Ai
                 db.Entry(row).Property(each => each.Suspects).IsModified = true;
                 db.Entry(row).Property(each => each.Held).IsModified = true;
             }
-            await db.Commit(new Act("site.days", "list", "site-days", $"统计点位日均值 {rows.Count} 条"), ct);
+            await db.Commit(new AuditRecord("site.days", "list", "site-days", $"统计点位日均值 {rows.Count} 条"), ct);
             db.ChangeTracker.Clear();
         }
     }

@@ -112,7 +112,7 @@ internal sealed class ShowAir(QualityAreas areas, AirHours hours, SiteDays days,
             columns[factor.Code] = new($"{factor.Name}（{factor.Unit}）", row => row.Air.Values.TryGetValue(factor.Code, out var value) ? value : null, 18);
         columns["standard"] = new("依据", row => row.Air.Standard, 14);
         var title = $"{found.Name}{found.Whole.Name}空气质量日报";
-        return await sheet.Answer(title, "臭氧为日最大8小时平均", columns, found.Days, new Act("air.export", "list", "air", $"导出{title}"), ct);
+        return await sheet.Answer(title, "臭氧为日最大8小时平均", columns, found.Days, new AuditRecord("air.export", "list", "air", $"导出{title}"), ct);
     }
 
     private async Task<Outcome<Chosen>> Choose(Where where, CancellationToken ct)

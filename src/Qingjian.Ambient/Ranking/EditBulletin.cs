@@ -6,7 +6,7 @@ internal sealed class EditBulletin : EntityAction<QualityBulletin, EditBulletin.
     internal sealed record Request(long Version, [FormField("工作要求", MaxLength = 2000, Optional = true, Hint = "印在通报末尾，并向社会公开")] string Remarks = "")
         : IRequest;
 
-    public override Task<Refusal?> Execute(QualityBulletin entity, Request request, Work work)
+    public override Task<Refusal?> Execute(QualityBulletin entity, Request request, UnitOfWork work)
     {
         entity.Remarks = UserInput.Text(request.Remarks);
         entity.WorkedOnBy(work.Caller);

@@ -75,7 +75,7 @@ internal static class ExportRanks
                 $"数据至{found.Until:yyyy-MM-dd}",
                 columns,
                 rows,
-                new Act("quality-ranks.export", "list", "quality-ranks", $"导出{title}"),
+                new AuditRecord("quality-ranks.export", "list", "quality-ranks", $"导出{title}"),
                 ct
             );
         }

@@ -40,7 +40,7 @@ internal static class ExportTargets
         ];
         var title = $"{area.Name}{period.Name}目标跟踪";
         var scope = period.Elapsed > 0 ? $"数据至{found.Until:yyyy-MM-dd}" : null;
-        return await sheet.Answer(title, scope, Columns, rows, new Act("quality-targets.export", "list", "quality-targets", $"导出{title}"), ct);
+        return await sheet.Answer(title, scope, Columns, rows, new AuditRecord("quality-targets.export", "list", "quality-targets", $"导出{title}"), ct);
 
         object? ClassOf(decimal? level) => found.Grades.FirstOrDefault(grade => grade.Level == level)?.Name;
     }

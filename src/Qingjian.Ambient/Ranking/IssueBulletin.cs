@@ -8,12 +8,12 @@ internal sealed class IssueBulletin : EntityAction<QualityBulletin, EmptyRequest
 {
     public const string Warned = "quality.warned";
 
-    public override Task<Refusal?> Guard(QualityBulletin entity, Work work) =>
+    public override Task<Refusal?> Guard(QualityBulletin entity, UnitOfWork work) =>
         Task.FromResult(
             work.Caller.IsAmong(NameList.In(entity.Writers)) ? Refusal.OfCaller("own-bulletin", "通报不能由起草人或者提交人自己签发，请由另一人签发。") : null
         );
 
-    public override async Task<Refusal?> Execute(QualityBulletin entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(QualityBulletin entity, EmptyRequest request, UnitOfWork work)
     {
         entity.Guests = NameList.Of(entity.Figures.Air.Select(row => row.Division).Concat(entity.Figures.Water.Select(row => row.Division)));
         var paper = await work.Issue("QUALITY-BULLETIN", head => BulletinPaper.Write(entity, head), title: _ => entity.Title);

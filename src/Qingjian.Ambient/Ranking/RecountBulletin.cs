@@ -3,7 +3,7 @@ namespace Qingjian.Ambient.Ranking;
 /// <summary>重新统计: takes in values and targets that came or changed since.</summary>
 internal sealed class RecountBulletin(RankCounties ranks) : EntityAction<QualityBulletin, EmptyRequest>
 {
-    public override async Task<Refusal?> Execute(QualityBulletin entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(QualityBulletin entity, EmptyRequest request, UnitOfWork work)
     {
         if (!(await ranks.Of(entity.Division, entity.Period, work.Cancellation)).Try(out var figures, out var why))
             return why;

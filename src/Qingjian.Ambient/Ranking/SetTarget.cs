@@ -90,7 +90,7 @@ internal static class SetTarget
         set(target);
         // A target that was taken back binds nobody below.
         target.SetFrom = target is { FineParticles: null, GoodDays: null, WaterLevel: null } ? target.Division : db.Caller.Division;
-        await db.Commit(new Act("quality-target.set", "quality-target", target.Id, $"设定{change.Said}"), ct);
+        await db.Commit(new AuditRecord("quality-target.set", "quality-target", target.Id, $"设定{change.Said}"), ct);
         live.Raise("quality-targets");
         return TypedResults.NoContent();
     }

@@ -3,7 +3,7 @@ namespace Qingjian.Ambient.Ranking;
 /// <summary>提交签发: whoever submits it answers for it.</summary>
 internal sealed class SubmitBulletin : EntityAction<QualityBulletin, EmptyRequest>
 {
-    public override Task<Refusal?> Execute(QualityBulletin entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(QualityBulletin entity, EmptyRequest request, UnitOfWork work)
     {
         entity.StandsSince = work.Now;
         entity.WorkedOnBy(work.Caller);

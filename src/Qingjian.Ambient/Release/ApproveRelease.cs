@@ -3,18 +3,18 @@ namespace Qingjian.Ambient.Release;
 /// <summary>批准发布: the figures are compared once more, and stay as they are from now on.</summary>
 internal sealed class ApproveRelease(ComparePlaces compare) : EntityAction<DataRelease, EmptyRequest>
 {
-    public override async Task<Refusal?> Guard(DataRelease entity, Work work) =>
+    public override async Task<Refusal?> Guard(DataRelease entity, UnitOfWork work) =>
         work.Caller.Is(entity.SubmitterId)
             ? Refusal.OfCaller("release-own", "自己报批的不能自己批准，请由其他负责人批准。")
             : SubmitRelease.Unexplained(entity, await compare.Shared(entity.Division, entity.Days(), work.Cancellation));
 
-    public override async Task<Refusal?> Execute(DataRelease entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(DataRelease entity, EmptyRequest request, UnitOfWork work)
     {
         var places = await compare.All(entity.Division, entity.Days(), work.Cancellation);
         if (SubmitRelease.Unexplained(entity, places) is { } why)
             return why;
         (entity.Places, entity.ReleasedBy, entity.ReleasedAt) = (places, work.Caller.Name, work.Now);
-        work.Say($"批准发布{places.Count}项数据").Keep(new { entity.Places, entity.Explanations });
+        work.AddHistory($"批准发布{places.Count}项数据").AddEvidenceDetail(new { entity.Places, entity.Explanations });
         return null;
     }
 }

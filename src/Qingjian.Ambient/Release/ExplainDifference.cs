@@ -7,7 +7,7 @@ internal sealed class ExplainDifference(ComparePlaces compare) : EntityAction<Da
     /// <param name="Holds">Id of the site whose figure holds.</param>
     internal sealed record Request(long Version, string Key, string Holds, [FormField("差异原因", MaxLength = 500)] string Reason) : IRequest, IHasReason;
 
-    public override async Task<Refusal?> Execute(DataRelease entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(DataRelease entity, Request request, UnitOfWork work)
     {
         if ((await compare.Shared(entity.Division, entity.Days(), work.Cancellation)).Find(each => each.Key == request.Key && each.Differs()) is not { } place)
             return Refusal.Of("release-no-difference", "这一项现在没有超出允许范围的差异，请刷新页面。");
@@ -18,7 +18,7 @@ internal sealed class ExplainDifference(ComparePlaces compare) : EntityAction<Da
             .. entity.Explanations.Where(each => each.Key != place.Key),
             new(place.Key, place.Seen(), holds.SiteId, UserInput.Text(request.Reason), work.Caller.Name, work.Now),
         ];
-        work.Say($"{place.Place}的{place.Factor}以{holds.Department}部门为准");
+        work.AddHistory($"{place.Place}的{place.Factor}以{holds.Department}部门为准");
         return null;
     }
 }

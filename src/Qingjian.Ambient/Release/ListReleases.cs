@@ -58,7 +58,7 @@ internal static class ListReleases
                 release.State.InChinese(),
                 Columns,
                 await LinesOf(release, compare, ct),
-                new Act("data-release.export", "data-release", id, $"导出{release.Title}"),
+                new AuditRecord("data-release.export", "data-release", id, $"导出{release.Title}"),
                 ct
             )
             : Problems.NotFound();

@@ -3,9 +3,9 @@ namespace Qingjian.Ambient.Release;
 /// <summary>报批, once every difference is explained.</summary>
 internal sealed class SubmitRelease(ComparePlaces compare) : EntityAction<DataRelease, EmptyRequest>
 {
-    public override async Task<Refusal?> Guard(DataRelease entity, Work work) => Unexplained(entity, await compare.Shared(entity.Division, entity.Days(), work.Cancellation));
+    public override async Task<Refusal?> Guard(DataRelease entity, UnitOfWork work) => Unexplained(entity, await compare.Shared(entity.Division, entity.Days(), work.Cancellation));
 
-    public override Task<Refusal?> Execute(DataRelease entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(DataRelease entity, EmptyRequest request, UnitOfWork work)
     {
         (entity.SubmitterId, entity.SubmittedAt) = (work.Caller.PersonId, work.Now);
         return Task.FromResult<Refusal?>(null);

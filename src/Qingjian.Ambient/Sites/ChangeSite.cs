@@ -37,10 +37,10 @@ internal static class ChangeSite
             return fault.ToProblem();
         if (site.NotHandedOverBy(db.Caller, whole.Make().Department, await SetPurpose.Divisions(db, ct)) is { } ranked)
             return ranked.ToProblem();
-        db.Expect(site, version);
+        db.ExpectVersion(site, version);
         var moved = level == site.Level ? "" : $"，事权由{site.Level.InChinese()}改为{level.InChinese()}";
         moved += department == site.Department ? "" : $"，监测部门由{site.Department}改为{department}";
-        await db.Commit(new Act("site.change", "site", id, $"修改点位{whole.Onto(site).Name}{moved}"), ct);
+        await db.Commit(new AuditRecord("site.change", "site", id, $"修改点位{whole.Onto(site).Name}{moved}"), ct);
         live.Raise(Site.Topic);
         return TypedResults.NoContent();
     }

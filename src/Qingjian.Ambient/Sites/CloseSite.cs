@@ -22,10 +22,10 @@ internal static class CloseSite
             return fault.ToProblem();
         if (site.Closed == request.Closed)
             return Refusal.Of("site-so-already", $"点位{(site.Closed ? "已经停用" : "正在使用")}，请刷新页面。").ToProblem();
-        db.Expect(site, request.Version);
+        db.ExpectVersion(site, request.Version);
         site.Closed = request.Closed;
         var (kind, word) = site.Closed ? ("site.close", "停用") : ("site.reopen", "恢复使用");
-        await db.Commit(new Act(kind, "site", id, $"{word}点位{site.Name}") { Reason = UserInput.Text(request.Reason) }, ct);
+        await db.Commit(new AuditRecord(kind, "site", id, $"{word}点位{site.Name}") { Reason = UserInput.Text(request.Reason) }, ct);
         await stations.Refresh(ct);
         live.Raise(Site.Topic);
         return TypedResults.NoContent();

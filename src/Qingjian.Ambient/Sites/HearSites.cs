@@ -21,17 +21,17 @@ internal sealed class HearSites(AmbientDb db, IReadings readings, ValueGate gate
         {
             // After the changes, so that a logger set meanwhile is not passed over.
             var sites = await heard.ToDictionaryAsync(site => site.Mn!, StringComparer.OrdinalIgnoreCase, ct);
-            var acts = new List<Act>();
+            var audits = new List<AuditRecord>();
             foreach (var hours in changes.Where(change => change.Kind is PeriodKind.Hour && sites.ContainsKey(change.Mn)).GroupBy(change => sites[change.Mn]))
                 if (
                     await gate.Admit(hours.Key, SitePeriod.Hour, [.. Arrivals(hours.Key, hours.Select(change => change.Time).Distinct())], ct)
                     is > 0
                         and var entered
                 )
-                    acts.Add(new("site.values", "site", hours.Key.Id, $"接收{hours.Key.Name}数采仪的{entered}条数据"));
-            if (acts.Count > 0)
+                    audits.Add(new("site.values", "site", hours.Key.Id, $"接收{hours.Key.Name}数采仪的{entered}条数据"));
+            if (audits.Count > 0)
             {
-                await db.CommitAll(acts, ct);
+                await db.CommitAll(audits, ct);
                 db.ChangeTracker.Clear();
                 live.Raise(Site.Topic);
             }

@@ -140,7 +140,7 @@ internal sealed class ImportSites(AmbientDb db, IDivisions divisions, FirstPurpo
             cells.Fault(unfit);
         if (cells.IsGood && site.History().Presumed is { } presumed)
             cells.Fills(Purpose, presumed.InChinese(), "没有填写，按名称和监测方法推定。");
-        return cells.Close(Titles, () => Task.FromResult<Act?>(Add(site)));
+        return cells.Close(Titles, () => Task.FromResult<AuditRecord?>(Add(site)));
     }
 
     // Null where the row says nothing new of the purpose.
@@ -207,13 +207,13 @@ internal sealed class ImportSites(AmbientDb db, IDivisions divisions, FirstPurpo
             site.Lake ? "是" : "否",
         ];
 
-    private Act Add(Site site)
+    private AuditRecord Add(Site site)
     {
         db.Sites.Add(site);
         return new("site.import", "site", site.Id, $"导入登记点位{site.Name}");
     }
 
-    private async Task<Act?> Change(string id, RegisterSite.Request request, PurposeEntry? entry, CancellationToken ct)
+    private async Task<AuditRecord?> Change(string id, RegisterSite.Request request, PurposeEntry? entry, CancellationToken ct)
     {
         var site = request.Onto(await db.Sites.SingleAsync(each => each.Id == id, ct));
         if (entry is not null)

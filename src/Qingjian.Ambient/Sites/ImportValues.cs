@@ -128,7 +128,7 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
             return cells.Close(Titles, Take) with { Changes = news.Count > 0 && replaced.Count == 0 ? null : replaced };
 
             // The record of the import says it for all its rows.
-            async Task<Act?> Take()
+            async Task<AuditRecord?> Take()
             {
                 var entry = new ValueEntry(ValueWay.File, db.Caller.Name, db.Now, row.Place(), news.ToDictionary(each => each.Code, each => each.Value));
                 await gate.Admit(site, period, [(at, entry)], ct);
@@ -247,5 +247,5 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
 
     private static string TextOf(SiteValue value) => FormattableString.Invariant($"{value.Number} {value.Flaw?.InChinese()}").Trim();
 
-    private static Task<Act?> Nothing() => Task.FromResult<Act?>(null);
+    private static Task<AuditRecord?> Nothing() => Task.FromResult<AuditRecord?>(null);
 }

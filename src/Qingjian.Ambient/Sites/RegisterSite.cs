@@ -91,7 +91,7 @@ internal static class RegisterSite
         if (purposes.Give(site, request.Purpose, request.PurposeFrom) is { } unfit)
             return unfit.ToProblem();
         db.Sites.Add(site);
-        await db.Commit(new Act("site.register", "site", site.Id, $"登记点位{site.Name}"), ct);
+        await db.Commit(new AuditRecord("site.register", "site", site.Id, $"登记点位{site.Name}"), ct);
         live.Raise(Site.Topic);
         return TypedResults.Ok(new Registered(site.Id, site.History().On(db.Today)));
     }

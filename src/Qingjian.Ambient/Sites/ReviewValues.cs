@@ -49,7 +49,7 @@ internal static class ReviewValues
                 .OfField("site-review-none", "from", $"这段时间里所选因子没有{(request.Valid ? "审核无效" : "有效")}的数值，请核对时间和因子。")
                 .ToProblem();
         var (kind, word) = request.Valid ? ("site.restore", "恢复有效") : ("site.void", "判为无效");
-        await db.Commit(new Act(kind, "site", id, $"{site.Name}的{changed}个数值{word}") { Reason = reason }, ct);
+        await db.Commit(new AuditRecord(kind, "site", id, $"{site.Name}的{changed}个数值{word}") { Reason = reason }, ct);
         live.Raise(Site.Topic);
         return TypedResults.Ok(new Reviewed(changed));
     }

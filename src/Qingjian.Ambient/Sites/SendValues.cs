@@ -41,7 +41,7 @@ internal static class SendValues
         if (site.NotCorrectedBy(db.Caller) is { } above && await gate.Replaces(site, request.Period, arrivals, ct))
             return above.ToProblem();
         await gate.Admit(site, request.Period, arrivals, ct);
-        await db.Commit(new Act("site.values", "site", id, $"接收{site.Name}的{request.Rows.Count}条数据"), ct);
+        await db.Commit(new AuditRecord("site.values", "site", id, $"接收{site.Name}的{request.Rows.Count}条数据"), ct);
         live.Raise(Site.Topic);
         var impossible = from each in arrivals from pair in each.Entry.Values where pair.Value.Flaw is not null select new Flawed(each.At, pair.Key);
         return TypedResults.Ok(new Taken([.. impossible]));

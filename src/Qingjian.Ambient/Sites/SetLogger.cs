@@ -30,7 +30,7 @@ internal static class SetLogger
         if (site.NotKeptBy(db.Caller) is { } above)
             return above.ToProblem();
         var (mn, password) = (UserInput.Narrow(request.Mn).ToUpperInvariant(), request.Password?.Trim());
-        var act = new Act("site.logger", "site", id, mn.Length == 0 ? $"取消{site.Name}的数采仪" : $"设置{site.Name}的数采仪{mn}");
+        var audit = new AuditRecord("site.logger", "site", id, mn.Length == 0 ? $"取消{site.Name}的数采仪" : $"设置{site.Name}的数采仪{mn}");
         if (mn.Length == 0)
             (site.Mn, site.SealedPassword) = (null, null);
         else
@@ -42,12 +42,12 @@ internal static class SetLogger
             if (stations.Find(mn) is { } other && other.MonitorId != id)
                 return Refusal.OfField("site-mn-known", "mn", $"MN {mn}已登记在企业或者其他点位，同一MN不能重复登记，请核对设备。").ToProblem();
             if (mn != site.Mn)
-                act.Tell(new MonitorRegistered(id, mn));
+                audit.Tell(new MonitorRegistered(id, mn));
             (site.Mn, site.LabelsEnd, site.SentIn) = (mn, request.LabelsEnd, request.Units ?? new Dictionary<string, string>());
             site.SealedPassword = password is null ? site.SealedPassword : secrets.Seal(password);
         }
-        db.Expect(site, request.Version);
-        await db.Commit(act, ct);
+        db.ExpectVersion(site, request.Version);
+        await db.Commit(audit, ct);
         await stations.Refresh(ct);
         live.Raise(Site.Topic);
         return TypedResults.NoContent();

@@ -36,7 +36,7 @@ internal static class SetPurpose
         {
             db.Attach(site);
             site.Purposes = [.. site.Purposes, entry];
-            await db.Commit(new Act("site.purpose", "site", site.Id, $"设定{site.Name}的评价用途：{Said(entry)}") { Reason = entry.Basis }, ct);
+            await db.Commit(new AuditRecord("site.purpose", "site", site.Id, $"设定{site.Name}的评价用途：{Said(entry)}") { Reason = entry.Basis }, ct);
             db.ChangeTracker.Clear();
         }
         live.Raise(Site.Topic);
@@ -57,11 +57,11 @@ internal static class SetPurpose
             return Refusal.Of("site-purpose-gone", "没有这条设定，或者它已经撤回，请刷新页面。").ToProblem();
         if ((Bar(site, entry, db, await Divisions(db, ct)) ?? FormFields.Validate(request)) is { } why)
             return why.ToProblem();
-        db.Expect(site, request.Version);
+        db.ExpectVersion(site, request.Version);
         var reason = UserInput.Text(request.Reason);
         var withdrawn = entry with { Withdrawn = $"{db.Caller.Name}于{BeijingTime.InChinese(db.Today)}撤回：{reason}" };
         site.Purposes = [.. site.Purposes.Select((each, at) => at == request.Entry ? withdrawn : each)];
-        await db.Commit(new Act("site.withdraw-purpose", "site", id, $"撤回{site.Name}的评价用途：{Said(entry)}") { Reason = reason }, ct);
+        await db.Commit(new AuditRecord("site.withdraw-purpose", "site", id, $"撤回{site.Name}的评价用途：{Said(entry)}") { Reason = reason }, ct);
         live.Raise(Site.Topic);
         return TypedResults.NoContent();
     }

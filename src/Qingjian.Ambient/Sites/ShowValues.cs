@@ -59,13 +59,13 @@ internal static class ShowValues
         // By these two the table can be imported again.
         columns["site"] = new("点位", _ => $"{site.Code} {site.Name}", 22);
         columns["meaning"] = new("时间含义", _ => course.Period is SitePeriod.Hour ? "小时开始" : "手工采样", 12);
-        var act = new Act("site.export-values", "site", id, $"导出{site.Name}的数据 {course.Rows.Count} 条");
+        var audit = new AuditRecord("site.export-values", "site", id, $"导出{site.Name}的数据 {course.Rows.Count} 条");
         return await sheet.Answer(
             $"{site.Name}{course.Period.InChinese()}",
             $"{course.From:yyyy-MM-dd}至{course.To:yyyy-MM-dd}",
             columns,
             course.Rows,
-            act,
+            audit,
             ct
         );
     }

@@ -37,9 +37,9 @@ internal static class EnterOffsiteFinding
             return Refusal.OfField("file-unknown", "fileIds", "有附件没有找到，请重新上传。").ToProblem();
         var finding = OffsiteFinding.At(source, request.Kind, request.Element, request.FoundAt, UserInput.Text(request.Text), db);
         finding.FileIds = ids;
-        var work = workflow.BeginCreate(finding, "enter", "登记", ct).Because(finding.Text);
+        var work = workflow.BeginCreate(finding, "enter", "登记", ct).WithReason(finding.Text);
         foreach (var picture in pictures)
-            work.Act.Enter("evidence.add", picture.Sha256, picture.Size);
+            work.Audit.AddEvidence("evidence.add", picture.Sha256, picture.Size);
         await workflow.Commit(finding, work);
         return TypedResults.Ok(new Entered(finding.Id));
     }

@@ -72,7 +72,7 @@ internal static class EnterSurvey
             }
         );
         if (file is not null)
-            work.Act.Enter("evidence.add", file.Sha256, file.Size);
+            work.Audit.AddEvidence("evidence.add", file.Sha256, file.Size);
         await workflow.Commit(survey, work);
         return TypedResults.Ok(new Entered(survey.Id));
     }

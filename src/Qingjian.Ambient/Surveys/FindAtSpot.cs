@@ -42,7 +42,7 @@ internal static class FindAtSpot
             db
         );
         (finding.SurveyId, finding.Spot) = (id, spot.Number);
-        await workflow.Commit(finding, workflow.BeginCreate(finding, "enter", "由高值区登记", ct).Because(finding.Text));
+        await workflow.Commit(finding, workflow.BeginCreate(finding, "enter", "由高值区登记", ct).WithReason(finding.Text));
         return TypedResults.Ok(new EnterOffsiteFinding.Entered(finding.Id));
     }
 }

@@ -57,7 +57,7 @@ internal sealed class ImportOffsiteFindings(AmbientDb db, ISources sources, IEle
             return ValueTask.FromResult(cells.Close(new Dictionary<string, string>(), () =>
                 {
                     workflow.AddNew(OffsiteFinding.At(source!, kind, element, at, text, db), "enter", "导入", reason: text);
-                    return Task.FromResult<Act?>(null);
+                    return Task.FromResult<AuditRecord?>(null);
                 }));
         };
     }

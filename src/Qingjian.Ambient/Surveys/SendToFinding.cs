@@ -5,12 +5,12 @@ namespace Qingjian.Ambient.Surveys;
 /// <summary>发起任务: the finding becomes a clue with its pictures, and officers go there.</summary>
 internal sealed class SendToFinding(AmbientDb db, IQuickResponse response) : EntityAction<OffsiteFinding, EmptyRequest>
 {
-    public override async Task<Refusal?> Guard(OffsiteFinding entity, Work work) =>
+    public override async Task<Refusal?> Guard(OffsiteFinding entity, UnitOfWork work) =>
         await db.Surveys.IgnoreQueryFilters().AnyAsync(survey => survey.Id == entity.SurveyId && survey.State == SurveyState.Withdrawn, work.Cancellation)
             ? Refusal.Of("survey-withdrawn", "它依据的走航已经作废，请排除这条发现；仍需核查的，请另行登记。")
             : null;
 
-    public override Task<Refusal?> Execute(OffsiteFinding entity, EmptyRequest request, Work work) =>
+    public override Task<Refusal?> Execute(OffsiteFinding entity, EmptyRequest request, UnitOfWork work) =>
         response.Start(
             new(
                 OffsiteFinding.Pages + entity.Id,

@@ -5,10 +5,10 @@ namespace Qingjian.Ambient.Surveys;
 /// <summary>Officers are back from the source of a finding.</summary>
 internal sealed class TakeFindingResult : EntityAction<OffsiteFinding, ResponseAnswered>
 {
-    public override Task<Refusal?> Execute(OffsiteFinding entity, ResponseAnswered request, Work work)
+    public override Task<Refusal?> Execute(OffsiteFinding entity, ResponseAnswered request, UnitOfWork work)
     {
         entity.State = request.Found ? OffsiteState.Confirmed : OffsiteState.Unfounded;
-        work.Say($"现场核查：{entity.State.InChinese()}");
+        work.AddHistory($"现场核查：{entity.State.InChinese()}");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -8,10 +8,10 @@ internal sealed class ConcludeTrace : EntityAction<SourceTrace, ConcludeTrace.Re
         [FormField<SourceTrace>(Hint = "站点所在区县的人员都能看到", Example = "例如：脱硝设施故障所致，已责令改正")] string Conclusion
     ) : IRequest;
 
-    public override Task<Refusal?> Execute(SourceTrace entity, Request request, Work work)
+    public override Task<Refusal?> Execute(SourceTrace entity, Request request, UnitOfWork work)
     {
         entity.Conclusion = UserInput.Text(request.Conclusion);
-        work.Because(entity.Conclusion);
+        work.WithReason(entity.Conclusion);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -7,7 +7,7 @@ internal sealed class SendToSuspect(IQuickResponse response) : EntityAction<Sour
 {
     internal sealed record Request(long Version, string EnterpriseId) : IRequest;
 
-    public override async Task<Refusal?> Execute(SourceTrace entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(SourceTrace entity, Request request, UnitOfWork work)
     {
         if (ReadTrace.Seen(entity.Report.Suspects, work.Caller).Find(each => each.EnterpriseId == request.EnterpriseId) is not { } suspect)
             return Refusal.Of("tracing-suspect", "这家企业不在您能看到的嫌疑源里，请刷新后重新选择。");
@@ -26,8 +26,8 @@ internal sealed class SendToSuspect(IQuickResponse response) : EntityAction<Sour
             return why;
         entity.Visited = [.. entity.Visited.Union([suspect.EnterpriseId])];
         // The time line names no suspect: the site's county reads it, and he may lie in another.
-        work.Say("对嫌疑源发起快速响应任务")
-            .Fixed(Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(entity.Report, StoredJson.Options))));
+        work.AddHistory("对嫌疑源发起快速响应任务")
+            .AttachDigest(Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(entity.Report, StoredJson.Options))));
         return null;
     }
 

@@ -5,10 +5,10 @@ namespace Qingjian.Ambient.Tracing;
 /// <summary>Officers are back from a suspect. What they saw is read from the clue, which knows who may read it.</summary>
 internal sealed class TakeTraceResult : EntityAction<SourceTrace, ResponseAnswered>
 {
-    public override Task<Refusal?> Execute(SourceTrace entity, ResponseAnswered request, Work work)
+    public override Task<Refusal?> Execute(SourceTrace entity, ResponseAnswered request, UnitOfWork work)
     {
         entity.AnsweredAt = work.Now;
-        work.Say(request.Found ? "现场核查：查实" : "现场核查：未发现违法行为");
+        work.AddHistory(request.Found ? "现场核查：查实" : "现场核查：未发现违法行为");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -16,10 +16,10 @@ internal sealed class TakeTraceResult : EntityAction<SourceTrace, ResponseAnswer
 /// <summary>Nobody goes after all. It does not become open again, because its report has been acted on.</summary>
 internal sealed class TakeTraceBack : EntityAction<SourceTrace, ResponseCalledOff>
 {
-    public override Task<Refusal?> Execute(SourceTrace entity, ResponseCalledOff request, Work work)
+    public override Task<Refusal?> Execute(SourceTrace entity, ResponseCalledOff request, UnitOfWork work)
     {
         entity.AnsweredAt = work.Now;
-        work.Because("可以重新发起任务，或者办结。");
+        work.WithReason("可以重新发起任务，或者办结。");
         return Task.FromResult<Refusal?>(null);
     }
 }

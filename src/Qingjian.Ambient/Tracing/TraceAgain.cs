@@ -5,7 +5,7 @@ namespace Qingjian.Ambient.Tracing;
 /// <summary>重新溯源: with the hours, complaints and rivers that have come since.</summary>
 internal sealed class TraceAgain(ISites sites, IServiceScopeFactory scopes) : EntityAction<SourceTrace, EmptyRequest>
 {
-    public override async Task<Refusal?> Execute(SourceTrace entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(SourceTrace entity, EmptyRequest request, UnitOfWork work)
     {
         if (await sites.Find(entity.SiteId, work.Cancellation) is not { } site)
             return Refusal.Of("tracing-site", "没有找到这个站点，请另行发起溯源。");
@@ -13,7 +13,7 @@ internal sealed class TraceAgain(ISites sites, IServiceScopeFactory scopes) : En
         if (!(await TraceSources.AsSystem(scopes, asked, work.Cancellation)).Try(out var report, out var why))
             return why;
         entity.Take(report, work.Now);
-        work.Say($"重新溯源：{report.Rise.Extent.InChinese()}");
+        work.AddHistory($"重新溯源：{report.Rise.Extent.InChinese()}");
         return null;
     }
 }
@@ -23,12 +23,12 @@ internal sealed class ProlongTrace(TraceAgain again) : EntityAction<SourceTrace,
 {
     internal sealed record Lasts(DateTimeOffset Until);
 
-    public override async Task<Refusal?> Execute(SourceTrace entity, Lasts request, Work work)
+    public override async Task<Refusal?> Execute(SourceTrace entity, Lasts request, UnitOfWork work)
     {
         entity.UntilAt = request.Until;
         if (await again.Execute(entity, new(entity.Version), work) is { } why)
             return why;
-        work.Say($"升高持续到{BeijingTime.HourInChinese(BeijingTime.ClockOf(request.Until))}，重新溯源");
+        work.AddHistory($"升高持续到{BeijingTime.HourInChinese(BeijingTime.ClockOf(request.Until))}，重新溯源");
         return null;
     }
 }

@@ -56,6 +56,6 @@ internal sealed class WatchSites(AmbientDb db, ISites sites, TracingLaw law, Beg
         {
             // Another process, or a person, was quicker.
         }
-        await db.Forget();
+        await db.DiscardChanges();
     }
 }

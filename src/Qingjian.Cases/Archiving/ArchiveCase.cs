@@ -19,7 +19,7 @@ internal sealed class ArchiveCase(CaseServices services, MattersDb db, SideTrack
     ) : IRequest;
 
     /// <summary>What the case still waits for; null when nothing.</summary>
-    public Task<Refusal?> Awaits(Case file, CancellationToken ct) => db.Check(Waits, (file, ct));
+    public Task<Refusal?> Awaits(Case caseFile, CancellationToken ct) => db.Check(Waits, (caseFile, ct));
 
     private Rule<(Case Case, CancellationToken Stop)>[] Waits =>
         [
@@ -54,21 +54,21 @@ internal sealed class ArchiveCase(CaseServices services, MattersDb db, SideTrack
         {
             var known = await volumes.Find(work.Case.Id, work.Cancellation);
             volume = known ?? await volumes.New(work.Case, work.Cancellation);
-            if (await volumes.Enter(volume, work.Case, request, work.Unit) is { } why)
+            if (await volumes.Enter(volume, work.Case, request, work.UnitOfWork) is { } why)
                 return why;
             // A bureau without a fonds number may keep its archive on paper: its packages are made when it asks for them.
-            var next = await volumes.FondsOf(volume.Division, work.Cancellation) is null ? VolumeState.Archived : volume.Queue(work.Unit);
+            var next = await volumes.FondsOf(volume.Division, work.Cancellation) is null ? VolumeState.Archived : volume.Queue(work.UnitOfWork);
             if (known is null)
             {
                 volume.State = next;
-                work.Unit.Begins(volume, "archive", volume.Line());
+                work.UnitOfWork.Create(volume, "archive", volume.Line());
             }
-            else if (await work.Unit.Along<CaseVolume, MoveVolume, MoveVolume.To>(volume, new(next, volume.Line())) is { } stuck)
+            else if (await work.UnitOfWork.RunAction<CaseVolume, MoveVolume, MoveVolume.To>(volume, new(next, volume.Line())) is { } stuck)
                 return stuck;
         }
         await work.Clocks.Close(work.Case.Id, work.Today, "已届满", work.Cancellation);
         work.Case.Closing = work.Case.Closing! with { Archived = new(work.Today, volume.Number, volume.Term, work.Caller.Name) };
-        work.Say(volume.Line());
+        work.AddHistory(volume.Line());
         return null;
     }
 }

@@ -7,8 +7,8 @@ namespace Qingjian.Cases.Archiving;
 internal sealed record ArchiveRules(string ArchiveClass, string UsualRetention, string ContestedRetention)
 {
     /// <summary>The longer term is for a case that was reviewed, sued over, handed to the police or corrected.</summary>
-    public ArchiveTerm TermOf(Case file, ArchiveFonds? fonds) =>
-        file.Undone.Count > 0 || file.Tracks.Exists(track => track.Type is "remedy" or "crime-transfer" or "detention-transfer")
+    public ArchiveTerm TermOf(Case caseFile, ArchiveFonds? fonds) =>
+        caseFile.Undone.Count > 0 || caseFile.Tracks.Exists(track => track.Type is "remedy" or "crime-transfer" or "detention-transfer")
             ? Term(ContestedRetention)
             : fonds?.UsualTerm ?? Term(UsualRetention);
 

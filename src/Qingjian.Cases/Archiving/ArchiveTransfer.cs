@@ -50,11 +50,11 @@ internal sealed class ArchiveTransfer : IStateful<ArchiveTransferState>
     public bool ReceivedTooEarly() => ReceivedOn < PackedOn;
 
     /// <summary>Moves its volumes with it, but for those that came back or are out of date.</summary>
-    public async Task<Refusal?> Move(MattersDb db, MoveVolume.To to, Work work)
+    public async Task<Refusal?> Move(MattersDb db, MoveVolume.To to, UnitOfWork work)
     {
         var held = db.Set<CaseVolume>().Where(each => each.TransferId == Id && (each.State == VolumeState.Sent || each.State == VolumeState.Received));
         foreach (var volume in await held.ToListAsync(work.Cancellation))
-            if (await work.Along<CaseVolume, MoveVolume, MoveVolume.To>(volume, to) is { } why)
+            if (await work.RunAction<CaseVolume, MoveVolume, MoveVolume.To>(volume, to) is { } why)
                 return why;
         return null;
     }

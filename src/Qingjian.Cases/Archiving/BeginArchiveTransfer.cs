@@ -40,7 +40,7 @@ internal static class BeginArchiveTransfer
             PackedOn = BeijingTime.DayOf(editions.Select(each => each.MadeAt).DefaultIfEmpty(db.Now).Max()),
         };
         var work = workflow.BeginCreate(transfer, "begin", $"向{transfer.Archive}移交{ids.Count}卷", ct)
-            .Keep(new { packages = editions.ConvertAll(each => each.Sha256) });
+            .AddEvidenceDetail(new { packages = editions.ConvertAll(each => each.Sha256) });
         foreach (var edition in editions)
         {
             var volume = volumes[edition.VolumeId];
@@ -54,7 +54,7 @@ internal static class BeginArchiveTransfer
                 }
             );
             var to = new MoveVolume.To(VolumeState.Sent, $"第{edition.Ordinal}版列入移交清单 {transfer.Number}", Sha256: edition.Sha256);
-            if (await work.Along<CaseVolume, MoveVolume, MoveVolume.To>(volume, to) is { } why)
+            if (await work.RunAction<CaseVolume, MoveVolume, MoveVolume.To>(volume, to) is { } why)
                 return why.ToProblem();
         }
         await workflow.Commit(transfer, work);

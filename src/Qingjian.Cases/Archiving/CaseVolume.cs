@@ -92,7 +92,7 @@ internal sealed class CaseVolume : IStateful<VolumeState>
     public bool HasPackage() => WithPackage.Contains(State);
 
     /// <summary>Asks for a new package, and answers the state in which it waits for that.</summary>
-    public VolumeState Queue(Work work)
+    public VolumeState Queue(UnitOfWork work)
     {
         (AskerId, ActedAt, Obstacle, Progress, Tries, TransferId) = (work.Caller.PersonId, work.Now, null, 0, 0, null);
         work.Tell(new VolumeQueued(Id));

@@ -8,12 +8,12 @@ internal sealed class MoveVolume : EntityAction<CaseVolume, MoveVolume.To>
     /// <param name="Sha256">Of the package that was made or handed over.</param>
     internal sealed record To(VolumeState State, string Line, string? Obstacle = null, string? Sha256 = null);
 
-    public override Task<Refusal?> Execute(CaseVolume entity, To request, Work work)
+    public override Task<Refusal?> Execute(CaseVolume entity, To request, UnitOfWork work)
     {
         (entity.State, entity.Obstacle, entity.ActedAt) = (request.State, request.Obstacle, work.Now);
-        work.Say(request.Line).Because(request.Obstacle);
+        work.AddHistory(request.Line).WithReason(request.Obstacle);
         if (request.Sha256 is { } digest)
-            work.Fixed(digest);
+            work.AttachDigest(digest);
         return Task.FromResult<Refusal?>(null);
     }
 }

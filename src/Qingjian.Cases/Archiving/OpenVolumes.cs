@@ -16,10 +16,10 @@ internal sealed class OpenVolumes(MattersDb db, Volumes volumes, ArchiveCase arc
     protected override async Task<List<string>> Find(string[]? changed, CancellationToken ct)
     {
         var cases = db.Set<Case>()
-            .Where(file => file.State == CaseState.Closed && !db.Set<CaseVolume>().Any(volume => volume.CaseId == file.Id))
-            .Where(file => file.ImportedOn == null || db.Set<Paper>().Any(paper => paper.OwnerId == file.Id))
-            .OrderBy(file => file.ActedAt)
-            .Select(file => file.Id);
+            .Where(caseFile => caseFile.State == CaseState.Closed && !db.Set<CaseVolume>().Any(volume => volume.CaseId == caseFile.Id))
+            .Where(caseFile => caseFile.ImportedOn == null || db.Set<Paper>().Any(paper => paper.OwnerId == caseFile.Id))
+            .OrderBy(caseFile => caseFile.ActedAt)
+            .Select(caseFile => caseFile.Id);
         var spots = db.Set<SpotPenalty>()
             .Where(spot => (spot.State == SpotState.Closed || spot.State == SpotState.Revoked) && !db.Set<CaseVolume>().Any(volume => volume.CaseId == spot.Id))
             .Select(spot => spot.Id);
@@ -31,25 +31,25 @@ internal sealed class OpenVolumes(MattersDb db, Volumes volumes, ArchiveCase arc
         foreach (var id in ids)
         {
             // A penalty on the spot has to wait until an agency covers its division again.
-            if (await volumes.CaseOf(id, ct) is not { } file)
+            if (await volumes.CaseOf(id, ct) is not { } caseFile)
                 await LookAgain(id, db.Now.AddHours(1), ct);
             else if (await volumes.Find(id, ct) is null)
-                await Open(file, ct);
+                await Open(caseFile, ct);
             db.ChangeTracker.Clear();
         }
     }
 
-    private async Task Open(Case file, CancellationToken ct)
+    private async Task Open(Case caseFile, CancellationToken ct)
     {
-        var volume = await volumes.New(file, ct);
-        if (file.Closing?.Archived is { } archived)
+        var volume = await volumes.New(caseFile, ct);
+        if (caseFile.Closing?.Archived is { } archived)
         {
             (volume.State, volume.Number, volume.Term) = (VolumeState.Archived, archived.Number, archived.Term);
             (volume.ArchivedOn, volume.ArchivedByName) = (archived.On, archived.ByName);
             volume.Obstacle = (await volumes.Claim(volume, ct))?.Message;
         }
         else
-            volume.Obstacle = (await volumes.Held(file, ct) ?? await archive.Awaits(file, ct))?.Message;
+            volume.Obstacle = (await volumes.Held(caseFile, ct) ?? await archive.Awaits(caseFile, ct))?.Message;
         await workflow.Commit(volume, workflow.BeginCreate(volume, "open", volume.ArchivedOn is null ? "案件已办结，等待归档" : $"此前已经{volume.Line()}", ct));
     }
 }

@@ -3,16 +3,16 @@ namespace Qingjian.Cases.Archiving;
 /// <summary>制作档案包: asks for the first package of an archived file, or for a new edition.</summary>
 internal sealed class PackVolume(MattersDb db, Volumes volumes) : EntityAction<CaseVolume, EmptyRequest>
 {
-    public override async Task<bool> IsOffered(CaseVolume entity, Work work) =>
+    public override async Task<bool> IsOffered(CaseVolume entity, UnitOfWork work) =>
         entity.State != VolumeState.Packed || await VolumeSource.Outdated(db).AnyAsync(id => id == entity.Id, work.Cancellation);
 
-    public override async Task<Refusal?> Guard(CaseVolume entity, Work work) =>
-        await volumes.CaseOf(entity.CaseId, work.Cancellation) is not { } file
+    public override async Task<Refusal?> Guard(CaseVolume entity, UnitOfWork work) =>
+        await volumes.CaseOf(entity.CaseId, work.Cancellation) is not { } caseFile
             ? Volumes.NoCase
-            : await volumes.Held(file, work.Cancellation)
-                ?? (file.OnTheSpot || file.Closing?.Archived is not null ? null : Refusal.Of("not-archived", "案件已经重新结案，请先在案件里点“归档”。"));
+            : await volumes.Held(caseFile, work.Cancellation)
+                ?? (caseFile.OnTheSpot || caseFile.Closing?.Archived is not null ? null : Refusal.Of("not-archived", "案件已经重新结案，请先在案件里点“归档”。"));
 
-    public override Task<Refusal?> Execute(CaseVolume entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(CaseVolume entity, EmptyRequest request, UnitOfWork work)
     {
         entity.Queue(work);
         return volumes.Claim(entity, work.Cancellation);

@@ -46,18 +46,18 @@ internal static class PackageChecks
 
     private static IEnumerable<PackageCheck> Completeness(VolumeDescription volume, List<string> unsigned, List<string> absent)
     {
-        var (pieces, file) = (volume.Pieces, volume.Case);
+        var (pieces, caseFile) = (volume.Pieces, volume.Case);
         yield return new(Complete, "目录与文件", PackageFinding.Passed, $"目录所列{pieces.Count}件都在包内。档案包写成后逐个文件读回核验，不符的不予保存。");
         yield return Check(
             Complete,
             "决定和结案文书",
             "案件记录的决定书和结案审批表没有缺少。",
-            Lacks(file.Decision?.PaperId) ? "决定书不在卷内。" : "",
-            Lacks(file.Closing?.PaperId) ? "结案审批表不在卷内。" : "",
-            file.ImportedOn is null ? "" : "本案是办理中途导入的，导入以前的材料在原纸质案卷中。"
+            Lacks(caseFile.Decision?.PaperId) ? "决定书不在卷内。" : "",
+            Lacks(caseFile.Closing?.PaperId) ? "结案审批表不在卷内。" : "",
+            caseFile.ImportedOn is null ? "" : "本案是办理中途导入的，导入以前的材料在原纸质案卷中。"
         );
         yield return Check(Complete, "证据", "案件登记的证据都在卷内。", [.. absent.Select(name => $"证据《{name}》不在包内或者不全，请另行归档。")]);
-        if (!file.OnTheSpot)
+        if (!caseFile.OnTheSpot)
             yield return Check(
                 Complete,
                 "送达记录",

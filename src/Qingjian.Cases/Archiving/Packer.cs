@@ -33,25 +33,25 @@ internal sealed class Packer(
     {
         if (await db.Set<CaseVolume>().FindAsync([id], ct) is not { State: VolumeState.Packing } volume)
             return null;
-        if (await volumes.CaseOf(volume.CaseId, ct) is not { } file)
+        if (await volumes.CaseOf(volume.CaseId, ct) is not { } caseFile)
             return Volumes.NoCase;
-        if (await volumes.Held(file, ct) is { } held)
+        if (await volumes.Held(caseFile, ct) is { } held)
             return held;
         await Tell(id, 1, ct);
         // Counted first: what happens while the package is made leaves it out of date.
-        var visits = await dossier.Visits(file, ct);
+        var visits = await dossier.Visits(caseFile, ct);
         var sources = new List<VolumeSource>();
-        foreach (var owner in file.Owners().Union(visits.Select(visit => visit.Id)))
+        foreach (var owner in caseFile.Owners().Union(visits.Select(visit => visit.Id)))
             sources.Add(await VolumeSource.Now(db, id, owner, ct));
-        List<DossierItem> items = [.. further, .. await bindery.Items(file, ct)];
-        var line = await bindery.Line(file, sign: true, ct);
+        List<DossierItem> items = [.. further, .. await bindery.Items(caseFile, ct)];
+        var line = await bindery.Line(caseFile, sign: true, ct);
         if (line.Lost > 0 || line.Steps.Any(step => step.Proof == StepProof.Differs))
             return Refusal.Of("steps-differ", $"办案经过{ProvedSteps.Finding(line)}");
-        var proof = await bindery.Bundle(file, items.FindAll(item => !item.Side), items.FindAll(item => item.Side), ct);
+        var proof = await bindery.Bundle(caseFile, items.FindAll(item => !item.Side), items.FindAll(item => item.Side), ct);
         List<string> papers = [.. items.Select(item => item.Paper?.Id).OfType<string>()];
         proof = proof with { Further = [.. proof.Further, .. await db.RequestsOn(papers, ct)] };
         var signatures = visits.SelectMany(visit => visit.Signatures).Select(each => each.FileId).OfType<string>();
-        items.InsertRange(items.FindLastIndex(item => item.Part <= DossierPart.Evidence) + 1, await Exhibits(file, items, proof, signatures, ct));
+        items.InsertRange(items.FindLastIndex(item => item.Part <= DossierPart.Evidence) + 1, await Exhibits(caseFile, items, proof, signatures, ct));
         if (
             !(await reader.Read(items.ConvertAll(item => Catalogued(item, items)), percent => Tell(id, 5 + percent * 7 / 10, ct), ct)).Try(
                 out var pieces,
@@ -60,8 +60,8 @@ internal sealed class Packer(
         )
             return why;
 
-        var description = new VolumeDescription(volume, file, await volumes.FondsOf(volume.Division, ct), pieces, db.Now);
-        var checks = PackageChecks.Of(description, line, await db.UnsignedAmong(papers, ct), await Absent(file, items, ct));
+        var description = new VolumeDescription(volume, caseFile, await volumes.FondsOf(volume.Division, ct), pieces, db.Now);
+        var checks = PackageChecks.Of(description, line, await db.UnsignedAmong(papers, ct), await Absent(caseFile, items, ct));
         List<PlacedContent> placed = [.. pieces.SelectMany(piece => piece.Files).Distinct(), .. CatalogueFiles.Of(description, checks)];
         if (!(await Write(volume, proof, placed, ct)).Try(out var stored, out why))
             return why;
@@ -97,11 +97,11 @@ internal sealed class Packer(
             : item;
 
     // Names of the evidence that counts and of which the package has nothing, or only a part.
-    private async Task<List<string>> Absent(Case file, List<DossierItem> items, CancellationToken ct)
+    private async Task<List<string>> Absent(Case caseFile, List<DossierItem> items, CancellationToken ct)
     {
         var evidence = await db.Set<CaseEvidence>()
             .AsNoTracking()
-            .Where(e => e.CaseId == file.Id && e.Excluded == null)
+            .Where(e => e.CaseId == caseFile.Id && e.Excluded == null)
             .OrderBy(e => e.Ordinal)
             .ToListAsync(ct);
         var stored = await files.FindNamed([.. evidence.Select(e => e.FileId).OfType<string>()], ct);
@@ -119,7 +119,7 @@ internal sealed class Packer(
 
     // Photos and recordings of the visits that nobody listed as evidence of the case.
     private async Task<IEnumerable<DossierItem>> Exhibits(
-        Case file,
+        Case caseFile,
         List<DossierItem> items,
         BundleRequest proof,
         IEnumerable<string> but,
@@ -131,14 +131,14 @@ internal sealed class Packer(
         [
             .. from each in stored.ExceptBy(items.Select(item => item.File?.Sha256), each => each.Sha256)
             let name = proof.Notes.FirstOrDefault(note => note.Sha256 == each.Sha256)?.Name ?? Path.GetFileNameWithoutExtension(each.Name)
-            select new DossierItem(DossierPart.Evidence, name, null, file.Agency.Name, BeijingTime.DayOf(each.At)) { File = each },
+            select new DossierItem(DossierPart.Evidence, name, null, caseFile.Agency.Name, BeijingTime.DayOf(each.At)) { File = each },
         ];
     }
 
     private async Task<Outcome<StoredFile>> Write(CaseVolume volume, BundleRequest proof, List<PlacedContent> placed, CancellationToken ct)
     {
-        var entering = new Act("case-volume.contents", ArchivePackage.ObjectType, volume.Id, $"{volume.Number} 存证档案包的{placed.Count}个文件");
-        placed.ForEach(each => entering.Enter(EntryTypes.EvidenceAdded, each.Sha256, each.Size));
+        var entering = new AuditRecord("case-volume.contents", ArchivePackage.ObjectType, volume.Id, $"{volume.Number} 存证档案包的{placed.Count}个文件");
+        placed.ForEach(each => entering.AddEvidence(EntryTypes.EvidenceAdded, each.Sha256, each.Size));
         await db.Commit(entering, ct);
         var request = proof with
         {

@@ -68,11 +68,11 @@ internal static class ReadArchiveTransfer
     private static async Task<Results<Ok<List<Line>>, ProblemHttpResult>> Lines(string id, MattersDb db, CancellationToken ct) =>
         await Find(db, id, ct) is null ? Problems.NotFound() : TypedResults.Ok(await LinesOf(db, id, ct));
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Sheet(string id, MattersDb db, AuditTrail trail, CancellationToken ct)
+    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Sheet(string id, MattersDb db, AuditTrail auditTrail, CancellationToken ct)
     {
         if (await Find(db, id, ct) is not { } transfer)
             return Problems.NotFound();
-        await trail.Note(new Act("archive-transfer.sheet", "archive-transfer", id, $"下载移交清单 {transfer.Number}"), ct);
+        await auditTrail.Record(new AuditRecord("archive-transfer.sheet", "archive-transfer", id, $"下载移交清单 {transfer.Number}"), ct);
         return SheetExport.Answer("xlsx", Head(transfer), Columns, (await LinesOf(db, id, ct)).Index());
     }
 
@@ -80,7 +80,7 @@ internal static class ReadArchiveTransfer
         string id,
         MattersDb db,
         FileStore files,
-        AuditTrail trail,
+        AuditTrail auditTrail,
         HttpContext http
     )
     {
@@ -89,7 +89,7 @@ internal static class ReadArchiveTransfer
             return Problems.NotFound();
         var listed = await Listed(db, id, ct);
         var stored = (await files.FindNamed(listed.ConvertAll(each => each.FileId), ct)).ToDictionary(each => each.Id);
-        await trail.Note(new Act("archive-transfer.download", "archive-transfer", id, $"下载{transfer.Number}的全部档案包"), ct);
+        await auditTrail.Record(new AuditRecord("archive-transfer.download", "archive-transfer", id, $"下载{transfer.Number}的全部档案包"), ct);
         return TypedResults.Stream(_ => Write(), "application/zip", $"{transfer.Number}.zip");
 
         async Task Write()

@@ -46,9 +46,9 @@ internal static class ReadVolume
 
     private static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, MattersDb db, Volumes volumes, CancellationToken ct)
     {
-        if (await volumes.CaseOf(id, ct) is not { } file)
+        if (await volumes.CaseOf(id, ct) is not { } caseFile)
             return Problems.NotFound();
-        var term = await volumes.Proposed(file, ct);
+        var term = await volumes.Proposed(caseFile, ct);
         if (await db.Set<CaseVolume>().Where(each => each.CaseId == id).Select(ListVolumes.Register.View).SingleOrDefaultAsync(ct) is not { } volume)
             return TypedResults.Ok(new View(null, term, false, []));
         var editions = await db.Set<VolumeEdition>()
@@ -93,7 +93,7 @@ internal static class ReadVolume
         int? edition,
         MattersDb db,
         FileStore files,
-        AuditTrail trail,
+        AuditTrail auditTrail,
         HttpContext http
     )
     {
@@ -105,7 +105,7 @@ internal static class ReadVolume
             select each;
         if (await asked.AsNoTracking().SingleOrDefaultAsync(ct) is not { } found)
             return Problems.NotFound();
-        await trail.Note(new Act("case-volume.download", "case-volume", id, $"下载{VolumeEdition.NameOf(found.Number, found.Ordinal)}"), ct);
+        await auditTrail.Record(new AuditRecord("case-volume.download", "case-volume", id, $"下载{VolumeEdition.NameOf(found.Number, found.Ordinal)}"), ct);
         return await files.ShowNamed(found.FileId, http, ct);
     }
 }

@@ -11,7 +11,7 @@ internal sealed class RecordArchiveReceipt(MattersDb db, FileStore files) : Enti
         [FormField("回执文件", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
-    public override async Task<Refusal?> Execute(ArchiveTransfer entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(ArchiveTransfer entity, Request request, UnitOfWork work)
     {
         (entity.Receiver, entity.ReceivedOn, entity.FileIds) = (UserInput.Line(request.Receiver), request.ReceivedOn, [.. request.FileIds ?? []]);
         entity.ReceiptNumber = UserInput.Line(request.ReceiptNumber ?? "") is { Length: > 0 } number ? number : null;
@@ -26,9 +26,9 @@ internal sealed class RecordArchiveReceipt(MattersDb db, FileStore files) : Enti
         if (received.Count == 0)
             return Refusal.Of("all-returned", "清单上的案卷都已退回，请撤销这次移交。");
         foreach (var file in await files.Find(entity.FileIds, work.Cancellation))
-            work.Act.TakeIn(file.Id, file.Sha256, file.Size);
+            work.Audit.AttachFile(file.Id, file.Sha256, file.Size);
         var line = $"{entity.Archive}{entity.Receiver}于{BeijingTime.InChinese(request.ReceivedOn)}签收";
-        work.Say($"{line}{received.Count}卷").Keep(new { entity.ReceiptNumber, packages = received.ConvertAll(each => each.Sha256) });
+        work.AddHistory($"{line}{received.Count}卷").AddEvidenceDetail(new { entity.ReceiptNumber, packages = received.ConvertAll(each => each.Sha256) });
         return await entity.Move(db, new(VolumeState.Received, line), work);
     }
 }

@@ -46,7 +46,7 @@ internal static class SetFonds
         (fonds.Code, fonds.Archive, fonds.ArchiveCode) = (code, UserInput.Line(request.Archive), Volumes.Plain(request.ArchiveCode));
         (fonds.UsedUpTo, fonds.UsualTerm) = (request.UsedUpTo ?? 0, request.UsualTerm);
         db.RemoveRange(await db.Set<FondsCheck>().Where(check => check.Id == fonds.Id).ToListAsync(ct));
-        await db.Commit(new Act("setting.fonds", "setting", fonds.Id, $"设置全宗号 {code}"), ct);
+        await db.Commit(new AuditRecord("setting.fonds", "setting", fonds.Id, $"设置全宗号 {code}"), ct);
         return TypedResults.NoContent();
     }
 }

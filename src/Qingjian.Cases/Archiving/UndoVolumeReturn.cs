@@ -3,7 +3,7 @@ namespace Qingjian.Cases.Archiving;
 /// <summary>撤销退回: the return was entered on the wrong volume, which is part of its hand-over again.</summary>
 internal sealed class UndoVolumeReturn(MattersDb db) : EntityAction<CaseVolume, ReasonRequest>
 {
-    public override async Task<Refusal?> Execute(CaseVolume entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(CaseVolume entity, ReasonRequest request, UnitOfWork work)
     {
         if (await db.Set<TransferredVolume>().FindAsync([entity.TransferId, entity.Id], work.Cancellation) is { } line)
             line.ReturnedFor = null;

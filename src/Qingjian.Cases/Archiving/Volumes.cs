@@ -28,39 +28,39 @@ internal sealed class Volumes(MattersDb db, ArchiveLaw law, IStandIns standIns)
         return db.Set<ArchiveFonds>().AsNoTracking().Where(each => above.Contains(each.Id)).OrderByDescending(each => each.Id).FirstOrDefaultAsync(ct);
     }
 
-    public async Task<ArchiveTerm> Proposed(Case file, CancellationToken ct) => law.On(db.Today).TermOf(file, await FondsOf(file.Division, ct));
+    public async Task<ArchiveTerm> Proposed(Case caseFile, CancellationToken ct) => law.On(db.Today).TermOf(caseFile, await FondsOf(caseFile.Division, ct));
 
-    public async Task<CaseVolume> New(Case file, CancellationToken ct) =>
+    public async Task<CaseVolume> New(Case caseFile, CancellationToken ct) =>
         new()
         {
             Id = NewId.Make(),
-            Division = file.Division,
-            CaseId = file.Id,
-            OnTheSpot = file.OnTheSpot,
-            AgencyId = file.Agency.Id,
-            CaseNumber = file.Number,
-            Title = file.Title,
+            Division = caseFile.Division,
+            CaseId = caseFile.Id,
+            OnTheSpot = caseFile.OnTheSpot,
+            AgencyId = caseFile.Agency.Id,
+            CaseNumber = caseFile.Number,
+            Title = caseFile.Title,
             ClosedAt = await db.Set<Step>()
-                .Where(step => step.ObjectId == file.Id && step.FromState != step.ToState)
+                .Where(step => step.ObjectId == caseFile.Id && step.FromState != step.ToState)
                 .OrderByDescending(step => step.Position)
                 .Select(step => (DateTimeOffset?)step.At)
                 .FirstOrDefaultAsync(ct)
-                ?? file.ActedAt,
+                ?? caseFile.ActedAt,
             ActedAt = db.Now,
             ClassCode = law.On(db.Today).ArchiveClass,
-            Term = await Proposed(file, ct),
+            Term = await Proposed(caseFile, ct),
         };
 
     /// <summary>Why the file of a case may not leave now; null when it may.</summary>
-    public async Task<Refusal?> Held(Case file, CancellationToken ct) =>
-        !(file.State == CaseState.Closed || file is { OnTheSpot: true, State: CaseState.Revoked })
-            ? Refusal.Of("case-reopened", $"案件现在是“{file.State.InChinese()}”，请在重新结案并归档以后制作档案包。")
-        : await db.CaseSeals.AnyAsync(seal => seal.ObjectId == file.Id, ct)
+    public async Task<Refusal?> Held(Case caseFile, CancellationToken ct) =>
+        !(caseFile.State == CaseState.Closed || caseFile is { OnTheSpot: true, State: CaseState.Revoked })
+            ? Refusal.Of("case-reopened", $"案件现在是“{caseFile.State.InChinese()}”，请在重新结案并归档以后制作档案包。")
+        : await db.CaseSeals.AnyAsync(seal => seal.ObjectId == caseFile.Id, ct)
             ? Refusal.Of("still-sealed", "案件仍在保密中，不能制作档案包。请先由专案的负责人解除保密。")
         : null;
 
     /// <summary>Gives a volume its number and term. One that is archived again keeps its number unless another is typed.</summary>
-    public async Task<Refusal?> Enter(CaseVolume volume, Case file, ArchiveCase.Request request, Work work)
+    public async Task<Refusal?> Enter(CaseVolume volume, Case caseFile, ArchiveCase.Request request, UnitOfWork work)
     {
         var fonds = await FondsOf(volume.Division, work.Cancellation);
         if (Plain(request.Number) is { Length: > 0 } typed)
@@ -80,8 +80,8 @@ internal sealed class Volumes(MattersDb db, ArchiveLaw law, IStandIns standIns)
         // Stored volumes may share a number. Such a volume gets no package until its number is corrected.
         if (await work.Check(Unique, (await Claim(volume, work.Cancellation), fonds is not null)) is { } taken)
             return taken;
-        volume.Term = request.Term ?? await Proposed(file, work.Cancellation);
-        (volume.Title, volume.ArchivedOn, volume.ArchivedByName) = (file.Title, work.Today, work.Caller.Name);
+        volume.Term = request.Term ?? await Proposed(caseFile, work.Cancellation);
+        (volume.Title, volume.ArchivedOn, volume.ArchivedByName) = (caseFile.Title, work.Today, work.Caller.Name);
         return null;
     }
 

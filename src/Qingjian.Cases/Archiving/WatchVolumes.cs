@@ -48,8 +48,8 @@ internal sealed class WatchVolumes(MattersDb db, Volumes volumes, ArchiveCase ar
     private async Task NoteObstacle(CaseVolume volume, CancellationToken ct)
     {
         db.ChangeTracker.Clear();
-        var (today, file) = (db.Today, await volumes.CaseOf(volume.CaseId, ct));
-        var why = file is null ? Volumes.NoCase : await volumes.Held(file, ct) ?? await archive.Awaits(file, ct);
+        var (today, caseFile) = (db.Today, await volumes.CaseOf(volume.CaseId, ct));
+        var why = caseFile is null ? Volumes.NoCase : await volumes.Held(caseFile, ct) ?? await archive.Awaits(caseFile, ct);
         var said = why?.Message;
         // It only repeats what the case says, so it takes no version and no audit record.
         if (said != volume.Obstacle)
@@ -59,7 +59,7 @@ internal sealed class WatchVolumes(MattersDb db, Volumes volumes, ArchiveCase ar
         if (why is null)
             return;
         // Most wait for months until the time to sue is over. The few others are looked at daily.
-        var last = why.Code == ArchiveCase.SuitOpen ? CourtWindow.ContestedUntil(file!, await debts.ClocksOf(file!, ct)) : null;
+        var last = why.Code == ArchiveCase.SuitOpen ? CourtWindow.ContestedUntil(caseFile!, await debts.ClocksOf(caseFile!, ct)) : null;
         await LookAgain(volume.CaseId, BeijingTime.StartOf((last ?? today).AddDays(1)), ct);
     }
 }

@@ -42,43 +42,43 @@ internal sealed class DraftForCase(MattersDb db, Workflow<Case> workflow, Statut
 
     private async Task<Results<Assisted<CheckedDraft>, ProblemHttpResult>> Write(string id, Request request, CancellationToken ct)
     {
-        var file = await db.Set<Case>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct);
-        if (file?.Violations().FirstOrDefault(each => each.Number == (request.Violation ?? 1)) is not { } violation)
+        var caseFile = await db.Set<Case>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct);
+        if (caseFile?.Violations().FirstOrDefault(each => each.Number == (request.Violation ?? 1)) is not { } violation)
             return Problems.NotFound();
         var (act, instruction) = TaskOf(request);
-        if (await workflow.NotOpen(file, act, ct) is { } closed)
+        if (await workflow.NotOpen(caseFile, act, ct) is { } closed)
             return closed.ToProblem();
         var (argument, answers) = (UserInput.Text(request.Argument), request.Field == DraftedField.Finding);
         if (answers && argument.Length is 0 or > LongestArgument)
             return Refusal.OfField("argument", "argument", $"请先写出当事人的这一条意见（不超过{LongestArgument}个字），并选定是否采纳。").ToProblem();
         var evidence = db.Set<CaseEvidence>().Where(each => each.CaseId == id && each.Origin == "inspection" && each.Excluded == null);
         var ids = await evidence.Select(each => each.OriginId).ToListAsync(ct);
-        if (!(await RecordSources.Read(db, ids, file.ClueId, forOutsiders: false, ct)).Try(out var record, out var why))
+        if (!(await RecordSources.Read(db, ids, caseFile.ClueId, forOutsiders: false, ct)).Try(out var record, out var why))
             return why.ToProblem();
-        var sources = new AnswerSources(violation.ActTo, answers ? Basis(file) : [], [.. record.Texts, new("办案机关", file.Agency.Name)])
+        var sources = new AnswerSources(violation.ActTo, answers ? Basis(caseFile) : [], [.. record.Texts, new("办案机关", caseFile.Agency.Name)])
         {
             Claimed =
                 answers ? new("当事人的意见", argument)
                 : request.Field == DraftedField.Facts ? new("案由", violation.CauseName)
                 : null,
-            Persons = file.Party.Kind == PartyKind.Organisation ? record.Persons : [.. record.Persons, file.Party.Name],
+            Persons = caseFile.Party.Kind == PartyKind.Organisation ? record.Persons : [.. record.Persons, caseFile.Party.Name],
         };
         var question = new ModelQuestion($"起草{request.Field.InChinese()}", instruction, [])
         {
             About = [id, .. record.About],
-            Subject = file.Number,
-            Division = file.Division,
-            Keep = [file.Agency.Name, .. record.Bodies.Except(sources.Persons)],
+            Subject = caseFile.Number,
+            Division = caseFile.Division,
+            Keep = [caseFile.Agency.Name, .. record.Bodies.Except(sources.Persons)],
         };
         return model.Answer<CheckedDraft>(token =>
             drafter.Write(question, sources, [.. record.Notes, "只依据封存的检查笔录；监测报告等其他证据，请自己补写。"], token)
         );
     }
 
-    private List<ShownArticle> Basis(Case file) =>
+    private List<ShownArticle> Basis(Case caseFile) =>
         [
             .. (
-                from one in file.Violations()
+                from one in caseFile.Violations()
                 where one.Law is not null
                 let chosen = one.Law!.Chosen
                 from place in new[] { chosen.ViolatedLaw, chosen.PenaltyLaw }.SelectMany(cited => Citation.Read(cited) ?? [])

@@ -29,25 +29,25 @@ internal sealed partial class Bindery(
     private static partial Regex InnerAct { get; }
 
     /// <summary>案卷, number and party, fit to be the name of a file.</summary>
-    public static string Name(Case file) => Plain($"案卷 {(file.Number.Length > 0 ? file.Number : file.ClueNumber)} {file.Party.Name}");
+    public static string Name(Case caseFile) => Plain($"案卷 {(caseFile.Number.Length > 0 ? caseFile.Number : caseFile.ClueNumber)} {caseFile.Party.Name}");
 
     /// <summary>The steps of the case, its tracks and its visits.</summary>
-    public async Task<ProvedLine> Line(Case file, bool sign, CancellationToken ct) =>
+    public async Task<ProvedLine> Line(Case caseFile, bool sign, CancellationToken ct) =>
         await proofs.Of(
-            [.. Dossier.Objects(file), .. (await dossier.Visits(file, ct)).Select(visit => new EvidenceObject("inspection", visit.Id))],
+            [.. Dossier.Objects(caseFile), .. (await dossier.Visits(caseFile, ct)).Select(visit => new EvidenceObject("inspection", visit.Id))],
             sign,
             ct
         );
 
     /// <summary>Every document as it was issued or taken in.</summary>
-    public async Task Zip(Case file, Stream into, CancellationToken ct)
+    public async Task Zip(Case caseFile, Stream into, CancellationToken ct)
     {
-        var items = await Items(file, ct);
+        var items = await Items(caseFile, ct);
         var names = items
             .Select((item, at) => $"{(item.Side ? "副卷" : "正卷")}/{at + 1:000} {Plain($"{item.Title} {item.Number}".Trim())}{Ending(item)}")
             .ToList();
         await using var archive = new ZipArchive(into, ZipArchiveMode.Create, leaveOpen: true);
-        await Put(archive, "卷内目录.docx", new MemoryStream(DossierCatalogue.Docx(file, items, names, "文件名")), ct);
+        await Put(archive, "卷内目录.docx", new MemoryStream(DossierCatalogue.Docx(caseFile, items, names, "文件名")), ct);
         foreach (var (item, name) in items.Zip(names))
         {
             await Put(archive, name, item.Docx is { } docx ? new MemoryStream(await docx()) : files.Open(item.File!), ct);
@@ -60,19 +60,19 @@ internal sealed partial class Bindery(
     }
 
     /// <summary>正卷 and 副卷 as one PDF.</summary>
-    public async Task<Outcome<byte[]>> Pdf(Case file, Func<BindingProgress, Task> tell, CancellationToken ct) =>
-        await Bind(file, await Items(file, ct), tell, ct);
+    public async Task<Outcome<byte[]>> Pdf(Case caseFile, Func<BindingProgress, Task> tell, CancellationToken ct) =>
+        await Bind(caseFile, await Items(caseFile, ct), tell, ct);
 
     /// <summary>A zip of the 正卷 as PDF and the bundle that proves it. Nothing of the 副卷, of the clue or of who informed is in either.</summary>
     /// <param name="scratch">An empty file for the inner zip.</param>
     /// <returns>Why there is none; null when it was written.</returns>
-    public async Task<Refusal?> ForCourt(Case file, Stream into, Stream scratch, Func<BindingProgress, Task> tell, CancellationToken ct)
+    public async Task<Refusal?> ForCourt(Case caseFile, Stream into, Stream scratch, Func<BindingProgress, Task> tell, CancellationToken ct)
     {
-        var all = await Items(file, ct);
+        var all = await Items(caseFile, ct);
         var shown = all.FindAll(item => !item.Side);
-        if (!(await Bind(file, shown, tell, ct)).Try(out var pdf, out var why))
+        if (!(await Bind(caseFile, shown, tell, ct)).Try(out var pdf, out var why))
             return why;
-        if (!(await bundles.Write(await Bundle(file, shown, all.FindAll(item => item.Side), ct), scratch, ct)).Try(out _, out why))
+        if (!(await bundles.Write(await Bundle(caseFile, shown, all.FindAll(item => item.Side), ct), scratch, ct)).Try(out _, out why))
             return why;
         scratch.Position = 0;
         await using var archive = new ZipArchive(into, ZipArchiveMode.Create, leaveOpen: true);
@@ -82,18 +82,18 @@ internal sealed partial class Bindery(
     }
 
     /// <summary>The documents, with the proved time line at the end of the 正卷.</summary>
-    public async Task<List<DossierItem>> Items(Case file, CancellationToken ct)
+    public async Task<List<DossierItem>> Items(Case caseFile, CancellationToken ct)
     {
-        var items = (await dossier.Of(file, ct)).ToList();
-        var line = ProvedSteps.Docx(file, await Line(file, sign: true, ct), db.Now);
+        var items = (await dossier.Of(caseFile, ct)).ToList();
+        var line = ProvedSteps.Docx(caseFile, await Line(caseFile, sign: true, ct), db.Now);
         items.Insert(
             items.Count(item => !item.Side),
-            new(DossierPart.Other, ProvedSteps.Title, null, file.Agency.Name, db.Today) { Docx = () => Task.FromResult(line) }
+            new(DossierPart.Other, ProvedSteps.Title, null, caseFile.Agency.Name, db.Today) { Docx = () => Task.FromResult(line) }
         );
         return items;
     }
 
-    private async Task<Outcome<byte[]>> Bind(Case file, List<DossierItem> items, Func<BindingProgress, Task> tell, CancellationToken ct)
+    private async Task<Outcome<byte[]>> Bind(Case caseFile, List<DossierItem> items, Func<BindingProgress, Task> tell, CancellationToken ct)
     {
         await tell(new(0, items.Count));
         var sheets = new List<BoundSheet>();
@@ -106,17 +106,17 @@ internal sealed partial class Bindery(
             );
         return await binder.Bind(
             sheets,
-            pages => DossierCatalogue.Docx(file, items, [.. pages.Zip(items, Page)], "页号"),
+            pages => DossierCatalogue.Docx(caseFile, items, [.. pages.Zip(items, Page)], "页号"),
             done => tell(new(done, items.Count)),
             ct
         );
     }
 
     /// <summary>What proves the documents that are shown, without the records that tell of the 副卷.</summary>
-    public async Task<BundleRequest> Bundle(Case file, List<DossierItem> shown, List<DossierItem> side, CancellationToken ct)
+    public async Task<BundleRequest> Bundle(Case caseFile, List<DossierItem> shown, List<DossierItem> side, CancellationToken ct)
     {
         var visits = new List<BundleRequest>();
-        foreach (var visit in await dossier.Visits(file, ct))
+        foreach (var visit in await dossier.Visits(caseFile, ct))
             visits.Add((await inspections.Gather(visit.Id, ct))!);
         var papers = new List<BundlePaper>();
         foreach (var item in shown.Where(item => item.Paper is not null))
@@ -127,7 +127,7 @@ internal sealed partial class Bindery(
         }
         List<EvidenceObject> objects =
         [
-            .. Dossier.Objects(file),
+            .. Dossier.Objects(caseFile),
             .. visits.SelectMany(visit => visit.Further.Prepend(visit.About)),
             .. shown.Select(item => item.Paper).OfType<Paper>().Select(paper => new EvidenceObject(paper.OwnerType, paper.OwnerId)),
         ];
@@ -146,7 +146,7 @@ internal sealed partial class Bindery(
             [.. papers, .. visits.SelectMany(visit => visit.Papers)]
         )
         {
-            Title = $"{file.Title} {file.Number}（正卷）",
+            Title = $"{caseFile.Title} {caseFile.Number}（正卷）",
             Notes =
             [
                 .. visits.SelectMany(visit => visit.Notes),

@@ -6,30 +6,30 @@ namespace Qingjian.Cases.Binding;
 /// <summary>Sheets for what a case rests on and the program holds only as data: monitoring data and their review, the party's words, and payments.</summary>
 internal sealed class CaseRecords(MattersDb db, IPrintedVerdicts verdicts)
 {
-    public async Task<List<DossierItem>> Of(Case file, CancellationToken ct) =>
-        [.. await Monitored(file, ct), .. Entered(file), .. await HearingWaiver(file, ct)];
+    public async Task<List<DossierItem>> Of(Case caseFile, CancellationToken ct) =>
+        [.. await Monitored(caseFile, ct), .. Entered(caseFile), .. await HearingWaiver(caseFile, ct)];
 
     // After a statement only the hearing can be waived, and only the history says who did so and when.
-    private async Task<List<DossierItem>> HearingWaiver(Case file, CancellationToken ct) =>
-        file.Defence is { HearingWaived: true, WaivedAt: null, WaiverFileId: null, HearingWaiverFileId: null, WaiverText: { } words }
+    private async Task<List<DossierItem>> HearingWaiver(Case caseFile, CancellationToken ct) =>
+        caseFile.Defence is { HearingWaived: true, WaivedAt: null, WaiverFileId: null, HearingWaiverFileId: null, WaiverText: { } words }
         && await db.Set<Step>()
             .AsNoTracking()
-            .Where(each => each.ObjectId == file.Id && each.Kind == "case.waive-statement")
+            .Where(each => each.ObjectId == caseFile.Id && each.Kind == "case.waive-statement")
             .OrderByDescending(each => each.Position)
             .FirstOrDefaultAsync(ct)
             is { } step
-            ? [OfParty(file, "放弃听证声明", words, Online(step.PersonName), step.At)]
+            ? [OfParty(caseFile, "放弃听证声明", words, Online(step.PersonName), step.At)]
             : [];
 
-    private async Task<List<DossierItem>> Monitored(Case file, CancellationToken ct)
+    private async Task<List<DossierItem>> Monitored(Case caseFile, CancellationToken ct)
     {
         var pieces = await db.Set<CaseEvidence>()
             .AsNoTracking()
-            .Where(e => e.CaseId == file.Id && e.Origin == "verdict")
+            .Where(e => e.CaseId == caseFile.Id && e.Origin == "verdict")
             .OrderBy(e => e.Ordinal)
             .ToListAsync(ct);
-        var first = file.FirmCaseId ?? file.OriginalId ?? file.Id;
-        var clues = await db.Clues.AsNoTracking().Where(clue => clue.Id == file.ClueId || clue.CaseId == file.Id || clue.CaseId == first).ToListAsync(ct);
+        var first = caseFile.FirmCaseId ?? caseFile.OriginalId ?? caseFile.Id;
+        var clues = await db.Clues.AsNoTracking().Where(clue => clue.Id == caseFile.ClueId || clue.CaseId == caseFile.Id || clue.CaseId == first).ToListAsync(ct);
         var items = new List<DossierItem>();
         foreach (var piece in pieces)
         {
@@ -41,29 +41,29 @@ internal sealed class CaseRecords(MattersDb db, IPrintedVerdicts verdicts)
             var blocks = printed.SelectMany(each => each).ToList();
             if (piece.Excluded is { } why)
                 blocks.Insert(0, Body($"本项已不作为本案证据：{Ended(why)}"));
-            var sheet = Sheet(file, DossierPart.Evidence, piece.Name, piece.Provider, piece.TakenOn, blocks);
+            var sheet = Sheet(caseFile, DossierPart.Evidence, piece.Name, piece.Provider, piece.TakenOn, blocks);
             items.Add(sheet with { Path = $"/verdicts/{piece.OriginId}", EvidenceId = printed.Count == ids.Count ? piece.Id : null });
         }
         return items;
     }
 
-    private static IEnumerable<DossierItem> Entered(Case file)
+    private static IEnumerable<DossierItem> Entered(Case caseFile)
     {
-        if (file.MonitorReview is { } review)
+        if (caseFile.MonitorReview is { } review)
         {
             var form = new Form([
                 new([new("审核（验收）文件", review.Document)]),
                 new([new("审核结果", review.Faults.Count == 0 ? "符合要求" : string.Join("，", review.Faults))]),
                 new([new("审核人", review.ByName), new("日期", PaperWords.Of(review.On))]),
             ]);
-            yield return Sheet(file, DossierPart.Evidence, "监控设备和记录审核情况", file.Agency.Name, review.On, [form]);
+            yield return Sheet(caseFile, DossierPart.Evidence, "监控设备和记录审核情况", caseFile.Agency.Name, review.On, [form]);
         }
-        if (file.Defence is { Statement: { } words, StatedAt: { } stated })
-            yield return OfParty(file, "陈述申辩内容", words, file.Defence.StatedByName, stated, file.Defence.StatedOn);
+        if (caseFile.Defence is { Statement: { } words, StatedAt: { } stated })
+            yield return OfParty(caseFile, "陈述申辩内容", words, caseFile.Defence.StatedByName, stated, caseFile.Defence.StatedOn);
         // A waiver on paper lies in the file itself.
-        if (file.Defence is { WaiverText: { } waiver, WaivedAt: { } waived, WaiverFileId: null })
-            yield return OfParty(file, "放弃陈述申辩声明", waiver, Online(file.Defence.WaivedByName), waived);
-        if (file.Execution?.Payments is { Count: > 0 } payments)
+        if (caseFile.Defence is { WaiverText: { } waiver, WaivedAt: { } waived, WaiverFileId: null })
+            yield return OfParty(caseFile, "放弃陈述申辩声明", waiver, Online(caseFile.Defence.WaivedByName), waived);
+        if (caseFile.Execution?.Payments is { Count: > 0 } payments)
         {
             var table = new DataTable(
                 [28, 25, 15, 13, 19],
@@ -73,7 +73,7 @@ internal sealed class CaseRecords(MattersDb db, IPrintedVerdicts verdicts)
                 ],
                 4
             );
-            yield return Sheet(file, DossierPart.Execution, "缴款记录", file.Agency.Name, payments.Max(each => each.On), [table]);
+            yield return Sheet(caseFile, DossierPart.Execution, "缴款记录", caseFile.Agency.Name, payments.Max(each => each.On), [table]);
         }
     }
 
@@ -82,12 +82,12 @@ internal sealed class CaseRecords(MattersDb db, IPrintedVerdicts verdicts)
     // An officer can enter a waiver only with its paper, so one without a paper came from the party's own account.
     private static string Online(string? account) => $"{account}（登录企业端提交）";
 
-    private static DossierItem OfParty(Case file, string title, string words, string? by, DateTimeOffset at, DateOnly? madeOn = null) =>
+    private static DossierItem OfParty(Case caseFile, string title, string words, string? by, DateTimeOffset at, DateOnly? madeOn = null) =>
         Sheet(
-            file,
+            caseFile,
             DossierPart.Notices,
             title,
-            file.Party.Name,
+            caseFile.Party.Name,
             madeOn ?? BeijingTime.DayOf(at),
             [
                 .. words.Split('\n').Select(Body),
@@ -95,12 +95,12 @@ internal sealed class CaseRecords(MattersDb db, IPrintedVerdicts verdicts)
             ]
         );
 
-    private static DossierItem Sheet(Case file, DossierPart part, string title, string by, DateOnly day, IReadOnlyList<Block> blocks)
+    private static DossierItem Sheet(Case caseFile, DossierPart part, string title, string by, DateOnly day, IReadOnlyList<Block> blocks)
     {
-        var note = new Paragraph($"{file.Title} {file.Number}。本页由系统按保存的记录生成。", ParagraphKind.Note);
+        var note = new Paragraph($"{caseFile.Title} {caseFile.Number}。本页由系统按保存的记录生成。", ParagraphKind.Note);
         // Under the agency's name a waiver would read as the agency's own.
         var heading = part == DossierPart.Notices ? $"当事人{title}" : title;
-        var page = new PaperContent("RECORDS", file.Agency.Name, heading, null, [note, .. blocks]);
-        return new(part, title, null, by, day) { Docx = () => Task.FromResult(PaperWriter.Write(page, PaperLook.Official, file.ActedAt, null)) };
+        var page = new PaperContent("RECORDS", caseFile.Agency.Name, heading, null, [note, .. blocks]);
+        return new(part, title, null, by, day) { Docx = () => Task.FromResult(PaperWriter.Write(page, PaperLook.Official, caseFile.ActedAt, null)) };
     }
 }

@@ -47,28 +47,28 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
     private const string Complaint = "public_complaint";
 
     /// <summary>The sealed records of its visits, the first first.</summary>
-    public async Task<IReadOnlyList<Inspection>> Visits(Case file, CancellationToken ct)
+    public async Task<IReadOnlyList<Inspection>> Visits(Case caseFile, CancellationToken ct)
     {
-        var further = db.Set<CaseEvidence>().Where(e => e.CaseId == file.Id && e.Origin == "inspection").Select(e => e.OriginId);
+        var further = db.Set<CaseEvidence>().Where(e => e.CaseId == caseFile.Id && e.Origin == "inspection").Select(e => e.OriginId);
         // A penalty on the spot names no record: it rests on the visit of its clue.
-        var task = file.OnTheSpot ? await db.Clues.Where(clue => clue.Id == file.ClueId).Select(clue => clue.TaskId).SingleOrDefaultAsync(ct) : null;
+        var task = caseFile.OnTheSpot ? await db.Clues.Where(clue => clue.Id == caseFile.ClueId).Select(clue => clue.TaskId).SingleOrDefaultAsync(ct) : null;
         return await db
             .Inspections.AsNoTracking()
-            .Where(i => i.State == InspectionState.Sealed && (i.Id == file.InspectionId || i.TaskId == task || further.Contains(i.Id)))
+            .Where(i => i.State == InspectionState.Sealed && (i.Id == caseFile.InspectionId || i.TaskId == task || further.Contains(i.Id)))
             .OrderBy(i => i.StartedAt)
             .ToListAsync(ct);
     }
 
     /// <summary>The case and its side tracks.</summary>
-    public static List<EvidenceObject> Objects(Case file) =>
-        [new(file.OnTheSpot ? "spot-penalty" : "case", file.Id), .. file.Companions().Select(track => new EvidenceObject(track.Type, track.Id))];
+    public static List<EvidenceObject> Objects(Case caseFile) =>
+        [new(caseFile.OnTheSpot ? "spot-penalty" : "case", caseFile.Id), .. caseFile.Companions().Select(track => new EvidenceObject(track.Type, track.Id))];
 
     /// <summary>The documents in their order. Behind each paper lie its notice, proof of service and corrections; each file lies there once.</summary>
-    public async Task<IReadOnlyList<DossierItem>> Of(Case file, CancellationToken ct)
+    public async Task<IReadOnlyList<DossierItem>> Of(Case caseFile, CancellationToken ct)
     {
-        var visits = await Visits(file, ct);
-        var asked = await db.Set<AssistRequest>().Where(each => each.ClueId == file.ClueId).Select(each => each.Id).ToListAsync(ct);
-        List<string> owners = [file.ClueId, .. file.Owners(), .. asked, .. visits.SelectMany(visit => new[] { visit.Id, visit.TaskId })];
+        var visits = await Visits(caseFile, ct);
+        var asked = await db.Set<AssistRequest>().Where(each => each.ClueId == caseFile.ClueId).Select(each => each.Id).ToListAsync(ct);
+        List<string> owners = [caseFile.ClueId, .. caseFile.Owners(), .. asked, .. visits.SelectMany(visit => new[] { visit.Id, visit.TaskId })];
         var opinions = await advice.On(owners, ct);
         owners.AddRange(opinions.Select(each => each.Id));
         var papers = await db.Set<Paper>()
@@ -77,12 +77,12 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
             .OldestFirst()
             .ThenBy(p => p.Code)
             .ToListAsync(ct);
-        List<List<DossierItem>> groups = [.. await Papers(file, papers, ct)];
-        groups.AddRange(await Copies(file, ct));
+        List<List<DossierItem>> groups = [.. await Papers(caseFile, papers, ct)];
+        groups.AddRange(await Copies(caseFile, ct));
         foreach (var visit in visits)
-            groups.Add(await Visit(file, visit, ct));
-        groups.AddRange((await Files(file, papers, ct)).Select(item => new List<DossierItem> { item }));
-        groups.AddRange((await records.Of(file, ct)).Select(item => new List<DossierItem> { item }));
+            groups.Add(await Visit(caseFile, visit, ct));
+        groups.AddRange((await Files(caseFile, papers, ct)).Select(item => new List<DossierItem> { item }));
+        groups.AddRange((await records.Of(caseFile, ct)).Select(item => new List<DossierItem> { item }));
         groups.AddRange(await Enclosures(opinions, ct));
         // The report on the investigation sums up the evidence before it; the approval of a visit stands before its record.
         return
@@ -115,25 +115,25 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
     }
 
     // Papers of another case that are evidence here, as the orders behind a daily fine. They are copies: the log of that case stays with it.
-    private async Task<IEnumerable<List<DossierItem>>> Copies(Case file, CancellationToken ct)
+    private async Task<IEnumerable<List<DossierItem>>> Copies(Case caseFile, CancellationToken ct)
     {
-        var cited = db.Set<CaseEvidence>().Where(e => e.CaseId == file.Id && e.Origin == "paper").Select(e => e.OriginId);
+        var cited = db.Set<CaseEvidence>().Where(e => e.CaseId == caseFile.Id && e.Origin == "paper").Select(e => e.OriginId);
         var papers = await db.Set<Paper>().AsNoTracking().Where(p => cited.Contains(p.Id)).OldestFirst().ToListAsync(ct);
         var proofs = papers.Select(paper => paper.Service?.ProofPaperId).OfType<string>().ToList();
         papers.AddRange(await db.Set<Paper>().AsNoTracking().Where(p => proofs.Contains(p.CorrectsId ?? p.Id)).ToListAsync(ct));
-        return (await Papers(file, papers, ct)).Select(group =>
+        return (await Papers(caseFile, papers, ct)).Select(group =>
             group.ConvertAll(item => item with { Part = DossierPart.Evidence, Title = $"{item.Title}（原案副本）", Paper = null })
         );
     }
 
-    private async Task<IEnumerable<List<DossierItem>>> Papers(Case file, List<Paper> papers, CancellationToken ct)
+    private async Task<IEnumerable<List<DossierItem>>> Papers(Case caseFile, List<Paper> papers, CancellationToken ct)
     {
         var ids = papers.ConvertAll(paper => paper.Id);
         var notices = await db.Set<Announcement>().Where(each => ids.Contains(each.Id)).ToDictionaryAsync(each => each.Id, each => each.NoticeId, ct);
         var proofs = await Stored(papers.Select(paper => paper.Service?.ProofFileId), ct);
         var (stamped, signatures) = (await db.Stamped(ids, ct), await db.SignaturePagesOf(papers, ct));
         var behind = papers.SelectMany(Behind).ToHashSet();
-        return papers.Where(paper => !behind.Contains(paper)).Select(paper => Items(paper, PartOf(paper, file, papers)).ToList());
+        return papers.Where(paper => !behind.Contains(paper)).Select(paper => Items(paper, PartOf(paper, caseFile, papers)).ToList());
 
         IEnumerable<Paper> Behind(Paper paper) =>
             papers.Where(each => each.Id == notices.GetValueOrDefault(paper.Id) || each.Id == paper.Service?.ProofPaperId || each.CorrectsId == paper.Id);
@@ -141,36 +141,36 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
         IEnumerable<DossierItem> Items(Paper paper, DossierPart part)
         {
             // The confirmation of an address is the party's own statement.
-            yield return new(part, paper.Title, paper.Number, paper.Code == "DOC37" ? file.Party.Name : file.Agency.Name, paper.PrintedOn)
+            yield return new(part, paper.Title, paper.Number, paper.Code == "DOC37" ? caseFile.Party.Name : caseFile.Agency.Name, paper.PrintedOn)
             {
                 Paper = paper,
                 Stamped = stamped.GetValueOrDefault(paper.Id),
                 Docx = () => db.Set<PaperFile>().Where(each => each.PaperId == paper.Id).Select(each => each.Docx).SingleAsync(ct),
             };
             if (signatures.TryGetValue(paper.Id, out var sheet))
-                yield return new(part, $"签名页（{paper.Title}）", null, file.Agency.Name, BeijingTime.DayOf(sheet.At))
+                yield return new(part, $"签名页（{paper.Title}）", null, caseFile.Agency.Name, BeijingTime.DayOf(sheet.At))
                 {
                     Docx = () => Task.FromResult(PaperWriter.Write(sheet.Page, PaperLook.Official, sheet.At, null)),
                     Path = $"/papers/{paper.Id}",
                 };
             // The notice of a visit has the signed receipt alone.
             if (paper.Service is { ProofPaperId: "", ProofFileId: { } only } && proofs.TryGetValue(only, out var signed))
-                yield return new(part, $"送达凭证（{paper.Title}）", null, file.Agency.Name, paper.Service.ReceivedOn) { File = signed };
+                yield return new(part, $"送达凭证（{paper.Title}）", null, caseFile.Agency.Name, paper.Service.ReceivedOn) { File = signed };
             foreach (var next in Behind(paper))
             {
                 foreach (var item in Items(next, part))
                     yield return item;
                 if (paper.Service is { ProofFileId: { } id } service && next.Id == service.ProofPaperId && proofs.TryGetValue(id, out var proof))
-                    yield return new(part, $"送达凭证（{paper.Title}）", null, file.Agency.Name, service.ReceivedOn) { File = proof };
+                    yield return new(part, $"送达凭证（{paper.Title}）", null, caseFile.Agency.Name, service.ReceivedOn) { File = proof };
             }
         }
     }
 
     // A kind that has no place of its own lies with the others of its track. What nobody outside was to get stays in the 副卷,
     // and so does an approval that repeats a complaint.
-    private static DossierPart PartOf(Paper paper, Case file, List<Paper> papers) =>
-        (paper.Code == "DOC02" && (file.SourceCode == Complaint || file.OnTheSpot) ? DossierPart.Source : BindingOrder.Of(paper.Code))
-        ?? (paper.OwnerId == file.Id ? null : PartOfOwner(paper.OwnerId, papers))
+    private static DossierPart PartOf(Paper paper, Case caseFile, List<Paper> papers) =>
+        (paper.Code == "DOC02" && (caseFile.SourceCode == Complaint || caseFile.OnTheSpot) ? DossierPart.Source : BindingOrder.Of(paper.Code))
+        ?? (paper.OwnerId == caseFile.Id ? null : PartOfOwner(paper.OwnerId, papers))
         ?? (paper.ForParty ? DossierPart.Other : DossierPart.Inner);
 
     private static DossierPart? PartOfOwner(string owner, List<Paper> papers) =>
@@ -179,11 +179,11 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
             .Select(each => BindingOrder.Of(each.Code))
             .FirstOrDefault(part => part is not null and not DossierPart.Decision);
 
-    private async Task<List<DossierItem>> Visit(Case file, Inspection record, CancellationToken ct)
+    private async Task<List<DossierItem>> Visit(Case caseFile, Inspection record, CancellationToken ct)
     {
         List<DossierItem> items =
         [
-            new(DossierPart.Evidence, "现场检查（勘察）笔录", record.Number, file.Agency.Name, BeijingTime.DayOf(record.StartedAt))
+            new(DossierPart.Evidence, "现场检查（勘察）笔录", record.Number, caseFile.Agency.Name, BeijingTime.DayOf(record.StartedAt))
             {
                 Docx = () => printed.Docx(record, ct),
             },
@@ -200,14 +200,14 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
     }
 
     // Evidence, what the party handed in, and whatever else an act on the case or a track entered into the log.
-    private async Task<List<DossierItem>> Files(Case file, List<Paper> papers, CancellationToken ct)
+    private async Task<List<DossierItem>> Files(Case caseFile, List<Paper> papers, CancellationToken ct)
     {
         var evidence = await db.Set<CaseEvidence>()
             .AsNoTracking()
-            .Where(e => e.CaseId == file.Id && e.FileId != null)
+            .Where(e => e.CaseId == caseFile.Id && e.FileId != null)
             .OrderBy(e => e.Ordinal)
             .ToListAsync(ct);
-        var informed = file.SourceCode == Complaint ? await Informed(file, ct) : null;
+        var informed = caseFile.SourceCode == Complaint ? await Informed(caseFile, ct) : null;
         var stored = await Stored(evidence.Select(e => e.FileId), ct);
         var items = evidence
             .Where(e => stored.ContainsKey(e.FileId!))
@@ -217,15 +217,15 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
                 InRecord = e.Origin == "photo",
             })
             .ToList();
-        var handedIn = await Stored([.. file.Defence?.FileIds ?? [], file.Defence?.WaiverFileId, file.Defence?.HearingWaiverFileId], ct);
-        items.AddRange(handedIn.Values.Select(each => Item(DossierPart.Notices, each, file.Party.Name)));
+        var handedIn = await Stored([.. caseFile.Defence?.FileIds ?? [], caseFile.Defence?.WaiverFileId, caseFile.Defence?.HearingWaiverFileId], ct);
+        items.AddRange(handedIn.Values.Select(each => Item(DossierPart.Notices, each, caseFile.Party.Name)));
 
         var known = (await Stored(papers.Select(paper => paper.Service?.ProofFileId), ct)).Values.Concat(items.Select(item => item.File!));
-        var entered = await files.EnteredBy([.. Objects(file).Select(each => (each.Type, each.Id))], ct);
+        var entered = await files.EnteredBy([.. Objects(caseFile).Select(each => (each.Type, each.Id))], ct);
         items.AddRange(
             entered
                 .ExceptBy(known.Select(each => each.Sha256), each => each.File.Sha256)
-                .Select(each => Item((each.ObjectId == file.Id ? null : PartOfOwner(each.ObjectId, papers)) ?? DossierPart.Other, each.File, file.Agency.Name))
+                .Select(each => Item((each.ObjectId == caseFile.Id ? null : PartOfOwner(each.ObjectId, papers)) ?? DossierPart.Other, each.File, caseFile.Agency.Name))
                 .ToList()
         );
         return items;
@@ -234,10 +234,10 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
     }
 
     // What an informant handed in. A case that came of another shares those pieces and has no clue of its own.
-    private async Task<List<string>?> Informed(Case file, CancellationToken ct)
+    private async Task<List<string>?> Informed(Case caseFile, CancellationToken ct)
     {
-        var first = file.FirmCaseId ?? file.OriginalId ?? file.Id;
-        var clue = await db.Set<Case>().IgnoreQueryFilters().Where(c => c.Id == first).Select(c => c.ClueId).SingleOrDefaultAsync(ct) ?? file.ClueId;
+        var first = caseFile.FirmCaseId ?? caseFile.OriginalId ?? caseFile.Id;
+        var clue = await db.Set<Case>().IgnoreQueryFilters().Where(c => c.Id == first).Select(c => c.ClueId).SingleOrDefaultAsync(ct) ?? caseFile.ClueId;
         return (await db.Clues.IgnoreQueryFilters().AsNoTracking().SingleOrDefaultAsync(c => c.Id == clue, ct))?.FileIds;
     }
 

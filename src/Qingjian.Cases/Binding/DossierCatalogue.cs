@@ -7,20 +7,20 @@ namespace Qingjian.Cases.Binding;
 internal static class DossierCatalogue
 {
     /// <summary>The catalogue as DOCX.</summary>
-    /// <param name="file">The case.</param>
+    /// <param name="caseFile">The case.</param>
     /// <param name="items">Its documents in order.</param>
     /// <param name="places">Where each lies: a page or a name.</param>
     /// <param name="place">Heading of that column.</param>
-    public static byte[] Docx(Case file, IReadOnlyList<DossierItem> items, IReadOnlyList<string> places, string place)
+    public static byte[] Docx(Case caseFile, IReadOnlyList<DossierItem> items, IReadOnlyList<string> places, string place)
     {
         var volumes = items.Index().GroupBy(each => each.Item.Side, each => Row($"{each.Index + 1}", each.Item, places[each.Index]));
         IReadOnlyList<Block> blocks =
         [
-            new Paragraph($"{file.Title}（{(file.Number.Length > 0 ? file.Number : "未立案")}）", ParagraphKind.Note),
+            new Paragraph($"{caseFile.Title}（{(caseFile.Number.Length > 0 ? caseFile.Number : "未立案")}）", ParagraphKind.Note),
             .. volumes.SelectMany(volume => new Block[] { new Paragraph(volume.Key ? "副卷" : "正卷", ParagraphKind.Caption), Table(volume) }),
-            new SignatureLines([file.Closing?.Archived is { } archived ? $"立卷人：{archived.ByName}" : "立卷人（签名）："]),
+            new SignatureLines([caseFile.Closing?.Archived is { } archived ? $"立卷人：{archived.ByName}" : "立卷人（签名）："]),
         ];
-        return PaperWriter.Write(new PaperContent("DOC48", file.Agency.Name, "卷内目录", null, blocks), PaperLook.Official, file.ActedAt);
+        return PaperWriter.Write(new PaperContent("DOC48", caseFile.Agency.Name, "卷内目录", null, blocks), PaperLook.Official, caseFile.ActedAt);
 
         DataTable Table(IEnumerable<IReadOnlyList<string>> lines) =>
             new(

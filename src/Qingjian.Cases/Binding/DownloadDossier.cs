@@ -11,7 +11,7 @@ internal static class DownloadDossier
         PdfType = "application/pdf";
 
     // Writes the file, or says why not.
-    private delegate Task<Refusal?> Making(Case file, Stream into, Func<BindingProgress, Task> tell);
+    private delegate Task<Refusal?> Making(Case caseFile, Stream into, Func<BindingProgress, Task> tell);
 
     internal sealed record Asked(string Id, MattersDb Db, Bindery Bindery, MainDatabase House, AuditTrail Trail, HttpContext Http, bool Progress = false)
     {
@@ -33,43 +33,43 @@ internal static class DownloadDossier
     }
 
     private static Task<Results<FileStreamHttpResult, EmptyHttpResult, ProblemHttpResult>> Zip([AsParameters] Asked asked) =>
-        Answer(asked, "案卷", ".zip", async (file, into, _) =>
+        Answer(asked, "案卷", ".zip", async (caseFile, into, _) =>
         {
-            await asked.Bindery.Zip(file, into, asked.Stop());
+            await asked.Bindery.Zip(caseFile, into, asked.Stop());
             return null;
         });
 
     private static Task<Results<FileStreamHttpResult, EmptyHttpResult, ProblemHttpResult>> Pdf([AsParameters] Asked asked) =>
-        Answer(asked, "案卷", ".pdf", async (file, into, tell) =>
+        Answer(asked, "案卷", ".pdf", async (caseFile, into, tell) =>
         {
-            if (!(await asked.Bindery.Pdf(file, tell, asked.Stop())).Try(out var pdf, out var why))
+            if (!(await asked.Bindery.Pdf(caseFile, tell, asked.Stop())).Try(out var pdf, out var why))
                 return why;
             await into.WriteAsync(pdf, asked.Stop());
             return null;
         });
 
     private static Task<Results<FileStreamHttpResult, EmptyHttpResult, ProblemHttpResult>> Court([AsParameters] Asked asked) =>
-        Answer(asked, "提交法院的案卷", " 提交法院.zip", async (file, into, tell) =>
+        Answer(asked, "提交法院的案卷", " 提交法院.zip", async (caseFile, into, tell) =>
         {
             await using var scratch = asked.Scratch();
-            return await asked.Bindery.ForCourt(file, into, scratch, tell, asked.Stop());
+            return await asked.Bindery.ForCourt(caseFile, into, scratch, tell, asked.Stop());
         });
 
     private static async Task<Results<FileStreamHttpResult, EmptyHttpResult, ProblemHttpResult>> Answer(Asked asked, string what, string ending, Making make)
     {
         var (response, ct) = (asked.Http.Response, asked.Stop());
-        if (await asked.Db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == asked.Id, ct) is not { } file)
+        if (await asked.Db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == asked.Id, ct) is not { } caseFile)
             return Problems.NotFound();
         var made = asked.Scratch();
         response.RegisterForDisposeAsync(made);
-        if (await make(file, made, Tell) is { } why)
+        if (await make(caseFile, made, Tell) is { } why)
         {
             await Tell(new { why.Code, Title = why.Message });
             return asked.Progress ? TypedResults.Empty : why.ToProblem(why.Code == "file-too-large" ? 422 : StatusCodes.Status503ServiceUnavailable);
         }
-        await asked.Trail.Note(new Act("case.dossier", "case", file.Id, $"下载{what} {file.Number}"), ct);
+        await asked.Trail.Record(new AuditRecord("case.dossier", "case", caseFile.Id, $"下载{what} {caseFile.Number}"), ct);
         made.Position = 0;
-        var name = Bindery.Name(file) + ending;
+        var name = Bindery.Name(caseFile) + ending;
         if (!asked.Progress)
             return TypedResults.File(made, ending == ".pdf" ? PdfType : ZipType, name);
         await Tell(new { Name = name, Size = made.Length });

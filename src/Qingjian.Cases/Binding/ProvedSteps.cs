@@ -18,15 +18,15 @@ internal static class ProvedSteps
         int Count(StepProof proof) => line.Steps.Count(step => step.Proof == proof);
     }
 
-    public static byte[] Docx(Case file, ProvedLine line, DateTimeOffset at) =>
+    public static byte[] Docx(Case caseFile, ProvedLine line, DateTimeOffset at) =>
         PaperWriter.Write(
             new(
                 "STEPS",
-                file.Agency.Name,
+                caseFile.Agency.Name,
                 Title,
                 null,
                 [
-                    Note($"{file.Title}。{PaperWords.Of(at)}由系统核对：{Finding(line)}"),
+                    Note($"{caseFile.Title}。{PaperWords.Of(at)}由系统核对：{Finding(line)}"),
                     Note(line.Root is null ? "本次没有读到存证日志的检查点。" : $"所依据的检查点：日志共{line.LogSize}条，根摘要（SHA-256）为\n{line.Root}"),
                     Note("每一步在办理时即写入只能追加的存证日志。用证据包中的核验页可以脱机复核。"),
                     new DataTable(

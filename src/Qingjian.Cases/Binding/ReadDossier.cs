@@ -33,14 +33,14 @@ internal static class ReadDossier
         CancellationToken ct
     )
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } file)
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } caseFile)
             return Problems.NotFound();
-        var items = await dossier.Of(file, ct);
-        var line = await bindery.Line(file, sign: false, ct);
+        var items = await dossier.Of(caseFile, ct);
+        var line = await bindery.Line(caseFile, sign: false, ct);
         return TypedResults.Ok(
             new Contents(
-                file.Title,
-                file.Number,
+                caseFile.Title,
+                caseFile.Number,
                 [.. items.Select(item => new Item(item.Side, item.Part, item.Title, item.Number, item.By, item.Day, item.Paper?.Id, item.File?.Id, item.Path))],
                 [.. line.Steps.Select(each => new Line(each.Step.Id, each.Step.At, each.Step.Title, each.Step.PersonName, each.LogIndex, each.Proof))],
                 ProvedSteps.Finding(line),

@@ -89,8 +89,8 @@ internal sealed class BeginCause(MattersDb db, Rulebook book, Workflow<CauseDraf
     // The first day of the regulation is for the lawyer to enter.
     private async Task<CauseEntry?> OfCase(string id, string code, string? area, CauseCatalogue catalogue, CancellationToken ct)
     {
-        var file = await db.Set<Case>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct);
-        var typed = file
+        var caseFile = await db.Set<Case>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct);
+        var typed = caseFile
             ?.Violations()
             .Where(one => one.IsTyped())
             .Select(one => one.Law?.Chosen)

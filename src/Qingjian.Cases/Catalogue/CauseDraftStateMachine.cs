@@ -21,7 +21,7 @@ internal static class CauseDraftStateMachine
             : null;
 
     /// <summary>Why the caller is not the second person, or null. A small bureau has one lawyer, so a head may be.</summary>
-    public static async Task<Refusal?> NotSecond(this IInstallationArea area, CauseDraft draft, Work work) =>
+    public static async Task<Refusal?> NotSecond(this IInstallationArea area, CauseDraft draft, UnitOfWork work) =>
         !work.Caller.May(Permission.ConfirmRules) && !work.Caller.May(Permission.DecideCases) ? Refusal.OfCaller("no-duty", "案由草案由法制审核人员或者局领导核对。")
         : draft.IsBy(work.Caller) ? Refusal.OfCaller("own-draft", "起草人不能核对自己的草案，请另一名法制审核人员或者局领导核对。")
         : await area.NotKeeper(work.Cancellation);
@@ -30,9 +30,9 @@ internal static class CauseDraftStateMachine
 /// <summary>送确认: from now on the draft is not edited.</summary>
 internal sealed class SubmitCause(IInstallationArea area, CauseReader reader) : EntityAction<CauseDraft, ReasonRequest>
 {
-    public override Task<Refusal?> Guard(CauseDraft entity, Work work) => area.NotKeeper(work.Cancellation);
+    public override Task<Refusal?> Guard(CauseDraft entity, UnitOfWork work) => area.NotKeeper(work.Cancellation);
 
-    public override async Task<Refusal?> Execute(CauseDraft entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(CauseDraft entity, ReasonRequest request, UnitOfWork work)
     {
         if (await reader.Faults(entity.Entry(), work.Cancellation) is [_, ..] faults)
             return Refusal.Of("cause-unfit", string.Concat(faults.Take(5).Select(fault => fault.Says)));
@@ -54,9 +54,9 @@ internal sealed class ConfirmCause(IInstallationArea area, CauseReader reader, I
         public bool DespiteText { get; init; }
     }
 
-    public override Task<Refusal?> Guard(CauseDraft entity, Work work) => area.NotSecond(entity, work);
+    public override Task<Refusal?> Guard(CauseDraft entity, UnitOfWork work) => area.NotSecond(entity, work);
 
-    public override async Task<Refusal?> Execute(CauseDraft entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(CauseDraft entity, Request request, UnitOfWork work)
     {
         // Another cause may have been confirmed since this one was sent.
         if (await reader.Faults(entity.Entry(), work.Cancellation) is [var fault, ..])
@@ -65,8 +65,8 @@ internal sealed class ConfirmCause(IInstallationArea area, CauseReader reader, I
             return Refusal.OfField("cause-differs", "despiteText", $"{differs.Says}请退回修改；核对后认为草案无误的，请勾选后再确认。");
         (entity.ConfirmedByName, var sent, entity.MovedAt) = (work.Caller.Name, entity.MovedAt, work.Now);
         var text = CauseVersions.LawFile(entity, await home.BureauName(work.Cancellation) ?? "本局", work.Caller.Name, work.Today);
-        work.Say($"确认启用本局第{entity.Number}版{(request.DespiteText ? "（已知与导入的原文不一致）" : "")}")
-            .Keep(new { entity.Code, text })
+        work.AddHistory($"确认启用本局第{entity.Number}版{(request.DespiteText ? "（已知与导入的原文不一致）" : "")}")
+            .AddEvidenceDetail(new { entity.Code, text })
             .Tell(
                 new LawFileConfirmed(
                     CauseDraft.PathOf(entity.Code, entity.Number),
@@ -82,9 +82,9 @@ internal sealed class ConfirmCause(IInstallationArea area, CauseReader reader, I
 /// <summary>退回: next time the second person is shown what changed since.</summary>
 internal sealed class SendBackCause(IInstallationArea area) : EntityAction<CauseDraft, ReasonRequest>
 {
-    public override Task<Refusal?> Guard(CauseDraft entity, Work work) => area.NotSecond(entity, work);
+    public override Task<Refusal?> Guard(CauseDraft entity, UnitOfWork work) => area.NotSecond(entity, work);
 
-    public override Task<Refusal?> Execute(CauseDraft entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(CauseDraft entity, ReasonRequest request, UnitOfWork work)
     {
         (entity.ReturnedText, entity.MovedAt) = (entity.Text, work.Now);
         return Task.FromResult<Refusal?>(null);
@@ -94,10 +94,10 @@ internal sealed class SendBackCause(IInstallationArea area) : EntityAction<Cause
 /// <summary>取回修改: by one who wrote it, before anybody has confirmed it.</summary>
 internal sealed class RecallCause(IInstallationArea area) : EntityAction<CauseDraft, EmptyRequest>
 {
-    public override async Task<Refusal?> Guard(CauseDraft entity, Work work) =>
+    public override async Task<Refusal?> Guard(CauseDraft entity, UnitOfWork work) =>
         entity.IsBy(work.Caller) ? await area.NotKeeper(work.Cancellation) : Refusal.OfCaller("not-drafter", "草案由起草人取回。您认为要改的，请退回。");
 
-    public override Task<Refusal?> Execute(CauseDraft entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(CauseDraft entity, EmptyRequest request, UnitOfWork work)
     {
         entity.MovedAt = work.Now;
         return Task.FromResult<Refusal?>(null);
@@ -107,9 +107,9 @@ internal sealed class RecallCause(IInstallationArea area) : EntityAction<CauseDr
 /// <summary>放弃草案: the version in force stays.</summary>
 internal sealed class WithdrawCause(IInstallationArea area) : EntityAction<CauseDraft, ReasonRequest>
 {
-    public override Task<Refusal?> Guard(CauseDraft entity, Work work) => area.NotKeeper(work.Cancellation);
+    public override Task<Refusal?> Guard(CauseDraft entity, UnitOfWork work) => area.NotKeeper(work.Cancellation);
 
-    public override Task<Refusal?> Execute(CauseDraft entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(CauseDraft entity, ReasonRequest request, UnitOfWork work)
     {
         entity.MovedAt = work.Now;
         return Task.FromResult<Refusal?>(null);

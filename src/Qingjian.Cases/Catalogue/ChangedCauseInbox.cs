@@ -24,23 +24,23 @@ internal sealed class ChangedCauseInbox(MattersDb db, Rulebook book) : IInboxSou
         var (codes, catalogue) = (changed.Keys.ToList(), book.Causes(db.Today));
         var cases = await db.Set<Case>()
             .AsNoTracking()
-            .Where(file => CaseStateMachine.Undecided.Contains(file.State) || file.State == CaseState.Suspended)
-            .Where(file => codes.Contains(file.CauseCode) || (string)(object)file.Further != "[]")
+            .Where(caseFile => CaseStateMachine.Undecided.Contains(caseFile.State) || caseFile.State == CaseState.Suspended)
+            .Where(caseFile => codes.Contains(caseFile.CauseCode) || (string)(object)caseFile.Further != "[]")
             .ToListAsync(ct);
         var lines = new List<InboxItem>();
-        foreach (var file in cases.Where(file => file.Daily is null && file.IsHandledBy(db.Caller.PersonId)))
-            if (file.Violations().FirstOrDefault(Differs)?.Law?.Chosen is { } chosen)
+        foreach (var caseFile in cases.Where(caseFile => caseFile.Daily is null && caseFile.IsHandledBy(db.Caller.PersonId)))
+            if (caseFile.Violations().FirstOrDefault(Differs)?.Law?.Chosen is { } chosen)
                 lines.Add(
                     new(
                         Kind,
-                        file.Id,
-                        $"{file.Number} {file.Title}".Trim(),
+                        caseFile.Id,
+                        $"{caseFile.Number} {caseFile.Title}".Trim(),
                         "所选依据已修改，请核对后重新选定",
                         $"案由库：{chosen.Name}",
                         changed[chosen.Code],
                         null,
                         "仍按原版本",
-                        $"/cases/{file.Id}"
+                        $"/cases/{caseFile.Id}"
                     )
                 );
         return new([.. lines.OrderBy(line => line.ArrivedAt).Take(most)], lines.Count);

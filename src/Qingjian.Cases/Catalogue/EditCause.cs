@@ -47,10 +47,10 @@ internal static class EditCause
         var entry = reader.Tidy(request.Entry with { Code = draft.Code });
         if (CauseVersions.Same(entry, draft.Entry()))
             return TypedResults.Ok(new Saved(draft.Version, draft.SavedAt));
-        db.Expect(draft, request.Version);
+        db.ExpectVersion(draft, request.Version);
         (draft.Text, draft.Name, draft.SavedAt) = (CauseVersions.Write(entry), entry.Name[..Math.Min(entry.Name.Length, 60)], db.Now);
         draft.WrittenBy(db.Caller);
-        await db.Commit(new Act("cause-draft.save", "cause-draft", draft.Id, $"保存案由草案 {draft.Code}"), ct);
+        await db.Commit(new AuditRecord("cause-draft.save", "cause-draft", draft.Id, $"保存案由草案 {draft.Code}"), ct);
         return TypedResults.Ok(new Saved(draft.Version, draft.SavedAt));
     }
 }

@@ -48,18 +48,18 @@ internal static class TrialDecision
             Condition = terms.If is null ? null : "（此处写明认定这一情形的事实）",
         };
         var agency = await agencies.For(db.Caller.DivisionCode, ct) ?? new("", "【机关名称】", "", "", "", "", "");
-        var file = SampleDecision.Invented(agency, new(false, null, []), law, db);
-        file.Put(new(1, code, cause.Entry.Name, chosen.Title ?? cause.Entry.Name, "某某路1号", day, day, day, HarmDone.None) { Law = choice });
-        var penalty = OrderedPenalties.WithReferred(law, file, Least(file, choice, law, db.Today), db.Today);
-        file.Notice = new("", penalty, false, "", db.Now);
-        var blocks = PenaltyDecision.Blocks(file, [], penalty, "", [SampleDecision.Heard], clocks.Limits(db.Today), db.Today);
+        var caseFile = SampleDecision.Invented(agency, new(false, null, []), law, db);
+        caseFile.Put(new(1, code, cause.Entry.Name, chosen.Title ?? cause.Entry.Name, "某某路1号", day, day, day, HarmDone.None) { Law = choice });
+        var penalty = OrderedPenalties.WithReferred(law, caseFile, Least(caseFile, choice, law, db.Today), db.Today);
+        caseFile.Notice = new("", penalty, false, "", db.Now);
+        var blocks = PenaltyDecision.Blocks(caseFile, [], penalty, "", [SampleDecision.Heard], clocks.Limits(db.Today), db.Today);
         var quoted = quotation.Into(blocks, choice.Chosen.ViolatedLaw, chosen.PenaltyLaw, day);
         return TypedResults.Ok(ReadPaper.PaperSheet.Of(new("DOC25", agency.Name, "行政处罚决定书", null, quoted)));
     }
 
-    private static Penalty Least(Case file, LawChoice choice, CaseLaw law, DateOnly today)
+    private static Penalty Least(Case caseFile, LawChoice choice, CaseLaw law, DateOnly today)
     {
-        var kinds = OrderedPenalties.Of(law, file, null, today).Where(each => each.Penalty.By is null).Select(each => each.Penalty.Kinds[0]).ToList();
+        var kinds = OrderedPenalties.Of(law, caseFile, null, today).Where(each => each.Penalty.By is null).Select(each => each.Penalty.Kinds[0]).ToList();
         var range = choice.Chosen.Terms().Fine is null ? null : choice.Range();
         return new(kinds.Contains(PenaltyKinds.Warning), Money.Of(range?.Min > 0 ? range.Min : range?.Max), [.. kinds.Except([PenaltyKinds.Warning])]);
     }

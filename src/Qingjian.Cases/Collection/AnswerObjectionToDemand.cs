@@ -29,7 +29,7 @@ internal sealed class AnswerObjectionToDemand(CaseServices services) : CaseActio
         var execution = work.Case.Execution!;
         var answered = execution.Objections[^1] with { AnsweredOn = work.Today, Accepted = request.Accepted, Answer = request.Reason.Trim() };
         work.Case.Execution = execution with { Objections = [.. execution.Objections.SkipLast(1), answered] };
-        work.Say($"复核催告后的陈述申辩：{(request.Accepted ? "予以采纳" : "不予采纳")}");
+        work.AddHistory($"复核催告后的陈述申辩：{(request.Accepted ? "予以采纳" : "不予采纳")}");
         return Task.FromResult<Refusal?>(null);
     }
 }

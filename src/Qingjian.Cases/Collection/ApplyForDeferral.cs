@@ -53,13 +53,13 @@ internal sealed class ApplyForDeferral(CaseServices services, Debts debts, FileS
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var file = work.Case;
+        var caseFile = work.Case;
         var on = AppliedOn(work, request.AppliedOn);
         if (await files.Lacking(request.FileIds, work.Cancellation) is { } why)
             return why;
-        file.Execution = (file.Execution ?? new([])) with { Deferral = new(on, request.Hardship.Trim(), request.Wish.Trim(), request.FileIds) };
+        caseFile.Execution = (caseFile.Execution ?? new([])) with { Deferral = new(on, request.Hardship.Trim(), request.Wish.Trim(), request.FileIds) };
         await work.Attach(files, request.FileIds);
-        work.Say($"当事人申请延期（分期）缴纳：{request.Wish.Trim()}", request.Hardship);
+        work.AddHistory($"当事人申请延期（分期）缴纳：{request.Wish.Trim()}", request.Hardship);
         return null;
     }
 

@@ -61,8 +61,8 @@ internal sealed class ApproveDeferral(CaseServices services, Debts debts, CourtW
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var (file, steps) = (work.Case, request.Instalments);
-        var (asked, debt) = (file.Execution!.Deferral!, (await debts.Of(file, work.Today, work.Cancellation))!);
+        var (caseFile, steps) = (work.Case, request.Instalments);
+        var (asked, debt) = (caseFile.Execution!.Deferral!, (await debts.Of(caseFile, work.Today, work.Cancellation))!);
         if (await work.Check(PlanRules, new(steps, debt, asked)) is { } why)
             return why;
         var plan = steps
@@ -75,10 +75,10 @@ internal sealed class ApproveDeferral(CaseServices services, Debts debts, CourtW
                     )
             )
             .ToList();
-        file.Execution = file.Execution with { Deferral = asked with { Plan = plan, AnsweredOn = work.Today, Answer = request.Reason.Trim() } };
-        var paper = await work.Issue("DOC38", _ => DeferralNotice.Blocks(file, debt, work.Limits, work.Today), title: DeferralNotice.Title(file));
+        caseFile.Execution = caseFile.Execution with { Deferral = asked with { Plan = plan, AnsweredOn = work.Today, Answer = request.Reason.Trim() } };
+        var paper = await work.Issue("DOC38", _ => DeferralNotice.Blocks(caseFile, debt, work.Limits, work.Today), title: DeferralNotice.Title(caseFile));
         await debts.Settle(work);
-        work.Say($"同意{(plan.Count == 1 ? "延期" : $"分{plan.Count}期")}缴纳 {paper.Number}，至{BeijingTime.InChinese(plan[^1].On)}");
+        work.AddHistory($"同意{(plan.Count == 1 ? "延期" : $"分{plan.Count}期")}缴纳 {paper.Number}，至{BeijingTime.InChinese(plan[^1].On)}");
         return null;
     }
 }

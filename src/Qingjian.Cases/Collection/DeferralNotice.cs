@@ -8,25 +8,25 @@ namespace Qingjian.Cases.Collection;
 /// <summary>同意（不同意）延期/分期缴纳罚款通知书 (DOC38, 办法30 art 74).</summary>
 internal static class DeferralNotice
 {
-    public static string Title(Case file) =>
-        file.Execution!.Deferral!.Plan.Count switch
+    public static string Title(Case caseFile) =>
+        caseFile.Execution!.Deferral!.Plan.Count switch
         {
             0 => "不同意延期（分期）缴纳罚款通知书",
             1 => "同意延期缴纳罚款通知书",
             _ => "同意分期缴纳罚款通知书",
         };
 
-    public static IReadOnlyList<Block> Blocks(Case file, Debt debt, DeadlineTable limits, DateOnly on)
+    public static IReadOnlyList<Block> Blocks(Case caseFile, Debt debt, DeadlineTable limits, DateOnly on)
     {
-        var deferral = file.Execution!.Deferral!;
+        var deferral = caseFile.Execution!.Deferral!;
         var granted = deferral.Plan.Count > 0;
         var fee =
             $"依据{Cited(limits["late_fee"])}的规定，每日按{(granted ? "该期" : "")}罚款数额的{limits["late_fee"].LimitOnPaper}加处罚款，加处罚款的数额不超过罚款的数额";
         return
         [
-            Flush($"{file.Party.Name}："),
+            Flush($"{caseFile.Party.Name}："),
             Body(
-                $"我局作出的处罚决定（{file.Decision!.Number}）对你（单位）处罚款{PaperWords.Of(debt.Fine)}。你（单位）于{PaperWords.Of(deferral.AppliedOn)}"
+                $"我局作出的处罚决定（{caseFile.Decision!.Number}）对你（单位）处罚款{PaperWords.Of(debt.Fine)}。你（单位）于{PaperWords.Of(deferral.AppliedOn)}"
                     + $"提出书面申请，并提交困难证明等材料{deferral.FileIds.Count}份，称：{Ended(deferral.Hardship)}申请：{Ended(deferral.Wish)}"
             ),
             Body(
@@ -40,13 +40,13 @@ internal static class DeferralNotice
             .. granted ? [Plan(deferral)] : Array.Empty<Block>(),
             Body(
                 granted
-                    ? $"请按期到{file.Agency.Bank ?? "指定的银行"}或者通过电子支付系统缴纳；最后一日是节假日的，顺延至节假日后的第一日。到期不缴纳的，{fee}；"
+                    ? $"请按期到{caseFile.Agency.Bank ?? "指定的银行"}或者通过电子支付系统缴纳；最后一日是节假日的，顺延至节假日后的第一日。到期不缴纳的，{fee}；"
                         + "全部期限届满仍不缴纳的，我局将依法申请人民法院强制执行。"
                     : $"请在处罚决定确定的期限内缴纳罚款。到期不缴纳的，{fee}，我局并将依法申请人民法院强制执行。"
             ),
-            Contact(file),
-            new SignOff(file.Agency.Name, on),
-            .. granted ? [Flush($"抄送：{file.Agency.Bank ?? "收缴罚款的机构"}")] : Array.Empty<Block>(),
+            Contact(caseFile),
+            new SignOff(caseFile.Agency.Name, on),
+            .. granted ? [Flush($"抄送：{caseFile.Agency.Bank ?? "收缴罚款的机构"}")] : Array.Empty<Block>(),
         ];
     }
 

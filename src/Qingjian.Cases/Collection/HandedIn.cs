@@ -9,6 +9,6 @@ internal static class HandedIn
     public static async Task Attach(this CaseWork work, FileStore files, IReadOnlyList<string> ids)
     {
         foreach (var file in await files.Find(ids, work.Cancellation))
-            work.Act.TakeIn(file.Id, file.Sha256, file.Size);
+            work.Audit.AttachFile(file.Id, file.Sha256, file.Size);
     }
 }

@@ -49,7 +49,7 @@ internal sealed class ObjectToDemand(CaseServices services, Debts debts, FileSto
             return why;
         work.Case.Execution = execution with { Objections = [.. execution.Objections, new(on, request.Text.Trim(), fileIds)] };
         await work.Attach(files, fileIds);
-        work.Say("当事人收到催告书后陈述申辩", request.Text.Trim());
+        work.AddHistory("当事人收到催告书后陈述申辩", request.Text.Trim());
         return null;
     }
 

@@ -49,32 +49,32 @@ internal static class ReadAccount
     )
     {
         var office = db.Caller.May(Permission.ReadCases);
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id && (office || c.ToldParty), ct) is not { } file)
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id && (office || c.ToldParty), ct) is not { } caseFile)
             return Problems.NotFound();
         if (!ReadFines.DayOf(on, db).Try(out var day, out var why))
             return why.ToProblem();
-        var open = (await workflow.NextActions(file, ct)).Where(next => next.Blocked is null).Select(next => next.Act).ToHashSet();
-        return TypedResults.Ok(await Of(file, day, open.Contains("applyForDeferral"), debts, ct) with { MayObject = open.Contains("objectToDemand") });
+        var open = (await workflow.NextActions(caseFile, ct)).Where(next => next.Blocked is null).Select(next => next.Act).ToHashSet();
+        return TypedResults.Ok(await Of(caseFile, day, open.Contains("applyForDeferral"), debts, ct) with { MayObject = open.Contains("objectToDemand") });
     }
 
     /// <summary>How it stands at the end of a Beijing day.</summary>
-    public static async Task<View> Of(Case file, DateOnly day, bool mayDefer, Debts debts, CancellationToken ct)
+    public static async Task<View> Of(Case caseFile, DateOnly day, bool mayDefer, Debts debts, CancellationToken ct)
     {
-        var book = await debts.Book(file, ct);
+        var book = await debts.Book(caseFile, ct);
         var standing = book.Accounts.LastOrDefault(account => account.EndedOn is null && account.From <= day);
         return new(
             day,
             book.On(day),
-            standing is null ? null : await debts.Of(file, day, ct),
+            standing is null ? null : await debts.Of(caseFile, day, ct),
             standing?.Parts(day) ?? [],
             [.. book.Accounts.SelectMany(account => account.Payments.Where(each => each.On <= day).Select(each => new Paid(account.Number, each)))],
-            [.. file.Refunds.Where(each => each.On <= day)],
-            file.Execution?.Deferral,
-            file.Execution?.Contests ?? [],
+            [.. caseFile.Refunds.Where(each => each.On <= day)],
+            caseFile.Execution?.Deferral,
+            caseFile.Execution?.Contests ?? [],
             mayDefer
         )
         {
-            Objections = file.Execution?.Objections ?? [],
+            Objections = caseFile.Execution?.Objections ?? [],
         };
     }
 }

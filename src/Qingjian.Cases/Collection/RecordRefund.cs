@@ -45,7 +45,7 @@ internal sealed class RecordRefund(CaseServices services, Debts debts) : CaseAct
         var refund = new Refund(request.On, amount, request.VoucherNo.Trim(), work.Caller.Name);
         work.Case.Refunds = [.. work.Case.Refunds, refund];
         await debts.Settle(work);
-        work.Say($"退还当事人 {refund.Amount} 元，凭证 {refund.VoucherNo}");
+        work.AddHistory($"退还当事人 {refund.Amount} 元，凭证 {refund.VoucherNo}");
         return null;
     }
 }

@@ -26,11 +26,11 @@ internal sealed class RecordRejection(CaseServices services, Debts debts) : Case
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var file = work.Case;
-        file.Execution = file.Execution! with { AppliedToCourtOn = null, CourtPaperId = null };
-        await work.End("court_accept", "不予受理", request.On);
+        var caseFile = work.Case;
+        caseFile.Execution = caseFile.Execution! with { AppliedToCourtOn = null, CourtPaperId = null };
+        await work.EndClock("court_accept", "不予受理", request.On);
         await debts.Settle(work);
-        work.Say("法院不予受理强制执行申请");
+        work.AddHistory("法院不予受理强制执行申请");
         return null;
     }
 }

@@ -46,18 +46,18 @@ internal sealed class RecordRuling(CaseServices services, Debts debts, FileStore
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var (file, execution) = (work.Case, work.Case.Execution!);
+        var (caseFile, execution) = (work.Case, work.Case.Execution!);
         if (await files.Lacking(request.FileIds, work.Cancellation) is { } why)
             return why;
-        file.Execution = execution with
+        caseFile.Execution = execution with
         {
             Rulings = [.. execution.Rulings, new(request.On, request.Result, request.Number.Trim(), request.Reason.Trim(), request.FileIds)],
         };
         await work.Attach(files, request.FileIds);
-        await work.End("court_ruling", request.Result.InChinese(), request.On);
+        await work.EndClock("court_ruling", request.Result.InChinese(), request.On);
         await debts.Settle(work);
-        var waived = (await debts.Book(file, work.Cancellation)).On(work.Today).WrittenOff;
-        work.Say($"法院裁定{request.Result.InChinese()} {request.Number.Trim()}{(waived > Money.Zero ? $"，累计核销 {waived} 元" : "")}");
+        var waived = (await debts.Book(caseFile, work.Cancellation)).On(work.Today).WrittenOff;
+        work.AddHistory($"法院裁定{request.Result.InChinese()} {request.Number.Trim()}{(waived > Money.Zero ? $"，累计核销 {waived} 元" : "")}");
         return null;
     }
 }

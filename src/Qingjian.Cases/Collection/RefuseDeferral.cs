@@ -24,11 +24,11 @@ internal sealed class RefuseDeferral(CaseServices services, Debts debts) : CaseA
 
     protected override async Task<Refusal?> Execute(CaseWork work, Ticked request)
     {
-        var file = work.Case;
-        file.Execution = file.Execution! with { Deferral = file.Execution.Deferral! with { AnsweredOn = work.Today, Answer = request.Reason.Trim() } };
-        var debt = (await debts.Of(file, work.Today, work.Cancellation))!;
-        var paper = await work.Issue("DOC38", _ => DeferralNotice.Blocks(file, debt, work.Limits, work.Today), title: DeferralNotice.Title(file));
-        work.Say($"不同意延期（分期）缴纳 {paper.Number}");
+        var caseFile = work.Case;
+        caseFile.Execution = caseFile.Execution! with { Deferral = caseFile.Execution.Deferral! with { AnsweredOn = work.Today, Answer = request.Reason.Trim() } };
+        var debt = (await debts.Of(caseFile, work.Today, work.Cancellation))!;
+        var paper = await work.Issue("DOC38", _ => DeferralNotice.Blocks(caseFile, debt, work.Limits, work.Today), title: DeferralNotice.Title(caseFile));
+        work.AddHistory($"不同意延期（分期）缴纳 {paper.Number}");
         return null;
     }
 }

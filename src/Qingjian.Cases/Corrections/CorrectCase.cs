@@ -7,64 +7,64 @@ namespace Qingjian.Cases.Corrections;
 /// <summary>Slips in the services and payments of a case, or of a penalty on the spot. Late fee, ledger and the state of execution follow.</summary>
 internal sealed class CorrectCase(CaseServices services, Debts debts)
 {
-    public async Task<IEnumerable<CorrectedPart>> Parts(Case file, CancellationToken ct) =>
-        [.. await CorrectService.Parts(services.Db, file, ct), .. CorrectPayment.Parts(file)];
+    public async Task<IEnumerable<CorrectedPart>> Parts(Case caseFile, CancellationToken ct) =>
+        [.. await CorrectService.Parts(services.Db, caseFile, ct), .. CorrectPayment.Parts(caseFile)];
 
     // Cash that was taken on the spot is printed on the decision.
     public async Task<IEnumerable<CorrectedPart>> Parts(SpotPenalty spot, CancellationToken ct) =>
-        spot.Cash is null && await services.StandIns.Find(spot.Id, ct) is { } file ? await Parts(file, ct) : [];
+        spot.Cash is null && await services.StandIns.Find(spot.Id, ct) is { } caseFile ? await Parts(caseFile, ct) : [];
 
     public Task<Refusal?> Correct(CorrectionContext<Case> correction) => Correct(correction, correction.Entity, owed =>
         {
-            var file = correction.Entity;
+            var caseFile = correction.Entity;
             var moves =
-                file.State == CaseState.Closed
+                caseFile.State == CaseState.Closed
                     ? owed && correction.Decide("结案", "款项没有缴清，结案的理由不再成立；恢复执行后才能催告、申请强制执行", "撤销结案，恢复执行")
-                    : file is { State: CaseState.InExecution, Execution: { Payments.Count: 0, Deferral: null } };
+                    : caseFile is { State: CaseState.InExecution, Execution: { Payments.Count: 0, Deferral: null } };
             if (!moves)
                 return Task.FromResult<Refusal?>(null);
-            correction.NoteConsequence("案件状态", $"由“{file.State.InChinese()}”改为“{ResumeExecution.StateOf(file).InChinese()}”");
-            return correction.Work.Along<Case, ResumeExecution, EmptyRequest>(file, new(file.Version));
+            correction.NoteConsequence("案件状态", $"由“{caseFile.State.InChinese()}”改为“{ResumeExecution.StateOf(caseFile).InChinese()}”");
+            return correction.Work.RunAction<Case, ResumeExecution, EmptyRequest>(caseFile, new(caseFile.Version));
         });
 
     public async Task<Refusal?> Correct(CorrectionContext<SpotPenalty> correction)
     {
-        if (await services.StandIns.Find(correction.Entity.Id, correction.Work.Cancellation) is not { } file)
+        if (await services.StandIns.Find(correction.Entity.Id, correction.Work.Cancellation) is not { } caseFile)
             return SpotCases.NoAgency;
-        var why = await Correct(correction, file, owed =>
+        var why = await Correct(correction, caseFile, owed =>
         {
-            if (owed && file.State == CaseState.Closed)
+            if (owed && caseFile.State == CaseState.Closed)
                 correction.Unlawful("结案", "结案时罚款没有缴清。请通知当事人补缴，并在这里“登记缴款”");
             return Task.FromResult<Refusal?>(null);
         });
         if (why is null)
-            await services.StandIns.Keep(file, correction.Work.Cancellation);
+            await services.StandIns.Keep(caseFile, correction.Work.Cancellation);
         return why;
     }
 
     // The state is moved by whoever knows the life; he is told whether money is owed that no court has taken over.
-    private async Task<Refusal?> Correct<T>(CorrectionContext<T> correction, Case file, Func<bool, Task<Refusal?>> move)
+    private async Task<Refusal?> Correct<T>(CorrectionContext<T> correction, Case caseFile, Func<bool, Task<Refusal?>> move)
         where T : class, IStateful
     {
-        var (work, ct) = (new CaseWork(services, file, correction.Work), correction.Work.Cancellation);
-        var (before, payments) = ((await debts.Book(file, ct)).On(work.Today), file.Execution?.Payments);
-        var received = file.Decision?.ReceivedOn;
+        var (work, ct) = (new CaseWork(services, caseFile, correction.Work), correction.Work.Cancellation);
+        var (before, payments) = ((await debts.Book(caseFile, ct)).On(work.Today), caseFile.Execution?.Payments);
+        var received = caseFile.Decision?.ReceivedOn;
         correction.ReliedOn("送达和缴款决定当事人的期限和应缴的数额");
         if ((await correction.Get<CorrectService>().Correct(correction, work) ?? await CorrectPayment.Correct(correction, work, debts)) is { } why)
             return why;
-        var clocks = await debts.ClocksOf(file, ct);
-        if (file.Decision?.ReceivedOn != received || !ReferenceEquals(payments, file.Execution?.Payments))
+        var clocks = await debts.ClocksOf(caseFile, ct);
+        if (caseFile.Decision?.ReceivedOn != received || !ReferenceEquals(payments, caseFile.Execution?.Payments))
         {
-            var after = (await debts.Book(file, ct)).On(work.Today);
-            if (await move(after.Outstanding > Money.Zero && file.Execution?.CourtAcceptedOn is null) is { } unmoved)
+            var after = (await debts.Book(caseFile, ct)).On(work.Today);
+            if (await move(after.Outstanding > Money.Zero && caseFile.Execution?.CourtAcceptedOn is null) is { } unmoved)
                 return unmoved;
             // What was ended as paid is ended anew, if it still is paid.
-            var plan = (file.Execution?.Deferral?.Plan ?? []).Select(each => each.ClockId).Append(Debts.PayClock(file, clocks)?.Id).ToList();
+            var plan = (caseFile.Execution?.Deferral?.Plan ?? []).Select(each => each.ClockId).Append(Debts.PayClock(caseFile, clocks)?.Id).ToList();
             foreach (var clock in clocks.Where(each => plan.Contains(each.Id) && each.Result?.StartsWith("已缴清", StringComparison.Ordinal) == true))
                 (clock.DoneOn, clock.Result) = (null, null);
             await debts.Settle(work);
-            if (file.State == CaseState.Closed)
-                await services.Clocks.Close(file.Id, file.Closing?.On ?? work.Today, "已结案", ct);
+            if (caseFile.State == CaseState.Closed)
+                await services.Clocks.Close(caseFile.Id, caseFile.Closing?.On ?? work.Today, "已结案", ct);
             (string Name, Money Was, Money Now)[] sums =
             [
                 ("已缴", before.Paid, after.Paid),
@@ -74,13 +74,13 @@ internal sealed class CorrectCase(CaseServices services, Debts debts)
             ];
             foreach (var (name, was, now) in sums.Where(each => each.Was != each.Now))
                 correction.NoteConsequence(name, $"截至今天，由 {was} 元改为 {now} 元");
-            if (before != after && file.Execution?.DemandPaperId is not null)
+            if (before != after && caseFile.Execution?.DemandPaperId is not null)
                 correction.NoteUnchanged("催告书和强制执行申请书", "写的是更正前的数额，请“补正文书”；已经申请的，书面告知法院");
-            if (before != after && file.Refunds.Count > 0)
+            if (before != after && caseFile.Refunds.Count > 0)
                 correction.NoteUnchanged("已登记的退款", "不变，请核对是否多退");
             correction.NoteConsequence("罚没台账和统计", "按更正后的日期和数额重算");
         }
-        file.Watch(await services.Clocks.Running(file.Id, ct));
+        caseFile.Watch(await services.Clocks.Running(caseFile.Id, ct));
         return null;
     }
 }

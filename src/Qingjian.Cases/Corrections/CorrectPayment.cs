@@ -6,16 +6,16 @@ namespace Qingjian.Cases.Corrections;
 /// <summary>The payments under the decision that stands: one is corrected, or withdrawn as entered twice or on the wrong case.</summary>
 internal static class CorrectPayment
 {
-    public static IEnumerable<CorrectedPart> Parts(Case file)
+    public static IEnumerable<CorrectedPart> Parts(Case caseFile)
     {
         // What a changed decision took over is no payment of its own.
-        foreach (var (at, payment) in (file.Execution?.Payments ?? []).Index().Where(each => each.Item.Channel != "抵缴"))
+        foreach (var (at, payment) in (caseFile.Execution?.Payments ?? []).Index().Where(each => each.Item.Channel != "抵缴"))
         {
-            var (key, of) = (Key(file, at), $"缴款（{BeijingTime.InChinese(payment.On)}，{payment.Sum()} 元，票据{payment.ReceiptNo}）");
+            var (key, of) = (Key(caseFile, at), $"缴款（{BeijingTime.InChinese(payment.On)}，{payment.Sum()} 元，票据{payment.ReceiptNo}）");
             yield return new($"{key}on", of, "缴款日期", payment.On);
             yield return new($"{key}principal", of, "罚款（元）", payment.Principal);
             yield return new($"{key}lateFee", of, "加处罚款（元）", payment.LateFee);
-            if (file.Decision?.Penalty.Confiscated is not null)
+            if (caseFile.Decision?.Penalty.Confiscated is not null)
                 yield return new($"{key}confiscated", of, "没收款（元）", payment.Confiscated);
             yield return new($"{key}receiptNo", of, "票据号", payment.ReceiptNo) { Most = 60 };
             yield return new($"{key}channel", of, "缴款方式", payment.Channel) { Most = 60 };
@@ -26,12 +26,12 @@ internal static class CorrectPayment
     public static async Task<Refusal?> Correct<T>(CorrectionContext<T> correction, CaseWork work, Debts debts)
         where T : class, IStateful
     {
-        var file = work.Case;
-        var all = (file.Execution?.Payments ?? []).Select((was, at) => (Was: was, Now: Entered(correction, Key(file, at), was))).ToList();
+        var caseFile = work.Case;
+        var all = (caseFile.Execution?.Payments ?? []).Select((was, at) => (Was: was, Now: Entered(correction, Key(caseFile, at), was))).ToList();
         var changed = all.FindAll(each => each.Now != each.Was);
         if (changed.Count > 0)
-            file.Execution = file.Execution! with { Payments = [.. all.Select(each => each.Now).OfType<Payment>()] };
-        if (await debts.Account(file, work.Cancellation) is not { } account)
+            caseFile.Execution = caseFile.Execution! with { Payments = [.. all.Select(each => each.Now).OfType<Payment>()] };
+        if (await debts.Account(caseFile, work.Cancellation) is not { } account)
             return null;
         if (account.Payments.FirstOrDefault(each => each.On < account.From) is { } early)
             return Refusal.Of("payment-day", $"{BeijingTime.InChinese(early.On)}的缴款早于收到决定书的日期。请核对；两个日期都记错的，一并更正。");
@@ -46,14 +46,14 @@ internal static class CorrectPayment
             var asked = now.LateFee == was.LateFee && now.Sum() > now.LateFee ? now with { LateFee = Money.Zero } : now;
             if (PaymentGuard.Fault(account with { Payments = [.. account.Payments.Where(each => !ReferenceEquals(each, now))] }, asked, work.Today) is { } why)
                 return why;
-            if (now.ReceiptNo != was.ReceiptNo && await correction.Get<IReceipts>().Claim(now.ReceiptNo, file.Id, "receiptNo", work.Cancellation) is { } twice)
+            if (now.ReceiptNo != was.ReceiptNo && await correction.Get<IReceipts>().Claim(now.ReceiptNo, caseFile.Id, "receiptNo", work.Cancellation) is { } twice)
                 return twice;
         }
         return null;
     }
 
     // Payments are only added behind the others, until another decision takes their place.
-    private static string Key(Case file, int at) => $"payment.{file.Decision?.PaperId}.{at}.";
+    private static string Key(Case caseFile, int at) => $"payment.{caseFile.Decision?.PaperId}.{at}.";
 
     private static Payment? Entered<T>(CorrectionContext<T> correction, string key, Payment was)
         where T : class, IStateful =>

@@ -30,8 +30,8 @@ internal sealed class CorrectReplies(MattersDb db, Rulebook book)
             return null;
         correction.ReliedOn("对方机关的回执和答复是案卷的一部分");
         var (track, before, days, ct) = (correction.Entity, correction.Entity.Replies, new Redating(db, book, correction.NoteConsequence), correction.Work.Cancellation);
-        var file = await db.Set<Case>().SingleAsync(each => each.Id == track.CaseId, ct);
-        var clocks = await db.Set<DeadlineInstance>().Where(clock => clock.OwnerId == track.Id || clock.OwnerId == file.Id).ToListAsync(ct);
+        var caseFile = await db.Set<Case>().SingleAsync(each => each.Id == track.CaseId, ct);
+        var clocks = await db.Set<DeadlineInstance>().Where(clock => clock.OwnerId == track.Id || clock.OwnerId == caseFile.Id).ToListAsync(ct);
         var own = clocks.FindAll(clock => clock.OwnerId == track.Id);
         var replies = before.Select((reply, at) => Entered(correction, $"reply.{at}.", reply)).ToList();
         var delivered = (track as Transfer)?.DeliveredAt;
@@ -42,7 +42,7 @@ internal sealed class CorrectReplies(MattersDb db, Rulebook book)
             var since =
                 at > 0 ? replies[at - 1].On
                 : delivered is { } sent ? BeijingTime.DayOf(sent)
-                : file.FoundOn;
+                : caseFile.FoundOn;
             if (now.On < since || now.On > now.ToldOn || now.ToldOn > correction.Work.Today || (at + 1 < replies.Count && now.On > replies[at + 1].On))
                 return Refusal.Of("reply-day", $"“{now.Word}”的作出日期应在{BeijingTime.InChinese(since)}以后，不晚于收到日期和下一步；收到日期不能晚于今天。");
             foreach (var clock in own)
@@ -60,7 +60,7 @@ internal sealed class CorrectReplies(MattersDb db, Rulebook book)
             return failed;
         track.Replies = replies;
         track.Acted(track.ActedAt, own.Where(clock => clock.DoneOn is null));
-        file.Watch(clocks.FindAll(clock => clock.OwnerId == file.Id && clock.DoneOn is null));
+        caseFile.Watch(clocks.FindAll(clock => clock.OwnerId == caseFile.Id && clock.DoneOn is null));
         return null;
     }
 

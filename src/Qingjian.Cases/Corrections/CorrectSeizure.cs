@@ -84,7 +84,7 @@ internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law
         else if (track.State == SeizureState.Overdue)
         {
             correction.NoteConsequence("状态", "期限尚未届满，不再是“超期应解除”");
-            return correction.Work.Along<Seizure, ResumeSeizure, EmptyRequest>(track, new(track.Version));
+            return correction.Work.RunAction<Seizure, ResumeSeizure, EmptyRequest>(track, new(track.Version));
         }
         return Task.FromResult<Refusal?>(null);
     }
@@ -95,7 +95,7 @@ internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law
     private async Task<Refusal?> Begin(CorrectionContext<Seizure> correction, DateTimeOffset was, DateTimeOffset at, List<DeadlineInstance> clocks, Redating days)
     {
         var (track, day, term) = (correction.Entity, BeijingTime.DayOf(at), clocks.First(clock => clock.Key == Seizure.Term));
-        var found = await db.Set<Case>().Where(file => file.Id == track.CaseId).Select(file => file.FoundOn).SingleAsync(correction.Work.Cancellation);
+        var found = await db.Set<Case>().Where(caseFile => caseFile.Id == track.CaseId).Select(caseFile => caseFile.FoundOn).SingleAsync(correction.Work.Cancellation);
         // Its clock was opened when the seizure was entered.
         if (day < found || at > term.OpenedAt || track.Tests.Exists(test => test.From < day))
             return Refusal.Of("measure-time", "实施时间应在发现违法行为之后，不晚于登记实施的时间和检测开始的那天。");

@@ -23,9 +23,9 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
         Curb.Term,
     ];
 
-    public static async Task<List<CorrectedPart>> Parts(MattersDb db, Case file, CancellationToken ct)
+    public static async Task<List<CorrectedPart>> Parts(MattersDb db, Case caseFile, CancellationToken ct)
     {
-        var (owners, parts) = (file.Owners(), new List<CorrectedPart>());
+        var (owners, parts) = (caseFile.Owners(), new List<CorrectedPart>());
         // A decision on the spot is handed over as it is made.
         var papers = await db.Set<Paper>()
             .AsNoTracking()
@@ -65,11 +65,11 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
     public async Task<Refusal?> Correct<T>(CorrectionContext<T> correction, CaseWork work)
         where T : class, IStateful
     {
-        var (file, owners) = (work.Case, work.Case.Owners());
+        var (caseFile, owners) = (work.Case, work.Case.Owners());
         var papers = await work.Db.Set<Paper>().Where(paper => owners.Contains(paper.OwnerId) && paper.CancelledReason == null).ToListAsync(work.Cancellation);
         var clocks = await work.Db.Set<DeadlineInstance>().Where(clock => owners.Contains(clock.OwnerId)).ToListAsync(work.Cancellation);
-        var own = await debts.ClocksOf(file, work.Cancellation);
-        var early = EarlySteps.Of(file, papers, own, book);
+        var own = await debts.ClocksOf(caseFile, work.Cancellation);
+        var early = EarlySteps.Of(caseFile, papers, own, book);
         foreach (var paper in papers.Where(each => correction.HasPart(Key(each.Id))).OldestFirst())
         {
             var was = paper.Service!;
@@ -82,7 +82,7 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
             if (!correction.IsPreview)
                 await Prove(work, paper, correction.Reason, clocks);
         }
-        foreach (var step in EarlySteps.Of(file, papers, own, book).Except(early))
+        foreach (var step in EarlySteps.Of(caseFile, papers, own, book).Except(early))
             correction.Unlawful("后面的步骤", $"{step}。案卷自查会列出这一项；请交法制审核，需要的撤销或者作废后重作");
         return null;
     }
@@ -160,8 +160,8 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
     private async Task<Refusal?> Follow<T>(CorrectionContext<T> correction, CaseWork work, Paper paper, DateOnly was, List<DeadlineInstance> clocks)
         where T : class, IStateful
     {
-        var (file, now, days) = (work.Case, paper.Service!.ReceivedOn, new Redating(work.Db, book, correction.NoteConsequence));
-        if (paper.IsDecision() && file.Decision?.PaperId != paper.Id)
+        var (caseFile, now, days) = (work.Case, paper.Service!.ReceivedOn, new Redating(work.Db, book, correction.NoteConsequence));
+        if (paper.IsDecision() && caseFile.Decision?.PaperId != paper.Id)
             return Refusal.Of("correction-barred", $"这份决定已经撤销或者变更，按它算出的款项已经结转。{OnPaperOnly}");
         foreach (var clock in clocks)
         {
@@ -175,28 +175,28 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
             foreach (var clock in clocks.Where(each => each.Key == "decision"))
                 if (days.Pauses(clock, Announcement.Pause, was, now) is { } why)
                     return why;
-        if (file.Notice is { } notice && notice.PaperId == paper.Id)
+        if (caseFile.Notice is { } notice && notice.PaperId == paper.Id)
         {
-            file.Notice = notice with { ReceivedOn = now };
+            caseFile.Notice = notice with { ReceivedOn = now };
             correction.NoteUnchanged("已经收到的陈述申辩、听证申请和放弃声明", "照旧有效");
         }
-        if (file.Decision is { } decision && decision.PaperId == paper.Id)
+        if (caseFile.Decision is { } decision && decision.PaperId == paper.Id)
         {
-            file.Decision = decision with { ReceivedOn = now };
-            file.Undone = file.Undone.ConvertAll(each =>
+            caseFile.Decision = decision with { ReceivedOn = now };
+            caseFile.Undone = caseFile.Undone.ConvertAll(each =>
                 each.Decision.PaperId == paper.Id ? each with { Decision = each.Decision with { ReceivedOn = now } } : each
             );
             correction.NoteUnchanged("公开的期限", "从作出决定之日起算，与送达日期无关");
         }
-        if (file.Execution is { } execution && execution.DemandPaperId == paper.Id)
-            file.Execution = execution with { DemandedOn = now };
-        foreach (var report in await work.Db.Set<CaseEvidence>().Where(each => each.CaseId == file.Id && each.NoticePaperId == paper.Id).ToListAsync(work.Cancellation))
+        if (caseFile.Execution is { } execution && execution.DemandPaperId == paper.Id)
+            caseFile.Execution = execution with { DemandedOn = now };
+        foreach (var report in await work.Db.Set<CaseEvidence>().Where(each => each.CaseId == caseFile.Id && each.NoticePaperId == paper.Id).ToListAsync(work.Cancellation))
             report.ResultToldOn = now;
-        if (file.Orders().Exists(order => order.PaperId == paper.Id))
+        if (caseFile.Orders().Exists(order => order.PaperId == paper.Id))
         {
-            file.EarlierOrders = file.EarlierOrders.ConvertAll(Served);
-            file.Rectification = Served(file.Rectification!);
-            if (await work.Db.Set<Case>().AnyAsync(each => each.OriginalId == file.Id, work.Cancellation))
+            caseFile.EarlierOrders = caseFile.EarlierOrders.ConvertAll(Served);
+            caseFile.Rectification = Served(caseFile.Rectification!);
+            if (await work.Db.Set<Case>().AnyAsync(each => each.OriginalId == caseFile.Id, work.Cancellation))
                 correction.Unlawful("按日连续处罚", "计罚日数是按原来的日期算的。还没有决定的，请在该案“重新计罚”；已经决定的，请“变更决定”或者“撤销决定”");
         }
         correction.NoteUnchanged("引用这个日期的其他文书", "不改写；已经发出的，请在案件里“补正文书”");
@@ -250,11 +250,11 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
 
     private static async Task Prove(CaseWork work, Paper paper, string reason, List<DeadlineInstance> clocks)
     {
-        var (file, service) = (work.Case, paper.Service!);
-        await work.Issue("DOC36", _ => [.. ServiceProof.Blocks(file, paper, service), ServiceProof.Correction(service, reason)], service.ProofPaperId);
+        var (caseFile, service) = (work.Case, paper.Service!);
+        await work.Issue("DOC36", _ => [.. ServiceProof.Blocks(caseFile, paper, service), ServiceProof.Correction(service, reason)], service.ProofPaperId);
         // The page in plain words tells the party its last days.
         if (await work.Db.Set<PlainPage>().SingleOrDefaultAsync(each => each.Id == paper.Id, work.Cancellation) is { } page)
-            if (PlainWords.Of(file, paper, clocks.FindAll(clock => clock.PaperId == paper.Id && Started.Contains(clock.Key))) is { } words)
+            if (PlainWords.Of(caseFile, paper, clocks.FindAll(clock => clock.PaperId == paper.Id && Started.Contains(clock.Key))) is { } words)
                 work.Db.Entry(page).Property(each => each.Content).CurrentValue = words.ToJson();
     }
 }

@@ -12,7 +12,7 @@ internal sealed class ApproveDeviation(CaseServices services) : CaseAction<Reaso
         var one = work.Case.Deviating()!;
         var weighed = one.Assessment!;
         work.Case.Put(one with { Assessment = weighed with { Approval = new(request.Reason.Trim(), work.Caller.Name, work.Now) } });
-        work.Say(work.Case.About(one.Number, $"批准偏离裁量表：建议 {weighed.Suggested ?? Money.Zero} 元，确认 {weighed.Confirmed} 元"));
+        work.AddHistory(work.Case.About(one.Number, $"批准偏离裁量表：建议 {weighed.Suggested ?? Money.Zero} 元，确认 {weighed.Confirmed} 元"));
         return Task.FromResult<Refusal?>(null);
     }
 

@@ -16,12 +16,12 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
 
     private static readonly string[] PermitLevels = ["登记管理", "简化管理", "重点管理"];
 
-    public async Task<IReadOnlyList<Known>> Of(Case file, Violation one, bool fromAct, CancellationToken ct)
+    public async Task<IReadOnlyList<Known>> Of(Case caseFile, Violation one, bool fromAct, CancellationToken ct)
     {
         // What the clue measured tells of the violation that the case was filed for.
         var first = one.Number == 1;
-        var clue = first ? await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == file.ClueId, ct) : null;
-        var evidence = (await db.Set<CaseEvidence>().AsNoTracking().Where(each => each.CaseId == file.Id && each.Excluded == null).ToListAsync(ct)).ToLookup(
+        var clue = first ? await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseFile.ClueId, ct) : null;
+        var evidence = (await db.Set<CaseEvidence>().AsNoTracking().Where(each => each.CaseId == caseFile.Id && each.Excluded == null).ToListAsync(ct)).ToLookup(
             each => each.Origin
         );
         string[] measured = !first ? [] : [.. evidence["verdict"].Concat(evidence["file"].Where(each => each.MonitoringReport)).Select(each => each.Id)],
@@ -30,17 +30,17 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
         Known?[] all =
         [
             Multiple.Of(clue?.FactorCode, clue?.FactValue, clue?.FactLimit, one.Facts) is { } multiple
-                ? new(KnownFact.Multiple, multiple, $"超标{Plain(multiple, 4)}倍", measured, clue is null ? [] : [new(file.ClueNumber, $"/clues/{clue.Id}")])
+                ? new(KnownFact.Multiple, multiple, $"超标{Plain(multiple, 4)}倍", measured, clue is null ? [] : [new(caseFile.ClueNumber, $"/clues/{clue.Id}")])
                 : null,
             new(KnownFact.Days, days, $"{BeijingTime.InChinese(one.ActFrom)}至{BeijingTime.InChinese(one.ActTo)}，持续{days}日", [.. measured, .. seen], [])
             {
                 OnPaper = days == 1 ? "行为发生在一日之内" : $"行为持续{days}日",
             },
-            clue?.OutletId is { } outlet ? await Flow(file, one, outlet, clue.Element == "water", measured, ct) : null,
-            await Repeats(file, one, anchor, ct),
-            await Complaints(file, anchor, ct),
-            await Correction(file, seen, ct),
-            await Permit(file, one, ct),
+            clue?.OutletId is { } outlet ? await Flow(caseFile, one, outlet, clue.Element == "water", measured, ct) : null,
+            await Repeats(caseFile, one, anchor, ct),
+            await Complaints(caseFile, anchor, ct),
+            await Correction(caseFile, seen, ct),
+            await Permit(caseFile, one, ct),
             one.Harm switch
             {
                 HarmDone.Pollution => new(KnownFact.Harm, 1, "案卷认定造成环境污染、生态破坏等危害后果", [], []),
@@ -54,7 +54,7 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
     private static string Plain(decimal number, int decimals) =>
         UserInput.Trimmed(Math.Round(number, decimals, MidpointRounding.ToZero)).ToString(CultureInfo.InvariantCulture);
 
-    private async Task<Known?> Flow(Case file, Violation one, string outlet, bool water, string[] evidence, CancellationToken ct)
+    private async Task<Known?> Flow(Case caseFile, Violation one, string outlet, bool water, string[] evidence, CancellationToken ct)
     {
         var first = one.ActTo.AddDays(-MostDaysRead) is var earliest && earliest > one.ActFrom ? earliest : one.ActFrom;
         var hours =
@@ -64,23 +64,23 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
             select reading;
         if (GreatestFlow.Of(hours, water ? null : await bases.ConversionOf(outlet, ct)) is not { } most)
             return null;
-        KnownSource[] source = [new("企业档案", $"/sources/{file.EnterpriseId}")];
+        KnownSource[] source = [new("企业档案", $"/sources/{caseFile.EnterpriseId}")];
         var day = BeijingTime.InChinese(most.Day);
         if (!water)
             return new(KnownFact.GasFlow, most.Volume, $"自动监测的最大小时烟气量{Plain(most.Volume, 0)}立方米（{day}）", evidence, source);
-        var plant = file.EnterpriseId is { } id && (await sources.Enterprise(id, ct))?.Industry == SewagePlant;
+        var plant = caseFile.EnterpriseId is { } id && (await sources.Enterprise(id, ct))?.Industry == SewagePlant;
         var said = $"自动监测的最大日排水量{Plain(most.Volume, 1)}吨（{day}，{most.Hours}个小时）";
         return new(plant ? KnownFact.PlantFlow : KnownFact.WaterFlow, most.Volume, plant ? $"{said}，按生活污水厂计" : said, evidence, source);
     }
 
     // A violation that was pardoned by an item of a list was one all the same; one that was not proven was none.
-    private async Task<Known?> Repeats(Case file, Violation one, DateOnly anchor, CancellationToken ct)
+    private async Task<Known?> Repeats(Case caseFile, Violation one, DateOnly anchor, CancellationToken ct)
     {
-        var (since, code) = (anchor.AddYears(-RepeatYears), file.Party.CreditCode);
-        var (name, older) = (UserInput.NameKey(file.Party.Name), code is { Length: 18 } ? code[8..17] : code);
+        var (since, code) = (anchor.AddYears(-RepeatYears), caseFile.Party.CreditCode);
+        var (name, older) = (UserInput.NameKey(caseFile.Party.Name), code is { Length: 18 } ? code[8..17] : code);
         // The offender is the legal person, at whichever of its plants.
         List<string> plants = code is null ? [] : [.. await sources.AllPlantIds(code, ct)];
-        if (file.EnterpriseId is { } source)
+        if (caseFile.EnterpriseId is { } source)
             plants.Add(source);
         // The party of an imported case need not be registered.
         var imported = await db.Set<BroughtIn>()
@@ -95,9 +95,9 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
         var others = await db.Set<Case>()
             .IgnoreQueryFilters()
             .AsNoTracking()
-            .Where(each => each.Id != file.Id && each.Decision != null && each.FoundOn >= since && each.FoundOn < anchor)
+            .Where(each => each.Id != caseFile.Id && each.Decision != null && each.FoundOn >= since && each.FoundOn < anchor)
             .Where(each =>
-                plants.Contains(each.EnterpriseId!) || imported.Contains(each.Id) || (each.EnterpriseId == null && each.Title.StartsWith(file.Party.Name))
+                plants.Contains(each.EnterpriseId!) || imported.Contains(each.Id) || (each.EnterpriseId == null && each.Title.StartsWith(caseFile.Party.Name))
             )
             .Select(each => new
             {
@@ -113,7 +113,7 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
         [
             .. others
                 .Where(each =>
-                    each.EnterpriseId is not null || imported.Contains(each.Id) || (each.Party.Name, each.Party.CreditCode) == (file.Party.Name, code)
+                    each.EnterpriseId is not null || imported.Contains(each.Id) || (each.Party.Name, each.Party.CreditCode) == (caseFile.Party.Name, code)
                 )
                 .Where(each => !each.Decision!.NoPenalty || each.Pardoned || each.Decision.PaperId == Elsewhere.Id)
                 .OrderBy(each => each.Sealed)
@@ -125,7 +125,7 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
         var cited = named.Count == 0 ? "" : $"（{string.Join('、', named.Select(each => each.Name))}{(unnamed.Length > 0 ? "等" : "")}）";
         var said = earlier.Count == 0 ? "本系统和导入的历史决定中未查到其他违法记录" : $"另有{earlier.Count}次违法记录，连同本次共{earlier.Count + 1}次";
         // Found together, they are no record of one another; whether the later is still a first one, a person says.
-        var before = file.Violations().Where(each => each.ActFrom < one.ActFrom).Select(each => each.Ordinal()).ToList();
+        var before = caseFile.Violations().Where(each => each.ActFrom < one.ActFrom).Select(each => each.Ordinal()).ToList();
         var beside = before.Count == 0 ? "" : $"；本案{string.Join('、', before)}违法行为发生在本项之前，未计入，请一并判断";
         return new(KnownFact.Repeats, earlier.Count + 1, $"{Window(since, anchor)}{said}{unnamed}{beside}", [], named)
         {
@@ -133,16 +133,16 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
         };
     }
 
-    private async Task<Known?> Complaints(Case file, DateOnly anchor, CancellationToken ct)
+    private async Task<Known?> Complaints(Case caseFile, DateOnly anchor, CancellationToken ct)
     {
-        if (file.EnterpriseId is null)
+        if (caseFile.EnterpriseId is null)
             return null;
         var since = anchor.AddYears(-ComplaintYears);
         var (from, until) = (BeijingTime.StartOf(since), BeijingTime.StartOf(anchor));
         // The clue of this case counts under its own seal: only its team reads this.
-        var clues = db.Clues.Where(clue => !db.CaseSeals.Any(seal => seal.ObjectId == clue.Id && seal.CaseId != file.Id));
+        var clues = db.Clues.Where(clue => !db.CaseSeals.Any(seal => seal.ObjectId == clue.Id && seal.CaseId != caseFile.Id));
         var found = await db.OnRecord<Complaint>()
-            .Where(each => each.EnterpriseId == file.EnterpriseId && each.ReceivedAt >= from && each.ReceivedAt < until)
+            .Where(each => each.EnterpriseId == caseFile.EnterpriseId && each.ReceivedAt >= from && each.ReceivedAt < until)
             .Where(each =>
                 each.Proved == true || clues.Any(clue => clue.Id == each.ClueId && (clue.State == ClueState.Confirmed || clue.State == ClueState.Filed))
             )
@@ -159,14 +159,14 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
 
     private static string Window(DateOnly since, DateOnly anchor) => $"{BeijingTime.InChinese(since)}至{BeijingTime.InChinese(anchor.AddDays(-1))}，";
 
-    private async Task<Known?> Correction(Case file, string[] seen, CancellationToken ct)
+    private async Task<Known?> Correction(Case caseFile, string[] seen, CancellationToken ct)
     {
-        if (file.Rectification is { ReinspectedOn: { } on, Finding: { } finding })
+        if (caseFile.Rectification is { ReinspectedOn: { } on, Finding: { } finding })
             return finding is ReinspectionFinding.Corrected or ReinspectionFinding.Stopped
                 ? new(KnownFact.Correction, 1, $"{BeijingTime.InChinese(on)}复查时违法行为已经改正或者停止", [], [])
                 : new(KnownFact.Correction, 2, $"{BeijingTime.InChinese(on)}复查时没有改正或者拒绝复查", [], []);
         return
-            await db.Inspections.AsNoTracking().SingleOrDefaultAsync(each => each.Id == file.InspectionId, ct) is { Content.PutRight: [_, ..] mended } record
+            await db.Inspections.AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseFile.InspectionId, ct) is { Content.PutRight: [_, ..] mended } record
             ? new(
                 KnownFact.Correction,
                 0,
@@ -177,8 +177,8 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
             : null;
     }
 
-    private async Task<Known?> Permit(Case file, Violation one, CancellationToken ct) =>
-        file.EnterpriseId is { } id
+    private async Task<Known?> Permit(Case caseFile, Violation one, CancellationToken ct) =>
+        caseFile.EnterpriseId is { } id
         && await entries.Of("permit", null, id, one.ActTo, ct) is [var permit, ..]
         && Array.IndexOf(PermitLevels, permit.Answers.GetValueOrDefault("level")) is >= 0 and var level
             ? new(KnownFact.Permit, level + 1, $"企业档案记载为{PermitLevels[level]}", [], [new("企业档案", $"/sources/{id}")])

@@ -37,12 +37,12 @@ internal static class ReadWeighing
         CancellationToken ct
     )
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } file)
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } caseFile)
             return Problems.NotFound();
-        if (!file.Violation(violation).Try(out var one, out var why))
+        if (!caseFile.Violation(violation).Try(out var one, out var why))
             return why.ToProblem();
-        var (known, tables) = (await weighing.Known(file, one, false, ct), await weighing.Tables(file, one, ct));
-        var sinceAct = tables.Any(table => table.LooksBackFromAct) ? await weighing.Known(file, one, true, ct) : known;
+        var (known, tables) = (await weighing.Known(caseFile, one, false, ct), await weighing.Tables(caseFile, one, ct));
+        var sinceAct = tables.Any(table => table.LooksBackFromAct) ? await weighing.Known(caseFile, one, true, ct) : known;
         var proposals =
             from table in tables
             from factor in table.Factors
@@ -55,7 +55,7 @@ internal static class ReadWeighing
             .OrderBy(each => each.At)
             .ToListAsync(ct);
         var shown = grounds.ConvertAll(each => new Ground(each.Id, each.ItemId, each.Name, each.Kind, each.Article, each.Conditions));
-        var items = await ItemFit.Of(db, book, file, one, known, ct);
+        var items = await ItemFit.Of(db, book, caseFile, one, known, ct);
         return TypedResults.Ok(new Aid(known, [.. proposals], items, shown) { Cut = CaseGround.CutOf(grounds) });
     }
 
@@ -67,8 +67,8 @@ internal static class ReadWeighing
         CancellationToken ct
     )
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } file)
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } caseFile)
             return Problems.NotFound();
-        return file.Violation(violation).Try(out var one, out var why) ? TypedResults.Ok(await like.Of(file, one, ct)) : why.ToProblem();
+        return caseFile.Violation(violation).Try(out var one, out var why) ? TypedResults.Ok(await like.Of(caseFile, one, ct)) : why.ToProblem();
     }
 }

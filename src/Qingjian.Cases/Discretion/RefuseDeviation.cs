@@ -10,7 +10,7 @@ internal sealed class RefuseDeviation(CaseServices services) : CaseAction<Reason
     protected override Task<Refusal?> Execute(CaseWork work, ReasonRequest request)
     {
         var one = work.Case.Deviating()!;
-        work.Say(work.Case.About(one.Number, $"不批准偏离裁量表的 {one.Assessment!.Confirmed} 元，须重新裁量"));
+        work.AddHistory(work.Case.About(one.Number, $"不批准偏离裁量表的 {one.Assessment!.Confirmed} 元，须重新裁量"));
         work.Case.Put(one with { Assessment = null });
         return Task.FromResult<Refusal?>(null);
     }

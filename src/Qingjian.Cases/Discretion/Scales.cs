@@ -7,25 +7,25 @@ namespace Qingjian.Cases.Discretion;
 /// <summary>Answers the ordinary procedure: which table holds for a case, what is known of it, how its fine stands among others.</summary>
 internal sealed class Scales(MattersDb db, Rulebook book, CaseLaw law, GatherKnown known, LikeCases like) : IWeighing
 {
-    public async Task<IReadOnlyList<DiscretionTable>> Tables(Case file, Violation one, CancellationToken ct)
+    public async Task<IReadOnlyList<DiscretionTable>> Tables(Case caseFile, Violation one, CancellationToken ct)
     {
         DateOnly[] days = [one.ActTo, db.Today];
         string[] causes = [one.CauseCode, one.Law?.Chosen.Code ?? one.CauseCode];
         var tier = one.Law is { } basis ? TierChoice.KeyOf(basis.Chosen) : "";
         var own = await OwnTable
-            .Around(db, file.Division)
+            .Around(db, caseFile.Division)
             .Where(each => !each.IsItem && (each.Tiers == "" || (tier != "" && each.Tiers.Contains(tier))))
             .ToListAsync(ct);
         own.RemoveAll(each => each.Tiers.Length > 0 && !each.TierKeys().Contains(tier));
         // A table for the cause was written for the fine on the firm. A responsible person gets those of his own tier and those for all causes.
-        var person = file.Party.Post is not null;
+        var person = caseFile.Party.Post is not null;
         own.RemoveAll(each => person && each.Tiers.Length == 0 && each.Causes.Length > 0);
         IEnumerable<DiscretionTable> Shipped(DateOnly day) =>
             causes.SelectMany(cause => book.DiscretionFor(cause, day)).Where(each => !person || each.AllCauses);
-        var element = await ElementOf(file, one, ct);
+        var element = await ElementOf(caseFile, one, ct);
         var tables = days.SelectMany(day => Nearest(own, causes, day).Concat(Shipped(day)))
             .Where(table =>
-                file.Division.StartsWith(table.Province, StringComparison.Ordinal) && (table.Element is null || element is null || table.Element == element)
+                caseFile.Division.StartsWith(table.Province, StringComparison.Ordinal) && (table.Element is null || element is null || table.Element == element)
             )
             .DistinctBy(table => table.Rule.Id)
             .ToList();
@@ -34,9 +34,9 @@ internal sealed class Scales(MattersDb db, Rulebook book, CaseLaw law, GatherKno
         return [.. tables.OrderBy(table => !table.NationalFactors).ThenBy(table => table.AllCauses).Select(table => Fitted(table, one))];
     }
 
-    public async Task<Outcome<DiscretionTable>> Table(Case file, Violation one, string id, CancellationToken ct)
+    public async Task<Outcome<DiscretionTable>> Table(Case caseFile, Violation one, string id, CancellationToken ct)
     {
-        var tables = await Tables(file, one, ct);
+        var tables = await Tables(caseFile, one, ct);
         if (tables.FirstOrDefault(table => table.Rule.Id == id) is { } found)
             return found;
         // An example binds nobody, so any may be tried; but none takes the place of a table that does.
@@ -45,9 +45,9 @@ internal sealed class Scales(MattersDb db, Rulebook book, CaseLaw law, GatherKno
             : Refusal.OfField("no-table", "tableId", "没有找到适用于本案的这张裁量表，请刷新后再选。");
     }
 
-    public Task<IReadOnlyList<Known>> Known(Case file, Violation one, bool fromAct, CancellationToken ct) => known.Of(file, one, fromAct, ct);
+    public Task<IReadOnlyList<Known>> Known(Case caseFile, Violation one, bool fromAct, CancellationToken ct) => known.Of(caseFile, one, fromAct, ct);
 
-    public async Task<string?> Outlier(Case file, Violation one, Money yuan, CancellationToken ct) => (await like.Of(file, one, ct)).Spread?.Outlier(yuan);
+    public async Task<string?> Outlier(Case caseFile, Violation one, Money yuan, CancellationToken ct) => (await like.Of(caseFile, one, ct)).Spread?.Outlier(yuan);
 
     private static DiscretionTable Fitted(DiscretionTable table, Violation one) =>
         one.Law?.Chosen.Tier?.Fine is { } fine && table.Model == "bands" ? table.Under(fine, one.Law.Counted)
@@ -72,12 +72,12 @@ internal sealed class Scales(MattersDb db, Rulebook book, CaseLaw law, GatherKno
         return offered.OrderBy(each => each.Title, StringComparer.Ordinal).Select(each => each.Read());
     }
 
-    private async Task<string?> ElementOf(Case file, Violation one, CancellationToken ct)
+    private async Task<string?> ElementOf(Case caseFile, Violation one, CancellationToken ct)
     {
         string?[] said =
         [
             law.Cause(one.CauseCode, one.ActTo)?.Element,
-            one.Number > 1 ? null : await db.Clues.Where(each => each.Id == file.ClueId).Select(each => each.Element).FirstOrDefaultAsync(ct),
+            one.Number > 1 ? null : await db.Clues.Where(each => each.Id == caseFile.ClueId).Select(each => each.Element).FirstOrDefaultAsync(ct),
         ];
         return said.FirstOrDefault(each => each is "water" or "air");
     }

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Guide;
 /// qualification that he lacks, or something that the opening guide says would stop a case there.</summary>
 internal sealed class PassRehearsalStage(CaseServices services, IOfficers officers, OpeningParts opening) : EntityAction<Rehearsal, EmptyRequest>
 {
-    public override async Task<Refusal?> Guard(Rehearsal entity, Work work)
+    public override async Task<Refusal?> Guard(Rehearsal entity, UnitOfWork work)
     {
         var (stage, person) = (RehearsalStateMachine.DeskOf(entity.State)!, work.Caller.PersonId);
         if (stage.Role is { } role && CaseSeparation.Check(entity.Roles, person, role) is { } same)
@@ -30,7 +30,7 @@ internal sealed class PassRehearsalStage(CaseServices services, IOfficers office
             : null;
     }
 
-    public override Task<Refusal?> Execute(Rehearsal entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(Rehearsal entity, EmptyRequest request, UnitOfWork work)
     {
         var caller = work.Caller;
         if (RehearsalStateMachine.DeskOf(entity.State)!.Role is { } role && !entity.Roles.Exists(each => caller.Is(each.PersonId) && each.Role == role))

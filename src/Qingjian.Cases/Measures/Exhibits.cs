@@ -6,13 +6,13 @@ namespace Qingjian.Cases.Measures;
 internal static class Exhibits
 {
     /// <summary>Adds a piece that the agency made itself: a stored file, or a paper by its id.</summary>
-    public static void Add(CaseWork work, Case file, int ordinal, string name, string proves, DateOnly on, StoredFile? stored, string? paperId = null) =>
+    public static void Add(CaseWork work, Case caseFile, int ordinal, string name, string proves, DateOnly on, StoredFile? stored, string? paperId = null) =>
         work.Db.Add(
             new CaseEvidence
             {
                 Id = NewId.Make(),
-                CaseId = file.Id,
-                Division = file.Division,
+                CaseId = caseFile.Id,
+                Division = caseFile.Division,
                 Ordinal = ordinal,
                 Kind = stored?.Type.Split('/')[0] is "image" or "video" or "audio" ? EvidenceKind.AudioVisual : EvidenceKind.Documentary,
                 Name = name,
@@ -21,7 +21,7 @@ internal static class Exhibits
                 FileId = stored?.Id,
                 Sha256 = stored?.Sha256,
                 TakenOn = on,
-                Provider = file.Agency.Name,
+                Provider = caseFile.Agency.Name,
                 Proves = proves,
                 AddedAt = work.Now,
                 AddedByName = work.Caller.Name,

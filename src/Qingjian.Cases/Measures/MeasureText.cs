@@ -34,6 +34,6 @@ internal static class MeasureText
         [new Paragraph(title, ParagraphKind.Caption), HeldThing.Table(things)];
 
     /// <summary>A short paper to the party: whom it is for, what it says, whom to ask.</summary>
-    public static IReadOnlyList<Block> Letter(Case file, PaperHead head, params IEnumerable<string> passages) =>
-        [Flush($"{file.Party.Name}："), .. passages.Select(Body), Contact(file), head.Sign];
+    public static IReadOnlyList<Block> Letter(Case caseFile, PaperHead head, params IEnumerable<string> passages) =>
+        [Flush($"{caseFile.Party.Name}："), .. passages.Select(Body), Contact(caseFile), head.Sign];
 }

@@ -44,10 +44,10 @@ internal sealed record OnSite(PartyPresence Presence, string? Attendee, string? 
         + (string.IsNullOrWhiteSpace(Witness) ? "" : $"；见证人：{Witness.Trim()}");
 
     /// <summary>The lines on which they and the two officers sign.</summary>
-    public SignatureLines Lines(Case file) =>
+    public SignatureLines Lines(Case caseFile) =>
         new([
             Presence == PartyPresence.Signed ? $"当事人（{Attendee!.Trim()}）签名或者盖章：" : $"注明：{Presence.InChinese()}。",
             .. string.IsNullOrWhiteSpace(Witness) ? Array.Empty<string>() : [$"见证人（{Witness.Trim()}）签名："],
-            .. file.Investigators.Select(officer => $"执法人员（{officer.Name}）签名："),
+            .. caseFile.Investigators.Select(officer => $"执法人员（{officer.Name}）签名："),
         ]);
 }

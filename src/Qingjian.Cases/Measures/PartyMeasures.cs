@@ -39,7 +39,7 @@ internal static class PartyMeasures
         CancellationToken ct
     )
     {
-        if (!await db.Set<Case>().AnyAsync(file => file.Id == id && file.ToldParty, ct))
+        if (!await db.Set<Case>().AnyAsync(caseFile => caseFile.Id == id && caseFile.ToldParty, ct))
             return Problems.NotFound();
         var held = new List<Held>();
         await Add(seizures, "seizures", one => $"{HeldThing.Line(one.Things)}{(one.Releases.Count > 0 ? $"。{SeizurePapers.Parts(one)}" : "")}");
@@ -75,7 +75,7 @@ internal static class PartyMeasures
     private static PartyCases.ClockView View(DeadlineInstance c) =>
         new(c.Id, c.Key, c.Name, c.StartOn, c.DueOn, c.NotBefore, c.Provisional, c.DoneOn, c.Working);
 
-    public static Task<Moved> Done(Measure measure, Work _) => Task.FromResult(new Moved(measure.Id, measure.Version));
+    public static Task<Moved> Done(Measure measure, UnitOfWork _) => Task.FromResult(new Moved(measure.Id, measure.Version));
 
     /// <summary>The party speaks for itself; what it hands in on paper is entered by the officers of the case.</summary>
     public static async Task<Refusal?> NeitherPartyNorOfficer(this CaseWork work) => work.Caller.EnterpriseId is null ? await work.Uncertified() : null;

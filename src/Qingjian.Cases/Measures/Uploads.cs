@@ -13,7 +13,7 @@ internal static class Uploads
         if (found.Count < asked.Count)
             return Refusal.OfField("no-file", "fileIds", "有附件没有找到，请重新上传。");
         foreach (var file in found)
-            work.Act.TakeIn(file.Id, file.Sha256, file.Size);
+            work.Audit.AttachFile(file.Id, file.Sha256, file.Size);
         return found;
     }
 }

@@ -22,7 +22,7 @@ internal sealed class CorrectByReceipt(MattersDb db)
         correction.NoteUnchanged("签过名的回证", "不改写");
         if (correction.Part(Counts, Office) == Office)
             return !entity.IsOfCase() && paper.Service?.ProofFileId == entity.ReceiptId ? FileReceipt.WithoutClocks(entity, paper, work.Today) : null;
-        return await Replace(correction, paper) ?? await work.Along<PhoneService, PreferReceipt, EmptyRequest>(entity, new(entity.Version));
+        return await Replace(correction, paper) ?? await work.RunAction<PhoneService, PreferReceipt, EmptyRequest>(entity, new(entity.Version));
     }
 
     private async Task<Refusal?> Replace(CorrectionContext<PhoneService> correction, Paper paper)
@@ -32,11 +32,11 @@ internal sealed class CorrectByReceipt(MattersDb db)
             return FileReceipt.WithoutClocks(entity, paper, correction.Work.Today);
         var was = paper.Service!;
         paper.Service = was with { ProofFileId = entity.ReceiptId, ServedByNames = signed.ServedByNames };
-        if (await db.Set<Case>().FindAsync([entity.OwnerId], ct) is not { } file)
+        if (await db.Set<Case>().FindAsync([entity.OwnerId], ct) is not { } caseFile)
             return await correction.Get<CorrectCase>().Correct(Entered(await db.Set<SpotPenalty>().SingleAsync(each => each.Id == entity.OwnerId, ct)));
-        return file.Closing?.Archived is not null
+        return caseFile.Closing?.Archived is not null
             ? Refusal.Of("case-archived", "案卷已经归档，不得修改（生态环境行政处罚办法第八十条）。请写出说明，交档案人员记入备考表。")
-            : await correction.Get<CorrectCase>().Correct(Entered(file));
+            : await correction.Get<CorrectCase>().Correct(Entered(caseFile));
 
         CorrectionContext<T> Entered<T>(T owner)
             where T : class, IStateful
@@ -51,7 +51,7 @@ internal sealed class CorrectByReceipt(MattersDb db)
 /// <summary>The receipt has become the proof of the service.</summary>
 internal sealed class PreferReceipt : EntityAction<PhoneService, EmptyRequest>
 {
-    public override Task<Refusal?> Execute(PhoneService entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(PhoneService entity, EmptyRequest request, UnitOfWork work)
     {
         (entity.Obstacle, entity.Differs) = (null, false);
         return Task.FromResult<Refusal?>(null);

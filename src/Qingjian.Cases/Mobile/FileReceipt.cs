@@ -11,7 +11,7 @@ internal sealed class FileReceipt(MattersDb db, FileStore files) : EntityAction<
 {
     public const string Differs = "service-differs";
 
-    public override async Task<Refusal?> Execute(PhoneService entity, EmptyRequest input, Work work)
+    public override async Task<Refusal?> Execute(PhoneService entity, EmptyRequest input, UnitOfWork work)
     {
         if (await db.Set<Paper>().FindAsync([entity.PaperId], work.Cancellation) is not { } paper)
             return Refusal.Of("no-paper", "您现在看不到这份文书，请交给承办人处理。");
@@ -60,17 +60,17 @@ internal sealed class FileReceipt(MattersDb db, FileStore files) : EntityAction<
     }
 
     /// <summary>Puts the sheet into the file of the case, beside whatever proves the service there.</summary>
-    public async Task<Refusal?> Keep(PhoneService entity, string line, Work work) =>
+    public async Task<Refusal?> Keep(PhoneService entity, string line, UnitOfWork work) =>
         entity.IsOfCase() && await files.FindNamed([entity.ReceiptId], work.Cancellation) is [var sheet]
             ? await On<KeepReceipt, KeepSpotReceipt, KeepReceipt.Further>(entity, sheet, new(sheet, line), work)
             : null;
 
     public static string Told(Service service) => $"{BeijingTime.InChinese(service.ReceivedOn)}{ServiceProof.WordOf(service.Method)}（{service.Receiver}）";
 
-    private async Task<Refusal?> On<TOnCase, TOnSpot, TRequest>(PhoneService entity, object part, TRequest request, Work work)
+    private async Task<Refusal?> On<TOnCase, TOnSpot, TRequest>(PhoneService entity, object part, TRequest request, UnitOfWork work)
         where TOnCase : EntityAction<Case, TRequest>
         where TOnSpot : EntityAction<SpotPenalty, TRequest> =>
         entity.FileType == "case"
-            ? await work.Along<Case, TOnCase, TRequest>((await db.Set<Case>().FindAsync([entity.OwnerId], work.Cancellation))!, part, request)
-            : await work.Along<SpotPenalty, TOnSpot, TRequest>((await db.Set<SpotPenalty>().FindAsync([entity.OwnerId], work.Cancellation))!, part, request);
+            ? await work.RunAction<Case, TOnCase, TRequest>((await db.Set<Case>().FindAsync([entity.OwnerId], work.Cancellation))!, part, request)
+            : await work.RunAction<SpotPenalty, TOnSpot, TRequest>((await db.Set<SpotPenalty>().FindAsync([entity.OwnerId], work.Cancellation))!, part, request);
 }

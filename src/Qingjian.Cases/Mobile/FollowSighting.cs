@@ -26,7 +26,7 @@ internal sealed class FollowSighting(MattersDb db, ISources sources, SideTracks 
             return;
         foreach (var row in rows)
             db.Entry(row).Property(nameof(seen.EnterpriseId)).CurrentValue = seen.EnterpriseId;
-        await db.Commit(new Act("sighting.follow", "sighting", seen.Id, $"{seen.Target} 责令改正和案件随现场发现改变所属档案"), ct);
+        await db.Commit(new AuditRecord("sighting.follow", "sighting", seen.Id, $"{seen.Target} 责令改正和案件随现场发现改变所属档案"), ct);
         live.Raise("sources");
     }
 
@@ -52,8 +52,8 @@ internal sealed class FollowSighting(MattersDb db, ISources sources, SideTracks 
         );
         List<string> ids = [.. cases.Select(each => each.Id), .. spots.Select(each => each.Id)];
         List<object> rows = [.. cases, .. spots, .. await db.Set<FineStretch>().Where(row => ids.Contains(row.AccountId)).ToListAsync(ct)];
-        foreach (var file in cases)
-            rows.AddRange(await tracks.Of(file, ct));
+        foreach (var caseFile in cases)
+            rows.AddRange(await tracks.Of(caseFile, ct));
         return rows;
 
         bool Owns(Party party) =>

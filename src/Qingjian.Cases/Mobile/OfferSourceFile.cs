@@ -75,19 +75,19 @@ internal sealed class OfferSourceFile(MattersDb db, ISources sources, CaseOrigin
         return TypedResults.Ok(new Filed(sourceId));
     }
 
-    private async Task<Refusal?> Open(Subject it, string sourceId, Request request, Work work)
+    private async Task<Refusal?> Open(Subject it, string sourceId, Request request, UnitOfWork work)
     {
         var (clue, party, name) = (it.Clue, it.Party, UserInput.Line(request.Name));
         if (request.KnownId is not null)
         {
             if ((await Known(party, work.Cancellation)).Find(each => each.Id == sourceId) is not { } known)
                 return Refusal.Of("source-other", "这份档案的信用代码或者名称与当事人不同，不能归入。");
-            work.Say($"归入{name = known.Name}的档案");
+            work.AddHistory($"归入{name = known.Name}的档案");
         }
         else if ((await sources.AllEnterprises(work.Cancellation)).Any(each => UserInput.NameKey(each.Name) == UserInput.NameKey(name)))
             return Refusal.OfField("source-known", "name", $"“{name}”已经有档案；确是另一处的，请在名称里写明位置。");
         else
-            work.Say($"建立{name}的档案").Tell(await Found(it, sourceId, name, request, work.Cancellation));
+            work.AddHistory($"建立{name}的档案").Tell(await Found(it, sourceId, name, request, work.Cancellation));
 
         var visits = db.Inspections.Where(record => record.TaskId == clue.TaskId || record.ClueId == clue.Id).Select(record => record.NotebookId);
         var orders = await db.Set<SiteOrder>().Where(each => each.EnterpriseId == null && visits.Contains(each.NotebookId)).ToListAsync(work.Cancellation);
@@ -98,7 +98,7 @@ internal sealed class OfferSourceFile(MattersDb db, ISources sources, CaseOrigin
         if (await db.Set<Sighting>().FirstOrDefaultAsync(each => each.ClueId == clue.Id, work.Cancellation) is { } sighting)
             (sighting.EnterpriseId, sighting.Target, sighting.NeedsNoFile) = (sourceId, name, false);
         await LinkSighted.Move(db, clue, sourceId, name, work.Cancellation);
-        work.At($"/sources/{sourceId}");
+        work.LinkTo($"/sources/{sourceId}");
         return null;
     }
 
@@ -125,9 +125,9 @@ internal sealed class OfferSourceFile(MattersDb db, ISources sources, CaseOrigin
     {
         // The register is read by many who may not know of a case under seal.
         var free = db.Clues.Where(clue => clue.EnterpriseId == null && !db.CaseSeals.Any(seal => seal.ObjectId == clue.Id));
-        if (await db.Set<Case>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is { } file)
-            return file is { EnterpriseId: null, Party.Post: null } && await free.FirstOrDefaultAsync(each => each.Id == file.ClueId, ct) is { } filed
-                ? (true, new(filed, file.Party, file.Place, file.IsHandledBy(db.Caller.PersonId)))
+        if (await db.Set<Case>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is { } caseFile)
+            return caseFile is { EnterpriseId: null, Party.Post: null } && await free.FirstOrDefaultAsync(each => each.Id == caseFile.ClueId, ct) is { } filed
+                ? (true, new(filed, caseFile.Party, caseFile.Place, caseFile.IsHandledBy(db.Caller.PersonId)))
                 : (true, null);
         if (await db.Set<SiteOrder>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } order)
             return (false, null);

@@ -68,11 +68,11 @@ internal sealed class PapersToServe(MattersDb db, SideTracks tracks, IStandIns s
                 ? new("site-order", order.Id, order.Cause, order.PartyName, null, null, "", NameList.In(order.OfficerIds).Contains(me))
                 : null;
         var id = (await tracks.Find(new(paper.OwnerType, paper.OwnerId), ct))?.CaseId ?? paper.OwnerId;
-        if ((await db.Set<Case>().FindAsync([id], ct) ?? await standIns.Find(id, ct)) is not { Party: var party } file)
+        if ((await db.Set<Case>().FindAsync([id], ct) ?? await standIns.Find(id, ct)) is not { Party: var party } caseFile)
             return null;
-        var mine = paper.IssuedBy == me || file.IsHandledBy(me);
+        var mine = paper.IssuedBy == me || caseFile.IsHandledBy(me);
         var (form, signer) = party.Kind == PartyKind.Person ? (PartyForm.NaturalPerson, party.Name) : (party.Form, party.LegalRepresentative);
-        return new(file.OnTheSpot ? "spot-penalty" : "case", id, file.Heading(), party.Name, form, signer, party.Address, mine);
+        return new(caseFile.OnTheSpot ? "spot-penalty" : "case", id, caseFile.Heading(), party.Name, form, signer, party.Address, mine);
     }
 
     private static Task<List<Paper>> Latest(IQueryable<Paper> papers, CancellationToken ct) =>
@@ -84,8 +84,8 @@ internal sealed class PapersToServe(MattersDb db, SideTracks tracks, IStandIns s
         var me = db.Caller.PersonId;
         var named = $"%\"{me}\"%";
         var files = await db.Set<Case>()
-            .Where(file => owners.Contains(file.Id) && EF.Functions.Like((string)(object)file.Roles, named))
-            .Select(file => new { file.Id, file.Roles })
+            .Where(caseFile => owners.Contains(caseFile.Id) && EF.Functions.Like((string)(object)caseFile.Roles, named))
+            .Select(caseFile => new { caseFile.Id, caseFile.Roles })
             .ToListAsync(ct);
         var penalties = db.Set<SpotPenalty>().Where(spot => owners.Contains(spot.Id) && EF.Functions.Like((string)(object)spot.Officers, named));
         var orders = db.Set<SiteOrder>().Where(order => owners.Contains(order.Id) && order.OfficerIds.Contains(me));

@@ -35,7 +35,7 @@ internal sealed class ReceiveExported(
         if (phone.State == PhoneState.Lost)
             return Refusal.Of("phone-lost", "这部手机已经报失。请核实并登记找回，再收入它的回证。").ToProblem();
         var (owner, name) = await phone.Owner(holders, ct);
-        var officer = new Doer(owner, name, "执法人员");
+        var officer = new OriginalActor(owner, name, "执法人员");
         IResult answer = Open(request, phone, await keys.Get(ct)) switch
         {
             { Order: { } order } => (await db.DoneBy(officer, () => orders.Handle(order, officer.PersonId, ct))).Result,

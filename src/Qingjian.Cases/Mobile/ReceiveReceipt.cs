@@ -49,13 +49,13 @@ internal sealed class ReceiveReceipt(MattersDb db, Workflow<PhoneService> workfl
         var work = workflow.BeginCreate(service, "receive", line, ct);
         if (await filing.Execute(service, new(0), work) is { } why)
         {
-            await db.Forget();
+            await db.DiscardChanges();
             (service.State, service.Obstacle, service.Differs) = (PhoneServiceState.Waiting, why.Message, why.Code == FileReceipt.Differs);
-            work = workflow.BeginCreate(service, "receive", line, ct).Because(why.Message);
+            work = workflow.BeginCreate(service, "receive", line, ct).WithReason(why.Message);
             // An archived file takes nothing more; the receipt then lies here alone.
             _ = await filing.Keep(service, $"{line}，有待核对：{why.Message}", work);
         }
-        work.Act.TakeIn(sheet.Id, sheet.Sha256, sheet.Size);
+        work.Audit.AttachFile(sheet.Id, sheet.Sha256, sheet.Size);
         await workflow.Commit(service, work);
         return TypedResults.Ok(new Taken(id, service.Obstacle));
     }

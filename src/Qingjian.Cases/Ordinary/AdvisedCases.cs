@@ -7,15 +7,15 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed class AdvisedCases(MattersDb db) : IAdvisable
 {
     public async Task<AdvisedMatter?> Find(string id, CancellationToken ct) =>
-        await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } file
+        await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } caseFile
             ? new(
                 id,
-                file.Division,
-                $"{file.Number} {file.Title}".Trim(),
+                caseFile.Division,
+                $"{caseFile.Number} {caseFile.Title}".Trim(),
                 $"/cases/{id}",
-                file.State == CaseState.Filing || CaseStateMachine.Underway.Contains(file.State),
-                [.. file.Roles.Select(role => role.PersonId)],
-                [.. (await db.Recused(file.EnterpriseId, ct)).Keys]
+                caseFile.State == CaseState.Filing || CaseStateMachine.Underway.Contains(caseFile.State),
+                [.. caseFile.Roles.Select(role => role.PersonId)],
+                [.. (await db.Recused(caseFile.EnterpriseId, ct)).Keys]
             )
             : null;
 

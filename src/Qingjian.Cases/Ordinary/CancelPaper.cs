@@ -18,14 +18,14 @@ internal sealed class CancelPaper(CaseServices services) : PaperAction<ReasonReq
 
     protected override async Task<Refusal?> Execute(CaseWork work, Paper paper, ReasonRequest request)
     {
-        var file = work.Case;
-        if (file.Hearing is { RecordedAt: null } hearing && hearing.NoticePaperId == paper.Id)
-            file.Hearing = null;
-        if (file.Notice?.PaperId == paper.Id)
-            file.Notice = null;
-        if (file.Rectification?.PaperId == paper.Id)
-            (file.Rectification, file.EarlierOrders) = (file.EarlierOrders.LastOrDefault(), [.. file.EarlierOrders.SkipLast(1)]);
-        work.Say($"作废《{paper.Title}》{paper.Number}");
+        var caseFile = work.Case;
+        if (caseFile.Hearing is { RecordedAt: null } hearing && hearing.NoticePaperId == paper.Id)
+            caseFile.Hearing = null;
+        if (caseFile.Notice?.PaperId == paper.Id)
+            caseFile.Notice = null;
+        if (caseFile.Rectification?.PaperId == paper.Id)
+            (caseFile.Rectification, caseFile.EarlierOrders) = (caseFile.EarlierOrders.LastOrDefault(), [.. caseFile.EarlierOrders.SkipLast(1)]);
+        work.AddHistory($"作废《{paper.Title}》{paper.Number}");
         return await work.Void(paper, request.Reason.Trim());
     }
 }

@@ -9,7 +9,7 @@ internal interface ICaseStep
     IEnumerable<RuleHeading> Conditions { get; }
 
     /// <summary>Whether the step, once taken, still stands in the file. A case that was sent back has lost its report.</summary>
-    bool Stands(Case file) => true;
+    bool Stands(Case caseFile) => true;
 }
 
 /// <summary>A request on a case, as its rules see it.</summary>
@@ -27,7 +27,7 @@ internal abstract class CaseAction<TRequest>(CaseServices services) : EntityActi
     protected virtual CaseRoleKind? Role => null;
 
     /// <summary>The same where it depends on the state.</summary>
-    protected virtual CaseRoleKind? RoleIn(Case file) => Role;
+    protected virtual CaseRoleKind? RoleIn(Case caseFile) => Role;
 
     /// <summary>The archive (办法30 art 80) does not bar it: it leaves the file as it is, or the law allows it at any time.</summary>
     protected virtual bool AfterArchive => false;
@@ -44,7 +44,7 @@ internal abstract class CaseAction<TRequest>(CaseServices services) : EntityActi
     public IEnumerable<RuleHeading> Conditions =>
         [.. AllRules, .. typeof(TRequest).IsAssignableTo(typeof(ITicked)) ? Approvals.Rules : [], .. RequestRules, .. ResultRules];
 
-    public virtual bool Stands(Case file) => true;
+    public virtual bool Stands(Case caseFile) => true;
 
     /// <summary>Whether there is anything to do it to yet.</summary>
     protected virtual Task<bool> IsOffered(CaseWork work) => Task.FromResult(true);
@@ -64,26 +64,26 @@ internal abstract class CaseAction<TRequest>(CaseServices services) : EntityActi
             .. PaperHeading.RulesFor(GetType()),
         ];
 
-    public sealed override async Task<bool> IsOffered(Case entity, Work work)
+    public sealed override async Task<bool> IsOffered(Case entity, UnitOfWork work)
     {
         var onCase = new CaseWork(services, entity, work);
         return await onCase.Check(AllRules.Where(rule => rule.Hides)) is null && await IsOffered(onCase);
     }
 
-    public sealed override Task<Refusal?> Guard(Case entity, Work work) => new CaseWork(services, entity, work).Check(AllRules);
+    public sealed override Task<Refusal?> Guard(Case entity, UnitOfWork work) => new CaseWork(services, entity, work).Check(AllRules);
 
-    public sealed override async Task<Refusal?> Execute(Case entity, TRequest request, Work work)
+    public sealed override async Task<Refusal?> Execute(Case entity, TRequest request, UnitOfWork work)
     {
         var onCase = new CaseWork(services, entity, work);
-        if (RoleIn(entity) is { } role && onCase.Enter(role) is { } same)
+        if (RoleIn(entity) is { } role && onCase.AssignRole(role) is { } same)
             return same;
         services.Name(entity);
         if ((await onCase.Tick(request) ?? await work.Check(RequestRules, new(onCase, request)) ?? await Execute(onCase, request)) is { } why)
             return why;
         await services.UnitHeads.AskForNew(work);
         if (services.Clocks.LateNow(entity.Id) is { } late)
-            work.Say($"{work.Act.Title}（{late}）");
-        work.Keep(
+            work.AddHistory($"{work.Audit.Title}（{late}）");
+        work.AddEvidenceDetail(
             new
             {
                 paper = onCase.Paper?.ContentSha256,

@@ -8,9 +8,9 @@ namespace Qingjian.Cases.Ordinary;
 /// <param name="PaperNumber">Its number.</param>
 internal sealed record CaseDone(string Id, CaseState State, long Version, string? PaperId, string? PaperNumber)
 {
-    public static CaseDone Of(Case file, Work work)
+    public static CaseDone Of(Case caseFile, UnitOfWork work)
     {
-        var paper = work.Born.OfType<Paper>().LastOrDefault();
-        return new(file.Id, file.State, file.Version, paper?.Id, paper?.Number);
+        var paper = work.Created.OfType<Paper>().LastOrDefault();
+        return new(caseFile.Id, caseFile.State, caseFile.Version, paper?.Id, paper?.Number);
     }
 }

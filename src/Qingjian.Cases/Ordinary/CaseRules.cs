@@ -26,7 +26,7 @@ internal static class CaseRules
     };
 
     public static readonly Rule<CaseWork> Handler = new("not-handler", "由本案的承办人办理", "", it =>
-        it.ByHandler ? null : $"您不是本案的承办人，不能{it.Act.Title}。请联系承办人或由负责人调整。"
+        it.ByHandler ? null : $"您不是本案的承办人，不能{it.Audit.Title}。请联系承办人或由负责人调整。"
     );
 
     /// <summary>The caller is one of two officers who may both enforce today.</summary>

@@ -47,32 +47,32 @@ internal sealed class CaseServices(
     public UnitHeads UnitHeads => unitHeads;
 
     /// <summary>Before an act or a paper: violations that were stored without their words for a title get them.</summary>
-    public void Name(Case file) => file.Name(law, db.Today);
+    public void Name(Case caseFile) => caseFile.Name(law, db.Today);
 
     /// <summary>Before a paper is made: articles and remedies as they are registered now, not as they stood when the case began.</summary>
-    public async Task Refresh(Case file, CancellationToken ct)
+    public async Task Refresh(Case caseFile, CancellationToken ct)
     {
-        foreach (var one in file.Violations())
-            file.Put(one with { Law = law.BasisOn(file, one, db.Today) });
-        Name(file);
-        file.Agency = await Present(file.Agency, ct);
+        foreach (var one in caseFile.Violations())
+            caseFile.Put(one with { Law = law.BasisOn(caseFile, one, db.Today) });
+        Name(caseFile);
+        caseFile.Agency = await Present(caseFile.Agency, ct);
     }
 
     /// <summary>What party and agency of a case lack before a notice or decision can go out.</summary>
-    public async Task<IReadOnlyList<Refusal>> Incomplete(Case file, CancellationToken ct) =>
-        file.OnTheSpot ? [] : [.. new[] { await Unnamed(file, ct), await Unfit(file.Agency, ct) }.OfType<Refusal>()];
+    public async Task<IReadOnlyList<Refusal>> Incomplete(Case caseFile, CancellationToken ct) =>
+        caseFile.OnTheSpot ? [] : [.. new[] { await Unnamed(caseFile, ct), await Unfit(caseFile.Agency, ct) }.OfType<Refusal>()];
 
     /// <summary>Why no notice or decision can name the party of a case.</summary>
-    public async Task<Refusal?> Unnamed(Case file, CancellationToken ct) =>
-        PaperHeading.Of(file.Party, Correct, $"/cases/{file.Id}#correct-party")
-        ?? Unconfirmed(file)
-        ?? (file is { Decision: null, Daily: null } ? await OnlyPlant(file.Party, file.EnterpriseId, Correct, $"/cases/{file.Id}#correct-party", ct) : null);
+    public async Task<Refusal?> Unnamed(Case caseFile, CancellationToken ct) =>
+        PaperHeading.Of(caseFile.Party, Correct, $"/cases/{caseFile.Id}#correct-party")
+        ?? Unconfirmed(caseFile)
+        ?? (caseFile is { Decision: null, Daily: null } ? await OnlyPlant(caseFile.Party, caseFile.EnterpriseId, Correct, $"/cases/{caseFile.Id}#correct-party", ct) : null);
 
-    private static Refusal? Unconfirmed(Case file) =>
-        file is { Decision: null, Daily: null } && file.Party.Doubtful()
+    private static Refusal? Unconfirmed(Case caseFile) =>
+        caseFile is { Decision: null, Daily: null } && caseFile.Party.Doubtful()
             ? Refusal.Of("party-incomplete", $"当事人的类别还没有确认。是个体工商户或者自然人的，听证门槛和文书写法都不同。{Correct}") with
             {
-                Path = $"/cases/{file.Id}#correct-party",
+                Path = $"/cases/{caseFile.Id}#correct-party",
             }
             : null;
 

@@ -128,10 +128,10 @@ internal sealed class CaseSteps(StateMachine<Case> stateMachine, IEnumerable<Fir
     }
 
     /// <summary>The lasting rules of the steps taken that the case breaks now, and the others that were skipped when a step was last taken.</summary>
-    public async Task<List<BrokenRule>> Broken(Case file, IEnumerable<Step> history, CancellationToken ct)
+    public async Task<List<BrokenRule>> Broken(Case caseFile, IEnumerable<Step> history, CancellationToken ct)
     {
-        var work = new CaseWork(caseServices, file, workflow.BeginChange(file, "check", "案卷核查", ct));
-        var taken = history.Where(step => step.ObjectId == file.Id).OrderByDescending(step => step.Position).DistinctBy(step => step.Kind).ToList();
+        var work = new CaseWork(caseServices, caseFile, workflow.BeginChange(caseFile, "check", "案卷核查", ct));
+        var taken = history.Where(step => step.ObjectId == caseFile.Id).OrderByDescending(step => step.Position).DistinctBy(step => step.Kind).ToList();
         var ids = taken.ConvertAll(step => step.Id);
         var skipped = (await work.Db.Set<SkippedRule>().Where(each => ids.Contains(each.StepId)).ToListAsync(ct)).ToLookup(
             each => each.StepId,
@@ -146,7 +146,7 @@ internal sealed class CaseSteps(StateMachine<Case> stateMachine, IEnumerable<Fir
             from line in taken
             from act in acts[line.Kind]
             let step = services.GetRequiredService(act.Class) as ICaseStep
-            where step?.Stands(file) == true
+            where step?.Stands(caseFile) == true
             from rule in step.Conditions
             select (act.Word, Rule: rule, Skipped: skipped[line.Id].Contains(rule.Code))
         ).ToLookup(each => each.Rule.Condition);

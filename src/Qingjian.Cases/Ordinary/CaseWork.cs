@@ -9,7 +9,7 @@ using Qingjian.Platform.OfficialSeals;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>One act on a case or its side track, while it is asked about or done: the work with the papers, clocks, roles and evidence of the case.</summary>
-internal sealed class CaseWork(CaseServices services, Case file, Work work, SideTrack? actedOn = null)
+internal sealed class CaseWork(CaseServices services, Case caseFile, UnitOfWork work, SideTrack? actedOn = null)
 {
     // The papers that impose something on the party, or say what will be imposed.
     private static readonly string[] Titled = ["DOC15", "DOC16", "DOC18", "DOC18H", "DOC25", "DOC26", "DOC28"];
@@ -17,7 +17,7 @@ internal sealed class CaseWork(CaseServices services, Case file, Work work, Side
     private readonly Dictionary<Type, object?> read = [];
 
     public MattersDb Db => services.Db;
-    public Case Case => file;
+    public Case Case => caseFile;
     public Caller Caller => work.Caller;
     public CaseLaw Law => services.Law;
     public CaseServices Office => services;
@@ -32,7 +32,7 @@ internal sealed class CaseWork(CaseServices services, Case file, Work work, Side
     /// <summary>The statutory limits of today, as a paper made now tells them.</summary>
     public DeadlineTable Limits => Clocks.Limits(Today);
     public CancellationToken Cancellation => work.Cancellation;
-    public Act Act => work.Act;
+    public AuditRecord Audit => work.Audit;
 
     /// <summary>The paper or piece of evidence that is acted on; null for the case itself.</summary>
     public object? Part => work.Part;
@@ -41,7 +41,7 @@ internal sealed class CaseWork(CaseServices services, Case file, Work work, Side
     public Paper Sheet => (Paper)Part!;
 
     /// <summary>The unit of work, for what moves along with the case.</summary>
-    public Work Unit => work;
+    public UnitOfWork UnitOfWork => work;
 
     /// <summary>The paper the act made last.</summary>
     public Paper? Paper { get; private set; }
@@ -50,38 +50,38 @@ internal sealed class CaseWork(CaseServices services, Case file, Work work, Side
     public Approval? Approval { get; private set; }
 
     /// <summary>Whether the caller is one of the two officers of the case.</summary>
-    public bool ByHandler => file.IsHandledBy(Caller.PersonId);
+    public bool ByHandler => caseFile.IsHandledBy(Caller.PersonId);
 
     /// <summary>What the time line says beyond the act's own name.</summary>
-    public void Say(string title, string? reason = null)
+    public void AddHistory(string title, string? reason = null)
     {
-        work.Say(title);
+        work.AddHistory(title);
         if (reason is not null)
-            work.Because(reason);
+            work.WithReason(reason);
     }
 
     /// <summary>Keeps why a step that an article orders is not taken, in the place of an earlier reason.</summary>
     public void Forgo(string step, string article, string reason) =>
-        file.Forgone = [.. file.Forgone.Where(each => (each.Step, each.Article) != (step, article)), new(step, article, reason.Trim(), Caller.Name, Today)];
+        caseFile.Forgone = [.. caseFile.Forgone.Where(each => (each.Step, each.Article) != (step, article)), new(step, article, reason.Trim(), Caller.Name, Today)];
 
     /// <summary>Tells that what came of the supervision orders behind its clues is settled; nothing for a case that no order began.</summary>
     public async Task Ends(string result)
     {
-        var orders = await Db.Clues.Where(clue => clue.CaseId == file.Id).Select(clue => clue.OrderId).ToListAsync(Cancellation);
-        var established = file.Decision is { } decision
-            ? !decision.NoPenalty || (await CaseGround.Pardoned(Db, file.Id, Cancellation)).Count > 0
-            : file.Closing?.Ground == ClosingGrounds.Transferred;
-        foreach (var order in orders.Prepend(file.OrderId).OfType<string>().Distinct())
-            work.Tell(new MatterEnded(order, result, $"/cases/{file.Id}", established));
+        var orders = await Db.Clues.Where(clue => clue.CaseId == caseFile.Id).Select(clue => clue.OrderId).ToListAsync(Cancellation);
+        var established = caseFile.Decision is { } decision
+            ? !decision.NoPenalty || (await CaseGround.Pardoned(Db, caseFile.Id, Cancellation)).Count > 0
+            : caseFile.Closing?.Ground == ClosingGrounds.Transferred;
+        foreach (var order in orders.Prepend(caseFile.OrderId).OfType<string>().Distinct())
+            work.Tell(new MatterEnded(order, result, $"/cases/{caseFile.Id}", established));
     }
 
     /// <summary>A task begins with this act.</summary>
-    public void Sends(FieldTask task, string title) => work.Begins(task, "initiate", title).At($"/tasks/{task.Id}");
+    public void CreateTask(FieldTask task, string title) => work.Create(task, "initiate", title).LinkTo($"/tasks/{task.Id}");
 
     /// <summary>Another thing moves with the case.</summary>
-    public Task<Refusal?> Along<TOther, TAction, TRequest>(TOther other, TRequest request)
+    public Task<Refusal?> RunAction<TOther, TAction, TRequest>(TOther other, TRequest request)
         where TOther : class, IStateful
-        where TAction : EntityAction<TOther, TRequest> => work.Along<TOther, TAction, TRequest>(other, request);
+        where TAction : EntityAction<TOther, TRequest> => work.RunAction<TOther, TAction, TRequest>(other, request);
 
     /// <summary>The refusal of the first broken rule that binds the caller, or null.</summary>
     public Task<Refusal?> Check(IEnumerable<Rule<CaseWork>> rules) => work.Check(rules, this);
@@ -99,14 +99,14 @@ internal sealed class CaseWork(CaseServices services, Case file, Work work, Side
 
     /// <summary>The evidence on the file in its order, without what was excluded.</summary>
     public async Task<IReadOnlyList<CaseEvidence>> Evidence() =>
-        await Once(() => Db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == file.Id && e.Excluded == null).OrderBy(e => e.Ordinal).ToListAsync(Cancellation));
+        await Once(() => Db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == caseFile.Id && e.Excluded == null).OrderBy(e => e.Ordinal).ToListAsync(Cancellation));
 
     /// <summary>Keeps the ticks of a request that has some, or says which item stands in the way.</summary>
     public async Task<Refusal?> Tick(object? request)
     {
         if (request is not ITicked ticked)
             return null;
-        if (!(await services.Approvals.Tick(ticked, file.Id, file.Division, work)).Try(out var approval, out var why))
+        if (!(await services.Approvals.Tick(ticked, caseFile.Id, caseFile.Division, work)).Try(out var approval, out var why))
             return why;
         Approval = approval;
         return null;
@@ -115,19 +115,19 @@ internal sealed class CaseWork(CaseServices services, Case file, Work work, Side
     /// <summary>Issues a paper of this case, in the name of its agency; under a title of its own where the name of its kind says either-or.</summary>
     public async Task<Paper> Issue(string code, Func<PaperHead, IReadOnlyList<Block>> words, string? correctsId = null, string? title = null)
     {
-        await services.Refresh(file, Cancellation);
+        await services.Refresh(caseFile, Cancellation);
         foreach (var (name, word) in CaseOutlines.Words)
-            work.Names[name] = word(file);
-        var ticks = await services.Approvals.Printed(code, file.Id, work);
+            work.Names[name] = word(caseFile);
+        var ticks = await services.Approvals.Printed(code, caseFile.Id, work);
         return Paper = await work.Issue(
             code,
             head =>
             {
-                var written = correctsId is null ? file.Party.Addressed(words(head)) : words(head);
-                var blocks = services.Quotation.Into([.. written, .. ticks], file, Titled.Contains(code));
-                return Titled.Contains(code) ? services.Quotation.Titled(blocks, file) : blocks;
+                var written = correctsId is null ? caseFile.Party.Addressed(words(head)) : words(head);
+                var blocks = services.Quotation.Into([.. written, .. ticks], caseFile, Titled.Contains(code));
+                return Titled.Contains(code) ? services.Quotation.Titled(blocks, caseFile) : blocks;
             },
-            file.Agency,
+            caseFile.Agency,
             correctsId: correctsId,
             title: kind => title ?? actedOn?.TitleOf(kind) ?? kind
         );
@@ -137,33 +137,33 @@ internal sealed class CaseWork(CaseServices services, Case file, Work work, Side
     public Task AskToSign(Paper paper, string capacity, IEnumerable<string>? people) => work.AskToSign(paper, capacity, people);
 
     /// <summary>Starts a clock of what is acted on, the case or its side track, on a Beijing day, by the law of the paper that begins it.</summary>
-    public Task Start(string key, DateOnly on, Paper? paper = null) => Clocks.Start(Owner, key, on, paper?.Id, paper?.PrintedOn, Cancellation);
+    public Task StartClock(string key, DateOnly on, Paper? paper = null) => Clocks.Start(Owner, key, on, paper?.Id, paper?.PrintedOn, Cancellation);
 
     /// <summary>The same for a limit in hours, from an instant.</summary>
-    public Task Start(string key, DateTimeOffset at) => Clocks.Start(Owner, key, at, Cancellation);
+    public Task StartClock(string key, DateTimeOffset at) => Clocks.Start(Owner, key, at, Cancellation);
 
     /// <summary>What a clock of the case or track waited for has happened, today unless a Beijing day is given.</summary>
-    public Task End(string key, string result, DateOnly? on = null) => Clocks.End(Owner.Id, key, on ?? Today, result, Cancellation);
+    public Task EndClock(string key, string result, DateOnly? on = null) => Clocks.End(Owner.Id, key, on ?? Today, result, Cancellation);
 
-    /// <summary>A side track begins with this act on the case. Papers and clocks come with an act of its own: see <see cref="Along"/>.</summary>
+    /// <summary>A side track begins with this act on the case. Papers and clocks come with an act of its own: see <see cref="RunAction"/>.</summary>
     /// <param name="track">In its first state.</param>
     /// <param name="name">Name of the act it begins by, e.g. <c>propose</c>.</param>
     /// <param name="title">Chinese line.</param>
-    public void Begins<T>(T track, string name, string title)
+    public void Create<T>(T track, string name, string title)
         where T : SideTrack
     {
-        track.Join(file, Now);
+        track.Join(caseFile, Now);
         track.Acted(Now, []);
         Approval?.OwnerId = track.Id;
-        file.Tracks = [.. file.Tracks, new(services.Tracks.TypeOf(track), track.Id)];
-        work.Begins(track, name, title, new { track.CaseId }).At(track.DescribeForInbox().Path);
+        caseFile.Tracks = [.. caseFile.Tracks, new(services.Tracks.TypeOf(track), track.Id)];
+        work.Create(track, name, title, new { track.CaseId }).LinkTo(track.DescribeForInbox().Path);
     }
 
     /// <summary>Another case begins with this act.</summary>
-    public void Opens(Case other, string title) => work.Begins(other, "propose-filing", title, new { from = file.Id }).At($"/cases/{other.Id}");
+    public void CreateCase(Case other, string title) => work.Create(other, "propose-filing", title, new { from = caseFile.Id }).LinkTo($"/cases/{other.Id}");
 
     /// <summary>The side tracks of the case, in the order in which they began.</summary>
-    public Task<IReadOnlyList<SideTrack>> Tracks() => services.Tracks.Of(file, Cancellation);
+    public Task<IReadOnlyList<SideTrack>> Tracks() => services.Tracks.Of(caseFile, Cancellation);
 
     /// <summary>Why a side track stands in the way of deciding on this penalty, or on none.</summary>
     public async Task<Refusal?> HeldBack(Penalty? penalty) =>
@@ -175,25 +175,25 @@ internal sealed class CaseWork(CaseServices services, Case file, Work work, Side
     /// <summary>Tells the side track whose paper it is that it was received on a Beijing day.</summary>
     public Task<Refusal?> Served(Paper paper, DateOnly on) => services.Tracks.Served(this, paper, on);
 
-    private ClockOwner Owner => new(Act.ObjectType, Act.ObjectId, file.Division);
+    private ClockOwner Owner => new(Audit.ObjectType, Audit.ObjectId, caseFile.Division);
 
     /// <summary>The party's time to be heard is over.</summary>
     public async Task EndWindow(string result)
     {
         foreach (var key in new[] { "statement", "hearing_request" })
-            await Clocks.End(file.Id, key, Today, result, Cancellation);
+            await Clocks.End(caseFile.Id, key, Today, result, Cancellation);
     }
 
     /// <summary>Enters the caller in a role, unless separation of duties says no.</summary>
-    public Refusal? Enter(CaseRoleKind role) => Enter(Caller.PersonId, Caller.Name, role, Caller.PostTitle);
+    public Refusal? AssignRole(CaseRoleKind role) => AssignRole(Caller.PersonId, Caller.Name, role, Caller.PostTitle);
 
     /// <summary>Enters a person in a role, unless separation of duties says no.</summary>
-    public Refusal? Enter(string personId, string name, CaseRoleKind role, string post)
+    public Refusal? AssignRole(string personId, string name, CaseRoleKind role, string post)
     {
-        if (CaseSeparation.Check(file.Roles, personId, role) is { } why)
+        if (CaseSeparation.Check(caseFile.Roles, personId, role) is { } why)
             return why;
-        if (!file.Roles.Any(r => r.PersonId == personId && r.Role == role))
-            file.Roles = [.. file.Roles, new CaseRole(personId, name, role, null, post, Today)];
+        if (!caseFile.Roles.Any(r => r.PersonId == personId && r.Role == role))
+            caseFile.Roles = [.. caseFile.Roles, new CaseRole(personId, name, role, null, post, Today)];
         return null;
     }
 
@@ -203,8 +203,8 @@ internal sealed class CaseWork(CaseServices services, Case file, Work work, Side
     /// <summary>Why an officer of the case may not enforce in its division today, or null.</summary>
     public async Task<Refusal?> UnfitOfficer()
     {
-        foreach (var officer in file.Investigators)
-            if (await services.Uncertified(officer.PersonId, file.Division, Cancellation) is { } why)
+        foreach (var officer in caseFile.Investigators)
+            if (await services.Uncertified(officer.PersonId, caseFile.Division, Cancellation) is { } why)
                 return why with { Message = why.Message.Replace("请另选人员", "请局领导“更换承办人”", StringComparison.Ordinal) };
         return null;
     }

@@ -43,14 +43,14 @@ internal class CorrectPaper(CaseServices services) : PaperAction<CorrectPaper.Re
 
     protected sealed override async Task<Refusal?> Execute(CaseWork work, Paper paper, Request request)
     {
-        var file = work.Case;
+        var caseFile = work.Case;
         var (wrong, right) = (request.Wrong.Trim(), request.Right.Trim());
         // What the party was to get is corrected towards the party; an inner paper is corrected in the file.
         var correction = await work.Issue(
             paper.ForParty ? "COR" : "COR-IN",
             _ =>
                 CorrectionPaper.Blocks(
-                    paper.ForParty ? file.Party.Name : $"{file.Title}案卷",
+                    paper.ForParty ? caseFile.Party.Name : $"{caseFile.Title}案卷",
                     paper.Title,
                     paper.Number,
                     paper.PrintedOn,
@@ -59,12 +59,12 @@ internal class CorrectPaper(CaseServices services) : PaperAction<CorrectPaper.Re
                     right,
                     request.Reason.Trim(),
                     work.Caller.Name,
-                    file.Agency.Name,
+                    caseFile.Agency.Name,
                     work.Today
                 ),
             paper.Id
         );
-        work.Say($"补正《{paper.Title}》{paper.Number}（{correction.Number}）");
+        work.AddHistory($"补正《{paper.Title}》{paper.Number}（{correction.Number}）");
         return null;
     }
 

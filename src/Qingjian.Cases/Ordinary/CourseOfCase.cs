@@ -7,12 +7,12 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed class CourseOfCase(MattersDb db) : ICaseCourse
 {
     public async Task<CaseCourse?> Of(string caseId, CancellationToken ct) =>
-        await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseId, ct) is { } file
+        await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseId, ct) is { } caseFile
             ? new(
-                file.Id,
-                file.State.InChinese(),
-                file.FiledOn,
-                file.Rectification is { ServedOn: { } served } order
+                caseFile.Id,
+                caseFile.State.InChinese(),
+                caseFile.FiledOn,
+                caseFile.Rectification is { ServedOn: { } served } order
                     ? new(
                         order.PaperId,
                         order.Content,
@@ -22,7 +22,7 @@ internal sealed class CourseOfCase(MattersDb db) : ICaseCourse
                         order.Finding is { } found ? found == ReinspectionFinding.Corrected : null
                     )
                     : null,
-                file.PublishedOn is null ? null : file.Decision?.Number
+                caseFile.PublishedOn is null ? null : caseFile.Decision?.Number
             )
             : null;
 

@@ -12,9 +12,9 @@ internal static class EventDay
     /// <summary>Ends a term of the case or side track on the day on which the work was done, which is not before the term began.</summary>
     public static async Task<Refusal?> DoneOn(this CaseWork work, string key, string result, DateOnly on)
     {
-        if (TooEarly(on, (await work.Clocks.Running(work.Act.ObjectId, key, work.Cancellation))?.StartOn, "期限的起算日") is { } why)
+        if (TooEarly(on, (await work.Clocks.Running(work.Audit.ObjectId, key, work.Cancellation))?.StartOn, "期限的起算日") is { } why)
             return why;
-        await work.End(key, result, on);
+        await work.EndClock(key, result, on);
         return null;
     }
 }

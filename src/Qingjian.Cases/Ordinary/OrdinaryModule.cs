@@ -115,6 +115,6 @@ internal static class OrdinaryModule
         ReadPlainPage.Map(app.MapGroup("/api/papers").WithTags("papers"), mine);
         mine.MapWorkflow(stateMachine, Permission.StateDefence, Done);
 
-        static Task<CaseDone> Done(Case file, Work work) => Task.FromResult(CaseDone.Of(file, work));
+        static Task<CaseDone> Done(Case caseFile, UnitOfWork work) => Task.FromResult(CaseDone.Of(caseFile, work));
     }
 }

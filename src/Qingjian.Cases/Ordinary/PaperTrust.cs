@@ -22,11 +22,11 @@ internal sealed class PaperTrust(Rulebook book, CaseLaw law, IRuleConfirmations 
         ];
 
     /// <summary>The rules under this case that nobody has confirmed.</summary>
-    public async Task<IReadOnlyList<UnconfirmedRule>> Missing(Case file, CancellationToken ct)
+    public async Task<IReadOnlyList<UnconfirmedRule>> Missing(Case caseFile, CancellationToken ct)
     {
-        var digests = file.Violations().SelectMany(OwnRules).ToHashSet(StringComparer.Ordinal);
+        var digests = caseFile.Violations().SelectMany(OwnRules).ToHashSet(StringComparer.Ordinal);
         // A case that came from a supervision order rests on the rules of its verdicts: limits, validity.
-        if (file.OrderId is { Length: > 0 } order && await orders.Find(order, ct) is { } found)
+        if (caseFile.OrderId is { Length: > 0 } order && await orders.Find(order, ct) is { } found)
             digests.UnionWith(found.RuleDigests);
         return await confirmations.Missing(digests, ct);
     }

@@ -99,9 +99,9 @@ internal static class PartRoutes
         );
 
     private static async Task<Paper?> Find(MattersDb db, string id, string paper, CancellationToken ct) =>
-        await db.Set<Case>().SingleOrDefaultAsync(c => c.Id == id, ct) is { } file
+        await db.Set<Case>().SingleOrDefaultAsync(c => c.Id == id, ct) is { } caseFile
         && await db.Set<Paper>().SingleOrDefaultAsync(p => p.Id == paper, ct) is { } found
-        && file.Owners().Contains(found.OwnerId)
+        && caseFile.Owners().Contains(found.OwnerId)
             ? found
             : null;
 

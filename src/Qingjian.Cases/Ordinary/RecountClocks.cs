@@ -33,9 +33,9 @@ internal sealed class RecountClocks(MattersDb db, SideTracks tracks) : IRunningD
         var ids = moved.Select(each => each.Clock.OwnerId).Distinct().ToList();
         var owners = await db.Set<Case>().IgnoreQueryFilters().Where(c => ids.Contains(c.Id)).ToDictionaryAsync(c => c.Id, ct);
         var ofOwner = clocks.ToLookup(clock => clock.OwnerId);
-        foreach (var file in owners.Values)
-            file.Watch([.. ofOwner[file.Id]]);
-        var names = owners.Values.ToDictionary(file => file.Id, file => file.Number.Length > 0 ? file.Number : file.Title);
+        foreach (var caseFile in owners.Values)
+            caseFile.Watch([.. ofOwner[caseFile.Id]]);
+        var names = owners.Values.ToDictionary(caseFile => caseFile.Id, caseFile => caseFile.Number.Length > 0 ? caseFile.Number : caseFile.Title);
         foreach (
             var name in moved.Where(each => each.Clock.OwnerType != "case").Select(each => new TrackName(each.Clock.OwnerType, each.Clock.OwnerId)).Distinct()
         )
@@ -48,7 +48,7 @@ internal sealed class RecountClocks(MattersDb db, SideTracks tracks) : IRunningD
 
         MovedDeadline Tell(DeadlineInstance clock, string was)
         {
-            db.Note(new Act($"{clock.OwnerType}.recount", clock.OwnerType, clock.OwnerId, $"{because}，“{clock.Name}”的期限由{was}重算为{clock.Shown}"));
+            db.Note(new AuditRecord($"{clock.OwnerType}.recount", clock.OwnerType, clock.OwnerId, $"{because}，“{clock.Name}”的期限由{was}重算为{clock.Shown}"));
 
             return new(clock.OwnerType, clock.OwnerId, names.GetValueOrDefault(clock.OwnerId, ""), clock.Name, was, clock.Shown);
         }

@@ -9,13 +9,13 @@ internal sealed class RewriteCaseDeadlines(MattersDb db, Workflow<Case> workflow
     {
         var finished = await workflow.RecountDue(
             "待办的期限",
-            file => file.HeardUntil != null && file.Decision == null,
-            file => file.DueOn is { } day ? BeijingTime.EndOf(day) : null,
-            file => file.Watch([.. db.Set<DeadlineInstance>().AsNoTracking().Where(clock => clock.OwnerId == file.Id && clock.DoneOn == null)]),
+            caseFile => caseFile.HeardUntil != null && caseFile.Decision == null,
+            caseFile => caseFile.DueOn is { } day ? BeijingTime.EndOf(day) : null,
+            caseFile => caseFile.Watch([.. db.Set<DeadlineInstance>().AsNoTracking().Where(clock => clock.OwnerId == caseFile.Id && clock.DoneOn == null)]),
             caveat: null,
             ct
         );
-        await OutdatedInboxEntries.Rewrite<Case>(db, file => file.State != CaseState.Closed, ct);
+        await OutdatedInboxEntries.Rewrite<Case>(db, caseFile => caseFile.State != CaseState.Closed, ct);
         return finished;
     }
 }

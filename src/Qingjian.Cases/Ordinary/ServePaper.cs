@@ -103,23 +103,23 @@ internal class ServePaper(CaseServices services, Rulebook book, FileStore files)
 
     protected override async Task<Refusal?> Execute(CaseWork work, Paper paper, Request request)
     {
-        var file = work.Case;
+        var caseFile = work.Case;
         if (!(request.ByPortal ? await PortalService.Deliver(work, paper) : await Entered(work, paper, request)).Try(out var service, out var why))
             return why;
         var received = service.ReceivedOn;
         await work.TellStamping(paper);
-        paper.Service = service with { ProofPaperId = (await work.Issue("DOC36", _ => ServiceProof.Blocks(file, paper, service))).Id };
-        file.ToldParty = true;
-        work.Say($"送达《{paper.Title}》{paper.Number}，{ServiceProof.WordOf(request.Method)}，收到日期 {BeijingTime.InChinese(received)}");
+        paper.Service = service with { ProofPaperId = (await work.Issue("DOC36", _ => ServiceProof.Blocks(caseFile, paper, service))).Id };
+        caseFile.ToldParty = true;
+        work.AddHistory($"送达《{paper.Title}》{paper.Number}，{ServiceProof.WordOf(request.Method)}，收到日期 {BeijingTime.InChinese(received)}");
         var refused = await Announcement.End(work, paper, received, "已送达")
-            ?? (paper.OwnerId == file.Id ? await Follow(work, paper, received) : await work.Served(paper, received));
+            ?? (paper.OwnerId == caseFile.Id ? await Follow(work, paper, received) : await work.Served(paper, received));
         var started = work.Db.ChangeTracker.Entries<DeadlineInstance>().Where(each => each.State == EntityState.Added).Select(each => each.Entity);
-        if (refused is null && PlainWords.Of(file, paper, [.. started]) is { } page)
+        if (refused is null && PlainWords.Of(caseFile, paper, [.. started]) is { } page)
             work.Db.Add(
                 new PlainPage
                 {
                     Id = paper.Id,
-                    Division = file.Division,
+                    Division = caseFile.Division,
                     Content = page.ToJson(),
                 }
             );
@@ -134,7 +134,7 @@ internal class ServePaper(CaseServices services, Rulebook book, FileStore files)
         {
             if (await files.Find([proof], work.Cancellation) is not [var stored])
                 return Refusal.OfField("no-file", "proofFileId", "没有找到上传的送达凭证，请重新上传。");
-            work.Act.TakeIn(stored.Id, stored.Sha256, stored.Size);
+            work.Audit.AttachFile(stored.Id, stored.Sha256, stored.Size);
         }
         var received = Received(request);
 
@@ -167,21 +167,21 @@ internal class ServePaper(CaseServices services, Rulebook book, FileStore files)
     /// <summary>What the receipt starts.</summary>
     protected virtual async Task<Refusal?> Follow(CaseWork work, Paper paper, DateOnly received)
     {
-        var file = work.Case;
+        var caseFile = work.Case;
         switch (paper.Code)
         {
             case "DOC08":
-                if (await work.Db.Set<CaseEvidence>().SingleOrDefaultAsync(e => e.CaseId == file.Id && e.NoticePaperId == paper.Id, work.Cancellation) is { } report)
+                if (await work.Db.Set<CaseEvidence>().SingleOrDefaultAsync(e => e.CaseId == caseFile.Id && e.NoticePaperId == paper.Id, work.Cancellation) is { } report)
                     report.ResultToldOn = received;
                 break;
-            case "DOC15" when file.Rectification?.PaperId == paper.Id:
-                file.Rectification = file.Rectification with { ServedOn = received };
-                await work.End("daily_order_after_report", "已送达", received);
-                await work.Start("daily_reinspection", received, paper);
+            case "DOC15" when caseFile.Rectification?.PaperId == paper.Id:
+                caseFile.Rectification = caseFile.Rectification with { ServedOn = received };
+                await work.EndClock("daily_order_after_report", "已送达", received);
+                await work.StartClock("daily_reinspection", received, paper);
                 break;
             case "DOC39":
-                file.Execution = file.Execution! with { DemandedOn = received };
-                await work.Start("demand", received, paper);
+                caseFile.Execution = caseFile.Execution! with { DemandedOn = received };
+                await work.StartClock("demand", received, paper);
                 break;
         }
         return null;

@@ -16,11 +16,11 @@ internal sealed class AgencyWork(MattersDb db, IOfficers officers)
     {
         var (word, since, until) = (round.Keyword, BeijingTime.StartOf(round.PeriodFrom), BeijingTime.EndOf(round.PeriodTo));
         var decided = db.Set<CaseTally>().Where(tally => tally.DecidedOn >= round.PeriodFrom && tally.DecidedOn <= round.PeriodTo);
-        var cases = Cases(round).Where(file => decided.Any(tally => tally.Id == file.Id && (file.ImportedOn == null || tally.DecidedOn > file.ImportedOn)));
+        var cases = Cases(round).Where(caseFile => decided.Any(tally => tally.Id == caseFile.Id && (caseFile.ImportedOn == null || tally.DecidedOn > caseFile.ImportedOn)));
         var records = Records(round).Where(record => record.StartedAt >= since && record.StartedAt <= until);
         if (word is not null)
         {
-            cases = cases.Where(file => file.Title.Contains(word) || file.CauseName.Contains(word));
+            cases = cases.Where(caseFile => caseFile.Title.Contains(word) || caseFile.CauseName.Contains(word));
             var tasks = db.Tasks.Saying(new ListQuery(word), task => task.Title, task => task.Facts);
             records = records.Where(record => tasks.Any(task => task.Id == record.TaskId));
         }
@@ -59,9 +59,9 @@ internal sealed class AgencyWork(MattersDb db, IOfficers officers)
     public async Task<(OversightSampleKind Kind, string Id)?> Named(OversightRound round, string typed, CancellationToken ct)
     {
         var pattern = Platform.Edge.Listing.Pattern(UserInput.Narrow(typed).Replace(" ", "", StringComparison.Ordinal));
-        foreach (var file in await Cases(round).Where(each => EF.Functions.Like(each.Number, pattern, "\\")).ToListAsync(ct))
-            if (await IsOf(round, Handlers(file.Roles), ct))
-                return (OversightSampleKind.Case, file.Id);
+        foreach (var caseFile in await Cases(round).Where(each => EF.Functions.Like(each.Number, pattern, "\\")).ToListAsync(ct))
+            if (await IsOf(round, Handlers(caseFile.Roles), ct))
+                return (OversightSampleKind.Case, caseFile.Id);
         foreach (var record in await Records(round).Where(each => EF.Functions.Like(each.Number, pattern, "\\")).ToListAsync(ct))
             if (await IsOf(round, [record.LeadPersonId, record.SecondPersonId], ct))
                 return (OversightSampleKind.Inspection, record.Id);
@@ -99,8 +99,8 @@ internal sealed class AgencyWork(MattersDb db, IOfficers officers)
 
     private async Task<(string, string, List<string>, IEnumerable<string>)> OfCase(string id, CancellationToken ct)
     {
-        var file = await db.Set<Case>().IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == id, ct);
-        return (file.Number, file.Title, file.Owners(), file.Roles.Select(role => role.PersonId));
+        var caseFile = await db.Set<Case>().IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == id, ct);
+        return (caseFile.Number, caseFile.Title, caseFile.Owners(), caseFile.Roles.Select(role => role.PersonId));
     }
 
     private async Task<(string, string, List<string>, IEnumerable<string>)> OfRecord(string id, CancellationToken ct)
@@ -112,7 +112,7 @@ internal sealed class AgencyWork(MattersDb db, IOfficers officers)
     private IQueryable<Case> Cases(OversightRound round)
     {
         var area = DivisionScope.Prefix(round.Division);
-        return db.Set<Case>().AsNoTracking().Where(file => file.Division.StartsWith(area) && !db.CaseSeals.Any(seal => seal.ObjectId == file.Id));
+        return db.Set<Case>().AsNoTracking().Where(caseFile => caseFile.Division.StartsWith(area) && !db.CaseSeals.Any(seal => seal.ObjectId == caseFile.Id));
     }
 
     private IQueryable<Inspection> Records(OversightRound round)

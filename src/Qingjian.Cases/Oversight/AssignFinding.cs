@@ -10,9 +10,9 @@ internal sealed class AssignFinding(IPersonnel personnel) : EntityAction<Oversig
         [FormField("计划完成日期", Hint = "不晚于整改期限")] DateOnly DueOn
     ) : IRequest;
 
-    public override Task<Refusal?> Guard(OversightFinding entity, Work work) => Task.FromResult(entity.NotInspected(work.Caller));
+    public override Task<Refusal?> Guard(OversightFinding entity, UnitOfWork work) => Task.FromResult(entity.NotInspected(work.Caller));
 
-    public override async Task<Refusal?> Execute(OversightFinding entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(OversightFinding entity, Request request, UnitOfWork work)
     {
         if (await personnel.Find(request.OwnerId, work.Cancellation) is not { Left: false } owner || !entity.Units.Contains(owner.OrganisationId))
             return Refusal.OfField("oversight-owner", "ownerId", "责任人须是本单位的在岗人员，请重新选择。");
@@ -22,7 +22,7 @@ internal sealed class AssignFinding(IPersonnel personnel) : EntityAction<Oversig
         if (last >= work.Today)
             entity.DueOn(request.DueOn);
         (entity.OwnerId, entity.OwnerName, entity.Measures, entity.ActedAt) = (owner.Id, owner.Name, UserInput.Text(request.Measures), work.Now);
-        work.Say($"明确责任人{owner.Name}，{(last >= work.Today ? $"计划{BeijingTime.InChinese(request.DueOn)}完成" : "已过整改期限")}").Because(entity.Measures);
+        work.AddHistory($"明确责任人{owner.Name}，{(last >= work.Today ? $"计划{BeijingTime.InChinese(request.DueOn)}完成" : "已过整改期限")}").WithReason(entity.Measures);
         return null;
     }
 }

@@ -3,13 +3,13 @@ namespace Qingjian.Cases.Oversight;
 /// <summary>An act on an oversight by the side that inspects.</summary>
 internal abstract class ByInspector<TRequest> : EntityAction<OversightRound, TRequest>
 {
-    public override Task<Refusal?> Guard(OversightRound entity, Work work) => Task.FromResult(entity.NotInspecting(work.Caller));
+    public override Task<Refusal?> Guard(OversightRound entity, UnitOfWork work) => Task.FromResult(entity.NotInspecting(work.Caller));
 
-    public sealed override Task<Refusal?> Execute(OversightRound entity, TRequest request, Work work)
+    public sealed override Task<Refusal?> Execute(OversightRound entity, TRequest request, UnitOfWork work)
     {
         entity.ActedAt = work.Now;
         return Change(entity, request, work);
     }
 
-    protected abstract Task<Refusal?> Change(OversightRound round, TRequest request, Work work);
+    protected abstract Task<Refusal?> Change(OversightRound round, TRequest request, UnitOfWork work);
 }

@@ -9,7 +9,7 @@ internal sealed class ConcludeOversight(MattersDb db) : ByInspector<ConcludeOver
         [FormField("整改期限", Optional = true)] DateOnly? MendBy = null
     ) : IRequest;
 
-    public override async Task<Refusal?> Guard(OversightRound entity, Work work)
+    public override async Task<Refusal?> Guard(OversightRound entity, UnitOfWork work)
     {
         if (await base.Guard(entity, work) is { } refused)
             return refused;
@@ -17,7 +17,7 @@ internal sealed class ConcludeOversight(MattersDb db) : ByInspector<ConcludeOver
         return left > 0 ? Refusal.Of("oversight-unexamined", $"还有{left}件没有查毕。组内的人都参与过办理的，请增加成员。") : null;
     }
 
-    protected override Task<Refusal?> Change(OversightRound round, Request request, Work work)
+    protected override Task<Refusal?> Change(OversightRound round, Request request, UnitOfWork work)
     {
         (round.Opinion, round.MendBy) = (UserInput.Text(request.Opinion), round.Unmended > 0 ? request.MendBy : null);
         return Task.FromResult(round.Unmended > 0 ? UnfitDay(request.MendBy, work.Today) : null);

@@ -9,7 +9,7 @@ internal sealed class DrawSamples(MattersDb db, AgencyWork agencyWork, SecretBox
 {
     internal sealed record Request(long Version, [FormField("公开随机数", Hint = "照公告录入，各数之间空一格；抽取后不能更改")] string Value) : IRequest;
 
-    public override async Task<Refusal?> Guard(OversightRound entity, Work work) =>
+    public override async Task<Refusal?> Guard(OversightRound entity, UnitOfWork work) =>
         await base.Guard(entity, work)
         ?? (
             entity.Draw is { } draw && work.Today < draw.ValueOn
@@ -17,14 +17,14 @@ internal sealed class DrawSamples(MattersDb db, AgencyWork agencyWork, SecretBox
                 : null
         );
 
-    protected override async Task<Refusal?> Change(OversightRound round, Request request, Work work)
+    protected override async Task<Refusal?> Change(OversightRound round, Request request, UnitOfWork work)
     {
         var value = EnterValue.Plain(request.Value);
         round.Draw = round.Draw! with { Value = value };
         var pool = await db.Set<ReviewPool>().AsNoTracking().SingleAsync(each => each.Id == round.Id, work.Cancellation);
         foreach (var (place, pick) in pool.Draw(value, secrets).Index())
             await agencyWork.Take(round, Enum.Parse<OversightSampleKind>(pick.Class, ignoreCase: true), pick.Id, place, drawn: true, work.Cancellation);
-        work.Say($"以{round.Draw.ValueName}（{value}）抽取{round.Draw.Picked}件");
+        work.AddHistory($"以{round.Draw.ValueName}（{value}）抽取{round.Draw.Picked}件");
         return null;
     }
 }

@@ -6,22 +6,22 @@ internal sealed class ExamineSample(MattersDb db) : ByInspector<ExamineSample.Re
     internal sealed record Request(long Version, string SampleId, [FormField("查阅情况", Optional = true, MaxLength = 500)] string? Note = null) : IRequest;
 
     /// <summary>A file of this oversight in which the caller had no hand.</summary>
-    public static async Task<Outcome<OversightSample>> Open(MattersDb db, OversightRound round, string id, Work work)
+    public static async Task<Outcome<OversightSample>> Open(MattersDb db, OversightRound round, string id, UnitOfWork work)
     {
         if (await db.Set<OversightSample>().SingleOrDefaultAsync(each => each.Id == id && each.RoundId == round.Id, work.Cancellation) is not { } sample)
             return Refusal.Of("oversight-sample-unknown", "这次稽查没有这一件，请刷新页面。");
         return work.Caller.IsAmong(sample.Involved) ? OversightSides.OwnWork : sample;
     }
 
-    public override Task<Refusal?> Guard(OversightRound entity, Work work) => Task.FromResult(entity.NotMember(work.Caller));
+    public override Task<Refusal?> Guard(OversightRound entity, UnitOfWork work) => Task.FromResult(entity.NotMember(work.Caller));
 
-    protected override async Task<Refusal?> Change(OversightRound round, Request request, Work work)
+    protected override async Task<Refusal?> Change(OversightRound round, Request request, UnitOfWork work)
     {
         if (!(await Open(db, round, request.SampleId, work)).Try(out var sample, out var why))
             return why;
         (sample.ExaminedBy, sample.Note) = (work.Caller.Name, UserInput.Text(request.Note));
         // Not its number: the case may be sealed later.
-        work.Say($"查毕第{sample.Place + 1}件");
+        work.AddHistory($"查毕第{sample.Place + 1}件");
         return null;
     }
 }

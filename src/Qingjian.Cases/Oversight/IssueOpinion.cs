@@ -8,11 +8,11 @@ internal sealed class IssueOpinion(MattersDb db, IAgencies agencies, IOfficers o
 {
     public const string Notice = "oversight.issued";
 
-    public override async Task<Refusal?> Guard(OversightRound entity, Work work) =>
+    public override async Task<Refusal?> Guard(OversightRound entity, UnitOfWork work) =>
         await base.Guard(entity, work)
         ?? (entity.Unmended > 0 && entity.MendBy <= work.Today ? Refusal.Of("oversight-mend-by", "拟定的整改期限已到，请退回稽查组重新确定。") : null);
 
-    protected override async Task<Refusal?> Change(OversightRound round, EmptyRequest request, Work work)
+    protected override async Task<Refusal?> Change(OversightRound round, EmptyRequest request, UnitOfWork work)
     {
         if (await db.Noted(round).AnyAsync(finding => db.Set<CaseSeal>().Any(seal => seal.ObjectId == finding.ObjectId), work.Cancellation))
             return Refusal.Of("oversight-sealed", "有问题涉及已设为保密的案件，不能写入意见书。请在解除保密后签发，或者退回稽查组作废这次稽查。");
@@ -24,7 +24,7 @@ internal sealed class IssueOpinion(MattersDb db, IAgencies agencies, IOfficers o
         var bureau = await agencies.For(round.ByDivision, work.Cancellation);
         await work.Issue("OVERSIGHT-OPINION", head => OversightOpinion.Blocks(head, addressee, round, examined, findings), bureau);
         foreach (var finding in findings)
-            if (await work.Along<OversightFinding, HandOverFinding, DateOnly>(finding, round.MendBy!.Value) is { } refused)
+            if (await work.RunAction<OversightFinding, HandOverFinding, DateOnly>(finding, round.MendBy!.Value) is { } refused)
                 return refused;
         if (findings.Count == 0)
             round.State = OversightState.Closed;
@@ -36,7 +36,7 @@ internal sealed class IssueOpinion(MattersDb db, IAgencies agencies, IOfficers o
 /// <summary>A finding goes to the agency with the opinion.</summary>
 internal sealed class HandOverFinding : EntityAction<OversightFinding, DateOnly>
 {
-    public override Task<Refusal?> Execute(OversightFinding entity, DateOnly request, Work work)
+    public override Task<Refusal?> Execute(OversightFinding entity, DateOnly request, UnitOfWork work)
     {
         (entity.MendBy, entity.ActedAt) = (request, work.Now);
         entity.DueOn(request);

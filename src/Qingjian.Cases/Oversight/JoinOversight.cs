@@ -19,11 +19,11 @@ internal sealed class JoinOversight(IPersonnel personnel) : ByInspector<JoinOver
         return null;
     }
 
-    protected override async Task<Refusal?> Change(OversightRound round, Request request, Work work)
+    protected override async Task<Refusal?> Change(OversightRound round, Request request, UnitOfWork work)
     {
         if (await Add(round, request.MemberId, work.Cancellation) is { } refused)
             return refused;
-        work.Say($"增加成员{round.Team[^1].Name}");
+        work.AddHistory($"增加成员{round.Team[^1].Name}");
         return null;
     }
 }

@@ -5,7 +5,7 @@ internal sealed class NameSample(MattersDb db, AgencyWork agencyWork) : ByInspec
 {
     internal sealed record Request(long Version, [FormField("立案文号或者检查笔录编号", MaxLength = 60, Hint = "须是被稽查单位的人员办理的")] string Number) : IRequest;
 
-    protected override async Task<Refusal?> Change(OversightRound round, Request request, Work work)
+    protected override async Task<Refusal?> Change(OversightRound round, Request request, UnitOfWork work)
     {
         if (await agencyWork.Named(round, request.Number, work.Cancellation) is not var (kind, id))
             return Refusal.OfField("oversight-sample-unknown", "number", $"{round.OrganisationName}没有这个编号的案件或者已封存的笔录，请核对编号。");
@@ -17,7 +17,7 @@ internal sealed class NameSample(MattersDb db, AgencyWork agencyWork) : ByInspec
         if (taken.Contains(id))
             return Refusal.OfField("oversight-sample-twice", "number", "这一件已经在稽查范围里。");
         var sample = await agencyWork.Take(round, kind, id, taken.Count, drawn: false, work.Cancellation);
-        work.Say($"指定第{sample.Place + 1}件：{kind.InChinese()}");
+        work.AddHistory($"指定第{sample.Place + 1}件：{kind.InChinese()}");
         return null;
     }
 }

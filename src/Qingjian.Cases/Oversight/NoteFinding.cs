@@ -12,9 +12,9 @@ internal sealed class NoteFinding(MattersDb db) : ByInspector<NoteFinding.Reques
         string? SampleId = null
     ) : IRequest;
 
-    public override Task<Refusal?> Guard(OversightRound entity, Work work) => Task.FromResult(entity.NotMember(work.Caller));
+    public override Task<Refusal?> Guard(OversightRound entity, UnitOfWork work) => Task.FromResult(entity.NotMember(work.Caller));
 
-    protected override async Task<Refusal?> Change(OversightRound round, Request request, Work work)
+    protected override async Task<Refusal?> Change(OversightRound round, Request request, UnitOfWork work)
     {
         OversightSample? sample = null;
         if (request.SampleId is { } id && !(await ExamineSample.Open(db, round, id, work)).Try(out sample, out var why))
@@ -44,7 +44,7 @@ internal sealed class NoteFinding(MattersDb db) : ByInspector<NoteFinding.Reques
             FoundAt = work.Now,
             ActedAt = work.Now,
         };
-        work.Begins(finding, "note", "记录问题").Say($"记录问题{finding.Place}：{finding.Sort.InChinese()}").At($"/oversight-findings/{finding.Id}");
+        work.Create(finding, "note", "记录问题").AddHistory($"记录问题{finding.Place}：{finding.Sort.InChinese()}").LinkTo($"/oversight-findings/{finding.Id}");
         return null;
     }
 }

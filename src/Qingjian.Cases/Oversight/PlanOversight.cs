@@ -75,9 +75,9 @@ internal static class PlanOversight
         round.Number = $"稽查〔{today.Year}〕{await db.NextNumber("oversight", caller.DivisionCode, today.Year, ct)}号";
         var work = workflow.BeginCreate(round, "plan", $"制定计划：{round.Kind.InChinese()}", ct);
         if (round.Draw is { } draw)
-            work.Say($"{work.Act.Title}，封存名单：{draw.Cases + draw.Inspections}件中抽取{draw.Picked}件")
-                .Fixed(draw.PoolDigest)
-                .Keep(new { draw.SecretDigest });
+            work.AddHistory($"{work.Audit.Title}，封存名单：{draw.Cases + draw.Inspections}件中抽取{draw.Picked}件")
+                .AttachDigest(draw.PoolDigest)
+                .AddEvidenceDetail(new { draw.SecretDigest });
         await workflow.Commit(round, work);
         return TypedResults.Ok(new Planned(round.Id));
     }

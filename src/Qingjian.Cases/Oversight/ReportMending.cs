@@ -9,23 +9,23 @@ internal sealed class ReportMending(FileStore store) : EntityAction<OversightFin
         [FormField("证明材料", Optional = true)] IReadOnlyList<string>? Files = null
     ) : IRequest;
 
-    public override Task<Refusal?> Guard(OversightFinding entity, Work work) =>
+    public override Task<Refusal?> Guard(OversightFinding entity, UnitOfWork work) =>
         Task.FromResult(
             work.Caller.Is(entity.OwnerId) || (entity.IsOfAgency(work.Caller) && work.Caller.May(Permission.DispatchTasks))
                 ? null
                 : Refusal.OfCaller("oversight-not-owner", "整改情况由责任人或者被稽查单位的负责人报告。")
         );
 
-    public override async Task<Refusal?> Execute(OversightFinding entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(OversightFinding entity, Request request, UnitOfWork work)
     {
         List<string> files = [.. (request.Files ?? []).Distinct()];
         var proofs = await store.Find(files, work.Cancellation);
         if (proofs.Count < files.Count)
             return Refusal.OfField("oversight-file-unknown", "files", "有文件没有找到，请重新上传。");
         foreach (var proof in proofs)
-            work.Act.Enter("evidence.add", proof.Sha256, proof.Size);
+            work.Audit.AddEvidence("evidence.add", proof.Sha256, proof.Size);
         (entity.Report, entity.Files, entity.ActedAt) = (UserInput.Text(request.Report), [.. entity.Files.Union(files)], work.Now);
-        work.Say(work.Today > entity.MendBy ? "逾期报告整改" : "报告整改").Because(entity.Report);
+        work.AddHistory(work.Today > entity.MendBy ? "逾期报告整改" : "报告整改").WithReason(entity.Report);
         return null;
     }
 }

@@ -18,7 +18,7 @@ internal sealed class RemindOfFinding : EntityAction<OversightFinding, EmptyRequ
 {
     public const string Notice = "oversight.late";
 
-    public override Task<Refusal?> Execute(OversightFinding entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(OversightFinding entity, EmptyRequest request, UnitOfWork work)
     {
         entity.Reminded = true;
         work.Tell(new OutsideNotice(Notice, "yellow", entity.Number, entity.Division, null, ["county", "city"]) { Path = $"/oversight-findings/{entity.Id}" });

@@ -52,7 +52,7 @@ internal sealed class BeginPaperCheck(MattersDb db, SecondReader reader, LiveSig
         if (why is null)
             check.Take(reading, reader.Check(text, reading, check.Division, db.Today));
         db.Add(check);
-        await db.Commit(new Act("paper-check.begin", PaperCheck.Type, check.Id, $"核查文书 {check.Number}".TrimEnd()), ct);
+        await db.Commit(new AuditRecord("paper-check.begin", PaperCheck.Type, check.Id, $"核查文书 {check.Number}".TrimEnd()), ct);
         live.Raise("paper-checks");
         return TypedResults.Ok(new Begun(check.Id, check.Unread));
     }

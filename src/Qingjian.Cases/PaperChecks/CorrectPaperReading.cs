@@ -22,7 +22,7 @@ internal static class CorrectPaperReading
     {
         if (await PaperCheck.Open(db).SingleOrDefaultAsync(each => each.Id == id, ct) is not { } check)
             return Problems.NotFound();
-        db.Expect(check, request.Version);
+        db.ExpectVersion(check, request.Version);
         if (check.Unread is { } unread)
             return Refusal.Of("paper-unread", unread).ToProblem();
         if (Fault(request.Reading, reader) is { } fault)
@@ -30,7 +30,7 @@ internal static class CorrectPaperReading
         var reading = Tidied(request.Reading, reader);
         check.Take(reading, reader.Check(check.Text, reading, check.Division, db.Today));
         check.CorrectedByName = db.Caller.Name;
-        await db.Commit(new Act("paper-check.correct", PaperCheck.Type, id, "更正文书核查读出的内容"), ct);
+        await db.Commit(new AuditRecord("paper-check.correct", PaperCheck.Type, id, "更正文书核查读出的内容"), ct);
         live.Raise("paper-checks");
         return TypedResults.Ok(ReadPaperCheck.Of(check));
     }

@@ -21,7 +21,7 @@ internal static class RemovePaperCheck
             return Refusal.OfCaller("paper-check-foreign", $"这是{foreign.UploaderName}上传的文书，请由本人或者负责案卷评查的人员删除。").ToProblem();
         db.RemoveRange(checks);
         var title = checks.Count == 1 ? $"删除文书核查 {first.Number}".TrimEnd() : $"删除一批文书核查，共{checks.Count}份";
-        await db.Commit(new Act("paper-check.remove", PaperCheck.Type, first.Id, title), ct);
+        await db.Commit(new AuditRecord("paper-check.remove", PaperCheck.Type, first.Id, title), ct);
         live.Raise("paper-checks");
         return TypedResults.NoContent();
     }

@@ -17,7 +17,7 @@ internal static class ReviewPaperFinding
     {
         if (await PaperCheck.Open(db).SingleOrDefaultAsync(each => each.Id == id, ct) is not { } check)
             return Problems.NotFound();
-        db.Expect(check, request.Version);
+        db.ExpectVersion(check, request.Version);
         if (FormFields.Validate(request, db.Today) is { } fault)
             return fault.ToProblem();
         if (request.Finding < 1 || check.Report?.Findings.ElementAtOrDefault(request.Finding - 1) is not { } finding)
@@ -32,7 +32,7 @@ internal static class ReviewPaperFinding
             false => "排除",
             null => "重新考虑",
         };
-        await db.Commit(new Act("paper-check.review", PaperCheck.Type, id, $"{verb}文书核查的问题：{finding.Title}"), ct);
+        await db.Commit(new AuditRecord("paper-check.review", PaperCheck.Type, id, $"{verb}文书核查的问题：{finding.Title}"), ct);
         live.Raise("paper-checks");
         return TypedResults.Ok(ReadPaperCheck.Of(check));
     }

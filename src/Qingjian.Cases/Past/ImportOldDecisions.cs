@@ -103,7 +103,7 @@ internal sealed class ImportOldDecisions(
                     else
                         Db.Remove(old);
                 if (rows.Count - refused.Count is > 0 and var made)
-                    await Db.Commit(new Act("past.adopt", "list", "old-decisions", $"把此前导入的历史处罚决定{made}件归入案件"), ct);
+                    await Db.Commit(new AuditRecord("past.adopt", "list", "old-decisions", $"把此前导入的历史处罚决定{made}件归入案件"), ct);
             }
             catch (DbUpdateException fault)
             {
@@ -111,7 +111,7 @@ internal sealed class ImportOldDecisions(
             }
             finally
             {
-                await Db.Forget();
+                await Db.DiscardChanges();
             }
             foreach (var (old, why) in refused)
                 await Leave(old, why, null, ct);
@@ -182,7 +182,7 @@ internal sealed class ImportOldDecisions(
         return new(number is null ? null : PastNumbers.KeyOf(number.Written), party, decided ?? default, async (id, _) =>
         {
             var at = BeijingTime.StartOf(decided!.Value);
-            var file = new Case
+            var caseFile = new Case
             {
                 Id = id,
                 Number = filing.Length > 0 ? filing : number!.Written,
@@ -223,8 +223,8 @@ internal sealed class ImportOldDecisions(
                 CreatedAt = at,
                 ActedAt = BeijingTime.StartOf(closed ?? decided.Value),
             };
-            Tally(file, []);
-            return (file, number.Written);
+            Tally(caseFile, []);
+            return (caseFile, number.Written);
         }) { Papers = [.. new[] { (Number, number?.Written ?? ""), (FilingNumber, filing) }.Where(paper => paper.Item2.Length > 0)] };
     }
 }

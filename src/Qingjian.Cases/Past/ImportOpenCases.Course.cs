@@ -238,34 +238,34 @@ internal sealed partial class ImportOpenCases
     // Only the clocks that run now are started, each on its real day.
     private async Task Resume(CaseWork work, Course course)
     {
-        var file = work.Case;
-        (file.State, file.Suspension, file.Report, file.Notice) = (course.State, course.Suspension, course.Report, course.Notice);
-        if (file.Notice is { } made)
-            file.Notice = made with { Discussed = discussion.Told(file, made.Penalty, work.Today) };
-        (file.Defence, file.Decision, file.Execution) = (course.Defence, course.Decision, course.Execution);
-        file.ToldParty |= (course.Notice?.ReceivedOn ?? course.Decision?.ReceivedOn) is not null;
+        var caseFile = work.Case;
+        (caseFile.State, caseFile.Suspension, caseFile.Report, caseFile.Notice) = (course.State, course.Suspension, course.Report, course.Notice);
+        if (caseFile.Notice is { } made)
+            caseFile.Notice = made with { Discussed = discussion.Told(caseFile, made.Penalty, work.Today) };
+        (caseFile.Defence, caseFile.Decision, caseFile.Execution) = (course.Defence, course.Decision, course.Execution);
+        caseFile.ToldParty |= (course.Notice?.ReceivedOn ?? course.Decision?.ReceivedOn) is not null;
         if (course.Decision is { ReceivedOn: { } served })
             await debts.Served(work, served, Elsewhere.Id, course.Decision.On);
         else if (course.Decision is { } decision)
             await Start("service", decision.On);
         else
         {
-            await work.Start("decision", file.FiledOn!.Value);
+            await work.StartClock("decision", caseFile.FiledOn!.Value);
             foreach (var day in course.Extensions)
-                await work.Clocks.Extend(file.Id, "decision", "历史导入", "理由见原案卷", day, work.Cancellation);
+                await work.Clocks.Extend(caseFile.Id, "decision", "历史导入", "理由见原案卷", day, work.Cancellation);
             if (course.Suspension is { } halted)
-                await work.Clocks.Pause(file.Id, "decision", halted.From, "suspension", "中止", work.Cancellation);
+                await work.Clocks.Pause(caseFile.Id, "decision", halted.From, "suspension", "中止", work.Cancellation);
             if (course.Notice is { ReceivedOn: { } told } notice)
                 foreach (var key in notice.HearingOffered ? new[] { "statement", "hearing_request" } : ["statement"])
                     await Start(key, told);
         }
-        var running = await work.Clocks.Running(file.Id, work.Cancellation);
+        var running = await work.Clocks.Running(caseFile.Id, work.Cancellation);
         // What was late before the import is shown as late, and is no news to send out.
         foreach (var clock in running.Where(clock => clock.DueOn < work.Today))
             clock.WarnedOn = work.Today;
-        file.Acted(work.Now, running);
-        Tally(file, [.. running.Where(clock => clock.Key == "decision")]);
+        caseFile.Acted(work.Now, running);
+        Tally(caseFile, [.. running.Where(clock => clock.Key == "decision")]);
 
-        Task Start(string key, DateOnly on) => work.Clocks.Start(file.ClockOwner(), key, on, Elsewhere.Id, null, work.Cancellation);
+        Task Start(string key, DateOnly on) => work.Clocks.Start(caseFile.ClockOwner(), key, on, Elsewhere.Id, null, work.Cancellation);
     }
 }

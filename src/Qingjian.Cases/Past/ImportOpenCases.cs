@@ -95,7 +95,7 @@ internal sealed partial class ImportOpenCases(
         (string Title, string Number)[] papers = [(FilingNumber, number), (NoticeNumber, course.Notice?.Number ?? ""), (Number, course.Decision?.Number ?? "")];
         return new(number.Length == 0 || filed is null ? null : PastNumbers.KeyOf(number, filed.Value), named, filed ?? default, async (id, _) =>
         {
-            var file = new Case
+            var caseFile = new Case
             {
                 Id = id,
                 Number = number,
@@ -121,39 +121,39 @@ internal sealed partial class ImportOpenCases(
                 FiledOn = filed,
                 CreatedAt = BeijingTime.StartOf(filed.Value),
             };
-            file.Name(law, Db.Today);
-            file.Retitle();
-            clues.AddNew(ClueOf(file), "bring-in", $"随在办案件{number}导入");
-            await Resume(new CaseWork(caseOffice, file, workflow.BeginChange(file, "bring-in", "", ct)), course);
-            return (file, number);
+            caseFile.Name(law, Db.Today);
+            caseFile.Retitle();
+            clues.AddNew(ClueOf(caseFile), "bring-in", $"随在办案件{number}导入");
+            await Resume(new CaseWork(caseOffice, caseFile, workflow.BeginChange(caseFile, "bring-in", "", ct)), course);
+            return (caseFile, number);
         }) { Papers = [.. papers.Where(paper => paper.Number.Length > 0)] };
     }
 
     // Further visits of a case hang on its clue. It says no more than the row does.
-    private static Clue ClueOf(Case file) =>
+    private static Clue ClueOf(Case caseFile) =>
         new()
         {
-            Id = file.ClueId,
-            Number = file.ClueNumber,
-            ThreadId = file.ThreadId,
+            Id = caseFile.ClueId,
+            Number = caseFile.ClueNumber,
+            ThreadId = caseFile.ThreadId,
             State = ClueState.Filed,
-            CaseId = file.Id,
-            SourceCode = file.SourceCode,
-            FoundAt = BeijingTime.StartOf(file.FoundOn),
-            RegisteredAt = BeijingTime.StartOf(file.FoundOn),
+            CaseId = caseFile.Id,
+            SourceCode = caseFile.SourceCode,
+            FoundAt = BeijingTime.StartOf(caseFile.FoundOn),
+            RegisteredAt = BeijingTime.StartOf(caseFile.FoundOn),
             RegisteredBy = "",
             RegisteredByName = "历史导入",
-            HandlerId = file.Agency.Id,
-            HandlerName = file.Agency.Name,
-            EnterpriseId = file.EnterpriseId,
-            Target = file.Party.Name,
-            Division = file.Division,
-            Place = file.Place,
+            HandlerId = caseFile.Agency.Id,
+            HandlerName = caseFile.Agency.Name,
+            EnterpriseId = caseFile.EnterpriseId,
+            Target = caseFile.Party.Name,
+            Division = caseFile.Division,
+            Place = caseFile.Place,
             Element = "other",
             // More people read clues than cases.
             Content = "导入在办案件时补建的线索，原线索见原案卷。",
-            FilingFrom = file.FoundOn,
-            FilingDone = file.FiledOn,
+            FilingFrom = caseFile.FoundOn,
+            FilingDone = caseFile.FiledOn,
         };
 
     private static Party PartyOf(Cells cells, PastParty named)

@@ -22,8 +22,8 @@ internal static class ListDoubtfulFines
         {
             var rows = await decisions.Where(each => ids.Contains(each.Id)).ToDictionaryAsync(each => each.Id, ct);
             var files = await db.Set<Case>()
-                .Where(file => ids.Contains(file.Id))
-                .Select(file => new { file.Id, file.Decision })
+                .Where(caseFile => ids.Contains(caseFile.Id))
+                .Select(caseFile => new { caseFile.Id, caseFile.Decision })
                 .ToDictionaryAsync(file => file.Id, ct);
             foreach (var row in ids.Select(id => rows.GetValueOrDefault(id)).OfType<BroughtIn>())
                 if (files.GetValueOrDefault(row.Id)?.Decision is { NoPenalty: false, Penalty.Fine: var fine } && ImportOldDecisions.Doubt(row, fine) is { } why)

@@ -45,7 +45,7 @@ internal static class ListOldDecisions
             return unfit.ToProblem();
         db.Remove(left);
         db.RemoveRange(await db.Set<OldDecisionFault>().Where(each => each.Id == id).ToListAsync(ct));
-        await db.Commit(new Act("past.remove", "case", id, $"删除没有归入案件的历史处罚决定 {left.Number}") { Reason = removal.Reason.Trim() }, ct);
+        await db.Commit(new AuditRecord("past.remove", "case", id, $"删除没有归入案件的历史处罚决定 {left.Number}") { Reason = removal.Reason.Trim() }, ct);
         return TypedResults.NoContent();
     }
 }

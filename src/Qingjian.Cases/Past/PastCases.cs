@@ -287,13 +287,13 @@ internal abstract partial class PastCases(PastOffice office, Workflow<Case> work
     protected static Filing FilingElsewhere(DateOnly day) => new("历史导入，立案材料见原案卷", new(true, true, true, true), "", "", BeijingTime.StartOf(day));
 
     /// <summary>Statistics count the case from the same commit on.</summary>
-    protected void Tally(Case file, IReadOnlyList<DeadlineInstance> clocks) =>
-        Db.Add(new CaseTally { Id = file.Id, Division = file.Division }).Entity.Follow(file, clocks, []);
+    protected void Tally(Case caseFile, IReadOnlyList<DeadlineInstance> clocks) =>
+        Db.Add(new CaseTally { Id = caseFile.Id, Division = caseFile.Division }).Entity.Follow(caseFile, clocks, []);
 
     protected override async Task Clear(Case entity, bool forGood, CancellationToken ct)
     {
         var id = entity.Id;
-        await Db.BeginAct(ct);
+        await Db.BeginTransaction(ct);
         await Db.Set<CaseTally>().IgnoreQueryFilters().Where(each => each.Id == id).ExecuteDeleteAsync(ct);
         await Db.Set<DeadlineInstance>().IgnoreQueryFilters().Where(each => each.OwnerId == id).ExecuteDeleteAsync(ct);
         await Db.Set<FineStretch>().IgnoreQueryFilters().Where(each => each.AccountId == id).ExecuteDeleteAsync(ct);

@@ -34,7 +34,7 @@ internal static class PastCasesModule
                 "approve-deviation",
                 "refuse-deviation"
             )
-            .AlsoWhile(file => file.DecidedElsewhere() && CaseStateMachine.Underway.Contains(file.State), "choose-basis");
+            .AlsoWhile(caseFile => caseFile.DecidedElsewhere() && CaseStateMachine.Underway.Contains(caseFile.State), "choose-basis");
 
     public static void MapPastCases(this IEndpointRouteBuilder app) => ListOldDecisions.Map(app.MapGroup("/api/old-decisions").WithTags("discretion"));
 }

@@ -25,7 +25,7 @@ internal sealed class RecordService(CaseServices services, Debts debts) : CaseAc
     {
         var decided = work.Case.Decision!.On;
         await debts.Served(work, request.ReceivedOn, Elsewhere.Id, decided);
-        work.Say($"登记{work.Case.Decision.Number}于{BeijingTime.InChinese(request.ReceivedOn)}送达");
+        work.AddHistory($"登记{work.Case.Decision.Number}于{BeijingTime.InChinese(request.ReceivedOn)}送达");
         return null;
     }
 }

@@ -14,15 +14,15 @@ internal sealed class AnswerRemedy(CaseServices services) : ActOnTrack<Remedy, A
 
     protected override async Task<Refusal?> Execute(Remedy track, Request request, CaseWork work)
     {
-        var file = work.Case;
-        var decision = file.Undone.Select(each => each.Decision).Prepend(file.Decision).First(each => each?.PaperId == track.DecisionPaperId)!;
+        var caseFile = work.Case;
+        var decision = caseFile.Undone.Select(each => each.Decision).Prepend(caseFile.Decision).First(each => each?.PaperId == track.DecisionPaperId)!;
         var evidence = await work.Evidence();
         var paper = await work.Issue(track.Kind == RemedyKind.Review ? "ANSWER" : "DEFENCE", _ =>
-            RemedyPapers.Answer(file, decision, track, evidence, request.Opinion, work.Today)
+            RemedyPapers.Answer(caseFile, decision, track, evidence, request.Opinion, work.Today)
         );
         track.AnsweredOn = work.Today;
-        await work.End(track.AnswerKey(), "已提交");
-        work.Say($"提交{paper.Title} {paper.Number}");
+        await work.EndClock(track.AnswerKey(), "已提交");
+        work.AddHistory($"提交{paper.Title} {paper.Number}");
         return null;
     }
 }

@@ -10,7 +10,7 @@ internal sealed class AwaitAnswer(CaseServices services) : ActOnTrack<Remedy, Em
     {
         if (work.Clocks.Limits(track.CopyReceivedOn).Find(track.AnswerKey()) is null)
             return Refusal.OfField("remedy-day", "copyReceivedOn", "期限表中没有这一天适用的答复期限，请核对日期。");
-        await work.Start(track.AnswerKey(), track.CopyReceivedOn);
+        await work.StartClock(track.AnswerKey(), track.CopyReceivedOn);
         return null;
     }
 }

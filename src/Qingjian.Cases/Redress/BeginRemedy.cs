@@ -27,12 +27,12 @@ internal abstract class BeginRemedy<TRequest>(CaseServices services, Debts debts
     protected sealed override bool AfterArchive => true;
 
     /// <summary>Last day to seek it, null while it is not known, and the article that says so.</summary>
-    protected abstract (DateOnly? Day, string Article) LastDay(Case file, IReadOnlyList<DeadlineInstance> clocks);
+    protected abstract (DateOnly? Day, string Article) LastDay(Case caseFile, IReadOnlyList<DeadlineInstance> clocks);
 
     protected virtual bool Simplified(TRequest request) => false;
 
-    protected static DateOnly? DueOf(Case file, IReadOnlyList<DeadlineInstance> clocks, string key) =>
-        clocks.LastOrDefault(clock => clock.Key == key && clock.PaperId == file.Decision!.PaperId)?.DueOn;
+    protected static DateOnly? DueOf(Case caseFile, IReadOnlyList<DeadlineInstance> clocks, string key) =>
+        clocks.LastOrDefault(clock => clock.Key == key && clock.PaperId == caseFile.Decision!.PaperId)?.DueOn;
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -77,14 +77,14 @@ internal abstract class BeginRemedy<TRequest>(CaseServices services, Debts debts
 
     protected sealed override async Task<Refusal?> Execute(CaseWork work, TRequest request)
     {
-        var (file, decision) = (work.Case, work.Case.Decision!);
-        var late = request.AppliedOn > LastDay(file, await debts.ClocksOf(file, work.Cancellation)).Day;
+        var (caseFile, decision) = (work.Case, work.Case.Decision!);
+        var late = request.AppliedOn > LastDay(caseFile, await debts.ClocksOf(caseFile, work.Cancellation)).Day;
         if (await files.Lacking(request.FileIds ?? [], work.Cancellation) is { } why)
             return why;
         var remedy = new Remedy
         {
             Kind = Kind,
-            OnTheSpot = file.OnTheSpot,
+            OnTheSpot = caseFile.OnTheSpot,
             DecisionPaperId = decision.PaperId,
             DecisionNumber = decision.Number,
             Body = request.Body.Trim(),
@@ -97,14 +97,14 @@ internal abstract class BeginRemedy<TRequest>(CaseServices services, Debts debts
             FileIds = [.. request.FileIds ?? []],
         };
         var line = $"当事人向{remedy.Body}{(Kind == RemedyKind.Review ? "申请" : "提起")}{Kind.InChinese()}（{remedy.Number}）";
-        work.Begins(remedy, "begin", line);
-        var execution = file.Execution ?? new([]);
-        file.Execution = execution with { Contests = [.. execution.Contests, new(remedy.Id, Kind.InChinese(), remedy.AppliedOn)] };
+        work.Create(remedy, "begin", line);
+        var execution = caseFile.Execution ?? new([]);
+        caseFile.Execution = execution with { Contests = [.. execution.Contests, new(remedy.Id, Kind.InChinese(), remedy.AppliedOn)] };
         await work.Attach(files, remedy.FileIds);
         foreach (var key in Kind == RemedyKind.Review ? ["review_apply"] : new[] { "litigation", Remedy.SuitAfterReview })
-            await work.End(key, "当事人已提出", remedy.AppliedOn);
+            await work.EndClock(key, "当事人已提出", remedy.AppliedOn);
         await debts.Settle(work);
-        work.Say(line);
-        return await work.Along<Remedy, AwaitAnswer, EmptyRequest>(remedy, new(remedy.Version));
+        work.AddHistory(line);
+        return await work.RunAction<Remedy, AwaitAnswer, EmptyRequest>(remedy, new(remedy.Version));
     }
 }

@@ -22,8 +22,8 @@ internal sealed class BeginReview(CaseServices services, Debts debts, FileStore 
 
     protected override bool Simplified(Request request) => request.Simplified;
 
-    protected override (DateOnly? Day, string Article) LastDay(Case file, IReadOnlyList<DeadlineInstance> clocks) =>
-        (DueOf(file, clocks, "review_apply"), "行政复议法第二十条");
+    protected override (DateOnly? Day, string Article) LastDay(Case caseFile, IReadOnlyList<DeadlineInstance> clocks) =>
+        (DueOf(caseFile, clocks, "review_apply"), "行政复议法第二十条");
 
     protected override Rule<CaseWork>[] Rules =>
         [

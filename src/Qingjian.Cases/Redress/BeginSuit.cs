@@ -19,8 +19,8 @@ internal sealed class BeginSuit(CaseServices services, Debts debts, FileStore fi
 
     protected override RemedyKind Kind => RemedyKind.Suit;
 
-    protected override (DateOnly? Day, string Article) LastDay(Case file, IReadOnlyList<DeadlineInstance> clocks) =>
-        file.Execution?.Contests.Max(each => each.FinalOn) is { } afterReview
+    protected override (DateOnly? Day, string Article) LastDay(Case caseFile, IReadOnlyList<DeadlineInstance> clocks) =>
+        caseFile.Execution?.Contests.Max(each => each.FinalOn) is { } afterReview
             ? (clocks.LastOrDefault(clock => clock is { Key: Remedy.SuitAfterReview, DoneOn: null })?.DueOn ?? afterReview, "行政诉讼法第四十五条")
-            : (DueOf(file, clocks, "litigation"), "行政诉讼法第四十六条");
+            : (DueOf(caseFile, clocks, "litigation"), "行政诉讼法第四十六条");
 }

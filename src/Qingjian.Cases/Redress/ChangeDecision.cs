@@ -53,32 +53,32 @@ internal sealed class ChangeDecision(CaseServices services, Undoing undoing) : C
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var (file, decision) = (work.Case, work.Case.Decision!);
+        var (caseFile, decision) = (work.Case, work.Case.Decision!);
         var (penalty, reason) = (Undoing.Lighter(decision, request.Fine, request.Confiscated).Result(), request.Reason.Trim());
-        if (Undercut(file, request) is not null)
+        if (Undercut(caseFile, request) is not null)
             reason = $"{Passages.Ended(reason)}依照《行政处罚法》第三十二条的规定减轻处罚：{request.Mitigation!.Trim()}";
-        var undone = new UndoneDecision(work.Today, UndoneHow.Changed, UndoneBy.Agency, file.Agency.Name, request.Ground, "", reason, decision);
+        var undone = new UndoneDecision(work.Today, UndoneHow.Changed, UndoneBy.Agency, caseFile.Agency.Name, request.Ground, "", reason, decision);
         var paid = await undoing.Paid(work);
-        var paper = await work.Issue("AMEND", _ => RemedyPapers.Change(file, undone, penalty, paid, work.Limits, work.Today));
+        var paper = await work.Issue("AMEND", _ => RemedyPapers.Change(caseFile, undone, penalty, paid, work.Limits, work.Today));
         await undoing.Change(work, undone with { Number = paper.Number!, PaperId = paper.Id }, penalty, paper);
-        work.Say($"变更{decision.Number}（{paper.Number}）：{CaseText.PenaltyLine(penalty)}");
+        work.AddHistory($"变更{decision.Number}（{paper.Number}）：{CaseText.PenaltyLine(penalty)}");
         return null;
     }
 
     // The least fine of the law, where the new one lies below it.
-    private static Money? Undercut(Case file, Request request) =>
-        Least(file, file.Decision!.Penalty, dropped: request.Fine == Money.Zero) is var least
+    private static Money? Undercut(Case caseFile, Request request) =>
+        Least(caseFile, caseFile.Decision!.Penalty, dropped: request.Fine == Money.Zero) is var least
         && request.Fine < least
-        && request.Fine < file.Decision.Penalty.Fine
+        && request.Fine < caseFile.Decision.Penalty.Fine
             ? least
             : null;
 
     // The lower ends of the ranges, or a fine that was mitigated already. The range of a daily fine is that of one day.
     // To drop a fine that the article leaves to the bureau (可以) is no mitigation.
-    private static Money Least(Case file, Penalty penalty, bool dropped) =>
-        file.Daily is not null
+    private static Money Least(Case caseFile, Penalty penalty, bool dropped) =>
+        caseFile.Daily is not null
             ? Money.Zero
-            : file.Punished(penalty)
+            : caseFile.Punished(penalty)
                 .Where(one => !dropped || one.Law?.Chosen.Terms().Fine?.Order != Ordered.May)
                 .Sum(one => one.Assessment is { } weighed ? Money.Min(new(one.Law?.Range()?.Min ?? 0), weighed.Confirmed) : Money.Zero);
 }

@@ -24,27 +24,27 @@ internal sealed class ConcludeRemedy(CaseServices services, Debts debts, FileSto
 
     protected override async Task<Refusal?> Execute(Remedy track, Request request, CaseWork work)
     {
-        var file = work.Case;
+        var caseFile = work.Case;
         var undoes = request.Outcome is not (RemedyOutcome.Upheld or RemedyOutcome.Withdrawn or RemedyOutcome.Inadmissible);
         if ((Unfit(track, request, undoes, work.Today) ?? await files.Lacking(request.FileIds, work.Cancellation)) is { } why)
             return why;
         (track.EndedOn, track.Outcome, track.Ground) = (request.On, request.Outcome, undoes ? request.Ground : null);
         (track.OutcomeNumber, track.Reason, track.FileIds) = (request.Number.Trim(), request.Reason.Trim(), [.. track.FileIds, .. request.FileIds]);
         await work.Attach(files, request.FileIds);
-        await work.End(track.AnswerKey(), "未答复", request.On);
-        work.Say($"{track.Body}{request.Outcome.InChinese()}（{track.OutcomeNumber}）");
+        await work.EndClock(track.AnswerKey(), "未答复", request.On);
+        work.AddHistory($"{track.Body}{request.Outcome.InChinese()}（{track.OutcomeNumber}）");
         // The agency may have revoked or changed the decision itself meanwhile.
-        var stands = file.Decision?.PaperId == track.DecisionPaperId;
+        var stands = caseFile.Decision?.PaperId == track.DecisionPaperId;
         var heard = stands && (undoes || request.Outcome == RemedyOutcome.Upheld);
-        foreach (var clock in await debts.ClocksOf(file, work.Cancellation))
+        foreach (var clock in await debts.ClocksOf(caseFile, work.Cancellation))
             if (heard && clock.DoneOn is null && DeadlineInstance.Remedies.Contains(clock.Key))
                 clock.End(request.On, $"已经{track.Kind.InChinese()}", work.Now);
         DateOnly? final = heard ? await FinalOn(track, request.On, work) : null;
-        file.Note(track, contest => contest with { Until = request.On, FinalOn = final, Result = track.Result() });
+        caseFile.Note(track, contest => contest with { Until = request.On, FinalOn = final, Result = track.Result() });
         if (undoes && stands)
         {
             var told = new FollowOutcome.Told(track, request.Fine, request.Confiscated);
-            return await (file.OnTheSpot ? onTheSpot.Follow(work, told) : work.Along<Case, FollowOutcome, FollowOutcome.Told>(file, told));
+            return await (caseFile.OnTheSpot ? onTheSpot.Follow(work, told) : work.RunAction<Case, FollowOutcome, FollowOutcome.Told>(caseFile, told));
         }
         await debts.Settle(work);
         return null;

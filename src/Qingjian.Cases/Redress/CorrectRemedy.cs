@@ -23,9 +23,9 @@ internal sealed class CorrectRemedy(CaseServices services, Debts debts, Rulebook
         var (track, ct) = (correction.Entity, correction.Work.Cancellation);
         if (correction.Part(Withdrawn, false))
             return await Reopen(correction);
-        var file = await services.Db.Set<Case>().IgnoreQueryFilters().SingleOrDefaultAsync(each => each.Id == track.CaseId, ct)
+        var caseFile = await services.Db.Set<Case>().IgnoreQueryFilters().SingleOrDefaultAsync(each => each.Id == track.CaseId, ct)
             ?? (await services.StandIns.Find(track.CaseId, ct))!;
-        if (Unfit(correction, file) is { } why)
+        if (Unfit(correction, caseFile) is { } why)
             return why;
         if (correction.Changed(nameof(track.CopyReceivedOn)) && await services.Clocks.Latest(track.Id, track.AnswerKey(), ct) is { } answer)
         {
@@ -38,17 +38,17 @@ internal sealed class CorrectRemedy(CaseServices services, Debts debts, Rulebook
         var moved = correction.Changed(nameof(track.AppliedOn), nameof(track.EndedOn));
         if (!moved && (track.EndedOn is null || !correction.Changed(nameof(track.Outcome), nameof(track.Body), nameof(track.OutcomeNumber))))
             return null;
-        file.Note(track, contest => contest with { From = track.AppliedOn, Until = track.EndedOn, Result = track.Outcome is null ? null : track.Result() });
+        caseFile.Note(track, contest => contest with { From = track.AppliedOn, Until = track.EndedOn, Result = track.Outcome is null ? null : track.Result() });
         if (moved)
         {
-            if (await Follow(correction, file) is { } failed)
+            if (await Follow(correction, caseFile) is { } failed)
                 return failed;
-            await debts.Settle(new CaseWork(services, file, correction.Work, track));
+            await debts.Settle(new CaseWork(services, caseFile, correction.Work, track));
             correction.NoteConsequence("加处罚款和申请强制执行的期限", "按更正后的日期重新计算");
             correction.ReliedOn("这个日期决定加处罚款和案件的期限");
         }
-        if (file.OnTheSpot)
-            await services.StandIns.Keep(file, ct);
+        if (caseFile.OnTheSpot)
+            await services.StandIns.Keep(caseFile, ct);
         return null;
     }
 
@@ -71,10 +71,10 @@ internal sealed class CorrectRemedy(CaseServices services, Debts debts, Rulebook
         if (track.Outcome == RemedyOutcome.Changed)
             correction.NoteConsequence("变更后的缴款通知", "作废；已经公开的，请按待办撤回公开");
         correction.NoteUnchanged("此后的催告、强制执行申请和缴款", "不变；实际结果是撤销或者变更而已经申请执行的，请书面告知法院");
-        return correction.Work.Along<Remedy, ReopenRemedy, EmptyRequest>(track, new(track.Version));
+        return correction.Work.RunAction<Remedy, ReopenRemedy, EmptyRequest>(track, new(track.Version));
     }
 
-    private static Refusal? Unfit(CorrectionContext<Remedy> correction, Case file)
+    private static Refusal? Unfit(CorrectionContext<Remedy> correction, Case caseFile)
     {
         var (track, today) = (correction.Entity, correction.Work.Today);
         if (correction.Changed(nameof(track.Outcome)) && !Unheard(track.Outcome))
@@ -84,9 +84,9 @@ internal sealed class CorrectRemedy(CaseServices services, Debts debts, Rulebook
                 return Refusal.OfField("remedy-day", "copyReceivedOn", "收到副本的日期应在申请之后，不晚于今天和提交答复的那天。");
         if (!correction.Changed(nameof(track.AppliedOn), nameof(track.EndedOn)))
             return null;
-        var contests = file.Execution?.Contests.ToList() ?? [];
+        var contests = caseFile.Execution?.Contests.ToList() ?? [];
         var at = contests.FindIndex(each => each.TrackId == track.Id);
-        if (at < 0 || file.Decision is not { } decision || decision.PaperId != track.DecisionPaperId)
+        if (at < 0 || caseFile.Decision is not { } decision || decision.PaperId != track.DecisionPaperId)
             return Refusal.Of("correction-barred", "原决定已经撤销或者变更，按这些日期算出的款项已经结转，不能再改。");
         var earliest = contests.Take(at).Max(each => each.Until) ?? decision.On;
         if (track.AppliedOn < earliest || track.AppliedOn > track.AppealedOn || track.AppliedOn > track.StayedOn)
@@ -97,10 +97,10 @@ internal sealed class CorrectRemedy(CaseServices services, Debts debts, Rulebook
             : null;
     }
 
-    private async Task<Refusal?> Follow(CorrectionContext<Remedy> correction, Case file)
+    private async Task<Refusal?> Follow(CorrectionContext<Remedy> correction, Case caseFile)
     {
         var (track, applied) = (correction.Entity, correction.Was(each => each.AppliedOn));
-        var clocks = await debts.ClocksOf(file, correction.Work.Cancellation);
+        var clocks = await debts.ClocksOf(caseFile, correction.Work.Cancellation);
         foreach (var clock in clocks.Where(each => each.DoneOn == applied && each.Result == "当事人已提出"))
             clock.DoneOn = track.AppliedOn;
         if (!correction.Changed(nameof(track.EndedOn)) || track is not { Outcome: RemedyOutcome.Upheld, EndedOn: { } ended })
@@ -113,7 +113,7 @@ internal sealed class CorrectRemedy(CaseServices services, Debts debts, Rulebook
                 return why;
             final = suit.DueOn ?? suit.NotBefore ?? ended;
         }
-        file.Note(track, contest => contest with { FinalOn = final });
+        caseFile.Note(track, contest => contest with { FinalOn = final });
         return null;
     }
 

@@ -10,7 +10,7 @@ internal abstract class EndReviewApplication<TRequest>(CaseServices services) : 
     {
         track.EndedOn = on;
         foreach (var key in ReviewApplication.Limits)
-            await work.End(key, result, on);
+            await work.EndClock(key, result, on);
         return null;
     }
 }
@@ -30,7 +30,7 @@ internal sealed class PassReviewOn(CaseServices services) : EndReviewApplication
         if ((string.IsNullOrWhiteSpace(request.Body) ? work.Case.Agency.ReviewBody : request.Body.Trim()) is not { } body)
             return Refusal.OfField("required", "body", "本机关没有登记复议机关，请填写。");
         var paper = await work.Issue("REVIEW-FORWARD", head => RemedyPapers.PassingOn(work.Case, track, body, request.Reason, head));
-        work.Say($"复议申请转送{body}（{paper.Number}）");
+        work.AddHistory($"复议申请转送{body}（{paper.Number}）");
         return await End(track, work, "已转送", work.Today);
     }
 }

@@ -16,7 +16,7 @@ internal sealed class FollowOutcome(CaseServices services, Undoing undoing) : Ca
 
     protected override async Task<Refusal?> Execute(CaseWork work, Told request)
     {
-        var (file, remedy) = (work.Case, request.Remedy);
+        var (caseFile, remedy) = (work.Case, request.Remedy);
         var how = remedy.Outcome switch
         {
             RemedyOutcome.Changed => UndoneHow.Changed,
@@ -26,16 +26,16 @@ internal sealed class FollowOutcome(CaseServices services, Undoing undoing) : Ca
         };
         var by = remedy.Kind == RemedyKind.Review ? UndoneBy.ReviewBody : UndoneBy.Court;
         var (on, ground) = (remedy.EndedOn!.Value, remedy.Ground!.Value);
-        var undone = new UndoneDecision(on, how, by, remedy.Body, ground, remedy.OutcomeNumber!, remedy.Reason!, file.Decision!);
-        if (!file.OnTheSpot && remedy.Outcome != RemedyOutcome.Remanded)
+        var undone = new UndoneDecision(on, how, by, remedy.Body, ground, remedy.OutcomeNumber!, remedy.Reason!, caseFile.Decision!);
+        if (!caseFile.OnTheSpot && remedy.Outcome != RemedyOutcome.Remanded)
         {
-            List<string> running = [.. (await work.Clocks.Running(file.Id, work.Cancellation)).Select(clock => clock.Id)];
+            List<string> running = [.. (await work.Clocks.Running(caseFile.Id, work.Cancellation)).Select(clock => clock.Id)];
             undone = undone with
             {
-                Before = new(remedy.Id, file.State, file.Execution, file.Closing, file.PublishedOn, file.Unpublished, file.Refunds.Count, running),
+                Before = new(remedy.Id, caseFile.State, caseFile.Execution, caseFile.Closing, caseFile.PublishedOn, caseFile.Unpublished, caseFile.Refunds.Count, running),
             };
         }
-        work.Say($"{undone.Decision.Number}被{remedy.Body}{remedy.Outcome!.Value.InChinese()}：{undone.Ground.InChinese()}", undone.Reason);
+        work.AddHistory($"{undone.Decision.Number}被{remedy.Body}{remedy.Outcome!.Value.InChinese()}：{undone.Ground.InChinese()}", undone.Reason);
         if (how == UndoneHow.HeldUnlawful)
             await undoing.HoldUnlawful(work, undone);
         else if (how == UndoneHow.Changed)
@@ -43,16 +43,16 @@ internal sealed class FollowOutcome(CaseServices services, Undoing undoing) : Ca
             if (!Undoing.Lighter(undone.Decision, request.Fine, request.Confiscated).Try(out var penalty, out var why))
                 return why;
             var paid = await undoing.Paid(work);
-            var paper = await work.Issue("AMEND-PAY", _ => RemedyPapers.Change(file, undone, penalty, paid, work.Limits, work.Today));
+            var paper = await work.Issue("AMEND-PAY", _ => RemedyPapers.Change(caseFile, undone, penalty, paid, work.Limits, work.Today));
             await undoing.Change(work, undone with { PaperId = paper.Id }, penalty, paper);
-            file.State = CaseState.Decided;
+            caseFile.State = CaseState.Decided;
         }
         else
         {
             await undoing.Revoke(work, undone);
             // A penalty on the spot has no investigation to go back to.
-            var again = remedy.Outcome == RemedyOutcome.Remanded && !file.OnTheSpot;
-            file.State = again ? CaseState.Investigating : CaseState.Revoked;
+            var again = remedy.Outcome == RemedyOutcome.Remanded && !caseFile.OnTheSpot;
+            caseFile.State = again ? CaseState.Investigating : CaseState.Revoked;
             if (again)
                 await Reinvestigate.Begin(work, on);
         }

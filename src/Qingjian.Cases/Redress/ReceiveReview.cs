@@ -53,10 +53,10 @@ internal sealed class ReceiveReview(CaseServices services) : CaseAction<ReceiveR
             FileIds = [.. request.FileIds ?? []],
         };
         const string line = "当事人通过本机关提交行政复议申请";
-        work.Begins(application, "receive", line);
+        work.Create(application, "receive", line);
         await work.Attach(work.Files, application.FileIds);
-        work.Say(line);
-        return await work.Along<ReviewApplication, AwaitPassingOn, EmptyRequest>(application, new(application.Version));
+        work.AddHistory(line);
+        return await work.RunAction<ReviewApplication, AwaitPassingOn, EmptyRequest>(application, new(application.Version));
     }
 }
 
@@ -69,7 +69,7 @@ internal sealed class AwaitPassingOn(CaseServices services) : ActOnTrack<ReviewA
         {
             if (work.Clocks.Limits(track.ReceivedOn).Find(key) is null)
                 return Refusal.OfField("remedy-day", "on", "期限表中没有这一天适用的转送期限，请核对日期。");
-            await work.Start(key, track.ReceivedOn);
+            await work.StartClock(key, track.ReceivedOn);
         }
         return null;
     }

@@ -25,7 +25,7 @@ internal sealed class RecordAppeal(CaseServices services) : ActOnTrack<Remedy, R
     {
         if (request.On < track.AnsweredOn)
             return Task.FromResult<Refusal?>(Refusal.OfField("remedy-day", "on", "上诉日期应在答辩之后、今天之前。"));
-        work.Say($"{track.Body}一审（{track.Number}）后上诉至{request.Body.Trim()}");
+        work.AddHistory($"{track.Body}一审（{track.Number}）后上诉至{request.Body.Trim()}");
         (track.AppealedOn, track.Body, track.Number) = (request.On, request.Body.Trim(), request.Number.Trim());
         return Task.FromResult<Refusal?>(null);
     }

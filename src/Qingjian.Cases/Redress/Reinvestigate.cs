@@ -8,11 +8,11 @@ internal sealed class Reinvestigate(CaseServices services) : CaseAction<ReasonRe
     /// <summary>Begins it, with a new time to decide from a Beijing day.</summary>
     public static Task Begin(CaseWork work, DateOnly from)
     {
-        var file = work.Case;
-        file.ReturnedReport = file.Report;
-        (file.Report, file.Review, file.Notice, file.Defence, file.Hearing, file.LegalReview, file.Discussion) = (null, null, null, null, null, null, null);
-        (file.Extension, file.Closing, file.SentBack) = (null, null, true);
-        return work.Start("decision", from);
+        var caseFile = work.Case;
+        caseFile.ReturnedReport = caseFile.Report;
+        (caseFile.Report, caseFile.Review, caseFile.Notice, caseFile.Defence, caseFile.Hearing, caseFile.LegalReview, caseFile.Discussion) = (null, null, null, null, null, null, null);
+        (caseFile.Extension, caseFile.Closing, caseFile.SentBack) = (null, null, true);
+        return work.StartClock("decision", from);
     }
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;

@@ -11,44 +11,44 @@ internal static class RemedyPapers
     private const string OwnCorrection = "依据《行政处罚法》第七十五条第二款、《生态环境行政处罚办法》第八十四条的规定，";
 
     /// <summary>行政复议答复书 or 行政诉讼答辩状.</summary>
-    public static IReadOnlyList<Block> Answer(Case file, Decision decision, Remedy remedy, IReadOnlyList<CaseEvidence> evidence, string opinion, DateOnly on)
+    public static IReadOnlyList<Block> Answer(Case caseFile, Decision decision, Remedy remedy, IReadOnlyList<CaseEvidence> evidence, string opinion, DateOnly on)
     {
         var (we, they, answer) = remedy.Kind == RemedyKind.Review ? ("被申请人", "申请人", "答复") : ("答辩人（被告）", "原告", "答辩");
         return
         [
-            Flush($"{we}：{file.Agency.Name}　地址：{file.Agency.Address}"),
-            Flush($"{they}：{file.Party.Described}"),
+            Flush($"{we}：{caseFile.Agency.Name}　地址：{caseFile.Agency.Address}"),
+            Flush($"{they}：{caseFile.Party.Described}"),
             Body(
                 $"{they}不服我局{PaperWords.Of(decision.On)}作出的决定（{decision.Number}，{PenaltyLine(decision.Penalty)}），于{PaperWords.Of(remedy.AppliedOn)}"
                     + $"提出{remedy.Kind.InChinese()}（{remedy.Number}）。我局于{PaperWords.Of(remedy.CopyReceivedOn)}收到副本，现{answer}如下："
             ),
             Head("一、认定的事实和证据"),
-            .. FactsAndEvidence(file, evidence, $"经我局调查，{they}"),
+            .. FactsAndEvidence(caseFile, evidence, $"经我局调查，{they}"),
             Head("二、依据和程序"),
-            .. file.Law is null ? [] : Breach(file, decision.Penalty, "我局作出上述决定。"),
-            Body($"本案于{string.Join('，', Course(file, decision))}。"),
+            .. caseFile.Law is null ? [] : Breach(caseFile, decision.Penalty, "我局作出上述决定。"),
+            Body($"本案于{string.Join('，', Course(caseFile, decision))}。"),
             Head($"三、对{they}理由的{answer}"),
             Body($"{they}称：{Ended(remedy.Claim)}"),
             .. opinion.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Select(line => Body(Ended(line))),
             Ending("此致"),
             Flush(remedy.Body),
-            Body(file.OnTheSpot ? "附：当场行政处罚决定书、当场处罚笔录和作出决定的证据、依据。" : $"附：作出决定的证据{evidence.Count}份、依据和案卷材料。"),
-            new SignOff(file.Agency.Name, on),
+            Body(caseFile.OnTheSpot ? "附：当场行政处罚决定书、当场处罚笔录和作出决定的证据、依据。" : $"附：作出决定的证据{evidence.Count}份、依据和案卷材料。"),
+            new SignOff(caseFile.Agency.Name, on),
         ];
     }
 
     /// <summary>行政复议申请转送函.</summary>
-    public static IReadOnlyList<Block> PassingOn(Case file, ReviewApplication application, string body, string reason, PaperHead head) =>
+    public static IReadOnlyList<Block> PassingOn(Case caseFile, ReviewApplication application, string body, string reason, PaperHead head) =>
         [
             Flush($"{body}："),
             Body(
-                $"{file.Party.Described}不服我局作出的决定（{application.DecisionNumber}），于{PaperWords.Of(application.ReceivedOn)}通过我局提交行政复议申请，"
+                $"{caseFile.Party.Described}不服我局作出的决定（{application.DecisionNumber}），于{PaperWords.Of(application.ReceivedOn)}通过我局提交行政复议申请，"
                     + $"其请求和理由是：{Ended(application.Claim)}"
             ),
             Body($"我局认为需要维持该决定：{Ended(reason)}"),
             Body("依据《中华人民共和国行政复议法》第三十二条第二款的规定，现将申请转送你机关。"),
             Body("附：行政复议申请书及申请人提交的材料。"),
-            Contact(file),
+            Contact(caseFile),
             head.Sign,
         ];
 
@@ -73,43 +73,43 @@ internal static class RemedyPapers
         ];
 
     /// <summary>变更行政处罚决定书, or the notice of what a review body or court changed it to; <paramref name="paid"/> in yuan.</summary>
-    public static IReadOnlyList<Block> Change(Case file, UndoneDecision undone, Penalty penalty, Money paid, DeadlineTable limits, DateOnly on)
+    public static IReadOnlyList<Block> Change(Case caseFile, UndoneDecision undone, Penalty penalty, Money paid, DeadlineTable limits, DateOnly on)
     {
         var (own, was) = (undone.By == UndoneBy.Agency, undone.Decision);
         var left = (penalty.Fine ?? Money.Zero) + (penalty.Confiscated ?? Money.Zero) - paid;
         var credited = paid > Money.Zero ? $"你（单位）已经缴纳{PaperWords.Of(paid)}，予以抵缴。" : "";
         return
         [
-            .. PartyLines(file.Party),
+            .. PartyLines(caseFile.Party),
             Body($"我局于{PaperWords.Of(was.On)}对你（单位）作出行政处罚决定（{was.Number}）：{PenaltyLine(was.Penalty)}。"),
             Body(
                 own
                     ? $"经复查，该决定{undone.Ground.InChinese()}：{Ended(undone.Reason)}{OwnCorrection}我局决定将处罚变更如下，其余内容不变："
                     : $"{undone.ByName}以{undone.Number}将处罚变更如下，已于{PaperWords.Of(undone.On)}生效："
             ),
-            .. PenaltyLines(penalty, file),
+            .. PenaltyLines(penalty, caseFile),
             Body(
                 left > Money.Zero
-                    ? $"{credited}请于收到本文书之日起{limits["pay_fine"].LimitOnPaper}内，到{file.Agency.Bank ?? "指定的银行"}或者通过电子支付系统缴纳"
+                    ? $"{credited}请于收到本文书之日起{limits["pay_fine"].LimitOnPaper}内，到{caseFile.Agency.Bank ?? "指定的银行"}或者通过电子支付系统缴纳"
                         + $"{PaperWords.Of(left)}。到期不缴纳罚款的，依据{Cited(limits["late_fee"])}的规定，每日按罚款数额的"
                         + $"{limits["late_fee"].LimitOnPaper}加处罚款，加处罚款的数额不超过罚款的数额。"
                 : left < Money.Zero ? $"{credited}多缴的{PaperWords.Of(Money.Zero - left)}予以退还，请持缴款凭证到我局办理。"
                 : $"{credited}你（单位）无须再缴纳。"
             ),
             .. was is { Penalty.Fine: not null, ReceivedOn: not null } ? [Body("原决定已经产生加处罚款的，不再收取。")] : Array.Empty<Block>(),
-            .. own ? [Body(Remedies(file.Agency, limits))] : Array.Empty<Block>(),
-            new SignOff(file.Agency.Name, on),
+            .. own ? [Body(Remedies(caseFile.Agency, limits))] : Array.Empty<Block>(),
+            new SignOff(caseFile.Agency.Name, on),
         ];
     }
 
-    private static IEnumerable<string> Course(Case file, Decision decision) =>
+    private static IEnumerable<string> Course(Case caseFile, Decision decision) =>
         new (DateOnly? On, string What)[]
         {
-            (file.FiledOn, "立案"),
-            (file.Notice?.ReceivedOn, "送达事先告知书"),
-            (file.Hearing is { RecordedAt: not null } hearing ? BeijingTime.DayOf(hearing.At) : null, "举行听证"),
-            (file.LegalReview is { } review ? BeijingTime.DayOf(review.At) : null, "经法制审核"),
-            (file.Discussion?.On, "经负责人集体讨论"),
+            (caseFile.FiledOn, "立案"),
+            (caseFile.Notice?.ReceivedOn, "送达事先告知书"),
+            (caseFile.Hearing is { RecordedAt: not null } hearing ? BeijingTime.DayOf(hearing.At) : null, "举行听证"),
+            (caseFile.LegalReview is { } review ? BeijingTime.DayOf(review.At) : null, "经法制审核"),
+            (caseFile.Discussion?.On, "经负责人集体讨论"),
             (decision.On, "作出决定"),
             (decision.ReceivedOn, "送达"),
         }

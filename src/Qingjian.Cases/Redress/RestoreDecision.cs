@@ -13,55 +13,55 @@ internal sealed class RestoreDecision(CaseServices services, Debts debts) : Case
     protected override bool AfterArchive => true;
 
     /// <summary>What keeps the case from going back to before the result of a review or suit; null where nothing does.</summary>
-    public static string? Obstacle(Remedy track, Case file)
+    public static string? Obstacle(Remedy track, Case caseFile)
     {
-        if (file.OnTheSpot)
+        if (caseFile.OnTheSpot)
             return "当场处罚已经按这个结果处理";
         if (track.Outcome == RemedyOutcome.Remanded)
             return "案件已经重新调查";
-        if (file.Undone.Find(each => each.Before?.TrackId == track.Id) is not { Before: { } before } undone)
+        if (caseFile.Undone.Find(each => each.Before?.TrackId == track.Id) is not { Before: { } before } undone)
             return "系统没有保存登记这个结果以前的案件状态";
         var stands = undone.How == UndoneHow.HeldUnlawful;
-        if (!ReferenceEquals(undone, file.Undone[^1]) || file.Decision?.PaperId != (stands ? undone.Decision.PaperId : undone.PaperId))
+        if (!ReferenceEquals(undone, caseFile.Undone[^1]) || caseFile.Decision?.PaperId != (stands ? undone.Decision.PaperId : undone.PaperId))
             return "此后又作出、变更或者撤销了决定";
-        if (file.Refunds.Count != before.Refunds)
+        if (caseFile.Refunds.Count != before.Refunds)
             return "此后已经退款";
-        if (file.Execution?.Contests is [.., var last] && last.TrackId != track.Id)
+        if (caseFile.Execution?.Contests is [.., var last] && last.TrackId != track.Id)
             return "此后又登记了复议或者诉讼";
-        if (file.State == CaseState.Closed && !(stands && before.State == CaseState.Closed))
+        if (caseFile.State == CaseState.Closed && !(stands && before.State == CaseState.Closed))
             return "此后已经结案";
         if (undone.How == UndoneHow.Changed)
-            return file.State == CaseState.Decided && file.Execution!.Payments.All(each => each.Channel == "抵缴") ? null : "变更后的缴款通知已经送达或者履行";
-        return stands || file.State == CaseState.Revoked ? null : "案件已经重新调查";
+            return caseFile.State == CaseState.Decided && caseFile.Execution!.Payments.All(each => each.Channel == "抵缴") ? null : "变更后的缴款通知已经送达或者履行";
+        return stands || caseFile.State == CaseState.Revoked ? null : "案件已经重新调查";
     }
 
     protected override async Task<Refusal?> Execute(CaseWork work, EmptyRequest request)
     {
-        var file = work.Case;
-        if (file.Undone is not [.., { Before: { } before } undone])
+        var caseFile = work.Case;
+        if (caseFile.Undone is not [.., { Before: { } before } undone])
             return Refusal.Of("correction-barred", "本案没有可以撤回的复议、诉讼结果。");
-        file.Undone = file.Undone[..^1];
+        caseFile.Undone = caseFile.Undone[..^1];
         if (undone.How != UndoneHow.HeldUnlawful && await Restore(work, undone, before) is { } why)
             return why;
         await debts.Settle(work);
         var (decision, how) = (undone.Decision, undone.How.InChinese());
-        if (file.Undone.Append(undone).Any(each => each.ClosedOn is not null))
-            await work.Ends($"案件{file.Number}的{decision.Number}恢复原状：{Slip}");
-        var unlawful = file.Undone.Exists(each => each.Decision.PaperId == decision.PaperId);
-        work.Act.Tell(new CaseDecisionRestored(file.Id, decision.PaperId, decision.Number, undone.On, how, undone.PaperId, unlawful));
-        work.Say($"撤回登记错的“{how}”，{decision.Number}恢复原状", Slip);
+        if (caseFile.Undone.Append(undone).Any(each => each.ClosedOn is not null))
+            await work.Ends($"案件{caseFile.Number}的{decision.Number}恢复原状：{Slip}");
+        var unlawful = caseFile.Undone.Exists(each => each.Decision.PaperId == decision.PaperId);
+        work.Audit.Tell(new CaseDecisionRestored(caseFile.Id, decision.PaperId, decision.Number, undone.On, how, undone.PaperId, unlawful));
+        work.AddHistory($"撤回登记错的“{how}”，{decision.Number}恢复原状", Slip);
         return null;
     }
 
     private async Task<Refusal?> Restore(CaseWork work, UndoneDecision undone, CaseBeforeOutcome before)
     {
-        var (file, voided) = (work.Case, Undoing.VoidedFor(undone));
-        (file.State, file.Decision, file.Execution, file.Closing) = (before.State, undone.Decision, before.Execution, before.Closing);
-        (file.PublishedOn, file.Unpublished) = (before.PublishedOn, before.Unpublished);
-        foreach (var clock in await debts.ClocksOf(file, work.Cancellation))
+        var (caseFile, voided) = (work.Case, Undoing.VoidedFor(undone));
+        (caseFile.State, caseFile.Decision, caseFile.Execution, caseFile.Closing) = (before.State, undone.Decision, before.Execution, before.Closing);
+        (caseFile.PublishedOn, caseFile.Unpublished) = (before.PublishedOn, before.Unpublished);
+        foreach (var clock in await debts.ClocksOf(caseFile, work.Cancellation))
             if (before.ClockIds.Contains(clock.Id) && clock.Result?.StartsWith(Undoing.EndedFor(undone), StringComparison.Ordinal) == true)
                 (clock.DoneOn, clock.Result) = (null, null);
-        var papers = await work.Db.Set<Paper>().Where(paper => paper.OwnerId == file.Id).ToListAsync(work.Cancellation);
+        var papers = await work.Db.Set<Paper>().Where(paper => paper.OwnerId == caseFile.Id).ToListAsync(work.Cancellation);
         foreach (var paper in papers.Where(each => each.CancelledReason == voided))
         {
             paper.CancelledReason = null;
@@ -69,12 +69,12 @@ internal sealed class RestoreDecision(CaseServices services, Debts debts) : Case
                 taken.CancelledReason = null;
         }
         // The day on which the demand was served may have been corrected meanwhile.
-        if (papers.Find(each => each.Id == file.Execution?.DemandPaperId)?.Service is { } demanded)
-            file.Execution = file.Execution! with { DemandedOn = demanded.ReceivedOn };
+        if (papers.Find(each => each.Id == caseFile.Execution?.DemandPaperId)?.Service is { } demanded)
+            caseFile.Execution = caseFile.Execution! with { DemandedOn = demanded.ReceivedOn };
         if (papers.Find(each => each.Id == undone.PaperId) is not { } notice)
             return null;
         await CaseGround.Decided(work, undone.Decision);
-        await work.Clocks.End(file.Id, "service", work.Today, "文书作废", work.Cancellation);
+        await work.Clocks.End(caseFile.Id, "service", work.Today, "文书作废", work.Cancellation);
         return await work.Void(notice, Slip);
     }
 }

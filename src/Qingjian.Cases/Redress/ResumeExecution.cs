@@ -6,8 +6,8 @@ namespace Qingjian.Cases.Redress;
 internal sealed class ResumeExecution : EntityAction<Case, EmptyRequest>
 {
     /// <summary>How far the execution has come.</summary>
-    public static CaseState StateOf(Case file) =>
-        file.Execution switch
+    public static CaseState StateOf(Case caseFile) =>
+        caseFile.Execution switch
         {
             { AppliedToCourtOn: not null } => CaseState.Court,
             { DemandPaperId: not null } => CaseState.Demanded,
@@ -15,9 +15,9 @@ internal sealed class ResumeExecution : EntityAction<Case, EmptyRequest>
             _ => CaseState.Served,
         };
 
-    public override Task<Refusal?> Execute(Case entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(Case entity, EmptyRequest request, UnitOfWork work)
     {
-        work.Say(entity.State == CaseState.Closed ? "更正后款项没有缴清，撤销结案，恢复执行" : "更正后没有缴款");
+        work.AddHistory(entity.State == CaseState.Closed ? "更正后款项没有缴清，撤销结案，恢复执行" : "更正后没有缴款");
         (entity.State, entity.Closing, entity.ActedAt) = (StateOf(entity), null, work.Now);
         return Task.FromResult<Refusal?>(null);
     }

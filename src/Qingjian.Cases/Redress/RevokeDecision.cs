@@ -24,18 +24,18 @@ internal sealed class RevokeDecision(CaseServices services, Undoing undoing) : C
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var (file, decision, paid) = (work.Case, work.Case.Decision!, await undoing.Paid(work));
+        var (caseFile, decision, paid) = (work.Case, work.Case.Decision!, await undoing.Paid(work));
         var paper = await work.Issue("REVOKE", head =>
-            RemedyPapers.Revocation(file.Party, decision.Number, decision.On, request.Ground, request.Reason, paid, head, work.Limits)
+            RemedyPapers.Revocation(caseFile.Party, decision.Number, decision.On, request.Ground, request.Reason, paid, head, work.Limits)
         );
         await undoing.Revoke(
             work,
-            new(work.Today, UndoneHow.Revoked, UndoneBy.Agency, file.Agency.Name, request.Ground, paper.Number!, request.Reason.Trim(), decision)
+            new(work.Today, UndoneHow.Revoked, UndoneBy.Agency, caseFile.Agency.Name, request.Ground, paper.Number!, request.Reason.Trim(), decision)
             {
                 PaperId = paper.Id,
             }
         );
-        work.Say($"撤销{decision.Number}（{paper.Number}）：{request.Ground.InChinese()}");
+        work.AddHistory($"撤销{decision.Number}（{paper.Number}）：{request.Ground.InChinese()}");
         return null;
     }
 }

@@ -69,18 +69,18 @@ internal sealed class Undoing(Debts debts)
     /// <summary>Nothing is owed any more, and what was paid is to be given back.</summary>
     public async Task Revoke(CaseWork work, UndoneDecision undone)
     {
-        var file = work.Case;
+        var caseFile = work.Case;
         await End(work, undone, Money.Zero);
-        (file.Decision, file.Execution) = (null, null);
-        if (!file.OnTheSpot && file.Undone.Exists(each => each.ClosedOn is not null))
-            await work.Ends($"案件{file.Number}的{undone.Decision.Number}不再有效（{undone.How.InChinese()}）");
+        (caseFile.Decision, caseFile.Execution) = (null, null);
+        if (!caseFile.OnTheSpot && caseFile.Undone.Exists(each => each.ClosedOn is not null))
+            await work.Ends($"案件{caseFile.Number}的{undone.Decision.Number}不再有效（{undone.How.InChinese()}）");
         await debts.Settle(work);
     }
 
     /// <summary>The paper takes the place of the decision. What was paid counts for the new amounts, the late fee so far falls away.</summary>
     public async Task Change(CaseWork work, UndoneDecision undone, Penalty penalty, Paper paper)
     {
-        var (file, paid) = (work.Case, await Paid(work));
+        var (caseFile, paid) = (work.Case, await Paid(work));
         var (fine, confiscated) = (penalty.Fine ?? Money.Zero, penalty.Confiscated ?? Money.Zero);
         var former = await End(work, undone, fine + confiscated);
         var credit = Money.Min(paid, fine + confiscated);
@@ -91,21 +91,21 @@ internal sealed class Undoing(Debts debts)
                 ? [new(former!.EndedOn!.Value, credit - taken, Money.Zero, $"{undone.Decision.Number}已缴", "抵缴", work.Caller.Name) { Confiscated = taken }]
                 : [];
         // The agency's own change can be contested afresh; what a review body or court decided, only within their time.
-        file.Execution = new(credited) { Contests = [.. (file.Execution?.Contests ?? []).Where(each => undone.By != UndoneBy.Agency || each.Until is null)] };
+        caseFile.Execution = new(credited) { Contests = [.. (caseFile.Execution?.Contests ?? []).Where(each => undone.By != UndoneBy.Agency || each.Until is null)] };
         await work.Decide(new(penalty, false, undone.Reason, paper.Number!, paper.Id, work.Today, work.Caller.Name, work.Now));
         await debts.Settle(work);
     }
 
     private static async Task Keep(CaseWork work, UndoneDecision undone)
     {
-        var (file, decision) = (work.Case, undone.Decision);
-        file.Undone = [.. file.Undone, undone with { Facts = file.AllFacts(), Pieces = (await work.Evidence()).Count, BasisKey = file.BasisKey() }];
-        work.Act.Tell(
+        var (caseFile, decision) = (work.Case, undone.Decision);
+        caseFile.Undone = [.. caseFile.Undone, undone with { Facts = caseFile.AllFacts(), Pieces = (await work.Evidence()).Count, BasisKey = caseFile.BasisKey() }];
+        work.Audit.Tell(
             new CaseDecisionUndone(
-                file.Id,
+                caseFile.Id,
                 decision.PaperId,
                 decision.Number,
-                file.Division,
+                caseFile.Division,
                 undone.On,
                 undone.How.InChinese(),
                 undone.ByName,
@@ -116,17 +116,17 @@ internal sealed class Undoing(Debts debts)
 
     private async Task<FineAccount?> End(CaseWork work, UndoneDecision undone, Money remains)
     {
-        var file = work.Case;
-        var account = await debts.Account(file, work.Cancellation);
+        var caseFile = work.Case;
+        var account = await debts.Account(caseFile, work.Cancellation);
         if (account is not null)
         {
             // Money may have moved before the agency heard of it: the account ends with the last that did.
-            var last = account.Payments.Select(each => each.On).Concat(file.Refunds.Select(each => each.On)).Concat([account.From, undone.On]).Max();
+            var last = account.Payments.Select(each => each.On).Concat(caseFile.Refunds.Select(each => each.On)).Concat([account.From, undone.On]).Max();
             account = account with { EndedOn = last, Remains = remains };
         }
-        await Keep(work, undone with { Account = account, ClosedOn = file.Closing?.On, Archived = file.Closing?.Archived });
-        (file.Closing, file.PublishedOn) = (null, null);
-        foreach (var clock in await debts.ClocksOf(file, work.Cancellation))
+        await Keep(work, undone with { Account = account, ClosedOn = caseFile.Closing?.On, Archived = caseFile.Closing?.Archived });
+        (caseFile.Closing, caseFile.PublishedOn) = (null, null);
+        foreach (var clock in await debts.ClocksOf(caseFile, work.Cancellation))
             if (clock.DoneOn is null && (clock.Key == Remedy.SuitAfterReview ? undone.By != UndoneBy.ReviewBody : ClocksOfDecision.Contains(clock.Key)))
                 clock.End(undone.On, EndedFor(undone), work.Now);
         await work.VoidUnserved(VoidedFor(undone), PapersOfDecision);

@@ -23,7 +23,7 @@ internal sealed class AddSpecialMember(CaseServices services, IOfficers officers
             return Refusal.OfField("member-unknown", "personId", "请从本市在岗的人员中选择。");
         track.Members = [.. track.Members, new(person.PersonId, person.Name, request.Part.Trim())];
         await work.Reseal(track);
-        work.Say($"增加成员{person.Name}：{request.Part.Trim()}");
+        work.AddHistory($"增加成员{person.Name}：{request.Part.Trim()}");
         return null;
     }
 

@@ -47,8 +47,8 @@ internal sealed class BeginSpecialCase(CaseServices services) : CaseAction<Begin
             Members = [.. members.DistinctBy(member => member.PersonId)],
         };
         var title = $"成立专案组：{special.Name}{(request.Sealed ? "（保密）" : "")}";
-        work.Say(title);
-        work.Begins(special, "begin", title);
+        work.AddHistory(title);
+        work.Create(special, "begin", title);
         await work.Reseal(special);
         return null;
     }

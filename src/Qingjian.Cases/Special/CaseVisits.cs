@@ -20,7 +20,7 @@ internal sealed record CaseVisits(IReadOnlyList<object> Rows, IReadOnlyList<Crew
     /// <param name="family">The case and those that are sealed with it.</param>
     public static async Task<CaseVisits> Of(CaseWork work, List<Case> family)
     {
-        var (file, ct) = (work.Case, work.Cancellation);
+        var (caseFile, ct) = (work.Case, work.Cancellation);
         var ids = await Tasks(work, family);
         var tasks = await All<FieldTask>(work).Where(task => ids.Contains(task.Id)).ToListAsync(ct);
         var records = await All<Inspection>(work).Where(record => ids.Contains(record.TaskId)).ToListAsync(ct);
@@ -31,7 +31,7 @@ internal sealed record CaseVisits(IReadOnlyList<object> Rows, IReadOnlyList<Crew
             .. tasks,
             .. records,
             .. books,
-            .. await All<Clue>(work).Where(clue => clue.Id == file.ClueId || ids.Contains(clue.TaskId!)).ToListAsync(ct),
+            .. await All<Clue>(work).Where(clue => clue.Id == caseFile.ClueId || ids.Contains(clue.TaskId!)).ToListAsync(ct),
             .. await All<RemoteCheck>(work).Where(check => ids.Contains(check.TaskId)).ToListAsync(ct),
             .. await All<JointSession>(work).Where(session => ids.Contains(session.AboutId)).ToListAsync(ct),
             .. await All<Resolution>(work).Where(decision => ids.Contains(decision.AboutId)).ToListAsync(ct),
@@ -46,23 +46,23 @@ internal sealed record CaseVisits(IReadOnlyList<object> Rows, IReadOnlyList<Crew
     // A visit on which another penalty rests too is left out: whoever reviews that one has to read its record.
     private static async Task<List<string>> Tasks(CaseWork work, List<Case> family)
     {
-        var (file, ct) = (work.Case, work.Cancellation);
+        var (caseFile, ct) = (work.Case, work.Cancellation);
         var (cases, visits) = (family.ConvertAll(each => each.Id), family.SelectMany(each => each.Visits).ToList());
-        List<string> records = [.. visits.Select(visit => visit.InspectionId).Append(file.InspectionId).OfType<string>()];
+        List<string> records = [.. visits.Select(visit => visit.InspectionId).Append(caseFile.InspectionId).OfType<string>()];
         List<string> own =
         [
             .. visits.Select(visit => visit.TaskId),
-            .. await All<Clue>(work).Where(clue => clue.Id == file.ClueId && clue.TaskId != null).Select(clue => clue.TaskId!).ToListAsync(ct),
+            .. await All<Clue>(work).Where(clue => clue.Id == caseFile.ClueId && clue.TaskId != null).Select(clue => clue.TaskId!).ToListAsync(ct),
             .. await All<Inspection>(work).Where(record => records.Contains(record.Id)).Select(record => record.TaskId).ToListAsync(ct),
         ];
-        var first = file.OriginalId ?? file.Id;
-        var theirs = All<Case>(work).Where(other => other.ThreadId == file.ThreadId && !cases.Contains(other.Id)).Select(other => other.InspectionId);
+        var first = caseFile.OriginalId ?? caseFile.Id;
+        var theirs = All<Case>(work).Where(other => other.ThreadId == caseFile.ThreadId && !cases.Contains(other.Id)).Select(other => other.InspectionId);
         List<string> shared =
         [
             .. await All<Inspection>(work).Where(record => theirs.Contains(record.Id)).Select(record => record.TaskId).ToListAsync(ct),
             .. await All<Clue>(work)
                 .Where(clue =>
-                    own.Contains(clue.TaskId!) && clue.Id != file.ClueId && clue.CaseId != first && (clue.CaseId != null || clue.State == ClueState.Punished)
+                    own.Contains(clue.TaskId!) && clue.Id != caseFile.ClueId && clue.CaseId != first && (clue.CaseId != null || clue.State == ClueState.Punished)
                 )
                 .Select(clue => clue.TaskId!)
                 .ToListAsync(ct),

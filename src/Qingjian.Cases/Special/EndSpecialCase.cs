@@ -18,7 +18,7 @@ internal sealed class EndSpecialCase(CaseServices services) : ActOnTrack<Special
     protected override Task<Refusal?> Execute(SpecialCase track, Request request, CaseWork work)
     {
         track.Result = request.Result.Trim();
-        work.Say("专案总结", track.Result);
+        work.AddHistory("专案总结", track.Result);
         return Task.FromResult<Refusal?>(null);
     }
 }

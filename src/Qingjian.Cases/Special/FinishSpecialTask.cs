@@ -17,7 +17,7 @@ internal sealed class FinishSpecialTask(CaseServices services) : ActOnTrack<Spec
         if (track.Tasks.FirstOrDefault(each => each.Number == request.Number && IsHis(each, work.Caller)) is not { } task)
             return Task.FromResult<Refusal?>(Refusal.OfField("task-unknown", "number", "这不是交给您的、尚未完成的任务，请核对序号。"));
         track.Tasks = [.. track.Tasks.Select(each => each == task ? task with { Result = request.Result.Trim(), DoneOn = work.Today } : each)];
-        work.Say($"完成任务：{task.What}{(work.Today > task.DueOn ? $"（逾期{work.Today.DayNumber - task.DueOn.DayNumber}日）" : "")}", request.Result);
+        work.AddHistory($"完成任务：{task.What}{(work.Today > task.DueOn ? $"（逾期{work.Today.DayNumber - task.DueOn.DayNumber}日）" : "")}", request.Result);
         return Task.FromResult<Refusal?>(null);
     }
 

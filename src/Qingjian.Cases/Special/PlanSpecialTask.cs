@@ -20,7 +20,7 @@ internal sealed class PlanSpecialTask(CaseServices services) : ActOnTrack<Specia
         if (track.Members.FirstOrDefault(each => each.PersonId == request.PersonId) is not { } member)
             return Task.FromResult<Refusal?>(Refusal.OfField("member-unknown", "personId", "任务只能交给专案组成员。"));
         track.Tasks = [.. track.Tasks, new(track.Tasks.Count + 1, request.What.Trim(), member.PersonId, member.Name, work.Today, request.DueOn)];
-        work.Say($"安排{member.Name}于{BeijingTime.InChinese(request.DueOn)}前{request.What.Trim()}");
+        work.AddHistory($"安排{member.Name}于{BeijingTime.InChinese(request.DueOn)}前{request.What.Trim()}");
         return Task.FromResult<Refusal?>(null);
     }
 }

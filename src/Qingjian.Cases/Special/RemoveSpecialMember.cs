@@ -22,7 +22,7 @@ internal sealed class RemoveSpecialMember(CaseServices services) : ActOnTrack<Sp
         await work.Reseal(track);
         if (track.Has(member.PersonId))
             return Refusal.OfField("member-busy", "personId", $"{member.Name}正在执行本案的检查任务，请等任务反馈或者改派以后再调出。");
-        work.Say($"调出成员{member.Name}");
+        work.AddHistory($"调出成员{member.Name}");
         return null;
     }
 }

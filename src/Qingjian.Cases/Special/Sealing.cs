@@ -12,26 +12,26 @@ internal static class Sealing
     public static readonly CaseState[] Open = [.. CaseStateMachine.Undecided, CaseState.Suspended];
 
     /// <summary>Why a case takes no seal of its own, or null: it would hide the shared evidence from those who handle the other cases.</summary>
-    public static Refusal? Forbids(Case file) =>
-        file.FirmCaseId is null ? null : Refusal.Of("seal-linked", "本案与原案共用证据，不能单独保密。请在原案中设为保密，尚未决定的关联案件随之保密。");
+    public static Refusal? Forbids(Case caseFile) =>
+        caseFile.FirmCaseId is null ? null : Refusal.Of("seal-linked", "本案与原案共用证据，不能单独保密。请在原案中设为保密，尚未决定的关联案件随之保密。");
 
     /// <summary>Brings the seals to the team; officers who are out on a visit join it. What comes to the case later is sealed by its own commit.</summary>
     public static async Task Reseal(this CaseWork work, SpecialCase special)
     {
-        var file = work.Case;
-        var laid = await work.Db.CaseSeals.Where(seal => seal.CaseId == file.Id).ToListAsync(work.Cancellation);
+        var caseFile = work.Case;
+        var laid = await work.Db.CaseSeals.Where(seal => seal.CaseId == caseFile.Id).ToListAsync(work.Cancellation);
         // Whoever adds to the case at the same moment is told to look again, so that nothing slips past the seal.
-        work.Db.Entry(file).Property(each => each.ActedAt).IsModified = true;
-        if (await work.Db.HasOfficialSeal(file.Agency.Name, file.Division, work.Cancellation))
-            work.Act.Tell(new StampingChanged(file.Id));
+        work.Db.Entry(caseFile).Property(each => each.ActedAt).IsModified = true;
+        if (await work.Db.HasOfficialSeal(caseFile.Agency.Name, caseFile.Division, work.Cancellation))
+            work.Audit.Tell(new StampingChanged(caseFile.Id));
         if (!special.IsSealed)
         {
             work.Db.RemoveRange(laid);
             return;
         }
         // The cases against its responsible persons tell the same facts.
-        var linked = await work.Db.Set<Case>().AsNoTracking().Where(each => each.FirmCaseId == file.Id).ToListAsync(work.Cancellation);
-        List<Case> family = [file, .. linked.Where(each => each.State == CaseState.Filing || Open.Contains(each.State))];
+        var linked = await work.Db.Set<Case>().AsNoTracking().Where(each => each.FirmCaseId == caseFile.Id).ToListAsync(work.Cancellation);
+        List<Case> family = [caseFile, .. linked.Where(each => each.State == CaseState.Filing || Open.Contains(each.State))];
         var cases = family.ConvertAll(each => each.Id);
         var visits = await CaseVisits.Of(work, family);
         var crews = visits.Out.Select(officer => new SpecialMember(officer.PersonId, officer.Name, "检查人员"));
@@ -54,7 +54,7 @@ internal static class Sealing
             work.Db.Add(
                 new CaseSeal
                 {
-                    CaseId = file.Id,
+                    CaseId = caseFile.Id,
                     ObjectId = id,
                     Readers = readers,
                 }

@@ -50,9 +50,9 @@ internal static class TakeOverSpecialCase
         foreach (var seal in await db.CaseSeals.Where(seal => seal.CaseId == team.CaseId).ToListAsync(ct))
             seal.Readers = readers;
         // Whoever adds to the case at the same moment is told to look again, as when the seal is laid.
-        var file = await db.Set<Case>().IgnoreQueryFilters().SingleAsync(each => each.Id == team.CaseId, ct);
-        db.Entry(file).Property(each => each.ActedAt).IsModified = true;
-        await workflow.Commit(team, workflow.BeginChange(team, "take-over", $"专案组没有在任的负责人，{db.Caller.Name}接任", ct).Because(request.Reason));
+        var caseFile = await db.Set<Case>().IgnoreQueryFilters().SingleAsync(each => each.Id == team.CaseId, ct);
+        db.Entry(caseFile).Property(each => each.ActedAt).IsModified = true;
+        await workflow.Commit(team, workflow.BeginChange(team, "take-over", $"专案组没有在任的负责人，{db.Caller.Name}接任", ct).WithReason(request.Reason));
         return TypedResults.NoContent();
     }
 }

@@ -7,17 +7,17 @@ namespace Qingjian.Cases.Summary;
 /// <typeparam name="TCaseRequest">What the act of cases asks.</typeparam>
 internal abstract class AsOnCase<TRequest, TCaseRequest>(SpotCases cases, CaseAction<TCaseRequest> act) : EntityAction<SpotPenalty, TRequest>
 {
-    public override async Task<bool> IsOffered(SpotPenalty entity, Work work) => await cases.Of(entity, work.Cancellation) is { } file && await act.IsOffered(file, work);
+    public override async Task<bool> IsOffered(SpotPenalty entity, UnitOfWork work) => await cases.Of(entity, work.Cancellation) is { } caseFile && await act.IsOffered(caseFile, work);
 
-    public override async Task<Refusal?> Guard(SpotPenalty entity, Work work) =>
-        await cases.Of(entity, work.Cancellation) is { } file ? await act.Guard(file, work) : SpotCases.NoAgency;
+    public override async Task<Refusal?> Guard(SpotPenalty entity, UnitOfWork work) =>
+        await cases.Of(entity, work.Cancellation) is { } caseFile ? await act.Guard(caseFile, work) : SpotCases.NoAgency;
 
-    public override async Task<Refusal?> Execute(SpotPenalty entity, TRequest request, Work work)
+    public override async Task<Refusal?> Execute(SpotPenalty entity, TRequest request, UnitOfWork work)
     {
-        var file = (await cases.Of(entity, work.Cancellation))!;
-        if (await act.Execute(file, Asked(request), work) is { } why)
+        var caseFile = (await cases.Of(entity, work.Cancellation))!;
+        if (await act.Execute(caseFile, Asked(request), work) is { } why)
             return why;
-        await cases.Keep(file, work.Cancellation);
+        await cases.Keep(caseFile, work.Cancellation);
         return null;
     }
 

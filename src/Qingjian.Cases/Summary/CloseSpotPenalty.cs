@@ -13,7 +13,7 @@ internal sealed class CloseSpotPenalty(Clocks clocks, MattersDb db, Approvals ap
 {
     internal sealed record Request(long Version, [FormField(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null) : ITicked;
 
-    public override Task<Refusal?> Guard(SpotPenalty entity, Work work) =>
+    public override Task<Refusal?> Guard(SpotPenalty entity, UnitOfWork work) =>
         Task.FromResult(
             ByOfficer(entity, work) ? Refusal.OfCaller("same-person", "作出决定的执法人员不得审批结案，请由负责人审批。")
             : entity.FiledOn is null ? Refusal.Of("not-filed", "尚未报机关备案，不能结案（行政处罚法第五十二条）。")
@@ -26,7 +26,7 @@ internal sealed class CloseSpotPenalty(Clocks clocks, MattersDb db, Approvals ap
         );
 
     /// <summary>What the clues came from ends with the penalty: their visit, and their supervision orders.</summary>
-    public static async Task<Refusal?> EndOrigin(MattersDb db, SpotPenalty spot, string result, bool stands, Work work)
+    public static async Task<Refusal?> EndOrigin(MattersDb db, SpotPenalty spot, string result, bool stands, UnitOfWork work)
     {
         var clue = await db.Clues.IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == spot.ClueId, work.Cancellation);
         var settled = db.Clues.IgnoreQueryFilters().Where(each => each.ThreadId == clue.ThreadId && each.SpotPenaltyId == spot.Id);
@@ -34,18 +34,18 @@ internal sealed class CloseSpotPenalty(Clocks clocks, MattersDb db, Approvals ap
             work.Tell(new MatterEnded(order, $"当场处罚{spot.Number}{result}", $"/spot-penalties/{spot.Id}", stands));
         var tasks = db.Tasks.Where(task => task.Id == clue.TaskId && (task.State == TaskState.Feedback || task.State == TaskState.Verified));
         return await tasks.SingleOrDefaultAsync(work.Cancellation) is { } visit
-            ? await work.Along<FieldTask, EndTaskWithCase, EndTaskWithCase.CaseClosed>(visit, new(spot.Number))
+            ? await work.RunAction<FieldTask, EndTaskWithCase, EndTaskWithCase.CaseClosed>(visit, new(spot.Number))
             : null;
     }
 
-    protected override async Task<Refusal?> Change(SpotPenalty spot, Request request, Work work)
+    protected override async Task<Refusal?> Change(SpotPenalty spot, Request request, UnitOfWork work)
     {
         if (!(await approvals.Tick(request, spot.Id, spot.Division, work)).Try(out var approval, out var why))
             return why;
         var ticks = await approvals.Printed("DOC41", spot.Id, work);
         var paper = await work.Issue("DOC41", _ => [.. SpotPapers.Closing(spot, work.Caller.Name, work.Today), .. ticks]);
         await Clocks.Close(spot.Id, work.Today, "已结案", work.Cancellation);
-        work.Say($"批准结案 {paper.Number}").Keep(new { ticks = approval.Items });
+        work.AddHistory($"批准结案 {paper.Number}").AddEvidenceDetail(new { ticks = approval.Items });
         return await EndOrigin(db, spot, $"已结案（{CaseText.PenaltyLine(spot.Penalty())}）", stands: true, work);
     }
 }

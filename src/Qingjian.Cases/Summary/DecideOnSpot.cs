@@ -153,7 +153,7 @@ internal sealed class DecideOnSpot(
         var work = workflow.BeginCreate(spot, "decide", "当场处罚", ct);
         if (await act.HandOver(spot, found, request, work) is { } refused)
         {
-            await db.Forget();
+            await db.DiscardChanges();
             return refused.ToProblem();
         }
         await workflow.Commit(spot, work);
@@ -278,7 +278,7 @@ internal sealed class DecideOnSpot(
         };
     }
 
-    private async Task<Refusal?> HandOver(SpotPenalty spot, Clue clue, Request request, Work work)
+    private async Task<Refusal?> HandOver(SpotPenalty spot, Clue clue, Request request, UnitOfWork work)
     {
         if (spot.Cash is { } taken && await receipts.Claim(taken.ReceiptNo, spot.Id, "cash", work.Cancellation) is { } twice)
             return twice;
@@ -321,17 +321,17 @@ internal sealed class DecideOnSpot(
             await clocks.Start(owner, "pay_fine", work.Today, decision.Id, null, work.Cancellation);
         if (await effect.Execute(spot, new(spot.Version), work) is { } why)
             return why;
-        work.Say($"当场处罚：{CaseText.PenaltyLine(spot.Penalty())}{(spot.Cash is null ? "" : "，当场收缴")}").Fixed(decision.DocxSha256);
+        work.AddHistory($"当场处罚：{CaseText.PenaltyLine(spot.Penalty())}{(spot.Cash is null ? "" : "，当场收缴")}").AttachDigest(decision.DocxSha256);
         string?[] reasons =
         [
             choice is null ? $"自填依据规定的处罚：{request.Provides!.InWords()}" : null,
             UserInput.Optional(request.AnotherAct) is { } another ? $"{OneFine.Label}：{another}" : null,
         ];
         if (string.Join('；', reasons.OfType<string>()) is { Length: > 0 } because)
-            work.Because(because);
+            work.WithReason(because);
         // One act is fined once (处罚法 art 29), however many clues spoke of it.
         foreach (var each in (await db.VisitedWith(clue, work.Cancellation)).Prepend(clue))
-            if (await work.Along<Clue, PunishOnSpot, PunishOnSpot.Decided>(each, new(spot.Id, spot.Number, $"/spot-penalties/{spot.Id}")) is { } open)
+            if (await work.RunAction<Clue, PunishOnSpot, PunishOnSpot.Decided>(each, new(spot.Id, spot.Number, $"/spot-penalties/{spot.Id}")) is { } open)
                 return open;
         return null;
     }

@@ -12,7 +12,7 @@ internal sealed class FollowOnSpot(SpotCases cases, FollowOutcome act, MattersDb
     /// <param name="Outcome">What was decided.</param>
     internal sealed record Told(Case StandIn, FollowOutcome.Told Outcome);
 
-    public override async Task<Refusal?> Execute(SpotPenalty entity, Told request, Work work)
+    public override async Task<Refusal?> Execute(SpotPenalty entity, Told request, UnitOfWork work)
     {
         if (await act.Execute(request.StandIn, request.Outcome, work) is { } why)
             return why;
@@ -33,7 +33,7 @@ internal sealed class FollowOnSpot(SpotCases cases, FollowOutcome act, MattersDb
 internal sealed class FollowsOnTheSpot(MattersDb db) : IFollowsOnTheSpot
 {
     public async Task<Refusal?> Follow(CaseWork work, FollowOutcome.Told told) =>
-        await work.Along<SpotPenalty, FollowOnSpot, FollowOnSpot.Told>(
+        await work.RunAction<SpotPenalty, FollowOnSpot, FollowOnSpot.Told>(
             (await db.Set<SpotPenalty>().FindAsync([work.Case.Id], work.Cancellation))!,
             new(work.Case, told)
         );

@@ -16,7 +16,7 @@ internal sealed class PaySpotPenalty(SpotCases cases, RecordPayment act) : AsOnC
         [FormField("缴款方式", Optional = true, Hint = "不填为银行")] string? Channel = null
     ) : IRequest;
 
-    public override async Task<Refusal?> Guard(SpotPenalty entity, Work work) =>
+    public override async Task<Refusal?> Guard(SpotPenalty entity, UnitOfWork work) =>
         entity.Unsettled ? await base.Guard(entity, work) : Refusal.Of("nothing-owed", "没有未缴的罚款。");
 
     protected override RecordPayment.Request Asked(Request request) =>
@@ -28,7 +28,7 @@ internal sealed class PayableSpotPenalties(MattersDb db, SpotCases cases, Debts 
 {
     public bool OnTheSpot => true;
 
-    public async Task<FineBook> Book(string id, CancellationToken ct) => await cases.Find(id, ct) is { } file ? await debts.Book(file, ct) : new([], []);
+    public async Task<FineBook> Book(string id, CancellationToken ct) => await cases.Find(id, ct) is { } caseFile ? await debts.Book(caseFile, ct) : new([], []);
 
     public async Task<Refusal?> Pay(string id, Payment payment, CancellationToken ct)
     {

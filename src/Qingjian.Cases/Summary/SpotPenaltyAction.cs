@@ -7,18 +7,18 @@ internal abstract class SpotPenaltyAction<TRequest>(Clocks clocks) : EntityActio
 {
     protected Clocks Clocks => clocks;
 
-    public sealed override async Task<Refusal?> Execute(SpotPenalty entity, TRequest request, Work work)
+    public sealed override async Task<Refusal?> Execute(SpotPenalty entity, TRequest request, UnitOfWork work)
     {
         if (await Change(entity, request, work) is { } why)
             return why;
         if (clocks.LateNow(entity.Id) is { } late)
-            work.Say($"{work.Act.Title}（{late}）");
+            work.AddHistory($"{work.Audit.Title}（{late}）");
         entity.Acted(work.Now, await clocks.Running(entity.Id, work.Cancellation));
         return null;
     }
 
     /// <summary>Does it, or says why not.</summary>
-    protected abstract Task<Refusal?> Change(SpotPenalty spot, TRequest request, Work work);
+    protected abstract Task<Refusal?> Change(SpotPenalty spot, TRequest request, UnitOfWork work);
 
-    protected static bool ByOfficer(SpotPenalty spot, Work work) => spot.Officers.Any(each => work.Caller.Is(each.PersonId));
+    protected static bool ByOfficer(SpotPenalty spot, UnitOfWork work) => spot.Officers.Any(each => work.Caller.Is(each.PersonId));
 }

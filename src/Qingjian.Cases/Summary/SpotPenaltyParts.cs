@@ -53,9 +53,9 @@ internal static class SpotPenaltyParts
     {
         if (await db.Set<SpotPenalty>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } spot)
             return Problems.NotFound();
-        if (await cases.Of(spot, ct) is not { } file)
+        if (await cases.Of(spot, ct) is not { } caseFile)
             return SpotCases.NoAgency.ToProblem();
-        var account = await ReadAccount.Of(file, db.Today, mayDefer: false, debts, ct);
+        var account = await ReadAccount.Of(caseFile, db.Today, mayDefer: false, debts, ct);
         var papers = new List<ReadCase.PaperView>();
         foreach (var paper in await db.Set<Paper>().AsNoTracking().Where(each => each.OwnerId == id).OldestFirst().ToListAsync(ct))
             papers.Add(ReadCase.View(paper) with { Next = await workflow.NextActions(spot, paper, ct) });
@@ -63,11 +63,11 @@ internal static class SpotPenaltyParts
             new Standing(
                 account.Balance,
                 spot.Payments,
-                [.. (await debts.ClocksOf(file, ct)).Select(ClockLine.Of)],
+                [.. (await debts.ClocksOf(caseFile, ct)).Select(ClockLine.Of)],
                 account,
-                file.Execution,
+                caseFile.Execution,
                 papers,
-                [.. (await tracks.Of(file, ct)).Select(TrackLine.Of)],
+                [.. (await tracks.Of(caseFile, ct)).Select(TrackLine.Of)],
                 [.. spot.Undone.Select(ReadCase.UndoneView.Of)],
                 spot.Version
             )

@@ -7,16 +7,16 @@ namespace Qingjian.Cases.Summary;
 /// <summary>What the handing over begins, as the service of any decision does: the times of review, suit and court, the ledger, the publication.</summary>
 internal sealed class TakeEffect(SpotCases cases, CaseServices services, Debts debts) : EntityAction<SpotPenalty, EmptyRequest>
 {
-    public override async Task<Refusal?> Execute(SpotPenalty entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(SpotPenalty entity, EmptyRequest request, UnitOfWork work)
     {
-        if (await cases.Of(entity, work.Cancellation) is not { Decision: { } decision } file)
+        if (await cases.Of(entity, work.Cancellation) is not { Decision: { } decision } caseFile)
             return SpotCases.NoAgency;
         foreach (var key in new[] { "review_apply", "litigation" })
-            await services.Clocks.Start(file.ClockOwner(), key, decision.On, decision.PaperId, null, work.Cancellation);
-        await debts.Settle(new CaseWork(services, file, work));
-        await cases.Keep(file, work.Cancellation);
+            await services.Clocks.Start(caseFile.ClockOwner(), key, decision.On, decision.PaperId, null, work.Cancellation);
+        await debts.Settle(new CaseWork(services, caseFile, work));
+        await cases.Keep(caseFile, work.Cancellation);
         if (entity.State != SpotState.Closed)
-            work.Tell(new CaseDecided(file.Id, decision.PaperId, decision.Number, file.Division, file.EnterpriseId, decision.On, NoPenalty: false));
+            work.Tell(new CaseDecided(caseFile.Id, decision.PaperId, decision.Number, caseFile.Division, caseFile.EnterpriseId, decision.On, NoPenalty: false));
         return null;
     }
 }

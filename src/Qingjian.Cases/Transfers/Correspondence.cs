@@ -25,7 +25,7 @@ internal abstract class Correspondence : SideTrack, IHandedOut, IHoldsFiles
     public void Wrote(CaseWork work, string text, IEnumerable<Enclosure> files, DateOnly? on = null) =>
         Replies = [
             .. Replies,
-            new(work.Act.Title, text.Trim(), work.Paper?.Number, on ?? work.Today, on ?? work.Today, $"{work.Caller.Name}（{Sender}）", false, [.. files]),
+            new(work.Audit.Title, text.Trim(), work.Paper?.Number, on ?? work.Today, on ?? work.Today, $"{work.Caller.Name}（{Sender}）", false, [.. files]),
         ];
 }
 

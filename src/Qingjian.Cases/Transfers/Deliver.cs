@@ -30,10 +30,10 @@ internal abstract class Deliver<T, TRequest>(CaseServices services, Materials ma
         var letter = await Send(track, request, lines, work);
         track.Enclosures = [.. lines.SelectMany(line => line.Items), Enclosure.Of(TransferMaterial.Other, letter)];
         (track.Number, track.DeliveredAt) = (letter.Number!, work.Now);
-        work.Say($"移送{track.Recipient} {letter.Number}");
+        work.AddHistory($"移送{track.Recipient} {letter.Number}");
         return await Follow(track, work);
     }
 
     /// <summary>The police of the agency's own level get it, or those of the county where it happened.</summary>
-    protected static string Area(Case file, bool toCounty) => toCounty ? file.Division[..6] : file.Agency.Division;
+    protected static string Area(Case caseFile, bool toCounty) => toCounty ? caseFile.Division[..6] : caseFile.Agency.Division;
 }

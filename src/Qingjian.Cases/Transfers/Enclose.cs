@@ -33,7 +33,7 @@ internal sealed class Enclose<T>(CaseServices services, FileStore files, Materia
                 ? found.Select(file => Enclosure.Of(request.Material, file))
                 : [new(request.Material, EnclosureKind.Excuse, "", request.Excuse!.Trim(), null)],
         ];
-        work.Say(found.Count > 0 ? $"补充{name}{found.Count}件" : $"说明没有{name}", found.Count > 0 ? null : request.Excuse);
+        work.AddHistory(found.Count > 0 ? $"补充{name}{found.Count}件" : $"说明没有{name}", found.Count > 0 ? null : request.Excuse);
         return null;
     }
 }

@@ -30,7 +30,7 @@ internal sealed class EndByTransfer(CaseServices services, ICrimeHints hints) : 
     {
         var crime = (await work.Tracks()).OfType<CrimeTransfer>().FirstOrDefault(track => track.TakenOver());
         if (crime is null or { State: CrimeState.Convicted })
-            await work.End("decision", crime is null ? "已移送其他机关" : "已移送并判决");
+            await work.EndClock("decision", crime is null ? "已移送其他机关" : "已移送并判决");
         return null;
     }
 }

@@ -40,7 +40,7 @@ internal sealed class Materials(MattersDb db, TransferLaw law, SideTracks tracks
 
     private async Task<List<Enclosure>> InFile(string caseId, IReadOnlyList<MaterialRule> rules, CancellationToken ct)
     {
-        var owners = (await db.Set<Case>().AsNoTracking().SingleAsync(file => file.Id == caseId, ct)).Owners();
+        var owners = (await db.Set<Case>().AsNoTracking().SingleAsync(caseFile => caseFile.Id == caseId, ct)).Owners();
         var papers = await db.Set<Paper>()
             .AsNoTracking()
             .Where(paper => owners.Contains(paper.OwnerId) && paper.CancelledReason == null)

@@ -51,7 +51,7 @@ internal static class ReadTransfer
         where T : Transfer =>
         await db.Set<Case>()
             .AsNoTracking()
-            .SingleOrDefaultAsync(file => db.Set<T>().Where(each => each.Id == id).Select(each => each.CaseId).Contains(file.Id), ct)
+            .SingleOrDefaultAsync(caseFile => db.Set<T>().Where(each => each.Id == id).Select(each => each.CaseId).Contains(caseFile.Id), ct)
             is { Agency.Division: var area }
             ? TypedResults.Ok(new Addressees(await bodies.Name(Role.Police, area, ct), await bodies.Name(Role.Prosecutor, area, ct)))
             : Problems.NotFound();

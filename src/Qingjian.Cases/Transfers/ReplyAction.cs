@@ -73,7 +73,7 @@ internal abstract class ReplyAction<T, TRequest>(CaseServices services, FileStor
         if (fromPaper && found.Count == 0)
             return Refusal.OfField("reply-paper", "fileIds", "代对方机关登记，须上传它的文书或者回执。");
         var reply = new TransferReply(
-            work.Act.Title,
+            work.Audit.Title,
             request.Text?.Trim() ?? "",
             UserInput.Optional(request.Number),
             on,
@@ -82,7 +82,7 @@ internal abstract class ReplyAction<T, TRequest>(CaseServices services, FileStor
             fromPaper,
             [.. found.Select(file => Enclosure.Of(TransferMaterial.Other, file))]
         );
-        work.Say(fromPaper ? $"依文书登记：{reply.Word}" : reply.Word, request.Text);
+        work.AddHistory(fromPaper ? $"依文书登记：{reply.Word}" : reply.Word, request.Text);
         track.Replies = [.. track.Replies, reply];
         return await Follow(track, request, reply, work);
     }

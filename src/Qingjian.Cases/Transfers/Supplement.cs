@@ -22,8 +22,8 @@ internal sealed class Supplement<T>(CaseServices services, FileStore files) : By
         if (EventDay.TooEarly(on, track.Replies is [.., var asked] ? asked.ToldOn : null, "收到公安机关通知的日期") is { } early)
             return early;
         track.Wrote(work, request.Text, found.Select(file => Enclosure.Of(TransferMaterial.Evidence, file)), on);
-        await work.End("crime_complete", "已补正", on);
-        work.Say(found.Count > 0 ? $"补正材料{found.Count}件" : "书面说明补正情况", request.Text);
+        await work.EndClock("crime_complete", "已补正", on);
+        work.AddHistory(found.Count > 0 ? $"补正材料{found.Count}件" : "书面说明补正情况", request.Text);
         return null;
     }
 }

@@ -28,15 +28,15 @@ internal static class TransferText
             ]),
         ];
 
-    public static Paragraph Handlers(Case file) =>
-        Ending($"案件主办人：{CaseText.Officers(file)}。联系电话：{file.Agency.Phone}。地址：{file.Agency.Address}。");
+    public static Paragraph Handlers(Case caseFile) =>
+        Ending($"案件主办人：{CaseText.Officers(caseFile)}。联系电话：{caseFile.Agency.Phone}。地址：{caseFile.Agency.Address}。");
 
     /// <summary>The rows with which every form of approval begins.</summary>
-    public static IEnumerable<FormRow> Opening(Case file) =>
+    public static IEnumerable<FormRow> Opening(Case caseFile) =>
         [
-            new([new("案由", file.Heading())], 2),
-            new([new("立案文号", file.Number), new("案件来源", CaseSources.WordOf(file.SourceCode))]),
-            new([new("当事人", file.Party.Described)], 2),
+            new([new("案由", caseFile.Heading())], 2),
+            new([new("立案文号", caseFile.Number), new("案件来源", CaseSources.WordOf(caseFile.SourceCode))]),
+            new([new("当事人", caseFile.Party.Described)], 2),
         ];
 
     /// <summary>Name and day below an opinion.</summary>

@@ -61,15 +61,15 @@ internal sealed class PenaltySet(MattersDb db) : IDataset, IPenalisedCases
         var cases = await db.Set<Case>()
             .AsNoTracking()
             .In(slice.Division)
-            .Where(file => decided.Contains(file.Id) || undone.Contains(file.Id))
-            .Select(file => new
+            .Where(caseFile => decided.Contains(caseFile.Id) || undone.Contains(caseFile.Id))
+            .Select(caseFile => new
             {
-                file.Id,
-                file.Title,
-                file.Division,
-                file.EnterpriseId,
-                file.Decision,
-                file.Undone,
+                caseFile.Id,
+                caseFile.Title,
+                caseFile.Division,
+                caseFile.EnterpriseId,
+                caseFile.Decision,
+                caseFile.Undone,
             })
             .Take(IDataset.Most + 1)
             .ToListAsync(ct);

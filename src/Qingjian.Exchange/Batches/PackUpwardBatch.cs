@@ -6,7 +6,7 @@ namespace Qingjian.Exchange.Batches;
 /// Its manifest enters the evidence log.</summary>
 internal sealed class PackUpwardBatch(ExchangeDb db, FileStore files) : SendUpwardBatch(db)
 {
-    public override async Task<Refusal?> Execute(UpwardBatch entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(UpwardBatch entity, EmptyRequest request, UnitOfWork work)
     {
         if (!(await BatchTable.Of(entity, Db, work.Cancellation)).Try(out var table, out var why))
             return why;
@@ -34,8 +34,8 @@ internal sealed class PackUpwardBatch(ExchangeDb db, FileStore files) : SendUpwa
         {
             To = form.Partner?.Area,
         }.ToBytes();
-        (entity.ParcelNumber, entity.Manifest, entity.ManifestSha256) = (number, Encoding.UTF8.GetString(manifest), Attestations.Enter(work.Act, manifest));
-        work.Say($"制成第{number}号交换包").Fixed(entity.ManifestSha256);
+        (entity.ParcelNumber, entity.Manifest, entity.ManifestSha256) = (number, Encoding.UTF8.GetString(manifest), Attestations.Enter(work.Audit, manifest));
+        work.AddHistory($"制成第{number}号交换包").AttachDigest(entity.ManifestSha256);
         return await base.Execute(entity, request, work);
     }
 }

@@ -47,7 +47,7 @@ internal static class ReadUpwardBatches
         string id,
         string? format,
         ExchangeDb db,
-        AuditTrail trail,
+        AuditTrail auditTrail,
         CancellationToken ct
     )
     {
@@ -55,7 +55,7 @@ internal static class ReadUpwardBatches
             return Problems.NotFound();
         if (!(await BatchTable.Of(batch, db, ct)).Try(out var table, out var why))
             return why.ToProblem();
-        await trail.Note(new Act("upward-batch.export", UpwardBatchStateMachine.Type, id, $"下载{batch.Number}的上报文件 {batch.Count} 条"), ct);
+        await auditTrail.Record(new AuditRecord("upward-batch.export", UpwardBatchStateMachine.Type, id, $"下载{batch.Number}的上报文件 {batch.Count} 条"), ct);
         return string.Equals(format, "csv", StringComparison.OrdinalIgnoreCase)
             ? TypedResults.File(table.Csv(byCodes: true), "text/csv; charset=utf-8", $"{batch.FormName}-{batch.Number}.csv")
             : TypedResults.File(table.Xlsx(), XlsxBook.MediaType, $"{batch.FormName}-{batch.Number}.xlsx");

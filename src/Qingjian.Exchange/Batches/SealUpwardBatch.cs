@@ -3,10 +3,10 @@ namespace Qingjian.Exchange.Batches;
 /// <summary>定稿: its rows change no more, and its file can be fetched.</summary>
 internal sealed class SealUpwardBatch(ExchangeDb db) : EntityAction<UpwardBatch, EmptyRequest>
 {
-    public override Task<Refusal?> Guard(UpwardBatch entity, Work work) =>
+    public override Task<Refusal?> Guard(UpwardBatch entity, UnitOfWork work) =>
         Task.FromResult(entity.Count > 0 ? null : Refusal.Of("batch-empty", "没有可以上报的行。请补齐缺项后重新核对。"));
 
-    public override async Task<Refusal?> Execute(UpwardBatch entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(UpwardBatch entity, EmptyRequest request, UnitOfWork work)
     {
         var supplied =
             from row in db.Rows
@@ -18,7 +18,7 @@ internal sealed class SealUpwardBatch(ExchangeDb db) : EntityAction<UpwardBatch,
                 "batch-unchecked",
                 $"“{late.Row.Matter.Title}”的{late.Given.Heading}在核对以后又作了补填，还不在这一批里。请先重新核对，再定稿。"
             );
-        work.Say($"定稿，共{entity.Count}条").Keep(await db.Leaving(entity).Select(row => row.Sha256).ToListAsync(work.Cancellation));
+        work.AddHistory($"定稿，共{entity.Count}条").AddEvidenceDetail(await db.Leaving(entity).Select(row => row.Sha256).ToListAsync(work.Cancellation));
         return null;
     }
 }

@@ -9,19 +9,19 @@ internal class SendUpwardBatch(ExchangeDb db) : EntityAction<UpwardBatch, EmptyR
 {
     protected ExchangeDb Db => db;
 
-    public override Task<bool> IsOffered(UpwardBatch entity, Work work) => Task.FromResult(entity.Form.Partner is null || this is PackUpwardBatch);
+    public override Task<bool> IsOffered(UpwardBatch entity, UnitOfWork work) => Task.FromResult(entity.Form.Partner is null || this is PackUpwardBatch);
 
-    public override async Task<Refusal?> Guard(UpwardBatch entity, Work work) =>
+    public override async Task<Refusal?> Guard(UpwardBatch entity, UnitOfWork work) =>
         await IsOffered(entity, work) ? null : Refusal.Of("batch-for-partner", "这一批发给外地的协作单位，请点“制成交换包”。");
 
-    public override async Task<Refusal?> Execute(UpwardBatch entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(UpwardBatch entity, EmptyRequest request, UnitOfWork work)
     {
         var rows = await db.Rows.IgnoreQueryFilters().Where(row => row.BatchId == entity.Id && row.Ordinal != null).ToListAsync(work.Cancellation);
         rows.ForEach(row => row.State = UpwardRowState.Sent);
         var matters = rows.Select(row => row.MatterId).ToHashSet();
         var unsettled = db.Returns.Where(one => one.FormName == entity.FormName && (one.State == ReturnedRowState.Open || one.State == ReturnedRowState.Mended));
         foreach (var returned in (await unsettled.ToListAsync(work.Cancellation)).Where(one => matters.Contains(one.MatterId)))
-            if (await work.Along<ReturnedRow, CloseReturnedRow, string>(returned, entity.Number) is { } why)
+            if (await work.RunAction<ReturnedRow, CloseReturnedRow, string>(returned, entity.Number) is { } why)
                 return why;
         var open = await db
             .Entries.Where(one => one.FormName == entity.FormName && (one.State == OutsideEntryState.Waiting || one.State == OutsideEntryState.Changed))
@@ -29,7 +29,7 @@ internal class SendUpwardBatch(ExchangeDb db) : EntityAction<UpwardBatch, EmptyR
         foreach (var row in rows)
             if (
                 open.TryGetValue(row.MatterId, out var entry)
-                && await work.Along<OutsideEntry, EnterByBatch, EnterByBatch.Sent>(entry, new(entity.Number, entity.Form.ByHeading(row.Cells))) is { } why
+                && await work.RunAction<OutsideEntry, EnterByBatch, EnterByBatch.Sent>(entry, new(entity.Number, entity.Form.ByHeading(row.Cells))) is { } why
             )
                 return why;
         entity.SentOn = work.Today;

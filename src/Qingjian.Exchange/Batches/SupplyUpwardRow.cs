@@ -23,7 +23,7 @@ internal static class SupplyUpwardRow
             return Refusal.Of("batch-for-partner", "发给协作单位的内容取自线索，不能补填。请在线索上更正或者记录答复。").ToProblem();
         if (!(await Supplement.Give(db, row.FormName, row.Matter, row.Blanks, request.Heading, request.Text, ct)).Try(out var did, out var unfit))
             return unfit.ToProblem();
-        await db.Commit(new Act("upward-row.supply", "upward-row", id, did), ct);
+        await db.Commit(new AuditRecord("upward-row.supply", "upward-row", id, did), ct);
         return TypedResults.NoContent();
     }
 }

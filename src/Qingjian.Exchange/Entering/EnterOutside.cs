@@ -11,9 +11,9 @@ internal sealed class EnterOutside(ExchangeDb db, CopySheets sheets, FileStore f
         [FormField("回执截图", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
-    public override Task<Refusal?> Guard(OutsideEntry entity, Work work) => Task.FromResult(entity.NotFor(work.Caller));
+    public override Task<Refusal?> Guard(OutsideEntry entity, UnitOfWork work) => Task.FromResult(entity.NotFor(work.Caller));
 
-    public override async Task<Refusal?> Execute(OutsideEntry entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(OutsideEntry entity, Request request, UnitOfWork work)
     {
         if (!(await sheets.Of(entity, work.Cancellation)).Try(out var sheet, out var why))
             return why;
@@ -24,7 +24,7 @@ internal sealed class EnterOutside(ExchangeDb db, CopySheets sheets, FileStore f
         var number = UserInput.Optional(UserInput.Narrow(request.OutsideNumber ?? "")) ?? entity.OutsideNumber;
         if (await RenumberOutside.Taken(db, entity, number, work.Cancellation) is { } twice)
             return twice;
-        work.Say((entity.State == OutsideEntryState.Changed ? $"已在对方系统更正{entity.Changes}" : "已录入") + (number is null ? "" : $"，对方编号{number}"));
+        work.AddHistory((entity.State == OutsideEntryState.Changed ? $"已在对方系统更正{entity.Changes}" : "已录入") + (number is null ? "" : $"，对方编号{number}"));
         (entity.OutsideNumber, entity.Cells, entity.ByFile, entity.Changes) = (number, sheet.Cells, false, "");
         (entity.EnteredBy, entity.EnteredAt, entity.FileIds) = (work.Caller.Name, work.Now, [.. entity.FileIds.Union(request.FileIds ?? [])]);
         return null;
@@ -36,16 +36,16 @@ internal sealed class RenumberOutside(ExchangeDb db) : EntityAction<OutsideEntry
 {
     internal sealed record Request(long Version, [FormField<OutsideEntry>(Optional = true)] string? OutsideNumber = null) : IRequest;
 
-    public override Task<Refusal?> Guard(OutsideEntry entity, Work work) => Task.FromResult(entity.NotFor(work.Caller));
+    public override Task<Refusal?> Guard(OutsideEntry entity, UnitOfWork work) => Task.FromResult(entity.NotFor(work.Caller));
 
-    public override async Task<Refusal?> Execute(OutsideEntry entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(OutsideEntry entity, Request request, UnitOfWork work)
     {
         var number = UserInput.Optional(UserInput.Narrow(request.OutsideNumber ?? ""));
         if (number == entity.OutsideNumber)
             return Refusal.OfField("outside-number-same", "outsideNumber", "编号没有改动。");
         if (await Taken(db, entity, number, work.Cancellation) is { } twice)
             return twice;
-        work.Say($"对方编号由“{entity.OutsideNumber ?? "未填"}”改为“{number ?? "未填"}”");
+        work.AddHistory($"对方编号由“{entity.OutsideNumber ?? "未填"}”改为“{number ?? "未填"}”");
         entity.OutsideNumber = number;
         return null;
     }
@@ -65,9 +65,9 @@ internal sealed class RenumberOutside(ExchangeDb db) : EntityAction<OutsideEntry
 /// <summary>It was marked by mistake, or the other system has lost it.</summary>
 internal sealed class ReopenOutside : EntityAction<OutsideEntry, ReasonRequest>
 {
-    public override Task<Refusal?> Guard(OutsideEntry entity, Work work) => Task.FromResult(entity.NotFor(work.Caller));
+    public override Task<Refusal?> Guard(OutsideEntry entity, UnitOfWork work) => Task.FromResult(entity.NotFor(work.Caller));
 
-    public override Task<Refusal?> Execute(OutsideEntry entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(OutsideEntry entity, ReasonRequest request, UnitOfWork work)
     {
         (entity.OutsideNumber, entity.Cells, entity.Changes, entity.EnteredBy, entity.EnteredAt) = (null, null, "", null, null);
         entity.FileIds = [];
@@ -80,10 +80,10 @@ internal sealed class EnterByBatch : EntityAction<OutsideEntry, EnterByBatch.Sen
 {
     internal sealed record Sent(string Batch, Dictionary<string, string> Cells);
 
-    public override Task<Refusal?> Execute(OutsideEntry entity, Sent request, Work work)
+    public override Task<Refusal?> Execute(OutsideEntry entity, Sent request, UnitOfWork work)
     {
         (entity.Cells, entity.ByFile, entity.Changes, entity.EnteredBy, entity.EnteredAt) = (request.Cells, true, "", work.Caller.Name, work.Now);
-        work.Say($"已随{request.Batch}上传");
+        work.AddHistory($"已随{request.Batch}上传");
         return Task.FromResult<Refusal?>(null);
     }
 }

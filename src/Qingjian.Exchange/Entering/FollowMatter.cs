@@ -43,9 +43,9 @@ internal sealed class FollowMatter : EntityAction<OutsideEntry, FollowMatter.Fou
         }
     }
 
-    public override Task<Refusal?> Execute(OutsideEntry entity, Found request, Work work)
+    public override Task<Refusal?> Execute(OutsideEntry entity, Found request, UnitOfWork work)
     {
-        work.Say(request.Against(entity) ?? "随事项更正");
+        work.AddHistory(request.Against(entity) ?? "随事项更正");
         request.Onto(entity);
         return Task.FromResult<Refusal?>(null);
     }

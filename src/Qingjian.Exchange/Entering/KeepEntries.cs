@@ -61,7 +61,7 @@ internal sealed class KeepEntries(ExchangeDb db, UpwardForms forms, IWorkingDays
             }
             if (fresh > 0)
             {
-                await db.Commit(new Act("outside-entry.list", OutsideEntry.Type, "list", $"{fresh}个事项要录入“{form.Name}”"), ct);
+                await db.Commit(new AuditRecord("outside-entry.list", OutsideEntry.Type, "list", $"{fresh}个事项要录入“{form.Name}”"), ct);
                 live.Raise(OutsideEntry.StateMachine.Topic);
                 live.Raise("inbox");
             }

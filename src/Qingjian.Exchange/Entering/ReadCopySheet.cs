@@ -60,7 +60,7 @@ internal static class ReadCopySheet
         Wanted request,
         ExchangeDb db,
         CopySheets sheets,
-        AuditTrail trail,
+        AuditTrail auditTrail,
         CancellationToken ct
     ) =>
         With<Whole>(
@@ -71,7 +71,7 @@ internal static class ReadCopySheet
             {
                 if (!sheet.Cells.TryGetValue(request.Heading, out var text))
                     return Refusal.OfField("no-heading", "heading", "对方系统没有这个栏目，请刷新页面。");
-                await trail.Note(new Act("outside-entry.copy", OutsideEntry.Type, id, $"为“{entry.FormName}”复制{entry.Title}的{request.Heading}"), ct);
+                await auditTrail.Record(new AuditRecord("outside-entry.copy", OutsideEntry.Type, id, $"为“{entry.FormName}”复制{entry.Title}的{request.Heading}"), ct);
                 return new Whole(text);
             },
             ct
@@ -88,7 +88,7 @@ internal static class ReadCopySheet
                     return fault;
                 if (!(await Supplement.Give(db, entry.FormName, entry.Matter, sheet.Blanks, request.Heading, request.Text, ct)).Try(out var did, out var why))
                     return why;
-                await db.Commit(new Act("outside-entry.supply", OutsideEntry.Type, id, did), ct);
+                await db.Commit(new AuditRecord("outside-entry.supply", OutsideEntry.Type, id, did), ct);
                 return new Whole(UserInput.Text(request.Text));
             },
             ct

@@ -72,7 +72,7 @@ internal static class SetOutsideSystem
         (system.DayField, system.WorkingDays, system.Since) = (request.DayField, request.WorkingDays, request.Since);
         (system.PersonId, system.PersonName, system.TakesFile, system.Stopped) = (person?.PersonId, person?.Name, request.TakesFile, request.Stopped);
         var title = request.Stopped ? $"停用“{request.Form}”" : $"设定“{request.Form}”：{request.DayField}后{request.WorkingDays}个工作日内录入";
-        await db.Commit(new Act("outside-system.set", "outside-system", system.Id, title).Enter("config", request), ct);
+        await db.Commit(new AuditRecord("outside-system.set", "outside-system", system.Id, title).AddEvidence("config", request), ct);
         live.Raise(OutsideEntry.StateMachine.Topic);
         return TypedResults.NoContent();
     }

@@ -56,7 +56,7 @@ internal static class AddUpwardForm
             Form = form,
         };
         db.Add(own);
-        await db.Commit(new Act("upward-form.add", "upward-form", own.Id, $"添加报表“{name}”第{edition}版").Enter("config", form), ct);
+        await db.Commit(new AuditRecord("upward-form.add", "upward-form", own.Id, $"添加报表“{name}”第{edition}版").AddEvidence("config", form), ct);
         return TypedResults.Ok(new Added(edition));
     }
 

@@ -28,7 +28,7 @@ internal static class ExportPackage
         Catalogue catalogue,
         IDivisions divisions,
         CallerContext caller,
-        AuditTrail trail,
+        AuditTrail auditTrail,
         TimeProvider clock,
         CancellationToken ct
     )
@@ -45,7 +45,7 @@ internal static class ExportPackage
             return why.ToProblem();
 
         var (scope, now) = ((slice.Scope ?? "全部") + choice.Said, clock.GetUtcNow().ToOffset(BeijingTime.Offset));
-        await trail.Note(new Act("package.export", "list", key, $"导出数据包：{head.Title}（{scope}）"), ct);
+        await auditTrail.Record(new AuditRecord("package.export", "list", key, $"导出数据包：{head.Title}（{scope}）"), ct);
         var origin = $"范围：{caller.Current.PostTitle}可见的数据，{scope}。";
         // A zip writes the head and the end of each entry without waiting.
         http.Features.GetRequiredFeature<IHttpBodyControlFeature>().AllowSynchronousIO = true;

@@ -12,7 +12,7 @@ internal static class HandOutParcel
         ExchangeDb db,
         Attestations attestations,
         FileStore files,
-        AuditTrail trail,
+        AuditTrail auditTrail,
         CancellationToken ct
     )
     {
@@ -25,7 +25,7 @@ internal static class HandOutParcel
             || !(await attestations.Of(new(UpwardBatchStateMachine.Type, id), digest, ct)).Try(out var attestation, out why)
         )
             return why.ToProblem();
-        await trail.Note(new Act("upward-batch.export", UpwardBatchStateMachine.Type, id, $"下载{batch.Number}的交换包 {batch.Count} 条"), ct);
+        await auditTrail.Record(new AuditRecord("upward-batch.export", UpwardBatchStateMachine.Type, id, $"下载{batch.Number}的交换包 {batch.Count} 条"), ct);
         var zip = new ParcelZip(Encoding.UTF8.GetBytes(manifest), table.Csv(byCodes: false), attestation)
         {
             Attached = (await db.Attached(batch, files, ct)).ConvertAll(each =>

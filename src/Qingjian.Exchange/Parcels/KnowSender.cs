@@ -90,7 +90,7 @@ internal static class KnowSender
                 }
             );
         (sender.Name, sender.PublicKeys, sender.KnownAt) = (name, keys, db.Now);
-        await db.Commit(new Act("parcel-sender.know", "parcel-sender", sender.Id, $"登记发送方{name}").Enter("config", new { area, keys }), ct);
+        await db.Commit(new AuditRecord("parcel-sender.know", "parcel-sender", sender.Id, $"登记发送方{name}").AddEvidence("config", new { area, keys }), ct);
         return TypedResults.NoContent();
     }
 
@@ -99,7 +99,7 @@ internal static class KnowSender
         if (await Own(db).SingleOrDefaultAsync(one => one.Id == id, ct) is not { } sender)
             return Problems.NotFound();
         db.Remove(sender);
-        await db.Commit(new Act("parcel-sender.forget", "parcel-sender", id, $"移除发送方{sender.Name}"), ct);
+        await db.Commit(new AuditRecord("parcel-sender.forget", "parcel-sender", id, $"移除发送方{sender.Name}"), ct);
         return TypedResults.NoContent();
     }
 

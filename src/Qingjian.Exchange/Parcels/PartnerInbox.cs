@@ -17,7 +17,7 @@ internal sealed class PartnerInbox(ExchangeDb db, UpwardForms forms, GatherRows 
     {
         var next = MakeUpwardBatch.Empty(forms.For(partner), db);
         await gather.Into(next, ct);
-        await db.Forget();
+        await db.DiscardChanges();
         return (next.FormName, next.Count + next.Further, await db.Unsent(next.Division, next.FormName).Select(batch => batch.Id).FirstOrDefaultAsync(ct));
     }
 

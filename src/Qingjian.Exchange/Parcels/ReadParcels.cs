@@ -58,7 +58,7 @@ internal static class ReadParcels
         string id,
         ExchangeDb db,
         ParcelRows reader,
-        AuditTrail trail,
+        AuditTrail auditTrail,
         CancellationToken ct
     )
     {
@@ -70,7 +70,7 @@ internal static class ReadParcels
         if (table.Imports && parcel.State == ParcelState.Finished)
             return Refusal.Of("parcel-finished", "这个交换包已经办结，不能再导入。请让发送方把要更改的污染源再报一次。").ToProblem();
         var rows = table.Imports ? table.Rows.FindAll(row => row.State == ParcelRowState.Waiting) : table.Rows;
-        await trail.Note(new Act("parcel.export", "parcel", id, $"取出交换包的表格 {rows.Count} 条"), ct);
+        await auditTrail.Record(new AuditRecord("parcel.export", "parcel", id, $"取出交换包的表格 {rows.Count} 条"), ct);
         using var file = new MemoryStream();
         SheetExport.WriteCsv(file, [.. table.Headings.Select((heading, at) => new SheetColumn<ParcelRow>(heading, row => row.Cells[at]))], rows);
         return TypedResults.File(file.ToArray(), "text/csv; charset=utf-8", $"{parcel.Sender}-{parcel.FormName}-第{parcel.Number}号.csv");
@@ -81,7 +81,7 @@ internal static class ReadParcels
         string id,
         ExchangeDb db,
         ParcelRows reader,
-        AuditTrail trail,
+        AuditTrail auditTrail,
         CancellationToken ct
     )
     {
@@ -92,7 +92,7 @@ internal static class ReadParcels
         var (settled, key) = (table.Rows.FindAll(row => row.State != ParcelRowState.Waiting), table.Headings.IndexOf(table.Manifest.KnownBy));
         if (settled.Count == 0)
             return Refusal.Of("parcel-waiting", "这个交换包还没有导入，请导入后再出回执。").ToProblem();
-        await trail.Note(new Act("parcel.export", "parcel", id, $"出具交换包的回执 {settled.Count} 条"), ct);
+        await auditTrail.Record(new AuditRecord("parcel.export", "parcel", id, $"出具交换包的回执 {settled.Count} 条"), ct);
         SheetColumn<ParcelRow>[] columns =
         [
             new(ImportReceipts.Form, _ => parcel.FormName),

@@ -19,7 +19,7 @@ internal static class ReceiveParcel
         ExchangeDb db,
         FileStore files,
         Workflow<Parcel> workflow,
-        AuditTrail trail,
+        AuditTrail auditTrail,
         CancellationToken ct
     )
     {
@@ -27,10 +27,10 @@ internal static class ReceiveParcel
             return Refusal.OfField("no-file", "fileIds", "请上传一个交换包；有几个的，按序号逐个接收。").ToProblem();
         if (!(await Check(file, files, db, ct)).Try(out var came, out var why) || !(await Unpack(came, files, ct)).Try(out var rows, out why))
         {
-            await trail.Refused(new Act("parcel.receive", "file", file.Id, $"接收交换包 {file.Name}"), why.Message, ct);
+            await auditTrail.RecordRefusal(new AuditRecord("parcel.receive", "file", file.Id, $"接收交换包 {file.Name}"), why.Message, ct);
             return why.ToProblem();
         }
-        var (parcel, work) = (came.Parcel, workflow.BeginCreate(came.Parcel, "receive", $"核验通过，收到{came.Parcel.Count}条", ct).Fixed(file.Sha256));
+        var (parcel, work) = (came.Parcel, workflow.BeginCreate(came.Parcel, "receive", $"核验通过，收到{came.Parcel.Count}条", ct).AttachDigest(file.Sha256));
         rows.ForEach(row => work.Tell(row));
         await workflow.Commit(parcel, work);
         return TypedResults.Ok(new Received(parcel.Id));

@@ -135,7 +135,7 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
         return meant;
     }
 
-    private async Task<Act?> Take(SentForm form, SentRow sent, string? reason, CancellationToken ct)
+    private async Task<AuditRecord?> Take(SentForm form, SentRow sent, string? reason, CancellationToken ct)
     {
         var row = await db.Rows.FindAsync([sent.Id], ct);
         if (row is not null && row.State != UpwardRowState.Refused)
@@ -173,7 +173,7 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
         return null;
     }
 
-    private static CheckedRow Unchanged(Cells cells) => cells.Close(new Dictionary<string, string>(), () => Task.FromResult<Act?>(null)) with { Changes = [] };
+    private static CheckedRow Unchanged(Cells cells) => cells.Close(new Dictionary<string, string>(), () => Task.FromResult<AuditRecord?>(null)) with { Changes = [] };
 
     // Platforms hand numbers back with other brackets than they were sent with.
     private static string Plain(string key) => Brackets().Replace(UserInput.NameKey(key), "|");

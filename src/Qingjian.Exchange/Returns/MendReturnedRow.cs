@@ -5,16 +5,16 @@ namespace Qingjian.Exchange.Returns;
 /// <summary>更正后再报: the matter goes with the next batch, also where it has not changed because the fault was the platform's.</summary>
 internal sealed class MendReturnedRow : EntityAction<ReturnedRow, EmptyRequest>
 {
-    public override Task<Refusal?> Guard(ReturnedRow entity, Work work) => Task.FromResult(entity.Matter.NotFor(work.Caller));
+    public override Task<Refusal?> Guard(ReturnedRow entity, UnitOfWork work) => Task.FromResult(entity.Matter.NotFor(work.Caller));
 
-    public override Task<Refusal?> Execute(ReturnedRow entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(ReturnedRow entity, EmptyRequest request, UnitOfWork work)
     {
         if (entity.BatchId is null)
         {
             entity.State = ReturnedRowState.Resent;
             work.Tell(new RowMended(entity.RowId));
         }
-        work.Say(entity.BatchId is null ? "再报：内容未变的按原内容，已更正公开信息的随新的一批报送" : "已更正，列入下一批");
+        work.AddHistory(entity.BatchId is null ? "再报：内容未变的按原内容，已更正公开信息的随新的一批报送" : "已更正，列入下一批");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -178,7 +178,7 @@ internal static class BackupEndpoints
         IOptions<BackupOptions> options,
         BackupQueue queue,
         Jobs jobs,
-        AuditTrail trail,
+        AuditTrail auditTrail,
         CallerContext caller,
         TimeProvider clock
     )
@@ -191,7 +191,7 @@ internal static class BackupEndpoints
             Path.Combine(below, $"{BeijingTime.ClockOf(clock.GetUtcNow()):yyyy-MM-dd-HHmmss}"),
             caller.Current.Name
         );
-        return await Ask(wish, new Act("backup.ask", "backup", wish.Id, "发起备份"), queue, jobs, trail);
+        return await Ask(wish, new AuditRecord("backup.ask", "backup", wish.Id, "发起备份"), queue, jobs, auditTrail);
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Check(
@@ -199,7 +199,7 @@ internal static class BackupEndpoints
         BackupBook book,
         BackupQueue queue,
         Jobs jobs,
-        AuditTrail trail,
+        AuditTrail auditTrail,
         CallerContext caller,
         IOptions<BackupOptions> options,
         CancellationToken ct
@@ -213,14 +213,14 @@ internal static class BackupEndpoints
             return Refusal
                 .Of("backup-former-key", $"这份备份用的是以前的密钥（编号 {number}）。请在服务器上用命令 qingjian check 和那个密钥核验。")
                 .ToProblem();
-        return await Ask(new(Chore.Check, id, note.Folder, caller.Current.Name), new Act("backup.check", "backup", id, "发起备份核验"), queue, jobs, trail);
+        return await Ask(new(Chore.Check, id, note.Folder, caller.Current.Name), new AuditRecord("backup.check", "backup", id, "发起备份核验"), queue, jobs, auditTrail);
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> BeginDrill(
         BackupBook book,
         BackupQueue queue,
         Jobs jobs,
-        AuditTrail trail,
+        AuditTrail auditTrail,
         CallerContext caller,
         MainDatabase database,
         IOptions<BackupOptions> options,
@@ -232,17 +232,17 @@ internal static class BackupEndpoints
         if (await Drill.Newest(book, options.Value, ct) is not { } backup)
             return Refusal.Of("backup-none", "没有可以演练的备份。请先做一次备份。").ToProblem();
         var wish = new BackupWish(Chore.Drill, NewId.Make(), backup, caller.Current.Name);
-        return await Ask(wish, new Act("backup.drill", "backup", wish.Id, "发起恢复演练"), queue, jobs, trail);
+        return await Ask(wish, new AuditRecord("backup.drill", "backup", wish.Id, "发起恢复演练"), queue, jobs, auditTrail);
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Ask(BackupWish wish, Act act, BackupQueue queue, Jobs jobs, AuditTrail trail)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Ask(BackupWish wish, AuditRecord audit, BackupQueue queue, Jobs jobs, AuditTrail auditTrail)
     {
         jobs.DemandTrustedClock();
         if (!await queue.Take(wish))
             return Refusal.Of("backup-running", "正在备份、核验或者演练，请等它结束。").ToProblem();
         try
         {
-            await trail.Note(act, CancellationToken.None);
+            await auditTrail.Record(audit, CancellationToken.None);
         }
         catch
         {

@@ -9,7 +9,7 @@ internal static class ConfirmRestore
 
     public static async Task<Results<NoContent, ProblemHttpResult>> OnPage(
         MainDatabase database,
-        AuditTrail trail,
+        AuditTrail auditTrail,
         ReadOnlyCopy copy,
         ClockHold hold,
         CancellationToken ct
@@ -18,7 +18,7 @@ internal static class ConfirmRestore
         hold.Demand();
         if (await RestoreMark.Unconfirmed(database, ct) is not { } backupAt)
             return Refusal.Of("not-restored", NotACopy).ToProblem();
-        await trail.Note(ActOf(backupAt, "页面"), ct);
+        await auditTrail.Record(ActOf(backupAt, "页面"), ct);
         await RestoreMark.Confirm(database, ct);
         await copy.ReleaseIfConfirmed(ct);
         return TypedResults.NoContent();
@@ -38,13 +38,13 @@ internal static class ConfirmRestore
         if (await CommandNotes.HasBook(app.Services))
         {
             await using var scope = app.Services.AsSystem();
-            await scope.ServiceProvider.GetRequiredService<AuditTrail>().Note(ActOf(backupAt, CommandNotes.By), CancellationToken.None);
+            await scope.ServiceProvider.GetRequiredService<AuditTrail>().Record(ActOf(backupAt, CommandNotes.By), CancellationToken.None);
         }
         await RestoreMark.Confirm(database, CancellationToken.None);
         Console.WriteLine("已确认为正式系统，正在运行的程序无需重启。请安全管理员登录，办理待办中的“核对已用的文号”。");
         return 0;
     }
 
-    private static Act ActOf(DateTimeOffset backupAt, string way) =>
+    private static AuditRecord ActOf(DateTimeOffset backupAt, string way) =>
         new("backup.confirm", "backup", "restore", $"把恢复的数据（截至{BeijingTime.ClockOf(backupAt):yyyy-MM-dd HH:mm}）确认为正式系统（{way}）");
 }

@@ -128,7 +128,7 @@ internal static class MoveToPostgres
     {
         await using var scope = fresh.AsSystem();
         var title = $"数据从 SQLite 迁到 PostgreSQL：{carrier.Tables.Count} 张表，{carrier.Tables.Values.Sum(table => table.Rows)} 行";
-        await scope.ServiceProvider.GetRequiredService<AuditTrail>().Note(new Act("backup.move", "backup", NewId.Make(), title), CancellationToken.None);
+        await scope.ServiceProvider.GetRequiredService<AuditTrail>().Record(new AuditRecord("backup.move", "backup", NewId.Make(), title), CancellationToken.None);
         var (now, target) = (BeijingTime.ClockOf(fresh.GetRequiredService<TimeProvider>().GetUtcNow()), carrier.Target);
         var draft = Path.Combine(database.Folder, $"{MoveMarks.Moved}.new");
         await File.WriteAllTextAsync(draft, $"{now:yyyy-MM-dd HH:mm}{PlaceOf(target)}");

@@ -59,13 +59,13 @@ internal static class BackupSettings
     private static async Task<Results<Ok<FolderTrial.Passed>, ProblemHttpResult>> TryFolder(
         OneFolder request,
         FolderTrial trial,
-        AuditTrail trail,
+        AuditTrail auditTrail,
         CancellationToken ct
     )
     {
         if (!trial.Try(request.Folder, "folder", 0).Try(out var passed, out var why))
             return why.ToProblem();
-        await trail.Note(new Act("setting.try", "setting", Folders.Id, $"试写目录：{passed.Folder}"), ct);
+        await auditTrail.Record(new AuditRecord("setting.try", "setting", Folders.Id, $"试写目录：{passed.Folder}"), ct);
         return TypedResults.Ok(passed);
     }
 
@@ -97,10 +97,10 @@ internal static class BackupSettings
         return await settingsStore.Save(Folders, change, ct);
     }
 
-    private static async Task<Ok<MadeKey>> MakeKey(AuditTrail trail, CancellationToken ct)
+    private static async Task<Ok<MadeKey>> MakeKey(AuditTrail auditTrail, CancellationToken ct)
     {
         var key = BackupKey.Make();
-        await trail.Note(new Act("backup.key", "setting", Key.Id, $"生成备份密钥，编号 {NumberOf(key)}"), ct);
+        await auditTrail.Record(new AuditRecord("backup.key", "setting", Key.Id, $"生成备份密钥，编号 {NumberOf(key)}"), ct);
         return TypedResults.Ok(new MadeKey(key, NumberOf(key)));
     }
 

@@ -38,14 +38,14 @@ internal static class AnalysisModule
         IOfficers officers,
         IDivisions divisions,
         CallerContext caller,
-        AuditTrail trail,
+        AuditTrail auditTrail,
         TimeProvider clock,
         CancellationToken ct
     )
     {
         if (!(await analyst.Answer(asked.Question(), asked.Division, null, ct)).Try(out var answer, out var why))
             return why.ToProblem();
-        await trail.Note(new Act("analysis.export", "list", asked.Dataset!, $"导出分析：{answer.Title}"), ct);
+        await auditTrail.Record(new AuditRecord("analysis.export", "list", asked.Dataset!, $"导出分析：{answer.Title}"), ct);
         var agency = await AnalysisFile.AgencyOf(caller.Current, officers, ct);
         var file = new AnalysisFile(agency, divisions.Called(answer.Area) + answer.Title, null, [new(answer.Title, answer)], clock.GetUtcNow());
         return file.Download(format?.Value ?? AnalysisFormat.Xlsx);

@@ -8,10 +8,10 @@ internal sealed class EndAnnouncement : EntityAction<Announcement, EndAnnounceme
 {
     internal sealed record Why(AnnouncementState To, string Words);
 
-    public override Task<Refusal?> Execute(Announcement entity, Why request, Work work)
+    public override Task<Refusal?> Execute(Announcement entity, Why request, UnitOfWork work)
     {
         entity.State = request.To;
-        work.Say(request.Words);
+        work.AddHistory(request.Words);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -85,8 +85,8 @@ internal sealed class PostAnnouncement(InsightDb db, Workflow<Announcement> work
             PostedAt = db.Now,
             LastDay = words.LastDay,
         };
-        var work = workflow.BeginCreate(notice, "post", "发布", ct).Because(reason).Fixed(notice.Sha256);
-        work.Act.Enter("publish", notice.Sha256, bytes.Length);
+        var work = workflow.BeginCreate(notice, "post", "发布", ct).WithReason(reason).AttachDigest(notice.Sha256);
+        work.Audit.AddEvidence("publish", notice.Sha256, bytes.Length);
         await workflow.Commit(notice, work);
         return TypedResults.Ok(new Posted(notice.Id));
     }

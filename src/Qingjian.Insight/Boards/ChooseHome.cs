@@ -26,7 +26,7 @@ internal static class ChooseHome
             home.BoardId = choice.BoardId;
         else
             db.Add(new HomeBoard { PersonId = db.Caller.PersonId, BoardId = choice.BoardId });
-        await db.Commit(new Act("board.home", Board.Type, board.Id, $"把“{board.Title}”设为首页"), ct);
+        await db.Commit(new AuditRecord("board.home", Board.Type, board.Id, $"把“{board.Title}”设为首页"), ct);
         return TypedResults.NoContent();
     }
 }

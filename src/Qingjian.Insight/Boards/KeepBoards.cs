@@ -67,7 +67,7 @@ internal static class KeepBoards
             return why.ToProblem();
         db.Remove(board);
         db.RemoveRange(await db.Set<HomeBoard>().Where(home => home.BoardId == id).ToListAsync(ct));
-        await db.Commit(new Act("board.remove", Board.Type, id, $"删除看板“{board.Title}”"), ct);
+        await db.Commit(new AuditRecord("board.remove", Board.Type, id, $"删除看板“{board.Title}”"), ct);
         return TypedResults.NoContent();
     }
 
@@ -75,7 +75,7 @@ internal static class KeepBoards
     {
         (board.Title, board.Period) = (UserInput.Line(request.Title), request.Period);
         board.Pieces = [.. request.Pieces.Select(piece => piece with { Title = UserInput.Line(piece.Title) })];
-        await db.Commit(new Act($"board.{act}", Board.Type, board.Id, $"{word}看板“{board.Title}”"), ct);
+        await db.Commit(new AuditRecord($"board.{act}", Board.Type, board.Id, $"{word}看板“{board.Title}”"), ct);
         return TypedResults.Ok(Show(board, db.Caller));
     }
 

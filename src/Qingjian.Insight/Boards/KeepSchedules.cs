@@ -53,7 +53,7 @@ internal static class KeepSchedules
         if (await Own(db).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } schedule)
             return Problems.NotFound();
         db.Remove(schedule);
-        await db.Commit(new Act("board.unschedule", Board.Type, schedule.BoardId, $"取消定时报告“{schedule.Title}”"), ct);
+        await db.Commit(new AuditRecord("board.unschedule", Board.Type, schedule.BoardId, $"取消定时报告“{schedule.Title}”"), ct);
         return TypedResults.NoContent();
     }
 

@@ -37,6 +37,6 @@ internal sealed class MakeDueIssues(InsightDb db, IPostHolders holders, IService
         if (why is null || why.Message == schedule.Halted)
             return;
         schedule.Halted = why.Message;
-        await own.Commit(new Act("board.halt", Board.Type, schedule.BoardId, $"定时报告“{schedule.Title}”未能生成") { Reason = why.Message }, ct);
+        await own.Commit(new AuditRecord("board.halt", Board.Type, schedule.BoardId, $"定时报告“{schedule.Title}”未能生成") { Reason = why.Message }, ct);
     }
 }

@@ -33,7 +33,7 @@ internal sealed class PutOutBoard(InsightDb db, Analyst analyst, IDivisions divi
             || !(await output.Of(board, days, asked.Division, null, ct)).Try(out var file, out why)
         )
             return why.ToProblem();
-        await db.Commit(new Act("board.export", Board.Type, board.Id, $"导出{file.Title}"), ct);
+        await db.Commit(new AuditRecord("board.export", Board.Type, board.Id, $"导出{file.Title}"), ct);
         return file.Download(asked.Format?.Value ?? AnalysisFormat.Docx);
     }
 

@@ -50,7 +50,7 @@ internal static class ReadIssues
     {
         if (await Own(db).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } issue)
             return Problems.NotFound();
-        await db.Commit(new Act("board.export", Board.Type, issue.BoardId, $"下载{issue.Title}"), ct);
+        await db.Commit(new AuditRecord("board.export", Board.Type, issue.BoardId, $"下载{issue.Title}"), ct);
         var kind = format?.Value ?? AnalysisFormat.Docx;
         return AnalysisFile.Download(kind is AnalysisFormat.Xlsx ? issue.Xlsx : issue.Docx, issue.Title, kind);
     }

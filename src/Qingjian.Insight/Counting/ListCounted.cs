@@ -55,8 +55,8 @@ internal static class ListCounted
             ["value"] = new(measure.Title, row => measure.How is Aggregate.Rate ? row.Value > 0 : row.Value),
             ["whole"] = new("基数", row => row.Whole),
         };
-        var act = new Act("dataset.export", "list", key, $"导出{title} {shown.Count} 条");
-        return await sheet.Answer(title, query, columns, shown.Select(each => View(each, selection, divisions)), act, ct);
+        var audit = new AuditRecord("dataset.export", "list", key, $"导出{title} {shown.Count} 条");
+        return await sheet.Answer(title, query, columns, shown.Select(each => View(each, selection, divisions)), audit, ct);
     }
 
     private static Task<Outcome<Selection>> Select(string key, ListQuery query, Behind behind, Counter counter, CancellationToken ct) =>

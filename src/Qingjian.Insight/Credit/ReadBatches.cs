@@ -79,7 +79,7 @@ internal static class ReadBatches
         InsightDb db,
         CreditFormats formats,
         ICasePublicity cases,
-        AuditTrail trail,
+        AuditTrail auditTrail,
         CancellationToken ct
     )
     {
@@ -92,7 +92,7 @@ internal static class ReadBatches
         if (identities > 0 && !db.Caller.May(Permission.ExportIdentities))
             return Refusal.Of("batch-identities", "这批文件含有自然人的证件号码，请由法制审核人员下载。").ToProblem();
         var said = $"下载{batch.FormatName}报送文件 {rows.Count} 条{(identities > 0 ? $"，含证件号码 {identities} 个" : "")}";
-        await trail.Note(new Act("credit-batch.export", "credit-batch", id, said), ct);
+        await auditTrail.Record(new AuditRecord("credit-batch.export", "credit-batch", id, said), ct);
 
         using var file = new MemoryStream();
         var csv = string.Equals(format, "csv", StringComparison.OrdinalIgnoreCase);

@@ -4,7 +4,7 @@ namespace Qingjian.Insight.Credit;
 internal sealed class SealBatch(InsightDb db, IOfficers people) : EntityAction<CreditBatch, EmptyRequest>
 {
     // A platform hears of a decision in the order in which things happened, or it would show what was taken down, or a changed fine beside the old.
-    public override async Task<Refusal?> Guard(CreditBatch entity, Work work)
+    public override async Task<Refusal?> Guard(CreditBatch entity, UnitOfWork work)
     {
         var waiting =
             from entry in db.Set<CreditEntry>()
@@ -21,11 +21,11 @@ internal sealed class SealBatch(InsightDb db, IOfficers people) : EntityAction<C
             : null;
     }
 
-    public override async Task<Refusal?> Execute(CreditBatch entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(CreditBatch entity, EmptyRequest request, UnitOfWork work)
     {
         entity.FieldsOn = work.Today;
         (entity.SealedOn, entity.AgencyCode) = (work.Today, (await people.Organisation(entity.AgencyId, work.Cancellation))?.CreditCode);
-        work.Say($"定稿，共{entity.Count}件").Keep(await db.Set<CreditEntry>().Where(e => e.BatchId == entity.Id).Select(e => e.Sha256).ToListAsync(work.Cancellation));
+        work.AddHistory($"定稿，共{entity.Count}件").AddEvidenceDetail(await db.Set<CreditEntry>().Where(e => e.BatchId == entity.Id).Select(e => e.Sha256).ToListAsync(work.Cancellation));
         return null;
     }
 }

@@ -5,14 +5,14 @@ namespace Qingjian.Insight.Credit;
 /// <summary>A decision is shown no longer before its batch was sealed: the platform never hears of it.</summary>
 internal sealed class TakeOutOfBatch(InsightDb db) : EntityAction<CreditBatch, CreditEntry>
 {
-    public override async Task<Refusal?> Execute(CreditBatch entity, CreditEntry request, Work work)
+    public override async Task<Refusal?> Execute(CreditBatch entity, CreditEntry request, UnitOfWork work)
     {
         db.Remove(request);
         var others = await db.Set<CreditEntry>().Where(e => e.BatchId == entity.Id && e.Id != request.Id).Select(e => e.DueOn).ToListAsync(work.Cancellation);
         (entity.Count, entity.DueOn) = (others.Count, others.Min());
         if (entity.Count == 0)
             entity.State = CreditBatchState.Emptied;
-        work.Say($"撤出{request.Facts.Number}").Tell(new PublicationMoved(request.PublicationId));
+        work.AddHistory($"撤出{request.Facts.Number}").Tell(new PublicationMoved(request.PublicationId));
         return null;
     }
 }

@@ -15,14 +15,14 @@ internal sealed class AnswerCanvass(InsightDb db, Prefill prefill) : EntityActio
     /// <param name="Text">As typed; empty for no answer.</param>
     internal sealed record Cell(string Text, string Reason = "");
 
-    public override Task<Refusal?> Guard(CanvassReply entity, Work work) =>
+    public override Task<Refusal?> Guard(CanvassReply entity, UnitOfWork work) =>
         Task.FromResult(
             work.Caller.DivisionCode == entity.Division || (entity.Offices.Count == 0 && work.Caller.Is(entity.AskerId))
                 ? null
                 : Refusal.OfCaller("canvass-own", $"这一行由{entity.Area}自己填报。")
         );
 
-    public override async Task<Refusal?> Execute(CanvassReply entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(CanvassReply entity, Request request, UnitOfWork work)
     {
         var canvass = await db.Set<Canvass>().AsNoTracking().FirstAsync(each => each.Id == entity.CanvassId, work.Cancellation);
         if (request.Cells.Count != canvass.Columns.Count || request.Cells.Any(cell => cell is null))
@@ -43,7 +43,7 @@ internal sealed class AnswerCanvass(InsightDb db, Prefill prefill) : EntityActio
         entity.FirstAnsweredAt ??= work.Now;
         (entity.Cells, entity.AnsweredBy, entity.AnsweredAt, entity.StandsSince) = (cells, work.Caller.Name, work.Now, work.Now);
         var step = work.Caller.DivisionCode == entity.Division ? "填报" : "代为填报";
-        work.Say(said.Count > 0 ? $"{step}，更正{said.Count}项" : step).Because(string.Join('；', said)).Keep(cells);
+        work.AddHistory(said.Count > 0 ? $"{step}，更正{said.Count}项" : step).WithReason(string.Join('；', said)).AddEvidenceDetail(cells);
         return null;
     }
 

@@ -57,8 +57,8 @@ internal static class MergeReplies
         columns["answeredBy"] = new("填报人", row => row?.AnsweredBy);
         columns["answeredAt"] = new("填报时间", row => row?.AnsweredAt, 20);
         columns["notes"] = new("说明", row => string.Join('；', Notes(table, row)), 60);
-        var act = new Act("canvass.export", "canvass", id, $"导出调度表“{table.Title}”");
-        return await sheet.Answer<Row?>(table.Title, table.Days, columns, [.. table.Rows, null], act, ct);
+        var audit = new AuditRecord("canvass.export", "canvass", id, $"导出调度表“{table.Title}”");
+        return await sheet.Answer<Row?>(table.Title, table.Days, columns, [.. table.Rows, null], audit, ct);
     }
 
     private static IEnumerable<string> Notes(Table table, Row? row) =>

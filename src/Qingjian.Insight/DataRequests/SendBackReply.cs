@@ -3,12 +3,12 @@ namespace Qingjian.Insight.DataRequests;
 /// <summary>退回重填: the answer leaves the sums until the area has answered again.</summary>
 internal sealed class SendBackReply : EntityAction<CanvassReply, ReasonRequest>
 {
-    public override Task<Refusal?> Guard(CanvassReply entity, Work work) =>
+    public override Task<Refusal?> Guard(CanvassReply entity, UnitOfWork work) =>
         Task.FromResult(
             work.Caller.DivisionCode != entity.Division ? null : Refusal.OfCaller("canvass-asker", "由下发单位退回；本单位要更正的，直接重新填报。")
         );
 
-    public override Task<Refusal?> Execute(CanvassReply entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(CanvassReply entity, ReasonRequest request, UnitOfWork work)
     {
         (entity.StandsSince, entity.UrgedAt) = (work.Now, null);
         work.Tell(entity.Notice(CanvassStateMachine.Asked));

@@ -3,16 +3,16 @@ namespace Qingjian.Insight.DataRequests;
 /// <summary>催报 of all that have not answered.</summary>
 internal sealed class UrgeCanvass(InsightDb db) : EntityAction<Canvass, EmptyRequest>
 {
-    public override async Task<Refusal?> Guard(Canvass entity, Work work) =>
+    public override async Task<Refusal?> Guard(Canvass entity, UnitOfWork work) =>
         await Waiting(entity).AnyAsync(work.Cancellation) ? null : Refusal.Of("canvass-answered", "各地都已填报，可以截止并汇总。");
 
-    public override async Task<Refusal?> Execute(Canvass entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(Canvass entity, EmptyRequest request, UnitOfWork work)
     {
         var late = await Waiting(entity).OrderBy(reply => reply.Division).ToListAsync(work.Cancellation);
         foreach (var reply in late)
-            if (await work.Along<CanvassReply, UrgeReply, EmptyRequest>(reply, request) is { } why)
+            if (await work.RunAction<CanvassReply, UrgeReply, EmptyRequest>(reply, request) is { } why)
                 return why;
-        work.Say($"催报{string.Join('、', late.Select(reply => reply.Area))}");
+        work.AddHistory($"催报{string.Join('、', late.Select(reply => reply.Area))}");
         return null;
     }
 
@@ -23,7 +23,7 @@ internal sealed class UrgeCanvass(InsightDb db) : EntityAction<Canvass, EmptyReq
 /// <summary>The reply lies in 督办 of its area from now on, and who subscribed there is told.</summary>
 internal sealed class UrgeReply : EntityAction<CanvassReply, EmptyRequest>
 {
-    public override Task<Refusal?> Execute(CanvassReply entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(CanvassReply entity, EmptyRequest request, UnitOfWork work)
     {
         entity.UrgedAt = work.Now;
         work.Tell(entity.Notice(CanvassStateMachine.Urged));

@@ -18,18 +18,18 @@ internal sealed class DecideDoubt(IDecisions decisions) : EntityAction<Publicati
                 : Refusal.OfField("no-doubt", "words", $"“{Words}”不是可以由人决定的内容：证件、电话、账号、住址和案卷中的人名一律隐去。");
 
         /// <summary>All decisions with this one. The time line does not say what was hidden.</summary>
-        public List<Decided> Enter(IEnumerable<Decided> before, Work work)
+        public List<Decided> Enter(IEnumerable<Decided> before, UnitOfWork work)
         {
-            work.Say(Hidden ? "隐去一处存疑内容" : $"照登“{Words}”");
+            work.AddHistory(Hidden ? "隐去一处存疑内容" : $"照登“{Words}”");
             return [.. before.Where(each => each.Words != Words), new Decided(Words, Hidden)];
         }
     }
 
-    public override Task<bool> IsOffered(Publication entity, Work work) => Task.FromResult(entity.FellOn is null);
+    public override Task<bool> IsOffered(Publication entity, UnitOfWork work) => Task.FromResult(entity.FellOn is null);
 
-    public override Task<Refusal?> Guard(Publication entity, Work work) => Task.FromResult(entity.Fell());
+    public override Task<Refusal?> Guard(Publication entity, UnitOfWork work) => Task.FromResult(entity.Fell());
 
-    public override async Task<Refusal?> Execute(Publication entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Publication entity, Request request, UnitOfWork work)
     {
         if (await decisions.Find(entity.CaseId, work.Cancellation) is not { } text)
             return PublishDecision.Foreign;
@@ -40,5 +40,5 @@ internal sealed class DecideDoubt(IDecisions decisions) : EntityAction<Publicati
         return null;
     }
 
-    public static Task<EditPublication.Edited> Answer(Publication entity, Work work) => EditPublication.Answer(entity, work);
+    public static Task<EditPublication.Edited> Answer(Publication entity, UnitOfWork work) => EditPublication.Answer(entity, work);
 }

@@ -15,11 +15,11 @@ internal sealed class EditPublication(IDecisions decisions) : EntityAction<Publi
     // Fields taken whole from the decision are never reworded.
     private static readonly string[] Fixed = ["number", "creditCode", "agency", "decidedOn", "result"];
 
-    public override Task<bool> IsOffered(Publication entity, Work work) => Task.FromResult(entity.FellOn is null);
+    public override Task<bool> IsOffered(Publication entity, UnitOfWork work) => Task.FromResult(entity.FellOn is null);
 
-    public override Task<Refusal?> Guard(Publication entity, Work work) => Task.FromResult(entity.Fell());
+    public override Task<Refusal?> Guard(Publication entity, UnitOfWork work) => Task.FromResult(entity.Fell());
 
-    public override async Task<Refusal?> Execute(Publication entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Publication entity, Request request, UnitOfWork work)
     {
         if (entity.Fields.Find(field => field.Key == request.Key) is not { } field)
             return Refusal.OfField("no-field", "key", "没有这个公开项目，请刷新后再试。");
@@ -31,9 +31,9 @@ internal sealed class EditPublication(IDecisions decisions) : EntityAction<Publi
             return PublishDecision.Foreign;
         var worded = entity.Fields.Select(each => each == field ? each with { Worded = request.Text.Trim(), Edited = true } : each);
         entity.Fields = PublicText.Masked(worded, text, entity.Decided);
-        work.Say($"修改公开文本：{field.Label}");
+        work.AddHistory($"修改公开文本：{field.Label}");
         return null;
     }
 
-    public static Task<Edited> Answer(Publication entity, Work work) => Task.FromResult(new Edited(entity.Version));
+    public static Task<Edited> Answer(Publication entity, UnitOfWork work) => Task.FromResult(new Edited(entity.Version));
 }

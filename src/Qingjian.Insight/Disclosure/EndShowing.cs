@@ -6,14 +6,14 @@ internal sealed class EndShowing(InsightDb db) : EntityAction<Publication, EndSh
     /// <param name="Repaired">Before its term is over.</param>
     internal sealed record Why(bool Repaired);
 
-    public override async Task<Refusal?> Execute(Publication entity, Why request, Work work)
+    public override async Task<Refusal?> Execute(Publication entity, Why request, UnitOfWork work)
     {
         var shown = await db.Decisions.SingleAsync(decision => decision.Id == entity.Id, work.Cancellation);
         (shown.EndedAt, shown.EndNote) = (work.Now, request.Repaired ? "当事人已履行处罚决定，经申请完成信用修复，提前停止公示。" : "公示期已满，停止公示。");
         if (request.Repaired)
             entity.State = PublicationState.Repaired;
-        work.Say(request.Repaired ? "信用修复，提前停止公示" : "公示期满，停止公示").Tell(new PublicationMoved(entity.Id));
-        work.Act.Enter(
+        work.AddHistory(request.Repaired ? "信用修复，提前停止公示" : "公示期满，停止公示").Tell(new PublicationMoved(entity.Id));
+        work.Audit.AddEvidence(
             "publish",
             new
             {

@@ -3,11 +3,11 @@ namespace Qingjian.Insight.Disclosure;
 /// <summary>A head finds that there is no ground to hold the decision back, or none any more: it stands where it stood before.</summary>
 internal sealed class EndWithholding : EntityAction<Publication, ReasonRequest>
 {
-    public override Task<bool> IsOffered(Publication entity, Work work) => Task.FromResult(entity.FellOn is null);
+    public override Task<bool> IsOffered(Publication entity, UnitOfWork work) => Task.FromResult(entity.FellOn is null);
 
-    public override Task<Refusal?> Guard(Publication entity, Work work) => Task.FromResult(entity.Fell());
+    public override Task<Refusal?> Guard(Publication entity, UnitOfWork work) => Task.FromResult(entity.Fell());
 
-    public override Task<Refusal?> Execute(Publication entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(Publication entity, ReasonRequest request, UnitOfWork work)
     {
         (entity.WithheldFor, entity.WithheldReason, entity.WithheldAskedBy) = (null, null, null);
         if (entity.WithdrawnAt is not null)

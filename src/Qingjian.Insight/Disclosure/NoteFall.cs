@@ -6,7 +6,7 @@ namespace Qingjian.Insight.Disclosure;
 /// never goes out.</summary>
 internal sealed class NoteFall(Rulebook book) : EntityAction<Publication, CaseDecisionUndone>
 {
-    public override Task<Refusal?> Execute(Publication entity, CaseDecisionUndone request, Work work)
+    public override Task<Refusal?> Execute(Publication entity, CaseDecisionUndone request, UnitOfWork work)
     {
         (entity.FellOn, entity.FellHow) = (request.On, request.How);
         entity.FallReason = $"该决定已于{BeijingTime.InChinese(request.On)}被{request.By}依法{request.How}{(request.Ground.Length > 0 ? $"（{request.Ground}）" : "")}。";
@@ -18,7 +18,7 @@ internal sealed class NoteFall(Rulebook book) : EntityAction<Publication, CaseDe
             PublicationState.Prepared or PublicationState.Withholding => PublicationState.NotPublished,
             var stays => stays,
         };
-        work.Say($"决定被{request.How}").Because(entity.FallReason).Tell(new PublicationMoved(entity.Id));
+        work.AddHistory($"决定被{request.How}").WithReason(entity.FallReason).Tell(new PublicationMoved(entity.Id));
         return Task.FromResult<Refusal?>(null);
     }
 

@@ -31,17 +31,17 @@ internal sealed class ProposeWithholding : EntityAction<Publication, ProposeWith
         [FormField("理由", MaxLength = 500, Hint = "不要写入涉密内容本身。")] string Reason
     ) : IRequest, IHasReason;
 
-    public override Task<bool> IsOffered(Publication entity, Work work) => Task.FromResult(entity.FellOn is null);
+    public override Task<bool> IsOffered(Publication entity, UnitOfWork work) => Task.FromResult(entity.FellOn is null);
 
-    public override Task<Refusal?> Guard(Publication entity, Work work) => Task.FromResult(entity.Fell());
+    public override Task<Refusal?> Guard(Publication entity, UnitOfWork work) => Task.FromResult(entity.Fell());
 
     public override Refusal? StateRefusal(Publication entity) =>
         entity.State == PublicationState.Published ? Refusal.Of("publication-state", "决定已经公开，请先撤回公开，再提请不予公开。") : null;
 
-    public override Task<Refusal?> Execute(Publication entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Publication entity, Request request, UnitOfWork work)
     {
         (entity.WithheldFor, entity.WithheldReason, entity.WithheldAskedBy) = (request.Ground, request.Reason.Trim(), work.Caller.PersonId);
-        work.Say($"提请不予公开：{request.Ground!.Value.InChinese()}");
+        work.AddHistory($"提请不予公开：{request.Ground!.Value.InChinese()}");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -37,7 +37,7 @@ internal sealed class ShowCards(InsightDb db) : IHear<CardListed>, IHear<CardLif
                 ListedAt = fact.At,
             }
         );
-        await db.Commit(new Act("card.shown", "card", fact.CardId, $"公布{fact.Period}{fact.Colour}：{fact.EnterpriseName}"), ct);
+        await db.Commit(new AuditRecord("card.shown", "card", fact.CardId, $"公布{fact.Period}{fact.Colour}：{fact.EnterpriseName}"), ct);
     }
 
     public async Task Hear(CardLifted fact, CancellationToken ct)
@@ -45,7 +45,7 @@ internal sealed class ShowCards(InsightDb db) : IHear<CardListed>, IHear<CardLif
         if (await db.Set<PublicCard>().FirstOrDefaultAsync(each => each.Id == fact.CardId, ct) is not { } card)
             return;
         card.LiftedAt = fact.At;
-        await db.Commit(new Act("card.lifted", "card", fact.CardId, $"解除{card.Period}{card.Colour}：{card.EnterpriseName}"), ct);
+        await db.Commit(new AuditRecord("card.lifted", "card", fact.CardId, $"解除{card.Period}{card.Colour}：{card.EnterpriseName}"), ct);
     }
 }
 

@@ -76,7 +76,7 @@ internal static class PublicText
     public static string Said(this IEnumerable<PublicField> fields, string key) => fields.FirstOrDefault(field => field.Key == key)?.After ?? "";
 
     /// <summary>Enters the digest of the public side of the fields in the evidence log, and gives it.</summary>
-    public static string Publishes(this Work work, IEnumerable<PublicField> fields)
+    public static string Publishes(this UnitOfWork work, IEnumerable<PublicField> fields)
     {
         var bytes = Encoding.UTF8.GetBytes(
             JsonSerializer.Serialize(
@@ -90,7 +90,7 @@ internal static class PublicText
             )
         );
         var digest = Convert.ToHexStringLower(SHA256.HashData(bytes));
-        work.Fixed(digest).Act.Enter("publish", digest, bytes.Length);
+        work.AttachDigest(digest).Audit.AddEvidence("publish", digest, bytes.Length);
         return digest;
     }
 

@@ -16,9 +16,9 @@ internal sealed class PublishDecision(InsightDb db, IDecisions decisions) : Enti
 
     public static readonly Refusal Replaced = Refusal.Of("decision-replaced", "本案已经另行作出决定，请使用新的决定（《行政处罚法》第四十八条）。");
 
-    public override Task<bool> IsOffered(Publication entity, Work work) => Task.FromResult(entity.FellOn is null);
+    public override Task<bool> IsOffered(Publication entity, UnitOfWork work) => Task.FromResult(entity.FellOn is null);
 
-    public override async Task<Refusal?> Guard(Publication entity, Work work) =>
+    public override async Task<Refusal?> Guard(Publication entity, UnitOfWork work) =>
         entity.Fell()
         ?? (
             await decisions.Find(entity.CaseId, work.Cancellation) is not { } text ? Foreign
@@ -31,7 +31,7 @@ internal sealed class PublishDecision(InsightDb db, IDecisions decisions) : Enti
             ? Refusal.Of("publication-state", $"该决定因“{ground.InChinese()}”{entity.State.InChinese()}，不能公开（《生态环境行政处罚办法》第六十三条）。")
             : null;
 
-    public override async Task<Refusal?> Execute(Publication entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Publication entity, Request request, UnitOfWork work)
     {
         if (!request.Compared)
             return Refusal.OfField("not-compared", "compared", "请逐项核对脱敏前后的文本，确认后再公开。");
@@ -51,10 +51,10 @@ internal sealed class PublishDecision(InsightDb db, IDecisions decisions) : Enti
         return null;
     }
 
-    public static Task<Done> Answer(Publication entity, Work work) => Task.FromResult(new Done(entity.Id, entity.PublishedAt!.Value, entity.Sha256!));
+    public static Task<Done> Answer(Publication entity, UnitOfWork work) => Task.FromResult(new Done(entity.Id, entity.PublishedAt!.Value, entity.Sha256!));
 
     // The public never reads two penalties for one act: what this decision replaces goes with the same commit.
-    private async Task<Refusal?> WithdrawEarlier(Publication entity, Work work)
+    private async Task<Refusal?> WithdrawEarlier(Publication entity, UnitOfWork work)
     {
         var shown = db.Publications.Where(p =>
             p.CaseId == entity.CaseId && p.Id != entity.Id && (p.State == PublicationState.Published || p.State == PublicationState.Fallen)
@@ -63,7 +63,7 @@ internal sealed class PublishDecision(InsightDb db, IDecisions decisions) : Enti
         {
             if (earlier.FallReason is not { } reason)
                 return Refusal.Of("earlier-shown", $"{earlier.Number}仍在公开，请先撤回，再公开新的决定（《行政处罚法》第四十八条）。");
-            if (await work.Along<Publication, WithdrawDecision, ReasonRequest>(earlier, new(earlier.Version, reason)) is { } why)
+            if (await work.RunAction<Publication, WithdrawDecision, ReasonRequest>(earlier, new(earlier.Version, reason)) is { } why)
                 return why;
         }
         return null;

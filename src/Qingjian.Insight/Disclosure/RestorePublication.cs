@@ -5,7 +5,7 @@ namespace Qingjian.Insight.Disclosure;
 /// <summary>The decision stands after all. What is still public stays so; what was withdrawn meanwhile can be published again by a person.</summary>
 internal sealed class RestorePublication : EntityAction<Publication, EmptyRequest>
 {
-    public override Task<Refusal?> Execute(Publication entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(Publication entity, EmptyRequest request, UnitOfWork work)
     {
         (entity.FellOn, entity.FellHow, entity.FallReason, entity.WithdrawBy) = (null, null, null, null);
         entity.State = entity.State switch
@@ -15,7 +15,7 @@ internal sealed class RestorePublication : EntityAction<Publication, EmptyReques
             PublicationState.NotPublished when !entity.NoPenalty => PublicationState.Prepared,
             var stays => stays,
         };
-        work.Because("复议、诉讼的结果登记有误，已经撤回").Tell(new PublicationMoved(entity.Id));
+        work.WithReason("复议、诉讼的结果登记有误，已经撤回").Tell(new PublicationMoved(entity.Id));
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -16,7 +16,7 @@ internal sealed class SetMissingTerms(InsightDb db, IDecisions decisions, Showin
             if (await db.Decisions.SingleOrDefaultAsync(d => d.Id == publication.Id, ct) is { } shown)
                 shown.ShownUntil = publication.ShownUntil;
         }
-        await db.Commit(new Act("publication.term", "publication", "list", $"确定{without.Count}份决定的公示期"), ct);
+        await db.Commit(new AuditRecord("publication.term", "publication", "list", $"确定{without.Count}份决定的公示期"), ct);
         return false;
     }
 }

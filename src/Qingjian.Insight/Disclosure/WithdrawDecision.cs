@@ -8,9 +8,9 @@ internal sealed class WithdrawDecision(InsightDb db, IDecisions decisions) : Ent
 {
     internal sealed record Done(string Id, DateTimeOffset WithdrawnAt);
 
-    public override async Task<Refusal?> Execute(Publication entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(Publication entity, ReasonRequest request, UnitOfWork work)
     {
-        var reason = work.Act.Reason!;
+        var reason = work.Audit.Reason!;
         (entity.WithdrawnAt, entity.WithdrawnByName, entity.WithdrawnReason) = (work.Now, work.Caller.Name, reason);
         var shown = await db.Decisions.SingleAsync(decision => decision.Id == entity.Id, work.Cancellation);
         // Everybody reads the reason.
@@ -19,7 +19,7 @@ internal sealed class WithdrawDecision(InsightDb db, IDecisions decisions) : Ent
             rules = rules with { Keep = [.. rules.Keep, fall] };
         (shown.WithdrawnAt, shown.WithdrawnReason) = (work.Now, Mask.Text(reason, rules).After);
         work.Tell(new PublicationMoved(entity.Id))
-            .Act.Enter(
+            .Audit.AddEvidence(
                 "publish",
                 new
                 {
@@ -31,5 +31,5 @@ internal sealed class WithdrawDecision(InsightDb db, IDecisions decisions) : Ent
         return null;
     }
 
-    public static Task<Done> Answer(Publication entity, Work work) => Task.FromResult(new Done(entity.Id, entity.WithdrawnAt!.Value));
+    public static Task<Done> Answer(Publication entity, UnitOfWork work) => Task.FromResult(new Done(entity.Id, entity.WithdrawnAt!.Value));
 }

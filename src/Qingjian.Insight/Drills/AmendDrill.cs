@@ -13,14 +13,14 @@ internal sealed class AmendDrill(InsightDb db, DrillForm form) : EntityAction<Dr
         string Reason
     ) : IRequest, IHasReason;
 
-    public override async Task<Refusal?> Execute(Drill entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Drill entity, Request request, UnitOfWork work)
     {
         if (await form.Fill(entity, new(request.Title, request.FromDay, request.ToDay, request.Items, request.PersonIds), work.Cancellation) is { } why)
             return why;
         var scores = await db.Set<DrillScore>().AsNoTracking().Where(score => score.DrillId == entity.Id).ToListAsync(work.Cancellation);
         if (scores.Find(score => !entity.Items.Any(item => item.Title == score.Item && item.Measure is null && item.Most >= score.Score)) is { } lost)
             return Refusal.OfField("drill-scored", "items", $"“{lost.Item}”已经录入了成绩，不能删除、改名或者把满分改到成绩以下。请先清除这些成绩。");
-        work.Say($"修改方案，{entity.Participants.Count}人参加").Keep(entity.Items);
+        work.AddHistory($"修改方案，{entity.Participants.Count}人参加").AddEvidenceDetail(entity.Items);
         return null;
     }
 }

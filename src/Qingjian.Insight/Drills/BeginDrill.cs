@@ -22,7 +22,7 @@ internal static class BeginDrill
         };
         if (await form.Fill(drill, plan, ct) is { } why)
             return why.ToProblem();
-        await workflow.Commit(drill, workflow.BeginCreate(drill, "begin", $"发起，{drill.Participants.Count}人参加", ct).Keep(drill.Items));
+        await workflow.Commit(drill, workflow.BeginCreate(drill, "begin", $"发起，{drill.Participants.Count}人参加", ct).AddEvidenceDetail(drill.Items));
         return TypedResults.Ok(new Begun(drill.Id));
     }
 }

@@ -11,12 +11,12 @@ internal sealed class CloseDrill(InsightDb db, RankDrill rank) : EntityAction<Dr
         [FormField("授予集体的前几名")] int Units
     ) : IRequest;
 
-    public override Task<Refusal?> Guard(Drill entity, Work work) =>
+    public override Task<Refusal?> Guard(Drill entity, UnitOfWork work) =>
         Task.FromResult(
             work.Today < entity.ToDay ? Refusal.Of("drill-running", $"活动到{BeijingTime.InChinese(entity.ToDay)}结束。要提前结束，请先修改方案中的日期。") : null
         );
 
-    public override async Task<Refusal?> Execute(Drill entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Drill entity, Request request, UnitOfWork work)
     {
         if (request.Officers < 0 || request.Units < 0)
             return Refusal.OfField("drill-honours", request.Officers < 0 ? "officers" : "units", "名额不能是负数，请改正。");
@@ -33,8 +33,8 @@ internal sealed class CloseDrill(InsightDb db, RankDrill rank) : EntityAction<Dr
         db.Add(new KeptRanks { Id = entity.Id, Ranks = ranks });
         foreach (var one in ranks.Officers.Where(one => one.Honour is not null))
             work.Tell(new OfficerHonoured(one.Person.Id, one.Honour!, $"{entity.Title}第{one.Rank}名", work.Today));
-        work.Say($"公布名次，表彰个人{ranks.Officers.Count(one => one.Honour is not null)}名、集体{ranks.Units.Count(one => one.Honour is not null)}个")
-            .Fixed(Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(ranks, StoredJson.Options))));
+        work.AddHistory($"公布名次，表彰个人{ranks.Officers.Count(one => one.Honour is not null)}名、集体{ranks.Units.Count(one => one.Honour is not null)}个")
+            .AttachDigest(Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(ranks, StoredJson.Options))));
         return null;
     }
 }

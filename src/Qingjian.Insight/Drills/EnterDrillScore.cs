@@ -12,9 +12,9 @@ internal sealed class EnterDrillScore(InsightDb db) : EntityAction<Drill, EnterD
         [FormField("成绩", Optional = true, Hint = "不填则清除已录入的成绩")] decimal? Score = null
     ) : IRequest;
 
-    public override Task<bool> IsOffered(Drill entity, Work work) => Task.FromResult(entity.Items.Any(item => item.Measure is null));
+    public override Task<bool> IsOffered(Drill entity, UnitOfWork work) => Task.FromResult(entity.Items.Any(item => item.Measure is null));
 
-    public override async Task<Refusal?> Execute(Drill entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Drill entity, Request request, UnitOfWork work)
     {
         if (entity.Participants.FirstOrDefault(one => one.Id == request.PersonId) is not { } person)
             return Refusal.OfField("drill-person", "personId", "请从参加人员中选择。");
@@ -38,13 +38,13 @@ internal sealed class EnterDrillScore(InsightDb db) : EntityAction<Drill, EnterD
                     }
                 ).Entity
             ).Score = score;
-            work.Say($"录入{person.Name}的{item.Title}{Gauge.Number(score)}分{was}");
+            work.AddHistory($"录入{person.Name}的{item.Title}{Gauge.Number(score)}分{was}");
             return null;
         }
         if (kept is null)
             return Refusal.OfField("drill-score", "score", "请填写成绩。");
         db.Remove(kept);
-        work.Say($"清除{person.Name}的{item.Title}{was}");
+        work.AddHistory($"清除{person.Name}的{item.Title}{was}");
         return null;
     }
 }

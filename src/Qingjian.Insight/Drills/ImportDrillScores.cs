@@ -66,7 +66,7 @@ internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImpor
                 {
                     db.AddRange(scores);
                     var said = string.Join('、', scores.Select(score => $"{score.Item}{Gauge.Number(score.Score)}分"));
-                    return Task.FromResult<Act?>(new("drill.import", "drill", scores[0].DrillId, $"导入{person!.Name}的{said}"));
+                    return Task.FromResult<AuditRecord?>(new("drill.import", "drill", scores[0].DrillId, $"导入{person!.Name}的{said}"));
                 }));
         };
     }

@@ -81,8 +81,8 @@ internal static class ReadDrills
             columns[$"value{at}"] = new(item.Title, row => row.Marks[at].Value);
             columns[$"points{at}"] = new($"{item.Title}计分", row => row.Marks[at].Points);
         }
-        var act = new Act("drill.export", "drill", id, $"导出{drill.Title}的名次");
-        return await sheet.Answer($"{drill.Title}名次", drill.State.InChinese(), columns, ranks.Officers, act, ct);
+        var audit = new AuditRecord("drill.export", "drill", id, $"导出{drill.Title}的名次");
+        return await sheet.Answer($"{drill.Title}名次", drill.State.InChinese(), columns, ranks.Officers, audit, ct);
     }
 
     private static Task<Drill?> Find(string id, InsightDb db, CancellationToken ct) =>

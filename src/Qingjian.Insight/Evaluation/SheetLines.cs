@@ -25,7 +25,7 @@ internal static class SheetLines
                 + (sheet.Incomplete is { } said ? $"。{said}" : ""),
             Columns,
             Of(sheet),
-            new Act("evaluation.export", "evaluation", id, $"导出{title}"),
+            new AuditRecord("evaluation.export", "evaluation", id, $"导出{title}"),
             ct
         );
 

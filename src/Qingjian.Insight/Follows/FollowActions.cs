@@ -73,7 +73,7 @@ internal static class FollowActions
             ToldAt = db.Now,
         };
         db.Add(made);
-        await db.Commit(new Act("follow.ask", "follow", made.Id, "有人申请用邮件关注"), ct);
+        await db.Commit(new AuditRecord("follow.ask", "follow", made.Id, "有人申请用邮件关注"), ct);
         return TypedResults.NoContent();
     }
 
@@ -98,7 +98,7 @@ internal static class FollowActions
                 .Follows.Where(f => f.Id != follow.Id && f.EnterpriseId == follow.EnterpriseId && f.Division == follow.Division)
                 .ToListAsync(ct);
             db.RemoveRange(same.Where(each => box.Open(each.SealedAddress) == address));
-            await db.Commit(new Act("follow.confirm", "follow", follow.Id, "确认用邮件关注"), ct);
+            await db.Commit(new AuditRecord("follow.confirm", "follow", follow.Id, "确认用邮件关注"), ct);
         }
         return TypedResults.Ok(new Seen(follow.Name, true));
     }
@@ -111,7 +111,7 @@ internal static class FollowActions
         {
             var db = scope.ServiceProvider.GetRequiredService<InsightDb>();
             db.Remove(follow);
-            await db.Commit(new Act("follow.end", "follow", follow.Id, "取消用邮件关注"), ct);
+            await db.Commit(new AuditRecord("follow.end", "follow", follow.Id, "取消用邮件关注"), ct);
         }
         return TypedResults.NoContent();
     }

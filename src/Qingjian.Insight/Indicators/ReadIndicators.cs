@@ -49,7 +49,7 @@ internal static class ReadIndicators
                 new ListQuery(Division: scope.Division, Segment: scope.Segment),
                 Columns,
                 view.Plans.SelectMany(plan => plan.Indicators.Select(row => (plan.Title, row))),
-                new Act("dataset.export", "list", "indicators", $"导出{view.Year}年规划指标"),
+                new AuditRecord("dataset.export", "list", "indicators", $"导出{view.Year}年规划指标"),
                 ct
             )
             : why.ToProblem();

@@ -9,7 +9,7 @@ internal sealed class LoseGround : EntityAction<JointLetter, LoseGround.Why>
     /// <param name="By">Last day to tell it.</param>
     internal sealed record Why(string Reason, DateOnly By) : IHasReason;
 
-    public override Task<Refusal?> Execute(JointLetter entity, Why request, Work work)
+    public override Task<Refusal?> Execute(JointLetter entity, Why request, UnitOfWork work)
     {
         if (entity.State == JointLetterState.Drafted)
             entity.State = JointLetterState.Dropped;

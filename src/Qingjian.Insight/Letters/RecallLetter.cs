@@ -6,10 +6,10 @@ namespace Qingjian.Insight.Letters;
 [Issues("SANCTION-END")]
 internal sealed class RecallLetter : EntityAction<JointLetter, EmptyRequest>
 {
-    public override async Task<Refusal?> Execute(JointLetter entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(JointLetter entity, EmptyRequest request, UnitOfWork work)
     {
         var paper = await work.Issue("SANCTION-END", head => Blocks(entity, head));
-        work.Say($"通知停止联合惩戒 {paper.Number}");
+        work.AddHistory($"通知停止联合惩戒 {paper.Number}");
         return null;
     }
 

@@ -10,7 +10,7 @@ internal sealed class RecordReply(FileStore files) : EntityAction<JointLetter, R
         [FormField("复函", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
-    public override async Task<Refusal?> Execute(JointLetter entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(JointLetter entity, Request request, UnitOfWork work)
     {
         if (request.RepliedOn < BeijingTime.DayOf(entity.DraftedAt))
             return Refusal.OfField("reply-day", "repliedOn", "回复日期不能早于去函，也不能晚于今天。");

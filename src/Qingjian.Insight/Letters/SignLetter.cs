@@ -7,17 +7,17 @@ namespace Qingjian.Insight.Letters;
 [Issues("SANCTION")]
 internal sealed class SignLetter(InsightDb db) : EntityAction<JointLetter, EmptyRequest>
 {
-    public override async Task<Refusal?> Guard(JointLetter entity, Work work) =>
+    public override async Task<Refusal?> Guard(JointLetter entity, UnitOfWork work) =>
         work.Caller.Is(entity.DraftedBy) ? Refusal.OfCaller("same-person", "起草人不得自己签发，请由其他负责人签发。")
         : entity.ReplyBy <= work.Today ? Refusal.Of("reply-day", "函中请对方回复的期限已到，请不予签发，另行起草。")
         : DraftLetter.Unfounded(await Publication(entity, work));
 
-    public override async Task<Refusal?> Execute(JointLetter entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(JointLetter entity, EmptyRequest request, UnitOfWork work)
     {
         var publication = await Publication(entity, work);
         var paper = await work.Issue("SANCTION", head => Blocks(entity, publication, head));
         entity.Number = paper.Number;
-        work.Say($"签发{paper.Number}");
+        work.AddHistory($"签发{paper.Number}");
         return null;
     }
 
@@ -44,6 +44,6 @@ internal sealed class SignLetter(InsightDb db) : EntityAction<JointLetter, Empty
         ];
     }
 
-    private Task<Publication> Publication(JointLetter letter, Work work) =>
+    private Task<Publication> Publication(JointLetter letter, UnitOfWork work) =>
         db.Publications.AsNoTracking().SingleAsync(p => p.Id == letter.PublicationId, work.Cancellation);
 }

@@ -7,7 +7,7 @@ internal sealed class EditReport : EntityAction<Report, EditReport.Request>
     /// <param name="Sections">All sections in order.</param>
     internal sealed record Request(long Version, IReadOnlyList<ReportSection> Sections) : IRequest;
 
-    public override Task<Refusal?> Execute(Report entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Report entity, Request request, UnitOfWork work)
     {
         if (Fault(request.Sections) is { } fault)
             return Task.FromResult<Refusal?>(fault);

@@ -7,10 +7,10 @@ internal sealed class FollowData : EntityAction<Report, FollowData.Counted>
     /// <param name="Sections">The words that say them.</param>
     internal sealed record Counted(SupervisionFigures Figures, List<ReportSection> Sections);
 
-    public override Task<Refusal?> Execute(Report entity, Counted request, Work work)
+    public override Task<Refusal?> Execute(Report entity, Counted request, UnitOfWork work)
     {
         (entity.Figures, entity.Sections, entity.MadeAt) = (request.Figures, request.Sections, work.Now);
-        work.Say("数据有补传或者变动，自动重新统计");
+        work.AddHistory("数据有补传或者变动，自动重新统计");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -7,7 +7,7 @@ internal sealed class SendBackReport : EntityAction<Report, SendBackReport.Reque
     /// <param name="Reason">What is to be changed.</param>
     internal sealed record Request(long Version, string Reason = "") : IRequest, IHasReason;
 
-    public override Task<Refusal?> Execute(Report entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Report entity, Request request, UnitOfWork work)
     {
         entity.StandsSince = work.Now;
         return Task.FromResult<Refusal?>(null);

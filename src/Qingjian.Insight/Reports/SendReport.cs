@@ -5,12 +5,12 @@ namespace Qingjian.Insight.Reports;
 /// <summary>发送: whoever reads reports of the area finds it in his inbox; who subscribed is told outside the house.</summary>
 internal sealed class SendReport : EntityAction<Report, Opinion>
 {
-    public override Task<Refusal?> Guard(Report entity, Work work) => Task.FromResult(entity.Incomplete());
+    public override Task<Refusal?> Guard(Report entity, UnitOfWork work) => Task.FromResult(entity.Incomplete());
 
-    public override Task<Refusal?> Execute(Report entity, Opinion request, Work work)
+    public override Task<Refusal?> Execute(Report entity, Opinion request, UnitOfWork work)
     {
         (entity.SentAt, entity.StandsSince) = (work.Now, work.Now);
-        work.Because(request.Reason).Tell(new OutsideNotice("report.sent", "", entity.Number, entity.Division, null, ["county", "city", "province"]));
+        work.WithReason(request.Reason).Tell(new OutsideNotice("report.sent", "", entity.Number, entity.Division, null, ["county", "city", "province"]));
         return Task.FromResult<Refusal?>(null);
     }
 }

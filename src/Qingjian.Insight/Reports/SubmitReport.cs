@@ -3,12 +3,12 @@ namespace Qingjian.Insight.Reports;
 /// <summary>提交审批: whoever submits a report answers for it and does not approve it.</summary>
 internal sealed class SubmitReport : EntityAction<Report, Opinion>
 {
-    public override Task<Refusal?> Guard(Report entity, Work work) => Task.FromResult(entity.Incomplete());
+    public override Task<Refusal?> Guard(Report entity, UnitOfWork work) => Task.FromResult(entity.Incomplete());
 
-    public override Task<Refusal?> Execute(Report entity, Opinion request, Work work)
+    public override Task<Refusal?> Execute(Report entity, Opinion request, UnitOfWork work)
     {
         (entity.SubmittedBy, entity.StandsSince) = (work.Caller.PersonId, work.Now);
-        work.Because(request.Reason);
+        work.WithReason(request.Reason);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -5,7 +5,7 @@ internal sealed class AnswerDoubt : EntityAction<FigureDoubt, AnswerDoubt.Reques
 {
     internal sealed record Request(long Version, [FormField<FigureDoubt>(Hint = "公开显示在企业页面上；请写清数据是否更正，不要写个人信息")] string Answer) : IRequest;
 
-    public override Task<Refusal?> Execute(FigureDoubt entity, Request request, Work work)
+    public override Task<Refusal?> Execute(FigureDoubt entity, Request request, UnitOfWork work)
     {
         (entity.Answer, entity.AnsweredAt, entity.AnsweredBy) = (request.Answer.Trim(), work.Now, work.Caller.PostTitle);
         return Task.FromResult<Refusal?>(null);

@@ -6,10 +6,10 @@ namespace Qingjian.Insight.Typical;
 /// <summary>审定发布: by somebody who did not work on the text. Its digest enters the evidence log.</summary>
 internal sealed class ApproveTypical(InsightDb db, TypicalSource source) : TypicalAction<EmptyRequest>(source)
 {
-    public override async Task<Refusal?> Guard(TypicalCase entity, Work work) =>
+    public override async Task<Refusal?> Guard(TypicalCase entity, UnitOfWork work) =>
         work.Caller.IsAmong(entity.Editors) ? Refusal.OfCaller("same-person", "参与编写的人员不得审定，请由其他负责人审定。") : await base.Guard(entity, work);
 
-    protected override async Task<Refusal?> Execute(TypicalCase entity, EmptyRequest request, DecisionText text, Work work)
+    protected override async Task<Refusal?> Execute(TypicalCase entity, EmptyRequest request, DecisionText text, UnitOfWork work)
     {
         entity.PublishedAt = work.Now;
         var shown = new PublicTypicalCase

@@ -6,7 +6,7 @@ namespace Qingjian.Insight.Typical;
 /// <summary>决定存疑处, as in a publication.</summary>
 internal sealed class DecideTypicalDoubt(TypicalSource source) : TypicalAction<DecideDoubt.Request>(source)
 {
-    protected override Task<Refusal?> Execute(TypicalCase entity, DecideDoubt.Request request, DecisionText text, Work work)
+    protected override Task<Refusal?> Execute(TypicalCase entity, DecideDoubt.Request request, DecisionText text, UnitOfWork work)
     {
         if (request.NoDoubt(entity.Fields) is { } why)
             return Task.FromResult<Refusal?>(why);

@@ -19,7 +19,7 @@ internal sealed class EditTypical(TypicalSource source) : TypicalAction<EditTypi
             each => new PublicField(each.Item1, each.Item2, each.Item3.Trim(), "", [])
         );
 
-    protected override Task<Refusal?> Execute(TypicalCase entity, Request request, DecisionText text, Work work)
+    protected override Task<Refusal?> Execute(TypicalCase entity, Request request, DecisionText text, UnitOfWork work)
     {
         entity.Word(Fields(request.Title, request.Facts, request.Handling, request.Lesson), text, work.Caller.PersonId);
         return Task.FromResult<Refusal?>(null);

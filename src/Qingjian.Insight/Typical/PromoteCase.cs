@@ -40,7 +40,7 @@ internal static class PromoteCase
         var facts = publication.Fields.Find(field => field.Key == "facts")?.Typed() ?? text.Facts;
         var handling = $"{(text.Basis.Length > 0 ? $"该行为{text.Basis}，" : "")}{text.Agency}决定：{text.Result}。";
         typical.Word(EditTypical.Fields(text.Title, facts, handling, ""), text, db.Caller.PersonId);
-        await workflow.Commit(typical, workflow.BeginCreate(typical, "promote", "编为典型案例", ct).Because(request.Reason));
+        await workflow.Commit(typical, workflow.BeginCreate(typical, "promote", "编为典型案例", ct).WithReason(request.Reason));
         return TypedResults.Ok(new Promoted(typical.Id));
     }
 }

@@ -9,10 +9,10 @@ internal sealed class SubmitTypical(TypicalSource source) : TypicalAction<Submit
     internal sealed record Request(long Version, [FormField("已逐项核对脱敏前后的文本", Hint = "简称、商标等仍能认出当事人的文字，请先改写。")] bool Compared)
         : IRequest;
 
-    public override async Task<Refusal?> Guard(TypicalCase entity, Work work) =>
+    public override async Task<Refusal?> Guard(TypicalCase entity, UnitOfWork work) =>
         await base.Guard(entity, work) ?? (entity.Fields.Said("lesson").Length == 0 ? Refusal.Of("typical-no-lesson", "请先编写案件启示。") : null);
 
-    protected override Task<Refusal?> Execute(TypicalCase entity, Request request, DecisionText text, Work work)
+    protected override Task<Refusal?> Execute(TypicalCase entity, Request request, DecisionText text, UnitOfWork work)
     {
         if (!request.Compared)
             return Task.FromResult<Refusal?>(Refusal.OfField("not-compared", "compared", "请逐项核对脱敏前后的文本，确认后再提交。"));

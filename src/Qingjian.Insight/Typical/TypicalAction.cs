@@ -24,11 +24,11 @@ internal sealed class TypicalSource(InsightDb db, IDecisions decisions)
 /// <summary>An act that works on the words of a typical case, and so needs its decision.</summary>
 internal abstract class TypicalAction<TRequest>(TypicalSource source) : EntityAction<TypicalCase, TRequest>
 {
-    public override async Task<Refusal?> Guard(TypicalCase entity, Work work) =>
+    public override async Task<Refusal?> Guard(TypicalCase entity, UnitOfWork work) =>
         (await source.Of(entity.PublicationId, work.Cancellation)).Try(out _, out var why) ? null : why;
 
-    public sealed override async Task<Refusal?> Execute(TypicalCase entity, TRequest request, Work work) =>
+    public sealed override async Task<Refusal?> Execute(TypicalCase entity, TRequest request, UnitOfWork work) =>
         (await source.Of(entity.PublicationId, work.Cancellation)).Try(out var text, out var why) ? await Execute(entity, request, text, work) : why;
 
-    protected abstract Task<Refusal?> Execute(TypicalCase entity, TRequest request, DecisionText text, Work work);
+    protected abstract Task<Refusal?> Execute(TypicalCase entity, TRequest request, DecisionText text, UnitOfWork work);
 }

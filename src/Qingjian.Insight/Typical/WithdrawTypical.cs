@@ -5,7 +5,7 @@ namespace Qingjian.Insight.Typical;
 /// <summary>撤下. The reason stays inside the house: it could tell whose case this was.</summary>
 internal sealed class WithdrawTypical(InsightDb db) : EntityAction<TypicalCase, ReasonRequest>
 {
-    public override async Task<Refusal?> Execute(TypicalCase entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(TypicalCase entity, ReasonRequest request, UnitOfWork work)
     {
         var how = await db.Publications.Where(p => p.Id == entity.PublicationId).Select(p => p.FellHow).SingleOrDefaultAsync(work.Cancellation);
         if (await db.Set<PublicTypicalCase>().SingleOrDefaultAsync(each => each.Id == entity.Id, work.Cancellation) is { } shown)

@@ -66,11 +66,11 @@ internal static class ReadYearly
             );
     }
 
-    public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Paper(string id, InsightDb db, AuditTrail trail, CancellationToken ct)
+    public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Paper(string id, InsightDb db, AuditTrail auditTrail, CancellationToken ct)
     {
         if (await db.Set<YearlyReport>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, ct) is not { } report)
             return Problems.NotFound();
-        await trail.Note(new Act("yearly-report.export", YearlyReport.Type, id, $"下载{report.Title()}"), ct);
+        await auditTrail.Record(new AuditRecord("yearly-report.export", YearlyReport.Type, id, $"下载{report.Title()}"), ct);
         return await YearlyPaper.File(report, db, ct);
     }
 

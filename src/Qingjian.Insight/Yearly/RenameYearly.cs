@@ -6,11 +6,11 @@ namespace Qingjian.Insight.Yearly;
 /// anew.</summary>
 internal sealed class RenameYearly(InsightDb db) : EntityAction<YearlyReport, string>
 {
-    public override async Task<Refusal?> Execute(YearlyReport entity, string ask, Work work)
+    public override async Task<Refusal?> Execute(YearlyReport entity, string ask, UnitOfWork work)
     {
         if (entity.PublishedOn is not null)
             await WithdrawYearly.TakeDown(entity, db, work.Cancellation);
-        work.Because($"年报只统计了本地区，却署名{entity.Agency}。已改为{ask}，请重新提交批准。");
+        work.WithReason($"年报只统计了本地区，却署名{entity.Agency}。已改为{ask}，请重新提交批准。");
         entity.Agency = ask;
         return null;
     }

@@ -74,7 +74,7 @@ internal sealed class FillYearly(CountYear count) : EntityAction<YearlyReport, F
     internal sealed record Request(long Version, IReadOnlyDictionary<string, decimal> Figures, [FormField<YearlyReport>(Optional = true)] string? TypedNote = null)
         : IRequest;
 
-    public override async Task<Refusal?> Execute(YearlyReport entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(YearlyReport entity, Request request, UnitOfWork work)
     {
         var open = entity.Figures().Where(figure => figure.Parts.Count == 0).ToDictionary(figure => figure.Key);
         foreach (var (key, value) in request.Figures)
@@ -88,7 +88,7 @@ internal sealed class FillYearly(CountYear count) : EntityAction<YearlyReport, F
         entity.TypedNote = added ? UserInput.Line(request.TypedNote) : null;
         entity.Tables = [.. entity.Tables.Select(table => table with { Figures = [.. table.Figures.Select(Filled)] })];
         var told = request.Figures.Where(each => each.Value != 0).Select(each => $"{open[each.Key].Title}{UserInput.Trimmed(each.Value)}");
-        work.Because(string.Join('、', told));
+        work.WithReason(string.Join('、', told));
         return await count.Into(entity, work.Cancellation);
 
         YearFigure Filled(YearFigure figure) =>
@@ -107,7 +107,7 @@ internal sealed class EditYearly : EntityAction<YearlyReport, EditYearly.Request
         [FormField<YearlyReport>(Optional = true, Hint = "接在系统起草的文字后面，例如主要做法、问题和下一步的打算")] string? Words = null
     ) : IRequest;
 
-    public override Task<Refusal?> Execute(YearlyReport entity, Request request, Work work)
+    public override Task<Refusal?> Execute(YearlyReport entity, Request request, UnitOfWork work)
     {
         entity.Words = UserInput.Text(request.Words);
         return Task.FromResult<Refusal?>(null);
@@ -123,7 +123,7 @@ internal sealed class RecountYearly(CountYear count) : EntityAction<YearlyReport
         [FormField<YearlyReport>(Optional = true)] bool InYuan = false
     ) : IRequest;
 
-    public override Task<Refusal?> Execute(YearlyReport entity, Request request, Work work)
+    public override Task<Refusal?> Execute(YearlyReport entity, Request request, UnitOfWork work)
     {
         (entity.WithRevoked, entity.InYuan) = (request.WithRevoked, request.InYuan);
         return count.Into(entity, work.Cancellation);
@@ -148,9 +148,9 @@ internal sealed class SubmitYearly(CountYear count) : EntityAction<YearlyReport,
         ),
     ];
 
-    public override Task<Refusal?> Guard(YearlyReport entity, Work work) => work.Check(Rules, (entity, work.Today));
+    public override Task<Refusal?> Guard(YearlyReport entity, UnitOfWork work) => work.Check(Rules, (entity, work.Today));
 
-    public override async Task<Refusal?> Execute(YearlyReport entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(YearlyReport entity, EmptyRequest request, UnitOfWork work)
     {
         if (!(await count.Tables(entity, work.Cancellation)).Try(out var now, out var why))
             return why;
@@ -172,14 +172,14 @@ internal sealed class PublishYearly(InsightDb db) : EntityAction<YearlyReport, E
         },
     ];
 
-    public override Task<Refusal?> Guard(YearlyReport entity, Work work) => work.Check(Rules, (entity, work.Caller));
+    public override Task<Refusal?> Guard(YearlyReport entity, UnitOfWork work) => work.Check(Rules, (entity, work.Caller));
 
-    public override Task<Refusal?> Execute(YearlyReport entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(YearlyReport entity, EmptyRequest request, UnitOfWork work)
     {
         entity.PublishedOn = work.Today;
         var docx = YearlyPaper.Write(entity);
         db.ReportFiles.Add(new() { ReportId = entity.Id, Docx = docx });
-        work.Fixed(Convert.ToHexStringLower(SHA256.HashData(docx)));
+        work.AttachDigest(Convert.ToHexStringLower(SHA256.HashData(docx)));
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -193,10 +193,10 @@ internal sealed class SendYearly : EntityAction<YearlyReport, SendYearly.Request
         [FormField("报送日期", NotFuture = true)] DateOnly SentOn
     ) : IRequest;
 
-    public override Task<Refusal?> Execute(YearlyReport entity, Request request, Work work)
+    public override Task<Refusal?> Execute(YearlyReport entity, Request request, UnitOfWork work)
     {
         (entity.SentTo, entity.SentOn) = (UserInput.Line(request.SentTo), request.SentOn);
-        work.Say($"{BeijingTime.InChinese(request.SentOn)}报送{entity.SentTo}");
+        work.AddHistory($"{BeijingTime.InChinese(request.SentOn)}报送{entity.SentTo}");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -204,7 +204,7 @@ internal sealed class SendYearly : EntityAction<YearlyReport, SendYearly.Request
 /// <summary>撤下更正: it leaves the public site, and the corrected one has to be reported again.</summary>
 internal sealed class WithdrawYearly(InsightDb db) : EntityAction<YearlyReport, ReasonRequest>
 {
-    public override async Task<Refusal?> Execute(YearlyReport entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(YearlyReport entity, ReasonRequest request, UnitOfWork work)
     {
         await TakeDown(entity, db, work.Cancellation);
         return null;

@@ -13,9 +13,9 @@ internal sealed class AnswerAssist(FileStore files) : EntityAction<AssistRequest
         [FormField("取证方式", Example = "例如：现场拍摄；复印件经核对与原件无误，原件存于该公司财务室")] string How
     ) : IRequest;
 
-    public override Task<Refusal?> Guard(AssistRequest entity, Work work) => Task.FromResult(entity.NotHelper(work.Caller));
+    public override Task<Refusal?> Guard(AssistRequest entity, UnitOfWork work) => Task.FromResult(entity.NotHelper(work.Caller));
 
-    public override async Task<Refusal?> Execute(AssistRequest entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(AssistRequest entity, Request request, UnitOfWork work)
     {
         if (request.TakenAt > work.Now)
             return Refusal.OfField("assist-time", "takenAt", "取证时间不能晚于现在。");
@@ -32,7 +32,7 @@ internal sealed class AnswerAssist(FileStore files) : EntityAction<AssistRequest
             [.. found.Select(file => new Exhibit(file.Id, file.Name, file.Sha256))]
         );
         (entity.Answer, entity.Custodies) = (request.Answer.Trim(), [.. entity.Custodies, custody]);
-        work.Say($"交回证据{found.Count}件").Because(request.Answer).Keep(custody);
+        work.AddHistory($"交回证据{found.Count}件").WithReason(request.Answer).AddEvidenceDetail(custody);
         return null;
     }
 }

@@ -82,7 +82,7 @@ internal static class AskForAssist
             { } why
         )
             return why.ToProblem();
-        db.Note(new Act("clue.assist", "clue", clue.Id, $"请{assist.Helper}协助调查：{assist.Number}"), path: $"/assist-requests/{assist.Id}");
+        db.Note(new AuditRecord("clue.assist", "clue", clue.Id, $"请{assist.Helper}协助调查：{assist.Number}"), path: $"/assist-requests/{assist.Id}");
         await workflow.Commit(assist, work);
         return TypedResults.Ok(new Sent(assist.Id, assist.Number));
     }

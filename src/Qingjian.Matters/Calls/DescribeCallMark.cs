@@ -47,7 +47,7 @@ internal static class DescribeCallMark
             : "说明";
         (mark.Note, mark.WithdrawnFor) = (note, why);
         var line = FormattableString.Invariant($"{verb} {BeijingTime.ClockOf(mark.At):M月d日 HH:mm:ss} 的连线片段");
-        await calls.Keep(task, workflow.BeginChange(task, "video-note", line, ct).Because(why ?? note));
+        await calls.Keep(task, workflow.BeginChange(task, "video-note", line, ct).WithReason(why ?? note));
         return TypedResults.NoContent();
     }
 }

@@ -69,7 +69,7 @@ internal sealed class KeepCallClips(MattersDb db, Workflow<FieldTask> workflow, 
     private async Task Keep(FieldTask task, CallMark mark, List<Piece> pieces, string? fault, CancellationToken ct)
     {
         (mark.CutAt, mark.Fault) = (db.Now, fault);
-        var work = workflow.BeginChange(task, "video-clip", pieces.Count > 0 ? "留存视频连线的片段" : "视频连线的片段没能留存", ct).Because(fault);
+        var work = workflow.BeginChange(task, "video-clip", pieces.Count > 0 ? "留存视频连线的片段" : "视频连线的片段没能留存", ct).WithReason(fault);
         foreach (var (file, span, _) in pieces)
         {
             var clip = new CallClip
@@ -84,7 +84,7 @@ internal sealed class KeepCallClips(MattersDb db, Workflow<FieldTask> workflow, 
                 ToAt = span.To,
             };
             db.Add(clip);
-            work.Act.TakeIn(file.Id, file.Sha256, file.Size).Enter("evidence.add", clip);
+            work.Audit.AttachFile(file.Id, file.Sha256, file.Size).AddEvidence("evidence.add", clip);
         }
         await calls.Keep(task, work);
     }

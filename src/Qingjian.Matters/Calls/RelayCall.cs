@@ -25,7 +25,7 @@ internal static class RelayCall
         if ((problem ?? (call.NotIn(db.Caller) ?? call.Over())?.ToProblem()) is { } refused)
             return refused;
         var path = db.Caller.Is(call.PersonId) ? VideoCall.FieldPath(call.Id) : VideoCall.DeskPath(call.Id);
-        return await relay.Publish(path, offer, new Act("task.video-send", "task", id, $"{task.Number} 视频连线开始发送"), ct);
+        return await relay.Publish(path, offer, new AuditRecord("task.video-send", "task", id, $"{task.Number} 视频连线开始发送"), ct);
     }
 
     private static async Task<Results<Ok<MediaAnswer>, ProblemHttpResult>> Receive(
@@ -42,6 +42,6 @@ internal static class RelayCall
         if ((problem ?? (call.NotIn(db.Caller) ?? call.Over())?.ToProblem()) is { } refused)
             return refused;
         var path = db.Caller.Is(call.PersonId) ? VideoCall.DeskPath(call.Id) : VideoCall.FieldPath(call.Id);
-        return await relay.Watch(path, offer, new Act("task.video-receive", "task", id, $"{task.Number} 视频连线开始接收"), ct);
+        return await relay.Watch(path, offer, new AuditRecord("task.video-receive", "task", id, $"{task.Number} 视频连线开始接收"), ct);
     }
 }

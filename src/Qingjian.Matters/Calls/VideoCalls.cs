@@ -16,7 +16,7 @@ internal sealed class VideoCalls(MattersDb db, Outing outing, Workflow<FieldTask
 
     public Task Keep(FieldTask task, string name, string line, CancellationToken ct) => Keep(task, workflow.BeginChange(task, name, line, ct));
 
-    public async Task Keep(FieldTask task, Work work)
+    public async Task Keep(FieldTask task, UnitOfWork work)
     {
         await workflow.Commit(task, work);
         live.Raise(CallsModule.Topic);

@@ -25,7 +25,7 @@ internal sealed class WatchCalls(MattersDb db, VideoCalls calls, MediaServer med
             else if (silent != call.SilentSince.HasValue)
             {
                 call.SilentSince = silent ? db.Now : null;
-                await db.Commit(new Act("task.video-signal", "task", task.Id, $"{task.Number} 视频连线信号{(silent ? "中断" : "恢复")}"), ct);
+                await db.Commit(new AuditRecord("task.video-signal", "task", task.Id, $"{task.Number} 视频连线信号{(silent ? "中断" : "恢复")}"), ct);
                 live.Raise(CallsModule.Topic);
             }
         }

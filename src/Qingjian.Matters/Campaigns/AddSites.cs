@@ -19,12 +19,12 @@ internal sealed class AddSites(ExamRings rings, IDivisions divisions) : EntityAc
     public static Refusal? Reversed(DateTimeOffset begins, DateTimeOffset ends) =>
         ends > begins ? null : Refusal.OfField("campaign-days", "endsAt", "考试结束时间应在开考以后。");
 
-    public override Task<bool> IsOffered(Campaign entity, Work work) => Task.FromResult(entity.Kind == CampaignKind.Exams);
+    public override Task<bool> IsOffered(Campaign entity, UnitOfWork work) => Task.FromResult(entity.Kind == CampaignKind.Exams);
 
-    public override Task<Refusal?> Guard(Campaign entity, Work work) =>
+    public override Task<Refusal?> Guard(Campaign entity, UnitOfWork work) =>
         Task.FromResult(entity.Kind == CampaignKind.Exams ? null : Refusal.Of("campaign-no-exam", "只有绿色护考有考点。"));
 
-    public override async Task<Refusal?> Execute(Campaign entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Campaign entity, Request request, UnitOfWork work)
     {
         var group = UserInput.Text(request.Group) is { Length: > 0 } named ? named : null;
         if ((Reversed(request.BeginsAt, request.EndsAt) ?? entity.Lacks(group, "group")) is { } unfit)
@@ -56,11 +56,11 @@ internal sealed class AddSites(ExamRings rings, IDivisions divisions) : EntityAc
             AddedAt = work.Now,
         });
         foreach (var site in sites)
-            work.Begins(site, "add", $"列为{entity.Title}的考点");
+            work.Create(site, "add", $"列为{entity.Title}的考点");
         entity.Guests = NameList.Of([.. NameList.In(entity.Guests), .. sites.Select(site => site.Division[..6])]);
         if (!(await rings.Gather(entity, sites, group, work)).Try(out var added, out why))
             return why;
-        work.Say($"添加{sites.Count}个考点，周边{request.Radius}米内新列入{added}个点位");
+        work.AddHistory($"添加{sites.Count}个考点，周边{request.Radius}米内新列入{added}个点位");
         return null;
     }
 }
@@ -70,9 +70,9 @@ internal sealed class StaffSite : EntityAction<ExamSite, StaffSite.Request>
 {
     internal sealed record Request(long Version, [FormField("考试期间值守", Picker = Picker.Colleagues)] string Keeper) : IRequest;
 
-    public override Task<Refusal?> Execute(ExamSite entity, Request request, Work work)
+    public override Task<Refusal?> Execute(ExamSite entity, Request request, UnitOfWork work)
     {
-        work.Say(entity.Keeper is null ? $"值守：{request.Keeper.Trim()}" : $"值守由{entity.Keeper}改为{request.Keeper.Trim()}");
+        work.AddHistory(entity.Keeper is null ? $"值守：{request.Keeper.Trim()}" : $"值守由{entity.Keeper}改为{request.Keeper.Trim()}");
         entity.Keeper = request.Keeper.Trim();
         return Task.FromResult<Refusal?>(null);
     }

@@ -5,8 +5,8 @@ namespace Qingjian.Matters.Campaigns;
 /// <summary>A point that was inspected shows what the record says.</summary>
 internal sealed class AfterVisit(MattersDb db) : IAfterVisit
 {
-    public async Task<Refusal?> After(FieldTask task, Visit visit, Work work) =>
+    public async Task<Refusal?> After(FieldTask task, Visit visit, UnitOfWork work) =>
         task.PointId is { } id && await db.Set<CampaignPoint>().FirstOrDefaultAsync(each => each.Id == id, work.Cancellation) is { } point
-            ? await work.Along<CampaignPoint, EndPoint, Visit>(point, visit)
+            ? await work.RunAction<CampaignPoint, EndPoint, Visit>(point, visit)
             : null;
 }

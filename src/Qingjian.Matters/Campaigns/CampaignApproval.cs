@@ -25,9 +25,9 @@ internal sealed class StartCampaign : EntityAction<Campaign, EmptyRequest>
         ),
     ];
 
-    public override Task<Refusal?> Guard(Campaign entity, Work work) => work.Check(Rules, entity);
+    public override Task<Refusal?> Guard(Campaign entity, UnitOfWork work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Execute(Campaign entity, EmptyRequest request, Work work) => Task.FromResult<Refusal?>(null);
+    public override Task<Refusal?> Execute(Campaign entity, EmptyRequest request, UnitOfWork work) => Task.FromResult<Refusal?>(null);
 }
 
 /// <summary>登记批准; entered again, it corrects what stood there.</summary>
@@ -41,14 +41,14 @@ internal sealed class RecordApproval(IUnits units) : EntityAction<Campaign, Reco
         [FormField("是上级统一部署的，不计入本局当年的次数", Optional = true)] bool FromAbove = false
     ) : IRequest;
 
-    public override async Task<Refusal?> Execute(Campaign entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Campaign entity, Request request, UnitOfWork work)
     {
         if (entity.Filing?.On < request.On)
             return Refusal.OfField("campaign-days", "on", "批准日期晚于已经登记的备案日期，请核对；备案日期有误的，先重新登记备案。");
         if ((await units.Book(work.Cancellation)).Find(request.By, entity.Division) is { Own: true } unit && unit.Division == entity.Division)
             return Refusal.OfField("campaign-own-approval", "by", "本机关不能批准自己的专项检查。请填写县级以上政府或者上一级机关。");
         var (was, now) = (entity.Approval, entity.Approval = new(UserInput.Line(request.By), UserInput.Line(request.Number), request.On, request.FromAbove, entity.From, entity.Until));
-        work.Say($"{(was is null ? "" : "更正为")}{now.By}于{BeijingTime.InChinese(now.On)}{(now.FromAbove ? "部署" : "批准")}，{now.Number}");
+        work.AddHistory($"{(was is null ? "" : "更正为")}{now.By}于{BeijingTime.InChinese(now.On)}{(now.FromAbove ? "部署" : "批准")}，{now.Number}");
         return null;
     }
 }
@@ -62,16 +62,16 @@ internal sealed class RecordFiling : EntityAction<Campaign, RecordFiling.Request
         [FormField("备案日期", NotFuture = true)] DateOnly On
     ) : IRequest;
 
-    public override Task<bool> IsOffered(Campaign entity, Work work) => Task.FromResult(entity.Approval is not null);
+    public override Task<bool> IsOffered(Campaign entity, UnitOfWork work) => Task.FromResult(entity.Approval is not null);
 
-    public override Task<Refusal?> Guard(Campaign entity, Work work) => Task.FromResult(entity.Unapproved());
+    public override Task<Refusal?> Guard(Campaign entity, UnitOfWork work) => Task.FromResult(entity.Unapproved());
 
-    public override Task<Refusal?> Execute(Campaign entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Campaign entity, Request request, UnitOfWork work)
     {
         if (request.On < entity.Approval!.On)
             return Task.FromResult<Refusal?>(Refusal.OfField("campaign-days", "on", "备案日期不能早于批准日期。"));
         var (was, now) = (entity.Filing, entity.Filing = new(UserInput.Line(request.With), request.On));
-        work.Say($"{(was is null ? "" : "更正为")}{BeijingTime.InChinese(now.On)}向{now.With}备案");
+        work.AddHistory($"{(was is null ? "" : "更正为")}{BeijingTime.InChinese(now.On)}向{now.With}备案");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -81,13 +81,13 @@ internal sealed class PublishCampaign : EntityAction<Campaign, PublishCampaign.R
 {
     internal sealed record Request(long Version, [FormField("公布的检查范围和内容", MaxLength = 2000, Hint = "不要写企业名单和到场的时间")] string Text) : IRequest;
 
-    public override Task<bool> IsOffered(Campaign entity, Work work) => Task.FromResult(entity.Approval is not null);
+    public override Task<bool> IsOffered(Campaign entity, UnitOfWork work) => Task.FromResult(entity.Approval is not null);
 
-    public override Task<Refusal?> Guard(Campaign entity, Work work) => Task.FromResult(entity.Unapproved());
+    public override Task<Refusal?> Guard(Campaign entity, UnitOfWork work) => Task.FromResult(entity.Unapproved());
 
-    public override Task<Refusal?> Execute(Campaign entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Campaign entity, Request request, UnitOfWork work)
     {
-        work.Say(entity.Notice is null ? "向社会公布" : "更正公布的内容").Because(request.Text);
+        work.AddHistory(entity.Notice is null ? "向社会公布" : "更正公布的内容").WithReason(request.Text);
         entity.Notice = new(UserInput.Text(request.Text), entity.Notice?.On ?? work.Today);
         return Task.FromResult<Refusal?>(null);
     }
@@ -96,12 +96,12 @@ internal sealed class PublishCampaign : EntityAction<Campaign, PublishCampaign.R
 /// <summary>撤下公布.</summary>
 internal sealed class UnpublishCampaign : EntityAction<Campaign, ReasonRequest>
 {
-    public override Task<bool> IsOffered(Campaign entity, Work work) => Task.FromResult(entity.Notice is not null);
+    public override Task<bool> IsOffered(Campaign entity, UnitOfWork work) => Task.FromResult(entity.Notice is not null);
 
-    public override Task<Refusal?> Guard(Campaign entity, Work work) =>
+    public override Task<Refusal?> Guard(Campaign entity, UnitOfWork work) =>
         Task.FromResult(entity.Notice is null ? Refusal.Of("campaign-unpublished", "这次行动没有公布，不用撤下。") : null);
 
-    public override Task<Refusal?> Execute(Campaign entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(Campaign entity, ReasonRequest request, UnitOfWork work)
     {
         entity.Notice = null;
         return Task.FromResult<Refusal?>(null);

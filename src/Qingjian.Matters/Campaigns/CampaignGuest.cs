@@ -35,7 +35,7 @@ internal sealed class InviteGuest(MattersDb db, IPostHolders holders) : EntityAc
                 .DistinctBy(one => one.PersonId),
         ];
 
-    public override async Task<Refusal?> Execute(Campaign entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Campaign entity, Request request, UnitOfWork work)
     {
         var (group, certificate) = (UserInput.Optional(request.Group), UserInput.Narrow(request.Certificate));
         if (entity.Lacks(group, "group") is { } lacking)
@@ -56,7 +56,7 @@ internal sealed class InviteGuest(MattersDb db, IPostHolders holders) : EntityAc
                 }
             );
         (guest.Certificate, guest.Group) = (certificate, group);
-        work.Say($"邀请{person.Unit}{person.Name}（执法证号{certificate}）参加{group ?? "全部点位的检查"}");
+        work.AddHistory($"邀请{person.Unit}{person.Name}（执法证号{certificate}）参加{group ?? "全部点位的检查"}");
         return null;
     }
 
@@ -68,14 +68,14 @@ internal sealed class EndGuest(MattersDb db) : EntityAction<Campaign, EndGuest.R
 {
     internal sealed record Request(long Version, [FormField("人员")] string PersonId) : IRequest;
 
-    public override Task<bool> IsOffered(Campaign entity, Work work) => db.Set<CampaignGuest>().AnyAsync(one => one.CampaignId == entity.Id, work.Cancellation);
+    public override Task<bool> IsOffered(Campaign entity, UnitOfWork work) => db.Set<CampaignGuest>().AnyAsync(one => one.CampaignId == entity.Id, work.Cancellation);
 
-    public override async Task<Refusal?> Execute(Campaign entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Campaign entity, Request request, UnitOfWork work)
     {
         if (await db.Set<CampaignGuest>().SingleOrDefaultAsync(one => one.CampaignId == entity.Id && one.PersonId == request.PersonId, work.Cancellation) is not { } guest)
             return Refusal.OfField("guest-unknown", "personId", "他不在这次行动的外地人员里，请刷新后重新选择。");
         db.Remove(guest);
-        work.Say($"取消邀请{guest.Unit}{guest.Name}");
+        work.AddHistory($"取消邀请{guest.Unit}{guest.Name}");
         return null;
     }
 }

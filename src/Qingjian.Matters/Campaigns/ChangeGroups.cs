@@ -18,7 +18,7 @@ internal sealed class ChangeGroups(IOfficers officers, IUnits units) : EntityAct
         Field = "members",
     };
 
-    public override async Task<Refusal?> Execute(Campaign entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Campaign entity, Request request, UnitOfWork work)
     {
         if (await work.Check([Members], await Stranger(entity, request.Members, work.Cancellation)) is { } stranger)
             return stranger;
@@ -34,7 +34,7 @@ internal sealed class ChangeGroups(IOfficers officers, IUnits units) : EntityAct
             Partners = UserInput.Text(request.Partners) is { Length: > 0 } partners ? partners : null,
         };
         entity.Groups = before is null ? [.. entity.Groups, group] : [.. entity.Groups.Select(each => each == before ? group : each)];
-        work.Say($"{name}：{group.Members}{(group.Partners is null ? "" : $"；{group.Partners}")}");
+        work.AddHistory($"{name}：{group.Members}{(group.Partners is null ? "" : $"；{group.Partners}")}");
         return null;
     }
 
@@ -61,9 +61,9 @@ internal sealed class SharePoints(MattersDb db) : EntityAction<Campaign, SharePo
         [FormField("调出的检查组", MaxLength = 30, Optional = true, Hint = "不选为还没有分组的点位")] string? From = null
     ) : IRequest;
 
-    public override Task<bool> IsOffered(Campaign entity, Work work) => Task.FromResult(entity.Groups.Count > 0);
+    public override Task<bool> IsOffered(Campaign entity, UnitOfWork work) => Task.FromResult(entity.Groups.Count > 0);
 
-    public override async Task<Refusal?> Execute(Campaign entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Campaign entity, Request request, UnitOfWork work)
     {
         var (from, to) = (UserInput.Text(request.From) is { Length: > 0 } named ? named : null, request.To.Trim());
         if ((entity.Lacks(from, "from") ?? entity.Lacks(to, "to")) is { } lacking)
@@ -77,9 +77,9 @@ internal sealed class SharePoints(MattersDb db) : EntityAction<Campaign, SharePo
         if (points.Count == 0 || from == to)
             return Refusal.OfField("campaign-nothing", "from", from == to ? "请选择两个不同的组。" : "这个组没有待查的点位。");
         foreach (var point in points)
-            if (await work.Along<CampaignPoint, RegroupPoint, RegroupPoint.Request>(point, new(point.Version, to)) is { } refused)
+            if (await work.RunAction<CampaignPoint, RegroupPoint, RegroupPoint.Request>(point, new(point.Version, to)) is { } refused)
                 return refused;
-        work.Say($"{from ?? "未分组"}的{points.Count}个点位分给{to}");
+        work.AddHistory($"{from ?? "未分组"}的{points.Count}个点位分给{to}");
         return null;
     }
 }
@@ -89,13 +89,13 @@ internal sealed class RegroupPoint(MattersDb db) : EntityAction<CampaignPoint, R
 {
     internal sealed record Request(long Version, [FormField("检查组", MaxLength = 30)] string Group) : IRequest;
 
-    public override async Task<Refusal?> Execute(CampaignPoint entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(CampaignPoint entity, Request request, UnitOfWork work)
     {
         if (await db.FindAsync<Campaign>([entity.CampaignId], work.Cancellation) is not { State: not CampaignState.Ended } campaign)
             return Refusal.Of("campaign-ended", "行动已经结束，不能再改分组。");
         if (campaign.Lacks(request.Group.Trim(), "group") is { } lacking)
             return lacking;
-        work.Say($"由{entity.Group ?? "未分组"}改分给{request.Group.Trim()}");
+        work.AddHistory($"由{entity.Group ?? "未分组"}改分给{request.Group.Trim()}");
         entity.Group = request.Group.Trim();
         return null;
     }

@@ -67,7 +67,7 @@ internal static class CorrectCampaign
 /// <summary>撤回考点: the points that waited only for its sake wait no longer.</summary>
 internal sealed class DropSite(ExamRings rings) : EntityAction<ExamSite, ReasonRequest>
 {
-    public override Task<Refusal?> Execute(ExamSite entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(ExamSite entity, ReasonRequest request, UnitOfWork work)
     {
         entity.State = ExamSiteState.Withdrawn;
         return rings.Follow(entity, entity.Name, work);
@@ -77,18 +77,18 @@ internal sealed class DropSite(ExamRings rings) : EntityAction<ExamSite, ReasonR
 /// <summary>撤回结果 that was entered at the wrong point: it waits again, and its problem leaves the list.</summary>
 internal sealed class ReopenPoint(MattersDb db) : EntityAction<CampaignPoint, ReasonRequest>
 {
-    public override async Task<Refusal?> Guard(CampaignPoint entity, Work work) =>
+    public override async Task<Refusal?> Guard(CampaignPoint entity, UnitOfWork work) =>
         entity.TaskId is not null ? Refusal.Of("point-inspected", "这个结果来自检查笔录，请在任务中办理。")
         : (await db.FindAsync<Campaign>([entity.CampaignId], work.Cancellation))?.State != CampaignState.Running ? Refusal.Of("campaign-not-running", "行动已经结束。")
         : await ProblemOf(entity, work.Cancellation) is { State: not ProblemState.Listed } problem
             ? Refusal.Of("point-problem", $"问题{problem.Number}已经交办，请先在它的页面撤回。")
         : null;
 
-    public override async Task<Refusal?> Execute(CampaignPoint entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(CampaignPoint entity, ReasonRequest request, UnitOfWork work)
     {
-        if (await ProblemOf(entity, work.Cancellation) is { } problem && await work.Along<Problem, DropProblem, ReasonRequest>(problem, request) is { } refused)
+        if (await ProblemOf(entity, work.Cancellation) is { } problem && await work.RunAction<Problem, DropProblem, ReasonRequest>(problem, request) is { } refused)
             return refused;
-        work.Say($"撤回结果：{entity.State.InChinese()}{(entity.Note is null ? "" : $"，{entity.Note}")}");
+        work.AddHistory($"撤回结果：{entity.State.InChinese()}{(entity.Note is null ? "" : $"，{entity.Note}")}");
         (entity.Note, entity.VisitedBy, entity.VisitedAt, entity.ProblemId, entity.FileIds) = (null, null, null, null, []);
         return null;
     }

@@ -29,14 +29,14 @@ internal sealed class DiscoverSource(MattersDb db, ISources sources, IDivisions 
         [FormField("责任主体", MaxLength = 100, Optional = true, Hint = "还不知道的留空，之后在档案里补")] string? Owner = null
     ) : IRequest;
 
-    public override async Task<bool> IsOffered(CampaignPoint entity, Work work) => await Guard(entity, work) is null;
+    public override async Task<bool> IsOffered(CampaignPoint entity, UnitOfWork work) => await Guard(entity, work) is null;
 
-    public override async Task<Refusal?> Guard(CampaignPoint entity, Work work) =>
+    public override async Task<Refusal?> Guard(CampaignPoint entity, UnitOfWork work) =>
         await db.FindAsync<Campaign>([entity.CampaignId], work.Cancellation) is { Kind: CampaignKind.Survey, State: CampaignState.Running }
             ? null
             : Refusal.Of("survey-not-running", "只有进行中的排查可以登记新发现的污染源。");
 
-    public override async Task<Refusal?> Execute(CampaignPoint entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(CampaignPoint entity, Request request, UnitOfWork work)
     {
         if (
             divisions.AtOrIn(request.Longitude, request.Latitude, work.Caller.DivisionCode) is not { } division
@@ -71,8 +71,8 @@ internal sealed class DiscoverSource(MattersDb db, ISources sources, IDivisions 
             State = PointState.Discovered,
         };
         var kind = CodeOf(request.Kind);
-        work.Say($"发现{name}")
-            .Begins(point, "discover", $"在{entity.Name}排查发现，{owner}")
+        work.AddHistory($"发现{name}")
+            .Create(point, "discover", $"在{entity.Name}排查发现，{owner}")
             .Tell(new SourceFound(point.EnterpriseId, kind, name, division, request.Longitude, request.Latitude, $"{work.Caller.Name}在{entity.Name}排查发现。{owner}"));
         return null;
     }

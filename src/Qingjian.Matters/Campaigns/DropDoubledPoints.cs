@@ -24,5 +24,5 @@ internal sealed class DropPoint : EntityAction<CampaignPoint, DropPoint.Why>
 {
     internal sealed record Why(string Reason) : IHasReason;
 
-    public override Task<Refusal?> Execute(CampaignPoint entity, Why request, Work work) => Task.FromResult<Refusal?>(null);
+    public override Task<Refusal?> Execute(CampaignPoint entity, Why request, UnitOfWork work) => Task.FromResult<Refusal?>(null);
 }

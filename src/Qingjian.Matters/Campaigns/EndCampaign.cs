@@ -9,14 +9,14 @@ internal sealed class EndCampaign(MattersDb db) : EntityAction<Campaign, EndCamp
         [FormField("没有查的点位", MaxLength = 500, Optional = true, Hint = "还有待查点位的，写明为什么不再查")] string? Unvisited = null
     ) : IRequest;
 
-    public override async Task<Refusal?> Execute(Campaign entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Campaign entity, Request request, UnitOfWork work)
     {
         var waiting = await db.Set<CampaignPoint>().Where(each => each.CampaignId == entity.Id && each.State == PointState.Waiting).ToListAsync(work.Cancellation);
         var why = UserInput.Text(request.Unvisited);
         if (waiting.Count > 0 && why.Length == 0)
             return Refusal.OfField("campaign-unvisited", "unvisited", $"还有{waiting.Count}个点位没有查，请写明原因。");
         foreach (var point in waiting)
-            if (await work.Along<CampaignPoint, MissPoint, MissPoint.For>(point, new(why)) is { } refused)
+            if (await work.RunAction<CampaignPoint, MissPoint, MissPoint.For>(point, new(why)) is { } refused)
                 return refused;
         entity.Summary = request.Summary.Trim();
         return null;
@@ -28,7 +28,7 @@ internal sealed class MissPoint : EntityAction<CampaignPoint, MissPoint.For>
 {
     internal sealed record For(string Reason);
 
-    public override Task<Refusal?> Execute(CampaignPoint entity, For request, Work work)
+    public override Task<Refusal?> Execute(CampaignPoint entity, For request, UnitOfWork work)
     {
         entity.Note = request.Reason;
         return Task.FromResult<Refusal?>(null);

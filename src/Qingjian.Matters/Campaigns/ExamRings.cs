@@ -12,7 +12,7 @@ internal sealed class ExamRings(MattersDb db, ISources sources)
 
     /// <summary>Lists what lies within the rings and is not a point yet. What somebody removed stays removed.</summary>
     /// <returns>How many were added.</returns>
-    public async Task<Outcome<int>> Gather(Campaign campaign, IReadOnlyList<ExamSite> sites, string? group, Work work)
+    public async Task<Outcome<int>> Gather(Campaign campaign, IReadOnlyList<ExamSite> sites, string? group, UnitOfWork work)
     {
         var there = await db.Set<CampaignPoint>()
             .EvenWithheld()
@@ -28,14 +28,14 @@ internal sealed class ExamRings(MattersDb db, ISources sources)
         if (there.Count + fresh.Count > AddPoints.Most)
             return Refusal.OfField("campaign-many", "radius", $"一次行动最多{AddPoints.Most}个点位，请缩小半径。");
         foreach (var point in fresh)
-            work.Begins(point, "add", $"在{point.Near}周边，列入{campaign.Title}");
+            work.Create(point, "add", $"在{point.Near}周边，列入{campaign.Title}");
         campaign.Guests = NameList.Of([.. NameList.In(campaign.Guests), .. fresh.Select(point => point.Division[..6])]);
         return fresh.Count;
     }
 
     /// <summary>After a site has been moved, renamed or withdrawn.</summary>
     /// <param name="name">The name that it had.</param>
-    public async Task<Refusal?> Follow(ExamSite site, string name, Work work)
+    public async Task<Refusal?> Follow(ExamSite site, string name, UnitOfWork work)
     {
         if (await db.FindAsync<Campaign>([site.CampaignId], work.Cancellation) is not { State: not CampaignState.Ended } campaign)
             return null;
@@ -46,7 +46,7 @@ internal sealed class ExamRings(MattersDb db, ISources sources)
             point.Near = ExamSite.Around(sites, point.Longitude, point.Latitude)?.Site.Name;
             if (
                 point is { Near: null, State: PointState.Waiting }
-                && await work.Along<CampaignPoint, LeaveRing, EmptyRequest>(point, new(point.Version)) is { } refused
+                && await work.RunAction<CampaignPoint, LeaveRing, EmptyRequest>(point, new(point.Version)) is { } refused
             )
                 return refused;
         }
@@ -60,7 +60,7 @@ internal sealed class LeaveRing : EntityAction<CampaignPoint, EmptyRequest>
 {
     public const string Note = "考点改动后不在禁噪范围内";
 
-    public override Task<Refusal?> Execute(CampaignPoint entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(CampaignPoint entity, EmptyRequest request, UnitOfWork work)
     {
         entity.Note = Note;
         return Task.FromResult<Refusal?>(null);
@@ -72,17 +72,17 @@ internal sealed class PledgePoint(MattersDb db) : EntityAction<CampaignPoint, Pl
 {
     internal sealed record Request(long Version, [FormField("承诺的日期", Optional = true, NotFuture = true, Hint = "登记错了的，清空日期")] DateOnly? On = null) : IRequest;
 
-    public override async Task<bool> IsOffered(CampaignPoint entity, Work work) => await Guard(entity, work) is null;
+    public override async Task<bool> IsOffered(CampaignPoint entity, UnitOfWork work) => await Guard(entity, work) is null;
 
-    public override async Task<Refusal?> Guard(CampaignPoint entity, Work work) =>
+    public override async Task<Refusal?> Guard(CampaignPoint entity, UnitOfWork work) =>
         await db.FindAsync<Campaign>([entity.CampaignId], work.Cancellation) is { Kind: CampaignKind.Exams, State: not CampaignState.Ended }
             ? null
             : Refusal.Of("campaign-no-exam", "只有还没有结束的绿色护考可以登记承诺停工。");
 
-    public override Task<Refusal?> Execute(CampaignPoint entity, Request request, Work work)
+    public override Task<Refusal?> Execute(CampaignPoint entity, Request request, UnitOfWork work)
     {
         entity.PledgedOn = request.On;
-        work.Say(request.On is { } day ? $"{BeijingTime.InChinese(day)}承诺考试期间停工" : "撤回承诺停工的登记");
+        work.AddHistory(request.On is { } day ? $"{BeijingTime.InChinese(day)}承诺考试期间停工" : "撤回承诺停工的登记");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -106,7 +106,7 @@ internal static class GuestPoints
 /// <summary>登记协同情况: the guest went along with the officers of this bureau, and their task names him with what he found.</summary>
 internal sealed class AccompanyVisit(MattersDb db) : EntityAction<CampaignPoint, NoteOnTask.Request>
 {
-    public override async Task<Refusal?> Execute(CampaignPoint entity, NoteOnTask.Request request, Work work)
+    public override async Task<Refusal?> Execute(CampaignPoint entity, NoteOnTask.Request request, UnitOfWork work)
     {
         var me = work.Caller.PersonId;
         if (
@@ -114,11 +114,11 @@ internal sealed class AccompanyVisit(MattersDb db) : EntityAction<CampaignPoint,
             || await db.Set<CampaignGuest>().SingleOrDefaultAsync(one => one.CampaignId == entity.CampaignId && one.PersonId == me, work.Cancellation) is not { } guest
         )
             return Refusal.Of("point-not-inspected", "本地执法人员还没有到这个点位检查。自己查看的，请点“登记结果”。");
-        work.Because(request.Note);
+        work.WithReason(request.Note);
         var companion = new Companion(me, $"{guest.Name}（执法证号{guest.Certificate}）", guest.Unit, entity.Division, Joining.Partner, UserInput.Text(request.Note))
         {
             FromElsewhere = true,
         };
-        return await work.Along<FieldTask, NoteOfGuest, Companion>(visit, companion);
+        return await work.RunAction<FieldTask, NoteOfGuest, Companion>(visit, companion);
     }
 }

@@ -5,10 +5,10 @@ namespace Qingjian.Matters.Campaigns;
 /// <summary>派发检查 of an enterprise of the campaign: a task like any other, with its approval and within the visits of the year.</summary>
 internal sealed class InspectPoint(MattersDb db, ISources sources, MakeTask maker) : EntityAction<CampaignPoint, EmptyRequest>
 {
-    public override Task<Refusal?> Guard(CampaignPoint entity, Work work) =>
+    public override Task<Refusal?> Guard(CampaignPoint entity, UnitOfWork work) =>
         Task.FromResult(entity.EnterpriseId is null ? Refusal.Of("point-no-firm", "这个点位不是登记的企业，请直接登记结果。") : null);
 
-    public override async Task<Refusal?> Execute(CampaignPoint entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(CampaignPoint entity, EmptyRequest request, UnitOfWork work)
     {
         if (await db.FindAsync<Campaign>([entity.CampaignId], work.Cancellation) is not { State: CampaignState.Running } campaign)
             return Refusal.Of("campaign-not-running", "行动还没有启动，或者已经结束。");
@@ -17,7 +17,7 @@ internal sealed class InspectPoint(MattersDb db, ISources sources, MakeTask make
         var task = await maker.For(source, new(campaign.Title, campaign.Scheme) { CampaignId = campaign.Id, PointId = entity.Id }, work.Cancellation);
         if (campaign.Matters.Count > 0)
             task.Matters = campaign.Matters;
-        work.Begins(task, "plan", $"发起检查，来自{campaign.Title}").Say("派发检查").At($"/tasks/{task.Id}");
+        work.Create(task, "plan", $"发起检查，来自{campaign.Title}").AddHistory("派发检查").LinkTo($"/tasks/{task.Id}");
         entity.TaskId = task.Id;
         return null;
     }
@@ -26,7 +26,7 @@ internal sealed class InspectPoint(MattersDb db, ISources sources, MakeTask make
 /// <summary>The sealed record of the inspection says how it stands.</summary>
 internal sealed class EndPoint : EntityAction<CampaignPoint, Visit>
 {
-    public override Task<Refusal?> Execute(CampaignPoint entity, Visit request, Work work)
+    public override Task<Refusal?> Execute(CampaignPoint entity, Visit request, UnitOfWork work)
     {
         (entity.Note, entity.VisitedBy, entity.VisitedAt) = (request.Findings, work.Caller.Name, work.Now);
         if (request.Found)

@@ -13,7 +13,7 @@ internal sealed class IssueBulletin(MattersDb db, CampaignProgress progress) : E
         [FormField("下一步安排", MaxLength = 2000, Hint = "下周或者下月查哪些点位、要求是什么")] string Next
     ) : IRequest;
 
-    public override async Task<Refusal?> Execute(Campaign entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Campaign entity, Request request, UnitOfWork work)
     {
         if (request.Until < request.From)
             return Refusal.OfField("campaign-days", "until", "结束日期不能早于开始日期。");
@@ -26,7 +26,7 @@ internal sealed class IssueBulletin(MattersDb db, CampaignProgress progress) : E
             .OrderBy(each => each.ListedAt)
             .Take(30)
             .ToListAsync(work.Cancellation);
-        work.Say($"编发{request.From:MM-dd}至{request.Until:MM-dd}通报");
+        work.AddHistory($"编发{request.From:MM-dd}至{request.Until:MM-dd}通报");
         return await work.Issue(
             "BULLETIN",
             [

@@ -24,12 +24,12 @@ internal sealed class RecordPoint(MattersDb db, ListProblem list, FileStore file
         [FormField("照片", Optional = true, Hint = "更正结果时不再上传的，保留原来的照片")] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
-    public override Task<Refusal?> Guard(CampaignPoint entity, Work work) =>
+    public override Task<Refusal?> Guard(CampaignPoint entity, UnitOfWork work) =>
         Task.FromResult(
             work.Caller.IsOutside && entity.TaskId is not null ? Refusal.Of("point-inspected", "这个点位由本地执法人员检查，请点“登记协同情况”。") : null
         );
 
-    public override async Task<Refusal?> Execute(CampaignPoint entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(CampaignPoint entity, Request request, UnitOfWork work)
     {
         var note = UserInput.Text(request.Note);
         if (request.Result != PointResult.Clean && note.Length == 0)
@@ -40,7 +40,7 @@ internal sealed class RecordPoint(MattersDb db, ListProblem list, FileStore file
             return Refusal.OfField("file-unknown", "fileIds", "有照片没有找到，请重新上传。");
         var photos = request.FileIds ?? (db.Entry(entity).Property(point => point.State).OriginalValue == PointState.Clean ? entity.FileIds : []);
         (entity.Note, entity.FileIds, entity.VisitedBy, entity.VisitedAt) = (note.Length > 0 ? note : null, photos, work.Caller.Name, work.Now);
-        work.Say($"登记结果：{request.Result.InChinese()}");
+        work.AddHistory($"登记结果：{request.Result.InChinese()}");
         if (request.Result == PointResult.Missed)
             entity.State = PointState.Missed;
         if (request.Result != PointResult.Found)
@@ -55,7 +55,7 @@ internal sealed class RecordPoint(MattersDb db, ListProblem list, FileStore file
             work.Cancellation
         );
         entity.ProblemId = problem.Id;
-        work.Begins(problem, "list", $"列入问题清单，来自点位 {entity.Name}");
+        work.Create(problem, "list", $"列入问题清单，来自点位 {entity.Name}");
         return null;
     }
 }

@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Campaigns;
 /// <summary>重新列入: a point that was removed waits again. Labels and rings do not bring it back by themselves.</summary>
 internal sealed class RestorePoint(MattersDb db) : EntityAction<CampaignPoint, EmptyRequest>
 {
-    public override async Task<Refusal?> Execute(CampaignPoint entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(CampaignPoint entity, EmptyRequest request, UnitOfWork work)
     {
         if (await db.FindAsync<Campaign>([entity.CampaignId], work.Cancellation) is not { State: not CampaignState.Ended })
             return Refusal.Of("campaign-ended", "行动已经结束，不能再添加点位。");

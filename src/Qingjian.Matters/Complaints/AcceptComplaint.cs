@@ -28,7 +28,7 @@ internal sealed class AcceptComplaint(MattersDb db, ISources sources, ReceiveCom
         },
     ];
 
-    public override async Task<Refusal?> Execute(Complaint entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Complaint entity, Request request, UnitOfWork work)
     {
         var firm = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.Enterprise(request.EnterpriseId, work.Cancellation);
         if (!string.IsNullOrEmpty(request.EnterpriseId) && firm is null)
@@ -46,11 +46,11 @@ internal sealed class AcceptComplaint(MattersDb db, ISources sources, ReceiveCom
                 return ended;
             if (
                 ClueStateMachine.Open.Contains(joined.State)
-                && await work.Along<Clue, AddToClue, AddToClue.Further>(joined, new(entity.Number, request.Matter.Trim())) is { } why
+                && await work.RunAction<Clue, AddToClue, AddToClue.Further>(joined, new(entity.Number, request.Matter.Trim())) is { } why
             )
                 return why;
             (entity.ClueId, entity.EnterpriseId, entity.EnterpriseName) = (shared, other.EnterpriseId, other.EnterpriseName);
-            work.Because(request.Matter).Say($"受理，与{other.Number}一并办理");
+            work.WithReason(request.Matter).AddHistory($"受理，与{other.Number}一并办理");
         }
         else if (firm is null && place.Length == 0)
             return Refusal.OfField("complaint-site", "place", "没有选企业的，请写明到哪里检查。");
@@ -73,9 +73,9 @@ internal sealed class AcceptComplaint(MattersDb db, ISources sources, ReceiveCom
                 work.Cancellation
             );
             clue.AssignBy = receive.Last("complaint_assign", work.Today);
-            work.Begins(clue, "register", $"登记线索，来自群众举报{entity.Number}");
+            work.Create(clue, "register", $"登记线索，来自群众举报{entity.Number}");
             (entity.ClueId, entity.EnterpriseId, entity.EnterpriseName) = (clue.Id, firm?.Id, firm?.Name);
-            work.Say($"受理，登记线索{clue.Number}").At($"/clues/{clue.Id}");
+            work.AddHistory($"受理，登记线索{clue.Number}").LinkTo($"/clues/{clue.Id}");
         }
         entity.AcceptedAt = work.Now;
         entity.CloseBy = receive.Last("complaint_close", work.Today);

@@ -8,7 +8,7 @@ internal sealed class AddToComplaint(MattersDb db) : EntityAction<Complaint, Add
     /// <param name="SentName">The name that he gave it, which is sealed.</param>
     internal sealed record Further(string FileId, string SentName);
 
-    public override Task<Refusal?> Execute(Complaint entity, Further request, Work work)
+    public override Task<Refusal?> Execute(Complaint entity, Further request, UnitOfWork work)
     {
         db.KeepFileName(entity.Id, entity.FileIds.Count, request.SentName);
         entity.FileIds = [.. entity.FileIds, request.FileId];

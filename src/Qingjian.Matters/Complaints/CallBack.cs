@@ -6,12 +6,12 @@ internal sealed class CallBack : EntityAction<Complaint, CallBack.Request>
     internal sealed record Request(long Version, [FormField<Complaint>(Property = nameof(Complaint.CalledBack), Hint = "哪里不满意、怎样解释或者补办")] string Result)
         : IRequest;
 
-    public override Task<bool> IsOffered(Complaint entity, Work work) => Task.FromResult(entity.Satisfaction == Satisfaction.Discontent);
+    public override Task<bool> IsOffered(Complaint entity, UnitOfWork work) => Task.FromResult(entity.Satisfaction == Satisfaction.Discontent);
 
-    public override Task<Refusal?> Execute(Complaint entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Complaint entity, Request request, UnitOfWork work)
     {
         entity.CalledBack = request.Result.Trim();
-        work.Say($"回访：{entity.CalledBack}");
+        work.AddHistory($"回访：{entity.CalledBack}");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -6,14 +6,14 @@ namespace Qingjian.Matters.Complaints;
 /// <summary>After each act on a complaint: its clue and task bear the nearest last day of the orders that still wait for them.</summary>
 internal sealed class CarryLastDay(MattersDb db, SealInformant seal, Timetable timetable) : IAfterEachAction<Complaint>
 {
-    public async Task Run(Complaint entity, Work work)
+    public async Task Run(Complaint entity, UnitOfWork work)
     {
         await seal.Run(entity, work);
         await Carry(entity, work);
     }
 
     /// <summary>Also for the clue that the complaint has just left.</summary>
-    public async Task Carry(Complaint entity, Work work)
+    public async Task Carry(Complaint entity, UnitOfWork work)
     {
         var stored = db.Entry(entity).Property(one => one.ClueId).OriginalValue;
         foreach (var id in new[] { stored, entity.ClueId }.OfType<string>().Distinct())
@@ -34,7 +34,7 @@ internal sealed class CarryLastDay(MattersDb db, SealInformant seal, Timetable t
         }
     }
 
-    private async Task Follow(FieldTask task, Work work)
+    private async Task Follow(FieldTask task, UnitOfWork work)
     {
         await db.Clues.IgnoreQueryFilters().Where(clue => clue.TaskId == task.Id).LoadAsync(work.Cancellation);
         var nearest = db.Clues.Local.Where(clue => clue.TaskId == task.Id && clue.OuterDueAt is not null).MinBy(clue => clue.OuterDueAt);

@@ -96,10 +96,10 @@ internal static class ComplaintTable
     )
     {
         query = Period(query, db.Today);
-        var act = new Act("complaint.export", "complaint", "monthly", string.Create(CultureInfo.InvariantCulture, $"导出信访举报月报 {query.From:yyyy-MM}"));
+        var audit = new AuditRecord("complaint.export", "complaint", "monthly", string.Create(CultureInfo.InvariantCulture, $"导出信访举报月报 {query.From:yyyy-MM}"));
         var (from, to, known) = (query.From!.Value, query.To!.Value, await Known(query, db, days, ct));
         var scope = Note(known, from, to) is { } said ? $"{query.Scope}。{said}" : query.Scope;
-        return await sheet.Answer("信访举报月报", scope, Columns, known?.Among(from, to) is 0 ? [] : await Lines(query, db, divisions, ct), act, ct);
+        return await sheet.Answer("信访举报月报", scope, Columns, known?.Among(from, to) is 0 ? [] : await Lines(query, db, divisions, ct), audit, ct);
     }
 
     private static string? Note(KnownDays? known, DateOnly from, DateOnly to) => known?.Brief(from, to) is { } brief ? known.Note($"这段时间{brief}") : null;

@@ -10,7 +10,7 @@ internal sealed class ConcludeAppeal : EntityAction<Complaint, ConcludeAppeal.Re
         [FormField("举报人收到的日期", NotFuture = true, Code = "complaint-appeal-day")] DateOnly ToldOn
     ) : IRequest;
 
-    public override Task<bool> IsOffered(Complaint entity, Work work) => Task.FromResult(entity.OpenAppeal is not null);
+    public override Task<bool> IsOffered(Complaint entity, UnitOfWork work) => Task.FromResult(entity.OpenAppeal is not null);
 
     private static readonly Rule<Complaint>[] Rules =
     [
@@ -25,15 +25,15 @@ internal sealed class ConcludeAppeal : EntityAction<Complaint, ConcludeAppeal.Re
         },
     ];
 
-    public override Task<Refusal?> Guard(Complaint entity, Work work) => work.Check(Rules, entity);
+    public override Task<Refusal?> Guard(Complaint entity, UnitOfWork work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Execute(Complaint entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Complaint entity, Request request, UnitOfWork work)
     {
         var open = entity.OpenAppeal!;
         if (work.CheckNow(RequestRules, (open.AskedOn, request.ToldOn)) is { } why)
             return Task.FromResult<Refusal?>(why);
         entity.Appeals = [.. entity.Appeals.SkipLast(1), open with { Result = request.Result, Opinion = request.Opinion.Trim(), ToldOn = request.ToldOn }];
-        work.Say($"{open.Body}{open.Stage.InChinese()}：{request.Result.InChinese()}").Because(request.Opinion);
+        work.AddHistory($"{open.Body}{open.Stage.InChinese()}：{request.Result.InChinese()}").WithReason(request.Opinion);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -26,11 +26,11 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
         IReadOnlyList<string>? Matters = null
     ) : IRequest;
 
-    public override async Task<bool> IsOffered(Complaint entity, Work work) => entity.State == ComplaintState.Received || await WaitsForCrew(entity, work);
+    public override async Task<bool> IsOffered(Complaint entity, UnitOfWork work) => entity.State == ComplaintState.Received || await WaitsForCrew(entity, work);
 
     private sealed record Sent(Complaint Complaint, Request Ask);
 
-    private Rule<(Complaint Complaint, Work Work)>[] Rules =>
+    private Rule<(Complaint Complaint, UnitOfWork Work)>[] Rules =>
         [
             new("complaint-dispatched", "还没有派人", "", async it =>
                 await IsOffered(it.Complaint, it.Work) ? null : "已经派人或者已经查过。要换人的，请在任务上改派。"
@@ -70,9 +70,9 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
             Field = field,
         };
 
-    public override Task<Refusal?> Guard(Complaint entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(Complaint entity, UnitOfWork work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Execute(Complaint entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Complaint entity, Request request, UnitOfWork work)
     {
         var fresh = entity.State == ComplaintState.Received;
         if (work.CheckNow(RequestRules, new(entity, request)) is { } unfit)
@@ -83,7 +83,7 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
         var clue = (await db.ClueOf(entity.ClueId, work.Cancellation))!;
         if (
             clue.State != ClueState.Inspecting
-            && await work.Along<Clue, VerifyClue, VerifyClue.Request>(clue, new(clue.Version, "群众举报，派员现场核查。", null)) is { } unverified
+            && await work.RunAction<Clue, VerifyClue, VerifyClue.Request>(clue, new(clue.Version, "群众举报，派员现场核查。", null)) is { } unverified
         )
             return unverified;
         var task = (await db.TaskOf(clue.TaskId, work.Cancellation))!;
@@ -95,24 +95,24 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
         if (
             task.State == TaskState.Initiated
             && TaskRules.Step.WhyNow((task, work)) is null
-            && await work.Along<FieldTask, TriageTask, TriageTask.Request>(task, new(task.Version, task.Priority, task.Alert, null, instruction)) is { } stuck
+            && await work.RunAction<FieldTask, TriageTask, TriageTask.Request>(task, new(task.Version, task.Priority, task.Alert, null, instruction)) is { } stuck
         )
             return stuck;
         if (TaskRules.Step.WhyNow((task, work)) is { } waits)
         {
             if (!fresh)
                 return waits;
-            work.Say($"受理，登记线索{clue.Number}；按本单位的联动规则，任务等待{task.WaitsFor}");
+            work.AddHistory($"受理，登记线索{clue.Number}；按本单位的联动规则，任务等待{task.WaitsFor}");
             return null;
         }
-        work.Say(fresh ? $"受理，登记线索{clue.Number}，派员核查" : "派员核查");
-        return await work.Along<FieldTask, DispatchTask, DispatchTask.Request>(task, new(task.Version, request.Lead, request.Second, request.VisitOn, instruction));
+        work.AddHistory(fresh ? $"受理，登记线索{clue.Number}，派员核查" : "派员核查");
+        return await work.RunAction<FieldTask, DispatchTask, DispatchTask.Request>(task, new(task.Version, request.Lead, request.Second, request.VisitOn, instruction));
     }
 
-    private DateTimeOffset? CountedBack(Complaint entity, Request request, Work work) =>
+    private DateTimeOffset? CountedBack(Complaint entity, Request request, UnitOfWork work) =>
         entity.OuterDueAt is { } last ? timetable.FeedbackBy(last, DispatchTask.Instant(request.VisitOn ?? work.Today, work.Now)) : null;
 
-    private async Task<bool> WaitsForCrew(Complaint entity, Work work)
+    private async Task<bool> WaitsForCrew(Complaint entity, UnitOfWork work)
     {
         var (clues, tasks) = (db.Clues.Where(clue => clue.Id == entity.ClueId && clue.CaseId == null), db.Tasks);
         return await clues.AnyAsync(

@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Complaints;
 /// <summary>延长办理期限, once and before it has run out, by the head of the bureau (环保举报热线工作管理办法 art 11; 信访工作条例 art 34).</summary>
 internal sealed class ExtendComplaint(ReceiveComplaint receive, MattersDb db, IPostHolders holders) : EntityAction<Complaint, ReasonRequest>
 {
-    private Rule<(Complaint Complaint, Work Work)>[] Rules =>
+    private Rule<(Complaint Complaint, UnitOfWork Work)>[] Rules =>
         [
             new("complaint-extended", "办理期限只延长一次", "信访工作条例第三十四条", it => it.Complaint.Extended, "办理期限只能延长一次。"),
             new("extension-late", "办理期限还没有届满", "", it => Extended(it.Complaint, it.Work) is null, "办理期限已经届满，不能再延长，请尽快答复。"),
@@ -15,24 +15,24 @@ internal sealed class ExtendComplaint(ReceiveComplaint receive, MattersDb db, IP
             ),
         ];
 
-    public override Task<Refusal?> Guard(Complaint entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(Complaint entity, UnitOfWork work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Execute(Complaint entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(Complaint entity, ReasonRequest request, UnitOfWork work)
     {
         (entity.Extended, entity.ExtendedFor, entity.CloseBy) = (true, request.Reason.Trim(), Extended(entity, work));
         entity.DueAt = ReceiveComplaint.Nearer(entity.CloseBy, entity.OuterDueAt);
         if (await IsHis(entity, work))
-            work.Say(work.Act.Title + OwnApproval.Noted);
+            work.AddHistory(work.Audit.Title + OwnApproval.Noted);
         return null;
     }
 
     // He is one of the two officers who look into it.
-    private Task<bool> IsHis(Complaint entity, Work work)
+    private Task<bool> IsHis(Complaint entity, UnitOfWork work)
     {
         var (me, sent) = (work.Caller.PersonId, db.Clues.Where(clue => clue.Id == entity.ClueId).Select(clue => clue.TaskId));
         return db.Tasks.AnyAsync(task => sent.Contains(task.Id) && (task.LeadPersonId == me || task.SecondPersonId == me), work.Cancellation);
     }
 
-    private DateTimeOffset? Extended(Complaint entity, Work work) =>
+    private DateTimeOffset? Extended(Complaint entity, UnitOfWork work) =>
         receive.Last("complaint_close", BeijingTime.DayOf(entity.AcceptedAt ?? work.Now), work.Today);
 }

@@ -11,7 +11,7 @@ internal sealed class ExtendOuterDue : EntityAction<Complaint, ExtendOuterDue.Re
         [FormField("延期的理由", MaxLength = 500)] string Reason
     ) : IRequest, IHasReason;
 
-    public override Task<bool> IsOffered(Complaint entity, Work work) => Task.FromResult(entity.OuterDueAt is not null);
+    public override Task<bool> IsOffered(Complaint entity, UnitOfWork work) => Task.FromResult(entity.OuterDueAt is not null);
 
     private static readonly Rule<Complaint>[] Rules =
     [
@@ -28,9 +28,9 @@ internal sealed class ExtendOuterDue : EntityAction<Complaint, ExtendOuterDue.Re
         },
     ];
 
-    public override Task<Refusal?> Guard(Complaint entity, Work work) => work.Check(Rules, entity);
+    public override Task<Refusal?> Guard(Complaint entity, UnitOfWork work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Execute(Complaint entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Complaint entity, Request request, UnitOfWork work)
     {
         var (was, day) = (entity.OuterDueAt!.Value, BeijingTime.DayOf(request.Until));
         // A day without a time lasts to its end.
@@ -40,7 +40,7 @@ internal sealed class ExtendOuterDue : EntityAction<Complaint, ExtendOuterDue.Re
             return Task.FromResult<Refusal?>(why);
         entity.OuterDueAt = request.Until;
         entity.DueAt = ReceiveComplaint.Nearer(entity.State == ComplaintState.Received ? entity.AcceptBy : entity.CloseBy, request.Until);
-        work.Say($"{entity.Channel.InChinese()}的期限由{OuterLimit.Moment(was)}延至{OuterLimit.Moment(request.Until)}");
+        work.AddHistory($"{entity.Channel.InChinese()}的期限由{OuterLimit.Moment(was)}延至{OuterLimit.Moment(request.Until)}");
         return Task.FromResult<Refusal?>(null);
     }
 }

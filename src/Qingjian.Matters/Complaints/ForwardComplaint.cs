@@ -18,16 +18,16 @@ internal sealed class ForwardComplaint(MattersDb db) : EntityAction<Complaint, F
         ),
     ];
 
-    public override async Task<Refusal?> Execute(Complaint entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Complaint entity, Request request, UnitOfWork work)
     {
         (entity.ForwardedTo, entity.Reply, entity.RepliedAt) = (request.To.Trim(), request.Reply.Trim(), work.Now);
-        work.Say($"转{entity.ForwardedTo}").Because(request.Reply);
+        work.AddHistory($"转{entity.ForwardedTo}").WithReason(request.Reply);
         // The clue goes along, unless others complain of the same.
         if (await db.Clues.IgnoreQueryFilters().FirstOrDefaultAsync(clue => clue.Id == entity.ClueId, work.Cancellation) is not { } clue)
             return null;
         if (await db.Set<Complaint>().AnyAsync(each => each.ClueId == clue.Id && each.Id != entity.Id && each.State == ComplaintState.Accepted, work.Cancellation))
             return null;
         return work.CheckNow(Rules, clue)
-            ?? await work.Along<Clue, TransferClue, TransferClue.Request>(clue, new(clue.Version, entity.ForwardedTo, request.Reply.Trim(), null));
+            ?? await work.RunAction<Clue, TransferClue, TransferClue.Request>(clue, new(clue.Version, entity.ForwardedTo, request.Reply.Trim(), null));
     }
 }

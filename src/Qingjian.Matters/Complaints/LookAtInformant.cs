@@ -17,7 +17,7 @@ internal sealed class LookAtInformant(MattersDb db, SecretBox secrets) : EntityA
 
     private static async Task<Results<Ok<Person>, ProblemHttpResult>> Handle(string id, ReasonRequest request, Workflow<Complaint> workflow, CancellationToken ct) =>
         (await workflow.RunForUser<LookAtInformant, ReasonRequest>(id, request, ct)).Try(out var done, out var problem)
-            ? TypedResults.Ok(done.Work.Born.OfType<Person>().Single())
+            ? TypedResults.Ok(done.Work.Created.OfType<Person>().Single())
             : problem;
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Original(
@@ -31,21 +31,21 @@ internal sealed class LookAtInformant(MattersDb db, SecretBox secrets) : EntityA
             ? await originals.Answer("complaint", id, one.Number, fileId, ct)
             : Problems.NotFound();
 
-    private Rule<(Complaint Complaint, Work Work)>[] Rules =>
+    private Rule<(Complaint Complaint, UnitOfWork Work)>[] Rules =>
         [
             new("informant-none", "登记了举报人", "", async it =>
                 it.Complaint.Named || await db.HasSealed(it.Complaint.Id, it.Work.Cancellation) ? null : "本系统没有登记举报人的姓名和电话。"
             ),
-            LookAtReporter.NotInvestigator(db).For<(Complaint Complaint, Work Work)>(it => (it.Complaint.ClueId, it.Work.Cancellation)),
+            LookAtReporter.NotInvestigator(db).For<(Complaint Complaint, UnitOfWork Work)>(it => (it.Complaint.ClueId, it.Work.Cancellation)),
         ];
 
-    public override Task<Refusal?> Guard(Complaint entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(Complaint entity, UnitOfWork work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Execute(Complaint entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(Complaint entity, ReasonRequest request, UnitOfWork work)
     {
         var given = await db.Set<Informant>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == entity.Id, work.Cancellation);
         var (name, phone) = given is null ? ("", "") : (secrets.Open(given.SealedName), secrets.Open(given.SealedPhone));
-        work.Makes(new Person(name, phone, await db.Originals(entity.Id, work.Cancellation)));
+        work.AddResult(new Person(name, phone, await db.Originals(entity.Id, work.Cancellation)));
         return null;
     }
 }

@@ -16,7 +16,7 @@ internal static class NoteSecrecy
         if (await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } one)
             return Problems.NotFound();
         Keep(db, id);
-        await db.Commit(new Act("complaint.secrecy", "complaint", id, $"{one.Number} 记下举报人的要求"), ct);
+        await db.Commit(new AuditRecord("complaint.secrecy", "complaint", id, $"{one.Number} 记下举报人的要求"), ct);
         return TypedResults.NoContent();
     }
 }

@@ -7,12 +7,12 @@ internal sealed class RateReply : EntityAction<Complaint, RateReply.Request>
 
     private static readonly Rule<Complaint>[] Rules = [new("complaint-rated", "只评价一次", "", it => it.Satisfaction is not null, "已经评价过了，谢谢。")];
 
-    public override Task<Refusal?> Guard(Complaint entity, Work work) => work.Check(Rules, entity);
+    public override Task<Refusal?> Guard(Complaint entity, UnitOfWork work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Execute(Complaint entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Complaint entity, Request request, UnitOfWork work)
     {
         (entity.Satisfaction, entity.Remark) = (request.Satisfaction, UserInput.Text(request.Remark) is { Length: > 0 } said ? said : null);
-        work.Say($"举报人评价：{request.Satisfaction.InChinese()}");
+        work.AddHistory($"举报人评价：{request.Satisfaction.InChinese()}");
         return Task.FromResult<Refusal?>(null);
     }
 }

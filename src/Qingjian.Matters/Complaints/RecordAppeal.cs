@@ -10,7 +10,7 @@ internal sealed class RecordAppeal(ReceiveComplaint receive) : EntityAction<Comp
         [FormField("请求的理由", MaxLength = 1000)] string Reason
     ) : IRequest, IHasReason;
 
-    public override Task<bool> IsOffered(Complaint entity, Work work) => Task.FromResult(entity.NextAppeal is not null);
+    public override Task<bool> IsOffered(Complaint entity, UnitOfWork work) => Task.FromResult(entity.NextAppeal is not null);
 
     private static readonly Rule<Complaint>[] Rules =
     [
@@ -42,15 +42,15 @@ internal sealed class RecordAppeal(ReceiveComplaint receive) : EntityAction<Comp
 
     private static string Article(AppealStage stage) => stage == AppealStage.Review ? "第三十五条" : "第三十六条";
 
-    public override Task<Refusal?> Guard(Complaint entity, Work work) => work.Check(Rules, entity);
+    public override Task<Refusal?> Guard(Complaint entity, UnitOfWork work) => work.Check(Rules, entity);
 
-    public override async Task<Refusal?> Execute(Complaint entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Complaint entity, Request request, UnitOfWork work)
     {
         var (stage, from) = entity.NextAppeal!.Value;
         if (await work.Check(RequestRules, (stage, from, receive.AppealBy(entity), request.On)) is { } why)
             return why;
         entity.Appeals = [.. entity.Appeals, new(stage, request.Body.Trim(), request.On, receive.Last($"{Appeal.LimitOf(stage)}_answer", request.On))];
-        work.Say($"举报人向{request.Body.Trim()}请求{stage.InChinese()}");
+        work.AddHistory($"举报人向{request.Body.Trim()}请求{stage.InChinese()}");
         return null;
     }
 }

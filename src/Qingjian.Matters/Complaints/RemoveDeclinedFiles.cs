@@ -33,10 +33,10 @@ internal sealed class DetachFiles : EntityAction<Complaint, DetachFiles.These>
 {
     internal sealed record These(IReadOnlyList<string> Ids);
 
-    public override Task<Refusal?> Execute(Complaint entity, These request, Work work)
+    public override Task<Refusal?> Execute(Complaint entity, These request, UnitOfWork work)
     {
         entity.FileIds = [.. entity.FileIds.Except(request.Ids)];
-        work.Say($"不予受理后保留期满，删除所附的{request.Ids.Count}个文件");
+        work.AddHistory($"不予受理后保留期满，删除所附的{request.Ids.Count}个文件");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -3,16 +3,16 @@ namespace Qingjian.Matters.Complaints;
 /// <summary>撤销不予受理: it waits to be accepted again, by the day that it had, and keeps the files that it still has.</summary>
 internal sealed class ReopenComplaint : EntityAction<Complaint, ReasonRequest>
 {
-    public override Task<bool> IsOffered(Complaint entity, Work work) => Task.FromResult(entity.ImportedOn is null);
+    public override Task<bool> IsOffered(Complaint entity, UnitOfWork work) => Task.FromResult(entity.ImportedOn is null);
 
     private static readonly Rule<Complaint>[] Rules =
     [
         new("complaint-imported", "不是导入的历史记录", "", it => it.ImportedOn is not null, "这是导入的历史记录。需要再办的，请另行登记举报。"),
     ];
 
-    public override Task<Refusal?> Guard(Complaint entity, Work work) => work.Check(Rules, entity);
+    public override Task<Refusal?> Guard(Complaint entity, UnitOfWork work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Execute(Complaint entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(Complaint entity, ReasonRequest request, UnitOfWork work)
     {
         (entity.Reply, entity.RepliedAt) = (null, null);
         return Task.FromResult<Refusal?>(null);

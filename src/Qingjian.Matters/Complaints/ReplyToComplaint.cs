@@ -18,7 +18,7 @@ internal sealed class ReplyToComplaint(MattersDb db) : EntityAction<Complaint, R
 
     private static readonly ClueState[] Unsettled = [ClueState.Registered, ClueState.Verified, ClueState.Inspecting];
 
-    private Rule<(Complaint Complaint, Work Work)>[] Rules =>
+    private Rule<(Complaint Complaint, UnitOfWork Work)>[] Rules =>
         [
             new("complaint-open", "线索已经查清", "", async it =>
                 await db.Clues.AnyAsync(clue => clue.Id == it.Complaint.ClueId && Unsettled.Contains(clue.State), it.Work.Cancellation)
@@ -27,9 +27,9 @@ internal sealed class ReplyToComplaint(MattersDb db) : EntityAction<Complaint, R
             ),
         ];
 
-    public override Task<Refusal?> Guard(Complaint entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(Complaint entity, UnitOfWork work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Execute(Complaint entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Complaint entity, Request request, UnitOfWork work)
     {
         (entity.Reply, entity.RepliedAt) = (request.Reply.Trim(), work.Now);
         entity.Proved = request.Proved ?? entity.Proved;
@@ -42,22 +42,22 @@ internal sealed class ReplyToComplaint(MattersDb db) : EntityAction<Complaint, R
             return null;
         var others = db.Set<Complaint>().Where(each => each.ClueId == entity.ClueId && each.Id != entity.Id && each.State == ComplaintState.Accepted);
         foreach (var other in await others.ToListAsync(work.Cancellation))
-            if (await work.Along<Complaint, ReplyToComplaint, Request>(other, request with { All = false, TaskVersion = null }) is { } why)
+            if (await work.RunAction<Complaint, ReplyToComplaint, Request>(other, request with { All = false, TaskVersion = null }) is { } why)
                 return why;
         return null;
     }
 
-    private async Task<Refusal?> Review(Complaint entity, long read, Work work)
+    private async Task<Refusal?> Review(Complaint entity, long read, UnitOfWork work)
     {
         var sent = db.Clues.Where(clue => clue.Id == entity.ClueId).Select(clue => clue.TaskId);
         var task = await db.Tasks.FirstOrDefaultAsync(each => sent.Contains(each.Id), work.Cancellation);
         if (task?.Version != read)
             return Refusal.Of("complaint-findings-changed", "核查情况刚刚有了变化，请看过后再答复。");
-        if (task.State == TaskState.Feedback && await work.Along<FieldTask, VerifyTask, Remarked>(task, new(read, null)) is { } why)
+        if (task.State == TaskState.Feedback && await work.RunAction<FieldTask, VerifyTask, Remarked>(task, new(read, null)) is { } why)
             return why;
         // Where the bureau asks for a form or another role to close it, the task waits there.
         return task.State == TaskState.Verified && TaskRules.Step.WhyNow((task, work)) is null
-            ? await work.Along<FieldTask, CloseTask, Remarked>(task, new(read, $"随{entity.Number}的答复办结"))
+            ? await work.RunAction<FieldTask, CloseTask, Remarked>(task, new(read, $"随{entity.Number}的答复办结"))
             : null;
     }
 }

@@ -9,9 +9,9 @@ internal sealed class ReturnComplaint(ReceiveComplaint receive) : EntityAction<C
         [FormField<Complaint>("异议的理由", Property = nameof(Complaint.Reply), Hint = "为什么不属于本机关的职权范围。举报人凭查询码看到全文")] string Reason
     ) : IRequest, IHasReason;
 
-    public override Task<bool> IsOffered(Complaint entity, Work work) => Task.FromResult(HandedOver(entity));
+    public override Task<bool> IsOffered(Complaint entity, UnitOfWork work) => Task.FromResult(HandedOver(entity));
 
-    private Rule<(Complaint Complaint, Work Work)>[] Rules =>
+    private Rule<(Complaint Complaint, UnitOfWork Work)>[] Rules =>
         [
             new("complaint-own", "是其他机关转来的举报", "", it =>
                 HandedOver(it.Complaint) ? null : "这件举报不是其他机关转来的。不属于本机关职责的，请转其他部门。"
@@ -23,12 +23,12 @@ internal sealed class ReturnComplaint(ReceiveComplaint receive) : EntityAction<C
             ),
         ];
 
-    public override Task<Refusal?> Guard(Complaint entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(Complaint entity, UnitOfWork work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Execute(Complaint entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Complaint entity, Request request, UnitOfWork work)
     {
         (entity.ForwardedTo, entity.Reply, entity.RepliedAt) = (request.To.Trim(), request.Reason.Trim(), work.Now);
-        work.Say($"提出异议，退回{entity.ForwardedTo}");
+        work.AddHistory($"提出异议，退回{entity.ForwardedTo}");
         return Task.FromResult<Refusal?>(null);
     }
 

@@ -76,12 +76,12 @@ internal sealed class SealInformant(MattersDb db, SecretBox secrets, InformantMa
     }
 
     /// <summary>After each act.</summary>
-    public async Task Run(Complaint entity, Work work)
+    public async Task Run(Complaint entity, UnitOfWork work)
     {
         var (mask, _) = await Recall(entity, entity.EnterpriseId, work.Cancellation);
         Texts(db, entity, mask);
-        work.Say(mask.Hide(work.Act.Title));
-        if (work.Act.Reason is { } reason)
-            work.Because(mask.Hide(reason));
+        work.AddHistory(mask.Hide(work.Audit.Title));
+        if (work.Audit.Reason is { } reason)
+            work.WithReason(mask.Hide(reason));
     }
 }

@@ -134,7 +134,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
         correction.Withdraw();
         if (await SightingOf(clue, work.Cancellation) is { } sighting)
             correction.With(sighting).Withdraw();
-        return clue.State == ClueState.Dismissed ? null : await work.Along<Clue, WithdrawClue, EmptyRequest>(clue, new(clue.Version));
+        return clue.State == ClueState.Dismissed ? null : await work.RunAction<Clue, WithdrawClue, EmptyRequest>(clue, new(clue.Version));
     }
 
     // Whoever may not know of the visit gets one answer however far it has come, and cannot hold it up by a request.

@@ -144,7 +144,7 @@ internal sealed class CorrectComplaint(
             correction.NoteConsequence("逾期", "办理期限不重新起算，已经过去，这一件会显示为逾期；热线另给了期限的，请更正来源平台的期限");
         await Renew(correction, clue);
         // Every act on a complaint masks its texts, which a preview must not do.
-        return correction.IsPreview ? null : await correction.Work.Along<Complaint, ResumeComplaint, EmptyRequest>(one, new(one.Version));
+        return correction.IsPreview ? null : await correction.Work.RunAction<Complaint, ResumeComplaint, EmptyRequest>(one, new(one.Version));
     }
 
     private static Task<Refusal?> DropDismissed(CorrectionContext<Complaint> correction, Clue clue)
@@ -202,7 +202,7 @@ internal sealed class CorrectComplaint(
         return
             clue.TransferredTo == correction.Was(each => each.ForwardedTo)
             && correction.Decide($"线索 {clue.Number}", $"已经发函移送{clue.TransferredTo}", "线索一并改送，另出移送函")
-            ? await correction.Work.Along<Clue, RedirectClue, RedirectClue.Request>(clue, new(clue.Version, to, "举报件的承办部门已经更正"))
+            ? await correction.Work.RunAction<Clue, RedirectClue, RedirectClue.Request>(clue, new(clue.Version, to, "举报件的承办部门已经更正"))
             : null;
     }
 
@@ -236,7 +236,7 @@ internal sealed class CorrectComplaint(
             work.Cancellation
         );
         clue.AssignBy = receive.Last("complaint_assign", work.Today);
-        work.Begins(clue, "register", $"登记线索，来自更正后的群众举报{one.Number}");
+        work.Create(clue, "register", $"登记线索，来自更正后的群众举报{one.Number}");
         one.ClueId = clue.Id;
         correction.NoteConsequence("新的线索", $"另登记一条线索，对象为{clue.Target}，等待派人核查");
     }

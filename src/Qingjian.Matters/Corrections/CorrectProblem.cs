@@ -39,7 +39,7 @@ internal sealed class CorrectProblem(MattersDb db, ISources sources, IUnits unit
         var one = correction.Entity;
         if (one.Owner is { } owner)
             correction.NoteConsequence(owner, "问题从它的待办和月调度表里撤下；已经发给它的文书请另行告知作废");
-        return await correction.Work.Along<Problem, WithdrawProblem, EmptyRequest>(one, new(one.Version));
+        return await correction.Work.RunAction<Problem, WithdrawProblem, EmptyRequest>(one, new(one.Version));
     }
 
     private async Task<Refusal?> Correct(CorrectionContext<Problem> correction)
@@ -74,7 +74,7 @@ internal sealed class CorrectProblem(MattersDb db, ISources sources, IUnits unit
             if (correction.Decide($"已经{one.State.InChinese().TrimStart('已')}", "这一步是按原来的单位或期限作出的", "恢复为整改中"))
             {
                 one.PressedOn = null;
-                if (await work.Along<Problem, RelieveProblem, EmptyRequest>(one, new(one.Version)) is { } why)
+                if (await work.RunAction<Problem, RelieveProblem, EmptyRequest>(one, new(one.Version)) is { } why)
                     return why;
             }
         return await Reissue(correction);

@@ -57,7 +57,7 @@ internal sealed class CorrectTask(
     private static bool IsSent(FieldTask task) => task.State is TaskState.Dispatched or TaskState.Accepted;
 
     // Whoever sent it a few minutes ago puts his own slip right, as long as its officers have not taken it up and no head has signed its form.
-    private async Task<bool> IsReliedOn(FieldTask task, Work work)
+    private async Task<bool> IsReliedOn(FieldTask task, UnitOfWork work)
     {
         if (task.State != TaskState.Dispatched || !work.Caller.HeadsVisits)
             return IsSent(task);
@@ -113,7 +113,7 @@ internal sealed class CorrectTask(
             "检查审批表和通知书",
             relied ? "执法负责人或局领导批准后换发新的，两名执法人员重新接受，手机随之同步；批准前不能开始检查" : "换发新的，手机随之同步"
         );
-        return await work.Along<FieldTask, ResendTask, ResendTask.Visit>(task, visit);
+        return await work.RunAction<FieldTask, ResendTask, ResendTask.Visit>(task, visit);
     }
 
     /// <summary>Calls it off where it still runs. Its clues wait for a review again.</summary>
@@ -144,7 +144,7 @@ internal sealed class CorrectTask(
             correction.NoteUnchanged($"对专家{invitation.Expert}的邀请", "不随任务撤回；不再需要的，请邀请人到“专家咨询”点“撤回邀请”");
         correction.Withdraw(listed: IsOrdered(task));
         var reason = correction.Reason.Length > 0 ? correction.Reason : "登记有误";
-        return task.State == TaskState.Dismissed ? null : await work.Along<FieldTask, DismissTask, ReasonRequest>(task, new(task.Version, reason));
+        return task.State == TaskState.Dismissed ? null : await work.RunAction<FieldTask, DismissTask, ReasonRequest>(task, new(task.Version, reason));
     }
 
     /// <summary>How a consequence names a task: without its number for whoever may not know of the visit. What is kept is read by others too.</summary>

@@ -39,7 +39,7 @@ internal sealed class SeedCrossTables(MattersDb db, CrossLaw law, IEnumerable<II
                 if ((await check(row)).Take is { } take)
                     await take();
             }
-            await db.Commit(new Act("demo.cross-table", "cross-check", "demo", $"录入演示的{name}"), ct);
+            await db.Commit(new AuditRecord("demo.cross-table", "cross-check", "demo", $"录入演示的{name}"), ct);
             db.ChangeTracker.Clear();
             await kind.Taken(ct);
         }

@@ -38,7 +38,7 @@ internal static class TakeDraft
     {
         if (!Settle(tickets.Open(request.Ticket, ""), request.Decisions).Try(out var settled, out var why))
             return why.ToProblem();
-        await db.Commit(new Act("assistant.take-draft", "assistant-call", settled.CallId, settled.Title) { Reason = settled.Decisions }, ct);
+        await db.Commit(new AuditRecord("assistant.take-draft", "assistant-call", settled.CallId, settled.Title) { Reason = settled.Decisions }, ct);
         return TypedResults.Ok(new Taken(settled.Text));
     }
 
@@ -57,8 +57,8 @@ internal static class TakeDraft
             return Problems.NotFound();
         if (!Settle(tickets.Open(request.Ticket, id), request.Decisions).Try(out var settled, out var why))
             return why.ToProblem();
-        var work = workflow.BeginChange(entity, "take-draft", settled.Title, ct).Because(settled.Decisions);
-        work.Keep(new { settled.CallId });
+        var work = workflow.BeginChange(entity, "take-draft", settled.Title, ct).WithReason(settled.Decisions);
+        work.AddEvidenceDetail(new { settled.CallId });
         await workflow.Commit(entity, work);
         return TypedResults.Ok(new Taken(settled.Text));
     }

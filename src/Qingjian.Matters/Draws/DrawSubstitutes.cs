@@ -13,7 +13,7 @@ internal sealed class DrawSubstitutes(MattersDb db, DrawSchedules schedules, ISo
     /// <param name="Cause">Key of a cause, as the draw's progress lists it.</param>
     internal sealed record Request(long Version, string Cause) : IRequest;
 
-    public override async Task<Refusal?> Execute(Draw entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Draw entity, Request request, UnitOfWork work)
     {
         var schedule = await schedules.Of(entity, null, work.Cancellation);
         var causes = schedule.Causes();
@@ -34,7 +34,7 @@ internal sealed class DrawSubstitutes(MattersDb db, DrawSchedules schedules, ISo
             var source = round.Drawn.Single(each => each.TaskId == task.Id);
             if (cause.Remedy == DrawRemedy.Firm)
             {
-                if (await work.Along<FieldTask, CallOffDrawnTask, ReasonRequest>(task, new(task.Version, cause.Words)) is { } refused)
+                if (await work.RunAction<FieldTask, CallOffDrawnTask, ReasonRequest>(task, new(task.Version, cause.Words)) is { } refused)
                     return refused;
                 done += await NextObject(round, source, task.Partners, cause.Code, work) ? 1 : 0;
                 continue;
@@ -46,19 +46,19 @@ internal sealed class DrawSubstitutes(MattersDb db, DrawSchedules schedules, ISo
             if (crew is null)
                 continue;
             var line = crew.Except(task.DrawnCrew).Select(round.NameOf).ToList() is [_, ..] names ? $"递补{string.Join("、", names)}" : "重新排期";
-            if (await work.Along<FieldTask, RecallDrawnTask, RecallDrawnTask.Request>(task, new(crew, $"{cause.Words}，{line}")) is { } why)
+            if (await work.RunAction<FieldTask, RecallDrawnTask, RecallDrawnTask.Request>(task, new(crew, $"{cause.Words}，{line}")) is { } why)
                 return why;
             done++;
         }
         db.AddRange(round.Lines);
         if (!causes.Where(each => each.Key != cause.Key).SelectMany(each => each.Tasks).Any(DrawSchedule.IsSent))
             entity.BlockedSince = null;
-        work.Say($"{cause.Words}：{cause.Remedy.InChinese()}{done}家{(done < ids.Count ? $"，另有{ids.Count - done}家没有可递补的" : "")}");
+        work.AddHistory($"{cause.Words}：{cause.Remedy.InChinese()}{done}家{(done < ids.Count ? $"，另有{ids.Count - done}家没有可递补的" : "")}");
         return null;
     }
 
     // The next of its class. One that has closed meanwhile is drawn too, and replaced in its turn.
-    private async Task<bool> NextObject(Round round, DrawnSource gone, string? partners, string cause, Work work)
+    private async Task<bool> NextObject(Round round, DrawnSource gone, string? partners, string cause, UnitOfWork work)
     {
         var others = gone.Crew.Where(person => round.Lists.Inspectors.Any(each => each.PersonId == person && each.Department is not null)).ToList();
         var leaving = gone.ListedAs;
@@ -72,7 +72,7 @@ internal sealed class DrawSubstitutes(MattersDb db, DrawSchedules schedules, ISo
             task.Partners = partners;
             if (unfit is not null)
                 (task.State, task.ClosedAt) = (TaskState.Dismissed, work.Now);
-            work.Begins(task, "initiate", $"{round.Draw.Number}递补抽中{(unfit is null ? "" : $"；{unfit.Words}，不再检查")}");
+            work.Create(task, "initiate", $"{round.Draw.Number}递补抽中{(unfit is null ? "" : $"；{unfit.Words}，不再检查")}");
             var drawn = new DrawnSource
             {
                 Id = NewId.Make(),

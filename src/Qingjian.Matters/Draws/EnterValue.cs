@@ -8,7 +8,7 @@ internal sealed class EnterValue : EntityAction<Draw, EnterValue.Request>
     internal sealed record Request(long Version, [FormField("公开随机数", MaxLength = 200, Hint = "照公告录入，各数之间空一格，例如：04 11 17 22 28 31 09")] string Value)
         : IRequest;
 
-    public override Task<Refusal?> Guard(Draw entity, Work work) =>
+    public override Task<Refusal?> Guard(Draw entity, UnitOfWork work) =>
         Task.FromResult(
             work.Now < (entity.ValueAt ?? BeijingTime.StartOf(entity.ValueOn))
                 ? Refusal.Of(
@@ -18,10 +18,10 @@ internal sealed class EnterValue : EntityAction<Draw, EnterValue.Request>
                 : null
         );
 
-    public override Task<Refusal?> Execute(Draw entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Draw entity, Request request, UnitOfWork work)
     {
         (entity.Value, entity.EnteredBy, entity.EnteredAt) = (Plain(request.Value), work.Caller.PersonId, work.Now);
-        work.Say($"录入{entity.ValueName}：{entity.Value}");
+        work.AddHistory($"录入{entity.ValueName}：{entity.Value}");
         return Task.FromResult<Refusal?>(null);
     }
 

@@ -253,7 +253,7 @@ internal static class PrepareDraw
         );
         // The log of evidence bears the digests from this moment on.
         var work = workflow.BeginCreate(draw, "seal", $"封存{quotas.Sum(quota => quota.Objects)}家对象和{inspectors.Count}名检查人员的名单", ct);
-        await workflow.Commit(draw, work.Keep(new { draw.PoolDigest, draw.SecretDigest }));
+        await workflow.Commit(draw, work.AddEvidenceDetail(new { draw.PoolDigest, draw.SecretDigest }));
         return TypedResults.Ok(new Prepared(id));
     }
 

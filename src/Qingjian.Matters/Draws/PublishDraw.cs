@@ -14,17 +14,17 @@ internal sealed class PublishDraw(MattersDb db) : EntityAction<Draw, EmptyReques
         return drawn.CountAsync(task => !TaskStateMachine.Ended.Contains(task.State) || open.Any(host => host.Id == task.MergedInto), ct);
     }
 
-    public override async Task<Refusal?> Guard(Draw entity, Work work) =>
+    public override async Task<Refusal?> Guard(Draw entity, UnitOfWork work) =>
         await OpenVisits(db, entity.Id, work.Cancellation) is > 0 and var open
             ? Refusal.Of("draw-unfinished", $"还有{open}家的任务没有办结。现在公开会走漏消息；都办结后自动公开。")
             : null;
 
-    public override async Task<Refusal?> Execute(Draw entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(Draw entity, EmptyRequest request, UnitOfWork work)
     {
         var visits = await ListDraws.Results(db, entity.Id, work.Cancellation);
         (entity.PublishedAt, entity.BlockedSince) = (work.Now, null);
         var missed = visits.Count(each => each.Task.Found is null);
-        work.Say($"{(missed == 0 ? $"{visits.Count}家全部查完" : $"查完{visits.Count - missed}家，{missed}家没有检查")}，公开名单、随机种子和结果");
+        work.AddHistory($"{(missed == 0 ? $"{visits.Count}家全部查完" : $"查完{visits.Count - missed}家，{missed}家没有检查")}，公开名单、随机种子和结果");
         var lists = await db.Set<DrawLists>().AsNoTracking().SingleAsync(each => each.Id == entity.Id, work.Cancellation);
         foreach (var department in entity.Partners)
         {
@@ -55,16 +55,16 @@ internal sealed class PublishDraw(MattersDb db) : EntityAction<Draw, EmptyReques
 /// <summary>先公开已办结的: from now on each visit is public when it has ended. The secret would name the others, so it waits for the last one.</summary>
 internal sealed class PublishFinished(MattersDb db) : EntityAction<Draw, EmptyRequest>
 {
-    public override Task<bool> IsOffered(Draw entity, Work work) => Task.FromResult(entity.PartlyAt is null);
+    public override Task<bool> IsOffered(Draw entity, UnitOfWork work) => Task.FromResult(entity.PartlyAt is null);
 
-    public override async Task<Refusal?> Execute(Draw entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(Draw entity, EmptyRequest request, UnitOfWork work)
     {
         if (entity.PartlyAt is not null)
             return Refusal.Of("draw-partly-public", "已办结的已经公开，其余的办结一家、公开一家。");
         var visits = await ListDraws.Results(db, entity.Id, work.Cancellation);
         var open = visits.Count(each => !TaskStateMachine.Ended.Contains(each.Task.State));
         entity.PartlyAt = work.Now;
-        work.Say($"先公开已办结的{visits.Count - open}家；其余{open}家办结后公开，随机种子随最后一家公开");
+        work.AddHistory($"先公开已办结的{visits.Count - open}家；其余{open}家办结后公开，随机种子随最后一家公开");
         return null;
     }
 }

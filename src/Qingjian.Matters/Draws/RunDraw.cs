@@ -7,10 +7,10 @@ namespace Qingjian.Matters.Draws;
 /// <summary>复核并抽取: a second person types the public value too; what follows from it becomes tasks, each with the two inspectors drawn.</summary>
 internal sealed class RunDraw(MattersDb db, ISources sources, MakeDrawnTask maker, SecretBox secrets) : EntityAction<Draw, EnterValue.Request>
 {
-    public override Task<Refusal?> Guard(Draw entity, Work work) =>
+    public override Task<Refusal?> Guard(Draw entity, UnitOfWork work) =>
         Task.FromResult(work.Caller.Is(entity.EnteredBy) ? Refusal.OfCaller("draw-same-person", "公开随机数由您录入，请由另一人复核。") : null);
 
-    public override async Task<Refusal?> Execute(Draw entity, EnterValue.Request request, Work work)
+    public override async Task<Refusal?> Execute(Draw entity, EnterValue.Request request, UnitOfWork work)
     {
         if (EnterValue.Plain(request.Value) != entity.Value)
             return Refusal.OfField("draw-value-differs", "value", "与第一人录入的不一致，请对照公告核对；第一人录错的，请退回重录。");
@@ -31,7 +31,7 @@ internal sealed class RunDraw(MattersDb db, ISources sources, MakeDrawnTask make
             var moved = firm is null && pick.Class != Candidates.Bodies;
             if (moved)
                 (task.State, task.ClosedAt) = (TaskState.Dismissed, work.Now);
-            work.Begins(task, "initiate", moved ? $"{entity.Number}抽中；封存名单后已迁出本辖区，不再检查" : $"{entity.Number}抽中");
+            work.Create(task, "initiate", moved ? $"{entity.Number}抽中；封存名单后已迁出本辖区，不再检查" : $"{entity.Number}抽中");
             db.Add(
                 new DrawnSource
                 {
@@ -48,7 +48,7 @@ internal sealed class RunDraw(MattersDb db, ISources sources, MakeDrawnTask make
             );
         }
         entity.DrawnAt = work.Now;
-        work.Say($"抽中{picks.Count}家");
+        work.AddHistory($"抽中{picks.Count}家");
         return null;
     }
 }

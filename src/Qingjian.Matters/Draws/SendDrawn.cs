@@ -66,7 +66,7 @@ internal static class SendDrawn
                 left.Add(new(task.Target, why.Fields is { Count: > 0 } fields ? string.Join("；", fields.Values.SelectMany(texts => texts)) : why.Message));
             else
                 sent++;
-            await db.Forget();
+            await db.DiscardChanges();
         }
         return TypedResults.Ok(new Sent(sent, left, remote, placed.Count - tried, plan?.PerDay));
     }

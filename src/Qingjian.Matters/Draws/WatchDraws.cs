@@ -34,10 +34,10 @@ internal sealed class NoteBlocked : EntityAction<Draw, NoteBlocked.Found>
 {
     internal sealed record Found(int Visits);
 
-    public override Task<Refusal?> Execute(Draw entity, Found request, Work work)
+    public override Task<Refusal?> Execute(Draw entity, Found request, UnitOfWork work)
     {
         entity.BlockedSince = request.Visits > 0 ? work.Now : null;
-        work.Say(request.Visits > 0 ? $"{request.Visits}家不能按排期检查，需要递补或重新排期" : "已派发的都能按排期检查");
+        work.AddHistory(request.Visits > 0 ? $"{request.Visits}家不能按排期检查，需要递补或重新排期" : "已派发的都能按排期检查");
         return Task.FromResult<Refusal?>(null);
     }
 }

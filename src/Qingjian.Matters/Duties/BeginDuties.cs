@@ -93,7 +93,7 @@ internal static class BeginDuties
                 "begin",
                 $"列入{name}"
             );
-        await db.Commit(new Act("duty-item.list", "duty-item", "list", $"建立责任清单“{name}”，{lines.Count}项"), ct);
+        await db.Commit(new AuditRecord("duty-item.list", "duty-item", "list", $"建立责任清单“{name}”，{lines.Count}项"), ct);
         return TypedResults.Ok(new Begun(lines.Count));
     }
 }

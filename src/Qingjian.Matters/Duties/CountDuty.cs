@@ -14,7 +14,7 @@ internal sealed class CountDuty(MattersDb db)
     internal sealed record Counted(int Percent, string Words, bool Reached)
     {
         /// <summary>A task whose goal is met waits for somebody to confirm it.</summary>
-        public void Enter(DutyItem item, Work work)
+        public void Enter(DutyItem item, UnitOfWork work)
         {
             // Whoever sent it back knows more than the count: it is not reported again by itself.
             if (Reached && item.ReportedBy is null)

@@ -31,7 +31,7 @@ internal sealed class ReportProgress(FileStore files) : EntityAction<DutyItem, R
         [FormField("佐证材料", Optional = true, Hint = "完成的必须附上")] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
-    public override async Task<Refusal?> Execute(DutyItem entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(DutyItem entity, Request request, UnitOfWork work)
     {
         if (await files.Lacking(request.FileIds, work.Cancellation) is { } lacking)
             return lacking;
@@ -41,7 +41,7 @@ internal sealed class ReportProgress(FileStore files) : EntityAction<DutyItem, R
         (entity.Percent, entity.Progress, entity.FileIds, entity.ChangedAt) = (request.Percent, request.Progress.Trim(), proofs, work.Now);
         if (request.Percent == 100)
             (entity.ReportedBy, entity.State) = (work.Caller.PersonId, Reported);
-        work.Say($"进展{request.Percent}%：{entity.Progress}");
+        work.AddHistory($"进展{request.Percent}%：{entity.Progress}");
         return null;
     }
 }
@@ -51,9 +51,9 @@ internal sealed class Postpone : EntityAction<DutyItem, Postpone.Request>
 {
     internal sealed record Request(long Version, [FormField("新的期限")] DateOnly DueOn, [FormField("理由", MaxLength = 500)] string Reason) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Execute(DutyItem entity, Request request, Work work)
+    public override Task<Refusal?> Execute(DutyItem entity, Request request, UnitOfWork work)
     {
-        work.Say($"期限由{entity.DueOn:yyyy-MM-dd}调整为{request.DueOn:yyyy-MM-dd}");
+        work.AddHistory($"期限由{entity.DueOn:yyyy-MM-dd}调整为{request.DueOn:yyyy-MM-dd}");
         entity.DueOn = request.DueOn;
         return Task.FromResult<Refusal?>(null);
     }

@@ -25,12 +25,12 @@ internal sealed class MeasureDuty(CountDuty count) : EntityAction<DutyItem, Meas
     internal sealed record Request(long Version, [FormField("计算方式", Optional = true, Hint = "每小时重新计算；不选则改回人工报进展")] DutyMeasure? Measure = null)
         : IRequest;
 
-    public override async Task<Refusal?> Execute(DutyItem entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(DutyItem entity, Request request, UnitOfWork work)
     {
         entity.Measure = request.Measure;
         if (await count.Of(entity, work.Cancellation) is { } counted)
             counted.Enter(entity, work);
-        work.Say(request.Measure is { } measure ? $"按{measure.InChinese()}计算进展" : "改回人工报进展");
+        work.AddHistory(request.Measure is { } measure ? $"按{measure.InChinese()}计算进展" : "改回人工报进展");
         return null;
     }
 }
@@ -38,10 +38,10 @@ internal sealed class MeasureDuty(CountDuty count) : EntityAction<DutyItem, Meas
 /// <summary>The count has changed.</summary>
 internal sealed class RecountDuty : EntityAction<DutyItem, CountDuty.Counted>
 {
-    public override Task<Refusal?> Execute(DutyItem entity, CountDuty.Counted request, Work work)
+    public override Task<Refusal?> Execute(DutyItem entity, CountDuty.Counted request, UnitOfWork work)
     {
         request.Enter(entity, work);
-        work.Say($"进展{entity.Percent}%：{entity.Progress}");
+        work.AddHistory($"进展{entity.Percent}%：{entity.Progress}");
         return Task.FromResult<Refusal?>(null);
     }
 }

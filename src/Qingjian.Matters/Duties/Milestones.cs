@@ -8,12 +8,12 @@ internal sealed class AddMilestone : EntityAction<DutyItem, AddMilestone.Request
 {
     internal sealed record Request(long Version, [FormField("节点", MaxLength = 100, Example = "例如：完成招标")] string Name, [FormField("期限")] DateOnly DueOn) : IRequest;
 
-    public override Task<Refusal?> Execute(DutyItem entity, Request request, Work work)
+    public override Task<Refusal?> Execute(DutyItem entity, Request request, UnitOfWork work)
     {
         if (request.DueOn < work.Today || request.DueOn > entity.DueOn)
             return Task.FromResult<Refusal?>(Refusal.OfField("milestone-day", "dueOn", $"节点的期限在今天和任务的期限{entity.DueOn:yyyy-MM-dd}之间。"));
         entity.Milestones = [.. entity.Milestones.Append(new(request.Name.Trim(), request.DueOn)).OrderBy(each => each.DueOn)];
-        work.Say($"添加节点：{request.DueOn:yyyy-MM-dd}前{request.Name.Trim()}");
+        work.AddHistory($"添加节点：{request.DueOn:yyyy-MM-dd}前{request.Name.Trim()}");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -21,16 +21,16 @@ internal sealed class AddMilestone : EntityAction<DutyItem, AddMilestone.Request
 /// <summary>完成节点: the next open one.</summary>
 internal sealed class ReachMilestone : EntityAction<DutyItem, EmptyRequest>
 {
-    public override Task<bool> IsOffered(DutyItem entity, Work work) => Task.FromResult(entity.Milestones.Any(each => each.DoneOn is null));
+    public override Task<bool> IsOffered(DutyItem entity, UnitOfWork work) => Task.FromResult(entity.Milestones.Any(each => each.DoneOn is null));
 
-    public override Task<Refusal?> Execute(DutyItem entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(DutyItem entity, EmptyRequest request, UnitOfWork work)
     {
         if (entity.Milestones.FirstOrDefault(each => each.DoneOn is null) is not { } next)
             return Task.FromResult<Refusal?>(Refusal.Of("milestone-none", "没有未完成的节点。"));
         (entity.Milestones, entity.ChangedAt) = ([.. entity.Milestones.Select(each => each == next ? next with { DoneOn = work.Today } : each)], work.Now);
         if (entity.Measure is null)
             entity.Percent = Math.Max(entity.Percent, entity.Milestones.Count(each => each.DoneOn is not null) * 100 / entity.Milestones.Count);
-        work.Say($"完成节点：{next.Name}");
+        work.AddHistory($"完成节点：{next.Name}");
         return Task.FromResult<Refusal?>(null);
     }
 }

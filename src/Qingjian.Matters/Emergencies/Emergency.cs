@@ -89,7 +89,7 @@ internal sealed class Emergency : IStateful<EmergencyState>, IWithdrawable
     public string Named => Drill ? $"【演练】{Title}" : Title;
 
     /// <summary>Marks a step as done, where it is still open: a report or a sample is the step.</summary>
-    public void Complete(string step, Work work, string note) =>
+    public void Complete(string step, UnitOfWork work, string note) =>
         Steps = [
             .. Steps.Select(each => each.Name == step && each.DoneAt is null ? each with { DoneAt = work.Now, By = work.Caller.Name, Note = note } : each),
         ];

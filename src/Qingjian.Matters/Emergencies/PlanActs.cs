@@ -12,9 +12,9 @@ internal sealed class DraftWatchPlan : EntityAction<Emergency, DraftWatchPlan.Re
         [FormField("是湖泊或者水库", Optional = true)] bool Lake = false
     ) : IRequest;
 
-    public override Task<bool> IsOffered(Emergency entity, Work work) => Task.FromResult(entity.Points.Count == 0);
+    public override Task<bool> IsOffered(Emergency entity, UnitOfWork work) => Task.FromResult(entity.Points.Count == 0);
 
-    public override Task<Refusal?> Execute(Emergency entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Emergency entity, Request request, UnitOfWork work)
     {
         if (entity.Points.Count > 0)
             return Task.FromResult<Refusal?>(Refusal.Of("watch-planned", "已经有监测点，请用“布设监测点”增加，或者调整已有的点位。"));
@@ -29,7 +29,7 @@ internal sealed class DraftWatchPlan : EntityAction<Emergency, DraftWatchPlan.Re
         [
             .. names.Select(name => new WatchPoint(name, null, null, request.Factors.Trim(), request.Standard, request.Lake, request.EveryHours, request.Who.Trim(), work.Now)),
         ];
-        work.Say($"制定监测方案：{string.Join('、', names)}；{AdjustWatchPoint.Words(entity.Points[0])}");
+        work.AddHistory($"制定监测方案：{string.Join('、', names)}；{AdjustWatchPoint.Words(entity.Points[0])}");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -67,7 +67,7 @@ internal sealed class AdjustWatchPoint(IDivisions divisions, EmergencyLimits lim
             }.Where(each => !string.IsNullOrEmpty(each))
         );
 
-    public override Task<Refusal?> Execute(Emergency entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Emergency entity, Request request, UnitOfWork work)
     {
         if (entity.Points.FirstOrDefault(each => each.Name == request.Point) is not { } old)
             return Task.FromResult<Refusal?>(Refusal.Of("watch-unknown", "没有这个点位，请刷新页面。"));
@@ -92,7 +92,7 @@ internal sealed class AdjustWatchPoint(IDivisions divisions, EmergencyLimits lim
         entity.Points = [.. entity.Points.Where(each => !gone || each != old).Select(each => each == old ? now : each)];
         entity.Values = [.. entity.Values.Select(value => value.Point == old.Name ? value with { Point = now.Name } : value)];
         limits.Judge(entity);
-        work.Say(gone ? $"去掉点位{old.Name}" : $"调整点位：{now.Name}（{Words(now)}）；原为{old.Name}（{Words(old)}）");
+        work.AddHistory(gone ? $"去掉点位{old.Name}" : $"调整点位：{now.Name}（{Words(now)}）；原为{old.Name}（{Words(old)}）");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -108,7 +108,7 @@ internal sealed class SetWatchLimit(EmergencyLimits limits) : EntityAction<Emerg
         [FormField("依据", MaxLength = 200, Hint = "参照的标准及其条款，或者专家组的意见")] string Basis
     ) : IRequest;
 
-    public override Task<Refusal?> Execute(Emergency entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Emergency entity, Request request, UnitOfWork work)
     {
         var (factor, key) = (request.Factor.Trim(), limits.KeyOf(request.Factor, work.Today));
         var old = entity.Limits.FirstOrDefault(each => limits.KeyOf(each.Factor, work.Today) == key);
@@ -118,7 +118,7 @@ internal sealed class SetWatchLimit(EmergencyLimits limits) : EntityAction<Emerg
         entity.Limits = [.. entity.Limits.Where(each => each != old), .. set];
         limits.Judge(entity);
         var was = old is null ? "" : $"（原{EmergencyLimits.Words(old)}）";
-        work.Say(set is [var now] ? $"设定{factor}的限值{EmergencyLimits.Words(now)}{was}，{now.Basis}" : $"取消{factor}的参照限值{was}");
+        work.AddHistory(set is [var now] ? $"设定{factor}的限值{EmergencyLimits.Words(now)}{was}，{now.Basis}" : $"取消{factor}的参照限值{was}");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -128,12 +128,12 @@ internal sealed class StrikeValue : EntityAction<Emergency, StrikeValue.Request>
 {
     internal sealed record Request(long Version, int Round, string Point, string Factor, [FormField("理由", MaxLength = 500)] string Reason) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Execute(Emergency entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Emergency entity, Request request, UnitOfWork work)
     {
         if (entity.Values.FirstOrDefault(each => (each.Round, each.Point, each.Factor) == (request.Round, request.Point, request.Factor)) is not { } wrong)
             return Task.FromResult<Refusal?>(Refusal.Of("watch-unknown", "没有这个结果，请刷新页面。"));
         entity.Values = [.. entity.Values.Where(each => each != wrong)];
-        work.Say($"撤销第{wrong.Round}轮的结果：{wrong.Point} {wrong.Factor} {wrong.Value}{wrong.Unit}");
+        work.AddHistory($"撤销第{wrong.Round}轮的结果：{wrong.Point} {wrong.Factor} {wrong.Value}{wrong.Unit}");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -141,7 +141,7 @@ internal sealed class StrikeValue : EntityAction<Emergency, StrikeValue.Request>
 /// <summary>终止响应: no more samples are due, and what was missed until now stays on record.</summary>
 internal sealed class EndResponse : EntityAction<Emergency, ReasonRequest>
 {
-    public override Task<Refusal?> Execute(Emergency entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(Emergency entity, ReasonRequest request, UnitOfWork work)
     {
         entity.Points = [.. entity.Points.Select(point => point with { MissedBefore = WatchPlan.MissedAt(entity, point, work.Now), Stopped = true })];
         return Task.FromResult<Refusal?>(null);

@@ -11,14 +11,14 @@ internal sealed class RecordSupply : EntityAction<Emergency, RecordSupply.Reques
         [FormField("来源", MaxLength = 100, Example = "例如：市应急物资库")] string From
     ) : IRequest;
 
-    public override Task<Refusal?> Execute(Emergency entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Emergency entity, Request request, UnitOfWork work)
     {
         var now = new UsedSupply(request.Name.Trim(), request.Amount, request.Unit.Trim(), request.From.Trim(), work.Now);
         var old = entity.Supplies.FirstOrDefault(each => (each.Name, each.From) == (now.Name, now.From));
         if (old is null && now.Amount == 0)
             return Task.FromResult<Refusal?>(Refusal.OfField("supply-amount", "amount", "请填写数量。"));
         entity.Supplies = [.. entity.Supplies.Where(each => each != old).Append(now).Where(each => each.Amount > 0)];
-        work.Say($"调用{now.From}的{now.Name}{now.Amount}{now.Unit}{(old is null ? "" : $"（原{old.Amount}{old.Unit}）")}");
+        work.AddHistory($"调用{now.From}的{now.Name}{now.Amount}{now.Unit}{(old is null ? "" : $"（原{old.Amount}{old.Unit}）")}");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -35,15 +35,15 @@ internal sealed class RecordDrill : EntityAction<Emergency, RecordDrill.Request>
         [FormField("评估和发现的问题", MaxLength = 2000)] string Findings
     ) : IRequest;
 
-    public override Task<bool> IsOffered(Emergency entity, Work work) => Task.FromResult(entity.Drill);
+    public override Task<bool> IsOffered(Emergency entity, UnitOfWork work) => Task.FromResult(entity.Drill);
 
-    public override Task<Refusal?> Execute(Emergency entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Emergency entity, Request request, UnitOfWork work)
     {
         if (!entity.Drill)
             return Task.FromResult<Refusal?>(Refusal.Of("not-a-drill", "这是真实的事件，没有演练记录。"));
-        work.Say($"{(entity.DrillNotes is null ? "填写" : "更正")}演练记录：{request.Way.InChinese()}，{request.People}人参加");
+        work.AddHistory($"{(entity.DrillNotes is null ? "填写" : "更正")}演练记录：{request.Way.InChinese()}，{request.People}人参加");
         entity.DrillNotes = new(request.Way, request.Units.Trim(), request.People, request.Subjects.Trim(), request.Findings.Trim());
-        work.Because($"参加单位：{request.Units.Trim()}；科目：{request.Subjects.Trim()}；评估：{request.Findings.Trim()}");
+        work.WithReason($"参加单位：{request.Units.Trim()}；科目：{request.Subjects.Trim()}；评估：{request.Findings.Trim()}");
         return Task.FromResult<Refusal?>(null);
     }
 }

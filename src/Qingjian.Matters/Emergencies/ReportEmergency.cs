@@ -23,12 +23,12 @@ internal sealed class ReportEmergency(MattersDb db) : EntityAction<Emergency, Re
         [FormField("处置情况和下一步", MaxLength = 3000)] string Text
     ) : IRequest;
 
-    public override async Task<Refusal?> Execute(Emergency entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Emergency entity, Request request, UnitOfWork work)
     {
         entity.Reports++;
         var rounds = entity.Values.GroupBy(each => each.Round).OrderByDescending(of => of.Key).Take(2).ToList();
         entity.Complete(request.Kind.InChinese(), work, $"第{entity.Reports}期快报");
-        work.Say($"第{entity.Reports}期快报（{request.Kind.InChinese()}），报{request.To.Trim()}");
+        work.AddHistory($"第{entity.Reports}期快报（{request.Kind.InChinese()}），报{request.To.Trim()}");
         return await work.Issue(
             "EMERGENCY",
             [

@@ -5,7 +5,7 @@ internal sealed class DoStep : EntityAction<Emergency, DoStep.Request>
 {
     internal sealed record Request(long Version, [FormField("步骤", MaxLength = 40)] string Name, [FormField("完成情况", MaxLength = 500)] string Note) : IRequest;
 
-    public override Task<Refusal?> Execute(Emergency entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Emergency entity, Request request, UnitOfWork work)
     {
         var name = UserInput.Text(request.Name);
         if (entity.Steps.FirstOrDefault(each => each.Name == name) is not { } step)
@@ -15,7 +15,7 @@ internal sealed class DoStep : EntityAction<Emergency, DoStep.Request>
         if (step.DoneAt is not null)
             return Task.FromResult<Refusal?>(Refusal.OfField("step-done", "name", $"{name}已由{step.By}完成。"));
         entity.Complete(name, work, request.Note.Trim());
-        work.Say($"{name}：{request.Note.Trim()}");
+        work.AddHistory($"{name}：{request.Note.Trim()}");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -47,14 +47,14 @@ internal sealed class AddWatchPoint(IDivisions divisions) : EntityAction<Emergen
             : null;
     }
 
-    public override Task<Refusal?> Execute(Emergency entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Emergency entity, Request request, UnitOfWork work)
     {
         var (name, factors) = (request.Name.Trim(), request.Factors.Trim());
         var point = new WatchPoint(name, request.Longitude, request.Latitude, factors, request.Standard, request.Lake, request.EveryHours, request.Who?.Trim(), work.Now);
         if (Fault(entity, point, null, divisions) is { } why)
             return Task.FromResult<Refusal?>(why);
         entity.Points = [.. entity.Points, point];
-        work.Say($"布设监测点：{name}");
+        work.AddHistory($"布设监测点：{name}");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -77,9 +77,9 @@ internal sealed class EnterRound(EmergencyLimits limits) : EntityAction<Emergenc
         [FormField("第几轮", Optional = true, Hint = "不填就是新的一轮")] int? Round = null
     ) : IRequest;
 
-    public override Task<bool> IsOffered(Emergency entity, Work work) => Task.FromResult(entity.Points.Count > 0);
+    public override Task<bool> IsOffered(Emergency entity, UnitOfWork work) => Task.FromResult(entity.Points.Count > 0);
 
-    public override Task<Refusal?> Execute(Emergency entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Emergency entity, Request request, UnitOfWork work)
     {
         var last = entity.Values.Count == 0 ? 0 : entity.Values.Max(each => each.Round);
         var round = request.Round ?? last + 1;
@@ -115,7 +115,7 @@ internal sealed class EnterRound(EmergencyLimits limits) : EntityAction<Emergenc
         var before = entity.Values.Where(each => values.Exists(now => now.Round == each.Round && now.Point == each.Point && now.Factor == each.Factor)).ToList();
         entity.Values = [.. entity.Values.Except(before), .. values];
         entity.Complete("布点监测", work, $"第{round}轮监测");
-        work.Say(
+        work.AddHistory(
             $"第{round}轮监测：{EmergencyLimits.Summary(values)}"
                 + (before.Count == 0 ? "" : $"；更正{string.Join("、", before.Select(each => $"{each.Point}{each.Factor}（原{each.Value}{each.Unit}）"))}")
         );
@@ -135,13 +135,13 @@ internal sealed class ChangeLevel(EmergencyLaw law) : EntityAction<Emergency, Ch
 {
     internal sealed record Request(long Version, [FormField("级别")] EmergencyLevel Level, [FormField("依据", MaxLength = 500)] string Reason) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Execute(Emergency entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Emergency entity, Request request, UnitOfWork work)
     {
         if (entity.Level == request.Level)
             return Task.FromResult<Refusal?>(Refusal.OfField("level-same", "level", "已经是这个级别。"));
         var times = law.For(request.Level, entity.ReportedAt, BeijingTime.DayOf(entity.ReportedAt)).ToDictionary(each => each.Name, each => each.DueAt);
         entity.Steps = [.. entity.Steps.Select(each => each.DoneAt is null && times.TryGetValue(each.Name, out var due) ? each with { DueAt = due } : each)];
-        work.Say($"级别由{entity.Level.InChinese()}调整为{request.Level.InChinese()}");
+        work.AddHistory($"级别由{entity.Level.InChinese()}调整为{request.Level.InChinese()}");
         entity.Level = request.Level;
         return Task.FromResult<Refusal?>(null);
     }
@@ -156,7 +156,7 @@ internal sealed class ReviewEmergency : EntityAction<Emergency, ReviewEmergency.
         [FormField("损害评估", Optional = true, MaxLength = 2000, Hint = "评估机构、报告编号和直接经济损失；没有评估的不填")] string? Assessment = null
     ) : IRequest;
 
-    public override Task<Refusal?> Execute(Emergency entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Emergency entity, Request request, UnitOfWork work)
     {
         entity.Lessons = request.Lessons.Trim();
         entity.Assessment = UserInput.Optional(request.Assessment);

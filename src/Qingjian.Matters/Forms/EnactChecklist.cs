@@ -8,7 +8,7 @@ internal sealed class EnactChecklist(MattersDb db, IDivisions divisions) : Entit
         [FormField("生效日期", Hint = "从这一天起开始的检查使用这一版；已经开始的笔录不变", DaysAhead = 365, Code = "checklist-day")] DateOnly FirstDay
     ) : IRequest;
 
-    public override async Task<Refusal?> Guard(OwnChecklist entity, Work work)
+    public override async Task<Refusal?> Guard(OwnChecklist entity, UnitOfWork work)
     {
         if (work.Caller.Is(entity.ImportedBy))
             return Refusal.Of("checklist-own", "起草或者导入清单的人不能自己启用，请由另一人启用。");
@@ -17,10 +17,10 @@ internal sealed class EnactChecklist(MattersDb db, IDivisions divisions) : Entit
             : null;
     }
 
-    public override async Task<Refusal?> Execute(OwnChecklist entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(OwnChecklist entity, Request request, UnitOfWork work)
     {
         (entity.FirstDay, entity.Guests) = (request.FirstDay, NameList.Of(Below(entity.Division)));
-        work.Say($"启用，自{BeijingTime.InChinese(request.FirstDay)}起使用").Fixed(entity.Sha256);
+        work.AddHistory($"启用，自{BeijingTime.InChinese(request.FirstDay)}起使用").AttachDigest(entity.Sha256);
         if (request.FirstDay == work.Today)
             return await ReplaceChecklist.Before(entity, db, work);
         entity.State = ChecklistState.Scheduled;

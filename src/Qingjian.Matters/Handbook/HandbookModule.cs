@@ -106,7 +106,7 @@ internal static class HandbookModule
         texts
             .MapGroup("")
             .AddEndpointFilter(TakeChanges)
-            .MapWorkflow(StatuteTextStateMachine.Table, (text, work) => Task.FromResult(new Acted((work.Born.OfType<StatuteText>().FirstOrDefault() ?? text).Id)));
+            .MapWorkflow(StatuteTextStateMachine.Table, (text, work) => Task.FromResult(new Acted((work.Created.OfType<StatuteText>().FirstOrDefault() ?? text).Id)));
     }
 
     // What an act confirmed or withdrew holds before it is answered.

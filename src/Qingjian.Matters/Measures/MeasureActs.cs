@@ -68,7 +68,7 @@ internal sealed class EnforceMeasure(FileStore files) : EntityAction<LinkedMeasu
         [FormField("回函", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
-    public override async Task<Refusal?> Execute(LinkedMeasure entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(LinkedMeasure entity, Request request, UnitOfWork work)
     {
         if (await files.Lacking(request.FileIds, work.Cancellation) is { } lacking)
             return lacking;
@@ -79,7 +79,7 @@ internal sealed class EnforceMeasure(FileStore files) : EntityAction<LinkedMeasu
                 request.From > work.Today ? "开始日期不能晚于今天。" : "结束日期不能早于开始日期。"
             );
         (entity.From, entity.Until, entity.FileIds) = (request.From, request.Until, [.. entity.FileIds, .. request.FileIds ?? []]);
-        work.Say($"{entity.By}自{request.From:yyyy-MM-dd}起{entity.Kind.InChinese()}");
+        work.AddHistory($"{entity.By}自{request.From:yyyy-MM-dd}起{entity.Kind.InChinese()}");
         return null;
     }
 }

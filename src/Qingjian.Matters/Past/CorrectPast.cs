@@ -54,7 +54,7 @@ internal static class CorrectPast
             FormFields.Validate(correction),
             (kind, row) =>
             {
-                db.Expect(row, correction.Version);
+                db.ExpectVersion(row, correction.Version);
                 db.Entry(row).Property(each => each.Cells).IsModified = true;
                 return kind.Correct(row, correction.Cells, correction.Reason.Trim(), ct);
             },

@@ -37,7 +37,7 @@ internal sealed class FindStoredInformants(MattersDb db, MainDatabase database, 
             catch (Exception fault) when (fault is CryptographicException or DbUpdateException { InnerException: CryptographicException })
             {
                 log.LogError(fault, "The originals of stored informants could not be sealed.");
-                await db.Forget();
+                await db.DiscardChanges();
             }
 
         IQueryable<T> Rows(string[] ids) => db.Set<T>().Where(row => ids.Contains(EF.Property<string>(row, nameof(Clue.Id))));
@@ -69,7 +69,7 @@ internal sealed class FindStoredInformants(MattersDb db, MainDatabase database, 
         await Keep(ct);
         foreach (var one in rows)
             await masks.SealFiles("complaint", one.Id, one.Number, one.FileIds, ct);
-        await db.Forget();
+        await db.DiscardChanges();
         return done;
     }
 
@@ -81,7 +81,7 @@ internal sealed class FindStoredInformants(MattersDb db, MainDatabase database, 
         await Keep(ct);
         foreach (var clue in rows)
             await masks.SealFiles(clue, ct);
-        await db.Forget();
+        await db.DiscardChanges();
         return rows.ConvertAll(clue => clue.Id);
     }
 
@@ -121,7 +121,7 @@ internal sealed class FindStoredInformants(MattersDb db, MainDatabase database, 
             return;
         texts.ForEach(each => db.KeepSealed(each.Id, each.Label, each.Text));
         await db.CommitAll(
-            [.. texts.DistinctBy(each => each.Id).Select(each => new Act($"{each.Type}.seal", each.Type, each.Id, $"{each.Number} 封存原文中的个人信息"))],
+            [.. texts.DistinctBy(each => each.Id).Select(each => new AuditRecord($"{each.Type}.seal", each.Type, each.Id, $"{each.Number} 封存原文中的个人信息"))],
             ct
         );
 

@@ -19,7 +19,7 @@ internal abstract class PastImport<T>(PastOffice office, Workflow<T> workflow) :
     private const int AtOnce = 200;
 
     // Whoever imports has not handled these things: they stay out of his 已办, and he may still review them.
-    private static readonly Doer Importer = new("past", "历史导入", "");
+    private static readonly OriginalActor Importer = new("past", "历史导入", "");
     private static readonly Dictionary<string, string> NoFields = [];
 
     public abstract PastKind Kind { get; }
@@ -64,7 +64,7 @@ internal abstract class PastImport<T>(PastOffice office, Workflow<T> workflow) :
             if (row.Exported && (listed ??= [.. await ListedNumbers.ToListAsync(ct)]).Contains(cells.Text(Titles.Key)))
             {
                 cells.Known(Titles.Key, "这是从本系统导出的记录，已经有了。要更正，请到它自己的页面或者“历史数据”。");
-                return cells.Close(NoFields, () => Task.FromResult<Act?>(null));
+                return cells.Close(NoFields, () => Task.FromResult<AuditRecord?>(null));
             }
             var past = await read(cells);
             BroughtIn? was = null;
@@ -89,7 +89,7 @@ internal abstract class PastImport<T>(PastOffice office, Workflow<T> workflow) :
             row = cells.AsSettled();
             var changed = was is null ? null : Changes(was, columns, row, past);
             if (changed is [])
-                return cells.Close(NoFields, () => Task.FromResult<Act?>(null)) with { Faults = [], Notes = [], Changes = changed };
+                return cells.Close(NoFields, () => Task.FromResult<AuditRecord?>(null)) with { Faults = [], Notes = [], Changes = changed };
             if (was is not null && await WorkedOn(was.Id, ct) is { } worked)
                 cells.Fault(Titles.Key, worked.Message);
             known.Claim(cells, past.Papers, was?.Id ?? row.Place());
@@ -120,7 +120,7 @@ internal abstract class PastImport<T>(PastOffice office, Workflow<T> workflow) :
     {
         if ((await WorkedOn(row.Id, ct) ?? await Bring(row, cells, await Prepare(ct), reason, ct)) is { } why)
             return why;
-        await Db.Commit(new Act($"{Type}.{Brings}", Type, row.Id, $"更正历史导入的{Kind.InChinese()} {row.Number}") { Reason = reason }, ct);
+        await Db.Commit(new AuditRecord($"{Type}.{Brings}", Type, row.Id, $"更正历史导入的{Kind.InChinese()} {row.Number}") { Reason = reason }, ct);
         await Taken(ct);
         return null;
     }
@@ -130,20 +130,20 @@ internal abstract class PastImport<T>(PastOffice office, Workflow<T> workflow) :
         if (await WorkedOn(row.Id, ct) is { } why)
             return why;
         await Drop(row, ct);
-        await Db.Commit(new Act("past.remove", Type, row.Id, $"撤回历史导入的{Kind.InChinese()} {row.Number}") { Reason = reason }, ct);
+        await Db.Commit(new AuditRecord("past.remove", Type, row.Id, $"撤回历史导入的{Kind.InChinese()} {row.Number}") { Reason = reason }, ct);
         await Taken(ct);
         return null;
     }
 
     public Task<bool> Holds(string importId, CancellationToken ct) => OfImport(importId).AnyAsync(ct);
 
-    public async Task Undo(string importId, Func<Act>? record, UndoReport report, CancellationToken ct)
+    public async Task Undo(string importId, Func<AuditRecord>? record, UndoReport report, CancellationToken ct)
     {
         var prepared = await Prepare(ct);
         var all = await OfImport(importId).OrderByDescending(each => each.Day).ThenBy(each => each.Id).Select(each => each.Id).ToListAsync(ct);
         foreach (var ids in all.Chunk(AtOnce))
         {
-            var (act, worked, corrected) = (record?.Invoke(), await Worked(ids, ct), await Corrected(ids, ct));
+            var (audit, worked, corrected) = (record?.Invoke(), await Worked(ids, ct), await Corrected(ids, ct));
             foreach (var row in await Db.Set<BroughtIn>().Where(each => ids.Contains(each.Id)).OrderByDescending(each => each.Day).ToListAsync(ct))
             {
                 var line = new UndoLine(null, $"{row.Number} {row.Name}", $"{Path}/{row.Id}");
@@ -156,18 +156,18 @@ internal abstract class PastImport<T>(PastOffice office, Workflow<T> workflow) :
                 }
                 else if (row.ImportId == importId)
                 {
-                    if (act is not null)
+                    if (audit is not null)
                         await Drop(row, ct);
                     report.Goes(line, 1, 0);
                 }
-                else if (act is not null && await Bring(row, row.FormerCells, prepared, act.Reason, ct, restores: true) is { } why)
+                else if (audit is not null && await Bring(row, row.FormerCells, prepared, audit.Reason, ct, restores: true) is { } why)
                     report.Stays(line with { Why = $"原来的内容现在不能恢复：{why.Message}" });
                 else
                     report.Goes(line, 0, 1);
             }
-            if (act is not null)
-                await Db.Commit(act, ct);
-            await Db.Forget();
+            if (audit is not null)
+                await Db.Commit(audit, ct);
+            await Db.DiscardChanges();
         }
         if (record is not null)
             await Taken(ct);
@@ -209,7 +209,7 @@ internal abstract class PastImport<T>(PastOffice office, Workflow<T> workflow) :
             cells.Fault(Titles.Key, "已经导入过另一条这样的记录，请核对；重复的那一条请撤回。");
         if (!Reader.Lenient)
             prepared.Known.Claim(cells, past.Papers, kept.Id);
-        if (cells.Close(NoFields, () => Task.FromResult<Act?>(null)).Faults is [var fault, ..])
+        if (cells.Close(NoFields, () => Task.FromResult<AuditRecord?>(null)).Faults is [var fault, ..])
             return Refusal.OfField("past-cell", fault.Column < 0 ? Titles.Key : columns[fault.Column].Title, fault.Message);
         (kept.CorrectedBy, kept.FormerCells) = (null, []);
         await Keep(kept, past, Filled(columns, row), restores ? Restores : Corrects, reason, ct);

@@ -81,15 +81,15 @@ internal sealed class AnswerDues(MattersDb db, PermitCalendar calendar, LiveSign
             dues.RemoveAll(due => due.IsTooEarly(db.Today));
         if (dues.Count == 0)
             return PermitTally.Nothing.ToProblem();
-        List<Act> acts = [];
+        List<AuditRecord> audits = [];
         foreach (var same in dues.GroupBy(due => due.Firm.Id))
         {
             foreach (var due in same)
                 notes.Add(due, kind, remark);
-            var act = new Act("permit.due", "permit", same.Key, $"{same.First().Firm.Name}：{RemindOfPermits.Named([.. same])}，{title}") { Reason = remark };
-            acts.Add(kind is PermitNoteKind.Reminded or PermitNoteKind.Missed ? act.Tell(RemindOfPermits.Notice([.. same])) : act);
+            var audit = new AuditRecord("permit.due", "permit", same.Key, $"{same.First().Firm.Name}：{RemindOfPermits.Named([.. same])}，{title}") { Reason = remark };
+            audits.Add(kind is PermitNoteKind.Reminded or PermitNoteKind.Missed ? audit.Tell(RemindOfPermits.Notice([.. same])) : audit);
         }
-        await db.CommitAll(acts, ct);
+        await db.CommitAll(audits, ct);
         live.Raise("permits");
         live.Raise("inbox");
         return TypedResults.Ok(new PermitTally(dues.Count, chosen.Count - dues.Count));

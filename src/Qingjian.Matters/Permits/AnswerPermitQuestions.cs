@@ -57,7 +57,7 @@ internal sealed class AnswerPermitQuestions(
             {
                 note.AskAgainOn = request.AskAgainOn;
                 return db.Commit(
-                    new Act("permit.settle", "permit", question.Firm.Id, $"{question.Firm.Name}：核实排污许可疑问") { Reason = note.Remark },
+                    new AuditRecord("permit.settle", "permit", question.Firm.Id, $"{question.Firm.Name}：核实排污许可疑问") { Reason = note.Remark },
                     ct
                 );
             },

@@ -64,7 +64,7 @@ internal static class EnterPermitReport
             }
         db.AddRange(lines.Values);
         var title = $"{(reason is null ? "录入" : "更正")}{period.Name}执行报告{string.Concat(changed.Take(5))}{(changed.Count > 5 ? "等" : "")}";
-        await db.Commit(new Act("permit.report", "permit", firm.Id, $"{firm.Name}：{title}") { Reason = reason }, ct);
+        await db.Commit(new AuditRecord("permit.report", "permit", firm.Id, $"{firm.Name}：{title}") { Reason = reason }, ct);
         live.Raise("permits");
         return TypedResults.NoContent();
     }
@@ -87,7 +87,7 @@ internal static class EnterPermitReport
             return Stale.ToProblem(409);
         db.RemoveRange(lines);
         await db.Commit(
-            new Act("permit.report-remove", "permit", firm.Id, $"{firm.Name}：删除{request.Period}执行报告") { Reason = request.Reason.Trim() },
+            new AuditRecord("permit.report-remove", "permit", firm.Id, $"{firm.Name}：删除{request.Period}执行报告") { Reason = request.Reason.Trim() },
             ct
         );
         live.Raise("permits");

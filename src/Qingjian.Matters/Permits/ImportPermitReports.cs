@@ -60,7 +60,7 @@ internal sealed class ImportPermitReports(MattersDb db, ISources sources, Report
         {
             var cells = new Cells(columns, row);
             if (Read(cells, owners) is not { } line)
-                return cells.Close(Titles, () => Task.FromResult<Act?>(null));
+                return cells.Close(Titles, () => Task.FromResult<AuditRecord?>(null));
             if (!seen.TryAdd(line.Id, row.Place()))
                 cells.Fault(Pollutant, $"{seen[line.Id]}已经有{line.Place}的{line.FactorName}，请只留整个报告期的合计。");
             if (!stored.TryGetValue(line.Period, out var ofPeriod))
@@ -83,7 +83,7 @@ internal sealed class ImportPermitReports(MattersDb db, ISources sources, Report
                 cells.Fault(Amount, "这一行已经录入，内容不同；要按文件更改，请勾选“更改已登记的内容”。");
             return cells.Close(Titles, Take) with { Changes = differences };
 
-            Task<Act?> Take()
+            Task<AuditRecord?> Take()
             {
                 if (known is null)
                     db.Add(line);
@@ -92,7 +92,7 @@ internal sealed class ImportPermitReports(MattersDb db, ISources sources, Report
                     (known.Tonnes, known.SubmittedOn, known.EnteredBy, known.EnteredAt) = (line.Tonnes, line.SubmittedOn, line.EnteredBy, line.EnteredAt);
                     db.Entry(known).State = EntityState.Modified;
                 }
-                return Task.FromResult<Act?>(null);
+                return Task.FromResult<AuditRecord?>(null);
             }
         };
     }

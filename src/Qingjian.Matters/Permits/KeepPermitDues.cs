@@ -26,7 +26,7 @@ internal sealed class KeepPermitDues(MattersDb db, PermitCalendar calendar, ISou
         }
         db.RemoveRange(kept.Values);
         if (changed || kept.Count > 0)
-            await db.Commit(new Act("permit.keep-dues", "list", "permit-dues", $"更新许可事项 {ids.Count} 家"), ct);
+            await db.Commit(new AuditRecord("permit.keep-dues", "list", "permit-dues", $"更新许可事项 {ids.Count} 家"), ct);
     }
 
     private IQueryable<PermitDueRow> Kept => db.Set<PermitDueRow>().AsNoTracking();

@@ -76,7 +76,7 @@ internal static class PermitVisits
             return Refusal.Of("permit-visit-begun", "这次检查已经开始或者结束，清单不再改变；请另行派发检查。").ToProblem();
         if (task.DrawId is not null)
             return Refusal.Of("permit-visit-drawn", "双随机抽查的事项在抽取时已经确定；请另行发起任务。").ToProblem();
-        db.Expect(task, request.Version);
+        db.ExpectVersion(task, request.Version);
         task.Matters = [.. request.Included ? task.Matters.Union([IPermitChecklist.Matter]) : task.Matters.Except([IPermitChecklist.Matter])];
         await workflow.Commit(task, workflow.BeginChange(task, "permit-checklist", request.Included ? "并入按证检查清单" : "取消按证检查清单", ct));
         return TypedResults.NoContent();

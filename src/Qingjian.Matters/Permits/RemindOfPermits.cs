@@ -46,7 +46,7 @@ internal sealed class RemindOfPermits(MattersDb db, PermitCalendar calendar) : Q
 
     protected override async Task WorkOn(List<string> ids, CancellationToken ct)
     {
-        List<Act> acts = [];
+        List<AuditRecord> audits = [];
         foreach (var same in untold.GroupBy(due => due.Firm.Id))
         {
             var told = same.Select(due => new PermitReminder
@@ -57,9 +57,9 @@ internal sealed class RemindOfPermits(MattersDb db, PermitCalendar calendar) : Q
                 })
                 .ToList();
             db.AddRange(told);
-            acts.Add(new Act("permit.remind", "permit", same.Key, $"提醒{same.First().Firm.Name}：{Named([.. same])}") { Rows = told }.Tell(Notice([.. same])));
+            audits.Add(new AuditRecord("permit.remind", "permit", same.Key, $"提醒{same.First().Firm.Name}：{Named([.. same])}") { Rows = told }.Tell(Notice([.. same])));
         }
-        await db.CommitAll(acts, ct);
+        await db.CommitAll(audits, ct);
     }
 
     private static string KeyOf(PermitDue due) => PermitKey.Of(due.Id, $"{due.DueOn:O}");

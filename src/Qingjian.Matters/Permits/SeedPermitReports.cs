@@ -34,7 +34,7 @@ internal sealed class SeedPermitReports(MattersDb db, ISources sources, PermitFi
             if (lines.Read(firm, [], period, outlet, factor, Math.Round(slipped ? tonnes / 100 : tonnes, 2), period.Last.AddDays(1)).Try(out var line, out _))
                 db.Add(line);
         }
-        await db.Commit(new Act("demo.permit-reports", "permit", "demo", "录入演示企业的执行报告"), ct);
+        await db.Commit(new AuditRecord("demo.permit-reports", "permit", "demo", "录入演示企业的执行报告"), ct);
 
         static string CodeOf(JsonElement thing) => thing.GetProperty("code").GetString()!;
     }

@@ -24,7 +24,7 @@ internal static class TakeBackPermitNotes
         await db.CommitAll(
             [
                 .. last.CountBy(note => note.EnterpriseId)
-                    .Select(firm => new Act("permit.take-back", "permit", firm.Key, $"撤回{firm.Value}项排污许可核对结论") { Reason = request.Reason.Trim() }),
+                    .Select(firm => new AuditRecord("permit.take-back", "permit", firm.Key, $"撤回{firm.Value}项排污许可核对结论") { Reason = request.Reason.Trim() }),
             ],
             ct
         );

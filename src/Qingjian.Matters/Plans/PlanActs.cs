@@ -169,7 +169,7 @@ internal sealed class ChangeLine(IDivisions divisions) : EntityAction<YearPlan, 
         [FormField("四季度")] int Fourth
     ) : IRequest;
 
-    public override Task<Refusal?> Execute(YearPlan entity, Request request, Work work)
+    public override Task<Refusal?> Execute(YearPlan entity, Request request, UnitOfWork work)
     {
         var code = divisions.CodeOf(request.County, work.Caller.Division);
         int[] quarters = [request.First, request.Second, request.Third, request.Fourth];
@@ -178,7 +178,7 @@ internal sealed class ChangeLine(IDivisions divisions) : EntityAction<YearPlan, 
         if (quarters.Any(count => count < 0) || quarters.Sum() > line.Enterprises * 4)
             return Task.FromResult<Refusal?>(Refusal.OfField("plan-count", "first", $"{line.Name}有{line.Enterprises}家在产企业，请核对数字。"));
         entity.Lines = [.. entity.Lines.Select(each => each == line ? line with { Quarters = quarters } : each)];
-        work.Say($"{line.Name}由{string.Join("、", line.Quarters)}家调整为{string.Join("、", quarters)}家");
+        work.AddHistory($"{line.Name}由{string.Join("、", line.Quarters)}家调整为{string.Join("、", quarters)}家");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -196,6 +196,6 @@ internal sealed class ReviseLine(ChangeLine change) : EntityAction<YearPlan, Rev
         [FormField("理由", MaxLength = 500)] string Reason
     ) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Execute(YearPlan entity, Request request, Work work) =>
+    public override Task<Refusal?> Execute(YearPlan entity, Request request, UnitOfWork work) =>
         change.Execute(entity, new(request.Version, request.County, request.First, request.Second, request.Third, request.Fourth), work);
 }

@@ -45,9 +45,9 @@ internal static class AddRecording
         var recording = Of(record, request.Kind, file, facts, form, db);
         db.Add(recording);
         await db.Commit(
-            new Act("inspection.recording", "inspection", id, $"笔录 {record.Number} 附入{request.Kind.InChinese()}文件 {file.Name}")
-                .Enter("evidence.add", file.Sha256, file.Size, file.Sm3)
-                .Enter("evidence.add", recording),
+            new AuditRecord("inspection.recording", "inspection", id, $"笔录 {record.Number} 附入{request.Kind.InChinese()}文件 {file.Name}")
+                .AddEvidence("evidence.add", file.Sha256, file.Size, file.Sm3)
+                .AddEvidence("evidence.add", recording),
             ct
         );
         parts.Forget(upload);

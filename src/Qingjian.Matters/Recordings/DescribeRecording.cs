@@ -21,14 +21,14 @@ internal static class DescribeRecording
         var typed = request with { Device = UserInput.Optional(request.Device), Place = UserInput.Optional(request.Place) };
         if ((record.NothingBeside(db.Caller) ?? FormFields.Validate(typed) ?? Wrong(file, typed)) is { } why)
             return why.ToProblem();
-        db.Expect(file, request.Version);
+        db.ExpectVersion(file, request.Version);
         if (typed.StartedAt is not null)
             (file.StartedAt, file.StartFrom) = (typed.StartedAt, RecordingSource.Typed);
         if (typed.Device is not null)
             (file.Device, file.DeviceFrom) = (typed.Device, RecordingSource.Typed);
         file.TypedPlace = typed.Place ?? file.TypedPlace;
         await db.Commit(
-            new Act("inspection.recording-typed", "inspection", id, $"笔录 {record.Number} 补填音像文件 {file.Name}").Enter("evidence.add", file),
+            new AuditRecord("inspection.recording-typed", "inspection", id, $"笔录 {record.Number} 补填音像文件 {file.Name}").AddEvidence("evidence.add", file),
             ct
         );
         return TypedResults.NoContent();

@@ -23,8 +23,8 @@ internal static class ExplainRecording
             At = db.Now,
         };
         db.Add(note);
-        var act = new Act("inspection.recording-note", "inspection", id, $"笔录 {record.Number} 说明音像记录情况") { Reason = note.Reason };
-        await db.Commit(act.Enter("evidence.add", note), ct);
+        var audit = new AuditRecord("inspection.recording-note", "inspection", id, $"笔录 {record.Number} 说明音像记录情况") { Reason = note.Reason };
+        await db.Commit(audit.AddEvidence("evidence.add", note), ct);
         return TypedResults.NoContent();
     }
 }

@@ -14,10 +14,10 @@ internal static class WithdrawRecording
             return Problems.NotFound();
         if ((record.NothingBeside(db.Caller) ?? FormFields.Validate(request)) is { } why)
             return why.ToProblem();
-        db.Expect(file, request.Version);
+        db.ExpectVersion(file, request.Version);
         file.WithdrawnFor = request.Reason.Trim();
-        var act = new Act("inspection.recording-out", "inspection", id, $"笔录 {record.Number} 撤下音像文件 {file.Name}") { Reason = file.WithdrawnFor };
-        await db.Commit(act.Enter("evidence.add", file), ct);
+        var audit = new AuditRecord("inspection.recording-out", "inspection", id, $"笔录 {record.Number} 撤下音像文件 {file.Name}") { Reason = file.WithdrawnFor };
+        await db.Commit(audit.AddEvidence("evidence.add", file), ct);
         return TypedResults.NoContent();
     }
 }

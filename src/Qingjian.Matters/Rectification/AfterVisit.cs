@@ -9,16 +9,16 @@ internal sealed partial class AfterVisit(MattersDb db, ListProblem list) : IAfte
     // The subject that the phone gives the photo of the two officers at the door. It shows no problem.
     private const string ShowingLicences = "两名检查人出示执法证件";
 
-    public async Task<Refusal?> After(FieldTask task, Visit visit, Work work)
+    public async Task<Refusal?> After(FieldTask task, Visit visit, UnitOfWork work)
     {
         var before = task.ProblemId is { } again ? await db.Set<Problem>().FirstOrDefaultAsync(each => each.Id == again, work.Cancellation) : null;
         // A problem that is rechecked while it is open stands on the list already.
         if (visit.Found && task.MergedInto is null && before?.State is null or ProblemState.Closed or ProblemState.Withdrawn)
             await List(task, visit, work);
-        return before is { State: ProblemState.Closed } ? await work.Along<Problem, EndLookBack, EndLookBack.Result>(before, new(visit.Found)) : null;
+        return before is { State: ProblemState.Closed } ? await work.RunAction<Problem, EndLookBack, EndLookBack.Result>(before, new(visit.Found)) : null;
     }
 
-    private async Task List(FieldTask task, Visit visit, Work work)
+    private async Task List(FieldTask task, Visit visit, UnitOfWork work)
     {
         var photos = (await db.Photos(task.InspectionId ?? "", work.Cancellation))
             .Where(photo => photo.Subject != ShowingLicences && !photo.ShowsOwnPapers())
@@ -39,7 +39,7 @@ internal sealed partial class AfterVisit(MattersDb db, ListProblem list) : IAfte
                 },
                 work.Cancellation
             );
-            work.Begins(problem, "list", $"检查查实，列入问题清单，来自任务 {task.Number}");
+            work.Create(problem, "list", $"检查查实，列入问题清单，来自任务 {task.Number}");
         }
     }
 

@@ -12,7 +12,7 @@ internal sealed class AssignProblem(IUnits units, IOfficers officers) : EntityAc
         [FormField<Problem>(Optional = true, Hint = "不选的，交给有问题的企业；不是企业的，交给所在区县的分局")] string? Owner = null
     ) : IRequest;
 
-    public override async Task<Refusal?> Execute(Problem entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Problem entity, Request request, UnitOfWork work)
     {
         var owner = UserInput.Text(request.Owner) is { Length: > 0 } named ? named : await Usual(entity, work.Cancellation);
         if (owner is null)
@@ -23,7 +23,7 @@ internal sealed class AssignProblem(IUnits units, IOfficers officers) : EntityAc
         entity.HandTo(owner, book.Find(owner, entity.Division));
         var demand = string.IsNullOrWhiteSpace(request.Demand) ? ProblemPapers.DraftDemand(entity.Matter, entity.Target) : request.Demand.Trim();
         (entity.Demand, entity.MendBy, entity.AssignedIn) = (demand, request.MendBy, work.Caller.DivisionCode);
-        work.Say($"交办{entity.Owner}，{request.MendBy:yyyy-MM-dd}前整改");
+        work.AddHistory($"交办{entity.Owner}，{request.MendBy:yyyy-MM-dd}前整改");
         return await work.Issue("PROBLEM", ProblemPapers.Facts(entity, ("整改要求", entity.Demand), ("整改期限", PaperWords.Of(request.MendBy))));
     }
 

@@ -5,20 +5,20 @@ internal sealed class CloseProblem(ProblemLaw law) : EntityAction<Problem, Close
 {
     internal sealed record Request(long Version, [FormField("验收意见", MaxLength = 1000, Hint = "怎样核实的：到现场、看照片、查台账")] string Opinion) : IRequest;
 
-    private static readonly Rule<(Problem Problem, Work Work)>[] Rules =
+    private static readonly Rule<(Problem Problem, UnitOfWork Work)>[] Rules =
     [
         new("problem-own", "不由提交整改的人验收", "", it => it.Work.Caller.Is(it.Problem.MendedBy), "提交整改的人不能自己验收，请由另一人销号。"),
     ];
 
-    public override Task<Refusal?> Guard(Problem entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(Problem entity, UnitOfWork work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Execute(Problem entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Problem entity, Request request, UnitOfWork work)
     {
-        Close(entity, law.On(work.Today), work.Because(request.Opinion));
+        Close(entity, law.On(work.Today), work.WithReason(request.Opinion));
         return Task.FromResult<Refusal?>(null);
     }
 
-    public static void Close(Problem entity, ProblemSteps steps, Work work)
+    public static void Close(Problem entity, ProblemSteps steps, UnitOfWork work)
     {
         (entity.ClosedBy, entity.ClosedAt) = (work.Caller.Name, work.Now);
         // What came back once is always looked at again.

@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Rectification;
 /// <summary>A problem that is withdrawn as entered by mistake ends, however far it has come.</summary>
 internal sealed class WithdrawProblem : EntityAction<Problem, EmptyRequest>
 {
-    public override Task<Refusal?> Execute(Problem entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(Problem entity, EmptyRequest request, UnitOfWork work)
     {
         entity.RecheckOn = null;
         return Task.FromResult<Refusal?>(null);
@@ -13,5 +13,5 @@ internal sealed class WithdrawProblem : EntityAction<Problem, EmptyRequest>
 /// <summary>A problem that was pressed because of a wrong unit or last day is simply being mended again.</summary>
 internal sealed class RelieveProblem : EntityAction<Problem, EmptyRequest>
 {
-    public override Task<Refusal?> Execute(Problem entity, EmptyRequest request, Work work) => Task.FromResult<Refusal?>(null);
+    public override Task<Refusal?> Execute(Problem entity, EmptyRequest request, UnitOfWork work) => Task.FromResult<Refusal?>(null);
 }

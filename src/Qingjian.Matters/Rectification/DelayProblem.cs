@@ -9,7 +9,7 @@ internal class AskDelay : EntityAction<Problem, AskDelay.Request>
         [FormField("延期的理由", MaxLength = 1000, Hint = "为什么不能按期完成，已经做了什么")] string Reason
     ) : IRequest, IHasReason;
 
-    public override Task<bool> IsOffered(Problem entity, Work work) => Task.FromResult(entity.DelayUntil is null);
+    public override Task<bool> IsOffered(Problem entity, UnitOfWork work) => Task.FromResult(entity.DelayUntil is null);
 
     private static readonly Rule<Problem>[] Rules =
     [
@@ -24,14 +24,14 @@ internal class AskDelay : EntityAction<Problem, AskDelay.Request>
         },
     ];
 
-    public override Task<Refusal?> Guard(Problem entity, Work work) => work.Check(Rules, entity);
+    public override Task<Refusal?> Guard(Problem entity, UnitOfWork work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Execute(Problem entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Problem entity, Request request, UnitOfWork work)
     {
         if (work.CheckNow(RequestRules, (entity.MendBy, request.Until)) is { } why)
             return Task.FromResult<Refusal?>(why);
         (entity.DelayUntil, entity.DelayReason, entity.DelayAskedBy, entity.DelayAskedAt) = (request.Until, request.Reason.Trim(), work.Caller.PersonId, work.Now);
-        work.Say($"申请延期至{PaperWords.Of(request.Until)}");
+        work.AddHistory($"申请延期至{PaperWords.Of(request.Until)}");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -42,9 +42,9 @@ internal sealed class PleadDelay : AskDelay;
 /// <summary>The decision on a request for more time, by whoever handed the problem out.</summary>
 internal abstract class DecideDelay<TRequest> : EntityAction<Problem, TRequest>
 {
-    public override Task<bool> IsOffered(Problem entity, Work work) => Task.FromResult(entity.DelayUntil is not null);
+    public override Task<bool> IsOffered(Problem entity, UnitOfWork work) => Task.FromResult(entity.DelayUntil is not null);
 
-    private static readonly Rule<(Problem Problem, Work Work)>[] Rules =
+    private static readonly Rule<(Problem Problem, UnitOfWork Work)>[] Rules =
     [
         new("problem-no-delay", "有等待审批的延期申请", "", it => it.Problem.DelayUntil is null, "这个问题没有等待审批的延期申请。"),
         new("problem-own", "不由申请延期的人审批", "", it =>
@@ -53,18 +53,18 @@ internal abstract class DecideDelay<TRequest> : EntityAction<Problem, TRequest>
         ProblemRules.ByAssigner,
     ];
 
-    public override Task<Refusal?> Guard(Problem entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(Problem entity, UnitOfWork work) => work.Check(Rules, (entity, work));
 }
 
 /// <summary>同意延期, with a notice to whoever mends it.</summary>
 [Issues("PROBDELAY")]
 internal sealed class GrantDelay : DecideDelay<EmptyRequest>
 {
-    public override Task<Refusal?> Execute(Problem entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(Problem entity, EmptyRequest request, UnitOfWork work)
     {
         var (was, until) = (PaperWords.Of(entity.MendBy!.Value), PaperWords.Of(entity.DelayUntil!.Value));
         (entity.MendBy, entity.DelayUntil) = (entity.DelayUntil, null);
-        return work.Say($"同意延期：整改期限由{was}改为{until}")
+        return work.AddHistory($"同意延期：整改期限由{was}改为{until}")
             .Issue(
                 "PROBDELAY",
                 ProblemPapers.Facts(entity, ("原定期限", was), ("延期理由", entity.DelayReason!), ("延期至", until), ("签发人", work.Caller.Name))
@@ -75,7 +75,7 @@ internal sealed class GrantDelay : DecideDelay<EmptyRequest>
 /// <summary>不同意延期.</summary>
 internal sealed class RefuseDelay : DecideDelay<ReasonRequest>
 {
-    public override Task<Refusal?> Execute(Problem entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(Problem entity, ReasonRequest request, UnitOfWork work)
     {
         entity.DelayUntil = null;
         return Task.FromResult<Refusal?>(null);

@@ -27,7 +27,7 @@ internal sealed class FollowOrder : EntityAction<Problem, FollowOrder.Ordered>
         return problem.State == ProblemState.Listed || reopened || replaced ? ProblemState.Assigned : null;
     }
 
-    public override Task<Refusal?> Execute(Problem entity, Ordered request, Work work)
+    public override Task<Refusal?> Execute(Problem entity, Ordered request, UnitOfWork work)
     {
         entity.State = Next(entity, request) ?? entity.State;
         if (request.Replaces)
@@ -37,16 +37,16 @@ internal sealed class FollowOrder : EntityAction<Problem, FollowOrder.Ordered>
         if (request.Revoked)
         {
             (entity.Owner, entity.Demand, entity.MendBy) = (null, null, null);
-            work.Say($"{request.Number}已撤销，恢复为待交办");
+            work.AddHistory($"{request.Number}已撤销，恢复为待交办");
         }
         else if (request.CorrectedOn is { } day)
         {
             entity.Mending = $"经{request.ReinspectedBy}于{BeijingTime.InChinese(day)}复查，{request.Number}责令改正的下列事项已经改正：{request.Demand}";
             entity.MendedAt = work.Now;
-            work.Say($"{request.Number}于{BeijingTime.InChinese(day)}复查，已经改正；请核对问题是否全部改正，再销号");
+            work.AddHistory($"{request.Number}于{BeijingTime.InChinese(day)}复查，已经改正；请核对问题是否全部改正，再销号");
         }
         else
-            work.Say($"已送达{request.Number}，责令{BeijingTime.InChinese(request.MendBy)}前改正，不必另行交办");
+            work.AddHistory($"已送达{request.Number}，责令{BeijingTime.InChinese(request.MendBy)}前改正，不必另行交办");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -5,10 +5,10 @@ internal sealed class LeaveToCase : EntityAction<Problem, LeaveToCase.Whether>
 {
     internal sealed record Whether(bool Taken);
 
-    public override Task<Refusal?> Execute(Problem entity, Whether request, Work work)
+    public override Task<Refusal?> Execute(Problem entity, Whether request, UnitOfWork work)
     {
         entity.InCase = request.Taken;
-        work.Say(request.Taken ? "并入这次检查的后续处理，不必另行交办、销号" : "不再并入后续处理，请在问题清单里办理");
+        work.AddHistory(request.Taken ? "并入这次检查的后续处理，不必另行交办、销号" : "不再并入后续处理，请在问题清单里办理");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -20,12 +20,12 @@ internal sealed class CloseWithCase(ProblemLaw law) : EntityAction<Problem, Clos
     /// <param name="Mending">What its re-inspection found; null where it had none.</param>
     internal sealed record Ended(string Number, string? Mending);
 
-    public override Task<Refusal?> Execute(Problem entity, Ended request, Work work)
+    public override Task<Refusal?> Execute(Problem entity, Ended request, UnitOfWork work)
     {
         entity.InCase = true;
         if (request.Mending is not null && entity.Mending is null)
             (entity.Mending, entity.MendedAt) = (request.Mending, work.Now);
-        CloseProblem.Close(entity, law.On(work.Today), work.Say($"案件{request.Number}结案，问题随之销号"));
+        CloseProblem.Close(entity, law.On(work.Today), work.AddHistory($"案件{request.Number}结案，问题随之销号"));
         return Task.FromResult<Refusal?>(null);
     }
 }

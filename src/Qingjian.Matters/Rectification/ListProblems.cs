@@ -118,7 +118,7 @@ internal static class ListProblems
             query,
             Dispatch,
             (await Stand(query, db, units, ct)).Value!,
-            new Act("problem.export", "problem", "list", "导出问题整改调度表"),
+            new AuditRecord("problem.export", "problem", "list", "导出问题整改调度表"),
             ct
         );
 

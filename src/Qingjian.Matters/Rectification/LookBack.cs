@@ -7,17 +7,17 @@ internal sealed class LookBack(ISources sources, MakeTask maker) : EntityAction<
 {
     internal sealed record Due;
 
-    public override async Task<Refusal?> Execute(Problem entity, Due request, Work work)
+    public override async Task<Refusal?> Execute(Problem entity, Due request, UnitOfWork work)
     {
         if (await sources.Enterprise(entity.EnterpriseId!, work.Cancellation) is not { State: EnterpriseState.Operating } source)
         {
             entity.RecheckOn = null;
-            work.Say("企业已不在生产，不再回头看");
+            work.AddHistory("企业已不在生产，不再回头看");
             return null;
         }
         var task = await maker.For(source, new("回头看", $"{entity.Number}已销号，核实是否反弹：{entity.Matter}") { ProblemId = entity.Id }, work.Cancellation);
-        work.Begins(task, "plan", $"发起回头看，来自问题 {entity.Number}");
-        work.At($"/tasks/{task.Id}");
+        work.Create(task, "plan", $"发起回头看，来自问题 {entity.Number}");
+        work.LinkTo($"/tasks/{task.Id}");
         entity.RecheckTaskId = task.Id;
         return null;
     }
@@ -26,7 +26,7 @@ internal sealed class LookBack(ISources sources, MakeTask maker) : EntityAction<
 /// <summary>The result that brought it was entered by mistake.</summary>
 internal sealed class DropProblem : EntityAction<Problem, ReasonRequest>
 {
-    public override Task<Refusal?> Execute(Problem entity, ReasonRequest request, Work work) => Task.FromResult<Refusal?>(null);
+    public override Task<Refusal?> Execute(Problem entity, ReasonRequest request, UnitOfWork work) => Task.FromResult<Refusal?>(null);
 }
 
 /// <summary>What the 回头看 found.</summary>
@@ -34,10 +34,10 @@ internal sealed class EndLookBack : EntityAction<Problem, EndLookBack.Result>
 {
     internal sealed record Result(bool Recurred);
 
-    public override Task<Refusal?> Execute(Problem entity, Result request, Work work)
+    public override Task<Refusal?> Execute(Problem entity, Result request, UnitOfWork work)
     {
         entity.Recurred = request.Recurred;
-        work.Say(request.Recurred ? "回头看：问题反弹" : "回头看：没有反弹");
+        work.AddHistory(request.Recurred ? "回头看：问题反弹" : "回头看：没有反弹");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -8,15 +8,15 @@ internal sealed class UrgeProblem : EntityAction<Problem, UrgeProblem.Request>
 {
     internal sealed record Request(long Version, [FormField("督办要求", MaxLength = 1000)] string Demand) : IRequest;
 
-    public override Task<bool> IsOffered(Problem entity, Work work) => Task.FromResult(entity.MendBy < work.Today);
+    public override Task<bool> IsOffered(Problem entity, UnitOfWork work) => Task.FromResult(entity.MendBy < work.Today);
 
-    public override Task<Refusal?> Guard(Problem entity, Work work) => work.Check(ProblemRules.Pressing, (entity, work));
+    public override Task<Refusal?> Guard(Problem entity, UnitOfWork work) => work.Check(ProblemRules.Pressing, (entity, work));
 
-    public override Task<Refusal?> Execute(Problem entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Problem entity, Request request, UnitOfWork work)
     {
         entity.PressedOn = work.Today;
-        return work.Say($"督办{entity.Owner}")
-            .Because(entity.Lateness(work))
+        return work.AddHistory($"督办{entity.Owner}")
+            .WithReason(entity.Lateness(work))
             .Issue(
                 "PROBURGE",
                 ProblemPapers.Facts(entity, ("原定期限", PaperWords.Of(entity.MendBy!.Value)), ("督办要求", request.Demand.Trim()), ("签发人", work.Caller.Name))
@@ -40,17 +40,17 @@ internal sealed class SummonProblem : EntityAction<Problem, SummonProblem.Reques
         new("problem-talk", "约谈时间还没有过去", "", it => it.At < it.Now, "约谈时间已经过去，请改正。") { Field = "at" },
     ];
 
-    public override Task<bool> IsOffered(Problem entity, Work work) => Task.FromResult(entity.MendBy < work.Today);
+    public override Task<bool> IsOffered(Problem entity, UnitOfWork work) => Task.FromResult(entity.MendBy < work.Today);
 
-    public override Task<Refusal?> Guard(Problem entity, Work work) => work.Check(ProblemRules.Pressing, (entity, work));
+    public override Task<Refusal?> Guard(Problem entity, UnitOfWork work) => work.Check(ProblemRules.Pressing, (entity, work));
 
-    public override async Task<Refusal?> Execute(Problem entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Problem entity, Request request, UnitOfWork work)
     {
         if (work.CheckNow(RequestRules, (request.At, work.Now)) is { } why)
             return why;
         entity.PressedOn = BeijingTime.DayOf(request.At);
-        return await work.Say($"通知约谈{entity.Owner}")
-            .Because(entity.Lateness(work))
+        return await work.AddHistory($"通知约谈{entity.Owner}")
+            .WithReason(entity.Lateness(work))
             .Issue(
                 "PROBTALK",
                 ProblemPapers.Facts(
@@ -76,9 +76,9 @@ internal sealed class HandOverProblem(MattersDb db, IUnits units) : EntityAction
         [FormField("请对方反馈的期限", DaysAhead = 365, Code = "problem-due")] DateOnly ReplyBy
     ) : IRequest;
 
-    public override Task<Refusal?> Guard(Problem entity, Work work) => work.Check([ProblemRules.ByAssigner], (entity, work));
+    public override Task<Refusal?> Guard(Problem entity, UnitOfWork work) => work.Check([ProblemRules.ByAssigner], (entity, work));
 
-    public override async Task<Refusal?> Execute(Problem entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Problem entity, Request request, UnitOfWork work)
     {
         var book = await units.Book(work.Cancellation);
         if (book.Unknown("to", request.To, entity.Division, work) is { } unknown)
@@ -87,7 +87,7 @@ internal sealed class HandOverProblem(MattersDb db, IUnits units) : EntityAction
         var to = unit?.Name ?? UserInput.Line(request.To);
         var before = await db.Papers(entity.Id, work.Cancellation);
         string[] told = [.. ProblemPapers.Recorded(entity, before, work.Today)];
-        await work.Say($"发函移交{to}")
+        await work.AddHistory($"发函移交{to}")
             .Issue(
                 "PROBMOVE",
                 head =>
@@ -120,10 +120,10 @@ internal sealed class ProposeStep : EntityAction<Problem, ProposeStep.Due>
 {
     internal sealed record Due;
 
-    public override Task<Refusal?> Execute(Problem entity, Due request, Work work)
+    public override Task<Refusal?> Execute(Problem entity, Due request, UnitOfWork work)
     {
         (entity.ProposedIn, entity.ProposedFor, entity.ProposedAt) = (entity.State, entity.MendBy, work.Now);
-        work.Say($"建议{Problem.StepAfter(entity.State)}").Because(entity.Lateness(work));
+        work.AddHistory($"建议{Problem.StepAfter(entity.State)}").WithReason(entity.Lateness(work));
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -131,19 +131,19 @@ internal sealed class ProposeStep : EntityAction<Problem, ProposeStep.Due>
 /// <summary>The proposed step is not taken for now. It is not proposed again for this last day, and can still be taken.</summary>
 internal sealed class DeclineStep : EntityAction<Problem, ReasonRequest>
 {
-    public override Task<bool> IsOffered(Problem entity, Work work) => Task.FromResult(entity.Proposal() is not null);
+    public override Task<bool> IsOffered(Problem entity, UnitOfWork work) => Task.FromResult(entity.Proposal() is not null);
 
-    private static readonly Rule<(Problem Problem, Work Work)>[] Rules =
+    private static readonly Rule<(Problem Problem, UnitOfWork Work)>[] Rules =
     [
         new("problem-no-proposal", "有等待签发的建议", "", it => it.Problem.Proposal() is null, "这个问题没有等待签发的建议。"),
         ProblemRules.ByAssigner,
     ];
 
-    public override Task<Refusal?> Guard(Problem entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(Problem entity, UnitOfWork work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Execute(Problem entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(Problem entity, ReasonRequest request, UnitOfWork work)
     {
-        work.Say($"暂不{entity.Proposal()}");
+        work.AddHistory($"暂不{entity.Proposal()}");
         entity.ProposedAt = null;
         return Task.FromResult<Refusal?>(null);
     }
@@ -152,10 +152,10 @@ internal sealed class DeclineStep : EntityAction<Problem, ReasonRequest>
 /// <summary>Its unit came into the register after it was handed out: it goes to that unit's inbox.</summary>
 internal sealed class RouteProblem : EntityAction<Problem, NamedUnit>
 {
-    public override Task<Refusal?> Execute(Problem entity, NamedUnit request, Work work)
+    public override Task<Refusal?> Execute(Problem entity, NamedUnit request, UnitOfWork work)
     {
         entity.HandTo(entity.Owner!, request);
-        work.Say($"责任单位对应到名录中的{request.Name}");
+        work.AddHistory($"责任单位对应到名录中的{request.Name}");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -163,5 +163,5 @@ internal sealed class RouteProblem : EntityAction<Problem, NamedUnit>
 /// <summary>What the steps against a late problem have in common.</summary>
 internal static class Pressing
 {
-    public static string Lateness(this Problem problem, Work work) => $"超过整改期限{work.Today.DayNumber - problem.MendBy!.Value.DayNumber}天";
+    public static string Lateness(this Problem problem, UnitOfWork work) => $"超过整改期限{work.Today.DayNumber - problem.MendBy!.Value.DayNumber}天";
 }

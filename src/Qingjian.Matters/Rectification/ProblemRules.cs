@@ -18,14 +18,14 @@ internal sealed class ProblemRules(MattersDb db, IDivisions divisions)
     };
 
     /// <summary>A county does not decide on what the city handed to it.</summary>
-    public static readonly Rule<(Problem Problem, Work Work)> ByAssigner = new("problem-above", "由交办的单位决定", "", it =>
+    public static readonly Rule<(Problem Problem, UnitOfWork Work)> ByAssigner = new("problem-above", "由交办的单位决定", "", it =>
         it.Problem.AssignedIn?.StartsWith(it.Work.Caller.Division, StringComparison.Ordinal) == false ? "这个问题是上级交办的，由交办的单位决定。" : null
     )
     {
         OfCaller = true,
     };
 
-    public static readonly Rule<(Problem Problem, Work Work)>[] Pressing =
+    public static readonly Rule<(Problem Problem, UnitOfWork Work)>[] Pressing =
     [
         new("problem-not-late", "已经超过整改期限", "", it => !(it.Problem.MendBy < it.Work.Today), "还没有超过整改期限。"),
         ByAssigner,

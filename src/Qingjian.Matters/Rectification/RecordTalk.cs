@@ -16,11 +16,11 @@ internal sealed class RecordTalk : EntityAction<Problem, RecordTalk.Request>
 
     private static bool Summoned(Problem entity) => entity.State is ProblemState.Summoned or ProblemState.HandedOver;
 
-    public override Task<bool> IsOffered(Problem entity, Work work) => Task.FromResult(Summoned(entity));
+    public override Task<bool> IsOffered(Problem entity, UnitOfWork work) => Task.FromResult(Summoned(entity));
 
-    public override Task<Refusal?> Guard(Problem entity, Work work) => work.Check(Rules, entity);
+    public override Task<Refusal?> Guard(Problem entity, UnitOfWork work) => work.Check(Rules, entity);
 
-    public override async Task<Refusal?> Execute(Problem entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Problem entity, Request request, UnitOfWork work)
     {
         entity.MendBy = request.MendBy ?? entity.MendBy;
         return await work.Issue(

@@ -9,7 +9,7 @@ internal class ReportMending(FileStore files) : EntityAction<Problem, ReportMend
         [FormField("整改后照片", Hint = "与整改前同一位置、同一角度")] IReadOnlyList<string> AfterIds
     ) : IRequest;
 
-    public override async Task<Refusal?> Execute(Problem entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Problem entity, Request request, UnitOfWork work)
     {
         var photos = await files.Find([.. request.AfterIds], work.Cancellation);
         if (photos.Count < request.AfterIds.Distinct().Count() || photos.Any(file => file.Type.Split('/')[0] is not ("image" or "video")))

@@ -11,10 +11,10 @@ internal sealed class ReturnProblem : EntityAction<Problem, ReturnProblem.Reques
             DateOnly? MendBy = null
     ) : IRequest, IHasReason;
 
-    private static readonly Rule<(Problem Problem, Work Work, string? Demand, DateOnly? Last)>[] Rules =
+    private static readonly Rule<(Problem Problem, UnitOfWork Work, string? Demand, DateOnly? Last)>[] Rules =
     [
         ProblemRules
-            .ByAssigner.For<(Problem Problem, Work Work, string? Demand, DateOnly? Last)>(it => (it.Problem, it.Work))
+            .ByAssigner.For<(Problem Problem, UnitOfWork Work, string? Demand, DateOnly? Last)>(it => (it.Problem, it.Work))
             .When(it => it.Demand != it.Problem.Demand || it.Last != it.Problem.MendBy),
         new("problem-own", "不由提交整改的人延长期限", "", it =>
             it.Last > it.Problem.MendBy && it.Work.Caller.Is(it.Problem.MendedBy) ? "提交整改的人不能自己延长期限，请由另一位负责人退回。" : null
@@ -24,13 +24,13 @@ internal sealed class ReturnProblem : EntityAction<Problem, ReturnProblem.Reques
         },
     ];
 
-    public override Task<Refusal?> Execute(Problem entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Problem entity, Request request, UnitOfWork work)
     {
         var (demand, last) = (string.IsNullOrWhiteSpace(request.Demand) ? entity.Demand : request.Demand.Trim(), request.MendBy ?? entity.MendBy);
         if (work.CheckNow(Rules, (entity, work, demand, last)) is { } why)
             return Task.FromResult<Refusal?>(why);
         var until = last is { } day && day != entity.MendBy ? $"，整改期限改为{BeijingTime.InChinese(day)}" : "";
-        work.Say($"退回整改{until}{(demand == entity.Demand ? "" : $"，整改要求改为：{demand}")}");
+        work.AddHistory($"退回整改{until}{(demand == entity.Demand ? "" : $"，整改要求改为：{demand}")}");
         (entity.Demand, entity.MendBy) = (demand, last);
         return Task.FromResult<Refusal?>(null);
     }

@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Samples;
 /// <summary>Each sample of a record begins its life with the seal. Nothing about a sample stops the seal: the party has signed by then.</summary>
 internal sealed class AfterVisit(MattersDb db) : IAfterVisit
 {
-    public async Task<Refusal?> After(FieldTask task, Visit visit, Work work)
+    public async Task<Refusal?> After(FieldTask task, Visit visit, UnitOfWork work)
     {
         if (task.MergedInto is not null || task.InspectionId is not { } id)
             return null;
@@ -37,7 +37,7 @@ internal sealed class AfterVisit(MattersDb db) : IAfterVisit
                 OfficerIds = [.. record.Crew.Select(member => member.PersonId)],
                 Holder = officers,
             };
-            work.Begins(
+            work.Create(
                 sample,
                 "take",
                 $"{sample.TakenAt.InWords()} 在{sample.Point}采样，封条 {sample.Seal}，由{officers}保管{(sample.Reused ? "；瓶号与其他样品重复" : "")}",

@@ -15,7 +15,7 @@ internal sealed class HandOverFromPhone : EntityAction<FieldSample, SampleHandov
 
     public static void Map(RouteGroupBuilder samples) => samples.MapPost("/handovers", Handle).Requires(Permission.HandleTasks).WithSummary("手机登记样品交接");
 
-    public override Task<Refusal?> Execute(FieldSample entity, SampleHandover request, Work work) => Task.FromResult(HandOverSample.Enter(entity, request, work));
+    public override Task<Refusal?> Execute(FieldSample entity, SampleHandover request, UnitOfWork work) => Task.FromResult(HandOverSample.Enter(entity, request, work));
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, MattersDb db, Workflow<FieldSample> workflow, CancellationToken ct)
     {

@@ -10,11 +10,11 @@ internal sealed class HandOverSample : EntityAction<FieldSample, HandOverSample.
         [FormField("说明", Optional = true, Example = "例如：冷藏箱 4℃，封条完好")] string? Note = null
     ) : IRequest;
 
-    public override Task<Refusal?> Execute(FieldSample entity, Request request, Work work) =>
+    public override Task<Refusal?> Execute(FieldSample entity, Request request, UnitOfWork work) =>
         Task.FromResult(Enter(entity, new(null, UserInput.Line(request.To), request.At, UserInput.Text(request.Note), work.Caller.Name, work.Now), work));
 
     /// <summary>Puts a handover in its place in the chain.</summary>
-    public static Refusal? Enter(FieldSample sample, SampleHandover handover, Work work)
+    public static Refusal? Enter(FieldSample sample, SampleHandover handover, UnitOfWork work)
     {
         if (work.Now.Precedes(handover.At))
             return Refusal.OfField("sample-time", "at", "交接时间不能晚于现在，请核对时间。");
@@ -22,7 +22,7 @@ internal sealed class HandOverSample : EntityAction<FieldSample, HandOverSample.
             return Refusal.OfField("sample-time", "at", $"交接时间不能早于采样时间 {sample.TakenAt.InWords()}，请核对时间。");
         sample.Handovers = [.. sample.Handovers.Append(handover).OrderBy(each => each.At)];
         sample.Holder = sample.Receipt?.Laboratory ?? sample.Handovers[^1].To;
-        work.Say($"{handover.At.InWords()} 交给{handover.To}{(sample.Receipt is null ? "" : "（实验室接收后补记）")}").Because(handover.Note).Keep(handover);
+        work.AddHistory($"{handover.At.InWords()} 交给{handover.To}{(sample.Receipt is null ? "" : "（实验室接收后补记）")}").WithReason(handover.Note).AddEvidenceDetail(handover);
         return null;
     }
 }

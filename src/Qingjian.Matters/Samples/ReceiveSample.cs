@@ -12,9 +12,9 @@ internal sealed class ReceiveSample : EntityAction<FieldSample, ReceiveSample.Re
         [FormField("说明", Optional = true, Hint = "封条破损或不符的必须写明")] string? Note = null
     ) : IRequest;
 
-    public override Task<Refusal?> Execute(FieldSample entity, Request request, Work work) => Task.FromResult(Receive(entity, request, work));
+    public override Task<Refusal?> Execute(FieldSample entity, Request request, UnitOfWork work) => Task.FromResult(Receive(entity, request, work));
 
-    private static Refusal? Receive(FieldSample sample, Request request, Work work)
+    private static Refusal? Receive(FieldSample sample, Request request, UnitOfWork work)
     {
         if (work.Now.Precedes(request.At))
             return Refusal.OfField("sample-time", "at", "接收时间不能晚于现在，请核对时间。");
@@ -24,7 +24,7 @@ internal sealed class ReceiveSample : EntityAction<FieldSample, ReceiveSample.Re
         if (receipt is { Seal: SealFound.Broken, Note: "" })
             return Refusal.OfField("sample-seal", "note", "封条破损或不符，请写明看到的情况。");
         (sample.Receipt, sample.Holder) = (receipt, receipt.Laboratory);
-        work.Say($"{receipt.At.InWords()} {receipt.Laboratory} {receipt.By}接收，封条{receipt.Seal.InChinese()}").Because(receipt.Note).Keep(receipt);
+        work.AddHistory($"{receipt.At.InWords()} {receipt.Laboratory} {receipt.By}接收，封条{receipt.Seal.InChinese()}").WithReason(receipt.Note).AddEvidenceDetail(receipt);
         return null;
     }
 }

@@ -81,13 +81,13 @@ internal sealed class RecordSheets(MattersDb db, IAgencies agencies, PublicSite 
         int at,
         MattersDb db,
         RecordSheets sheets,
-        AuditTrail trail,
+        AuditTrail auditTrail,
         CancellationToken ct
     )
     {
         if (await Find(id, db, ct) is not { } record || (await sheets.Of(record, ct)).ElementAtOrDefault(at) is not { } sheet)
             return Problems.NotFound();
-        await trail.Note(new Act("inspection.print", "inspection", id, $"下载{sheet.Content.Title} {record.Number}"), ct);
+        await auditTrail.Record(new AuditRecord("inspection.print", "inspection", id, $"下载{sheet.Content.Title} {record.Number}"), ct);
         return TypedResults.File(sheets.Docx(record, sheet), ReadPaper.DocxType, $"{record.Number} {sheet.Name}.docx");
     }
 }

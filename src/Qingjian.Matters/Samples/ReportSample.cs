@@ -11,7 +11,7 @@ internal sealed class ReportSample(FileStore files) : EntityAction<FieldSample, 
         [FormField("监测报告")] IReadOnlyList<string> FileIds
     ) : IRequest;
 
-    public override async Task<Refusal?> Execute(FieldSample entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(FieldSample entity, Request request, UnitOfWork work)
     {
         var received = BeijingTime.DayOf(entity.Receipt?.At ?? entity.TakenAt);
         if (request.Day < received)
@@ -19,7 +19,7 @@ internal sealed class ReportSample(FileStore files) : EntityAction<FieldSample, 
         if (!(await SampleFile.Named(request.FileIds, files, work.Cancellation)).Try(out var found, out var why))
             return why;
         var report = new SampleReport(UserInput.Line(request.Number), request.Day, UserInput.Text(request.Result), found, work.Now);
-        work.Say($"{(entity.Reports.Count == 0 ? "登记" : "更正")}结果，报告 {report.Number}").Because(report.Result).Fixed(found[0].Sha256).Keep(report);
+        work.AddHistory($"{(entity.Reports.Count == 0 ? "登记" : "更正")}结果，报告 {report.Number}").WithReason(report.Result).AttachDigest(found[0].Sha256).AddEvidenceDetail(report);
         entity.Reports = [.. entity.Reports, report];
         return null;
     }

@@ -11,7 +11,7 @@ internal sealed class TellSampleResult(FileStore files) : EntityAction<FieldSamp
         [FormField("告知凭证", Hint = "送达回证、签收页或邮寄回执")] IReadOnlyList<string> FileIds
     ) : IRequest;
 
-    public override async Task<Refusal?> Execute(FieldSample entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(FieldSample entity, Request request, UnitOfWork work)
     {
         var report = entity.Reports[^1];
         if (request.Day < report.Day)
@@ -20,7 +20,7 @@ internal sealed class TellSampleResult(FileStore files) : EntityAction<FieldSamp
             return why;
         var notice = new ResultTold(report.Number, UserInput.Line(request.To), request.Day, UserInput.Line(request.How), found);
         entity.Notices = [.. entity.Notices, notice];
-        work.Say($"{BeijingTime.InChinese(notice.Day)}将报告 {report.Number} 的结果告知{notice.To}").Because(notice.How).Keep(notice);
+        work.AddHistory($"{BeijingTime.InChinese(notice.Day)}将报告 {report.Number} 的结果告知{notice.To}").WithReason(notice.How).AddEvidenceDetail(notice);
         return null;
     }
 }

@@ -53,7 +53,7 @@ internal static class ClueFromHit
         // Taking its number has waited for whoever made a clue at the same moment.
         if (Guard(hit, await CluesOf(hit, db, clues, ct)) is { } meanwhile)
         {
-            await db.Forget();
+            await db.DiscardChanges();
             return meanwhile.ToProblem();
         }
         await entry.Keep(clue, ct);

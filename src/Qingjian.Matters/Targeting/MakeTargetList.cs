@@ -51,7 +51,7 @@ internal static class MakeTargetList
         // Taking the number waits for whoever makes a list at the same moment.
         if (await db.Set<TargetList>().AnyAsync(each => each.Division == division && each.State == TargetListState.Made, ct))
         {
-            await db.Forget();
+            await db.DiscardChanges();
             return Problems.ChangedByOther();
         }
         var pool = new TargetPool { Id = list.Id, Members = [.. free.Select(target => target.Firm.Id).Order(StringComparer.Ordinal)] };
@@ -74,7 +74,7 @@ internal static class MakeTargetList
                 })
         );
         var title = $"从{free.Count}家中随机抽取{list.ByLot}家，按排序选取{size - list.ByLot}家";
-        await workflow.Commit(list, workflow.BeginCreate(list, "make", title, ct).Keep(new { list.Seed, drawn }));
+        await workflow.Commit(list, workflow.BeginCreate(list, "make", title, ct).AddEvidenceDetail(new { list.Seed, drawn }));
         return TypedResults.Ok(new Made(list.Id));
     }
 }

@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Targeting;
 /// <summary>下达任务: each enterprise that may still be visited gets a task, which waits for its two officers.</summary>
 internal sealed class StartTargetList(MattersDb db, ISources sources, TargetHolds holds, MakeTask maker) : EntityAction<TargetList, EmptyRequest>
 {
-    public override async Task<Refusal?> Execute(TargetList entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(TargetList entity, EmptyRequest request, UnitOfWork work)
     {
         var picks = await db.Set<TargetPick>().Where(pick => pick.ListId == entity.Id).OrderBy(pick => pick.Place).ToListAsync(work.Cancellation);
         var (firms, holdOf) = (await sources.Enterprises([.. picks.Select(pick => pick.EnterpriseId)], work.Cancellation), await holds.Today(work.Cancellation));
@@ -19,10 +19,10 @@ internal sealed class StartTargetList(MattersDb db, ISources sources, TargetHold
             var matter = $"按{entity.Number}全面检查{(pick.Hits.Count > 0 ? "，包括自动监测设施" : "")}。";
             var task = await maker.For(firm!, new("名单检查", matter), work.Cancellation);
             (task.Picked, pick.TaskId) = (pick.Way, task.Id);
-            work.Begins(task, "initiate", $"列入{entity.Number}");
+            work.Create(task, "initiate", $"列入{entity.Number}");
         }
         var left = picks.Count(pick => pick.LeftFor is not null);
-        work.Say($"发起{picks.Count - left}项任务{(left > 0 ? $"，{left}家现在不能检查" : "")}");
+        work.AddHistory($"发起{picks.Count - left}项任务{(left > 0 ? $"，{left}家现在不能检查" : "")}");
         return null;
     }
 }

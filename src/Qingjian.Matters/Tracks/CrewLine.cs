@@ -53,7 +53,7 @@ internal sealed class CrewLine(MattersDb db, Workflow<FieldTask> workflow, Track
         {
             await workflow.Commit(
                 task,
-                workflow.BeginChange(task, name, line + late, ct).Because(kind == CrewMessageKind.Text ? text : null).Keep(new { writtenAt = at })
+                workflow.BeginChange(task, name, line + late, ct).WithReason(kind == CrewMessageKind.Text ? text : null).AddEvidenceDetail(new { writtenAt = at })
             );
         }
         catch (DbUpdateException)

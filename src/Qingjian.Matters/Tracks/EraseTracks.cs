@@ -16,7 +16,7 @@ internal sealed class EraseTracks(MattersDb db, TrackLaw law) : IRecurring
             db.RemoveRange(old);
             try
             {
-                await db.Commit(new Act("track.erase", "list", "tracks", $"删除超过{rules.TrackDays}天的轨迹{old.Count}段"), ct);
+                await db.Commit(new AuditRecord("track.erase", "list", "tracks", $"删除超过{rules.TrackDays}天的轨迹{old.Count}段"), ct);
             }
             catch (DbUpdateConcurrencyException)
             {

@@ -27,14 +27,14 @@ internal sealed class KeepPresence(MattersDb db, TrackLaw law, Fences fences, Se
             await Compare([.. ids], rules, ct);
             try
             {
-                await db.Commit(new Act("track.compare", "list", "tracks", $"核对轨迹与笔录{ids.Length}份"), ct);
+                await db.Commit(new AuditRecord("track.compare", "list", "tracks", $"核对轨迹与笔录{ids.Length}份"), ct);
             }
             catch (DbUpdateException)
             {
                 // Another program on the same house is at it.
                 return;
             }
-            await db.Forget();
+            await db.DiscardChanges();
         }
     }
 

@@ -53,7 +53,7 @@ internal static class ListOutings
         Fences fences,
         TrackLaw law,
         SecretBox box,
-        AuditTrail trail,
+        AuditTrail auditTrail,
         CancellationToken ct
     )
     {
@@ -96,7 +96,7 @@ internal static class ListOutings
             coming.Contains(t)
         ));
         if (rows.Sum(row => row.Crew.Count(member => member.Last is not null)) is > 0 and var placed)
-            await trail.Note(new Act("track.look-at-places", "list", "outings", $"查看执法动态：{placed}人的最后位置"), ct);
+            await auditTrail.Record(new AuditRecord("track.look-at-places", "list", "outings", $"查看执法动态：{placed}人的最后位置"), ct);
         return TypedResults.Ok(new Answer(rows, count, db.Now, rules.GapSeconds, db.Caller.DivisionCode));
     }
 

@@ -15,7 +15,7 @@ internal enum OutingSide
 
 /// <summary>The one door to what a crew does while it is out: open to its two officers, and to those who dispatch, lead or are on shift in the area of
 /// the task. Where the officers are is shown only to whoever <see cref="Watches"/>.</summary>
-internal sealed class Outing(MattersDb db, AuditTrail trail, IShifts shifts)
+internal sealed class Outing(MattersDb db, AuditTrail auditTrail, IShifts shifts)
 {
     /// <summary>Null for everybody else, guests of the task among them.</summary>
     public async Task<OutingSide?> SideOf(FieldTask task, CancellationToken ct) =>
@@ -47,7 +47,7 @@ internal sealed class Outing(MattersDb db, AuditTrail trail, IShifts shifts)
             if (await shifts.OnShiftFor(area.Key, ct))
                 his.AddRange(area);
         if (his.Count > 0)
-            await trail.ShownVisits(his.ConvertAll(task => task.Id));
+            await auditTrail.ShownVisits(his.ConvertAll(task => task.Id));
         return his;
     }
 
@@ -77,7 +77,7 @@ internal sealed class Outing(MattersDb db, AuditTrail trail, IShifts shifts)
             _ => null,
         };
         if (why is not null)
-            await trail.Refused(new Act($"task.{act}", "task", id, $"{task.Number} 现场动态"), why.Message, ct);
+            await auditTrail.RecordRefusal(new AuditRecord($"task.{act}", "task", id, $"{task.Number} 现场动态"), why.Message, ct);
         return (task, why?.ToProblem());
     }
 }

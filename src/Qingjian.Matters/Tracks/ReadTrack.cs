@@ -31,7 +31,7 @@ internal static class ReadTrack
         Fences fences,
         TrackLaw law,
         SecretBox box,
-        AuditTrail trail,
+        AuditTrail auditTrail,
         CancellationToken ct
     )
     {
@@ -49,7 +49,7 @@ internal static class ReadTrack
             select new OfPerson(his.Key, his.First().PersonName, track, (int)track.Metres(), fence is null ? null : Stay.Of(track, fence, rules)),
         ];
         if (tracks.Count > 0)
-            await trail.Note(new Act("task.look-at-track", "task", id, $"{task.Number} 查看轨迹：{string.Join('、', tracks.Select(each => each.Name))}"), ct);
+            await auditTrail.Record(new AuditRecord("task.look-at-track", "task", id, $"{task.Number} 查看轨迹：{string.Join('、', tracks.Select(each => each.Name))}"), ct);
         return TypedResults.Ok(new Answer(fence, tracks));
     }
 }

@@ -68,7 +68,7 @@ internal static class SendStretch
         );
         try
         {
-            await db.Commit(new Act("task.track", "task", id, $"{task.Number} 上传轨迹{points.Count}个点"), ct);
+            await db.Commit(new AuditRecord("task.track", "task", id, $"{task.Number} 上传轨迹{points.Count}个点"), ct);
         }
         catch (DbUpdateException)
         {

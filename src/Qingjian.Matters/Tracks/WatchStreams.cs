@@ -41,7 +41,7 @@ internal sealed class WatchStreams(MattersDb db, Workflow<FieldTask> workflow, I
         catch (DbUpdateConcurrencyException)
         {
             // The address was changed meanwhile, or another program wrote what it saw.
-            await db.Forget();
+            await db.DiscardChanges();
         }
     }
 }

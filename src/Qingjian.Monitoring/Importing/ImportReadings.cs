@@ -154,7 +154,7 @@ internal sealed class ImportReadings(
 
     public Task<bool> Holds(string importId, CancellationToken ct) => keep.Standing(importId).AnyAsync(ct);
 
-    public Task Undo(string importId, Func<Act>? record, UndoReport report, CancellationToken ct) => keep.Undo(importId, record, report, ct);
+    public Task Undo(string importId, Func<AuditRecord>? record, UndoReport report, CancellationToken ct) => keep.Undo(importId, record, report, ct);
 
     public Task<IReadOnlyList<SuspectRows>> Suspects(IReadOnlyList<(string Heading, string Column)> chosen, CancellationToken ct) =>
         suspects.Of(chosen, ct);
@@ -244,5 +244,5 @@ internal sealed class ImportReadings(
                 + (value.Flag is null or "N" ? "" : $"（{ImportFlags.NameOf(value.Flag)}）");
 
     // The record of the import says it for all its rows.
-    private static Task<Act?> Nothing() => Task.FromResult<Act?>(null);
+    private static Task<AuditRecord?> Nothing() => Task.FromResult<AuditRecord?>(null);
 }

@@ -80,7 +80,7 @@ internal sealed class JudgeImports(
         await Judge(days, spans.Exists(span => span.Undone) ? await imported.Judged(outlets, from, to, ct) : null, ct);
         foreach (var span in spans)
             await MoveOn(span, until, now, judged.Contains(span.OutletId), ct);
-        await gateway.Commit(new Act("import.judge", "import", spans[0].ImportId, $"判定导入的监测数据：{first:yyyy-MM-dd}起，{outlets.Count}个排放口"), ct);
+        await gateway.Commit(new AuditRecord("import.judge", "import", spans[0].ImportId, $"判定导入的监测数据：{first:yyyy-MM-dd}起，{outlets.Count}个排放口"), ct);
         gateway.ChangeTracker.Clear();
         return true;
     }

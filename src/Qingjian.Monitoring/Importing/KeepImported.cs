@@ -22,7 +22,7 @@ internal sealed class KeepImported(GatewayDb db, ISources sources, LiveSignals l
     }
 
     /// <summary>Adds a row to the pending changes.</summary>
-    public async Task<Act?> Add(SourceOutlet outlet, PeriodKind kind, DateTime time, string place, IReadOnlyList<ReadValue> values, CancellationToken ct)
+    public async Task<AuditRecord?> Add(SourceOutlet outlet, PeriodKind kind, DateTime time, string place, IReadOnlyList<ReadValue> values, CancellationToken ct)
     {
         var day = DateOnly.FromDateTime(time);
         // The commit that began the span may have failed, and another import may have taken its rank.
@@ -76,7 +76,7 @@ internal sealed class KeepImported(GatewayDb db, ISources sources, LiveSignals l
         db.ChangeTracker.Clear();
         await using var transaction = await db.Database.BeginTransactionAsync(ct);
         var outlets = await Again(Standing(importId), set => set.SetProperty(span => span.Judged, true), ct);
-        await db.Commit(new Act("import.judge", "import", importId, $"判定导入的监测数据，{outlets}个排放口时段"), ct);
+        await db.Commit(new AuditRecord("import.judge", "import", importId, $"判定导入的监测数据，{outlets}个排放口时段"), ct);
         await transaction.CommitAsync(ct);
         live.Raise("imports");
     }
@@ -95,7 +95,7 @@ internal sealed class KeepImported(GatewayDb db, ISources sources, LiveSignals l
             ct
         );
 
-    public async Task Undo(string importId, Func<Act>? record, UndoReport report, CancellationToken ct)
+    public async Task Undo(string importId, Func<AuditRecord>? record, UndoReport report, CancellationToken ct)
     {
         var spans = await Standing(importId).AsNoTracking().OrderBy(span => span.FileName).ThenBy(span => span.OutletId).ToListAsync(ct);
         var outlets = await sources.DutiesOf([.. spans.Select(span => span.OutletId).Distinct()], db.Today, ct);

@@ -154,7 +154,7 @@ public static class JudgingModule
         ShowDesk.Map(marks);
         ReadMark.Map(marks);
         MakeMark.Map(marks);
-        marks.MapWorkflow(MarkStateMachine.Table, async (mark, work) => MarkView.Of(mark, await work.Next(mark)));
+        marks.MapWorkflow(MarkStateMachine.Table, async (mark, work) => MarkView.Of(mark, await work.NextActions(mark)));
 
         var quality = app.MapGroup("/api/quality-checks").WithTags("quality");
         ListQualityChecks.Map(quality);

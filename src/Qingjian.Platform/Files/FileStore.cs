@@ -172,7 +172,7 @@ public sealed class FileStore
         return [.. found.DistinctBy(each => each.file.Sha256).Select(each => (each.ObjectId, each.file))];
     }
 
-    /// <summary>Ids of all uploads that were <see cref="Act.TakeIn">handed in</see> to some objects. An entry of an earlier version has the digest alone:
+    /// <summary>Ids of all uploads that were <see cref="AuditRecord.AttachFile">handed in</see> to some objects. An entry of an earlier version has the digest alone:
     /// of equal files it means the last that the same person had uploaded by then, else the last of anybody.</summary>
     public async Task<IReadOnlyList<string>> HandedTo(IReadOnlyCollection<(string Type, string Id)> objects, CancellationToken ct)
     {
@@ -252,7 +252,7 @@ public sealed class FileStore
                 return why;
             await Put(part, stored.Sha256, ct);
             db.Files.Add(stored);
-            await db.Commit(new Act(Stored, "file", stored.Id, StoredLine + stored.Name).Enter("evidence.add", stored.Sha256, stored.Size, stored.Sm3), ct);
+            await db.Commit(new AuditRecord(Stored, "file", stored.Id, StoredLine + stored.Name).AddEvidence("evidence.add", stored.Sha256, stored.Size, stored.Sm3), ct);
             // The same content may just have been removed with the last file that had it.
             if (File.Exists(part))
                 await Put(part, stored.Sha256, CancellationToken.None);

@@ -58,7 +58,7 @@ public sealed class InformantFiles
                 Blanks = Blanks(row),
             }
         );
-        await db.Commit(new Act("file.seal", "file", row.Id, $"隐去{name}的原名和拍摄位置"), ct);
+        await db.Commit(new AuditRecord("file.seal", "file", row.Id, $"隐去{name}的原名和拍摄位置"), ct);
     }
 
     private List<Blank> Blanks(StoredFile file)

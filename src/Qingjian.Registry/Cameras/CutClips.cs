@@ -46,12 +46,12 @@ internal sealed class CutClips(RegistryDb db, MediaServer media, FileStore files
             ? setup.RecordedSource()
             : null;
 
-    private static Act Recorded(CameraClip clip, string? source) =>
+    private static AuditRecord Recorded(CameraClip clip, string? source) =>
         clip.FileId is null
-            ? new Act("camera.clip", "camera-clip", clip.Id, $"没有留存{clip.Camera}的录像：{clip.Remark}")
-            : new Act("camera.clip", "camera-clip", clip.Id, $"留存{clip.Camera}{clip.Period()}的录像")
-                .TakeIn(clip.FileId, clip.Sha256!, clip.Size)
-                .Enter(
+            ? new AuditRecord("camera.clip", "camera-clip", clip.Id, $"没有留存{clip.Camera}的录像：{clip.Remark}")
+            : new AuditRecord("camera.clip", "camera-clip", clip.Id, $"留存{clip.Camera}{clip.Period()}的录像")
+                .AttachFile(clip.FileId, clip.Sha256!, clip.Size)
+                .AddEvidence(
                     "evidence.add",
                     new
                     {

@@ -32,7 +32,7 @@ internal static class PlayCamera
         // A renewal needs only the right, and the relay itself says that the media server is missing.
         if (offer.Sdp is not null && await media.Missing(ct) is null && await Prepare() is { } why)
             return why.ToProblem();
-        return await relay.Watch(camera.Path, offer, new Act("camera.play", "camera", id, $"观看摄像机“{camera.Name}”"), ct);
+        return await relay.Watch(camera.Path, offer, new AuditRecord("camera.play", "camera", id, $"观看摄像机“{camera.Name}”"), ct);
 
         async Task<Refusal?> Prepare()
         {
@@ -60,7 +60,7 @@ internal static class PlayCamera
         string id,
         FindCameras find,
         CameraStills stills,
-        AuditTrail trail,
+        AuditTrail auditTrail,
         TimeProvider clock,
         CancellationToken ct
     )
@@ -72,7 +72,7 @@ internal static class PlayCamera
         var still = await stills.Take(camera, address, ct);
         if (still.Fault.Length > 0)
             return Refuse(still.Fault).ToProblem();
-        await trail.Note(new Act("camera.look", "camera", id, $"查看摄像机“{camera.Name}”的当前图片"), ct);
+        await auditTrail.Record(new AuditRecord("camera.look", "camera", id, $"查看摄像机“{camera.Name}”的当前图片"), ct);
         return TypedResults.Ok(
             new Present($"data:image/{(still.Picture[0] == 0xFF ? "jpeg" : "png")};base64,{Convert.ToBase64String(still.Picture)}", clock.GetUtcNow())
         );

@@ -70,7 +70,7 @@ internal static class SetUpCameras
             (setup.Account, setup.SealedPassword, setup.LoginId) = (account, login is null ? null : box.Seal(request.Password), login?.Id ?? "");
             (setup.Address, setup.Snapshot, setup.AllowsPlain) = (camera.Address, camera.Snapshot, request.AllowsPlain);
             var title = $"{(login is null ? "清除" : "设置")}摄像机“{camera.Name}”的账号{(request.AllowsPlain ? "（允许明文认证）" : "")}";
-            await db.Commit(new Act("camera.account", "camera", camera.Id, title), ct);
+            await db.Commit(new AuditRecord("camera.account", "camera", camera.Id, title), ct);
         }
         live.Raise("sources");
         return TypedResults.Ok(new Changed(cameras.Count));
@@ -135,7 +135,7 @@ internal static class SetUpCameras
             }
             var title =
                 $"{(withdraws ? "取消" : "")}信任摄像机“{camera.Name}”的证书{string.Concat(given.Select(each => $"（{each.Host} {each.Fingerprint}）"))}";
-            await db.Commit(new Act("camera.certificate", "camera", camera.Id, title), ct);
+            await db.Commit(new AuditRecord("camera.certificate", "camera", camera.Id, title), ct);
         }
         live.Raise("sources");
         return TypedResults.Ok(new Changed(cameras.Count));
@@ -166,7 +166,7 @@ internal static class SetUpCameras
             var recording = (request.Records ?? camera.Records) ? $"录像（{setup.RecordedSource()}）" : "不录像";
             setup.PictureIgnored = request.PictureIgnored ?? setup.PictureIgnored;
             var title = $"摄像机“{camera.Name}”：{recording}，{(setup.PictureIgnored ? "不检查画面" : "检查画面")}";
-            await db.Commit(new Act("camera.switch", "camera", camera.Id, title), ct);
+            await db.Commit(new AuditRecord("camera.switch", "camera", camera.Id, title), ct);
         }
         live.Raise("sources");
         return TypedResults.Ok(new Changed(cameras.Count));
@@ -191,7 +191,7 @@ internal static class SetUpCameras
             if (await faulty.SingleOrDefaultAsync(h => h.Id == camera.Id, ct) is not { } health)
                 continue;
             (health.Note, health.ToldAt) = ($"{db.Caller.Name}：{request.Note.Trim()}", health.ToldAt ?? db.Now);
-            await db.Commit(new Act("camera.note", "camera", camera.Id, $"登记摄像机“{camera.Name}”异常的处理情况") { Reason = request.Note.Trim() }, ct);
+            await db.Commit(new AuditRecord("camera.note", "camera", camera.Id, $"登记摄像机“{camera.Name}”异常的处理情况") { Reason = request.Note.Trim() }, ct);
             count++;
         }
         live.Raise("sources");

@@ -48,6 +48,6 @@ internal sealed class TakePictures(RegistryDb db, FindCameras find, CameraStills
                 picture.Fault = why.Message;
         }
         var title = picture.FileId is null ? $"没有取到{picture.Camera}的图片：{picture.Fault}" : $"留存{picture.Camera}的图片";
-        await db.Commit(new Act("camera.picture", "camera-picture", picture.Id, title), ct);
+        await db.Commit(new AuditRecord("camera.picture", "camera-picture", picture.Id, title), ct);
     }
 }

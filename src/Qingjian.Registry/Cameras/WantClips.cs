@@ -73,7 +73,7 @@ internal sealed class WantClips(RegistryDb db, FindCameras find, IOptions<Camera
         if (clips.Count == 0)
             return false;
         var title = $"截取{string.Join('、', clips.Select(clip => clip.Camera))}{clips[0].Period()}的录像";
-        await db.Commit(new Act("camera.want-clip", "camera-clip", clips[0].Id, title) { Reason = reason }, ct);
+        await db.Commit(new AuditRecord("camera.want-clip", "camera-clip", clips[0].Id, title) { Reason = reason }, ct);
         live.Raise("pictures");
         return true;
     }

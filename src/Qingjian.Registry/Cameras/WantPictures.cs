@@ -30,6 +30,6 @@ internal sealed class WantPictures(RegistryDb db, FindCameras find, IOptions<Cam
                 At = db.Now,
             })
         );
-        await db.Commit(new Act("camera.want", "camera-picture", objectId, $"取{string.Join('、', cameras.Select(camera => camera.Name))}的图片"), ct);
+        await db.Commit(new AuditRecord("camera.want", "camera-picture", objectId, $"取{string.Join('、', cameras.Select(camera => camera.Name))}的图片"), ct);
     }
 }

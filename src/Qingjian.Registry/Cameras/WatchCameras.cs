@@ -33,13 +33,13 @@ internal sealed class WatchCameras(RegistryDb db, FindCameras find, InspectCamer
         // The password and the certificates of a deleted camera are not kept.
         db.RemoveRange(await db.CameraSetups.Where(setup => !db.Entries.Any(entry => entry.Id == setup.Id)).ToListAsync(ct));
         db.RemoveRange(await db.CameraCertificates.Where(trusted => !db.Entries.Any(entry => entry.Id == trusted.CameraId)).ToListAsync(ct));
-        var act = new Act("camera.watch", "list", "cameras", $"查看摄像机{seen.Count}台，无应答{seen.Values.Count(found => found.Fault.Length > 0)}台");
-        await Note(cameras, [.. faults.Keys.Union(seen.Keys)], seen, act, ct);
+        var audit = new AuditRecord("camera.watch", "list", "cameras", $"查看摄像机{seen.Count}台，无应答{seen.Values.Count(found => found.Fault.Length > 0)}台");
+        await Note(cameras, [.. faults.Keys.Union(seen.Keys)], seen, audit, ct);
         if (!db.ChangeTracker.HasChanges())
             return;
         try
         {
-            await db.Commit(act, ct);
+            await db.Commit(audit, ct);
         }
         catch (DbUpdateException)
         {
@@ -55,14 +55,14 @@ internal sealed class WatchCameras(RegistryDb db, FindCameras find, InspectCamer
         var seen = new Dictionary<string, CameraFinding>();
         if (await inspect.Run(camera, withPicture: true, ct) is { } found)
             seen[camera.Id] = found;
-        var act = new Act("camera.check", "camera", camera.Id, $"检查摄像机“{camera.Name}”");
-        await Note([camera], [camera.Id], seen, act, ct);
-        await db.Commit(act, ct);
+        var audit = new AuditRecord("camera.check", "camera", camera.Id, $"检查摄像机“{camera.Name}”");
+        await Note([camera], [camera.Id], seen, audit, ct);
+        await db.Commit(audit, ct);
         live.Raise("sources");
     }
 
     // The rows are read after the cameras have answered, which can take minutes, so that what an officer wrote meanwhile is no conflict.
-    private async Task Note(List<Camera> cameras, List<string> ids, IReadOnlyDictionary<string, CameraFinding> seen, Act act, CancellationToken ct)
+    private async Task Note(List<Camera> cameras, List<string> ids, IReadOnlyDictionary<string, CameraFinding> seen, AuditRecord audit, CancellationToken ct)
     {
         var states = await db.CameraStates.Where(state => ids.Contains(state.Id)).ToDictionaryAsync(state => state.Id, ct);
         var healths = await db.CameraHealths.Where(health => ids.Contains(health.Id)).ToDictionaryAsync(health => health.Id, ct);
@@ -113,7 +113,7 @@ internal sealed class WatchCameras(RegistryDb db, FindCameras find, InspectCamer
         }
         // A platform that fails takes all its cameras along; that is one message for each county.
         foreach (var (county, count) in counties.CountBy(county => county))
-            act.Tell(new OutsideNotice(Faulty, "", $"{count}台", county, null, ["county", "city"]) { Path = CameraInbox.Page });
+            audit.Tell(new OutsideNotice(Faulty, "", $"{count}台", county, null, ["county", "city"]) { Path = CameraInbox.Page });
     }
 
     private void Update(CameraHealth health, Camera camera, CameraFinding found, double? longitude)

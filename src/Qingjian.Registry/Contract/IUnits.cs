@@ -85,7 +85,7 @@ public sealed class UnitBook(IReadOnlyList<NamedUnit> all)
     }
 
     /// <summary>Refuses a name that is not in the register, to a caller who may add it; else null.</summary>
-    public Refusal? Unknown(string field, string? text, string division, Work work)
+    public Refusal? Unknown(string field, string? text, string division, UnitOfWork work)
     {
         ArgumentNullException.ThrowIfNull(work);
         Rule<string?> known = new(

@@ -8,7 +8,7 @@ public static class OwnApproval
     public const string Noted = "（批准人是本件的经办人）";
 
     /// <summary>Why the caller may not approve a thing of a division that he handles himself; null when he may.</summary>
-    public static async Task<Refusal?> LeaveToAnother(this IPostHolders holders, Permission permission, string division, Work work)
+    public static async Task<Refusal?> LeaveToAnother(this IPostHolders holders, Permission permission, string division, UnitOfWork work)
     {
         ArgumentNullException.ThrowIfNull(holders);
         ArgumentNullException.ThrowIfNull(work);

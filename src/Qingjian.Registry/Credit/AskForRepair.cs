@@ -3,7 +3,7 @@ namespace Qingjian.Registry.Credit;
 /// <summary>申请信用修复, once what was wrong has been put right.</summary>
 internal sealed class AskForRepair(CreditLaw law, FileStore files) : EntityAction<CreditRating, Plea>
 {
-    public override Task<Refusal?> Guard(CreditRating entity, Work work)
+    public override Task<Refusal?> Guard(CreditRating entity, UnitOfWork work)
     {
         var from = (entity.PublishedOn ?? work.Today).AddMonths(law.On(Rate.LastDay(entity.Year)).RepairMonths);
         return Task.FromResult(
@@ -13,5 +13,5 @@ internal sealed class AskForRepair(CreditLaw law, FileStore files) : EntityActio
         );
     }
 
-    public override Task<Refusal?> Execute(CreditRating entity, Plea request, Work work) => request.Enter(entity, files, work);
+    public override Task<Refusal?> Execute(CreditRating entity, Plea request, UnitOfWork work) => request.Enter(entity, files, work);
 }

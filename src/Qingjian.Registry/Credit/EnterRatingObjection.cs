@@ -10,9 +10,9 @@ internal sealed class EnterRatingObjection(FileStore files) : EntityAction<Credi
         [FormField("异议书和证明材料", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest, IHasReason;
 
-    public override async Task<Refusal?> Execute(CreditRating entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(CreditRating entity, Request request, UnitOfWork work)
     {
-        work.Say($"登记企业{request.On:yyyy年M月d日}提出的书面异议");
+        work.AddHistory($"登记企业{request.On:yyyy年M月d日}提出的书面异议");
         return entity.EarlyOn(request.On) ?? entity.LateOn(request.On) ?? await new Plea(request.Version, request.Reason, request.FileIds).Enter(entity, files, work);
     }
 }

@@ -13,12 +13,12 @@ internal sealed class PublishRating : EntityAction<CreditRating, EmptyRequest>
         ),
     ];
 
-    public override Task<Refusal?> Guard(CreditRating entity, Work work) => work.Check(Rules, (entity, work.Today));
+    public override Task<Refusal?> Guard(CreditRating entity, UnitOfWork work) => work.Check(Rules, (entity, work.Today));
 
-    public override Task<Refusal?> Execute(CreditRating entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(CreditRating entity, EmptyRequest request, UnitOfWork work)
     {
         entity.PublishedOn = work.Today;
-        work.Say($"公布{entity.Year}年度信用等级：{entity.Level.InChinese()}" + (entity.Untold ? "。公布前没有登记书面告知" : ""));
+        work.AddHistory($"公布{entity.Year}年度信用等级：{entity.Level.InChinese()}" + (entity.Untold ? "。公布前没有登记书面告知" : ""));
         return Task.FromResult<Refusal?>(null);
     }
 }

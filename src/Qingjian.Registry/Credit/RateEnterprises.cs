@@ -54,13 +54,13 @@ internal static class RateEnterprises
         var deductions = await rate.Deductions([.. firms.Select(e => e.Id)], new(request.Year, 1, 1), last, ct);
         var table = law.On(last);
         var reached = await signIn.Serving().Where(post => post.Role == Role.Enterprise).Select(post => post.EnterpriseId).ToHashSetAsync(ct);
-        Work? work = null;
+        UnitOfWork? work = null;
         CreditRating? first = null;
         foreach (var rating in firms.Select(Result))
             if (work is null)
                 work = workflow.BeginCreate(first = rating, "rate", Title(rating), ct);
             else
-                work.Begins(rating, "rate", Title(rating));
+                work.Create(rating, "rate", Title(rating));
         await workflow.Commit(first!, work!);
         return TypedResults.Ok(new Made(firms.Count, all - firms.Count, [.. firms.Where(e => !reached.Contains(e.Id)).Select(e => e.Name)]));
 

@@ -4,13 +4,13 @@ namespace Qingjian.Registry.Credit;
 [Issues("CREDIT")]
 internal sealed class SendMeasures(CreditLaw law) : EntityAction<CreditRating, EmptyRequest>
 {
-    public override Task<Refusal?> Guard(CreditRating entity, Work work) =>
+    public override Task<Refusal?> Guard(CreditRating entity, UnitOfWork work) =>
         Task.FromResult(Measures(entity).Any() ? null : Refusal.Of("rating-no-measures", $"现行规定对{entity.Level.InChinese()}没有联合奖惩措施。"));
 
-    public override async Task<Refusal?> Execute(CreditRating entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(CreditRating entity, EmptyRequest request, UnitOfWork work)
     {
         var measures = Measures(entity).ToList();
-        work.Say($"推送联合奖惩建议：{string.Join('、', measures.Select(each => each.Recipient).Distinct())}");
+        work.AddHistory($"推送联合奖惩建议：{string.Join('、', measures.Select(each => each.Recipient).Distinct())}");
         return await work.Issue(
             "CREDIT",
             [

@@ -7,10 +7,10 @@ internal sealed class StrikeDeductions(CreditLaw law) : EntityAction<CreditRatin
     /// <param name="Struck">Places of the deductions that no longer count, from 0; empty keeps the result.</param>
     internal sealed record Request(long Version, string Reason, IReadOnlyList<int> Struck) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Guard(CreditRating entity, Work work) =>
+    public override Task<Refusal?> Guard(CreditRating entity, UnitOfWork work) =>
         Task.FromResult(work.Caller.Is(entity.RatedBy) ? Refusal.OfCaller("rating-own", "作出初评的人不能复核，请由其他人办理。") : null);
 
-    public override Task<Refusal?> Execute(CreditRating entity, Request request, Work work)
+    public override Task<Refusal?> Execute(CreditRating entity, Request request, UnitOfWork work)
     {
         if (request.Struck.Any(at => at < 0 || at >= entity.Deductions.Count || entity.Deductions[at].StruckFor is not null))
             return Task.FromResult<Refusal?>(Refusal.OfField("rating-deduction", "struck", "所选扣分已经撤销或者不存在，请刷新后再选。"));
@@ -18,7 +18,7 @@ internal sealed class StrikeDeductions(CreditLaw law) : EntityAction<CreditRatin
         entity.Deductions = [.. entity.Deductions.Select((each, at) => request.Struck.Contains(at) ? each with { StruckFor = request.Reason.Trim() } : each)];
         (entity.Points, entity.Level) = law.On(Rate.LastDay(entity.Year)).Score(entity.Deductions);
         entity.Answer = request.Reason.Trim();
-        work.Say(
+        work.AddHistory(
             before == (entity.Points, entity.Level)
                 ? $"维持{entity.Points}分，{entity.Level.InChinese()}"
                 : $"撤销{request.Struck.Count}项扣分，改为{entity.Points}分，{entity.Level.InChinese()}"

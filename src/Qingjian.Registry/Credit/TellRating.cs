@@ -5,13 +5,13 @@ internal sealed class TellRating : EntityAction<CreditRating, TellRating.Request
 {
     internal sealed record Request(long Version, [FormField("告知日期", NotFuture = true, Hint = "企业收到书面告知的那一天。填错的，再登记一次。")] DateOnly On) : IRequest;
 
-    public override Task<Refusal?> Execute(CreditRating entity, Request request, Work work)
+    public override Task<Refusal?> Execute(CreditRating entity, Request request, UnitOfWork work)
     {
         if (entity.EarlyOn(request.On) is { } early)
             return Task.FromResult<Refusal?>(early);
         var before = entity.ToldOn is { } was ? $"（原登记为{was:yyyy年M月d日}）" : "";
         entity.CountFrom(request.On);
-        work.Say($"已于{request.On:yyyy年M月d日}书面告知{before}，异议期至{entity.ObjectUntil:yyyy年M月d日}");
+        work.AddHistory($"已于{request.On:yyyy年M月d日}书面告知{before}，异议期至{entity.ObjectUntil:yyyy年M月d日}");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -19,9 +19,9 @@ internal sealed class TellRating : EntityAction<CreditRating, TellRating.Request
 /// <summary>撤回告知登记, where it was entered for the wrong enterprise.</summary>
 internal sealed class UntellRating : EntityAction<CreditRating, ReasonRequest>
 {
-    public override Task<bool> IsOffered(CreditRating entity, Work work) => Task.FromResult(entity.ToldOn is not null);
+    public override Task<bool> IsOffered(CreditRating entity, UnitOfWork work) => Task.FromResult(entity.ToldOn is not null);
 
-    public override Task<Refusal?> Execute(CreditRating entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(CreditRating entity, ReasonRequest request, UnitOfWork work)
     {
         if (entity.ToldOn is null)
             return Task.FromResult<Refusal?>(Refusal.Of("rating-untold", "没有登记过书面告知，不必撤回。"));

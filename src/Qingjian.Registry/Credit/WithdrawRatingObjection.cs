@@ -3,9 +3,9 @@ namespace Qingjian.Registry.Credit;
 /// <summary>撤回异议登记, where a paper was entered for the wrong enterprise. What an enterprise sent itself has to be reviewed.</summary>
 internal sealed class WithdrawRatingObjection(RegistryDb db) : EntityAction<CreditRating, ReasonRequest>
 {
-    public override async Task<bool> IsOffered(CreditRating entity, Work work) => await Guard(entity, work) is null;
+    public override async Task<bool> IsOffered(CreditRating entity, UnitOfWork work) => await Guard(entity, work) is null;
 
-    public override async Task<Refusal?> Guard(CreditRating entity, Work work)
+    public override async Task<Refusal?> Guard(CreditRating entity, UnitOfWork work)
     {
         var own = $"{CreditStateMachine.Table.AuditPrefix}.object";
         return await db.Set<Step>().AnyAsync(step => step.ObjectId == entity.Id && step.Kind == own, work.Cancellation)
@@ -13,7 +13,7 @@ internal sealed class WithdrawRatingObjection(RegistryDb db) : EntityAction<Cred
             : null;
     }
 
-    public override Task<Refusal?> Execute(CreditRating entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(CreditRating entity, ReasonRequest request, UnitOfWork work)
     {
         entity.Objection = "";
         entity.FileIds = [];

@@ -66,11 +66,11 @@ internal sealed class SeedCity(
         // The city is older than the house, so its files can be read as of past days.
         foreach (var row in registry.ChangeTracker.Entries<IKept>())
             row.Entity.Since = BeijingTime.StartOf(Since);
-        await registry.Commit(new Act("demo.seed", "city", city.Division, "建立演示城市的单位、人员和污染源"), ct);
+        await registry.Commit(new AuditRecord("demo.seed", "city", city.Division, "建立演示城市的单位、人员和污染源"), ct);
 
         foreach (var human in city.People.Where(p => p.Account is not null))
             await Account(human, people[human.Key], bodies, firms, city, ct);
-        await signIn.Commit(new Act("demo.accounts", "city", city.Division, "建立演示账号"), ct);
+        await signIn.Commit(new AuditRecord("demo.accounts", "city", city.Division, "建立演示账号"), ct);
         await stations.Reload(ct);
         return city.Division;
     }

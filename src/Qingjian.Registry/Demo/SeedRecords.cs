@@ -34,7 +34,7 @@ internal sealed class SeedRecords(
             Disclose(firm, today.Year - 1, at);
         Label("水泥企业", "错峰生产期间重点关注", new(Industry: "3011"));
         Label("高风险重点单位", "每季度至少检查一次", new(Tag: "重点排污单位", Risk: "high"));
-        await db.Commit(new Act("demo.records", "city", city, "建立演示城市的网格、标签和披露记录"), ct);
+        await db.Commit(new AuditRecord("demo.records", "city", city, "建立演示城市的网格、标签和披露记录"), ct);
     }
 
     private async Task Bodies(CancellationToken ct)
@@ -57,7 +57,7 @@ internal sealed class SeedRecords(
     private async Task Ratings(IEnumerable<Enterprise> firms, int year, CancellationToken ct)
     {
         var (points, level) = credit.On(Rate.LastDay(year)).Score([]);
-        Work? work = null;
+        UnitOfWork? work = null;
         CreditRating? first = null;
         foreach (var firm in firms)
         {
@@ -81,7 +81,7 @@ internal sealed class SeedRecords(
             if (work is null)
                 work = ratings.BeginCreate(first = rating, "publish", title, ct);
             else
-                work.Begins(rating, "publish", title);
+                work.Create(rating, "publish", title);
         }
         if (work is not null)
             await ratings.Commit(first!, work);

@@ -15,9 +15,9 @@ internal sealed class EditDepartment(IUnits units, IDivisions divisions) : Entit
         [FormField("办公电话", MaxLength = 30, Optional = true)] string? Phone = null
     ) : IRequest;
 
-    public override Task<Refusal?> Guard(Department entity, Work work) => Task.FromResult(entity.Foreign(work.Caller));
+    public override Task<Refusal?> Guard(Department entity, UnitOfWork work) => Task.FromResult(entity.Foreign(work.Caller));
 
-    public override async Task<Refusal?> Execute(Department entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Department entity, Request request, UnitOfWork work)
     {
         var (name, was, before) = (UserInput.Line(request.Name), entity.Name, Shown(entity));
         if (entity.OrganisationId is not null && name != was)
@@ -31,7 +31,7 @@ internal sealed class EditDepartment(IUnits units, IDivisions divisions) : Entit
         entity.AreaName = place.Name;
         entity.AlsoCalled([.. Department.Split(request.OtherNames), was]);
         var changes = before.Zip(Shown(entity)).Where(pair => pair.First != pair.Second);
-        work.Because(string.Join("；", changes.Select(pair => $"{pair.First.Label}由“{pair.First.Value}”改为“{pair.Second.Value}”")));
+        work.WithReason(string.Join("；", changes.Select(pair => $"{pair.First.Label}由“{pair.First.Value}”改为“{pair.Second.Value}”")));
         return null;
     }
 
@@ -51,24 +51,24 @@ internal sealed class MergeDepartment(IUnits units, OtherNames others) : EntityA
 {
     internal sealed record Request(long Version, [FormField("合并到", Picker = Picker.Unit, Hint = "以前交给它的事项，此后都算在所选的单位名下")] string Into) : IRequest;
 
-    public override Task<Refusal?> Guard(Department entity, Work work) =>
+    public override Task<Refusal?> Guard(Department entity, UnitOfWork work) =>
         Task.FromResult(entity.Foreign(work.Caller) ?? (entity.OrganisationId is null ? null : Refusal.Of("department-own", "本局的机构不能合并到别的单位。")));
 
-    public override async Task<Refusal?> Execute(Department entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Department entity, Request request, UnitOfWork work)
     {
         if ((await units.Book(work.Cancellation)).Find(request.Into, entity.Area) is not { } into || into.Id == entity.Id)
             return Refusal.OfField("department-into", "into", "请从名录中选择另一个单位。");
         entity.MergedInto = into.Name;
-        return await others.Add(into, [entity.Name, .. Department.Split(entity.OtherNames)], work.Say($"合并到{into.Name}"));
+        return await others.Add(into, [entity.Name, .. Department.Split(entity.OtherNames)], work.AddHistory($"合并到{into.Name}"));
     }
 }
 
 /// <summary>恢复使用, also after a wrong merger: its names are taken from the unit that got them.</summary>
 internal sealed class RestoreDepartment(RegistryDb db, IUnits units) : EntityAction<Department, EmptyRequest>
 {
-    public override Task<Refusal?> Guard(Department entity, Work work) => Task.FromResult(entity.Foreign(work.Caller));
+    public override Task<Refusal?> Guard(Department entity, UnitOfWork work) => Task.FromResult(entity.Foreign(work.Caller));
 
-    public override async Task<Refusal?> Execute(Department entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(Department entity, EmptyRequest request, UnitOfWork work)
     {
         var holder = (await units.Book(work.Cancellation)).Find(entity.Name, entity.Area);
         if (holder is not null && holder.Id != entity.OrganisationId && UserInput.NameKey(holder.Name) == UserInput.NameKey(entity.Name))
@@ -76,7 +76,7 @@ internal sealed class RestoreDepartment(RegistryDb db, IUnits units) : EntityAct
         var merged = entity.MergedInto is not null;
         entity.MergedInto = null;
         return merged && holder is not null && await OtherNames.RowOf(db, holder, work.Cancellation) is { } row
-            ? await work.Along<Department, NameDepartment, NameDepartment.Names>(row, new([], [entity.Name, .. Department.Split(entity.OtherNames)]))
+            ? await work.RunAction<Department, NameDepartment, NameDepartment.Names>(row, new([], [entity.Name, .. Department.Split(entity.OtherNames)]))
             : null;
     }
 }
@@ -86,13 +86,13 @@ internal sealed class NameDepartment : EntityAction<Department, NameDepartment.N
 {
     internal sealed record Names(IReadOnlyList<string> Added, IReadOnlyList<string> Dropped);
 
-    public override Task<Refusal?> Guard(Department entity, Work work) => Task.FromResult(entity.Foreign(work.Caller));
+    public override Task<Refusal?> Guard(Department entity, UnitOfWork work) => Task.FromResult(entity.Foreign(work.Caller));
 
-    public override Task<Refusal?> Execute(Department entity, Names request, Work work)
+    public override Task<Refusal?> Execute(Department entity, Names request, UnitOfWork work)
     {
         entity.OtherNames = string.Join('、', Department.Split(entity.OtherNames).Except(request.Dropped));
         entity.AlsoCalled(request.Added);
-        work.Say(request.Added.Count > 0 ? $"增加别名：{string.Join('、', request.Added)}" : $"去掉别名：{string.Join('、', request.Dropped)}");
+        work.AddHistory(request.Added.Count > 0 ? $"增加别名：{string.Join('、', request.Added)}" : $"去掉别名：{string.Join('、', request.Dropped)}");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -106,14 +106,14 @@ internal sealed class OtherNames(RegistryDb db, IDivisions divisions, Workflow<D
             .FirstOrDefaultAsync(each => each.State == DepartmentState.InUse && (each.Id == unit.Id || each.OrganisationId == unit.Id), ct);
 
     /// <summary>As part of another act.</summary>
-    public async Task<Refusal?> Add(NamedUnit unit, IReadOnlyList<string> names, Work work)
+    public async Task<Refusal?> Add(NamedUnit unit, IReadOnlyList<string> names, UnitOfWork work)
     {
         if (await RowOf(db, unit, work.Cancellation) is { } row)
-            return await work.Along<Department, NameDepartment, NameDepartment.Names>(row, new(names, []));
+            return await work.RunAction<Department, NameDepartment, NameDepartment.Names>(row, new(names, []));
         var first = First(unit, names);
         if (first.Foreign(db.Caller) is { } foreign)
             return foreign;
-        work.Begins(first, "register", $"登记别名：{first.OtherNames}");
+        work.Create(first, "register", $"登记别名：{first.OtherNames}");
         return null;
     }
 

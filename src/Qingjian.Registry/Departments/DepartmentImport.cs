@@ -63,7 +63,7 @@ internal sealed class DepartmentImport(RegistryDb db, IUnits units, IDivisions d
             return ValueTask.FromResult(cells.Close(new Dictionary<string, string>(), () =>
                 {
                     workflow.AddNew(department, "register", "加入部门名录");
-                    return Task.FromResult<Act?>(null);
+                    return Task.FromResult<AuditRecord?>(null);
                 }));
         };
     }

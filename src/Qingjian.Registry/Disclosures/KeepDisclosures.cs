@@ -60,7 +60,7 @@ internal static class KeepDisclosures
             (row.PublishedOn, row.Address, row.By, row.At) = (request.PublishedOn, address.AbsoluteUri, db.Caller.Name, db.Now);
         }
         var names = string.Join('、', known.Where(item => request.Items.Contains(item.Code)).Select(item => item.Name));
-        await db.Commit(new Act("source.disclose", "source", source.Id, $"披露{request.Year}年度环境信息：{names}"), ct);
+        await db.Commit(new AuditRecord("source.disclose", "source", source.Id, $"披露{request.Year}年度环境信息：{names}"), ct);
         live.Raise("disclosures");
         return TypedResults.NoContent();
     }

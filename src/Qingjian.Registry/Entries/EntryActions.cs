@@ -74,7 +74,7 @@ internal static class EntryActions
             return Refusal.Of("entry-of-others", "这一条不是本单位登记的，不能更改；如有不同，请另行登记，两种说法会并列。").ToProblem();
         List<Refusal> faults = [];
         var answers = request.Over(row, kind).Read(kind, faults, await bodies.Now(ct));
-        db.Expect(row, request.Version);
+        db.ExpectVersion(row, request.Version);
         var told = Changed(kind, row, answers, "更改");
         Put(row, kind, request, answers, db.Caller);
         if (
@@ -105,7 +105,7 @@ internal static class EntryActions
             return Problems.NotFound();
         if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
-        db.Expect(row, request.Version);
+        db.ExpectVersion(row, request.Version);
         db.Entries.Remove(row);
         await db.Commit(Told(kind, row, "删除") with { Reason = request.Reason.Trim() }, ct);
         live.Raise("sources");
@@ -138,12 +138,12 @@ internal static class EntryActions
     }
 
     /// <summary>Says what an edit changes; asked before the row takes the new answers.</summary>
-    internal static Act Changed(EntryKind kind, Entry entry, IReadOnlyDictionary<string, string> answers, string verb)
+    internal static AuditRecord Changed(EntryKind kind, Entry entry, IReadOnlyDictionary<string, string> answers, string verb)
     {
         var told = Told(kind, entry, verb);
         return kind.Changes(entry.Answers, answers) is { Length: > 0 } changes ? told with { Title = $"{told.Title}：{changes}" } : told;
     }
 
-    internal static Act Told(EntryKind kind, Entry entry, string verb) =>
+    internal static AuditRecord Told(EntryKind kind, Entry entry, string verb) =>
         new("source.entry", "source", entry.EnterpriseId!, $"{verb}{kind.Name}{(kind.Single ? "" : $"“{entry.Name}”")}");
 }

@@ -91,7 +91,7 @@ internal sealed class EntryImport(string code, int place, RegistryDb db, ISource
                 if (answers.TryGetValue(field.Code, out var answer))
                     cells.Stores(TitleOf(field), answer);
             if (owner is null)
-                return cells.Close(titles, () => Task.FromResult<Act?>(null));
+                return cells.Close(titles, () => Task.FromResult<AuditRecord?>(null));
             if (kinds.TryGetValue(owner.Id, out var source) && law.Now.Unfit(kind, source) is { } unfit)
                 cells.Fault(Owners.EnterpriseTitle, unfit);
             var made = EntryActions.Make(owner.Id, owner.Division, kind, form, answers, db.Caller);
@@ -112,14 +112,14 @@ internal sealed class EntryImport(string code, int place, RegistryDb db, ISource
     private static Dictionary<string, string> Filled(EntryForm form) =>
         form.Answers.Where(answer => answer.Value is not null).ToDictionary(answer => answer.Key, answer => answer.Value!);
 
-    private Task<Act?> Take(Entry made, EntryKind kind)
+    private Task<AuditRecord?> Take(Entry made, EntryKind kind)
     {
         db.Entries.Add(made);
-        return Task.FromResult<Act?>(EntryActions.Told(kind, made, "导入"));
+        return Task.FromResult<AuditRecord?>(EntryActions.Told(kind, made, "导入"));
     }
 
     // A blank cell takes nothing away.
-    private async Task<Act?> Change(string id, EntryKind kind, EntryForm form, IReadOnlyDictionary<string, string> answers, CancellationToken ct)
+    private async Task<AuditRecord?> Change(string id, EntryKind kind, EntryForm form, IReadOnlyDictionary<string, string> answers, CancellationToken ct)
     {
         var row = await db.Entries.SingleAsync(e => e.Id == id, ct);
         var whole = row.Answers.Concat(answers).GroupBy(answer => answer.Key).ToDictionary(same => same.Key, same => same.Last().Value);

@@ -101,7 +101,7 @@ internal static class ListEntries
                 columns[key] = Columns[key];
         }
         var title = kind?.Name ?? "档案条目";
-        return await sheet.Answer(title, query, columns, rows, new Act("entry.export", "list", "entries", $"导出{title}{rows.Count}条"), ct);
+        return await sheet.Answer(title, query, columns, rows, new AuditRecord("entry.export", "list", "entries", $"导出{title}{rows.Count}条"), ct);
     }
 
     // What must be renewed soon stands under a tab of its own; what is too late, under another.

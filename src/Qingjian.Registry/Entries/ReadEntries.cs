@@ -118,7 +118,7 @@ internal static class ReadEntries
         if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         await db.Commit(
-            new Act("source.contact", "source", row.EnterpriseId!, $"查看{kind.Name}“{row.Name}”的联系方式") { Reason = request.Reason.Trim() },
+            new AuditRecord("source.contact", "source", row.EnterpriseId!, $"查看{kind.Name}“{row.Name}”的联系方式") { Reason = request.Reason.Trim() },
             ct
         );
         var phones = kind.Fields.Where(field => field.Type == EntryFieldType.Phone).Select(field => field.Code).ToHashSet();

@@ -160,7 +160,7 @@ internal static class GridActions
         };
         Put(form, grid);
         db.Add(grid);
-        await db.Commit(new Act("grid.make", "grid", grid.Id, $"划定网格{grid.Name}"), ct);
+        await db.Commit(new AuditRecord("grid.make", "grid", grid.Id, $"划定网格{grid.Name}"), ct);
         live.Raise("grids");
         return TypedResults.Ok(new Saved(grid.Id, grid.Version, []));
     }
@@ -178,9 +178,9 @@ internal static class GridActions
             return Problems.NotFound();
         if (await Fault(form, id, db, divisions, ct) is { } fault)
             return fault.ToProblem();
-        db.Expect(grid, form.Version);
+        db.ExpectVersion(grid, form.Version);
         Put(form, grid);
-        await db.Commit(new Act("grid.change", "grid", id, $"修改网格{grid.Name}"), ct);
+        await db.Commit(new AuditRecord("grid.change", "grid", id, $"修改网格{grid.Name}"), ct);
         live.Raise("grids");
         return TypedResults.Ok(new Saved(id, grid.Version, []));
     }
@@ -192,7 +192,7 @@ internal static class GridActions
             return Problems.NotFound();
         if (FormFields.Validate(asked) is { } fault)
             return fault.ToProblem();
-        await db.Commit(new Act("grid.contact", "grid", id, $"查看{grid.Name}网格长的联系方式") { Reason = asked.Reason.Trim() }, ct);
+        await db.Commit(new AuditRecord("grid.contact", "grid", id, $"查看{grid.Name}网格长的联系方式") { Reason = asked.Reason.Trim() }, ct);
         return TypedResults.Ok(new Contact(grid.Keeper, grid.Phone));
     }
 

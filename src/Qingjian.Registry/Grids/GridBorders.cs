@@ -87,9 +87,9 @@ internal static class GridBorders
         if (border is null)
             db.Add(border = new GridBorder { Id = id });
         else
-            db.Expect(border, form.Version);
+            db.ExpectVersion(border, form.Version);
         (border.Rings, border.Datum) = (rings, form.Datum);
-        await db.Commit(new Act("grid.border", "grid", id, $"划定{grid.Name}的边界"), ct);
+        await db.Commit(new AuditRecord("grid.border", "grid", id, $"划定{grid.Name}的边界"), ct);
         live.Raise("grids");
         return TypedResults.Ok(new Saved(id, border.Version, []));
     }

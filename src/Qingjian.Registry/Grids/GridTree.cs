@@ -75,10 +75,10 @@ internal static class GridTree
             return Refusal.Of("grid-parts", "这个网格还有下级网格，请先修改它们的上级网格。").ToProblem();
         if (await db.Patrols.AnyAsync(p => p.GridId == id, ct))
             return Refusal.Of("grid-walked", "这个网格已有巡查记录，不能删除；名称、人员和边界可以修改。").ToProblem();
-        db.Expect(grid, request.Version);
+        db.ExpectVersion(grid, request.Version);
         db.RemoveRange(await db.GridBorders.Where(b => b.Id == id).ToListAsync(ct));
         db.Remove(grid);
-        await db.Commit(new Act("grid.remove", "grid", id, $"删除网格{grid.Name}") { Reason = request.Reason.Trim() }, ct);
+        await db.Commit(new AuditRecord("grid.remove", "grid", id, $"删除网格{grid.Name}") { Reason = request.Reason.Trim() }, ct);
         live.Raise("grids");
         return TypedResults.NoContent();
     }

@@ -80,7 +80,7 @@ internal static class PatrolActions
             Files = walk.FileIds ?? [],
         };
         db.Add(patrol);
-        await db.Commit(new Act("grid.patrol", "grid", id, $"巡查{grid.Name}"), ct);
+        await db.Commit(new AuditRecord("grid.patrol", "grid", id, $"巡查{grid.Name}"), ct);
         live.Raise("grids");
         return TypedResults.Ok(new Saved(patrol.Id, 1, []));
     }
@@ -102,7 +102,7 @@ internal static class PatrolActions
             Seen = "",
         };
         db.Add(patrol);
-        await db.Commit(new Act("grid.patrol-start", "grid", id, $"开始巡查{grid.Name}"), ct);
+        await db.Commit(new AuditRecord("grid.patrol-start", "grid", id, $"开始巡查{grid.Name}"), ct);
         live.Raise("grids");
         return TypedResults.Ok(new Saved(patrol.Id, 1, []));
     }
@@ -138,7 +138,7 @@ internal static class PatrolActions
         patrol.Minutes = Math.Clamp((int)Math.Round((db.Now - patrol.At).TotalMinutes), 1, Patrol.Longest);
         (patrol.Seen, patrol.Files) = (ending.Seen.Trim(), ending.FileIds ?? []);
         var grid = await db.Grids.Where(g => g.Id == patrol.GridId).Select(g => g.Name).SingleAsync(ct);
-        await db.Commit(new Act("grid.patrol", "grid", patrol.GridId, $"巡查{grid}，用时{patrol.Minutes}分钟"), ct);
+        await db.Commit(new AuditRecord("grid.patrol", "grid", patrol.GridId, $"巡查{grid}，用时{patrol.Minutes}分钟"), ct);
         live.Raise("grids");
         return TypedResults.Ok(new Saved(id, 1, []));
     }

@@ -64,9 +64,9 @@ internal static class ChooseHome
         if (choice is null)
             db.Add(choice = new HomeChoice { Code = division.Code });
         else
-            db.Expect(choice, request.Version);
+            db.ExpectVersion(choice, request.Version);
         choice.Code = division.Code;
-        await db.Commit(new Act("home.choose", "division", HomeChoice.OnlyId, $"把本系统的行政区划定为{WholeName(divisions, division.Code)}"), ct);
+        await db.Commit(new AuditRecord("home.choose", "division", HomeChoice.OnlyId, $"把本系统的行政区划定为{WholeName(divisions, division.Code)}"), ct);
         live.Raise(HomeModule.Topic);
         return TypedResults.NoContent();
     }

@@ -62,7 +62,7 @@ internal static class KeepBorders
         var codes = made.ConvertAll(border => border.Code);
         db.RemoveRange(await db.Set<DivisionBorder>().Where(border => codes.Contains(border.Code)).ToListAsync(ct));
         db.AddRange(made);
-        await db.Commit(new Act("border.load", "division", seat, $"载入{Named(codes, divisions)}的边界"), ct);
+        await db.Commit(new AuditRecord("border.load", "division", seat, $"载入{Named(codes, divisions)}的边界"), ct);
         await own.Changed();
         return TypedResults.NoContent();
     }
@@ -81,7 +81,7 @@ internal static class KeepBorders
         if (found.Count == 0)
             return Problems.NotFound();
         db.RemoveRange(found);
-        await db.Commit(new Act("border.remove", "division", found[0].Code, $"删除{Named(found.ConvertAll(border => border.Code), divisions)}的边界"), ct);
+        await db.Commit(new AuditRecord("border.remove", "division", found[0].Code, $"删除{Named(found.ConvertAll(border => border.Code), divisions)}的边界"), ct);
         await own.Changed();
         return TypedResults.NoContent();
     }

@@ -57,7 +57,7 @@ internal static class KeepZones
             );
         }
         (zone.Name, zone.RemovedAt) = (name, null);
-        await db.Commit(new Act("development-zone.add", "division", zone.Id, $"添加开发区{name}"), ct);
+        await db.Commit(new AuditRecord("development-zone.add", "division", zone.Id, $"添加开发区{name}"), ct);
         await own.Changed();
         return TypedResults.Ok(new Added(zone.Id));
     }
@@ -76,9 +76,9 @@ internal static class KeepZones
         var (before, name) = (zone.Name, UserInput.Line(request.Name));
         if ((FormFields.Validate(request) ?? Taken(name, zone.Parent, code, divisions)) is { } fault)
             return fault.ToProblem();
-        db.Expect(zone, request.Version);
+        db.ExpectVersion(zone, request.Version);
         zone.Name = name;
-        await db.Commit(new Act("development-zone.rename", "division", code, $"开发区{before}改名为{name}"), ct);
+        await db.Commit(new AuditRecord("development-zone.rename", "division", code, $"开发区{before}改名为{name}"), ct);
         await own.Changed();
         return TypedResults.NoContent();
     }
@@ -98,7 +98,7 @@ internal static class KeepZones
             return Refusal.Of("zone-in-use", $"{zone.Name}还有{still}。请先把它们改到别的区划，再删除。").ToProblem();
         zone.RemovedAt = db.Now;
         db.RemoveRange(await db.Set<DivisionBorder>().Where(border => border.Code == code).ToListAsync(ct));
-        await db.Commit(new Act("development-zone.remove", "division", code, $"删除开发区{zone.Name}"), ct);
+        await db.Commit(new AuditRecord("development-zone.remove", "division", code, $"删除开发区{zone.Name}"), ct);
         await own.Changed();
         return TypedResults.NoContent();
     }

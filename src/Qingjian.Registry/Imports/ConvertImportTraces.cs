@@ -39,8 +39,8 @@ internal sealed class ConvertImportTraces(RegistryDb db, ImportKinds kinds) : ID
                 }
             );
         db.Remove(old);
-        await db.Commit(new Act("import.convert", "import", old.ImportId, "整理此前导入时留下的撤销记录"), ct);
-        await db.Forget();
+        await db.Commit(new AuditRecord("import.convert", "import", old.ImportId, "整理此前导入时留下的撤销记录"), ct);
+        await db.DiscardChanges();
     }
 
     private async Task<TracedChange?> FindChange(IKept row, bool made, DateTimeOffset imported, CancellationToken ct)

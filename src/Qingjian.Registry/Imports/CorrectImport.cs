@@ -48,7 +48,7 @@ internal static class CorrectImport
             if (await Replace(batch, rows, db, ct) is { } refused)
                 return refused.ToProblem();
         }
-        await db.Commit(new Act("import.correct", "import", batch.Id, rows.Count == 0 ? $"放弃{found.Name}" : $"修改{found.Name}，{rows.Count}行"), ct);
+        await db.Commit(new AuditRecord("import.correct", "import", batch.Id, rows.Count == 0 ? $"放弃{found.Name}" : $"修改{found.Name}，{rows.Count}行"), ct);
         return TypedResults.Ok(ImportEndpoints.View.Of(batch, found, await check.Run(batch, found, ct), [], []));
     }
 

@@ -304,18 +304,18 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
     // Stations bear the name and the area of their source.
     public Task Taken(CancellationToken ct) => stations.Refresh(ct);
 
-    private Task<Act?> Register(EnterpriseForm form)
+    private Task<AuditRecord?> Register(EnterpriseForm form)
     {
         var made = EnterpriseActions.Make(form, db.Now);
         db.Enterprises.Add(made);
-        return Task.FromResult<Act?>(new Act("source.import", "source", made.Id, $"导入登记企业{made.Name}").Tell(new SourceChanged(made.Id, null, null)));
+        return Task.FromResult<AuditRecord?>(new AuditRecord("source.import", "source", made.Id, $"导入登记企业{made.Name}").Tell(new SourceChanged(made.Id, null, null)));
     }
 
-    private async Task<Act?> Change(string id, EnterpriseForm form, CancellationToken ct)
+    private async Task<AuditRecord?> Change(string id, EnterpriseForm form, CancellationToken ct)
     {
         var row = await db.Enterprises.SingleAsync(e => e.Id == id, ct);
         await EnterpriseActions.Change(row, form, db, move, ct);
-        return new Act("source.edit", "source", id, $"按导入的清单更改企业{row.Name}").Tell(new SourceChanged(id, null, null));
+        return new AuditRecord("source.edit", "source", id, $"按导入的清单更改企业{row.Name}").Tell(new SourceChanged(id, null, null));
     }
 
     // What the list leaves empty stays as it is registered: a blank cell takes nothing away.

@@ -141,7 +141,7 @@ internal sealed class LimitImport(RegistryDb db, ISources sources, IStations sta
         return (lower ?? upper?.Lower, upper?.Upper, unit.Length > 0 ? unit : upper?.Unit ?? "");
     }
 
-    private async Task<Act?> Take(SourceOutlet outlet, OwnLimit limit, CancellationToken ct)
+    private async Task<AuditRecord?> Take(SourceOutlet outlet, OwnLimit limit, CancellationToken ct)
     {
         db.Limits.Add(OutletActions.Make(limit, outlet.Id));
         // Rows taken together see each other's factors only here.
@@ -153,8 +153,8 @@ internal sealed class LimitImport(RegistryDb db, ISources sources, IStations sta
             made.Automatic = true;
             db.Factors.Add(made);
         }
-        return new Act("outlet.limit-import", "outlet", outlet.Id, $"导入{outlet.Code}的限值：{rules.Factor(limit.Code)?.Name ?? limit.Code}")
-            .Enter("config", limit)
+        return new AuditRecord("outlet.limit-import", "outlet", outlet.Id, $"导入{outlet.Code}的限值：{rules.Factor(limit.Code)?.Name ?? limit.Code}")
+            .AddEvidence("config", limit)
             .Tell(new SourceChanged(outlet.EnterpriseId, outlet.Id, null));
     }
 

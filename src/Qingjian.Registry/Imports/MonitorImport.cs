@@ -131,8 +131,8 @@ internal sealed class MonitorImport(RegistryDb db, ISources sources, IStations s
                 db.Monitors.Add(made!);
                 if (binding is not null)
                     db.Bindings.Add(binding);
-                return Task.FromResult<Act?>(
-                    new Act("monitor.import", "monitor", made!.Id, $"导入登记数采仪{made.Mn}")
+                return Task.FromResult<AuditRecord?>(
+                    new AuditRecord("monitor.import", "monitor", made!.Id, $"导入登记数采仪{made.Mn}")
                         .Tell(new MonitorRegistered(made.Id, made.Mn))
                         .Tell(new SourceChanged(made.EnterpriseId!, binding?.OutletId, made.Id))
                 );

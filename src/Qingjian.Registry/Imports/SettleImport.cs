@@ -114,7 +114,7 @@ internal static class SettleImport
         }
         var kept = await db.Imports.SingleAsync(b => b.Id == batch.Id, ct);
         db.Entry(kept).Property(b => b.Version).IsModified = true;
-        await db.Commit(new Act("import.settle", "import", batch.Id, $"导入{kind.Name}：{verb}{byWord.Count}种写法，涉及{changed.Count}行"), ct);
+        await db.Commit(new AuditRecord("import.settle", "import", batch.Id, $"导入{kind.Name}：{verb}{byWord.Count}种写法，涉及{changed.Count}行"), ct);
         db.ChangeTracker.Clear();
         return kept.Version;
     }
@@ -147,7 +147,7 @@ internal static class SettleImport
         foreach (var doubt in found.Doubts.Where(doubt => remember is not null || doubt.Column < 0))
             memory.Keep(doubt, Keeps(doubt) ? doubt.Chosen : null);
         if (db.ChangeTracker.HasChanges())
-            await db.Commit(new Act("import.remember", "import", batch.Id, $"{(remember != false ? "记住" : "不再记住")}导入{kind.Name}时选定的写法"), ct);
+            await db.Commit(new AuditRecord("import.remember", "import", batch.Id, $"{(remember != false ? "记住" : "不再记住")}导入{kind.Name}时选定的写法"), ct);
         return found with { Doubts = [.. found.Doubts.Select(doubt => doubt with { Remembered = Keeps(doubt) && doubt.Chosen is not null })] };
 
         bool Keeps(ImportDoubt doubt) => doubt.Column < 0 || (remember ?? doubt.Remembered);

@@ -88,7 +88,7 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
         db.ChangeTracker.Clear();
         var kept = await db.Imports.SingleAsync(b => b.Id == id, ct);
         (kept.TakenAt, kept.WorkingUntil) = (db.Now, null);
-        await db.Commit(new Act("import.take", "import", id, $"导入{kind.Name}：{result}"), ct);
+        await db.Commit(new AuditRecord("import.take", "import", id, $"导入{kind.Name}：{result}"), ct);
         live.Raise("sources");
         live.Raise("imports");
     }
@@ -117,7 +117,7 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
             if (!made.Try(out var path, out var why))
                 return why;
             (batch.Taken, batch.TakenAt) = (rows, db.Now);
-            await db.Commit(new Act("import.take", "import", id, $"导入{kind.Name}：收下{rows}行"), ct);
+            await db.Commit(new AuditRecord("import.take", "import", id, $"导入{kind.Name}：收下{rows}行"), ct);
             await db.ImportParts.Where(part => part.ImportId == id).ExecuteDeleteAsync(ct);
             return path;
         }
@@ -144,7 +144,7 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
             var (batch, taken) = (await db.Imports.SingleAsync(b => b.Id == id, CancellationToken.None), part.Count - done.Left.Count);
             (batch.Taken, batch.TakenAt) = (batch.Taken + taken, db.Now);
             var title = $"导入{kind.Name}：收下{taken}行，退回{done.Left.Count}行，开通账号{done.Slips.Count}个";
-            await db.Commit(new Act("import.take", "import", id, title), CancellationToken.None);
+            await db.Commit(new AuditRecord("import.take", "import", id, title), CancellationToken.None);
             await kind.Taken(CancellationToken.None);
             return done.Slips;
         }
@@ -178,24 +178,24 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
         using var tracing = kind is IUndoingKind ? null : new ImportTracing(db, id);
         try
         {
-            var (acts, together) = (new List<Act>(), 0);
+            var (audits, together) = (new List<AuditRecord>(), 0);
             // What the file says as it is stored already writes nothing.
             foreach (var row in rows.Where(row => row.Changes is not { Count: 0 }))
             {
                 tracing?.NextRow(row.Row.Place(), LabelOf(row.Row, columns));
-                if (await row.Take!() is { } act)
-                    acts.Add(act);
+                if (await row.Take!() is { } audit)
+                    audits.Add(audit);
                 else
                     together++;
             }
             if (together > 0)
-                acts.Add(new Act("import.rows", "import", id, $"导入{kind.Name}：自{rows[0].Row.Place()}起{together}行"));
+                audits.Add(new AuditRecord("import.rows", "import", id, $"导入{kind.Name}：自{rows[0].Row.Place()}起{together}行"));
             // The rows are counted in the transaction that stores them, so the count is true after a kill.
-            if (acts.Count > 0)
-                await db.BeginAct(ct);
+            if (audits.Count > 0)
+                await db.BeginTransaction(ct);
             await db.Database.ExecuteSqlAsync($"UPDATE registry_import SET taken = taken + {rows.Count} WHERE id = {id}", ct);
-            if (acts.Count > 0)
-                await db.CommitAll(acts, ct);
+            if (audits.Count > 0)
+                await db.CommitAll(audits, ct);
             return true;
         }
         catch (DbUpdateException)

@@ -50,7 +50,7 @@ internal sealed class TakeImports(IServiceScopeFactory scopes, MainDatabase data
     {
         try
         {
-            await db.Forget();
+            await db.DiscardChanges();
             await ImportBatch.Release(id, db);
         }
         catch (Exception fault) when (fault is not OperationCanceledException)

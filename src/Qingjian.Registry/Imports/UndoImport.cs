@@ -50,7 +50,7 @@ internal static class UndoImport
             await own.Undo(id, null, report, ct);
         else
             await new UndoTraces(kind.Db, rules).Run(id, null, CheckImport.MostShown, null, report, ct);
-        await kind.Db.Forget();
+        await kind.Db.DiscardChanges();
         return TypedResults.Ok(Undone.Of(report));
     }
 
@@ -106,7 +106,7 @@ internal static class UndoImport
         finally
         {
             // Also where it broke off: the parts before are gone.
-            await kind.Db.Forget();
+            await kind.Db.DiscardChanges();
             await ImportBatch.Release(id, db);
             if (undo.Wrote)
             {
@@ -121,7 +121,7 @@ internal static class UndoImport
 
         Task MarkUndoing(bool undoing) => db.Imports.Where(b => b.Id == id).ExecuteUpdateAsync(set => set.SetProperty(b => b.Undoing, undoing), ct);
 
-        Act Record() => new(UndoTraces.ActKind, "import", id, $"撤销导入“{batch.FileName}”") { Reason = request.Reason.Trim() };
+        AuditRecord Record() => new(UndoTraces.ActKind, "import", id, $"撤销导入“{batch.FileName}”") { Reason = request.Reason.Trim() };
     }
 
     // Earlier versions traced the imports of measurements.

@@ -68,7 +68,7 @@ internal static class UploadImport
         var batch = await Begin(found, SentName.Kept(file.FileName) + (sent.Count > 1 ? $"等{sent.Count}个文件" : ""), changes ?? false, table.Rows, db, ct);
         if (kept is not null)
             db.Add(ImportFile.Only(batch, kept.Id, columns));
-        await db.Commit(new Act("import.upload", "import", batch.Id, $"上传{found.Name}导入表，{table.Rows.Count}行"), ct);
+        await db.Commit(new AuditRecord("import.upload", "import", batch.Id, $"上传{found.Name}导入表，{table.Rows.Count}行"), ct);
         db.ChangeTracker.Clear();
         var checks = await SettleImport.AsRemembered(batch, found, db, check, ct);
         List<string> strange = [.. sheets.Read.SelectMany(each => each.Headings).Where(h => h.Column is null).Select(h => h.Place).Distinct()];

@@ -65,7 +65,7 @@ internal static class LabelActions
             MadeAt = db.Now,
         };
         db.Add(label);
-        await put.Put(label, new Act("label.make", "label", label.Id, $"新建标签“{label.Name}”"), ct);
+        await put.Put(label, new AuditRecord("label.make", "label", label.Id, $"新建标签“{label.Name}”"), ct);
         live.Raise("labels");
         return TypedResults.Ok(new Saved(label.Id, label.Version, []));
     }
@@ -83,19 +83,19 @@ internal static class LabelActions
             return Problems.NotFound();
         if (await Fault(form, id, db, ct) is { } fault)
             return fault.ToProblem();
-        db.Expect(label, form.Version);
+        db.ExpectVersion(label, form.Version);
         var before = label.Name;
         (label.Name, label.Note, label.Rule) = (form.Name.Trim(), form.Note?.Trim() ?? "", form.Rule);
-        var act = new Act("label.change", "label", id, $"修改标签“{label.Name}”");
+        var audit = new AuditRecord("label.change", "label", id, $"修改标签“{label.Name}”");
         if (before != label.Name)
         {
             // Conditions ask for a label by its name.
             foreach (var other in await db.Labels.Where(l => l.Id != id).ToListAsync(ct))
                 if (other.Rule.Tag?.Split(',', StringSplitOptions.TrimEntries) is { } tags && tags.Contains(before))
                     other.Rule = other.Rule with { Tag = string.Join(',', tags.Select(tag => tag == before ? label.Name : tag)) };
-            act = act.Tell(new LabelRenamed(before, label.Name));
+            audit = audit.Tell(new LabelRenamed(before, label.Name));
         }
-        await put.Put(label, act, ct);
+        await put.Put(label, audit, ct);
         live.Raise("labels");
         return TypedResults.Ok(new Saved(id, label.Version, []));
     }
@@ -106,7 +106,7 @@ internal static class LabelActions
             return Problems.NotFound();
         db.RemoveRange(await db.Labelled.Where(l => l.LabelId == id).ToListAsync(ct));
         db.Remove(label);
-        await db.Commit(new Act("label.remove", "label", id, $"删除标签“{label.Name}”"), ct);
+        await db.Commit(new AuditRecord("label.remove", "label", id, $"删除标签“{label.Name}”"), ct);
         live.Raise("labels");
         live.Raise("sources");
         return TypedResults.NoContent();

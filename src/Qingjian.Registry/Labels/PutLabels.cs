@@ -14,9 +14,9 @@ internal sealed class PutLabels(RegistryDb db, Divisions divisions, LiveSignals 
     }
 
     /// <param name="label">The label.</param>
-    /// <param name="act">What somebody did to it, committed with what follows; null commits only when a source gained or lost it.</param>
+    /// <param name="audit">What somebody did to it, committed with what follows; null commits only when a source gained or lost it.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task Put(Label label, Act? act, CancellationToken ct)
+    public async Task Put(Label label, AuditRecord? audit, CancellationToken ct)
     {
         // A label is the house's: whose post makes it, and how far that reaches, does not matter.
         var meeting = await SourceFilter.Meeting(label.Rule, db, divisions).IgnoreQueryFilters().Select(e => e.Id).ToHashSetAsync(ct);
@@ -36,9 +36,9 @@ internal sealed class PutLabels(RegistryDb db, Divisions divisions, LiveSignals 
                     From = today,
                 }
             );
-        if (act is null && !db.ChangeTracker.HasChanges())
+        if (audit is null && !db.ChangeTracker.HasChanges())
             return;
-        await db.Commit(act ?? new Act("label.put", "label", label.Id, $"标签“{label.Name}”：新增{meeting.Count}家，移除{off.Count}家"), ct);
+        await db.Commit(audit ?? new AuditRecord("label.put", "label", label.Id, $"标签“{label.Name}”：新增{meeting.Count}家，移除{off.Count}家"), ct);
         live.Raise("sources");
     }
 }

@@ -9,7 +9,7 @@ internal sealed class AdmitListing(ListLaw law, Grounds grounds) : EntityAction<
         : IRequest,
             IHasReason;
 
-    public override async Task<Refusal?> Guard(Listing entity, Work work)
+    public override async Task<Refusal?> Guard(Listing entity, UnitOfWork work)
     {
         if (OwnProposal(entity, work.Caller) is { } own)
             return own;
@@ -20,12 +20,12 @@ internal sealed class AdmitListing(ListLaw law, Grounds grounds) : EntityAction<
             : null;
     }
 
-    public override Task<Refusal?> Execute(Listing entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Listing entity, Request request, UnitOfWork work)
     {
         var list = law.Find(entity.List)!;
         entity.Year = list.Yearly ? work.Today.Year : null;
         (entity.From, entity.Until) = (work.Today, list.LastDayFrom(list.Yearly ? new(work.Today.Year, 1, 1) : work.Today));
-        work.Say($"列入{entity.ListName}，至{entity.Until:yyyy年M月d日}");
+        work.AddHistory($"列入{entity.ListName}，至{entity.Until:yyyy年M月d日}");
         return Task.FromResult<Refusal?>(null);
     }
 

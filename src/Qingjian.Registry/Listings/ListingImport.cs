@@ -160,7 +160,7 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
         && !lists.SelectMany(list => list.CategoryWords()).Any(each => cells.Text(Category).Contains(each.Word, StringComparison.Ordinal));
 
     private static CheckedRow Skipped(Cells cells) =>
-        cells.Close(Same, () => Task.FromResult<Act?>(null)) is var row && row.IsGood ? row with { Changes = [] } : row;
+        cells.Close(Same, () => Task.FromResult<AuditRecord?>(null)) is var row && row.IsGood ? row with { Changes = [] } : row;
 
     // Whoever was removed before his term was over is not listed again by the same document.
     private static bool Holds(Listing stored, SourceList list, string category, Term term) =>
@@ -210,7 +210,7 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
     }
 
     // Without a term they are proposals.
-    private Task<Act?> Take(SourceEnterprise owner, SourceList list, List<string> categories, Term? term, string document)
+    private Task<AuditRecord?> Take(SourceEnterprise owner, SourceList list, List<string> categories, Term? term, string document)
     {
         var over = term?.Until < db.Today;
         foreach (var category in categories)
@@ -240,6 +240,6 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
                 $"{(term is null ? "提出" : term.Year is { } year ? $"按{year}年名录" : "按文件")}列入{list.NameWith(category)}",
                 reason: document
             );
-        return Task.FromResult<Act?>(null);
+        return Task.FromResult<AuditRecord?>(null);
     }
 }

@@ -3,10 +3,10 @@ namespace Qingjian.Registry.Listings;
 /// <summary>移出 by a person, with the reason.</summary>
 internal sealed class RemoveListing : EntityAction<Listing, ReasonRequest>
 {
-    public override Task<Refusal?> Execute(Listing entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(Listing entity, ReasonRequest request, UnitOfWork work)
     {
         (entity.Until, entity.RemovedFor) = (work.Today, request.Reason.Trim());
-        work.Say($"移出{entity.ListName}");
+        work.AddHistory($"移出{entity.ListName}");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -17,10 +17,10 @@ internal sealed class ExpelListing : EntityAction<Listing, ExpelListing.Why>
     /// <param name="Reason">In words.</param>
     internal sealed record Why(string Reason);
 
-    public override Task<Refusal?> Execute(Listing entity, Why request, Work work)
+    public override Task<Refusal?> Execute(Listing entity, Why request, UnitOfWork work)
     {
         (entity.Until, entity.RemovedFor) = (entity.Until < work.Today ? entity.Until : work.Today, request.Reason);
-        work.Because(request.Reason).Say($"自动移出{entity.ListName}");
+        work.WithReason(request.Reason).AddHistory($"自动移出{entity.ListName}");
         return Task.FromResult<Refusal?>(null);
     }
 }

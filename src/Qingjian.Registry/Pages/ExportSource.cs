@@ -23,7 +23,7 @@ internal static class ExportSource
         string id,
         DateOnly? on,
         SourceDossier dossier,
-        AuditTrail trail,
+        AuditTrail auditTrail,
         TimeProvider clock,
         CancellationToken ct
     )
@@ -31,7 +31,7 @@ internal static class ExportSource
         var (paper, problem) = await dossier.Of(id, on, ct);
         if (paper is null)
             return problem!;
-        await trail.Note(Exported(id, paper), ct);
+        await auditTrail.Record(Exported(id, paper), ct);
         return TypedResults.File(PaperWriter.Write(paper, PaperLook.Report, clock.GetUtcNow()), Word, $"{paper.Title}.docx");
     }
 
@@ -42,7 +42,7 @@ internal static class ExportSource
         DateOnly? on,
         SourceDossier dossier,
         PdfConverter converter,
-        AuditTrail trail,
+        AuditTrail auditTrail,
         TimeProvider clock,
         CancellationToken ct
     )
@@ -53,9 +53,9 @@ internal static class ExportSource
         var docx = PaperWriter.Write(paper, PaperLook.Report, clock.GetUtcNow());
         if (!(await converter.Convert(docx, Convert.ToHexStringLower(SHA256.HashData(docx)), ct)).Try(out var pdf, out var why))
             return why.ToProblem(StatusCodes.Status503ServiceUnavailable);
-        await trail.Note(Exported(id, paper), ct);
+        await auditTrail.Record(Exported(id, paper), ct);
         return TypedResults.File(pdf, "application/pdf", $"{paper.Title}.pdf");
     }
 
-    private static Act Exported(string id, PaperContent paper) => new("source.dossier", "source", id, $"导出{paper.Title}");
+    private static AuditRecord Exported(string id, PaperContent paper) => new("source.dossier", "source", id, $"导出{paper.Title}");
 }

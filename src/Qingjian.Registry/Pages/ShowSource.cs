@@ -302,7 +302,7 @@ internal static class ShowSource
             return Problems.NotFound();
         if (string.IsNullOrWhiteSpace(request.Reason))
             return Refusal.OfField("reason-missing", "reason", "请填写查看联系方式的事由。").ToProblem();
-        await db.Commit(new Act("source.contact", "source", id, "查看联系方式") { Reason = request.Reason.Trim() }, ct);
+        await db.Commit(new AuditRecord("source.contact", "source", id, "查看联系方式") { Reason = request.Reason.Trim() }, ct);
         return TypedResults.Ok(new Contact(e.ContactName, e.ContactPhone));
     }
 }

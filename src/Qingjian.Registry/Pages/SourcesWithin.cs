@@ -111,7 +111,7 @@ internal static class SourcesWithin
             scope,
             Columns,
             rows,
-            new Act("source.export", "list", "sources", $"导出{reach.Words}的污染源{rows.Count}条"),
+            new AuditRecord("source.export", "list", "sources", $"导出{reach.Words}的污染源{rows.Count}条"),
             ct
         );
     }

@@ -51,7 +51,7 @@ internal static class CertificateActions
             return refusal.ToProblem();
         db.Certificates.Add(certificate);
         await db.Commit(
-            new Act("certificate.register", "person", id, $"登记{person.Name}的执法证{certificate.Number}").Enter(
+            new AuditRecord("certificate.register", "person", id, $"登记{person.Name}的执法证{certificate.Number}").AddEvidence(
                 "config",
                 new
                 {
@@ -92,7 +92,7 @@ internal static class CertificateActions
             form.RevokedOn is not null && stopped ? "吊销"
             : form.SuspendedFrom is not null && stopped ? "暂扣"
             : "修改";
-        await db.Commit(new Act("certificate.edit", "person", id, $"{what}执法证{certificate.Number}") { Reason = form.Reason?.Trim() }, ct);
+        await db.Commit(new AuditRecord("certificate.edit", "person", id, $"{what}执法证{certificate.Number}") { Reason = form.Reason?.Trim() }, ct);
         live.Raise("people");
         return TypedResults.Ok(new Saved(certificateId, certificate.Version, []));
     }

@@ -13,17 +13,17 @@ internal static class LastDay
     /// <summary>Before a last day that has passed is changed: the posts come back, but not the sessions and tokens that had ended with them.</summary>
     public static async Task ForgetSessions(string personId, SignInDb db, CancellationToken ct)
     {
-        if (await RemoveSessions(personId, db, ct) is { } act)
-            await db.Commit(act, ct);
+        if (await RemoveSessions(personId, db, ct) is { } audit)
+            await db.Commit(audit, ct);
     }
 
     /// <summary>The same for a caller who commits; null when there are none.</summary>
-    public static async Task<Act?> RemoveSessions(string personId, SignInDb db, CancellationToken ct)
+    public static async Task<AuditRecord?> RemoveSessions(string personId, SignInDb db, CancellationToken ct)
     {
         var ended = await db.Sessions.Where(session => db.Accounts.Any(a => a.Id == session.AccountId && a.PersonId == personId)).ToListAsync(ct);
         if (ended.Count == 0)
             return null;
         db.Sessions.RemoveRange(ended);
-        return new Act("session.end", "account", ended[0].AccountId, "清除离岗前的会话和令牌");
+        return new AuditRecord("session.end", "account", ended[0].AccountId, "清除离岗前的会话和令牌");
     }
 }

@@ -162,7 +162,7 @@ internal static class OrganisationActions
         if (faults.Join() is { } refusal)
             return refusal.ToProblem();
         db.Organisations.Add(row);
-        await db.Commit(new Act("organisation.register", "organisation", row.Id, $"登记机构{row.Name}"), ct);
+        await db.Commit(new AuditRecord("organisation.register", "organisation", row.Id, $"登记机构{row.Name}"), ct);
         live.Raise("people");
         live.Raise("place");
         return TypedResults.Ok(new Saved(row.Id, row.Version, []));
@@ -189,7 +189,7 @@ internal static class OrganisationActions
         if (row.Division != before)
             foreach (var person in await db.People.Where(p => p.OrganisationId == id).ToListAsync(ct))
                 person.Division = row.Division;
-        await db.Commit(new Act("organisation.edit", "organisation", id, $"修改机构{row.Name}"), ct);
+        await db.Commit(new AuditRecord("organisation.edit", "organisation", id, $"修改机构{row.Name}"), ct);
         live.Raise("people");
         live.Raise("place");
         return TypedResults.Ok(new Saved(id, row.Version, []));

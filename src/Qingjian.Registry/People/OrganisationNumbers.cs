@@ -41,7 +41,7 @@ internal static class OrganisationNumbers
             return Refusal.Of("no-prefix", $"{agency.Name}还没有文书字头。请先填写并保存，再登记已用的文号。").ToProblem();
         if (await book.Enter(db, agency, request.Series, ct) is { } why)
             return why.ToProblem();
-        await db.Commit(new Act("organisation.numbers", "organisation", id, $"登记{agency.Name}今年已用的文号").Enter("config", request), ct);
+        await db.Commit(new AuditRecord("organisation.numbers", "organisation", id, $"登记{agency.Name}今年已用的文号").AddEvidence("config", request), ct);
         live.Raise("people");
         return TypedResults.NoContent();
     }

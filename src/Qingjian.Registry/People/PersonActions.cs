@@ -53,7 +53,7 @@ internal static class PersonActions
         if (faults.Join() is { } refusal)
             return refusal.ToProblem();
         db.People.Add(person);
-        await db.Commit(new Act("person.register", "person", person.Id, $"登记人员{person.Name}"), ct);
+        await db.Commit(new AuditRecord("person.register", "person", person.Id, $"登记人员{person.Name}"), ct);
         live.Raise("people");
         return TypedResults.Ok(new Saved(person.Id, person.Version, []));
     }
@@ -91,8 +91,8 @@ internal static class PersonActions
             .Zip(await Facts(person, db, ct))
             .Where(pair => pair.First != pair.Second)
             .Select(pair => $"，{pair.First.Name}由{pair.First.Value}改为{pair.Second.Value}");
-        var act = new Act("person.edit", "person", id, $"修改人员{person.Name}{string.Concat(changes)}");
-        await db.Commit(name == person.Name ? act : act.Tell(new PersonRenamed(id, name, person.Name)), ct);
+        var audit = new AuditRecord("person.edit", "person", id, $"修改人员{person.Name}{string.Concat(changes)}");
+        await db.Commit(name == person.Name ? audit : audit.Tell(new PersonRenamed(id, name, person.Name)), ct);
         await RenameAccounts(person, signIn, ct);
         live.Raise("people");
         return TypedResults.Ok(new Saved(id, person.Version, notes));
@@ -124,7 +124,7 @@ internal static class PersonActions
         };
         db.Absences.Add(absence);
         await db.Commit(
-            new Act("person.absence", "person", id, $"登记{person.Name}{form.From:yyyy-MM-dd}至{form.Until:yyyy-MM-dd}不在岗") { Reason = reason },
+            new AuditRecord("person.absence", "person", id, $"登记{person.Name}{form.From:yyyy-MM-dd}至{form.Until:yyyy-MM-dd}不在岗") { Reason = reason },
             ct
         );
         live.Raise("people");
@@ -142,7 +142,7 @@ internal static class PersonActions
         if (await db.Absences.SingleOrDefaultAsync(a => a.Id == absenceId && a.PersonId == id, ct) is not { } absence)
             return Problems.NotFound();
         db.Absences.Remove(absence);
-        await db.Commit(new Act("person.absence-removed", "person", id, $"撤销{absence.From:yyyy-MM-dd}起的不在岗登记"), ct);
+        await db.Commit(new AuditRecord("person.absence-removed", "person", id, $"撤销{absence.From:yyyy-MM-dd}起的不在岗登记"), ct);
         live.Raise("people");
         return TypedResults.NoContent();
     }
@@ -153,7 +153,7 @@ internal static class PersonActions
         foreach (var account in await db.Accounts.Where(a => a.PersonId == person.Id && a.DisplayName != person.Name).ToListAsync(ct))
         {
             account.DisplayName = person.Name;
-            await db.Commit(new Act("account.rename", "account", account.Id, $"账号 {account.UserName} 的姓名随档案改为{person.Name}"), ct);
+            await db.Commit(new AuditRecord("account.rename", "account", account.Id, $"账号 {account.UserName} 的姓名随档案改为{person.Name}"), ct);
         }
     }
 

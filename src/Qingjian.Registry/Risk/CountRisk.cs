@@ -50,7 +50,7 @@ internal sealed class CountRisk(RegistryDb db, RiskLaw law, IEnumerable<IConduct
         }
         if (changed == 0)
             return;
-        await db.Commit(new Act("risk.count", "list", "sources", $"重新计算风险等级，{changed}家有变化"), ct);
+        await db.Commit(new AuditRecord("risk.count", "list", "sources", $"重新计算风险等级，{changed}家有变化"), ct);
         live.Raise("sources");
 
         RiskPart? Part(RiskRule rule, Enterprise source)

@@ -97,13 +97,13 @@ internal sealed class RiverImport(RegistryDb db, IDivisions divisions, LiveSigna
             _ => reach.Code,
         };
 
-    private Task<Act?> Take(RiverReach made)
+    private Task<AuditRecord?> Take(RiverReach made)
     {
         db.Add(made);
-        return Task.FromResult<Act?>(null);
+        return Task.FromResult<AuditRecord?>(null);
     }
 
-    private async Task<Act?> Change(string id, RiverReach made, CancellationToken ct)
+    private async Task<AuditRecord?> Change(string id, RiverReach made, CancellationToken ct)
     {
         var row = await db.RiverReaches.SingleAsync(each => each.Id == id, ct);
         (row.Water, row.Next, row.Line, row.Credit) = (made.Water, made.Next, made.Line, made.Credit);

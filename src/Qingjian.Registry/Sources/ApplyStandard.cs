@@ -51,27 +51,27 @@ internal static class ApplyStandard
                     $"排放口{other.Code} {other.Name}在这段时间已经登记了{standard.StandardNo}，类别、新建或现有、终止日期与这里不同；请在它的档案里修改。"
                 )
                 .ToProblem();
-        List<Act> acts = [];
+        List<AuditRecord> audits = [];
         foreach (var outlet in outlets.Where(o => !held[o.Id].Any(s => s.From <= standard.From)))
         {
             db.Standards.RemoveRange(held[outlet.Id]);
             db.Standards.Add(OutletActions.Make(standard, outlet.Id));
             db.Entry(outlet).State = EntityState.Modified;
-            acts.Add(
-                new Act(
+            audits.Add(
+                new AuditRecord(
                     "outlet.standard",
                     "outlet",
                     outlet.Id,
                     $"{outlet.Code}自{BeijingTime.InChinese(standard.From)}起执行{standard.StandardNo} {standard.Category}"
                 )
-                    .Enter("config", standard)
+                    .AddEvidence("config", standard)
                     .Tell(new SourceChanged(outlet.EnterpriseId!, outlet.Id, null))
             );
         }
-        if (acts.Count == 0)
+        if (audits.Count == 0)
             return Refusal.OfField("standard-held", "from", "所选排放口在这一天已经执行这个标准；其中没有限值的因子，请在档案里登记许可限值。").ToProblem();
-        await db.CommitAll(acts, ct);
+        await db.CommitAll(audits, ct);
         live.Raise("sources");
-        return TypedResults.Ok(new Applied(acts.Count));
+        return TypedResults.Ok(new Applied(audits.Count));
     }
 }

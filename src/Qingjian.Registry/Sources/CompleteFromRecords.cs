@@ -71,8 +71,8 @@ internal static class CompleteFromRecords
         {
             var offer = offers[source.Id];
             (source.Address, source.LegalRepresentative) = (offer.Address ?? source.Address, offer.LegalRepresentative ?? source.LegalRepresentative);
-            var act = new Act("source.edit", "source", source.Id, $"按笔录{offer.Record}补全企业{source.Name}");
-            await db.Commit(act.Tell(new SourceChanged(source.Id, null, null)), ct);
+            var audit = new AuditRecord("source.edit", "source", source.Id, $"按笔录{offer.Record}补全企业{source.Name}");
+            await db.Commit(audit.Tell(new SourceChanged(source.Id, null, null)), ct);
         }
         live.Raise("sources");
         return TypedResults.Ok(new Answer(offers.Count));

@@ -127,7 +127,7 @@ internal sealed class MonitorKeys(RegistryDb db, SecretBox secrets, StationSnaps
         try
         {
             db.Entry(row).State = EntityState.Modified;
-            await db.Commit(new Act(kind, "monitor", row.Id, title), ct);
+            await db.Commit(new AuditRecord(kind, "monitor", row.Id, title), ct);
         }
         catch (DbUpdateConcurrencyException)
         {

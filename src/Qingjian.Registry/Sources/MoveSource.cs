@@ -40,7 +40,7 @@ internal sealed class MoveSource(RegistryDb db, IEnumerable<SourceTables> rooms,
     {
         if (from == source.Name)
             return;
-        await db.BeginAct(ct);
+        await db.BeginTransaction(ct);
         await db.Database.ExecuteSqlAsync(
             $"UPDATE registry_post SET organisation_name = {source.Name} WHERE enterprise_id = {source.Id} AND organisation_name = {from}",
             ct
@@ -59,7 +59,7 @@ internal sealed class MoveSource(RegistryDb db, IEnumerable<SourceTables> rooms,
     {
         if (from == source.Division)
             return;
-        await db.BeginAct(ct);
+        await db.BeginTransaction(ct);
         foreach (var room in rooms.Append(Own))
         {
             foreach (var table in room.Plain.Concat(room.Living))

@@ -11,7 +11,7 @@ internal sealed class OutletFactors(RegistryDb db, ISourceRules rules, LiveSigna
         var ids = byOutlet.Select(each => each.Key).ToList();
         db.ChangeTracker.Clear();
         var registered = (await db.Factors.Where(f => ids.Contains(f.OutletId)).ToListAsync(ct)).ToLookup(f => f.OutletId);
-        List<Act> acts = [];
+        List<AuditRecord> audits = [];
         foreach (var outlet in await db.Outlets.Where(o => ids.Contains(o.Id)).OrderBy(o => o.Id).ToListAsync(ct))
         {
             var taken = Put(byOutlet[outlet.Id], [.. registered[outlet.Id]], confirmed);
@@ -20,17 +20,17 @@ internal sealed class OutletFactors(RegistryDb db, ISourceRules rules, LiveSigna
             // Whoever has the form of its factors open is told that they changed.
             db.Entry(outlet).State = EntityState.Modified;
             var names = string.Join('、', taken.Select(factor => rules.Factor(factor.Code)?.Name ?? factor.Code));
-            acts.Add(
-                new Act("outlet.factors-sent", "outlet", outlet.Id, $"按报文登记{outlet.Code}的因子：{names}")
-                    .Enter("config", taken)
+            audits.Add(
+                new AuditRecord("outlet.factors-sent", "outlet", outlet.Id, $"按报文登记{outlet.Code}的因子：{names}")
+                    .AddEvidence("config", taken)
                     .Tell(new SourceChanged(outlet.EnterpriseId!, outlet.Id, null))
             );
         }
-        if (acts.Count == 0)
+        if (audits.Count == 0)
             return 0;
-        await db.CommitAll(acts, ct);
+        await db.CommitAll(audits, ct);
         live.Raise("sources");
-        return acts.Count;
+        return audits.Count;
     }
 
     private List<SentFactor> Put(IEnumerable<SentFactor> sent, List<Factor> registered, bool confirmed)

@@ -28,7 +28,7 @@ internal sealed class RegisterFound(RegistryDb db, LiveSignals live) : IHear<Sou
                 CreatedAt = db.Now,
             }
         );
-        await db.Commit(new Act("source.register", "source", fact.Id, $"排查发现，登记{fact.Name}").Tell(new SourceChanged(fact.Id, null, null)), ct);
+        await db.Commit(new AuditRecord("source.register", "source", fact.Id, $"排查发现，登记{fact.Name}").Tell(new SourceChanged(fact.Id, null, null)), ct);
         live.Raise("sources");
     }
 }

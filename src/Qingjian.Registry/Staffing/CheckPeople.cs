@@ -62,7 +62,7 @@ internal sealed class CheckPeople(StaffRoll roll, int warningDays)
             cells.Stores(PeopleColumns.Number, row.Number);
         if (row.StoredCertificate is null)
             cells.Fills(PeopleColumns.ValidFrom, row.Certificate?.ValidFrom, "没有单独填写；有效期一格也没有起日的，从今天起算。");
-        row.Read = cells.Close(new Dictionary<string, string>(), () => Task.FromResult<Act?>(null));
+        row.Read = cells.Close(new Dictionary<string, string>(), () => Task.FromResult<AuditRecord?>(null));
         var faults = row.Read.Faults;
         row.Remarks.InsertRange(0, faults.Select(fault => new PeopleRemark(PeopleRemarkKind.Fault, columns[fault.Column].Title, fault.Message, [])));
         return row;

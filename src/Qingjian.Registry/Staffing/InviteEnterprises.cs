@@ -89,7 +89,7 @@ internal static class InviteEnterprises
             slips.Add(await passwords.Draw(account, [post], ct));
         }
         await signIn.CommitAll(
-            [.. slips.Select(slip => new Act("account.create", "account", slip.AccountId, $"为{slip.Name}开通企业账号 {slip.UserName}"))],
+            [.. slips.Select(slip => new AuditRecord("account.create", "account", slip.AccountId, $"为{slip.Name}开通企业账号 {slip.UserName}"))],
             ct
         );
         return TypedResults.Ok(slips);

@@ -21,14 +21,14 @@ internal static class JoinAccount
         if (await AccountEndpoints.Mine(db).FirstOrDefaultAsync(a => a.Id == id, ct) is not { } account)
             return Problems.NotFound();
         var done = request.PersonId is { } person ? await Join(account, person, db, registry, accounts, ct) : await Part(account, registry, accounts, ct);
-        if (!done.Try(out var act, out var why))
+        if (!done.Try(out var audit, out var why))
             return why.ToProblem();
-        await db.Commit(act, ct);
+        await db.Commit(audit, ct);
         live.Raise("people");
         return TypedResults.NoContent();
     }
 
-    private static async Task<Outcome<Act>> Join(Account account, string personId, SignInDb db, RegistryDb registry, Accounts accounts, CancellationToken ct)
+    private static async Task<Outcome<AuditRecord>> Join(Account account, string personId, SignInDb db, RegistryDb registry, Accounts accounts, CancellationToken ct)
     {
         if (await registry.People.AsNoTracking().SingleOrDefaultAsync(p => p.Id == personId, ct) is not { } person)
             return Refusal.OfField("join-person", "personId", "请选择管辖范围内的人员。");
@@ -44,10 +44,10 @@ internal static class JoinAccount
         var title = $"账号 {account.UserName}（{account.DisplayName}）关联人员{person.Name}";
         await accounts.Move(account, personId, ct);
         (account.FormerName, account.DisplayName) = (account.DisplayName, person.Name);
-        return new Act("account.join", "account", account.Id, title);
+        return new AuditRecord("account.join", "account", account.Id, title);
     }
 
-    private static async Task<Outcome<Act>> Part(Account account, RegistryDb registry, Accounts accounts, CancellationToken ct)
+    private static async Task<Outcome<AuditRecord>> Part(Account account, RegistryDb registry, Accounts accounts, CancellationToken ct)
     {
         if (account.FormerPersonId is not { } former)
             return Refusal.Of("join-none", "这个账号不是后来关联的，没有可以撤销的关联。");
@@ -60,6 +60,6 @@ internal static class JoinAccount
         var title = $"撤销账号 {account.UserName} 与人员{account.DisplayName}的关联";
         await accounts.Move(account, former, ct);
         (account.FormerPersonId, account.FormerName, account.DisplayName) = (null, null, account.FormerName ?? account.DisplayName);
-        return new Act("account.part", "account", account.Id, title);
+        return new AuditRecord("account.part", "account", account.Id, title);
     }
 }

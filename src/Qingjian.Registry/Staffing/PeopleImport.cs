@@ -61,11 +61,11 @@ internal sealed class PeopleImport(RegistryDb db, SignInDb signIn, CaseTeams tea
         if (good.Count == 0)
             return Refusal.Of("people-none-good", "每一行都还有要更正的地方，请先按红字更正。");
         List<PasswordSlip> slips = [];
-        List<Act> ofAccounts = [];
+        List<AuditRecord> ofAccounts = [];
         foreach (var row in good)
             if (await Admit(row, slips, ofAccounts, ct) is { } why)
                 return why with { Message = $"{row.Row.Place()}：{why.Message}" };
-        List<Act> ofPeople = [new("import.begin", "import", ImportId, $"开始导入人员名单，{good.Count}人"), .. good.Select(Register).OfType<Act>()];
+        List<AuditRecord> ofPeople = [new("import.begin", "import", ImportId, $"开始导入人员名单，{good.Count}人"), .. good.Select(Register).OfType<AuditRecord>()];
         undo.Trace(ImportId);
         await db.CommitAll(ofPeople, ct);
         if (ofAccounts.Count > 0)
@@ -81,7 +81,7 @@ internal sealed class PeopleImport(RegistryDb db, SignInDb signIn, CaseTeams tea
 
     public Task<bool> Holds(string importId, CancellationToken ct) => db.ImportTraces.AnyAsync(trace => trace.ImportId == importId, ct);
 
-    public async Task Undo(string importId, Func<Act>? record, UndoReport report, CancellationToken ct)
+    public async Task Undo(string importId, Func<AuditRecord>? record, UndoReport report, CancellationToken ct)
     {
         await undo.Run(importId, record, report, ct);
         if (record is not null)
@@ -110,14 +110,14 @@ internal sealed class PeopleImport(RegistryDb db, SignInDb signIn, CaseTeams tea
 
     private async Task<List<PlannedRow>> Plan(CancellationToken ct) => new CheckPeople(await teams.Roll(ct), teams.WarningDays).Plan(Rows);
 
-    private async Task<Refusal?> Admit(PlannedRow row, List<PasswordSlip> slips, List<Act> acts, CancellationToken ct)
+    private async Task<Refusal?> Admit(PlannedRow row, List<PasswordSlip> slips, List<AuditRecord> audits, CancellationToken ct)
     {
         if (row.OpensAccount)
         {
             if (!(await staff.Open(row.Person!, row.Unit!, row.Roles, row.UserName, ct)).Try(out var opened, out var refused))
                 return refused;
             slips.Add(opened.Slip);
-            acts.Add(opened.Act);
+            audits.Add(opened.Act);
         }
         if (row.Account is not { } known)
             return null;
@@ -131,12 +131,12 @@ internal sealed class PeopleImport(RegistryDb db, SignInDb signIn, CaseTeams tea
             return why;
         done.AddRange(posts.Select(post => $"授予岗位 {post.Said()}"));
         if (done.Count > 0)
-            acts.Add(new(posts.Count > 0 ? "post.give" : "account.join", "account", known.Id, string.Join('，', done)));
+            audits.Add(new(posts.Count > 0 ? "post.give" : "account.join", "account", known.Id, string.Join('，', done)));
         return null;
     }
 
     // Null where the row says what is stored.
-    private Act? Register(PlannedRow row)
+    private AuditRecord? Register(PlannedRow row)
     {
         var (person, certificate) = (row.Person!, row.Certificate);
         var changes = row.Stored is { } stored ? Changes(stored, person) : [];
@@ -146,9 +146,9 @@ internal sealed class PeopleImport(RegistryDb db, SignInDb signIn, CaseTeams tea
         if (renewed)
             changes.Add($"{(row.StoredCertificate is null ? "登记" : "修改")}执法证{certificate!.Number}");
         var (kind, verb) = row.Stored is null ? ("person.register", "登记") : ("person.edit", "修改");
-        var act = new Act(kind, "person", person.Id, string.Join('，', [$"按名单{verb}人员{person.Name}", .. changes]));
+        var audit = new AuditRecord(kind, "person", person.Id, string.Join('，', [$"按名单{verb}人员{person.Name}", .. changes]));
         return renewed
-            ? act.Enter(
+            ? audit.AddEvidence(
                 "config",
                 new
                 {
@@ -157,7 +157,7 @@ internal sealed class PeopleImport(RegistryDb db, SignInDb signIn, CaseTeams tea
                     certificate.ValidTo,
                 }
             )
-            : act;
+            : audit;
 
         List<string> Changes(Person before, Person after) =>
             [

@@ -7,7 +7,7 @@ namespace Qingjian.Registry.Staffing;
 /// <summary>Opens the accounts of registered people and gives them posts in their units. The caller commits.</summary>
 internal sealed class StaffAccounts(RegistryDb db, Accounts accounts, FirstPasswords passwords, IDivisions divisions)
 {
-    internal sealed record Opened(PasswordSlip Slip, Act Act);
+    internal sealed record Opened(PasswordSlip Slip, AuditRecord Act);
 
     public async Task<Outcome<Opened>> Open(Person person, Organisation unit, IReadOnlyList<Role> roles, string userName, CancellationToken ct)
     {

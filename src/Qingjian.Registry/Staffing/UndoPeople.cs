@@ -69,16 +69,16 @@ internal sealed class UndoPeople(RegistryDb db, SignInDb signIn, Accounts accoun
     }
 
     /// <param name="record">Makes the act of each commit; null for a preview.</param>
-    public async Task Run(string importId, Func<Act>? record, UndoReport report, CancellationToken ct)
+    public async Task Run(string importId, Func<AuditRecord>? record, UndoReport report, CancellationToken ct)
     {
         var traces = db.ImportTraces.Where(trace => trace.ImportId == importId).OrderByDescending(trace => trace.At).ThenByDescending(trace => trace.Id);
         foreach (var trace in await traces.ToListAsync(ct))
         {
-            var (act, people) = (record?.Invoke(), await Read(trace, ct));
+            var (audit, people) = (record?.Invoke(), await Read(trace, ct));
             var named = await db.Named(Columns, people.Keys, OwnTables, ct);
             var ids = people.Keys.ToList();
             var names = await db.People.Where(person => ids.Contains(person.Id)).ToDictionaryAsync(person => person.Id, person => person.Name, ct);
-            List<Act> ofAccounts = [],
+            List<AuditRecord> ofAccounts = [],
                 ofPeople = [];
             foreach (var (id, written) in people)
             {
@@ -89,20 +89,20 @@ internal sealed class UndoPeople(RegistryDb db, SignInDb signIn, Accounts accoun
                     continue;
                 }
                 report.Goes(line, written.New.Contains(id) ? 1 : 0, written.New.Contains(id) ? 0 : 1);
-                if (act is null)
+                if (audit is null)
                     continue;
                 if (written.Kept.OfType<Person>().Any(person => person.LeftOn < db.Today) && await LastDay.RemoveSessions(id, signIn, ct) is { } ended)
                     ofAccounts.Add(ended);
-                ofAccounts.AddRange((await UndoAccount(id, written, ct)).Select(each => each with { Reason = act.Reason }));
-                ofPeople.AddRange((await UndoFile(id, written, ct)).Select(each => each with { Reason = act.Reason }));
+                ofAccounts.AddRange((await UndoAccount(id, written, ct)).Select(each => each with { Reason = audit.Reason }));
+                ofPeople.AddRange((await UndoFile(id, written, ct)).Select(each => each with { Reason = audit.Reason }));
             }
-            if (act is null)
+            if (audit is null)
                 continue;
             // The accounts go first and the trace last: what breaks off between can be undone again.
             if (ofAccounts.Count > 0)
                 await signIn.CommitAll(ofAccounts, ct);
             db.Remove(trace);
-            await db.CommitAll([act, .. ofPeople], CancellationToken.None);
+            await db.CommitAll([audit, .. ofPeople], CancellationToken.None);
         }
     }
 
@@ -161,7 +161,7 @@ internal sealed class UndoPeople(RegistryDb db, SignInDb signIn, Accounts accoun
         && await db.Set<AuditRow>()
             .AnyAsync(line => his.Contains(line.ObjectId) && (line.Kind == "account.create" || line.Kind == "account.join") && line.At >= at, ct);
 
-    private async Task<List<Act>> UndoAccount(string id, Written written, CancellationToken ct)
+    private async Task<List<AuditRecord>> UndoAccount(string id, Written written, CancellationToken ct)
     {
         if (written is { Accounts: [], Posts: [] })
             return [];
@@ -184,7 +184,7 @@ internal sealed class UndoPeople(RegistryDb db, SignInDb signIn, Accounts accoun
         return [new("account.undo", "account", account.Id, $"撤销导入，账号 {account.UserName}：{string.Join('，', done)}")];
     }
 
-    private async Task<List<Act>> UndoFile(string id, Written written, CancellationToken ct)
+    private async Task<List<AuditRecord>> UndoFile(string id, Written written, CancellationToken ct)
     {
         if (written.Kept.Count == 0)
             return [];

@@ -109,7 +109,7 @@ internal static class KeepSuppliers
             EndsAt = db.Now.AddDays(form.Days),
         };
         db.Add(supplier);
-        await db.Commit(new Act("supplier.make", "supplier", supplier.Id, $"接入平台“{supplier.Name}”"), ct);
+        await db.Commit(new AuditRecord("supplier.make", "supplier", supplier.Id, $"接入平台“{supplier.Name}”"), ct);
         live.Raise("suppliers");
         return TypedResults.Ok(new Made(supplier.Id, key));
     }
@@ -119,7 +119,7 @@ internal static class KeepSuppliers
         if (await db.Suppliers.SingleOrDefaultAsync(s => s.Id == id, ct) is not { } supplier)
             return Problems.NotFound();
         supplier.EndsAt = db.Now;
-        await db.Commit(new Act("supplier.end", "supplier", id, $"停用平台“{supplier.Name}”的密钥"), ct);
+        await db.Commit(new AuditRecord("supplier.end", "supplier", id, $"停用平台“{supplier.Name}”的密钥"), ct);
         live.Raise("suppliers");
         return TypedResults.NoContent();
     }

@@ -78,7 +78,7 @@ internal static class TakeSupply
         );
         var barred = await bodies.Now(ct);
         List<Result> results = [];
-        List<Act> acts = [];
+        List<AuditRecord> audits = [];
         foreach (var one in sent)
         {
             var code = Plants.CodeOf(one.CreditCode);
@@ -106,8 +106,8 @@ internal static class TakeSupply
         var (added, changed) = (results.Count(one => one.Outcome == "added"), results.Count(one => one.Outcome == "changed"));
         (supplier.LastAt, supplier.Brought) = (db.Now, supplier.Brought + added + changed);
         var refused = results.Count(one => one.Outcome == "refused");
-        acts.Add(new Act("supplier.bring", "supplier", supplier.Id, $"{supplier.Name}：新增{added}条，更改{changed}条，退回{refused}条"));
-        await db.CommitAll(acts, ct);
+        audits.Add(new AuditRecord("supplier.bring", "supplier", supplier.Id, $"{supplier.Name}：新增{added}条，更改{changed}条，退回{refused}条"));
+        await db.CommitAll(audits, ct);
         if (added + changed > 0)
             live.Raise("sources");
         return TypedResults.Ok(results);
@@ -119,14 +119,14 @@ internal static class TakeSupply
             {
                 known[(made.EnterpriseId, made.Kind, made.Name)] = made;
                 db.Add(made);
-                acts.Add(EntryActions.Told(kind, made, "登记"));
+                audits.Add(EntryActions.Told(kind, made, "登记"));
                 return "added";
             }
             var whole = row.Answers.Where(answer => !one.Answers.ContainsKey(answer.Key)).Concat(made.Answers).ToDictionary();
             var (from, until) = (made.From ?? row.From, made.Until ?? row.Until);
             if (row.Answers.Count == whole.Count && !row.Answers.Except(whole).Any() && (row.From, row.Until) == (from, until))
                 return "same";
-            acts.Add(EntryActions.Changed(kind, row, whole, "更改"));
+            audits.Add(EntryActions.Changed(kind, row, whole, "更改"));
             (row.Answers, row.From, row.Until, row.RenewBy, row.By) = (whole, from, until, EntryForm.RenewBy(kind, whole), made.By);
             return "changed";
         }

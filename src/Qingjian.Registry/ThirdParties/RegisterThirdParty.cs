@@ -71,7 +71,7 @@ internal sealed class EditThirdParty(RegistryDb db) : EntityAction<ThirdParty, E
         [FormField("授权签字人和技术人员", Optional = true, MaxLength = 1000)] string? Staff
     ) : IRequest;
 
-    public override Task<Refusal?> Execute(ThirdParty entity, Request request, Work work) =>
+    public override Task<Refusal?> Execute(ThirdParty entity, Request request, UnitOfWork work) =>
         RegisterThirdParty.Put(
             entity,
             new(request.Name, request.Services, request.CreditCode, request.Person, request.Phone, request.Qualification, request.QualifiedUntil, request.Staff),
@@ -85,12 +85,12 @@ internal sealed class BarThirdParty : EntityAction<ThirdParty, BarThirdParty.Req
 {
     internal sealed record Request(long Version, [FormField("事由", MaxLength = 500)] string Reason, [FormField("禁入至")] DateOnly Until) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Execute(ThirdParty entity, Request request, Work work)
+    public override Task<Refusal?> Execute(ThirdParty entity, Request request, UnitOfWork work)
     {
         if (request.Until < work.Today)
             return Task.FromResult<Refusal?>(Refusal.OfField("third-party-until", "until", "禁入的最后一天已经过去，请改正。"));
         (entity.BarredOn, entity.BarredUntil, entity.BarredFor) = (work.Today, request.Until, request.Reason.Trim());
-        work.Say($"禁入至{request.Until:yyyy年M月d日}");
+        work.AddHistory($"禁入至{request.Until:yyyy年M月d日}");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -11,7 +11,7 @@ internal static class ShowContact
             return Problems.NotFound();
         if (FormFields.Validate(asked) is { } fault)
             return fault.ToProblem();
-        await db.Commit(new Act("third-party.contact", "third-party", id, $"查看{body.Name}的联系方式") { Reason = asked.Reason.Trim() }, ct);
+        await db.Commit(new AuditRecord("third-party.contact", "third-party", id, $"查看{body.Name}的联系方式") { Reason = asked.Reason.Trim() }, ct);
         return TypedResults.Ok(new Contact(body.Person, body.Phone));
     }
 }

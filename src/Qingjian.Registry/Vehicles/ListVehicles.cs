@@ -70,7 +70,7 @@ internal static class ListVehicles
             query.Division is { } division ? divisions.NameOf(division) : null,
             Columns,
             rows.Select(v => Show(v, divisions)),
-            new Act("vehicle.export", "list", "vehicles", $"导出移动源清单{rows.Count}条"),
+            new AuditRecord("vehicle.export", "list", "vehicles", $"导出移动源清单{rows.Count}条"),
             ct
         );
     }

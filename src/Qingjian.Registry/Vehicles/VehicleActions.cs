@@ -51,7 +51,7 @@ internal static class VehicleActions
             return Refusal.Of("vehicle-fault", string.Concat(row.Faults.Select(each => each.Message))).ToProblem();
         await row.Take!();
         var plate = row.Stored.FirstOrDefault(cell => cell.Column == 0)?.Value ?? UserInput.Text(request.Plate);
-        await db.Commit(new Act("vehicle.enter", "vehicle", plate, $"登记移动源{plate}"), ct);
+        await db.Commit(new AuditRecord("vehicle.enter", "vehicle", plate, $"登记移动源{plate}"), ct);
         await list.Taken(ct);
         return TypedResults.NoContent();
     }
@@ -64,7 +64,7 @@ internal static class VehicleActions
             return fault.ToProblem();
         db.RemoveRange(await db.VehicleChecks.Where(check => check.Plate == plate).ToListAsync(ct));
         db.Remove(vehicle);
-        await db.Commit(new Act("vehicle.remove", "vehicle", plate, $"删除移动源{plate}") { Reason = request.Reason.Trim() }, ct);
+        await db.Commit(new AuditRecord("vehicle.remove", "vehicle", plate, $"删除移动源{plate}") { Reason = request.Reason.Trim() }, ct);
         live.Raise("vehicles");
         return TypedResults.NoContent();
     }

@@ -208,7 +208,7 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
         return Task.CompletedTask;
     }
 
-    private async Task<Act?> Take(
+    private async Task<AuditRecord?> Take(
         string plate,
         string division,
         DateOnly? registered,

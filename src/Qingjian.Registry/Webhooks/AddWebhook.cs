@@ -47,7 +47,7 @@ internal static class AddWebhook
         if (change.Set(hook, key, request.Url, request.Kinds) is { } why)
             return why.ToProblem();
         hook.MakeSecret(box);
-        await workflow.Commit(hook, workflow.BeginCreate(hook, "add", "新建推送", ct).Because($"{divisions.NameOf(hook.Division)}；{change.Words(hook)}"));
+        await workflow.Commit(hook, workflow.BeginCreate(hook, "add", "新建推送", ct).WithReason($"{divisions.NameOf(hook.Division)}；{change.Words(hook)}"));
         return TypedResults.Ok(new Added(hook.Id, hook.Secret!));
     }
 }

@@ -15,7 +15,7 @@ internal sealed class ChangeWebhook(RegistryDb db, WebhookLine line, IEnumerable
         [FormField("事件")] IReadOnlyList<string> Kinds
     ) : IRequest;
 
-    public override async Task<Refusal?> Execute(Webhook entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Webhook entity, Request request, UnitOfWork work)
     {
         if (await db.KeysInForce().IgnoreQueryFilters().AsNoTracking().FirstOrDefaultAsync(each => each.Id == entity.KeyId, work.Cancellation) is not { } key)
             return Subscribers.KeyEnded;
@@ -24,7 +24,7 @@ internal sealed class ChangeWebhook(RegistryDb db, WebhookLine line, IEnumerable
             return why;
         if (entity.Url != before)
             (await db.WaitingFor(entity.Id).FirstOrDefaultAsync(work.Cancellation))?.Again();
-        work.Because(Words(entity));
+        work.WithReason(Words(entity));
         return null;
     }
 

@@ -67,7 +67,7 @@ internal sealed class QueueEvents(RegistryDb db, StepFeed feed, IServiceScopeFac
         if (made.Count == 0)
             return;
         db.AddRange(made.Select(each => each.Delivery));
-        var acts = made.GroupBy(each => each.Hook, (hook, own) => new Act("webhook.queue", "webhook", hook.Id, $"向“{hook.Name}”推送事件{own.Count()}条"));
-        await db.CommitAll([.. acts], ct);
+        var audits = made.GroupBy(each => each.Hook, (hook, own) => new AuditRecord("webhook.queue", "webhook", hook.Id, $"向“{hook.Name}”推送事件{own.Count()}条"));
+        await db.CommitAll([.. audits], ct);
     }
 }

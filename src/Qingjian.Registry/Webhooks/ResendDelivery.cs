@@ -13,7 +13,7 @@ internal static class ResendDelivery
         if (hook.State != WebhookState.Active)
             return Refusal.Of("webhook-resting", $"这项推送现在是“{hook.State.InChinese()}”，推送中的才能重发。").ToProblem();
         row.Again();
-        await db.Commit(new Act("webhook.resend", "webhook", id, $"向“{hook.Name}”重发一条事件") { Reason = row.Id }, ct);
+        await db.Commit(new AuditRecord("webhook.resend", "webhook", id, $"向“{hook.Name}”重发一条事件") { Reason = row.Id }, ct);
         live.Raise(WebhookStateMachine.Table.Topic);
         return TypedResults.NoContent();
     }

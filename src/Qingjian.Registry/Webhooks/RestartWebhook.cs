@@ -8,11 +8,11 @@ internal sealed class RestartWebhook(RegistryDb db) : EntityAction<Webhook, Rest
         [FormField("跳过送不到的那一条", Optional = true, Hint = "对方只是不收那一条的才跳过；其余积压的都按次序补发")] bool Skip = false
     ) : IRequest;
 
-    public override async Task<Refusal?> Execute(Webhook entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Webhook entity, Request request, UnitOfWork work)
     {
         var failed = db.Deliveries.Where(d => d.WebhookId == entity.Id && d.State == WebhookDeliveryState.Failed && d.Kind != WebhookDelivery.Test);
         if (request.Skip)
-            work.Say("重新启用，跳过送不到的一条");
+            work.AddHistory("重新启用，跳过送不到的一条");
         else
             (await failed.OrderByDescending(d => d.TriedAt).ThenByDescending(d => d.Position).FirstOrDefaultAsync(work.Cancellation))?.Again();
         return null;

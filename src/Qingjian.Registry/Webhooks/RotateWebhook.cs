@@ -9,13 +9,13 @@ internal sealed class RotateWebhook(SecretBox box) : EntityAction<Webhook, Rotat
 
     internal sealed record Request(long Version, [FormField("旧密钥再用几小时", Hint = "留给对方更换的时间，最多168；已经泄露的填0")] int Hours) : IRequest;
 
-    public override Task<Refusal?> Execute(Webhook entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Webhook entity, Request request, UnitOfWork work)
     {
         if (request.Hours is < 0 or > MostHours)
             return Task.FromResult<Refusal?>(Refusal.OfField("webhook-hours", "hours", $"小时数应在0到{MostHours}之间，请改正。"));
         (entity.SealedFormerSecret, entity.FormerUntil) = (request.Hours == 0 ? null : entity.SealedSecret, work.Now.AddHours(request.Hours));
         entity.MakeSecret(box);
-        work.Say($"轮换签名密钥，旧密钥{(request.Hours == 0 ? "立即" : $"{request.Hours}小时后")}停用");
+        work.AddHistory($"轮换签名密钥，旧密钥{(request.Hours == 0 ? "立即" : $"{request.Hours}小时后")}停用");
         return Task.FromResult<Refusal?>(null);
     }
 }

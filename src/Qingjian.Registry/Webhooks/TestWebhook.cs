@@ -3,12 +3,12 @@ namespace Qingjian.Registry.Webhooks;
 /// <summary>发送测试: an event about nothing, which takes the way of all others, goes before them and is tried once.</summary>
 internal sealed class TestWebhook(RegistryDb db, QueueEvents queue) : EntityAction<Webhook, EmptyRequest>
 {
-    public override async Task<Refusal?> Guard(Webhook entity, Work work) =>
+    public override async Task<Refusal?> Guard(Webhook entity, UnitOfWork work) =>
         !await db.KeysInForce().IgnoreQueryFilters().AnyAsync(key => key.Id == entity.KeyId, work.Cancellation) ? Subscribers.KeyEnded
         : await db.TestsFor(entity.Id).AnyAsync(work.Cancellation) ? Refusal.Of("webhook-testing", "上一条测试正在发送，请稍候，结果会出现在推送记录中。")
         : null;
 
-    public override Task<Refusal?> Execute(Webhook entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(Webhook entity, EmptyRequest request, UnitOfWork work)
     {
         db.Add(queue.For(entity, new(NewId.Make(), WebhookDelivery.Test, "test", entity.Id, entity.Division, work.Now, $"/webhooks/{entity.Id}")));
         return Task.FromResult<Refusal?>(null);

@@ -80,7 +80,7 @@ internal sealed class ZoneImport(RegistryDb db, IDivisions divisions, LiveSignal
                 cells.Fault(Title, $"{key.Name}已经登记，边界不同；要按文件更改，请勾选“更改已登记的内容”。");
             return ValueTask.FromResult(cells.Close(new Dictionary<string, string>(), Take) with { Changes = differences });
 
-            async Task<Act?> Take()
+            async Task<AuditRecord?> Take()
             {
                 if (before is null)
                     db.Add(

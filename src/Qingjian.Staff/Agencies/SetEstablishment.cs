@@ -36,7 +36,7 @@ internal static class SetEstablishment
         plan ??= db.Establishments.Add(new() { Id = id }).Entity;
         (plan.Quota, plan.Combined) = (request.Quota, request.Combined);
         var title = $"登记{unit.Name}的编制：{(plan.Quota is { } quota ? $"{quota}名" : "未核定")}{(plan.Combined ? "，局队站合一" : "")}";
-        await db.Commit(new Act("establishment.set", "organisation", id, title), ct);
+        await db.Commit(new AuditRecord("establishment.set", "organisation", id, title), ct);
         live.Raise("people");
         return TypedResults.NoContent();
     }

@@ -39,7 +39,7 @@ internal static class CareerNoteActions
         if ((FormFields.Validate(request) ?? await Fault(note, db, ct)) is { } fault)
             return fault.ToProblem();
         db.CareerNotes.Add(note);
-        await db.Commit(new Act("career-note.add", "person", id, $"登记{person.Name}的{note.InTrail}"), ct);
+        await db.Commit(new AuditRecord("career-note.add", "person", id, $"登记{person.Name}的{note.InTrail}"), ct);
         live.Raise("people");
         return TypedResults.Ok(new Added(note.Id));
     }
@@ -59,7 +59,7 @@ internal static class CareerNoteActions
         note.LastDay = ending.LastDay;
         if (await Fault(note, db, ct) is { } fault)
             return fault.ToProblem();
-        await db.Commit(new Act("career-note.end", "person", id, $"填写结束日期：{person.Name}的{note.InTrail}"), ct);
+        await db.Commit(new AuditRecord("career-note.end", "person", id, $"填写结束日期：{person.Name}的{note.InTrail}"), ct);
         live.Raise("people");
         return TypedResults.NoContent();
     }
@@ -76,7 +76,7 @@ internal static class CareerNoteActions
         if (await personnel.Find(id, ct) is not { } person || await Find(id, noteId, db, ct) is not { } note)
             return Problems.NotFound();
         db.CareerNotes.Remove(note);
-        await db.Commit(new Act("career-note.remove", "person", id, $"删除{person.Name}的{note.InTrail}"), ct);
+        await db.Commit(new AuditRecord("career-note.remove", "person", id, $"删除{person.Name}的{note.InTrail}"), ct);
         live.Raise("people");
         return TypedResults.NoContent();
     }

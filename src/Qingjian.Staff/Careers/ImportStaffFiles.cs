@@ -83,11 +83,11 @@ internal sealed class ImportStaffFiles(StaffDb db, IPersonnel personnel, LiveSig
                 cells.Fault(Person, "已经建档，内容不同；要按文件更改，请勾选“更改已登记的内容”。");
             return ValueTask.FromResult(cells.Close(new Dictionary<string, string>(), Take) with { Changes = differences });
 
-            Task<Act?> Take()
+            Task<AuditRecord?> Take()
             {
                 db.Entry(file).State = known is null ? EntityState.Added : EntityState.Modified;
                 var title = $"导入{person!.Name}的编制和学历：{file.Tenure.InChinese()}，{file.Work.InChinese()}";
-                return Task.FromResult<Act?>(new Act("staff-file.import", "person", person.Id, title));
+                return Task.FromResult<AuditRecord?>(new AuditRecord("staff-file.import", "person", person.Id, title));
             }
         };
     }

@@ -16,7 +16,7 @@ internal sealed class NoteHonour(StaffDb db, LiveSignals live) : IHear<OfficerHo
             FirstDay = fact.On,
         };
         db.CareerNotes.Add(note);
-        await db.Commit(new Act("career-note.add", "person", fact.PersonId, $"登记{note.InTrail}（{fact.Ground}）"), ct);
+        await db.Commit(new AuditRecord("career-note.add", "person", fact.PersonId, $"登记{note.InTrail}（{fact.Ground}）"), ct);
         live.Raise("people");
     }
 }

@@ -11,7 +11,7 @@ internal sealed class AmendDevice : EntityAction<Device, AmendDevice.Request>
         [FormField("需要检定", Optional = true)] bool NeedsCalibration = false
     ) : IRequest;
 
-    public override Task<Refusal?> Execute(Device entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Device entity, Request request, UnitOfWork work)
     {
         if (Purchase.Fault(request.BoughtOn, request.Price, work.Today) is { } fault)
             return Task.FromResult<Refusal?>(fault);
@@ -28,7 +28,7 @@ internal sealed class AmendDevice : EntityAction<Device, AmendDevice.Request>
         ];
         (entity.Location, entity.Serial, entity.NeedsCalibration) = (UserInput.Line(request.Location), UserInput.Line(request.Serial), request.NeedsCalibration);
         (entity.BoughtOn, entity.Price) = (request.BoughtOn, request.Price);
-        work.Say($"修改{string.Join('、', fields.Where(field => field.Changed).Select(field => field.Word))}").Keep(request);
+        work.AddHistory($"修改{string.Join('、', fields.Where(field => field.Changed).Select(field => field.Word))}").AddEvidenceDetail(request);
         return Task.FromResult<Refusal?>(null);
     }
 }

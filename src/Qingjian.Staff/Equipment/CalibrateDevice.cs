@@ -14,7 +14,7 @@ internal sealed class CalibrateDevice(GuideFiles guideFiles) : EntityAction<Devi
         [FormField("证书扫描件", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
-    public override async Task<Refusal?> Execute(Device entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Device entity, Request request, UnitOfWork work)
     {
         var certificate = UserInput.Narrow(request.Certificate);
         if (DeviceCalibration.Fault(request.On, request.Until, work.Today) is { } fault)
@@ -26,7 +26,7 @@ internal sealed class CalibrateDevice(GuideFiles guideFiles) : EntityAction<Devi
         var calibration = new DeviceCalibration(request.On, request.Until, certificate, UserInput.Line(request.Body), files, null);
         entity.NeedsCalibration = true;
         entity.Keep([.. entity.Calibrations, calibration]);
-        work.Say($"登记检定证书{certificate}，有效期至{BeijingTime.InChinese(request.Until)}").Keep(calibration);
+        work.AddHistory($"登记检定证书{certificate}，有效期至{BeijingTime.InChinese(request.Until)}").AddEvidenceDetail(calibration);
         return null;
     }
 }

@@ -9,13 +9,13 @@ internal sealed class FetchDevice : EntityAction<Device, FetchDevice.Request>
         [FormField("费用（元）", Optional = true, Hint = "保修等没有花钱的填0，不知道的留空。")] Money? Cost = null
     ) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Execute(Device entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Device entity, Request request, UnitOfWork work)
     {
         if (request.Cost?.Yuan is < 0 or > Purchase.Dearest)
             return Task.FromResult<Refusal?>(Refusal.OfField("repair-cost", "cost", "费用按元填写，不小于0、不超过1亿元。"));
         var repair = new DeviceRepair(BeijingTime.DayOf(entity.Since), work.Today, UserInput.Text(request.Reason), request.Cost?.Fen);
         entity.Repairs = [.. entity.Repairs, repair];
-        work.Keep(repair);
+        work.AddEvidenceDetail(repair);
         return Task.FromResult<Refusal?>(null);
     }
 }

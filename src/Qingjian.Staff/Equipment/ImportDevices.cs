@@ -122,7 +122,7 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
                 cells.Fault(fault);
             return ValueTask.FromResult(cells.Close(Titles, Take));
 
-            async Task<Act?> Take()
+            async Task<AuditRecord?> Take()
             {
                 var device = RegisterDevice.Make(request, number, owner!, await DeviceModel.Named(db, kind!, request.Model, ct), db.Now);
                 device.State = state;

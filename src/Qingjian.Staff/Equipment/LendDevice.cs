@@ -12,16 +12,16 @@ internal sealed class LendDevice(Colleagues colleagues) : EntityAction<Device, L
 
     public override Refusal? StateRefusal(Device entity) => entity.BorrowerName is { } name ? Refusal.Of("equipment-lent", $"已经借给{name}，请先办理归还。") : null;
 
-    public override Task<Refusal?> Guard(Device entity, Work work) =>
+    public override Task<Refusal?> Guard(Device entity, UnitOfWork work) =>
         Task.FromResult(entity.UnfitOn(work.Today) is { } why ? Refusal.Of("equipment-uncalibrated", $"{why}，请登记检定后再借出。") : null);
 
-    public override async Task<Refusal?> Execute(Device entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Device entity, Request request, UnitOfWork work)
     {
         if (!(await colleagues.Chosen(request.BorrowerId, "borrowerId", work.Cancellation)).Try(out var person, out var why))
             return why;
         (entity.BorrowerId, entity.BorrowerName, entity.BorrowerDivision) = (person.PersonId, person.Name, person.Organisation.Division);
         (entity.DueAt, entity.Guests) = (BeijingTime.EndOf(request.Until), NameList.Of([person.PersonId]));
-        work.Say($"借给{person.Name}，{BeijingTime.InChinese(request.Until)}应还").Because(request.Purpose);
+        work.AddHistory($"借给{person.Name}，{BeijingTime.InChinese(request.Until)}应还").WithReason(request.Purpose);
         return null;
     }
 }

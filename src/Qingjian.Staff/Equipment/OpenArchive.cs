@@ -56,7 +56,7 @@ internal static class OpenArchive
         if (await Find(db, code, ct) is not { } device)
             return Problems.NotFound();
         db.Add(new LabelScan(NewId.Make(), device.Id, db.Now));
-        await db.Commit(new Act("equipment.scan", DeviceStateMachine.Table.Type, device.Id, $"扫码查看装备 {device.Number}"), ct);
+        await db.Commit(new AuditRecord("equipment.scan", DeviceStateMachine.Table.Type, device.Id, $"扫码查看装备 {device.Number}"), ct);
         return TypedResults.NoContent();
     }
 

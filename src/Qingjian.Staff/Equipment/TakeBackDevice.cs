@@ -4,9 +4,9 @@ internal sealed class TakeBackDevice : EntityAction<Device, EmptyRequest>
 {
     public override Refusal? StateRefusal(Device entity) => Refusal.Of("equipment-not-lent", $"装备现在是“{entity.State.InChinese()}”，没有借出，不用归还。");
 
-    public override Task<Refusal?> Execute(Device entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(Device entity, EmptyRequest request, UnitOfWork work)
     {
-        work.Say($"{entity.BorrowerName}{(entity.DueAt < work.Now ? "逾期" : "")}归还");
+        work.AddHistory($"{entity.BorrowerName}{(entity.DueAt < work.Now ? "逾期" : "")}归还");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -10,7 +10,7 @@ internal sealed class TransferDevice(Holders holders) : EntityAction<Device, Tra
         [FormField("新的存放位置", Optional = true, MaxLength = 100)] string? Location = null
     ) : IRequest, IHasReason;
 
-    public override async Task<Refusal?> Execute(Device entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Device entity, Request request, UnitOfWork work)
     {
         if (
             (await holders.All(work.Cancellation)).FirstOrDefault(each => each.Card.Id == request.OrganisationId && each.Card.Id != entity.OrganisationId)
@@ -20,7 +20,7 @@ internal sealed class TransferDevice(Holders holders) : EntityAction<Device, Tra
         // Records name a device by its number within its city; elsewhere those of its old city would lose their warning.
         if (to.Division[..4] != entity.Division[..4])
             return Refusal.OfField("transfer-city", "organisationId", "只能在本市范围内调拨；调往外市的，请对方用新的编号登记。");
-        work.Say($"由{entity.OrganisationName}调拨给{to.ShortName}");
+        work.AddHistory($"由{entity.OrganisationName}调拨给{to.ShortName}");
         (entity.Division, entity.OrganisationId, entity.OrganisationName, entity.Location) = (to.Division, to.Id, to.ShortName, UserInput.Line(request.Location));
         return null;
     }

@@ -5,14 +5,14 @@ internal sealed class WithdrawCalibration : EntityAction<Device, WithdrawCalibra
 {
     internal sealed record Request(long Version, [FormField("证书编号", MaxLength = 60)] string Certificate, [FormField("理由", MaxLength = 500)] string Reason) : IRequest, IHasReason;
 
-    public override Task<bool> IsOffered(Device entity, Work work) => Task.FromResult(entity.CalibratedUntil is not null);
+    public override Task<bool> IsOffered(Device entity, UnitOfWork work) => Task.FromResult(entity.CalibratedUntil is not null);
 
-    public override Task<Refusal?> Execute(Device entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Device entity, Request request, UnitOfWork work)
     {
         if (entity.Calibrations.Find(each => each.WithdrawnFor is null && each.Certificate == UserInput.Narrow(request.Certificate)) is not { } wrong)
             return Task.FromResult<Refusal?>(Refusal.OfField("calibration-unknown", "certificate", "这件装备没有这个编号的检定记录，请核对。"));
         entity.Keep(entity.Calibrations.ConvertAll(each => each == wrong ? each with { WithdrawnFor = UserInput.Text(request.Reason) } : each));
-        work.Say($"撤销检定记录{wrong.Certificate}");
+        work.AddHistory($"撤销检定记录{wrong.Certificate}");
         return Task.FromResult<Refusal?>(null);
     }
 }

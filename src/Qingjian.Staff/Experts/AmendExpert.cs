@@ -4,13 +4,13 @@ internal sealed class AmendExpert(ExpertForm form, TalentLaw law) : EntityAction
 {
     internal sealed record Request(long Version, ExpertForm.Facts? Facts = null) : IRequest;
 
-    public override async Task<Refusal?> Execute(Expert entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Expert entity, Request request, UnitOfWork work)
     {
         var before = entity.Grade;
         if (await form.Fill(entity, request.Facts, work.Cancellation) is { } fault)
             return fault;
         if (entity.Grade != before)
-            work.Say(law.NameOf(entity.Grade) is { } grade ? $"列为{grade}" : "不再列入梯队");
+            work.AddHistory(law.NameOf(entity.Grade) is { } grade ? $"列为{grade}" : "不再列入梯队");
         return null;
     }
 }

@@ -39,7 +39,7 @@ internal sealed class KeepLibrary(StaffDb db, EquipmentLaw law, IDivisions divis
             return Problems.NotFound();
         if (!item.IsKeptBy(db.Caller))
             return OfOthers;
-        db.Expect(item, request.Version);
+        db.ExpectVersion(item, request.Version);
         return await library.Write(item, request, "library.rewrite", "修改", ct);
     }
 
@@ -50,7 +50,7 @@ internal sealed class KeepLibrary(StaffDb db, EquipmentLaw law, IDivisions divis
         if (!item.IsKeptBy(db.Caller))
             return OfOthers;
         db.Remove(item);
-        await db.Commit(new Act("library.remove", Type, id, $"删除资料《{item.Title}》"), ct);
+        await db.Commit(new AuditRecord("library.remove", Type, id, $"删除资料《{item.Title}》"), ct);
         live.Raise("library");
         return TypedResults.NoContent();
     }
@@ -64,7 +64,7 @@ internal sealed class KeepLibrary(StaffDb db, EquipmentLaw law, IDivisions divis
         (item.Shelf, item.Title, item.Text, item.Files) = (request.Shelf, UserInput.Line(request.Title), UserInput.Text(request.Text), files);
         (item.Kinds, item.Industries) = (NameList.Of(request.Kinds), NameList.Of(request.Industries));
         item.About = NameList.Of([.. request.Kinds.Select(code => law.Now.Find(code)!.Name), .. request.Industries.Select(divisions.IndustryName)]);
-        await db.Commit(new Act(act, Type, item.Id, $"{word}{item.Shelf.InChinese()}《{item.Title}》"), ct);
+        await db.Commit(new AuditRecord(act, Type, item.Id, $"{word}{item.Shelf.InChinese()}《{item.Title}》"), ct);
         live.Raise("library");
         return TypedResults.Ok(new Kept(item.Id));
     }

@@ -59,7 +59,7 @@ internal static class EnterQualification
         if (his.Any(q => q.WithdrawnFor is null && (q.Number, q.Kind, q.DeviceKind, q.ValidFrom) == (row.Number, row.Kind, row.DeviceKind, row.ValidFrom)))
             return Refusal.OfField("qualification-twice", "number", $"{person.Name}的这份证书已经登记过了。登记有误的，请先撤销。").ToProblem();
         db.Qualifications.Add(row);
-        await db.Commit(new Act("qualification.enter", "person", person.Id, $"登记{person.Name}的{row.Kind.InChinese()}资格：{row.Title}"), ct);
+        await db.Commit(new AuditRecord("qualification.enter", "person", person.Id, $"登记{person.Name}的{row.Kind.InChinese()}资格：{row.Title}"), ct);
         live.Raise("people");
         live.Raise("inbox");
         return TypedResults.Ok(new Entered(row.Id));

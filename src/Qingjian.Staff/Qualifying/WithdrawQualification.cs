@@ -21,9 +21,9 @@ internal static class WithdrawQualification
             return Refusal.Of("qualification-withdrawn", "这项资格已经撤销。").ToProblem();
         if ((db.Caller.Is(person.Id) ? EnterQualification.Own : FormFields.Validate(request)) is { } fault)
             return fault.ToProblem();
-        db.Expect(row, request.Version);
+        db.ExpectVersion(row, request.Version);
         (row.WithdrawnFor, row.Division) = (UserInput.Text(request.Reason), person.Division);
-        await db.Commit(new Act("qualification.withdraw", "person", person.Id, $"撤销{person.Name}的资格：{row.Title}") { Reason = row.WithdrawnFor }, ct);
+        await db.Commit(new AuditRecord("qualification.withdraw", "person", person.Id, $"撤销{person.Name}的资格：{row.Title}") { Reason = row.WithdrawnFor }, ct);
         live.Raise("people");
         live.Raise("inbox");
         return TypedResults.NoContent();

@@ -200,7 +200,7 @@ public abstract class HostFixture(StorageKind kind) : IAsyncLifetime
                 EndsAt = DateTimeOffset.MaxValue.AddYears(-1),
             }
         );
-        await db.Commit(new Act("test.sign-in", "account", account.Id, "测试登录"), default);
+        await db.Commit(new AuditRecord("test.sign-in", "account", account.Id, "测试登录"), default);
         var client = Anonymous();
         client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", secret);
         return client;

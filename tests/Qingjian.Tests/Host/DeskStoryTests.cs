@@ -214,7 +214,7 @@ public sealed class DeskStoryTests(SqliteHost host) : IClassFixture<SqliteHost>
                     DocumentPrefix = "演环商",
                 }
             );
-            await db.Commit(new Act("test.scene", "scene", branch, "布置场景"), default);
+            await db.Commit(new AuditRecord("test.scene", "scene", branch, "布置场景"), default);
             return true;
         });
         var handed = await scene.TaskFor(lead, await Clue());

@@ -85,7 +85,7 @@ public abstract class FigureTests(ReleasedHost host)
                         EndedAt = now.AddHours(3 - hours),
                     }
                 );
-            await db.Commit(new Act("test.silence", "monitor", "silent", "断线"), default);
+            await db.Commit(new AuditRecord("test.silence", "monitor", "silent", "断线"), default);
             return 0;
         });
 

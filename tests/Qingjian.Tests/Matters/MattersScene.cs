@@ -97,7 +97,7 @@ public sealed class MattersScene
             db.Add(Certificate(people[0].Id, tag + "01", new DateOnly(2028, 12, 31)));
             db.Add(Certificate(people[1].Id, tag + "02", new DateOnly(2028, 12, 31)));
             db.Add(Certificate(people[2].Id, tag + "03", new DateOnly(2026, 10, 31)));
-            await db.Commit(new Act("test.scene", "scene", bureau, "布置场景"), default);
+            await db.Commit(new AuditRecord("test.scene", "scene", bureau, "布置场景"), default);
             return true;
         });
         return new MattersScene
@@ -161,7 +161,7 @@ public sealed class MattersScene
         await Host.InScope(async services =>
         {
             var db = services.GetRequiredService<MattersDb>();
-            await db.Commit(new Act("test.tell", "order", "test", "测试事实").Tell(fact), default);
+            await db.Commit(new AuditRecord("test.tell", "order", "test", "测试事实").Tell(fact), default);
             return true;
         });
         await Host.TellFacts();

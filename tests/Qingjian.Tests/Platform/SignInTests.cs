@@ -41,7 +41,7 @@ public abstract class SignInTests(HostFixture host)
                         default
                     )
                 ).Try(out _, out why).ShouldBeTrue(why?.Message);
-            await db.Commit(new Act("test.account", "account", account.Id, "测试"), default);
+            await db.Commit(new AuditRecord("test.account", "account", account.Id, "测试"), default);
             return account;
         });
         return name;

@@ -9,15 +9,15 @@ internal sealed class MendStation(FileStore files) : EntityAction<StationAudit, 
         [FormField("证明材料", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
-    public override Task<Refusal?> Guard(StationAudit entity, Work work) =>
+    public override Task<Refusal?> Guard(StationAudit entity, UnitOfWork work) =>
         Task.FromResult(work.Caller.Is(entity.AuditorId) ? Refusal.Of("station-audit-station", "整改情况由被核查的监测站报告，请等待。") : null);
 
-    public override async Task<Refusal?> Execute(StationAudit entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(StationAudit entity, Request request, UnitOfWork work)
     {
         if (await files.Lacking(request.FileIds, work.Cancellation) is { } lacking)
             return lacking;
         entity.Mendings = [.. entity.Mendings, new(work.Caller.PersonId, work.Caller.Name, work.Now, UserInput.Text(request.Text), request.FileIds ?? [])];
-        work.Keep(entity.Mendings[^1]);
+        work.AddEvidenceDetail(entity.Mendings[^1]);
         return null;
     }
 }

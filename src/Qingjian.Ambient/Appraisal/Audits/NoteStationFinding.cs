@@ -9,12 +9,12 @@ internal sealed class NoteStationFinding : EntityAction<StationAudit, NoteStatio
         [FormField("问题", MaxLength = 500)] string Text
     ) : IRequest;
 
-    public override Task<Refusal?> Guard(StationAudit entity, Work work) => Task.FromResult(entity.NotAuditing(work.Caller));
+    public override Task<Refusal?> Guard(StationAudit entity, UnitOfWork work) => Task.FromResult(entity.NotAuditing(work.Caller));
 
-    public override Task<Refusal?> Execute(StationAudit entity, Request request, Work work)
+    public override Task<Refusal?> Execute(StationAudit entity, Request request, UnitOfWork work)
     {
         entity.Findings = [.. entity.Findings, new(request.Severity, UserInput.Text(request.Text))];
-        work.Say($"记录{request.Severity.InChinese()}问题").Because(request.Text);
+        work.AddHistory($"记录{request.Severity.InChinese()}问题").WithReason(request.Text);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -5,9 +5,9 @@ internal sealed class TellStationFindings : EntityAction<StationAudit, TellStati
 {
     internal sealed record Request(long Version, [FormField("整改期限", Optional = true, Hint = "没有发现问题的不填，核查就此结束。")] DateOnly? Due = null) : IRequest;
 
-    public override Task<Refusal?> Guard(StationAudit entity, Work work) => Task.FromResult(entity.NotAuditing(work.Caller));
+    public override Task<Refusal?> Guard(StationAudit entity, UnitOfWork work) => Task.FromResult(entity.NotAuditing(work.Caller));
 
-    public override Task<Refusal?> Execute(StationAudit entity, Request request, Work work)
+    public override Task<Refusal?> Execute(StationAudit entity, Request request, UnitOfWork work)
     {
         if (entity.Findings.Count == 0)
             entity.State = StationAuditState.Closed;
@@ -15,7 +15,7 @@ internal sealed class TellStationFindings : EntityAction<StationAudit, TellStati
             entity.DueAt = BeijingTime.EndOf(due);
         else
             return Task.FromResult<Refusal?>(Refusal.OfField("station-audit-due", "due", "发现了问题，请填写今天起一年之内的整改期限。"));
-        work.Say(entity.Findings.Count == 0 ? "反馈：没有发现问题" : $"反馈{entity.Findings.Count}个问题");
+        work.AddHistory(entity.Findings.Count == 0 ? "反馈：没有发现问题" : $"反馈{entity.Findings.Count}个问题");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -5,12 +5,12 @@ internal sealed class DropPlannedSite : EntityAction<MonitoringPlan, DropPlanned
 {
     internal sealed record Request(long Version, string SiteId, MonitoringPace Pace) : IRequest;
 
-    public override Task<Refusal?> Execute(MonitoringPlan entity, Request request, Work work)
+    public override Task<Refusal?> Execute(MonitoringPlan entity, Request request, UnitOfWork work)
     {
         if (entity.Lines.FirstOrDefault(each => each.SiteId == request.SiteId && each.Pace == request.Pace) is not { } line)
             return Task.FromResult<Refusal?>(Refusal.Of("monitoring-plan-site", "方案里没有这一行，请刷新页面。"));
         entity.Lines = [.. entity.Lines.Where(each => each != line)];
-        work.Say($"移除{line.Site}（{line.Pace.InChinese()}）").Keep(line);
+        work.AddHistory($"移除{line.Site}（{line.Pace.InChinese()}）").AddEvidenceDetail(line);
         return Task.FromResult<Refusal?>(null);
     }
 }

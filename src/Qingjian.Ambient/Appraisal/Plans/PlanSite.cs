@@ -9,7 +9,7 @@ internal sealed class PlanSite(ISites sites) : EntityAction<MonitoringPlan, Plan
     internal sealed record Request(long Version, string SiteId, MonitoringPace Pace, IReadOnlyList<string> Factors, int FirstMonth = 1, int LastMonth = 12)
         : IRequest;
 
-    public override async Task<Refusal?> Execute(MonitoringPlan entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(MonitoringPlan entity, Request request, UnitOfWork work)
     {
         if (await sites.Find(request.SiteId, work.Cancellation) is not { } site || !site.Division.StartsWith(entity.Division, StringComparison.Ordinal))
             return Refusal.OfField("monitoring-plan-site", "siteId", $"请选择{entity.County}的点位。");
@@ -21,7 +21,7 @@ internal sealed class PlanSite(ISites sites) : EntityAction<MonitoringPlan, Plan
         var line = new MonitoringTask(site.Id, site.Name, request.Pace, factors, request.FirstMonth, request.LastMonth);
         var others = entity.Lines.Where(each => each.SiteId != site.Id || each.Pace != request.Pace);
         entity.Lines = [.. others.Append(line).OrderBy(each => each.Pace).ThenBy(each => each.Site, StringComparer.Ordinal)];
-        work.Say($"列入{site.Name}（{request.Pace.InChinese()}）{factors.Count}个项目").Keep(line);
+        work.AddHistory($"列入{site.Name}（{request.Pace.InChinese()}）{factors.Count}个项目").AddEvidenceDetail(line);
         return null;
     }
 }

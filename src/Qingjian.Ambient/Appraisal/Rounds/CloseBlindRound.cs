@@ -5,19 +5,19 @@ namespace Qingjian.Ambient.Appraisal.Rounds;
 /// <summary>揭晓: every answer is judged, unrounded, and all values are shown.</summary>
 internal sealed class CloseBlindRound(LaboratoryLaw law) : EntityAction<BlindRound, EmptyRequest>
 {
-    public override Task<Refusal?> Guard(BlindRound entity, Work work) =>
+    public override Task<Refusal?> Guard(BlindRound entity, UnitOfWork work) =>
         Task.FromResult(
             work.Now <= entity.DueAt && entity.Answers.Count(each => each.Value is null) is > 0 and var waiting
                 ? Refusal.Of("blind-waiting", $"还有{waiting}个监测站没有报送，请等到报齐或者截止之后。")
                 : null
         );
 
-    public override Task<Refusal?> Execute(BlindRound entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(BlindRound entity, EmptyRequest request, UnitOfWork work)
     {
         var limits = law.Controls(BeijingTime.DayOf(entity.SentAt)).Body;
         entity.Answers = [.. entity.Answers.Select(each => Judged(each, entity, limits))];
         var good = entity.Answers.Count(each => each.Verdict is BlindVerdict.Satisfactory);
-        work.Say($"揭晓：标准值{entity.TrueValue} {entity.Unit}，{entity.Answers.Count}个站中{good}个满意").Keep(new { entity.TrueValue, entity.Answers });
+        work.AddHistory($"揭晓：标准值{entity.TrueValue} {entity.Unit}，{entity.Answers.Count}个站中{good}个满意").AddEvidenceDetail(new { entity.TrueValue, entity.Answers });
         return Task.FromResult<Refusal?>(null);
     }
 

@@ -5,14 +5,14 @@ internal sealed class ConcludeAppraisal : EntityAction<YearAppraisal, ConcludeAp
 {
     internal sealed record Request(long Version, [FormField("审定意见", MaxLength = 1000, Hint = "审定后各区县都能看到评分表和这条意见。")] string Conclusion) : IRequest;
 
-    public override Task<Refusal?> Guard(YearAppraisal entity, Work work) =>
+    public override Task<Refusal?> Guard(YearAppraisal entity, UnitOfWork work) =>
         Task.FromResult(work.Caller.Is(entity.SubmitterId) ? Refusal.Of("appraisal-own", "评估是您提交的，请由其他负责人审定。") : null);
 
-    public override Task<Refusal?> Execute(YearAppraisal entity, Request request, Work work)
+    public override Task<Refusal?> Execute(YearAppraisal entity, Request request, UnitOfWork work)
     {
         (entity.Concluder, entity.Conclusion) = (work.Caller.Name, UserInput.Text(request.Conclusion));
         entity.Guests = NameList.Of(entity.Sheet.Counties.Select(county => county.Division));
-        work.Because(request.Conclusion);
+        work.WithReason(request.Conclusion);
         return Task.FromResult<Refusal?>(null);
     }
 }

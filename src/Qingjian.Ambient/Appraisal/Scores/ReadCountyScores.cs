@@ -47,6 +47,6 @@ internal static class ReadCountyScores
             columns[$"figure{at}"] = new($"{each.Measure.InChinese()}（%，权重{each.Weight}）", county => (object?)county.Figures[at].Percent ?? NoData, 28);
         var (title, scope) = ($"{scores.Year}年监测绩效评估", $"{state}；数据截至{BeijingTime.ClockOf(scores.At):yyyy-MM-dd HH:mm}；{scores.Source}");
         var type = YearAppraisalStateMachine.Table.Type;
-        return sheet.Answer(title, scope, columns, scores.Counties, new Act($"{type}.export", type, id, $"导出{title}"), ct);
+        return sheet.Answer(title, scope, columns, scores.Counties, new AuditRecord($"{type}.export", type, id, $"导出{title}"), ct);
     }
 }

@@ -71,10 +71,10 @@ internal sealed class ImportCuts(AmbientDb db, ISources sources, LiveSignals liv
                 cells.Fault(Owners.EnterpriseTitle, "已在清单中，内容不同；要按文件更改，请勾选“更改已登记的内容”。");
             return ValueTask.FromResult(cells.Close(Titles, Take) with { Changes = differences });
 
-            Task<Act?> Take()
+            Task<AuditRecord?> Take()
             {
                 db.Entry(cut).State = known is null ? EntityState.Added : EntityState.Modified;
-                return Task.FromResult<Act?>(new("emission-cut.import", EmissionCut.Type, cut.Id, $"导入应急减排清单：{cut.EnterpriseName}，{cut.InWords()}"));
+                return Task.FromResult<AuditRecord?>(new("emission-cut.import", EmissionCut.Type, cut.Id, $"导入应急减排清单：{cut.EnterpriseName}，{cut.InWords()}"));
             }
         };
     }

@@ -56,7 +56,7 @@ internal static class KeepCuts
         if (request.Version is null && await db.EmissionCuts.IgnoreQueryFilters().AnyAsync(each => each.Id == cut.Id, ct))
             return Refusal.OfField("cut-known", "enterpriseId", "这家企业已在清单中，请在它的那一行修改。").ToProblem();
         db.Entry(cut).State = request.Version is null ? EntityState.Added : EntityState.Modified;
-        await db.Commit(new Act("emission-cut.keep", EmissionCut.Type, cut.Id, $"应急减排清单：{cut.EnterpriseName}，{cut.InWords()}"), ct);
+        await db.Commit(new AuditRecord("emission-cut.keep", EmissionCut.Type, cut.Id, $"应急减排清单：{cut.EnterpriseName}，{cut.InWords()}"), ct);
         live.Raise(EmissionCut.Topic);
         return TypedResults.NoContent();
     }
@@ -66,7 +66,7 @@ internal static class KeepCuts
         if (await db.EmissionCuts.FirstOrDefaultAsync(each => each.Id == id, ct) is not { } cut)
             return Problems.NotFound();
         db.Remove(cut);
-        await db.Commit(new Act("emission-cut.remove", EmissionCut.Type, id, $"将{cut.EnterpriseName}移出应急减排清单"), ct);
+        await db.Commit(new AuditRecord("emission-cut.remove", EmissionCut.Type, id, $"将{cut.EnterpriseName}移出应急减排清单"), ct);
         live.Raise(EmissionCut.Topic);
         return TypedResults.NoContent();
     }

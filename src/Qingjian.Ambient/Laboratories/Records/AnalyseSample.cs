@@ -25,7 +25,7 @@ internal sealed class AnalyseSample(AmbientDb db, LaboratoryLaw law, IInstrument
         [FormField("重新录入的原因", Optional = true, Hint = "这个项目已有结果时必须写明，原来的记录仍然保留。")] string? Why = null
     ) : IRequest;
 
-    public override async Task<Refusal?> Execute(LabSample entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(LabSample entity, Request request, UnitOfWork work)
     {
         if ((Fault(entity, request, work.Now) ?? await files.Lacking(request.FileIds, work.Cancellation)) is { } fault)
             return fault;
@@ -66,7 +66,7 @@ internal sealed class AnalyseSample(AmbientDb db, LaboratoryLaw law, IInstrument
         );
         entity.Strike(item.Name, request.Why ?? "", work);
         entity.Analyses = [.. entity.Analyses, analysis];
-        work.Say($"录入{item.Name} {analysis.Reported()} {item.Unit}".Trim()).Because(request.Why).Keep(analysis);
+        work.AddHistory($"录入{item.Name} {analysis.Reported()} {item.Unit}".Trim()).WithReason(request.Why).AddEvidenceDetail(analysis);
         return null;
     }
 

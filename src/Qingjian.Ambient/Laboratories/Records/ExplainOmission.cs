@@ -3,14 +3,14 @@ namespace Qingjian.Ambient.Laboratories.Records;
 /// <summary>说明缺项: why items that were asked for have no result. The report prints it.</summary>
 internal sealed class ExplainOmission : EntityAction<LabSample, ReasonRequest>
 {
-    public override Task<bool> IsOffered(LabSample entity, Work work) => Task.FromResult(entity.Missing() is not null);
+    public override Task<bool> IsOffered(LabSample entity, UnitOfWork work) => Task.FromResult(entity.Missing() is not null);
 
-    public override Task<Refusal?> Execute(LabSample entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(LabSample entity, ReasonRequest request, UnitOfWork work)
     {
         if (entity.Missing() is not { } items)
             return Task.FromResult<Refusal?>(Refusal.Of("lab-complete", "待测项目都已有结果，请直接提交审核。"));
         entity.Omission = UserInput.Text(request.Reason);
-        work.Say($"说明缺项：{items}");
+        work.AddHistory($"说明缺项：{items}");
         return Task.FromResult<Refusal?>(null);
     }
 }

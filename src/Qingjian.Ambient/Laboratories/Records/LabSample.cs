@@ -86,7 +86,7 @@ internal sealed class LabSample : IStateful<LabSampleState>, IHoldsFiles
     public List<string> Hands() => [.. Counting().Select(each => each.Analyst).Append(Review).OfType<LabHand>().Select(hand => hand.PersonId).Distinct()];
 
     /// <summary>Sets aside the analysis of an item that counts.</summary>
-    public void Strike(string item, string reason, Work work) =>
+    public void Strike(string item, string reason, UnitOfWork work) =>
         Analyses = [
             .. Analyses.Select(each =>
                 each.Struck is null && ItemName.Same(each.Item, item) ? each with { Struck = new(work.Caller.Name, work.Now, UserInput.Text(reason)) } : each

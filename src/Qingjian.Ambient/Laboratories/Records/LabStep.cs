@@ -5,7 +5,7 @@ namespace Qingjian.Ambient.Laboratories.Records;
 /// <summary>A step after the analysis. Nobody takes two, and a calibration that was withdrawn meanwhile stops it.</summary>
 internal abstract class LabStep(IInstrumentRegister register) : EntityAction<LabSample, EmptyRequest>
 {
-    public override async Task<Refusal?> Guard(LabSample entity, Work work)
+    public override async Task<Refusal?> Guard(LabSample entity, UnitOfWork work)
     {
         if (work.Caller.IsAmong(entity.Hands()))
             return Refusal.Of("lab-same-person", "分析、审核和签发应由不同的人担任。您已经承担了这个样品的前一步，请交给其他人。");
@@ -15,5 +15,5 @@ internal abstract class LabStep(IInstrumentRegister register) : EntityAction<Lab
         return null;
     }
 
-    protected static LabHand HandOf(Work work) => new(work.Caller.PersonId, work.Caller.Name, work.Now);
+    protected static LabHand HandOf(UnitOfWork work) => new(work.Caller.PersonId, work.Caller.Name, work.Now);
 }

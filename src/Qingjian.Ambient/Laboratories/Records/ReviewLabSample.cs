@@ -5,7 +5,7 @@ namespace Qingjian.Ambient.Laboratories.Records;
 /// <summary>审核.</summary>
 internal sealed class ReviewLabSample(IInstrumentRegister register) : LabStep(register)
 {
-    public override Task<Refusal?> Execute(LabSample entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(LabSample entity, EmptyRequest request, UnitOfWork work)
     {
         entity.Review = HandOf(work);
         return Task.FromResult<Refusal?>(null);

@@ -7,9 +7,9 @@ namespace Qingjian.Ambient.Laboratories.Records;
 [Issues("LAB-REPORT")]
 internal sealed class SignLabReport(IInstrumentRegister register, AmbientDb db, IOfficers officers, SiteResults results) : LabStep(register)
 {
-    public override async Task<Refusal?> Guard(LabSample entity, Work work) => await results.Bar(entity, work.Cancellation) ?? await base.Guard(entity, work);
+    public override async Task<Refusal?> Guard(LabSample entity, UnitOfWork work) => await results.Bar(entity, work.Cancellation) ?? await base.Guard(entity, work);
 
-    public override async Task<Refusal?> Execute(LabSample entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(LabSample entity, EmptyRequest request, UnitOfWork work)
     {
         var certificate = await db.Set<Laboratory>().Where(each => each.Id == entity.LaboratoryId).Select(each => each.Certificate).FirstAsync(work.Cancellation);
         var agency = await officers.Organisation(entity.LaboratoryId, work.Cancellation) is { DocumentPrefix.Length: > 0 } card
@@ -20,7 +20,7 @@ internal sealed class SignLabReport(IInstrumentRegister register, AmbientDb db, 
         var apart = await results.Enter(entity, work.Cancellation);
         var places = entity.Analyses.Index().Where(each => each.Item.Struck is null).Select(each => each.Index);
         entity.Reports = [.. entity.Reports, new(paper.Id, paper.Number ?? "", [.. places], entity.Review!, signature)];
-        work.Say($"签发报告{paper.Number}").Because(apart);
+        work.AddHistory($"签发报告{paper.Number}").WithReason(apart);
         return null;
     }
 }

@@ -7,9 +7,9 @@ internal sealed class StrikeAnalysis : EntityAction<LabSample, StrikeAnalysis.Re
 {
     internal sealed record Request(long Version, [FormField("项目", MaxLength = 40)] string Item, [FormField("理由", MaxLength = 300)] string Reason) : IRequest, IHasReason;
 
-    public override Task<bool> IsOffered(LabSample entity, Work work) => Task.FromResult(entity.Counting().Count > 0);
+    public override Task<bool> IsOffered(LabSample entity, UnitOfWork work) => Task.FromResult(entity.Counting().Count > 0);
 
-    public override Task<Refusal?> Execute(LabSample entity, Request request, Work work)
+    public override Task<Refusal?> Execute(LabSample entity, Request request, UnitOfWork work)
     {
         if (entity.Counting().Find(each => ItemName.Same(each.Item, request.Item)) is not { } analysis)
             return Task.FromResult<Refusal?>(Refusal.OfField("lab-no-analysis", "item", "这个项目没有结果，请从已录入的项目中选择。"));
@@ -18,7 +18,7 @@ internal sealed class StrikeAnalysis : EntityAction<LabSample, StrikeAnalysis.Re
         // What was said of the missing items did not mean this one.
         if (entity.Missing() != missing)
             entity.Omission = null;
-        work.Say($"撤销{analysis.Item}的结果{analysis.Reported()}");
+        work.AddHistory($"撤销{analysis.Item}的结果{analysis.Reported()}");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -86,7 +86,7 @@ internal sealed class ImportAccreditation(AmbientDb db, LiveSignals live) : IImp
                 cells.Fault(Method, "这个项目和方法已经登记；换证续期的，请选择同时修改已有的数据。");
             return ValueTask.FromResult(cells.Close(Titles, Take) with { Changes = known is null ? null : Changes(known, item!, columns) });
 
-            async Task<Act?> Take() => KeepAccreditation.Put(db, item!, known is null ? null : await db.Set<AccreditedItem>().FindAsync([known.Id], ct));
+            async Task<AuditRecord?> Take() => KeepAccreditation.Put(db, item!, known is null ? null : await db.Set<AccreditedItem>().FindAsync([known.Id], ct));
         };
     }
 

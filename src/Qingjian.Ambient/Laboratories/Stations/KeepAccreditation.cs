@@ -38,7 +38,7 @@ internal static class KeepAccreditation
         if (await db.Set<AccreditedItem>().FirstOrDefaultAsync(each => each.Id == itemId && each.LaboratoryId == id, ct) is not { } item)
             return Problems.NotFound();
         db.Remove(item);
-        await db.Commit(new Act("laboratory.remove-item", Laboratory.Type, id, $"删除认定项目{item.Name}（{item.Method}）"), ct);
+        await db.Commit(new AuditRecord("laboratory.remove-item", Laboratory.Type, id, $"删除认定项目{item.Name}（{item.Method}）"), ct);
         live.Raise(Laboratory.Topic);
         return TypedResults.NoContent();
     }
@@ -74,7 +74,7 @@ internal static class KeepAccreditation
         };
 
     /// <summary>Adds the item, or renews the tracked one that is the same.</summary>
-    public static Act Put(AmbientDb db, AccreditedItem item, AccreditedItem? known)
+    public static AuditRecord Put(AmbientDb db, AccreditedItem item, AccreditedItem? known)
     {
         if (known is null)
             db.Add(item);
@@ -84,7 +84,7 @@ internal static class KeepAccreditation
             (known.ValidFrom, known.ValidUntil) = (item.ValidFrom, item.ValidUntil);
         }
         var said = $"登记认定项目{item.Name}（{item.Method}），有效期至{BeijingTime.InChinese(item.ValidUntil)}";
-        return new Act("laboratory.enter-item", Laboratory.Type, item.LaboratoryId, said);
+        return new AuditRecord("laboratory.enter-item", Laboratory.Type, item.LaboratoryId, said);
     }
 
     // 度 and 倍 of colour come from different methods, and a report keeps them apart.

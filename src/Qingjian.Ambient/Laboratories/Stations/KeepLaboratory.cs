@@ -44,7 +44,7 @@ internal static class KeepLaboratory
             Certificate = UserInput.Narrow(request.Certificate ?? ""),
         };
         db.Add(station);
-        await db.Commit(new Act("laboratory.register", Laboratory.Type, station.Id, $"登记监测站{station.Name}"), ct);
+        await db.Commit(new AuditRecord("laboratory.register", Laboratory.Type, station.Id, $"登记监测站{station.Name}"), ct);
         live.Raise(Laboratory.Topic);
         return TypedResults.Ok(new Registered(station.Id));
     }
@@ -55,9 +55,9 @@ internal static class KeepLaboratory
             return Problems.NotFound();
         if ((FormFields.Validate(request) ?? Fault(request.Area)) is { } fault)
             return fault.ToProblem();
-        db.Expect(station, request.Version);
+        db.ExpectVersion(station, request.Version);
         (station.Name, station.Area, station.Certificate) = (UserInput.Line(request.Name), request.Area, UserInput.Narrow(request.Certificate ?? ""));
-        await db.Commit(new Act("laboratory.amend", Laboratory.Type, id, $"修改监测站{station.Name}"), ct);
+        await db.Commit(new AuditRecord("laboratory.amend", Laboratory.Type, id, $"修改监测站{station.Name}"), ct);
         live.Raise(Laboratory.Topic);
         return TypedResults.NoContent();
     }

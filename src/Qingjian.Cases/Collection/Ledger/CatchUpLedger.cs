@@ -16,15 +16,15 @@ internal sealed class CatchUpLedger(MattersDb db, Debts debts, FineLedger ledger
     private IQueryable<string> Behind =>
         db.Set<Case>()
             .IgnoreQueryFilters()
-            .Where(file => Served.Contains(file.State))
-            .Where(file => !db.Set<FineStretch>().Any(row => row.AccountId == file.Id && row.PostedVersion == file.Version))
-            .Select(file => file.Id);
+            .Where(caseFile => Served.Contains(caseFile.State))
+            .Where(caseFile => !db.Set<FineStretch>().Any(row => row.AccountId == caseFile.Id && row.PostedVersion == caseFile.Version))
+            .Select(caseFile => caseFile.Id);
 
     private IQueryable<string> Unwatched =>
         db.Set<Case>()
-            .Where(file => Owing.Contains(file.State) && !db.Set<DeadlineInstance>().Any(clock => clock.OwnerId == file.Id && clock.Key == CourtWindow.Key))
-            .Where(file => db.Set<FineStretch>().Any(row => row.AccountId == file.Id && row.Unsettled && row.UntilDay == FineStretch.Never))
-            .Select(file => file.Id);
+            .Where(caseFile => Owing.Contains(caseFile.State) && !db.Set<DeadlineInstance>().Any(clock => clock.OwnerId == caseFile.Id && clock.Key == CourtWindow.Key))
+            .Where(caseFile => db.Set<FineStretch>().Any(row => row.AccountId == caseFile.Id && row.Unsettled && row.UntilDay == FineStretch.Never))
+            .Select(caseFile => caseFile.Id);
 
     protected override async Task<List<string>> Find(string[]? changed, CancellationToken ct) =>
         [.. (await Among(Behind, changed, ct)).Union(await Among(Unwatched, changed, ct))];
@@ -33,18 +33,18 @@ internal sealed class CatchUpLedger(MattersDb db, Debts debts, FineLedger ledger
     {
         if (await Among(Behind, [.. ids], ct) is { Count: > 0 } behind)
             await Post(behind, ct);
-        await workflow.RunOnEach<OpenCourtWindow, EmptyRequest>(await Among(Unwatched, [.. ids], ct), file => new(file.Version), ct);
+        await workflow.RunOnEach<OpenCourtWindow, EmptyRequest>(await Among(Unwatched, [.. ids], ct), caseFile => new(caseFile.Version), ct);
     }
 
     private async Task Post(List<string> ids, CancellationToken ct)
     {
-        var files = await db.Set<Case>().AsNoTracking().Where(file => ids.Contains(file.Id)).ToListAsync(ct);
+        var files = await db.Set<Case>().AsNoTracking().Where(caseFile => ids.Contains(caseFile.Id)).ToListAsync(ct);
         var clocks = (await db.Set<DeadlineInstance>().AsNoTracking().Where(clock => ids.Contains(clock.OwnerId)).ToListAsync(ct)).ToLookup(clock =>
             clock.OwnerId
         );
-        await ledger.Post([.. files.Select(file => (Debts.DebtorOf(file, file.Version), debts.BookOf(file, [.. clocks[file.Id]])))], ct);
-        await db.Commit(new Act("fines.post", "case", "ledger", $"罚没台账补记 {files.Count} 件"), ct);
-        await db.Forget();
+        await ledger.Post([.. files.Select(caseFile => (Debts.DebtorOf(caseFile, caseFile.Version), debts.BookOf(caseFile, [.. clocks[caseFile.Id]])))], ct);
+        await db.Commit(new AuditRecord("fines.post", "case", "ledger", $"罚没台账补记 {files.Count} 件"), ct);
+        await db.DiscardChanges();
         live.Raise("cases");
     }
 }

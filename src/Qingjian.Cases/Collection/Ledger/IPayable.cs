@@ -24,16 +24,16 @@ internal sealed class PayableCases(MattersDb db, Debts debts, Workflow<Case> wor
 
     public async Task<FineBook> Book(string id, CancellationToken ct) =>
         debts.BookOf(
-            await db.Set<Case>().AsNoTracking().SingleAsync(file => file.Id == id, ct),
+            await db.Set<Case>().AsNoTracking().SingleAsync(caseFile => caseFile.Id == id, ct),
             await db.Set<DeadlineInstance>().AsNoTracking().Where(clock => clock.OwnerId == id).ToListAsync(ct)
         );
 
     public async Task<Refusal?> Pay(string id, Payment payment, CancellationToken ct)
     {
-        var file = await db.Set<Case>().SingleAsync(each => each.Id == id, ct);
+        var caseFile = await db.Set<Case>().SingleAsync(each => each.Id == id, ct);
         return await workflow.Run<RecordPayment, RecordPayment.Request>(
-            file,
-            new(payment.On, payment.Principal, payment.LateFee, payment.ReceiptNo, payment.Channel, file.Version, payment.Confiscated),
+            caseFile,
+            new(payment.On, payment.Principal, payment.LateFee, payment.ReceiptNo, payment.Channel, caseFile.Version, payment.Confiscated),
             ct
         );
     }

@@ -127,7 +127,7 @@ internal sealed partial class ImportPayments(MattersDb db, IEnumerable<IPayable>
             return cells.Close(new Dictionary<string, string>(), () => Take(found, payment, ct));
         });
 
-        static CheckedRow Faulty(Cells cells) => cells.Close(new Dictionary<string, string>(), () => Task.FromResult<Act?>(null));
+        static CheckedRow Faulty(Cells cells) => cells.Close(new Dictionary<string, string>(), () => Task.FromResult<AuditRecord?>(null));
     }
 
     // The late fee comes last, unless the amount is to the fen that of instalments with their late fee, and can be read in no other way.
@@ -152,13 +152,13 @@ internal sealed partial class ImportPayments(MattersDb db, IEnumerable<IPayable>
     }
 
     // Each payment is an act on its own case. A part that is tried again row by row finds its earlier rows booked.
-    private async Task<Act?> Take(PaymentMatch.Found found, Payment payment, CancellationToken ct)
+    private async Task<AuditRecord?> Take(PaymentMatch.Found found, Payment payment, CancellationToken ct)
     {
         var key = FineReceipt.KeyOf(payment.ReceiptNo);
         if (await db.Set<FineReceipt>().AnyAsync(each => each.AccountId == found.Id && each.ReceiptKey == key, ct))
             return null;
         var why = await found.Kind.Pay(found.Id, payment, ct);
-        await db.Forget();
+        await db.DiscardChanges();
         return why is null ? null : throw new DbUpdateConcurrencyException(why.Message);
     }
 }

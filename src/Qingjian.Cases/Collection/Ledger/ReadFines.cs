@@ -188,7 +188,7 @@ internal static class ReadFines
             ["all"] = line => true,
             ["owing"] = line => line.Unsettled && line.Outstanding > 0,
             ["overdue"] = line => line.Unsettled && line.Outstanding > 0 && line.DueOn < day,
-            ["court"] = line => line.Unsettled && db.Set<Case>().Any(file => file.Id == line.Id && file.CourtBy <= soon),
+            ["court"] = line => line.Unsettled && db.Set<Case>().Any(caseFile => caseFile.Id == line.Id && caseFile.CourtBy <= soon),
             ["refund"] = line => line.Unsettled && line.ToRefund > 0,
         };
     }

@@ -50,24 +50,24 @@ internal sealed class LikeCases(MattersDb db, Rulebook book, GatherKnown gather)
     /// <param name="Terms">Its terms.</param>
     internal sealed record Found(IReadOnlyList<Like> Cases, int Compared, FineSpread? Spread, string Formula, IReadOnlyList<DistanceTerm> Terms);
 
-    public async Task<Found> Of(Case file, Violation one, CancellationToken ct)
+    public async Task<Found> Of(Case caseFile, Violation one, CancellationToken ct)
     {
-        var (known, today) = (await gather.Of(file, one, false, ct), db.Today);
+        var (known, today) = (await gather.Of(caseFile, one, false, ct), db.Today);
         var mine = new Traits(
             Value(known, KnownFact.Multiple),
             Days(one.ActFrom, one.ActTo),
             (int?)Value(known, KnownFact.Repeats),
             one.Facts,
-            file.Division,
-            file.Decision?.On ?? today
+            caseFile.Division,
+            caseFile.Decision?.On ?? today
         );
-        var (cause, city) = (one.CauseCode, DivisionScope.Prefix(DivisionScope.CityOf(file.Division)));
+        var (cause, city) = (one.CauseCode, DivisionScope.Prefix(DivisionScope.CityOf(caseFile.Division)));
         // The fine on a responsible person has another range than that on a firm.
-        var person = file.Party.Post is not null;
+        var person = caseFile.Party.Post is not null;
         // Typed bases share one code, and only their names tell them apart.
         var typed = one.IsTyped() ? one.CauseName : null;
         var own = await db.OnRecord<Case>()
-            .Where(each => each.CauseCode == cause && each.Decision != null && each.Id != file.Id && each.Division.StartsWith(city))
+            .Where(each => each.CauseCode == cause && each.Decision != null && each.Id != caseFile.Id && each.Division.StartsWith(city))
             .Where(each => (person ? each.EnterpriseId == null : each.FirmCaseId == null) && (typed == null || each.CauseName == typed))
             .OrderByDescending(each => each.FoundOn)
             .Take(Latest)

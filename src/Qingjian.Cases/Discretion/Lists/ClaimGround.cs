@@ -40,10 +40,10 @@ internal sealed class ClaimGround(CaseServices services, Rulebook book, IWeighin
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var file = work.Case;
-        if (!file.Violation(request.Violation).Try(out var one, out var why))
+        var caseFile = work.Case;
+        if (!caseFile.Violation(request.Violation).Try(out var one, out var why))
             return why;
-        var items = await ItemFit.Of(work.Db, book, file, one, await weighing.Known(file, one, false, work.Cancellation), work.Cancellation);
+        var items = await ItemFit.Of(work.Db, book, caseFile, one, await weighing.Known(caseFile, one, false, work.Cancellation), work.Cancellation);
         if (items.FirstOrDefault(each => each.Id == request.ItemId && each.Kinds.Contains(request.Kind)) is not { } item)
             return Refusal.OfField("no-list-item", "itemId", "本案的案由和区域没有这个清单事项，请刷新后再选。");
         var (onFile, shown) = ((await work.Evidence()).Select(each => each.Id).ToHashSet(), new List<ConditionShown>());
@@ -60,9 +60,9 @@ internal sealed class ClaimGround(CaseServices services, Rulebook book, IWeighin
             new CaseGround
             {
                 Id = NewId.Make(),
-                CaseId = file.Id,
+                CaseId = caseFile.Id,
                 Violation = one.Number,
-                Division = file.Division,
+                Division = caseFile.Division,
                 ItemId = item.Id,
                 Name = item.Name,
                 Kind = request.Kind,
@@ -75,8 +75,8 @@ internal sealed class ClaimGround(CaseServices services, Rulebook book, IWeighin
         );
         var anew = request.Kind is not (LeniencyKind.May or LeniencyKind.NoCoercion) && one.Assessment is not null;
         if (anew)
-            file.Put(one with { Assessment = null });
-        work.Say(file.About(one.Number, $"适用清单事项：{item.Name}（{request.Kind.InChinese()}）{(anew ? "，原裁量不再有效" : "")}"));
+            caseFile.Put(one with { Assessment = null });
+        work.AddHistory(caseFile.About(one.Number, $"适用清单事项：{item.Name}（{request.Kind.InChinese()}）{(anew ? "，原裁量不再有效" : "")}"));
         return null;
     }
 }

@@ -25,15 +25,15 @@ internal static class CountGrounds
             .Join(
                 db.Set<Case>(),
                 each => each.CaseId,
-                file => file.Id,
-                (each, file) =>
+                caseFile => caseFile.Id,
+                (each, caseFile) =>
                     new
                     {
                         each.ItemId,
                         each.Kind,
                         each.Name,
                         each.Article,
-                        file.EnterpriseId,
+                        caseFile.EnterpriseId,
                     }
             )
             .GroupBy(each => new { each.ItemId, each.Kind })

@@ -24,7 +24,7 @@ internal sealed class DropGround(CaseServices services) : CaseAction<DropGround.
         work.Db.Remove(ground);
         if (ground.Lowers())
             work.Case.Put(one with { Assessment = null });
-        work.Say(work.Case.About(one.Number, $"撤回清单事项：{ground.Name}"));
+        work.AddHistory(work.Case.About(one.Number, $"撤回清单事项：{ground.Name}"));
         return null;
     }
 }

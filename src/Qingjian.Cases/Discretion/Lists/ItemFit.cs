@@ -24,15 +24,15 @@ internal sealed record ItemFit(string Id, string Name, IReadOnlyList<LeniencyKin
     public static async Task<IReadOnlyList<ItemFit>> Of(
         MattersDb db,
         Rulebook book,
-        Case file,
+        Case caseFile,
         Violation one,
         IReadOnlyList<Known> known,
         CancellationToken ct
     ) =>
         [
-            .. (await Own(db, book, file, one, ct))
-                .Concat(book.LeniencyOn(file.Division, db.Today))
-                .Concat(book.LeniencyOn(file.Division, one.ActTo))
+            .. (await Own(db, book, caseFile, one, ct))
+                .Concat(book.LeniencyOn(caseFile.Division, db.Today))
+                .Concat(book.LeniencyOn(caseFile.Division, one.ActTo))
                 .SelectMany(list => list.Items)
                 .DistinctBy(item => item.Id)
                 .Where(item => item.Serves(one.CauseCode))
@@ -51,10 +51,10 @@ internal sealed record ItemFit(string Id, string Name, IReadOnlyList<LeniencyKin
         ];
 
     // An item that names articles holds under those alone: for the chosen basis, and before a choice for the law of the day of the act.
-    private static async Task<IEnumerable<LeniencyList>> Own(MattersDb db, Rulebook book, Case file, Violation one, CancellationToken ct)
+    private static async Task<IEnumerable<LeniencyList>> Own(MattersDb db, Rulebook book, Case caseFile, Violation one, CancellationToken ct)
     {
         var bases = one.Law is { } basis ? [basis.Chosen] : new CaseLaw(book).OfActDay(one);
-        var items = await OwnTable.Around(db, file.Division).Where(each => each.IsItem).OrderByDescending(each => each.ImportedAt).ToListAsync(ct);
+        var items = await OwnTable.Around(db, caseFile.Division).Where(each => each.IsItem).OrderByDescending(each => each.ImportedAt).ToListAsync(ct);
         return items
             .Where(each => each.HoldsOn(db.Today) || each.HoldsOn(one.ActTo))
             .Where(each => each.Tiers.Length == 0 || each.TierKeys().Intersect(bases.Select(TierChoice.KeyOf)).Any())

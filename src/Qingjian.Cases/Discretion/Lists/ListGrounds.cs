@@ -42,7 +42,7 @@ internal static class ListGrounds
     public static IQueryable<CaseGround> Decided(MattersDb db, ListQuery query) =>
         db.Set<CaseGround>()
             .AsNoTracking()
-            .Where(each => each.DecidedOn != null && db.Set<Case>().Any(file => file.Id == each.CaseId && file.Decision != null))
+            .Where(each => each.DecidedOn != null && db.Set<Case>().Any(caseFile => caseFile.Id == each.CaseId && caseFile.Decision != null))
             .Where(each => (query.From == null || each.DecidedOn >= query.From) && (query.To == null || each.DecidedOn <= query.To))
             .In(query.Division);
 
@@ -51,8 +51,8 @@ internal static class ListGrounds
         var found = Decided(db, query).Being(each => each.ItemId, filter.Item).Being(each => each.Kind, filter.Kind);
         if (query.Text is null)
             return found;
-        var named = db.Set<Case>().Saying(query, file => file.Title, file => file.Number);
-        return found.Where(each => named.Any(file => file.Id == each.CaseId));
+        var named = db.Set<Case>().Saying(query, caseFile => caseFile.Title, caseFile => caseFile.Number);
+        return found.Where(each => named.Any(caseFile => caseFile.Id == each.CaseId));
     }
 
     private static async Task<List<Row>> Rows(MattersDb db, IReadOnlyList<CaseGround> grounds, CancellationToken ct)
@@ -60,12 +60,12 @@ internal static class ListGrounds
         var ids = grounds.Select(each => each.CaseId).ToList();
         var files = await db.Set<Case>()
             .AsNoTracking()
-            .Where(file => ids.Contains(file.Id))
-            .Select(file => new
+            .Where(caseFile => ids.Contains(caseFile.Id))
+            .Select(caseFile => new
             {
-                file.Id,
-                file.Title,
-                file.Decision,
+                caseFile.Id,
+                caseFile.Title,
+                caseFile.Decision,
             })
             .ToDictionaryAsync(file => file.Id, ct);
         return

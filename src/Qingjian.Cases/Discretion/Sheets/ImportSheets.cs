@@ -137,7 +137,7 @@ internal static class ImportSheets
             if (!head.Preview)
             {
                 var work = workflow.BeginCreate(own, "import", file is null ? "粘贴导入" : $"导入{file.Name}", ct);
-                await workflow.Commit(own, file is null ? work : work.Fixed(file.Sha256));
+                await workflow.Commit(own, file is null ? work : work.AttachDigest(file.Sha256));
                 db.ChangeTracker.Clear();
             }
             return line with

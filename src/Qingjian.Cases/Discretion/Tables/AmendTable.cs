@@ -19,13 +19,13 @@ internal sealed class AmendTable(Rulebook book) : EntityAction<OwnTable, AmendTa
         : last < first ? Refusal.OfField("table-days", "lastDay", "有效期的最后一天不能早于施行日期。")
         : null;
 
-    public override Task<bool> IsOffered(OwnTable entity, Work work) => Task.FromResult(NotKeeper(work.Caller) is null);
+    public override Task<bool> IsOffered(OwnTable entity, UnitOfWork work) => Task.FromResult(NotKeeper(work.Caller) is null);
 
-    public override Task<Refusal?> Guard(OwnTable entity, Work work) => Task.FromResult(NotKeeper(work.Caller));
+    public override Task<Refusal?> Guard(OwnTable entity, UnitOfWork work) => Task.FromResult(NotKeeper(work.Caller));
 
-    public override Task<Refusal?> Execute(OwnTable entity, Request request, Work work) => Task.FromResult(Amend(entity, request, work));
+    public override Task<Refusal?> Execute(OwnTable entity, Request request, UnitOfWork work) => Task.FromResult(Amend(entity, request, work));
 
-    private Refusal? Amend(OwnTable entity, Request request, Work work)
+    private Refusal? Amend(OwnTable entity, Request request, UnitOfWork work)
     {
         if (WrongDays(request.FirstDay, request.LastDay) is { } wrong)
             return wrong;
@@ -41,7 +41,7 @@ internal sealed class AmendTable(Rulebook book) : EntityAction<OwnTable, AmendTa
         }
         (entity.FirstDay, entity.LastDay, entity.AmendedBy) = (request.FirstDay, request.LastDay, work.Caller.PersonId);
         var until = request.LastDay is { } last ? $"至{BeijingTime.InChinese(last)}" : "";
-        work.Say($"更正适用范围：{BeijingTime.InChinese(request.FirstDay)}起{until}{(request.Tiers is null ? "" : $"，适用于{entity.Applies}")}");
+        work.AddHistory($"更正适用范围：{BeijingTime.InChinese(request.FirstDay)}起{until}{(request.Tiers is null ? "" : $"，适用于{entity.Applies}")}");
         return null;
     }
 }

@@ -5,9 +5,9 @@ internal sealed class ConfirmTable(IDivisions divisions) : EntityAction<OwnTable
 {
     internal sealed record Request(long Version, [FormField("对照的文件", Hint = "文件名称和出处，如省厅网站公布的文本", MaxLength = 200)] string Source) : IRequest;
 
-    public override Task<bool> IsOffered(OwnTable entity, Work work) => Task.FromResult(Confirms(work.Caller));
+    public override Task<bool> IsOffered(OwnTable entity, UnitOfWork work) => Task.FromResult(Confirms(work.Caller));
 
-    public override Task<Refusal?> Guard(OwnTable entity, Work work) =>
+    public override Task<Refusal?> Guard(OwnTable entity, UnitOfWork work) =>
         Task.FromResult(
             !Confirms(work.Caller) ? Refusal.OfCaller("no-duty", "裁量表由法制审核人员或者局领导确认。")
             : work.Caller.Is(entity.AmendedBy ?? entity.ImportedBy)
@@ -18,13 +18,13 @@ internal sealed class ConfirmTable(IDivisions divisions) : EntityAction<OwnTable
 
     private static bool Confirms(Caller caller) => caller.May(Permission.ConfirmRules) || caller.May(Permission.DecideCases);
 
-    public override Task<Refusal?> Execute(OwnTable entity, Request request, Work work)
+    public override Task<Refusal?> Execute(OwnTable entity, Request request, UnitOfWork work)
     {
         entity.Guests = NameList.Of(Below(entity.Division));
         var until = entity.LastDay is { } last ? $"，至{BeijingTime.InChinese(last)}" : "";
-        work.Say($"确认，自{BeijingTime.InChinese(entity.FirstDay)}起适用{until}")
-            .Because(request.Source)
-            .Fixed((entity.IsItem ? entity.ReadItem().Rule : entity.Read().Rule).Digest);
+        work.AddHistory($"确认，自{BeijingTime.InChinese(entity.FirstDay)}起适用{until}")
+            .WithReason(request.Source)
+            .AttachDigest((entity.IsItem ? entity.ReadItem().Rule : entity.Read().Rule).Digest);
         return Task.FromResult<Refusal?>(null);
     }
 

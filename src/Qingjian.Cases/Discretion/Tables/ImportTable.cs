@@ -41,7 +41,7 @@ internal static class ImportTable
             ImportedByName = db.Caller.Name,
             ImportedAt = db.Now,
         };
-        await workflow.Commit(own, workflow.BeginCreate(own, "import", $"导入{file.Name}，{table.Vectors.Count}个测试向量全部通过", ct).Fixed(file.Sha256));
+        await workflow.Commit(own, workflow.BeginCreate(own, "import", $"导入{file.Name}，{table.Vectors.Count}个测试向量全部通过", ct).AttachDigest(file.Sha256));
         return TypedResults.Ok(new Imported(id));
     }
 }

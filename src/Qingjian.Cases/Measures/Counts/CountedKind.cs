@@ -34,15 +34,15 @@ internal sealed record CountedKind(string Key, string Title, string Definition, 
         typeof(Case),
         db =>
             db.Set<Case>()
-                .Where(file => file.OriginalId != null && file.FiledOn != null && file.State != CaseState.FilingRevoked)
-                .Select(file => new CountedRow
+                .Where(caseFile => caseFile.OriginalId != null && caseFile.FiledOn != null && caseFile.State != CaseState.FilingRevoked)
+                .Select(caseFile => new CountedRow
                 {
-                    Id = file.Id,
-                    Division = file.Division,
-                    CaseId = file.Id,
-                    CaseNumber = file.Number,
-                    Title = file.Title,
-                    At = file.CreatedAt,
+                    Id = caseFile.Id,
+                    Division = caseFile.Division,
+                    CaseId = caseFile.Id,
+                    CaseNumber = caseFile.Number,
+                    Title = caseFile.Title,
+                    At = caseFile.CreatedAt,
                 })
     );
 

@@ -100,7 +100,7 @@ internal sealed class Curb : Restraint, IStateful<CurbState>, IHoldsFiles
     public async Task Lift(CaseWork work, DateOnly on)
     {
         EndedOn = on;
-        await work.Start(FollowUp, on);
+        await work.StartClock(FollowUp, on);
     }
 
     private IEnumerable<InboxEntry> InboxEntries()

@@ -11,19 +11,19 @@ internal static class CurbPapers
 
     public static IReadOnlyList<Block> Order(CaseWork work, Curb track, IReadOnlyList<CaseEvidence> evidence, PaperHead head)
     {
-        var (file, limits) = (work.Case, work.Limits);
-        var (kind, punished) = (track.Kind == CurbKind.Limit ? PenaltyKinds.Limit : PenaltyKinds.Stop, file.Punished(file.Decision!.Penalty));
-        var providing = punished.Where(one => file.Decision.Penalty.Parts?[one.Number - 1].Kinds.Contains(kind) == true).ToList();
+        var (caseFile, limits) = (work.Case, work.Limits);
+        var (kind, punished) = (track.Kind == CurbKind.Limit ? PenaltyKinds.Limit : PenaltyKinds.Stop, caseFile.Punished(caseFile.Decision!.Penalty));
+        var providing = punished.Where(one => caseFile.Decision.Penalty.Parts?[one.Number - 1].Kinds.Contains(kind) == true).ToList();
         var grounds = providing.Count > 0 ? providing : punished;
         return
         [
-            .. PartyLines(file.Party),
+            .. PartyLines(caseFile.Party),
             Head("一、违法事实和证据"),
-            .. FactsAndEvidence(file, evidence, "经我局调查，你（单位）", grounds),
+            .. FactsAndEvidence(caseFile, evidence, "经我局调查，你（单位）", grounds),
             Head($"二、责令{track.Word}的依据、方式和期限"),
             Body(
                 $"上述行为违反了{Violated(grounds)}的规定，属于“{track.Ground}”的情形。我局已告知陈述申辩和要求听证的权利，经集体讨论，"
-                    + $"于{PaperWords.Of(file.Decision!.On)}作出行政处罚决定（{file.Decision.Number}）。依据{Basis(grounds, track.Basis)}的规定，"
+                    + $"于{PaperWords.Of(caseFile.Decision!.On)}作出行政处罚决定（{caseFile.Decision.Number}）。依据{Basis(grounds, track.Basis)}的规定，"
                     + $"责令你（单位）{track.Word}，改正方式如下："
             ),
             Body(Ended(track.Manner)),
@@ -44,8 +44,8 @@ internal static class CurbPapers
                     : "拒不停产或者擅自恢复生产的，我局将报经有批准权的人民政府责令停业、关闭。"
             ),
             Head("四、救济途径和期限"),
-            Body(Remedies(file.Agency, limits)),
-            Contact(file),
+            Body(Remedies(caseFile.Agency, limits)),
+            Contact(caseFile),
             head.Sign,
         ];
     }
@@ -59,13 +59,13 @@ internal static class CurbPapers
             Remedies(work.Case.Agency, work.Limits)
         );
 
-    public static IReadOnlyList<Block> Referral(Case file, Curb track, MeasureGround ground, ReferForClosing.Request asked, PaperHead head) =>
+    public static IReadOnlyList<Block> Referral(Case caseFile, Curb track, MeasureGround ground, ReferForClosing.Request asked, PaperHead head) =>
         [
             Flush($"{asked.Government.Trim()}："),
-            Body($"{file.Party.Described}因{file.Joined(one => one.Named())}，被我局以{track.Number}决定书责令{track.Word}。"),
+            Body($"{caseFile.Party.Described}因{caseFile.Joined(one => one.Named())}，被我局以{track.Number}决定书责令{track.Word}。"),
             Body($"{Ended(asked.Reason)}属于“{ground.Text}”的情形。依据{Article(ground.Article)}的规定，现报请批准责令其停业、关闭。"),
             Ending("妥否，请批示。"),
-            Contact(file),
+            Contact(caseFile),
             head.Sign,
         ];
 }

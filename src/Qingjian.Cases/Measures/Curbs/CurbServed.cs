@@ -11,14 +11,14 @@ internal sealed class CurbServed(CaseServices services) : ActOnTrack<Curb, Paper
         if (await work.Check([CaseRules.AfterDecision], (work.Case, request.Paper, request.On)) is { } early)
             return early;
         track.Served(request.Paper);
-        work.Say($"《{request.Paper.Title}》已送达");
+        work.AddHistory($"《{request.Paper.Title}》已送达");
         if (track.State != CurbState.Ordered || request.Paper.Number != track.Number)
             return null;
         (track.State, track.InEffectAt) = (CurbState.InForce, BeijingTime.StartOf(request.On));
-        await work.End(Curb.Service, "已送达", request.On);
-        await work.Start(Curb.PlanTerm, request.On, request.Paper);
+        await work.EndClock(Curb.Service, "已送达", request.On);
+        await work.StartClock(Curb.PlanTerm, request.On, request.Paper);
         if (track.Kind == CurbKind.Limit)
-            await work.Start(Curb.Term, request.On, request.Paper);
+            await work.StartClock(Curb.Term, request.On, request.Paper);
         track.EndsOn = (await work.Clocks.Running(track.Id, Curb.Term, work.Cancellation))?.DueOn;
         return null;
     }

@@ -19,7 +19,7 @@ internal sealed class CurbTrustInbox(MattersDb db, MeasureLaw law, IRuleConfirma
             return InboxSlice.Empty;
         var ids = await db.Awaiting("case", PenaltyKinds.CurbStep).ToListAsync(ct);
         ids.AddRange(await db.Set<Curb>().Where(curb => Running.Contains(curb.State)).Select(curb => curb.CaseId).ToListAsync(ct));
-        var cases = await db.Set<Case>().AsNoTracking().Where(file => ids.Contains(file.Id)).OrderBy(file => file.ActedAt).ToListAsync(ct);
+        var cases = await db.Set<Case>().AsNoTracking().Where(caseFile => ids.Contains(caseFile.Id)).OrderBy(caseFile => caseFile.ActedAt).ToListAsync(ct);
         if (cases is not [var first, ..])
             return InboxSlice.Empty;
         var title = $"{rule.Title}：确认后，{first.Number}{(cases.Count > 1 ? $"等{cases.Count}件案件" : "")}才能制作限产停产的文书";

@@ -8,10 +8,10 @@ internal sealed class ExpireCurb(CaseServices services) : ActOnTrack<Curb, TimeU
 {
     protected override async Task<Refusal?> Execute(Curb track, TimeUp request, CaseWork work)
     {
-        await work.End(Curb.Term, "期满", request.LastDay);
-        await work.End(Curb.PlanTerm, "未备案", request.LastDay);
+        await work.EndClock(Curb.Term, "期满", request.LastDay);
+        await work.EndClock(Curb.PlanTerm, "未备案", request.LastDay);
         await track.Lift(work, request.LastDay.AddDays(1));
-        work.Say($"限制生产期限于{BeijingTime.InChinese(request.LastDay)}届满（限制生产停产整治办法第十五条）");
+        work.AddHistory($"限制生产期限于{BeijingTime.InChinese(request.LastDay)}届满（限制生产停产整治办法第十五条）");
         return null;
     }
 }

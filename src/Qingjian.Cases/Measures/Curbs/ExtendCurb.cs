@@ -24,7 +24,7 @@ internal sealed class ExtendCurb(CaseServices services, CurbTrust trust) : ActOn
             return why;
         (track.ExtendedOn, track.EndsOn) = (work.Today, (await work.Clocks.Running(track.Id, Curb.Term, work.Cancellation))!.DueOn);
         await track.Issued(work.Issue("DOC34E", head => CurbPapers.Extension(work, track, request.Reason, head)));
-        work.Say($"延长期限至{BeijingTime.InChinese(track.EndsOn!.Value)}");
+        work.AddHistory($"延长期限至{BeijingTime.InChinese(track.EndsOn!.Value)}");
         return null;
     }
 }

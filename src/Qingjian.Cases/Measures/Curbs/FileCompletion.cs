@@ -33,13 +33,13 @@ internal sealed class FileCompletion(CaseServices services, FileStore files) : A
 
         var text = $"{Passages.Ended(request.Result)}与整改前对比：{Passages.Ended(request.Comparison)}公开于：{request.PublishedAt.Trim()}";
         track.Filings = [.. track.Filings, new("整改完成情况", on, text, [.. stored.Select(one => one.Id)])];
-        await work.Start(Curb.ReportTerm, request.DoneOn);
-        await work.End(Curb.ReportTerm, "已备案", on);
+        await work.StartClock(Curb.ReportTerm, request.DoneOn);
+        await work.EndClock(Curb.ReportTerm, "已备案", on);
         // A limit that ran out before the filing ended by itself.
         var ranOut = track.EndsOn < on;
-        await work.End(Curb.Term, ranOut ? "期满" : "备案之日解除", ranOut ? track.EndsOn : on);
+        await work.EndClock(Curb.Term, ranOut ? "期满" : "备案之日解除", ranOut ? track.EndsOn : on);
         await track.Lift(work, ranOut ? track.EndsOn!.Value.AddDays(1) : on);
-        work.Say($"备案整改完成情况，{track.Word}自{BeijingTime.InChinese(track.EndedOn!.Value)}起解除");
+        work.AddHistory($"备案整改完成情况，{track.Word}自{BeijingTime.InChinese(track.EndedOn!.Value)}起解除");
         return null;
     }
 }

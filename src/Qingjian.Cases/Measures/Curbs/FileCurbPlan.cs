@@ -30,7 +30,7 @@ internal sealed class FileCurbPlan(CaseServices services, FileStore files) : Act
             .. track.Filings,
             new("整改方案", on, $"{Passages.Ended(request.Plan)}公开于：{request.PublishedAt.Trim()}", [.. stored.Select(one => one.Id)]),
         ];
-        await work.End(Curb.PlanTerm, "已备案并公开", on);
+        await work.EndClock(Curb.PlanTerm, "已备案并公开", on);
         return null;
     }
 }

@@ -32,8 +32,8 @@ internal sealed class FollowUpCurb(CaseServices services, FileStore files) : Act
         track.Filings = [.. track.Filings, new("跟踪检查", request.On, $"{found}。{request.Reason.Trim()}", [.. stored.Select(one => one.Id)])];
         if (request.Relapsed && track.Kind == CurbKind.Stop)
             track.State = CurbState.Relapsed;
-        await work.End(Curb.FollowUp, found, request.On);
-        work.Say($"跟踪检查：{found}");
+        await work.EndClock(Curb.FollowUp, found, request.On);
+        work.AddHistory($"跟踪检查：{found}");
         return null;
     }
 }

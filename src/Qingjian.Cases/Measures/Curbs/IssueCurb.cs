@@ -12,7 +12,7 @@ internal sealed class IssueCurb(CaseServices services) : ActOnTrack<Curb, Case>(
         var evidence = await work.Evidence();
         var paper = await track.Issued(work.Issue(track.Kind == CurbKind.Limit ? "DOC34" : "DOC35", head => CurbPapers.Order(work, track, evidence, head)));
         track.Number = paper.Number!;
-        await work.Start(Curb.Service, work.Today, paper);
+        await work.StartClock(Curb.Service, work.Today, paper);
         return null;
     }
 }

@@ -58,18 +58,18 @@ internal sealed class OrderCurb(CaseServices services, MeasureLaw law, CurbTrust
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var (file, ground, kind) = (work.Case, Ground(work, request)!, Kind(work, request));
+        var (caseFile, ground, kind) = (work.Case, Ground(work, request)!, Kind(work, request));
         var curb = new Curb
         {
             Kind = kind,
-            AgencyName = file.Agency.Name,
+            AgencyName = caseFile.Agency.Name,
             Ground = ground.Text,
             Basis = ground.Article,
             Manner = request.Manner.Trim(),
         };
-        work.Begins(curb, "order", $"责令{curb.Word}");
-        work.Say($"责令{curb.Word}");
-        return await work.Along<Curb, IssueCurb, Case>(curb, file);
+        work.Create(curb, "order", $"责令{curb.Word}");
+        work.AddHistory($"责令{curb.Word}");
+        return await work.RunAction<Curb, IssueCurb, Case>(curb, caseFile);
     }
 
     private MeasureGround? Ground(CaseWork work, Request request) =>

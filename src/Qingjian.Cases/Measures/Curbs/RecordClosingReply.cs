@@ -36,7 +36,7 @@ internal sealed class RecordClosingReply(CaseServices services, FileStore files)
             await work.Clocks.EndAll(track.Id, on, "停业、关闭", work.Cancellation);
         }
 
-        work.Say(answer);
+        work.AddHistory(answer);
         return null;
     }
 }

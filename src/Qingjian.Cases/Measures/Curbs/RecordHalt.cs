@@ -21,7 +21,7 @@ internal sealed class RecordHalt(CaseServices services) : ActOnTrack<Curb, Recor
         if (request.On < BeijingTime.DayOf(track.InEffectAt!.Value))
             return Task.FromResult<Refusal?>(Refusal.OfField("measure-time", "on", "停止排污的日期应在决定书送达之后、今天之前，请核对。"));
         track.HaltedOn = request.On;
-        work.Say($"{BeijingTime.InChinese(request.On)}起停止违法排污");
+        work.AddHistory($"{BeijingTime.InChinese(request.On)}起停止违法排污");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -8,7 +8,7 @@ internal sealed class DailyReckoning(MattersDb db, SideTracks tracks, Rulebook b
 {
     /// <summary>The daily cases that follow on a case, oldest first.</summary>
     public Task<List<Case>> Following(string originalId, CancellationToken ct) =>
-        db.Set<Case>().AsNoTracking().Where(file => file.OriginalId == originalId).OrderBy(file => file.CreatedAt).ToListAsync(ct);
+        db.Set<Case>().AsNoTracking().Where(caseFile => caseFile.OriginalId == originalId).OrderBy(caseFile => caseFile.CreatedAt).ToListAsync(ct);
 
     /// <summary>The rounds of a case with the days that are not charged yet.</summary>
     /// <param name="original">The case of the first fine.</param>
@@ -21,11 +21,11 @@ internal sealed class DailyReckoning(MattersDb db, SideTracks tracks, Rulebook b
         var ids = orders.Select(order => order.PaperId).ToList();
         var numbers = await db.Set<Paper>().Where(paper => ids.Contains(paper.Id)).Select(paper => new { paper.Id, paper.Number }).ToListAsync(ct);
         var following = await Following(original.Id, ct);
-        var others = following.FindAll(file => file.Id != daily?.Id && file.State is not (CaseState.NotFiled or CaseState.FilingRevoked));
+        var others = following.FindAll(caseFile => caseFile.Id != daily?.Id && caseFile.State is not (CaseState.NotFiled or CaseState.FilingRevoked));
         var halts = new List<DateOnly?> { stoppedOn };
-        halts.AddRange(others.Select(file => file.Daily!.StoppedOn));
-        foreach (var file in following.Prepend(original))
-            halts.AddRange((await tracks.Of(file, ct)).OfType<Restraint>().Select(measure => measure.HaltedOn));
+        halts.AddRange(others.Select(caseFile => caseFile.Daily!.StoppedOn));
+        foreach (var caseFile in following.Prepend(original))
+            halts.AddRange((await tracks.Of(caseFile, ct)).OfType<Restraint>().Select(measure => measure.HaltedOn));
         return DailyDays.Count([.. orders.Select(Round)], halts.OfType<DateOnly>());
 
         OrderRound Round(Rectification order) =>
@@ -38,7 +38,7 @@ internal sealed class DailyReckoning(MattersDb db, SideTracks tracks, Rulebook b
                 order.Finding
             )
             {
-                ChargedIn = others.Find(file => file.Daily!.Stretches.Any(each => each.PaperId == order.PaperId)) is { } charged
+                ChargedIn = others.Find(caseFile => caseFile.Daily!.Stretches.Any(each => each.PaperId == order.PaperId)) is { } charged
                     ? charged.Number is ""
                         ? "待立案的按日连续处罚案"
                         : charged.Number

@@ -35,14 +35,14 @@ internal static class ListDailyFines
     {
         Topic = "cases",
         Show = View,
-        Numbers = [file => file.Number],
-        Texts = [file => file.Title],
-        County = file => file.Division,
-        At = file => file.CreatedAt,
+        Numbers = [caseFile => caseFile.Number],
+        Texts = [caseFile => caseFile.Title],
+        County = caseFile => caseFile.Division,
+        At = caseFile => caseFile.CreatedAt,
         Tabs = CaseFilter.Tabs,
         Sort = "-created",
         OnlyOwnOrders = true,
-        Orders = { ["created"] = file => file.CreatedAt, ["number"] = file => file.Number },
+        Orders = { ["created"] = caseFile => caseFile.CreatedAt, ["number"] = caseFile => caseFile.Number },
         ["partyName"] = new("当事人", 31),
         ["number"] = new("立案文号", 24) { None = "待立案" },
         ["state"] = new("阶段"),
@@ -56,23 +56,23 @@ internal static class ListDailyFines
 
     public static void Map(RouteGroupBuilder fines) => Register.Map(fines);
 
-    public static Row View(Case file)
+    public static Row View(Case caseFile)
     {
-        var fine = file.Daily!;
+        var fine = caseFile.Daily!;
         return new(
-            file.Id,
-            file.Number,
-            file.Party.Name,
-            file.Division,
-            file.State,
+            caseFile.Id,
+            caseFile.Number,
+            caseFile.Party.Name,
+            caseFile.Division,
+            caseFile.State,
             fine.OriginalNumber,
             fine.PerDay,
             fine.Days,
             fine.Total,
-            file.ActFrom,
-            file.ActTo
+            caseFile.ActFrom,
+            caseFile.ActTo
         );
     }
 
-    private static IQueryable<Case> Found(MattersDb db) => db.Set<Case>().AsNoTracking().Where(file => file.OriginalId != null);
+    private static IQueryable<Case> Found(MattersDb db) => db.Set<Case>().AsNoTracking().Where(caseFile => caseFile.OriginalId != null);
 }

@@ -38,7 +38,7 @@ internal sealed class PlanReinspection(CaseServices services) : CaseAction<PlanR
     protected override Task<Refusal?> Execute(CaseWork work, Request request)
     {
         work.Case.Rectification = work.Case.Rectification! with { PlannedOn = request.On };
-        work.Say($"安排于{BeijingTime.InChinese(request.On)}暗查");
+        work.AddHistory($"安排于{BeijingTime.InChinese(request.On)}暗查");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -79,8 +79,8 @@ internal sealed class ProposeDailyFine(CaseServices services, DailyReckoning rec
         // It could not be filed before the first fine was decided.
         await work.Clocks.Start(new("case", id, daily.Division), "case_filing", found > fine.OriginalOn ? found : fine.OriginalOn, null, null, work.Cancellation);
         daily.Acted(work.Now, await work.Clocks.Running(id, work.Cancellation));
-        work.Opens(daily, "提请按日连续处罚立案");
-        work.Say($"提请按日连续处罚：{fine.Days}日，{fine.Total} 元");
+        work.CreateCase(daily, "提请按日连续处罚立案");
+        work.AddHistory($"提请按日连续处罚：{fine.Days}日，{fine.Total} 元");
         return null;
     }
 }

@@ -12,11 +12,11 @@ internal static class ReadRounds
 
     public static async Task<Results<Ok<Sheet>, ProblemHttpResult>> Handle(string id, MattersDb db, DailyReckoning reckoning, CancellationToken ct)
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, ct) is not { } file)
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, ct) is not { } caseFile)
             return Problems.NotFound();
-        var rounds = await reckoning.Rounds(file, null, null, ct);
+        var rounds = await reckoning.Rounds(caseFile, null, null, ct);
         var working =
-            (await reckoning.Fine(file, null, null, null, ct)).Try(out var fine, out var why) ? fine.Working
+            (await reckoning.Fine(caseFile, null, null, null, ct)).Try(out var fine, out var why) ? fine.Working
             : why.Code == "no-daily-fine" ? [why.Message]
             : [.. rounds.Select(round => round.Working)];
         if (why?.Code == "no-daily-fine")

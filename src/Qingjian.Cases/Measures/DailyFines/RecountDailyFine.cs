@@ -34,7 +34,7 @@ internal sealed class RecountDailyFine(CaseServices services, DailyReckoning rec
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var daily = work.Case;
-        var original = await work.Db.Set<Case>().AsNoTracking().SingleAsync(file => file.Id == daily.OriginalId, work.Cancellation);
+        var original = await work.Db.Set<Case>().AsNoTracking().SingleAsync(caseFile => caseFile.Id == daily.OriginalId, work.Cancellation);
         if (
             !(await reckoning.Fine(original, daily.Daily!.Violation, daily, request.StoppedOn ?? daily.Daily.StoppedOn, work.Cancellation)).Try(
                 out var fine,
@@ -43,7 +43,7 @@ internal sealed class RecountDailyFine(CaseServices services, DailyReckoning rec
         )
             return why;
         await reckoning.Write(work, original, daily, fine);
-        work.Say($"重新计罚：{fine.Days}日，{fine.Total} 元");
+        work.AddHistory($"重新计罚：{fine.Days}日，{fine.Total} 元");
         return null;
     }
 }

@@ -15,7 +15,7 @@ internal sealed class ApprovePreservation(CaseServices services) : ActOnTrack<Pr
     protected override async Task<Refusal?> Execute(Preservation track, Ticked request, CaseWork work)
     {
         await work.Issue("DOC09A", _ => PreservationPapers.Approval(work, track, $"批准。{request.Reason.Trim()}"));
-        await work.End(Preservation.Backfill, "已批准");
+        await work.EndClock(Preservation.Backfill, "已批准");
         (track.ApprovedAt, track.State) = (work.Now, track.InEffectAt is null ? PreservationState.Approved : PreservationState.Kept);
         return null;
     }

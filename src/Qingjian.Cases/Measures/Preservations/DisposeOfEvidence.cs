@@ -27,7 +27,7 @@ internal sealed class DisposeOfEvidence(CaseServices services, FileStore files) 
 
     protected override async Task<Refusal?> Execute(Preservation track, Request request, CaseWork work)
     {
-        var (file, way) = (work.Case, request.Disposal.InChinese());
+        var (caseFile, way) = (work.Case, request.Disposal.InChinese());
         if (!(await files.Uploaded(request.FileIds, work)).Try(out var stored, out var why))
             return why;
         if (request.Disposal is PreservationDisposal.Secured or PreservationDisposal.Appraised && stored.Count == 0)
@@ -39,18 +39,18 @@ internal sealed class DisposeOfEvidence(CaseServices services, FileStore files) 
                 "本案没有已批准并实施的查封、扣押（生态环境行政处罚办法第三十三条、第三十四条），请先在案件页提请查封扣押。"
             );
 
-        var ordinal = await work.Db.Set<CaseEvidence>().CountAsync(one => one.CaseId == file.Id, work.Cancellation);
+        var ordinal = await work.Db.Set<CaseEvidence>().CountAsync(one => one.CaseId == caseFile.Id, work.Cancellation);
         foreach (var one in stored)
         {
-            Exhibits.Add(work, file, ++ordinal, one.Name, $"先行登记保存（{track.Number}）的{HeldThing.Line(track.Things)}的情况", work.Today, one);
-            file.EvidenceVersion++;
+            Exhibits.Add(work, caseFile, ++ordinal, one.Name, $"先行登记保存（{track.Number}）的{HeldThing.Line(track.Things)}的情况", work.Today, one);
+            caseFile.EvidenceVersion++;
         }
 
         (track.Disposal, track.EndedOn) = (request.Disposal, work.Today);
         var done = $"{(request.Disposal == PreservationDisposal.Released ? "" : $"我局已对有关证据作出处理：{way}。")}{Passages.Ended(request.Reason)}";
-        await track.Issued(work.Issue("DOC10", head => PreservationPapers.Release(file, track, done, head)));
-        await work.End(Preservation.Term, way);
-        work.Say($"作出处理：{way}");
+        await track.Issued(work.Issue("DOC10", head => PreservationPapers.Release(caseFile, track, done, head)));
+        await work.EndClock(Preservation.Term, way);
+        work.AddHistory($"作出处理：{way}");
         return null;
     }
 }

@@ -35,11 +35,11 @@ internal sealed class KeepEvidence(CaseServices services) : ActOnTrack<Preservat
         track.InEffectAt = request.At;
         var paper = await track.Issued(work.Issue("DOC09", head => PreservationPapers.Notice(work, track, site, head)));
         track.Number = paper.Number!;
-        await work.Start(Preservation.Term, BeijingTime.DayOf(request.At), paper);
+        await work.StartClock(Preservation.Term, BeijingTime.DayOf(request.At), paper);
         if (track.ApprovedAt is null)
-            await work.Start(Preservation.Backfill, request.At);
+            await work.StartClock(Preservation.Backfill, request.At);
         track.State = track.ApprovedAt is null ? PreservationState.Unapproved : PreservationState.Kept;
-        work.Say($"{(urgent ? "情况紧急，当场" : "实施")}登记保存，{site.Described()}", request.Urgency);
+        work.AddHistory($"{(urgent ? "情况紧急，当场" : "实施")}登记保存，{site.Described()}", request.Urgency);
         return null;
     }
 }

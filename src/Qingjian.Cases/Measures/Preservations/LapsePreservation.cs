@@ -9,9 +9,9 @@ internal sealed class LapsePreservation(CaseServices services) : ActOnTrack<Pres
     protected override async Task<Refusal?> Execute(Preservation track, TimeUp request, CaseWork work)
     {
         track.EndedOn = request.LastDay.AddDays(1);
-        await work.End(Preservation.Term, "未作处理，自动解除", request.LastDay);
-        await work.End(Preservation.Backfill, "未补办审批", request.LastDay);
-        work.Say($"至{BeijingTime.InChinese(request.LastDay)}未作出处理决定，自动解除（生态环境行政处罚办法第三十三条）");
+        await work.EndClock(Preservation.Term, "未作处理，自动解除", request.LastDay);
+        await work.EndClock(Preservation.Backfill, "未补办审批", request.LastDay);
+        work.AddHistory($"至{BeijingTime.InChinese(request.LastDay)}未作出处理决定，自动解除（生态环境行政处罚办法第三十三条）");
         return null;
     }
 }

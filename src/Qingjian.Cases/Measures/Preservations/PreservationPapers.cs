@@ -25,10 +25,10 @@ internal static class PreservationPapers
             site.Lines(work.Case),
         ];
 
-    public static IReadOnlyList<Block> Release(Case file, Preservation track, string done, PaperHead head) =>
+    public static IReadOnlyList<Block> Release(Case caseFile, Preservation track, string done, PaperHead head) =>
         [
             .. MeasureText.Letter(
-                file,
+                caseFile,
                 head,
                 $"我局于{PaperWords.Of(BeijingTime.DayOf(track.InEffectAt!.Value))}以《先行登记保存证据通知书及清单》（{track.Number}）对你（单位）的有关证据先行登记保存。{done}",
                 $"依据{Article("生态环境行政处罚办法第33条")}的规定，自{PaperWords.Of(head.Day)}起解除对清单所列证据的先行登记保存。"

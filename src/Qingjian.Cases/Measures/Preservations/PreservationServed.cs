@@ -9,7 +9,7 @@ internal sealed class PreservationServed(CaseServices services) : ActOnTrack<Pre
     protected override Task<Refusal?> Execute(Preservation track, PaperServed request, CaseWork work)
     {
         track.Served(request.Paper);
-        work.Say($"《{request.Paper.Title}》已送达");
+        work.AddHistory($"《{request.Paper.Title}》已送达");
         return Task.FromResult<Refusal?>(null);
     }
 }

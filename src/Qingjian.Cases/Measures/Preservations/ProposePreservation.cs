@@ -21,7 +21,7 @@ internal sealed class ProposePreservation(CaseServices services) : CaseAction<Pr
     {
         var things = Listed(request).Result();
         var preservation = new Preservation { Reason = request.Reason.Trim(), Things = things.ConvertAll(thing => thing with { Sort = null }) };
-        work.Begins(preservation, "propose", $"提请先行登记保存 {things.Count} 项");
+        work.Create(preservation, "propose", $"提请先行登记保存 {things.Count} 项");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -19,8 +19,8 @@ internal sealed class AnnounceClaim(CaseServices services) : ActOnTrack<Seizure,
 
     protected override async Task<Refusal?> Execute(Seizure track, Request request, CaseWork work)
     {
-        await work.Start(Seizure.Claim, work.Today, await work.Issue("DOC33N", head => SeizurePapers.ClaimNotice(work, track, head)));
-        work.Say($"在{request.Medium.Trim()}公告领回");
+        await work.StartClock(Seizure.Claim, work.Today, await work.Issue("DOC33N", head => SeizurePapers.ClaimNotice(work, track, head)));
+        work.AddHistory($"在{request.Medium.Trim()}公告领回");
         return null;
     }
 }

@@ -27,8 +27,8 @@ internal sealed class ApplyForRelease(CaseServices services, FileStore files) : 
             return why;
         (track.Application, track.Report) = (request.Reason.Trim(), null);
         track.FileIds = [.. track.FileIds.Union(stored.Select(one => one.Id))];
-        await work.Start(Seizure.Check, on);
-        work.Say("当事人申请解除");
+        await work.StartClock(Seizure.Check, on);
+        work.AddHistory("当事人申请解除");
         return null;
     }
 }

@@ -16,7 +16,7 @@ internal sealed class ApproveSeizure(CaseServices services) : ActOnTrack<Seizure
     protected override async Task<Refusal?> Execute(Seizure track, Ticked request, CaseWork work)
     {
         await work.Issue("DOC29", _ => SeizurePapers.Approval(work, track, $"批准。{request.Reason.Trim()}"));
-        await work.End(Seizure.Backfill, "已批准");
+        await work.EndClock(Seizure.Backfill, "已批准");
         (track.ApprovedAt, track.State) = (work.Now, track.InEffectAt is null ? SeizureState.Approved : SeizureState.Seized);
         return null;
     }

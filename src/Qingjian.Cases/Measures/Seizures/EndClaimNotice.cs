@@ -8,8 +8,8 @@ internal sealed class EndClaimNotice(CaseServices services) : ActOnTrack<Seizure
 {
     protected override async Task<Refusal?> Execute(Seizure track, TimeUp request, CaseWork work)
     {
-        await work.End(Seizure.Claim, "逾期未领回", request.LastDay);
-        work.Say("公告期满未领回，损失由当事人承担（查封扣押办法第二十一条）");
+        await work.EndClock(Seizure.Claim, "逾期未领回", request.LastDay);
+        work.AddHistory("公告期满未领回，损失由当事人承担（查封扣押办法第二十一条）");
         return null;
     }
 }

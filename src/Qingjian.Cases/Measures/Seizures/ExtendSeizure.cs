@@ -26,7 +26,7 @@ internal sealed class ExtendSeizure(CaseServices services, MeasureLaw law) : Act
         await track.Follow(work, law);
         (track.ExtendedOn, track.Report) = (work.Today, track.Application is null ? null : track.Report);
         await track.Issued(work.Issue("DOC32", head => SeizurePapers.Extension(work, track, request.Reason, head)));
-        work.Say($"延长期限至{BeijingTime.InChinese(track.EndsOn!.Value)}");
+        work.AddHistory($"延长期限至{BeijingTime.InChinese(track.EndsOn!.Value)}");
         return null;
     }
 }

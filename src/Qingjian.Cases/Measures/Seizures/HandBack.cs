@@ -17,8 +17,8 @@ internal sealed class HandBack(CaseServices services) : ActOnTrack<Seizure, Hand
         if (request.On > work.Today || request.On < track.EndedOn)
             return WrongDay;
         track.Returned(track.Unreturned(), request.On);
-        await work.End(Seizure.Claim, "已领回", request.On);
-        work.Say($"{request.Receiver.Trim()}于{BeijingTime.InChinese(request.On)}领回");
+        await work.EndClock(Seizure.Claim, "已领回", request.On);
+        work.AddHistory($"{request.Receiver.Trim()}于{BeijingTime.InChinese(request.On)}领回");
         return null;
     }
 }

@@ -22,7 +22,7 @@ internal sealed class HandBackPart(CaseServices services) : ActOnTrack<Seizure, 
         if (request.On > work.Today || request.On < parts[^1].On)
             return Task.FromResult<Refusal?>(HandBack.WrongDay);
         track.Returned(parts, request.On);
-        work.Say($"{request.Receiver.Trim()}于{BeijingTime.InChinese(request.On)}领回{HeldThing.Line(parts.SelectMany(part => part.Things))}");
+        work.AddHistory($"{request.Receiver.Trim()}于{BeijingTime.InChinese(request.On)}领回{HeldThing.Line(parts.SelectMany(part => part.Things))}");
         return Task.FromResult<Refusal?>(null);
     }
 

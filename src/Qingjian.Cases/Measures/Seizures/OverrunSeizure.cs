@@ -8,7 +8,7 @@ internal sealed class OverrunSeizure(CaseServices services) : ActOnTrack<Seizure
 {
     protected override Task<Refusal?> Execute(Seizure track, TimeUp request, CaseWork work)
     {
-        work.Say($"期限已于{BeijingTime.InChinese(request.LastDay)}届满，应当解除（行政强制法第二十八条）");
+        work.AddHistory($"期限已于{BeijingTime.InChinese(request.LastDay)}届满，应当解除（行政强制法第二十八条）");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -86,7 +86,7 @@ internal sealed class ProposeSeizure(CaseServices services, MeasureLaw law) : Ca
             Reason = request.Reason.Trim(),
             Things = things,
         };
-        work.Begins(seizure, "propose", $"提请{seizure.Word} {things.Count} 项");
+        work.Create(seizure, "propose", $"提请{seizure.Word} {things.Count} 项");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -43,7 +43,7 @@ internal sealed class RefuseSeizure(CaseServices services, MeasureLaw law) : Act
             : twice ? "清单中有已经查封、扣押或者已经批准查封、扣押的对象，依据《行政强制法》第二十三条不予实施。"
             : "不予实施。";
         await work.Issue("DOC29", _ => SeizurePapers.Approval(work, track, ground + request.Reason.Trim()));
-        work.Say(ground.TrimEnd('。'));
+        work.AddHistory(ground.TrimEnd('。'));
         track.State = track.InEffectAt is null ? SeizureState.Dropped : SeizureState.Released;
         if (track.InEffectAt is not null)
             await ReleaseSeizure.Lift(track, work, "该措施未获本机关负责人批准。", "行政强制法第19条");

@@ -27,14 +27,14 @@ internal sealed class ReleasePart(CaseServices services) : ActOnTrack<Seizure, R
             return why;
         var paper = await track.Issued(work.Issue("DOC33R", head => SeizurePapers.PartRelease(work, track, request, lists.Freed, lists.Left, head)));
         track.Releases = [.. track.Releases, new(paper.Id, paper.Number!, work.Today, lists.Freed, lists.Left)];
-        await work.Start(Seizure.Service, work.Today, paper);
+        await work.StartClock(Seizure.Service, work.Today, paper);
         // An application that the officers have checked is answered with it; one that they have not goes on.
         if (track.Report is not null)
         {
             (track.Application, track.Report) = (null, null);
-            await work.End(Seizure.Check, "部分解除");
+            await work.EndClock(Seizure.Check, "部分解除");
         }
-        work.Say($"部分解除：{HeldThing.Line(lists.Freed)}");
+        work.AddHistory($"部分解除：{HeldThing.Line(lists.Freed)}");
         return null;
     }
 

@@ -36,7 +36,7 @@ internal sealed class ReleaseSeizure(CaseServices services) : ActOnTrack<Seizure
     protected override async Task<Refusal?> Execute(Seizure track, Request request, CaseWork work)
     {
         await Lift(track, work, Why(track, request.Ground, request.Reason, "清单所列对象"), Basis(request.Ground));
-        work.Say($"解除{track.Word}：{request.Ground.InChinese()}");
+        work.AddHistory($"解除{track.Word}：{request.Ground.InChinese()}");
         return null;
     }
 
@@ -74,6 +74,6 @@ internal sealed class ReleaseSeizure(CaseServices services) : ActOnTrack<Seizure
         // The release of a part is still to be served.
         foreach (var clock in (await work.Clocks.Running(track.Id, work.Cancellation)).Where(clock => clock.Key != Seizure.Service))
             clock.End(work.Today, "已解除", work.Now);
-        await work.Start(Seizure.Service, work.Today, paper);
+        await work.StartClock(Seizure.Service, work.Today, paper);
     }
 }

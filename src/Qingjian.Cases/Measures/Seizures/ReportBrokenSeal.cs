@@ -25,7 +25,7 @@ internal sealed class ReportBrokenSeal(CaseServices services, FileStore files) :
             return why;
         track.FileIds = [.. track.FileIds.Union(stored.Select(one => one.Id))];
         await work.Issue("DOC33P", head => SeizurePapers.ToPolice(work.Case, track, request, head));
-        work.Say($"封条损毁，提请{request.Police.Trim()}处理");
+        work.AddHistory($"封条损毁，提请{request.Police.Trim()}处理");
         return null;
     }
 }

@@ -13,7 +13,7 @@ internal sealed class ReportSeizure(CaseServices services) : ActOnTrack<Seizure,
     protected override Task<Refusal?> Execute(Seizure track, ReasonRequest request, CaseWork work)
     {
         track.Report = request.Reason.Trim();
-        work.Say(track.Application is null ? "报请负责人决定" : "核查解除申请，报请负责人决定");
+        work.AddHistory(track.Application is null ? "报请负责人决定" : "核查解除申请，报请负责人决定");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -45,15 +45,15 @@ internal sealed class Seize(CaseServices services, MeasureLaw law) : ActOnTrack<
         var day = BeijingTime.DayOf(request.At);
         track.Things = [.. track.Things.Zip(request.Seals, (thing, seal) => thing with { Seal = seal.Trim() })];
         (track.InEffectAt, track.HaltedOn) = (request.At, request.HaltsDischarge ? day : null);
-        await work.Start(Seizure.Term, day);
+        await work.StartClock(Seizure.Term, day);
         await track.Follow(work, law);
         if (track.ApprovedAt is null)
-            await work.Start(Seizure.Backfill, request.At);
+            await work.StartClock(Seizure.Backfill, request.At);
         var evidence = await work.Evidence();
         track.Number = (await track.Issued(work.Issue("DOC30", head => SeizurePapers.Decision(work, track, evidence, site, head)))).Number!;
         await work.Issue("DOC31", _ => SeizurePapers.Record(work.Case, track, request, site));
         track.State = track.ApprovedAt is null ? SeizureState.Unapproved : SeizureState.Seized;
-        work.Say($"{(OnSite.Early(request.At, track.ApprovedAt) ? "情况紧急，当场" : "实施")}{track.Word}，{site.Described()}", request.Urgency);
+        work.AddHistory($"{(OnSite.Early(request.At, track.ApprovedAt) ? "情况紧急，当场" : "实施")}{track.Word}，{site.Described()}", request.Urgency);
         return null;
     }
 

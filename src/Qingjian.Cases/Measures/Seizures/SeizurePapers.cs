@@ -33,13 +33,13 @@ internal static class SeizurePapers
             site.Lines(work.Case),
         ];
 
-    public static IReadOnlyList<Block> Record(Case file, Seizure track, Seize.Request done, OnSite site) =>
+    public static IReadOnlyList<Block> Record(Case caseFile, Seizure track, Seize.Request done, OnSite site) =>
         [
             new Form([
                 new([new("起止时间", $"{PaperWords.Of(done.At)}至{PaperWords.Of(done.Until)}")]),
-                new([new("地点", file.Joined(one => one.Place))]),
-                new([new("当事人", file.Party.Described)], 2),
-                new([new("执法人员", Officers(file))]),
+                new([new("地点", caseFile.Joined(one => one.Place))]),
+                new([new("当事人", caseFile.Party.Described)], 2),
+                new([new("执法人员", Officers(caseFile))]),
                 new([new("到场人", site.Described())]),
                 new([new("理由和依据", $"{Because(track)}实施{track.Word}（{track.Number}）。")], 3),
                 new(
@@ -58,7 +58,7 @@ internal static class SeizurePapers
                 new([new("实施结果", $"已逐项清点并加贴封条，排污{(done.HaltsDischarge ? "已经" : "未因此")}停止。")]),
             ]),
             .. MeasureText.List($"{track.Word}清单", track.Things),
-            site.Lines(file),
+            site.Lines(caseFile),
         ];
 
     public static IReadOnlyList<Block> Extension(CaseWork work, Seizure track, string reason, PaperHead head) =>
@@ -71,9 +71,9 @@ internal static class SeizurePapers
             Remedies(work.Case.Agency, work.Limits)
         );
 
-    public static IReadOnlyList<Block> Test(Case file, Seizure track, TellTestDays.Request test, PaperHead head) =>
+    public static IReadOnlyList<Block> Test(Case caseFile, Seizure track, TellTestDays.Request test, PaperHead head) =>
         MeasureText.Letter(
-            file,
+            caseFile,
             head,
             $"{Taken(track)}现需由{test.Body.Trim()}进行{test.Subject.Trim()}，期间自{PaperWords.Of(test.From)}至{PaperWords.Of(test.To)}。",
             $"依据{Article("行政强制法第25条")}的规定，上述期间不计入{track.Word}期限，费用由我局承担。"
@@ -88,10 +88,10 @@ internal static class SeizurePapers
             Remedies(work.Case.Agency, work.Limits)
         );
 
-    public static IReadOnlyList<Block> Release(Case file, Seizure track, string why, string article, PaperHead head) =>
+    public static IReadOnlyList<Block> Release(Case caseFile, Seizure track, string why, string article, PaperHead head) =>
         [
             .. MeasureText.Letter(
-                file,
+                caseFile,
                 head,
                 $"{Taken(track)}{why}",
                 $"依据{Article(article)}的规定，我局决定自{PaperWords.Of(head.Day)}起解除对清单所列对象的{track.Word}。{Fetching(track, "清单")}"
@@ -139,13 +139,13 @@ internal static class SeizurePapers
             .. MeasureText.List("待领回财物清单", [.. track.Unreturned().SelectMany(part => part.Things), .. track.Left()]),
         ];
 
-    public static IReadOnlyList<Block> ToPolice(Case file, Seizure track, ReportBrokenSeal.Request found, PaperHead head) =>
+    public static IReadOnlyList<Block> ToPolice(Case caseFile, Seizure track, ReportBrokenSeal.Request found, PaperHead head) =>
         [
             Flush($"{found.Police.Trim()}："),
-            Body($"我局于{Day(track)}以{track.Number}决定书对{file.Party.Described}的{HeldThing.Line(track.Things)}予以{track.Word}。{Parts(track)}"),
+            Body($"我局于{Day(track)}以{track.Number}决定书对{caseFile.Party.Described}的{HeldThing.Line(track.Things)}予以{track.Word}。{Parts(track)}"),
             Body($"{PaperWords.Of(found.On)}，我局发现：{Ended(found.Reason)}"),
             Body($"依据{Article($"{Rules}第23条")}的规定，提请你单位依法处理，并将处理结果告知我局。"),
-            Contact(file),
+            Contact(caseFile),
             head.Sign,
             .. MeasureText.List($"{track.Word}清单", track.Left()),
         ];

@@ -9,7 +9,7 @@ internal sealed class SeizureServed(CaseServices services, MeasureLaw law) : Act
     protected override async Task<Refusal?> Execute(Seizure track, PaperServed request, CaseWork work)
     {
         track.Served(request.Paper);
-        work.Say($"《{request.Paper.Title}》已送达");
+        work.AddHistory($"《{request.Paper.Title}》已送达");
         // Each release has its own time to be served.
         (await work.Clocks.Running(track.Id, work.Cancellation))
             .FirstOrDefault(clock => clock.Key == Seizure.Service && clock.PaperId == request.Paper.Id)
@@ -22,7 +22,7 @@ internal sealed class SeizureServed(CaseServices services, MeasureLaw law) : Act
         // A term that is over does not come back.
         if (track.State != SeizureState.Seized || request.On > track.EndsOn)
         {
-            work.Say("检测期间告知书在期满或者解除后送达，不扣除期限（行政强制法第二十五条）");
+            work.AddHistory("检测期间告知书在期满或者解除后送达，不扣除期限（行政强制法第二十五条）");
             return null;
         }
 
@@ -30,7 +30,7 @@ internal sealed class SeizureServed(CaseServices services, MeasureLaw law) : Act
             return why;
         track.Tests = [.. track.Tests.Select(each => each == test ? test with { Excluded = true } : each)];
         await track.Follow(work, law);
-        work.Say($"检测期间已书面告知，期限至{BeijingTime.InChinese(track.EndsOn!.Value)}");
+        work.AddHistory($"检测期间已书面告知，期限至{BeijingTime.InChinese(track.EndsOn!.Value)}");
         return null;
     }
 }

@@ -29,7 +29,7 @@ internal sealed class TellTestDays(CaseServices services) : ActOnTrack<Seizure, 
             return Refusal.OfField("test-days", "to", $"一次告知的期间不超过{MostDays}日，请核对结束日期。");
         var paper = await track.Issued(work.Issue("DOC32T", head => SeizurePapers.Test(work.Case, track, request, head)));
         track.Tests = [.. track.Tests, new(paper.Id, request.From, request.To, false)];
-        work.Say($"告知检测期间：{BeijingTime.InChinese(request.From)}至{BeijingTime.InChinese(request.To)}", request.Subject.Trim());
+        work.AddHistory($"告知检测期间：{BeijingTime.InChinese(request.From)}至{BeijingTime.InChinese(request.To)}", request.Subject.Trim());
         return null;
     }
 }

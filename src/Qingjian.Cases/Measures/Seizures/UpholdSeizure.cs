@@ -25,7 +25,7 @@ internal sealed class UpholdSeizure(CaseServices services) : ActOnTrack<Seizure,
         if (track.Application is not null)
             await track.Issued(work.Issue("DOC33K", head => SeizurePapers.Upheld(work, track, request.Reason, head)));
         (track.Application, track.Report) = (null, null);
-        await work.End(Seizure.Check, "维持");
+        await work.EndClock(Seizure.Check, "维持");
         return null;
     }
 }

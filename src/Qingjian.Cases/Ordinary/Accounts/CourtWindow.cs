@@ -11,16 +11,16 @@ internal sealed class CourtWindow(Rulebook book)
     public const int WarnedDays = 60;
 
     /// <summary>The review or suit that runs now, or null.</summary>
-    public static Contest? Running(Case file) => file.Execution?.Contests.FirstOrDefault(each => each.Until is null);
+    public static Contest? Running(Case caseFile) => caseFile.Execution?.Contests.FirstOrDefault(each => each.Until is null);
 
     /// <summary>Last day on which the decision can be contested, or the earliest that may be; null before its service.</summary>
-    public static DateOnly? ContestedUntil(Case file, IReadOnlyList<DeadlineInstance> all)
+    public static DateOnly? ContestedUntil(Case caseFile, IReadOnlyList<DeadlineInstance> all)
     {
-        var contests = file.Execution?.Contests ?? [];
+        var contests = caseFile.Execution?.Contests ?? [];
         return (
             contests.Any(each => each.FinalOn is not null)
                 ? contests.Select(each => each.FinalOn)
-                : all.Where(clock => clock.Key is "litigation" or "review_apply" && clock.PaperId == file.Decision?.PaperId)
+                : all.Where(clock => clock.Key is "litigation" or "review_apply" && clock.PaperId == caseFile.Decision?.PaperId)
                     .Select(clock => clock.DueOn ?? clock.NotBefore)
         )
             .Concat(contests.Select(each => each.Until))
@@ -28,11 +28,11 @@ internal sealed class CourtWindow(Rulebook book)
     }
 
     /// <summary>Last day of the last instalment; null without any.</summary>
-    public static DateOnly? DeferredUntil(Case file, IReadOnlyList<DeadlineInstance> all) =>
-        file.Execution?.Deferral?.Plan is [.., var last] ? all.Single(clock => clock.Id == last.ClockId).DueOn ?? last.On : null;
+    public static DateOnly? DeferredUntil(Case caseFile, IReadOnlyList<DeadlineInstance> all) =>
+        caseFile.Execution?.Deferral?.Plan is [.., var last] ? all.Single(clock => clock.Id == last.ClockId).DueOn ?? last.On : null;
 
     /// <summary>What a review body changed, it enforces itself (行政复议法 art 78).</summary>
-    public static bool OfReviewBody(Case file) => file.Undone is [.., { How: UndoneHow.Changed, By: UndoneBy.ReviewBody }];
+    public static bool OfReviewBody(Case caseFile) => caseFile.Undone is [.., { How: UndoneHow.Changed, By: UndoneBy.ReviewBody }];
 
     /// <summary>Starts, moves or ends the clock as the case stands now.</summary>
     /// <param name="work">The act.</param>
@@ -40,14 +40,14 @@ internal sealed class CourtWindow(Rulebook book)
     /// <param name="owed">Something is still to be paid.</param>
     public void Keep(CaseWork work, IReadOnlyList<DeadlineInstance> all, bool owed)
     {
-        var file = work.Case;
+        var caseFile = work.Case;
         var why =
             !owed ? "无须申请"
-            : file.Execution?.AppliedToCourtOn is not null ? "已申请"
-            : Running(file) is { } contest ? $"{contest.Word}期间不申请"
-            : file.State == CaseState.Closed || OfReviewBody(file) ? "无须申请"
+            : caseFile.Execution?.AppliedToCourtOn is not null ? "已申请"
+            : Running(caseFile) is { } contest ? $"{contest.Word}期间不申请"
+            : caseFile.State == CaseState.Closed || OfReviewBody(caseFile) ? "无须申请"
             : null;
-        var from = why is null ? ContestedUntil(file, all) : null;
+        var from = why is null ? ContestedUntil(caseFile, all) : null;
         var clock = all.LastOrDefault(each => each is { Key: Key, DoneOn: null });
         if (clock is not null && clock.StartOn != from)
         {
@@ -56,8 +56,8 @@ internal sealed class CourtWindow(Rulebook book)
         }
         if (from is not { } start)
             return;
-        List<GrantedExtension> deferred = DeferredUntil(file, all) is { } until
-            ? [new(1, "机关负责人", "批准延期（分期）缴纳", file.Execution!.Deferral!.AnsweredOn!.Value) { RestartFrom = until }]
+        List<GrantedExtension> deferred = DeferredUntil(caseFile, all) is { } until
+            ? [new(1, "机关负责人", "批准延期（分期）缴纳", caseFile.Execution!.Deferral!.AnsweredOn!.Value) { RestartFrom = until }]
             : [];
         if (clock is null)
             Open(work, Key, work.Limits[Key].Name, start, deferred);

@@ -51,21 +51,21 @@ internal sealed class Approvals(MattersDb db, ApprovalLaw law)
     ];
 
     /// <summary>Adds the ticks to the commit of the act that is being done, or says which item stands in the way.</summary>
-    public async Task<Outcome<Approval>> Tick(ITicked request, string caseId, string division, Work work)
+    public async Task<Outcome<Approval>> Tick(ITicked request, string caseId, string division, UnitOfWork work)
     {
-        var step = law.Of(work.Act.Kind, work.Today);
-        var approves = step.Acts.Contains(work.Act.Kind) && !request.Refuses();
+        var step = law.Of(work.Audit.Kind, work.Today);
+        var approves = step.Acts.Contains(work.Audit.Kind) && !request.Refuses();
         var sheet = new Ticking(step, request.Items ?? [], approves);
         if (work.CheckNow(Rules, sheet) is { } why)
             return why;
         var approval = new Approval
         {
             CaseId = caseId,
-            OwnerId = work.Act.ObjectId,
+            OwnerId = work.Audit.ObjectId,
             Division = division,
             Ordinal = await db.Set<Approval>().CountAsync(each => each.CaseId == caseId, work.Cancellation) + 1,
-            Act = work.Act.Kind,
-            Word = work.Act.Title,
+            Act = work.Audit.Kind,
+            Word = work.Audit.Title,
             Items =
             [
                 .. from each in sheet.Lines
@@ -80,13 +80,13 @@ internal sealed class Approvals(MattersDb db, ApprovalLaw law)
     }
 
     /// <summary>What a paper of the thing that is acted on prints below its own words: the last ticks of each step whose form it is.</summary>
-    public async Task<IReadOnlyList<Block>> Printed(string code, string caseId, Work work)
+    public async Task<IReadOnlyList<Block>> Printed(string code, string caseId, UnitOfWork work)
     {
         var steps = law.On(work.Today).Where(step => step.Paper == code).ToList();
         if (steps.Count == 0)
             return [];
         await db.Set<Approval>().Where(each => each.CaseId == caseId).LoadAsync(work.Cancellation);
-        var own = db.Set<Approval>().Local.Where(each => each.OwnerId == work.Act.ObjectId).OrderBy(each => each.Ordinal).ToList();
+        var own = db.Set<Approval>().Local.Where(each => each.OwnerId == work.Audit.ObjectId).OrderBy(each => each.Ordinal).ToList();
         return [.. steps.Select(step => own.FindLast(each => step.Has(each.Act))).OfType<Approval>().Where(each => each.Items.Count > 0).SelectMany(Table)];
     }
 

@@ -11,34 +11,34 @@ namespace Qingjian.Cases.Ordinary.Approving;
 /// <summary>Finds in a case, and in the side track that is acted on, what stands beside an item.</summary>
 internal sealed class FileMaterials(MattersDb db, CaseServices services, Debts debts, ElementLaw elements)
 {
-    public async Task<IReadOnlyList<ItemMaterial>> Of(FileMaterial material, Case file, SideTrack? track, CancellationToken ct) =>
-        [.. await OfCase(material, file, track?.Id ?? file.Id, ct), .. track?.Shows(material) ?? []];
+    public async Task<IReadOnlyList<ItemMaterial>> Of(FileMaterial material, Case caseFile, SideTrack? track, CancellationToken ct) =>
+        [.. await OfCase(material, caseFile, track?.Id ?? caseFile.Id, ct), .. track?.Shows(material) ?? []];
 
-    private async Task<IEnumerable<ItemMaterial>> OfCase(FileMaterial material, Case file, string owner, CancellationToken ct) =>
+    private async Task<IEnumerable<ItemMaterial>> OfCase(FileMaterial material, Case caseFile, string owner, CancellationToken ct) =>
         material switch
         {
-            FileMaterial.Party => Said(("当事人", file.Party.Described), ("地点", file.Joined(one => one.Place)), ("执法机关", file.Agency.Name)),
-            FileMaterial.Facts => Said(("违法事实", file.AllFacts())),
-            FileMaterial.Evidence => await Evidence(file, ct),
-            FileMaterial.Gaps => await Gaps(file, ct),
-            FileMaterial.Limitation => CourseMaterials.Limitation(file),
-            FileMaterial.Penalty => CourseMaterials.Penalty(file),
-            FileMaterial.Officers => await Officers(file, ct),
+            FileMaterial.Party => Said(("当事人", caseFile.Party.Described), ("地点", caseFile.Joined(one => one.Place)), ("执法机关", caseFile.Agency.Name)),
+            FileMaterial.Facts => Said(("违法事实", caseFile.AllFacts())),
+            FileMaterial.Evidence => await Evidence(caseFile, ct),
+            FileMaterial.Gaps => await Gaps(caseFile, ct),
+            FileMaterial.Limitation => CourseMaterials.Limitation(caseFile),
+            FileMaterial.Penalty => CourseMaterials.Penalty(caseFile),
+            FileMaterial.Officers => await Officers(caseFile, ct),
             FileMaterial.Basis => Said(
-                ("案由", file.Joined(one => one.Marked())),
-                ("处罚依据", CaseText.Basis(file.Violations()) is { Length: > 0 } basis ? basis : "尚未选定")
+                ("案由", caseFile.Joined(one => one.Marked())),
+                ("处罚依据", CaseText.Basis(caseFile.Violations()) is { Length: > 0 } basis ? basis : "尚未选定")
             ),
-            FileMaterial.Procedure => CourseMaterials.Procedure(file),
-            FileMaterial.Decision => file.Decision is { } decision
+            FileMaterial.Procedure => CourseMaterials.Procedure(caseFile),
+            FileMaterial.Decision => caseFile.Decision is { } decision
                 ? [new(decision.Number, decision.PaperId, Text: $"{InChinese(decision.On)}作出：{Imposed(decision)}")]
                 : Said(("处罚决定", "尚未作出")),
-            FileMaterial.Money => await Owed(file, ct),
-            FileMaterial.Application when file.Execution?.Deferral is { } asked => Said(
+            FileMaterial.Money => await Owed(caseFile, ct),
+            FileMaterial.Application when caseFile.Execution?.Deferral is { } asked => Said(
                 ("申请", $"{InChinese(asked.AppliedOn)}提出：{asked.Wish}"),
-                ("缴纳期限", (await debts.Of(file, DayOf(db.Now), ct))?.DueOn is { } due ? InChinese(due) : null)
+                ("缴纳期限", (await debts.Of(caseFile, DayOf(db.Now), ct))?.DueOn is { } due ? InChinese(due) : null)
             ),
-            FileMaterial.Hardship when file.Execution?.Deferral is { } asked => [.. Said(("困难情况", asked.Hardship)), .. Files("申请材料", asked.FileIds)],
-            FileMaterial.Tracks => await Tracks(file, owner, ct),
+            FileMaterial.Hardship when caseFile.Execution?.Deferral is { } asked => [.. Said(("困难情况", asked.Hardship)), .. Files("申请材料", asked.FileIds)],
+            FileMaterial.Tracks => await Tracks(caseFile, owner, ct),
             FileMaterial.Clocks => await Clocks(owner, ct),
             FileMaterial.Papers => await Papers(owner, ct),
             FileMaterial.Steps => await Steps(owner, ct),
@@ -47,41 +47,41 @@ internal sealed class FileMaterials(MattersDb db, CaseServices services, Debts d
 
     private static string Imposed(Decision decision) => decision.NoPenalty ? "不予行政处罚" : CaseText.PenaltyLine(decision.Penalty);
 
-    private Task<List<CaseEvidence>> Pieces(Case file, CancellationToken ct) =>
-        db.Set<CaseEvidence>().AsNoTracking().Where(each => each.CaseId == file.Id && each.Excluded == null).OrderBy(each => each.Ordinal).ToListAsync(ct);
+    private Task<List<CaseEvidence>> Pieces(Case caseFile, CancellationToken ct) =>
+        db.Set<CaseEvidence>().AsNoTracking().Where(each => each.CaseId == caseFile.Id && each.Excluded == null).OrderBy(each => each.Ordinal).ToListAsync(ct);
 
     // A penalty on the spot has its record instead.
-    private async Task<IEnumerable<ItemMaterial>> Evidence(Case file, CancellationToken ct) =>
-        file.OnTheSpot ? await Papers(file.Id, ct)
-        : await Pieces(file, ct) is { Count: > 0 } found ? found.Select(ItemMaterial.Of)
+    private async Task<IEnumerable<ItemMaterial>> Evidence(Case caseFile, CancellationToken ct) =>
+        caseFile.OnTheSpot ? await Papers(caseFile.Id, ct)
+        : await Pieces(caseFile, ct) is { Count: > 0 } found ? found.Select(ItemMaterial.Of)
         : Said(("证据", "案卷中还没有证据"));
 
-    private async Task<IEnumerable<ItemMaterial>> Gaps(Case file, CancellationToken ct)
+    private async Task<IEnumerable<ItemMaterial>> Gaps(Case caseFile, CancellationToken ct)
     {
-        var gaps = (await elements.Proven(file, await Pieces(file, ct), db, ct)).Where(proof => proof.EvidenceIds.Count == 0);
+        var gaps = (await elements.Proven(caseFile, await Pieces(caseFile, ct), db, ct)).Where(proof => proof.EvidenceIds.Count == 0);
         return Said(("没有证据的要件", string.Join('、', gaps.Select(gap => gap.Element.Name))));
     }
 
-    private async Task<IEnumerable<ItemMaterial>> Officers(Case file, CancellationToken ct)
+    private async Task<IEnumerable<ItemMaterial>> Officers(Case caseFile, CancellationToken ct)
     {
         var officers = new List<ItemMaterial>();
-        foreach (var officer in file.Investigators)
+        foreach (var officer in caseFile.Investigators)
         {
-            var lacking = await services.Uncertified(officer.PersonId, file.Division, ct);
+            var lacking = await services.Uncertified(officer.PersonId, caseFile.Division, ct);
             officers.Add(new(officer.Name, Text: $"执法证号{officer.Certificate ?? "未登记"}，{lacking?.Message ?? "今日有效"}"));
         }
         return officers;
     }
 
-    private async Task<IEnumerable<ItemMaterial>> Owed(Case file, CancellationToken ct) =>
+    private async Task<IEnumerable<ItemMaterial>> Owed(Case caseFile, CancellationToken ct) =>
         Said([
-            .. (file.Execution?.Payments ?? []).Select(paid => ("已缴", $"{InChinese(paid.On)}，{paid.Sum()} 元")),
-            ("尚欠", await debts.Of(file, DayOf(db.Now), ct) is { } debt ? $"{debt.Total} 元，其中罚款 {debt.Principal} 元" : "没有应缴的款项"),
-            ("法院受理", file.Execution?.CourtAcceptedOn is { } accepted ? InChinese(accepted) : null),
+            .. (caseFile.Execution?.Payments ?? []).Select(paid => ("已缴", $"{InChinese(paid.On)}，{paid.Sum()} 元")),
+            ("尚欠", await debts.Of(caseFile, DayOf(db.Now), ct) is { } debt ? $"{debt.Total} 元，其中罚款 {debt.Principal} 元" : "没有应缴的款项"),
+            ("法院受理", caseFile.Execution?.CourtAcceptedOn is { } accepted ? InChinese(accepted) : null),
         ]);
 
-    private async Task<IEnumerable<ItemMaterial>> Tracks(Case file, string owner, CancellationToken ct) =>
-        (await services.Tracks.Of(file, ct))
+    private async Task<IEnumerable<ItemMaterial>> Tracks(Case caseFile, string owner, CancellationToken ct) =>
+        (await services.Tracks.Of(caseFile, ct))
             .Where(track => track.Id != owner)
             .Select(TrackLine.Of)
             .Select(line => new ItemMaterial(line.Kind, Path: line.Path, Text: line.State))

@@ -30,9 +30,9 @@ internal static class ReadApprovals
 
     private static async Task<Results<Ok<List<Taken>>, ProblemHttpResult>> ReadTaken(string id, CaseServices services, CancellationToken ct)
     {
-        if (await Find(id, services, ct) is not var (file, _))
+        if (await Find(id, services, ct) is not var (caseFile, _))
             return Problems.NotFound();
-        var own = services.Db.Set<Approval>().AsNoTracking().Where(each => each.CaseId == file.Id && each.OwnerId == id).OrderBy(each => each.Ordinal);
+        var own = services.Db.Set<Approval>().AsNoTracking().Where(each => each.CaseId == caseFile.Id && each.OwnerId == id).OrderBy(each => each.Ordinal);
         return TypedResults.Ok(
             (await own.ToListAsync(ct)).Where(each => each.Items.Count > 0).Select(each => new Taken(each.Word, each.ByName, each.At, each.Items)).ToList()
         );
@@ -47,22 +47,22 @@ internal static class ReadApprovals
         CancellationToken ct
     )
     {
-        if (await Find(id, services, ct) is not var (file, track))
+        if (await Find(id, services, ct) is not var (caseFile, track))
             return Problems.NotFound();
-        var kind = $"{(track is null ? file.ClockOwner().Type : services.Tracks.TypeOf(track))}.{act}";
+        var kind = $"{(track is null ? caseFile.ClockOwner().Type : services.Tracks.TypeOf(track))}.{act}";
         var (step, items) = (law.Of(kind, BeijingTime.DayOf(services.Db.Now)), new List<Item>());
         foreach (var item in step.Items)
         {
             var beside = new List<ItemMaterial>();
             foreach (var material in item.Materials)
-                beside.AddRange(await materials.Of(material, file, track, ct));
+                beside.AddRange(await materials.Of(material, caseFile, track, ct));
             items.Add(new(item.Name, item.Text, CaseText.Article(item.Article), beside));
         }
         return TypedResults.Ok(new Sheet(step.Refusals.Contains(kind), items));
     }
 
     private static async Task<(Case File, SideTrack? Track)?> Find(string id, CaseServices services, CancellationToken ct) =>
-        await CaseOf(id, services, ct) is { } file ? (file, null)
+        await CaseOf(id, services, ct) is { } caseFile ? (caseFile, null)
         : await services.Tracks.WithId(id, ct) is { } track && await CaseOf(track.CaseId, services, ct) is { } its ? (its, track)
         : null;
 

@@ -16,9 +16,9 @@ internal abstract class ActOnTrack<T, TRequest>(CaseServices services) : EntityA
     /// <summary>Does it, or says why not.</summary>
     protected abstract Task<Refusal?> Execute(T track, TRequest request, CaseWork work);
 
-    public sealed override async Task<bool> IsOffered(T entity, Work work) => await IsOffered(entity, await OnCase(entity, work));
+    public sealed override async Task<bool> IsOffered(T entity, UnitOfWork work) => await IsOffered(entity, await OnCase(entity, work));
 
-    public sealed override async Task<Refusal?> Guard(T entity, Work work)
+    public sealed override async Task<Refusal?> Guard(T entity, UnitOfWork work)
     {
         var onCase = await OnCase(entity, work);
         return Role is { } role && CaseSeparation.Check(onCase.Case.Roles, work.Caller, role) is { } same
@@ -26,16 +26,16 @@ internal abstract class ActOnTrack<T, TRequest>(CaseServices services) : EntityA
             : await Guard(entity, onCase) ?? await onCase.Check(PaperHeading.RulesFor(GetType()));
     }
 
-    public sealed override async Task<Refusal?> Execute(T entity, TRequest request, Work work)
+    public sealed override async Task<Refusal?> Execute(T entity, TRequest request, UnitOfWork work)
     {
         var onCase = await OnCase(entity, work);
-        if (Role is { } role && onCase.Enter(role) is { } same)
+        if (Role is { } role && onCase.AssignRole(role) is { } same)
             return same;
         if ((await onCase.Tick(request) ?? await Execute(entity, request, onCase)) is { } why)
             return why;
         if (services.Clocks.LateNow(entity.Id) is { } late)
-            work.Say($"{work.Act.Title}（{late}）");
-        work.Keep(
+            work.AddHistory($"{work.Audit.Title}（{late}）");
+        work.AddEvidenceDetail(
             new
             {
                 paper = onCase.Paper?.ContentSha256,
@@ -50,11 +50,11 @@ internal abstract class ActOnTrack<T, TRequest>(CaseServices services) : EntityA
     }
 
     // Whoever sees the track acts on it, though he may not see the case: the police do not.
-    private async Task<CaseWork> OnCase(T track, Work work) =>
+    private async Task<CaseWork> OnCase(T track, UnitOfWork work) =>
         new(
             services,
             services.Db.Set<Case>().Local.FindEntry(track.CaseId)?.Entity
-                ?? await services.Db.Set<Case>().IgnoreQueryFilters().SingleOrDefaultAsync(file => file.Id == track.CaseId, work.Cancellation)
+                ?? await services.Db.Set<Case>().IgnoreQueryFilters().SingleOrDefaultAsync(caseFile => caseFile.Id == track.CaseId, work.Cancellation)
                 ?? (await services.StandIns.Find(track.CaseId, work.Cancellation))!,
             work,
             track

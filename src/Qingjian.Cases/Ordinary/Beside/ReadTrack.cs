@@ -21,12 +21,12 @@ internal static class ReadTrack
 
     private static async Task<Results<Ok<TrackFile>, ProblemHttpResult>> Handle(string id, string track, MattersDb db, Workflow<Case> workflow, CancellationToken ct)
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } file || file.Tracks.All(each => each.Id != track))
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } caseFile || caseFile.Tracks.All(each => each.Id != track))
             return Problems.NotFound();
-        var online = await PortalService.Consent(db, file, ct) is not null;
+        var online = await PortalService.Consent(db, caseFile, ct) is not null;
         var papers = new List<ReadCase.PaperView>();
         foreach (var paper in await db.Set<Paper>().AsNoTracking().Where(p => p.OwnerId == track).OldestFirst().ToListAsync(ct))
-            papers.Add(ReadCase.View(paper) with { Next = await workflow.NextActions(file, paper, ct), ByPortal = online && paper.GoesToParty() });
+            papers.Add(ReadCase.View(paper) with { Next = await workflow.NextActions(caseFile, paper, ct), ByPortal = online && paper.GoesToParty() });
         var clocks = await db.Set<DeadlineInstance>()
             .AsNoTracking()
             .Where(d => d.OwnerId == track)
@@ -35,9 +35,9 @@ internal static class ReadTrack
             .ToListAsync(ct);
         var evidence = await db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == id).OrderBy(e => e.Ordinal).ToListAsync(ct);
         return TypedResults.Ok(
-            new TrackFile(file.Version, clocks.ConvertAll(ClockLine.Of), papers)
+            new TrackFile(caseFile.Version, clocks.ConvertAll(ClockLine.Of), papers)
             {
-                Facts = file.AllFacts(),
+                Facts = caseFile.AllFacts(),
                 Evidence = [.. evidence.Select(one => new ReadCase.EvidenceView(one, one.Kind.InChinese(), []))],
             }
         );

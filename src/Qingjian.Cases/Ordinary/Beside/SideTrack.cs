@@ -54,20 +54,20 @@ internal abstract class SideTrack : IStateful, IOfEnterprise
     public virtual IEnumerable<ItemMaterial> Shows(FileMaterial material) => [];
 
     /// <summary>It begins beside this case.</summary>
-    public void Join(Case file, DateTimeOffset at)
+    public void Join(Case caseFile, DateTimeOffset at)
     {
-        (CaseId, CaseNumber, PartyName, Division, EnterpriseId, BegunAt) = (file.Id, file.Number, file.Party.Name, file.Division, file.EnterpriseId, at);
-        HandledBy(file);
+        (CaseId, CaseNumber, PartyName, Division, EnterpriseId, BegunAt) = (caseFile.Id, caseFile.Number, caseFile.Party.Name, caseFile.Division, caseFile.EnterpriseId, at);
+        HandledBy(caseFile);
     }
 
     /// <summary>The case beside which it began is filed.</summary>
-    public void Numbered(Case file) => CaseNumber = file.Number;
+    public void Numbered(Case caseFile) => CaseNumber = caseFile.Number;
 
     /// <summary>The name of the case's party was corrected.</summary>
-    public void Renamed(Case file) => PartyName = file.Party.Name;
+    public void Renamed(Case caseFile) => PartyName = caseFile.Party.Name;
 
     /// <summary>Whoever handles the case handles it.</summary>
-    public void HandledBy(Case file) => Handlers = NameList.Of(file.Investigators.Select(each => each.PersonId));
+    public void HandledBy(Case caseFile) => Handlers = NameList.Of(caseFile.Investigators.Select(each => each.PersonId));
 
     /// <summary>Keeps what its inbox lines tell of the last act and of its running clocks.</summary>
     public virtual void Acted(DateTimeOffset at, IEnumerable<DeadlineInstance> running) =>

@@ -45,10 +45,10 @@ internal sealed class SideTracks(MattersDb db, IEnumerable<TrackKind> kinds)
     public string TypeOf(SideTrack track) => kinds.Single(kind => kind.Row == track.GetType()).Type;
 
     /// <summary>The tracks of a case in the order in which they began.</summary>
-    public async Task<IReadOnlyList<SideTrack>> Of(Case file, CancellationToken ct)
+    public async Task<IReadOnlyList<SideTrack>> Of(Case caseFile, CancellationToken ct)
     {
         var tracks = new List<SideTrack>();
-        foreach (var name in file.Tracks)
+        foreach (var name in caseFile.Tracks)
             if (await Find(name, ct) is { } track)
                 tracks.Add(track);
         return tracks;

@@ -18,5 +18,5 @@ internal static class TrackDoors
         where TServed : EntityAction<T, PaperServed> =>
         services
             .AddWorkflow<MattersDb, T>(stateMachine)
-            .AddSingleton(new TrackKind(stateMachine.Type, typeof(T), (work, track, served) => work.Along<T, TServed, PaperServed>((T)track, served)));
+            .AddSingleton(new TrackKind(stateMachine.Type, typeof(T), (work, track, served) => work.RunAction<T, TServed, PaperServed>((T)track, served)));
 }

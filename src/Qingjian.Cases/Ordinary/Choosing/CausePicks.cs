@@ -60,20 +60,20 @@ internal sealed class CausePicks(MattersDb db, Rulebook book, CaseLaw law, Statu
 internal static class CaseTitles
 {
     /// <summary>Gives their words to violations that were stored without. The title of the case stays as it is.</summary>
-    public static void Name(this Case file, CaseLaw law, DateOnly today)
+    public static void Name(this Case caseFile, CaseLaw law, DateOnly today)
     {
-        foreach (var one in file.Violations().Where(one => one.Title is null))
-            file.Put(one with { Title = law.Title(one, today) });
+        foreach (var one in caseFile.Violations().Where(one => one.Title is null))
+            caseFile.Put(one with { Title = law.Title(one, today) });
     }
 
     /// <summary>After a basis was chosen: the case is named by it. One item on the same days is one act, and is refused a second time.</summary>
-    public static Refusal? Follow(this Case file, int number, CaseLaw law, DateOnly today)
+    public static Refusal? Follow(this Case caseFile, int number, CaseLaw law, DateOnly today)
     {
-        var one = file.Violations()[number - 1] with { CauseKey = null };
-        if (file.Violations().FirstOrDefault(other => other.Number != number && other.IsSameAct(one)) is { } same)
+        var one = caseFile.Violations()[number - 1] with { CauseKey = null };
+        if (caseFile.Violations().FirstOrDefault(other => other.Number != number && other.IsSameAct(one)) is { } same)
             return Refusal.OfField("act-twice", "key", $"{same.Ordinal()}已是这些日期的同一违法行为，不得给予两次以上罚款（行政处罚法第二十九条）。");
-        file.Put(one with { Title = law.Title(one, today) });
-        file.Retitle();
+        caseFile.Put(one with { Title = law.Title(one, today) });
+        caseFile.Retitle();
         return null;
     }
 }

@@ -77,7 +77,7 @@ internal sealed partial class MissedSearches(MattersDb db, Rulebook book) : IRec
                 At = db.Now,
             }
         );
-        await db.Commit(new Act("cause.search.missed", "list", "missed-searches", "检索案由，没有找到"), ct);
+        await db.Commit(new AuditRecord("cause.search.missed", "list", "missed-searches", "检索案由，没有找到"), ct);
     }
 
     private static async Task<NoContent> Note(Request request, MissedSearches missed, CancellationToken ct)
@@ -91,7 +91,7 @@ internal sealed partial class MissedSearches(MattersDb db, Rulebook book) : IRec
     private static async Task<NoContent> Dismiss(Request request, MissedSearches missed, MattersDb db, CancellationToken ct)
     {
         await missed.Clear([request.Words], ct);
-        await db.Commit(new Act("cause.search.clear", "list", "missed-searches", "清除没有找到案由的检索词"), ct);
+        await db.Commit(new AuditRecord("cause.search.clear", "list", "missed-searches", "清除没有找到案由的检索词"), ct);
         return TypedResults.NoContent();
     }
 }

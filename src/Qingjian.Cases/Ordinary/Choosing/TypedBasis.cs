@@ -160,17 +160,17 @@ internal static class TypedBases
 
     public static bool IsTyped(this Violation one) => one.CauseCode == TypedBasis.Code;
 
-    public static bool HasTypedBasis(this Case file) => file.Violations().Any(IsTyped);
+    public static bool HasTypedBasis(this Case caseFile) => caseFile.Violations().Any(IsTyped);
 
     /// <summary>The name of its cause for the agency's own lists and forms.</summary>
     public static string Marked(this Violation one) => Marked(one.CauseCode, one.CauseName);
 
     /// <summary>The same of all violations of a case, each cause once. It reads nothing of the case but its causes.</summary>
-    public static string MarkedCauses(this Case file) =>
-        string.Join('；', file.Further.Select(one => one.Marked()).Prepend(Marked(file.CauseCode, file.CauseName)).Distinct());
+    public static string MarkedCauses(this Case caseFile) =>
+        string.Join('；', caseFile.Further.Select(one => one.Marked()).Prepend(Marked(caseFile.CauseCode, caseFile.CauseName)).Distinct());
 
     private static string Marked(string code, string name) => code == TypedBasis.Code ? name + TypedBasis.Mark : name;
 
     /// <summary>Whether it has one that no legal review of the present facts has confirmed.</summary>
-    public static bool AwaitsConfirmation(this Case file) => file.HasTypedBasis() && !(file.Stands(file.LegalReview) && file.LegalReview!.ConfirmsTypedBasis);
+    public static bool AwaitsConfirmation(this Case caseFile) => caseFile.HasTypedBasis() && !(caseFile.Stands(caseFile.LegalReview) && caseFile.LegalReview!.ConfirmsTypedBasis);
 }

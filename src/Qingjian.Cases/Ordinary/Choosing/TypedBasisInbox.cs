@@ -15,13 +15,13 @@ internal sealed class TypedBasisInbox(MattersDb db, Rulebook book) : IInboxSourc
             return InboxSlice.Empty;
         var cases = await db.Set<Case>()
             .AsNoTracking()
-            .Where(file => CaseStateMachine.Underway.Contains(file.State) && (file.CauseCode == TypedBasis.Code || (string)(object)file.Further != "[]"))
-            .Select(file => new
+            .Where(caseFile => CaseStateMachine.Underway.Contains(caseFile.State) && (caseFile.CauseCode == TypedBasis.Code || (string)(object)caseFile.Further != "[]"))
+            .Select(caseFile => new
             {
-                file.Id,
-                file.Title,
-                file.Law,
-                file.Further,
+                caseFile.Id,
+                caseFile.Title,
+                caseFile.Law,
+                caseFile.Further,
             })
             .ToListAsync(ct);
         var typed = cases

@@ -63,17 +63,17 @@ internal sealed class ApplyToCourt(CaseServices services, Debts debts, Rulebook 
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var file = work.Case;
-        var debt = (await debts.Of(file, work.Today, work.Cancellation))!;
+        var caseFile = work.Case;
+        var debt = (await debts.Of(caseFile, work.Today, work.Cancellation))!;
         var names = await PaperNames.Of(work);
-        var paper = await work.Issue("DOC40", _ => EnforcementPapers.CourtApplication(file, names, debt, request.Court.Trim(), work.Limits, work.Today));
-        file.Execution = file.Execution! with { AppliedToCourtOn = work.Today, CourtPaperId = paper.Id, Court = request.Court.Trim() };
-        await work.End("demand", "期满未履行");
+        var paper = await work.Issue("DOC40", _ => EnforcementPapers.CourtApplication(caseFile, names, debt, request.Court.Trim(), work.Limits, work.Today));
+        caseFile.Execution = caseFile.Execution! with { AppliedToCourtOn = work.Today, CourtPaperId = paper.Id, Court = request.Court.Trim() };
+        await work.EndClock("demand", "期满未履行");
         foreach (var key in DeadlineInstance.Remedies)
-            await work.End(key, "已届满");
-        await work.Start("court_accept", work.Today, paper);
+            await work.EndClock(key, "已届满");
+        await work.StartClock("court_accept", work.Today, paper);
         await debts.Settle(work);
-        work.Say($"申请强制执行 {paper.Number}");
+        work.AddHistory($"申请强制执行 {paper.Number}");
         return null;
     }
 

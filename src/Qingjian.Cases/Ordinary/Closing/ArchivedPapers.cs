@@ -10,7 +10,7 @@ internal sealed class ArchivedPapers(MattersDb db, SideTracks tracks) : IArchive
     {
         var id = paper.OwnerType == "case" ? paper.OwnerId : (await tracks.Find(new(paper.OwnerType, paper.OwnerId), ct))?.CaseId;
         return id is not null
-            && await db.Set<Case>().Where(file => file.Id == id).Select(file => file.Closing).SingleOrDefaultAsync(ct) is { Archived: not null }
+            && await db.Set<Case>().Where(caseFile => caseFile.Id == id).Select(caseFile => caseFile.Closing).SingleOrDefaultAsync(ct) is { Archived: not null }
             // A review or a transfer may still issue papers afterwards.
             && await db.Set<Step>().AnyAsync(step => step.ObjectId == id && step.Kind == "case.archive" && step.At >= paper.IssuedAt, ct);
     }

@@ -11,26 +11,26 @@ internal sealed class CaseBundle(MattersDb db, FileStore files, InspectionBundle
 
     public async Task<BundleRequest?> Gather(string id, CancellationToken ct)
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } file)
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } caseFile)
             return null;
         var visits = new List<BundleRequest>();
-        foreach (var record in file.Visits.Select(visit => visit.InspectionId).Prepend(file.InspectionId).OfType<string>())
+        foreach (var record in caseFile.Visits.Select(visit => visit.InspectionId).Prepend(caseFile.InspectionId).OfType<string>())
             if (await inspections.Gather(record, ct) is { } visit)
                 visits.Add(visit);
         var evidence = await db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == id && e.FileId != null).ToListAsync(ct);
         var stored = await files.FindNamed(evidence.ConvertAll(e => e.FileId!), ct);
-        var entered = await files.EnteredBy([(ObjectType, id), .. file.Companions().Select(track => (track.Type, track.Id))], ct);
+        var entered = await files.EnteredBy([(ObjectType, id), .. caseFile.Companions().Select(track => (track.Type, track.Id))], ct);
         List<string?> handedIn =
         [
             .. entered.Select(each => each.File.Id),
-            .. file.Defence?.FileIds ?? [],
-            file.Defence?.WaiverFileId,
-            file.Defence?.HearingWaiverFileId,
+            .. caseFile.Defence?.FileIds ?? [],
+            caseFile.Defence?.WaiverFileId,
+            caseFile.Defence?.HearingWaiverFileId,
         ];
-        var papers = await db.IssuedPapers([.. file.Owners(), file.ClueId], ct);
+        var papers = await db.IssuedPapers([.. caseFile.Owners(), caseFile.ClueId], ct);
 
-        List<EvidenceObject> further = [new("clue", file.ClueId), .. file.Companions().Select(track => new EvidenceObject(track.Type, track.Id))];
-        if (file.OrderId is { } order)
+        List<EvidenceObject> further = [new("clue", caseFile.ClueId), .. caseFile.Companions().Select(track => new EvidenceObject(track.Type, track.Id))];
+        if (caseFile.OrderId is { } order)
             further.Add(new("order", order));
         further.AddRange(visits.SelectMany(visit => visit.Further.Prepend(visit.About)).Distinct());
         return new BundleRequest(
@@ -40,7 +40,7 @@ internal sealed class CaseBundle(MattersDb db, FileStore files, InspectionBundle
             [.. papers, .. visits.SelectMany(visit => visit.Papers)]
         )
         {
-            Title = $"{file.Title} {file.Number}",
+            Title = $"{caseFile.Title} {caseFile.Number}",
             Notes = [.. visits.SelectMany(visit => visit.Notes), .. evidence.Join(stored, piece => piece.FileId, each => each.Id, Note)],
         };
     }

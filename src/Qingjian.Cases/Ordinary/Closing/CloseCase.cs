@@ -33,22 +33,22 @@ internal sealed class CloseCase(CaseServices services, Debts debts, ICrimeHints 
 
     protected override async Task<Refusal?> Execute(CaseWork work, EmptyRequest request)
     {
-        var (file, closing) = (work.Case, work.Case.Closing!);
-        var owners = file.Owners();
+        var (caseFile, closing) = (work.Case, work.Case.Closing!);
+        var owners = caseFile.Owners();
         var papers = await work.Db.Set<Paper>().Where(p => owners.Contains(p.OwnerId)).OldestFirst().ToListAsync(work.Cancellation);
         var tracks = await work.Tracks();
-        var paper = await work.Issue("DOC41", _ => ClosingApproval.Blocks(file, papers, tracks, work.Caller.Name, work.Today));
-        file.Closing = closing with { PaperId = paper.Id, ApprovedByName = work.Caller.Name, On = work.Today };
+        var paper = await work.Issue("DOC41", _ => ClosingApproval.Blocks(caseFile, papers, tracks, work.Caller.Name, work.Today));
+        caseFile.Closing = closing with { PaperId = paper.Id, ApprovedByName = work.Caller.Name, On = work.Today };
         if ((await EndTasks(work) ?? await CaseProblems.Submit(work)) is { } open)
             return open;
-        await work.Clocks.Close(file.Id, work.Today, "已结案", work.Cancellation);
-        work.Act.Tell(new CaseClosed(file.Id, file.Number, file.Division, work.Today));
+        await work.Clocks.Close(caseFile.Id, work.Today, "已结案", work.Cancellation);
+        work.Audit.Tell(new CaseClosed(caseFile.Id, caseFile.Number, caseFile.Division, work.Today));
         var outcome =
-            file.Decision is { } decision ? $"{decision.Number}，{CaseText.PenaltyLine(decision.Penalty)}"
-            : file.Undone.Count > 0 ? "处罚决定已撤销"
+            caseFile.Decision is { } decision ? $"{decision.Number}，{CaseText.PenaltyLine(decision.Penalty)}"
+            : caseFile.Undone.Count > 0 ? "处罚决定已撤销"
             : "未作出处罚决定";
-        await work.Ends($"案件{file.Number}已结案（{outcome}）：{closing.Ground}");
-        work.Say($"批准结案 {paper.Number}", closing.Ground);
+        await work.Ends($"案件{caseFile.Number}已结案（{outcome}）：{closing.Ground}");
+        work.AddHistory($"批准结案 {paper.Number}", closing.Ground);
         return null;
     }
 
@@ -61,7 +61,7 @@ internal sealed class CloseCase(CaseServices services, Debts debts, ICrimeHints 
             (visited.Contains(task.Id) || asked.Contains(task.Id)) && (task.State == TaskState.Feedback || task.State == TaskState.Verified)
         );
         foreach (var task in await tasks.ToListAsync(work.Cancellation))
-            if (await work.Along<FieldTask, EndTaskWithCase, EndTaskWithCase.CaseClosed>(task, new(work.Case.Number)) is { } why)
+            if (await work.RunAction<FieldTask, EndTaskWithCase, EndTaskWithCase.CaseClosed>(task, new(work.Case.Number)) is { } why)
                 return why;
         return null;
     }

@@ -96,8 +96,8 @@ internal static class ClosingGrounds
     private static Task<FineBalance> Balance(CaseWork work, Debts debts) => work.Once(async () => (await debts.Book(work.Case, work.Cancellation)).On(work.Today));
 
     /// <summary>Those that the file bears out, in their order.</summary>
-    public static IReadOnlyList<string> Fitting(Case file, FineBalance balance, IReadOnlyList<SideTrack> tracks) =>
-        [.. Table.Where(each => each.Lacks(new(file, balance, tracks)) is null).Select(each => each.Word)];
+    public static IReadOnlyList<string> Fitting(Case caseFile, FineBalance balance, IReadOnlyList<SideTrack> tracks) =>
+        [.. Table.Where(each => each.Lacks(new(caseFile, balance, tracks)) is null).Select(each => each.Word)];
 
     private static string? NotPerformed(Standing it) =>
         it.File.Decision is not { NoPenalty: false } ? "本案没有需要履行的处罚决定"

@@ -31,14 +31,14 @@ internal sealed class Debts(MattersDb db, Clocks clocks, CourtWindow window, IFi
     public async Task<Money> Owed(CaseWork work) => (await Of(work.Case, work.Today, work.Cancellation))?.Total ?? Money.Zero;
 
     /// <summary>The debt at the end of a day, or null for a case that imposes no money yet.</summary>
-    public async Task<Debt?> Of(Case file, DateOnly on, CancellationToken ct)
+    public async Task<Debt?> Of(Case caseFile, DateOnly on, CancellationToken ct)
     {
-        if (OwedFrom(file) is null)
+        if (OwedFrom(caseFile) is null)
             return null;
-        var all = await ClocksOf(file, ct);
-        var account = AccountOf(file, all)!;
+        var all = await ClocksOf(caseFile, ct);
+        var account = AccountOf(caseFile, all)!;
         var (left, parts) = (account.Left(on), account.Parts(on));
-        var pay = PayClock(file, all);
+        var pay = PayClock(caseFile, all);
         IEnumerable<string> working =
             parts.Count > 1
                 ? parts.SelectMany(part => (part.Fee?.Working ?? []).Select(line => $"{part.Amount}元的一期：{line}"))
@@ -59,14 +59,14 @@ internal sealed class Debts(MattersDb db, Clocks clocks, CourtWindow window, IFi
     }
 
     /// <summary>The account of the decision that stands; null where it imposes no money yet.</summary>
-    public async Task<FineAccount?> Account(Case file, CancellationToken ct) => OwedFrom(file) is null ? null : AccountOf(file, await ClocksOf(file, ct));
+    public async Task<FineAccount?> Account(Case caseFile, CancellationToken ct) => OwedFrom(caseFile) is null ? null : AccountOf(caseFile, await ClocksOf(caseFile, ct));
 
     /// <summary>All money of a case, that of earlier decisions too.</summary>
-    public async Task<FineBook> Book(Case file, CancellationToken ct) => BookOf(file, await ClocksOf(file, ct));
+    public async Task<FineBook> Book(Case caseFile, CancellationToken ct) => BookOf(caseFile, await ClocksOf(caseFile, ct));
 
     /// <summary>The same from clocks at hand.</summary>
-    public FineBook BookOf(Case file, IReadOnlyList<DeadlineInstance> all) =>
-        new([.. file.Undone.Select(each => each.Account).Append(AccountOf(file, all)).OfType<FineAccount>()], file.Refunds);
+    public FineBook BookOf(Case caseFile, IReadOnlyList<DeadlineInstance> all) =>
+        new([.. caseFile.Undone.Select(each => each.Account).Append(AccountOf(caseFile, all)).OfType<FineAccount>()], caseFile.Refunds);
 
     /// <summary>The decision was received on a Beijing day: the fine falls due, and review or suit may be sought.</summary>
     /// <param name="work">The act.</param>
@@ -76,55 +76,55 @@ internal sealed class Debts(MattersDb db, Clocks clocks, CourtWindow window, IFi
     /// <param name="contestable">The times for review and suit begin with it.</param>
     public async Task Served(CaseWork work, DateOnly received, string paperId, DateOnly printedOn, bool contestable = true)
     {
-        var file = work.Case;
-        file.Decision = file.Decision! with { ReceivedOn = received };
-        await clocks.End(file.Id, "service", received, "已送达", work.Cancellation);
-        string[] keys = [.. file.Decision.Penalty is { Fine: null, Confiscated: null } ? [] : Paying, .. contestable ? Contesting : []];
+        var caseFile = work.Case;
+        caseFile.Decision = caseFile.Decision! with { ReceivedOn = received };
+        await clocks.End(caseFile.Id, "service", received, "已送达", work.Cancellation);
+        string[] keys = [.. caseFile.Decision.Penalty is { Fine: null, Confiscated: null } ? [] : Paying, .. contestable ? Contesting : []];
         foreach (var key in keys)
-            await clocks.Start(file.ClockOwner(), key, received, paperId, printedOn, work.Cancellation);
+            await clocks.Start(caseFile.ClockOwner(), key, received, paperId, printedOn, work.Cancellation);
         await Settle(work);
     }
 
     /// <summary>After an act that bears on money: what is paid stops its clock, the time to ask the court follows, and so does the ledger.</summary>
     public async Task Settle(CaseWork work)
     {
-        var (file, all) = (work.Case, await ClocksOf(work.Case, work.Cancellation));
-        var account = AccountOf(file, all);
+        var (caseFile, all) = (work.Case, await ClocksOf(work.Case, work.Cancellation));
+        var account = AccountOf(caseFile, all);
         if (account is not null)
             EndPaid(work, account, all);
         window.Keep(work, all, owed: account?.Left(work.Today).Total > Money.Zero);
-        await ledger.Post(DebtorOf(file, file.Version + 1), BookOf(file, all), work.Cancellation);
-        file.Watch(await clocks.Running(file.Id, work.Cancellation));
+        await ledger.Post(DebtorOf(caseFile, caseFile.Version + 1), BookOf(caseFile, all), work.Cancellation);
+        caseFile.Watch(await clocks.Running(caseFile.Id, work.Cancellation));
     }
 
     /// <summary>Every clock of the case, oldest first, as the pending change leaves them.</summary>
-    public async Task<IReadOnlyList<DeadlineInstance>> ClocksOf(Case file, CancellationToken ct)
+    public async Task<IReadOnlyList<DeadlineInstance>> ClocksOf(Case caseFile, CancellationToken ct)
     {
-        await db.Set<DeadlineInstance>().Where(clock => clock.OwnerId == file.Id).LoadAsync(ct);
-        return [.. db.Set<DeadlineInstance>().Local.Where(clock => clock.OwnerId == file.Id).OrderBy(clock => clock.Position).ThenBy(clock => clock.OpenedAt)];
+        await db.Set<DeadlineInstance>().Where(clock => clock.OwnerId == caseFile.Id).LoadAsync(ct);
+        return [.. db.Set<DeadlineInstance>().Local.Where(clock => clock.OwnerId == caseFile.Id).OrderBy(clock => clock.Position).ThenBy(clock => clock.OpenedAt)];
     }
 
-    public static Debtor DebtorOf(Case file, long version) => new(file.Id, file.OnTheSpot, file.Division, file.EnterpriseId, file.Party.Name, version);
+    public static Debtor DebtorOf(Case caseFile, long version) => new(caseFile.Id, caseFile.OnTheSpot, caseFile.Division, caseFile.EnterpriseId, caseFile.Party.Name, version);
 
     /// <summary>The time to pay that the decision that stands gave; null before its service.</summary>
-    public static DeadlineInstance? PayClock(Case file, IReadOnlyList<DeadlineInstance> all) =>
-        all.LastOrDefault(clock => clock.Key == "pay_fine" && clock.PaperId == file.Decision?.PaperId);
+    public static DeadlineInstance? PayClock(Case caseFile, IReadOnlyList<DeadlineInstance> all) =>
+        all.LastOrDefault(clock => clock.Key == "pay_fine" && clock.PaperId == caseFile.Decision?.PaperId);
 
     // What a changed decision leaves is owed without a gap, though its new time to pay begins with the service of the change.
-    private static DateOnly? OwedFrom(Case file) =>
-        file.Decision is not { } decision || decision.Penalty is { Fine: null, Confiscated: null } ? null
-        : file.Undone.LastOrDefault(each => each.Account is not null)?.Account is { Remains.Yuan: > 0 } changed ? changed.EndedOn
+    private static DateOnly? OwedFrom(Case caseFile) =>
+        caseFile.Decision is not { } decision || decision.Penalty is { Fine: null, Confiscated: null } ? null
+        : caseFile.Undone.LastOrDefault(each => each.Account is not null)?.Account is { Remains.Yuan: > 0 } changed ? changed.EndedOn
         : decision.ReceivedOn;
 
-    private FineAccount? AccountOf(Case file, IReadOnlyList<DeadlineInstance> all)
+    private FineAccount? AccountOf(Case caseFile, IReadOnlyList<DeadlineInstance> all)
     {
-        if (OwedFrom(file) is not { } from)
+        if (OwedFrom(caseFile) is not { } from)
             return null;
-        var (decision, execution) = (file.Decision!, file.Execution ?? new([]));
+        var (decision, execution) = (caseFile.Decision!, caseFile.Execution ?? new([]));
         var plan = execution.Deferral?.Plan ?? [];
         FineDue[] dues =
         [
-            new((decision.Penalty.Fine ?? Money.Zero) - plan.Sum(each => each.Amount), PayClock(file, all)?.DueOn),
+            new((decision.Penalty.Fine ?? Money.Zero) - plan.Sum(each => each.Amount), PayClock(caseFile, all)?.DueOn),
             .. plan.Select(each => new FineDue(each.Amount, all.Single(clock => clock.Id == each.ClockId).DueOn)),
         ];
         return new(
@@ -136,7 +136,7 @@ internal sealed class Debts(MattersDb db, Clocks clocks, CourtWindow window, IFi
             execution.Payments
         )
         {
-            ConfiscatedBy = PayClock(file, all)?.DueOn,
+            ConfiscatedBy = PayClock(caseFile, all)?.DueOn,
             Appeals = [.. execution.Contests.Select(each => new AppealPeriod(each.From, each.Until ?? DateOnly.MaxValue))],
             FeeWrittenOffOn = execution.Rulings.FirstOrDefault(each => each.Result == RulingResult.WithoutLateFee)?.On,
             WrittenOffOn = execution.Rulings.FirstOrDefault(each => each.Result is RulingResult.Refused or RulingResult.Ended)?.On,
@@ -145,13 +145,13 @@ internal sealed class Debts(MattersDb db, Clocks clocks, CourtWindow window, IFi
 
     private static void EndPaid(CaseWork work, FineAccount account, IReadOnlyList<DeadlineInstance> all)
     {
-        var (file, left) = (work.Case, account.Left(work.Today));
-        var deferral = file.Execution?.Deferral;
+        var (caseFile, left) = (work.Case, account.Left(work.Today));
+        var deferral = caseFile.Execution?.Deferral;
         var plan = deferral?.Plan ?? [];
         foreach (var (instalment, part) in plan.Zip(account.Parts(work.Today).TakeLast(plan.Count)))
             if (all.Single(clock => clock.Id == instalment.ClockId) is { DoneOn: null } clock && (part.PaidOn ?? account.WrittenOffOn) is { } on)
                 clock.End(on, part.PaidOn is null ? "已核销" : "已缴清", work.Now);
-        if (PayClock(file, all) is not { DoneOn: null } pay || left.Confiscated > Money.Zero)
+        if (PayClock(caseFile, all) is not { DoneOn: null } pay || left.Confiscated > Money.Zero)
             return;
         if (account.WrittenOffOn is { } waived)
             pay.End(waived, "已核销", work.Now);

@@ -35,14 +35,14 @@ internal sealed class DemandPayment(CaseServices services, Debts debts) : CaseAc
 
     protected override async Task<Refusal?> Execute(CaseWork work, EmptyRequest request)
     {
-        var file = work.Case;
-        var debt = (await debts.Of(file, work.Today, work.Cancellation))!;
+        var caseFile = work.Case;
+        var debt = (await debts.Of(caseFile, work.Today, work.Cancellation))!;
         if (await work.VoidUnserved("已重新催告", "DOC39") is { } unvoided)
             return unvoided;
         var names = await PaperNames.Of(work);
-        var paper = await work.Issue("DOC39", _ => EnforcementPapers.Demand(file, names, debt, work.Limits, work.Today));
-        file.Execution = (file.Execution ?? new Execution([])) with { DemandPaperId = paper.Id };
-        work.Say($"制作催告书 {paper.Number}：罚款 {debt.Principal} 元，加处罚款 {debt.LateFee} 元");
+        var paper = await work.Issue("DOC39", _ => EnforcementPapers.Demand(caseFile, names, debt, work.Limits, work.Today));
+        caseFile.Execution = (caseFile.Execution ?? new Execution([])) with { DemandPaperId = paper.Id };
+        work.AddHistory($"制作催告书 {paper.Number}：罚款 {debt.Principal} 元，加处罚款 {debt.LateFee} 元");
         return null;
     }
 

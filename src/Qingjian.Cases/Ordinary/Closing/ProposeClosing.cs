@@ -32,7 +32,7 @@ internal sealed class ProposeClosing(CaseServices services, Debts debts, Mandate
     protected override Task<Refusal?> Execute(CaseWork work, Request request)
     {
         work.Case.Closing = new Closing(request.Ground, request.Result.Trim(), work.Caller.PersonId, work.Caller.Name, work.Now);
-        work.Say("提请结案", request.Ground);
+        work.AddHistory("提请结案", request.Ground);
         return Task.FromResult<Refusal?>(null);
     }
 }

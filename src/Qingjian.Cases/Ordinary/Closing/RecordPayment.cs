@@ -31,20 +31,20 @@ internal sealed class RecordPayment(CaseServices services, Debts debts, IReceipt
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var file = work.Case;
+        var caseFile = work.Case;
         var payment = new Payment(request.On, request.Principal, request.LateFee, request.ReceiptNo.Trim(), request.Channel.Trim(), work.Caller.Name)
         {
             Confiscated = request.Confiscated ?? Money.Zero,
         };
-        if (PaymentGuard.Fault((await debts.Account(file, work.Cancellation))!, payment, work.Today) is { } why)
+        if (PaymentGuard.Fault((await debts.Account(caseFile, work.Cancellation))!, payment, work.Today) is { } why)
             return why;
-        if (await receipts.Claim(payment.ReceiptNo, file.Id, "receiptNo", work.Cancellation) is { } twice)
+        if (await receipts.Claim(payment.ReceiptNo, caseFile.Id, "receiptNo", work.Cancellation) is { } twice)
             return twice;
-        file.Execution = (file.Execution ?? new([])) with { Payments = [.. file.Execution?.Payments ?? [], payment] };
-        if (file.State == CaseState.Served)
-            file.State = CaseState.InExecution;
+        caseFile.Execution = (caseFile.Execution ?? new([])) with { Payments = [.. caseFile.Execution?.Payments ?? [], payment] };
+        if (caseFile.State == CaseState.Served)
+            caseFile.State = CaseState.InExecution;
         await debts.Settle(work);
-        work.Say($"登记缴款：{PaymentGuard.Said(payment)}");
+        work.AddHistory($"登记缴款：{PaymentGuard.Said(payment)}");
         return null;
     }
 }

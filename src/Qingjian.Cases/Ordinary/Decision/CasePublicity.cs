@@ -11,16 +11,16 @@ internal sealed class CasePublicity(MattersDb db, Workflow<Case> workflow, Debts
 {
     public async Task NoteUnpublished(string caseId, string? why, CancellationToken ct)
     {
-        if (await db.Set<Case>().SingleOrDefaultAsync(c => c.Id == caseId, ct) is not { } file || file.Unpublished == why)
+        if (await db.Set<Case>().SingleOrDefaultAsync(c => c.Id == caseId, ct) is not { } caseFile || caseFile.Unpublished == why)
             return;
-        file.Unpublished = why;
-        await workflow.Commit(file, workflow.BeginChange(file, "unpublished", why is null ? "不予公开的情形已消除，决定书应当公开" : $"决定书不公开：{why}", ct));
+        caseFile.Unpublished = why;
+        await workflow.Commit(caseFile, workflow.BeginChange(caseFile, "unpublished", why is null ? "不予公开的情形已消除，决定书应当公开" : $"决定书不公开：{why}", ct));
     }
 
     // The row of the case is left alone: whoever has its page open is not made to look again.
     public async Task NoteDue(string caseId, PublicityDue due, CancellationToken ct)
     {
-        if (await Find(caseId, ct) is not { } file)
+        if (await Find(caseId, ct) is not { } caseFile)
             return;
         var running = await clocks.Running(caseId, ct);
         var moved = false;
@@ -31,22 +31,22 @@ internal sealed class CasePublicity(MattersDb db, Workflow<Case> workflow, Debts
             if (from is null)
                 clock?.End(due.On, due.Result, db.Now);
             else if (clock is null)
-                await clocks.Start(file.ClockOwner(), key, from.Value, due.PaperId, null, ct);
+                await clocks.Start(caseFile.ClockOwner(), key, from.Value, due.PaperId, null, ct);
         }
         if (moved)
-            await db.Commit(new Act("deadline.publicity", "deadline", due.PaperId, $"决定{due.Result}，更新公开、撤回的期限"), ct);
+            await db.Commit(new AuditRecord("deadline.publicity", "deadline", due.PaperId, $"决定{due.Result}，更新公开、撤回的期限"), ct);
     }
 
     public async Task<Performance?> Performed(string caseId, CancellationToken ct)
     {
-        if (await Find(caseId, ct) is not { Decision: { } decision } file)
+        if (await Find(caseId, ct) is not { Decision: { } decision } caseFile)
             return null;
-        var debt = await debts.Of(file, db.Today, ct);
+        var debt = await debts.Of(caseFile, db.Today, ct);
         return new(
             decision.ReceivedOn is not null,
             debt?.Total ?? decision.Penalty.Fine ?? Money.Zero,
-            file.Rectification is { } order ? order.Finding is ReinspectionFinding.Corrected or ReinspectionFinding.Stopped : null,
-            [.. (await tracks.Of(file, ct)).Select(track => track.BeforeClosing()).OfType<string>()]
+            caseFile.Rectification is { } order ? order.Finding is ReinspectionFinding.Corrected or ReinspectionFinding.Stopped : null,
+            [.. (await tracks.Of(caseFile, ct)).Select(track => track.BeforeClosing()).OfType<string>()]
         );
     }
 
@@ -55,9 +55,9 @@ internal sealed class CasePublicity(MattersDb db, Workflow<Case> workflow, Debts
 
     public async Task<CaseInPublic?> Announceable(string caseId, CancellationToken ct)
     {
-        if (await Find(caseId, ct) is not { } file)
+        if (await Find(caseId, ct) is not { } caseFile)
             return null;
-        var owners = file.Owners();
+        var owners = caseFile.Owners();
         var papers = await db.Set<Paper>()
             .AsNoTracking()
             .Where(p => owners.Contains(p.OwnerId) && p.ForParty && p.CancelledReason == null)
@@ -65,28 +65,28 @@ internal sealed class CasePublicity(MattersDb db, Workflow<Case> workflow, Debts
             .ToListAsync(ct);
         var ids = papers.ConvertAll(p => p.Id);
         var announced = await db.Set<Announcement>().Where(each => ids.Contains(each.Id)).ToDictionaryAsync(each => each.Id, each => each.PublishedOn, ct);
-        var hearing = file.Hearing is { RecordedAt: null, Secret: null } set && papers.Exists(p => p.Id == set.NoticePaperId) ? set : null;
+        var hearing = caseFile.Hearing is { RecordedAt: null, Secret: null } set && papers.Exists(p => p.Id == set.NoticePaperId) ? set : null;
         return new(
-            file.Division,
-            file.Title,
-            file.Party.Name,
-            file.Agency.Name,
-            file.Agency.Address,
-            file.Agency.Phone,
+            caseFile.Division,
+            caseFile.Title,
+            caseFile.Party.Name,
+            caseFile.Agency.Name,
+            caseFile.Agency.Address,
+            caseFile.Agency.Phone,
             hearing is null ? null : new(hearing.NoticePaperId, hearing.At, hearing.Place),
             [
                 .. papers
                     .Where(p => p.Service is null && announced.ContainsKey(p.Id))
-                    .Select(p => new UnservedPaper(p.Id, $"《{p.Title}》{(p.Number is { } n ? $"（{n}）" : "")}", Gist(file, p), announced[p.Id])),
+                    .Select(p => new UnservedPaper(p.Id, $"《{p.Title}》{(p.Number is { } n ? $"（{n}）" : "")}", Gist(caseFile, p), announced[p.Id])),
             ]
         )
         {
-            You = file.Party.You(),
+            You = caseFile.Party.You(),
         };
     }
 
-    private string Gist(Case file, Paper paper) =>
-        string.Concat(ServicePapers.Gist(file, paper, clocks.Limits(paper.PrintedOn))).Replace(PartyAddress.Either, file.Party.You(), StringComparison.Ordinal);
+    private string Gist(Case caseFile, Paper paper) =>
+        string.Concat(ServicePapers.Gist(caseFile, paper, clocks.Limits(paper.PrintedOn))).Replace(PartyAddress.Either, caseFile.Party.You(), StringComparison.Ordinal);
 
     private async Task<Case?> Find(string caseId, CancellationToken ct) =>
         await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == caseId, ct) ?? await standIns.Find(caseId, ct);

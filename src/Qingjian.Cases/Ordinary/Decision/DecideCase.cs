@@ -82,7 +82,7 @@ internal sealed class DecideCase(
 
     protected override IEnumerable<RuleHeading> ResultRules => Decided("").Select(rule => rule.For<CaseWork>(Proposal.Latest));
 
-    public override bool Stands(Case file) => file.Decision is { NoPenalty: false, PaperId: not Elsewhere.Id };
+    public override bool Stands(Case caseFile) => caseFile.Decision is { NoPenalty: false, PaperId: not Elsewhere.Id };
 
     // What the filing and the report were to have. A stored case may lack it.
     private Rule<CaseWork>[] AskedAgain =>
@@ -160,7 +160,7 @@ internal sealed class DecideCase(
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var (file, told) = (work.Case, work.Case.Notice!);
+        var (caseFile, told) = (work.Case, work.Case.Notice!);
         if (!ProposedFines.Decided(told.Penalty, request.Fine, request.Fines).Try(out var penalty, out var why))
             return why;
         var reason = request.Reason?.Trim() ?? "";
@@ -170,13 +170,13 @@ internal sealed class DecideCase(
         var heard = await PartyHeard.Of(work, answers);
         // A referral that was told may have been forgone since.
         if (penalty.Referred is not null)
-            penalty = OrderedPenalties.WithReferred(law, file, penalty, work.Today);
-        var spared = OrderedPenalties.Spared(law, file, penalty, work.Today);
-        var paper = await work.Issue(file.Daily is null ? "DOC25" : "DOC28", _ =>
-            [.. PenaltyDecision.Blocks(file, evidence, penalty, reason, heard, work.Limits, work.Today, spared), .. file.Daily?.Annex() ?? []]
+            penalty = OrderedPenalties.WithReferred(law, caseFile, penalty, work.Today);
+        var spared = OrderedPenalties.Spared(law, caseFile, penalty, work.Today);
+        var paper = await work.Issue(caseFile.Daily is null ? "DOC25" : "DOC28", _ =>
+            [.. PenaltyDecision.Blocks(caseFile, evidence, penalty, reason, heard, work.Limits, work.Today, spared), .. caseFile.Daily?.Annex() ?? []]
         );
         await work.Decide(new Decision(penalty, false, reason, paper.Number!, paper.Id, work.Today, work.Caller.Name, work.Now));
-        work.Say($"作出处罚决定 {paper.Number}：{CaseText.PenaltyLine(penalty)}", request.Reason);
+        work.AddHistory($"作出处罚决定 {paper.Number}：{CaseText.PenaltyLine(penalty)}", request.Reason);
         return null;
     }
 

@@ -50,16 +50,16 @@ internal sealed class DecideNoPenalty(CaseServices services, ICrimeHints hints) 
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var file = work.Case;
-        var listed = CaseGround.Pardoning(file, await CaseGround.Of(work));
+        var caseFile = work.Case;
+        var listed = CaseGround.Pardoning(caseFile, await CaseGround.Of(work));
         var basis = listed + request.Basis.Trim();
         var evidence = await work.Evidence();
         var heard = await PartyHeard.Of(work, []);
-        var paper = await work.Issue("DOC26", _ => PenaltyDecision.NoPenalty(file, evidence, basis, request.Education, heard, work.Limits, work.Today));
+        var paper = await work.Issue("DOC26", _ => PenaltyDecision.NoPenalty(caseFile, evidence, basis, request.Education, heard, work.Limits, work.Today));
         await work.Decide(new Decision(new Penalty(false, null, []), true, basis, paper.Number!, paper.Id, work.Today, work.Caller.Name, work.Now));
         if (listed.Length == 0)
             work.Db.Add(Unlisted(work));
-        work.Say($"作出不予处罚决定 {paper.Number}", basis);
+        work.AddHistory($"作出不予处罚决定 {paper.Number}", basis);
         return null;
     }
 

@@ -7,13 +7,13 @@ internal static class DecisionTaken
 {
     public static async Task Decide(this CaseWork work, Decision decision)
     {
-        var file = work.Case;
-        file.Decision = decision;
-        (file.PublishedOn, file.Unpublished) = (null, null);
+        var caseFile = work.Case;
+        caseFile.Decision = decision;
+        (caseFile.PublishedOn, caseFile.Unpublished) = (null, null);
         await CaseGround.Decided(work, decision);
         await work.EndWindow("已作出决定");
-        await work.Clocks.End(file.Id, "decision", work.Today, "已作出决定", work.Cancellation);
-        await work.Start("service", work.Today, work.Paper);
-        work.Act.Tell(new CaseDecided(file.Id, decision.PaperId, decision.Number, file.Division, file.EnterpriseId, decision.On, decision.NoPenalty));
+        await work.Clocks.End(caseFile.Id, "decision", work.Today, "已作出决定", work.Cancellation);
+        await work.StartClock("service", work.Today, work.Paper);
+        work.Audit.Tell(new CaseDecided(caseFile.Id, decision.PaperId, decision.Number, caseFile.Division, caseFile.EnterpriseId, decision.On, decision.NoPenalty));
     }
 }

@@ -9,47 +9,47 @@ internal sealed class Decisions(MattersDb db, Workflow<Case> workflow, Rulebook 
 {
     public async Task<DecisionText?> Find(string caseId, CancellationToken ct)
     {
-        var file = await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == caseId, ct) ?? await standIns.Find(caseId, ct);
-        if (file is not { Decision: { } decision })
+        var caseFile = await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == caseId, ct) ?? await standIns.Find(caseId, ct);
+        if (caseFile is not { Decision: { } decision })
             return null;
-        var organisation = file.Party.Kind == PartyKind.Organisation;
+        var organisation = caseFile.Party.Kind == PartyKind.Organisation;
         // What was pardoned is no part of the penalty, and so not of what is published of it.
-        var punished = file.Punished(decision.Penalty);
+        var punished = caseFile.Punished(decision.Penalty);
         var facts = CaseViolations.FactsOf(punished);
-        var law = file.Law is null ? "" : $"违反{CaseText.Violated(punished)}；依据{CaseText.Basis(punished, decision.Penalty.OtherBasis)}";
+        var law = caseFile.Law is null ? "" : $"违反{CaseText.Violated(punished)}；依据{CaseText.Basis(punished, decision.Penalty.OtherBasis)}";
         return new DecisionText(
-            file.Id,
+            caseFile.Id,
             decision.PaperId,
             decision.Number,
-            file.Title,
+            caseFile.Title,
             organisation,
-            file.Party.Name,
-            organisation ? file.Party.CreditCode : null,
-            organisation ? file.Party.LegalRepresentative : null,
-            WithoutHome(file.Party, file.Party.Post is { } post ? Answered(file.Party.Name, post, facts) : facts),
-            WithoutHome(file.Party, string.Join('；', punished.Select(one => one.Place).Distinct())),
+            caseFile.Party.Name,
+            organisation ? caseFile.Party.CreditCode : null,
+            organisation ? caseFile.Party.LegalRepresentative : null,
+            WithoutHome(caseFile.Party, caseFile.Party.Post is { } post ? Answered(caseFile.Party.Name, post, facts) : facts),
+            WithoutHome(caseFile.Party, string.Join('；', punished.Select(one => one.Place).Distinct())),
             string.Join('；', punished.Select(one => one.CauseName).Distinct()),
             law,
             CaseText.PenaltyLine(decision.Penalty),
             decision.Penalty.Fine,
-            file.Agency.Name,
+            caseFile.Agency.Name,
             decision.On,
-            file.Division,
-            await Others(file, ct)
+            caseFile.Division,
+            await Others(caseFile, ct)
         )
         {
-            EnterpriseId = file.EnterpriseId,
+            EnterpriseId = caseFile.EnterpriseId,
             CauseCodes = [.. punished.Select(one => one.CauseCode)],
             Kinds = [.. Kinds(decision.Penalty)],
             Licence = decision.Penalty.Licence,
             Confiscated = decision.Penalty.Confiscated,
-            Changes = file.FirstDecision() is { } first && first.PaperId != decision.PaperId ? new(first.Number, first.On) : null,
-            OnTheSpot = file.OnTheSpot,
-            AgencyId = file.Agency.Id,
-            AgencyDivision = file.Agency.Division,
-            IsIndividualBusiness = file.Party.Form == PartyForm.IndividualBusiness,
-            RepresentativeWord = file.Party.Form is null ? "法定代表人" : file.Party.Words().Representative,
-            OtherOrganisations = file.Party.Post is { } employed ? [employed.Firm] : [],
+            Changes = caseFile.FirstDecision() is { } first && first.PaperId != decision.PaperId ? new(first.Number, first.On) : null,
+            OnTheSpot = caseFile.OnTheSpot,
+            AgencyId = caseFile.Agency.Id,
+            AgencyDivision = caseFile.Agency.Division,
+            IsIndividualBusiness = caseFile.Party.Form == PartyForm.IndividualBusiness,
+            RepresentativeWord = caseFile.Party.Form is null ? "法定代表人" : caseFile.Party.Words().Representative,
+            OtherOrganisations = caseFile.Party.Post is { } employed ? [employed.Firm] : [],
         };
     }
 
@@ -73,33 +73,33 @@ internal sealed class Decisions(MattersDb db, Workflow<Case> workflow, Rulebook 
 
     public async Task NotePublished(string caseId, DateOnly? publishedOn, string byName, CancellationToken ct)
     {
-        if (await db.Set<Case>().SingleOrDefaultAsync(c => c.Id == caseId, ct) is not { } file || file.PublishedOn == publishedOn)
+        if (await db.Set<Case>().SingleOrDefaultAsync(c => c.Id == caseId, ct) is not { } caseFile || caseFile.PublishedOn == publishedOn)
             return;
-        file.PublishedOn = publishedOn;
-        var work = workflow.BeginChange(file, "published", $"{(publishedOn is null ? "决定书撤回公开" : "决定书已公开")}（{byName}{Late(file)}）", ct);
-        work.Act.Enter("publish", new { caseId, publishedOn });
-        await workflow.Commit(file, work);
+        caseFile.PublishedOn = publishedOn;
+        var work = workflow.BeginChange(caseFile, "published", $"{(publishedOn is null ? "决定书撤回公开" : "决定书已公开")}（{byName}{Late(caseFile)}）", ct);
+        work.Audit.AddEvidence("publish", new { caseId, publishedOn });
+        await workflow.Commit(caseFile, work);
     }
 
-    private string Late(Case file) =>
-        file is { PublishedOn: { } on, Decision: { } decision }
+    private string Late(Case caseFile) =>
+        caseFile is { PublishedOn: { } on, Decision: { } decision }
         && book.Deadlines.Compute(new DeadlineRequest("disclosure", decision.On)) is DeadlineAnswer.Known(var limit)
         && on > limit.End
             ? $"，逾期{on.DayNumber - limit.End.DayNumber}日"
             : "";
 
     // Everybody the file knows by name who is neither the party nor its representative.
-    private async Task<IReadOnlyList<string>> Others(Case file, CancellationToken ct)
+    private async Task<IReadOnlyList<string>> Others(Case caseFile, CancellationToken ct)
     {
         var names = new List<string>();
-        names.AddRange(file.Roles.Select(r => r.Name));
-        names.AddRange(file.Linked.Select(other => other.Name));
-        if (file.Hearing is { } hearing)
+        names.AddRange(caseFile.Roles.Select(r => r.Name));
+        names.AddRange(caseFile.Linked.Select(other => other.Name));
+        if (caseFile.Hearing is { } hearing)
             names.AddRange([hearing.ChairName, hearing.RecorderName]);
-        names.AddRange(file.Defence?.Agents.Select(agent => agent.Name) ?? []);
-        if (file.Defence?.StatedByName is { } stated)
+        names.AddRange(caseFile.Defence?.Agents.Select(agent => agent.Name) ?? []);
+        if (caseFile.Defence?.StatedByName is { } stated)
             names.Add(stated);
-        foreach (var record in await db.Inspections.AsNoTracking().Where(i => i.ThreadId == file.ThreadId).ToListAsync(ct))
+        foreach (var record in await db.Inspections.AsNoTracking().Where(i => i.ThreadId == caseFile.ThreadId).ToListAsync(ct))
         {
             names.AddRange(record.Crew.Select(c => c.Name));
             names.Add(record.Content.SiteContact);
@@ -107,8 +107,8 @@ internal sealed class Decisions(MattersDb db, Workflow<Case> workflow, Rulebook 
             names.AddRange(record.Signatures.Select(s => s.Name));
             names.AddRange(record.Signatures.Select(s => s.Witness ?? ""));
         }
-        names.AddRange((await db.Set<CaseInterview>().AsNoTracking().Where(each => each.CaseId == file.Id).ToListAsync(ct)).Select(each => each.Text.Person));
-        names.AddRange(await db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == file.Id).Select(e => e.AddedByName).ToListAsync(ct));
-        return [.. names.Select(n => n.Trim()).Where(n => n.Length >= 2 && n != file.Party.Name && n != file.Party.LegalRepresentative).Distinct()];
+        names.AddRange((await db.Set<CaseInterview>().AsNoTracking().Where(each => each.CaseId == caseFile.Id).ToListAsync(ct)).Select(each => each.Text.Person));
+        names.AddRange(await db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == caseFile.Id).Select(e => e.AddedByName).ToListAsync(ct));
+        return [.. names.Select(n => n.Trim()).Where(n => n.Length >= 2 && n != caseFile.Party.Name && n != caseFile.Party.LegalRepresentative).Distinct()];
     }
 }

@@ -32,27 +32,27 @@ internal sealed class DiscussCase(CaseServices services, HeadsMeeting meeting) :
 
     protected override IEnumerable<RuleHeading> ResultRules => meeting.Rules;
 
-    public override bool Stands(Case file) => file.Discussion is not null;
+    public override bool Stands(Case caseFile) => caseFile.Discussion is not null;
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var file = work.Case;
-        if (!(await meeting.Held(work, request, CaseText.PenaltyLine(file.Notice?.Penalty ?? file.Report!.Proposed))).Try(out var discussion, out var why))
+        var caseFile = work.Case;
+        if (!(await meeting.Held(work, request, CaseText.PenaltyLine(caseFile.Notice?.Penalty ?? caseFile.Report!.Proposed))).Try(out var discussion, out var why))
             return why;
-        file.Discussion = discussion;
-        work.Say("登记集体讨论", $"{discussion.Votes.Count(v => v.Agrees)}人同意，{discussion.Votes.Count(v => !v.Agrees)}人不同意。{request.Conclusion}");
+        caseFile.Discussion = discussion;
+        work.AddHistory("登记集体讨论", $"{discussion.Votes.Count(v => v.Agrees)}人同意，{discussion.Votes.Count(v => !v.Agrees)}人不同意。{request.Conclusion}");
         return null;
     }
 
     // What the heads must have had before them (评查细则 items 17, 19).
-    private static IEnumerable<(string Step, DateOnly On)> Follows(Case file)
+    private static IEnumerable<(string Step, DateOnly On)> Follows(Case caseFile)
     {
         (string Step, DateTimeOffset? At)[] steps =
         [
-            ("案件审查", file.Review?.At),
-            ("当事人陈述申辩", file.Defence?.StatedAt),
-            ("听证", file.Hearing is { RecordedAt: not null, PartyAbsent: false } held ? held.At : null),
-            ("法制审核", file.LegalReviewStands() ? file.LegalReview!.At : null),
+            ("案件审查", caseFile.Review?.At),
+            ("当事人陈述申辩", caseFile.Defence?.StatedAt),
+            ("听证", caseFile.Hearing is { RecordedAt: not null, PartyAbsent: false } held ? held.At : null),
+            ("法制审核", caseFile.LegalReviewStands() ? caseFile.LegalReview!.At : null),
         ];
         return steps.Where(each => each.At is not null).Select(each => (each.Step, BeijingTime.DayOf(each.At!.Value)));
     }

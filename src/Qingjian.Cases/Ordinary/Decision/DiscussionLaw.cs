@@ -13,12 +13,12 @@ internal sealed record DiscussionNeed(string? Why)
     public bool OnlyReferred { get; init; }
 
     /// <summary>The same with what the law has discussed whatever the penalty is.</summary>
-    public DiscussionNeed Or(Case file, Penalty penalty)
+    public DiscussionNeed Or(Case caseFile, Penalty penalty)
     {
         var anyway =
-            penalty.Fine is not null && file.Violations().Any(one => one.Assessment is { BeyondTable: true }) ? "罚款数额或者调整幅度超出裁量基准"
-            : file.Report?.Complex == true ? "案情复杂"
-            : file.Report?.PublicInterest == true ? "涉及重大公共利益"
+            penalty.Fine is not null && caseFile.Violations().Any(one => one.Assessment is { BeyondTable: true }) ? "罚款数额或者调整幅度超出裁量基准"
+            : caseFile.Report?.Complex == true ? "案情复杂"
+            : caseFile.Report?.PublicInterest == true ? "涉及重大公共利益"
             : null;
         return anyway is null || this is { Why: not null, OwnRule: false, OnlyReferred: false } ? this : new(anyway);
     }
@@ -30,32 +30,32 @@ internal sealed class DiscussionLaw(Heads heads, CaseLaw law, IOptions<Discussio
     public const string Article = "生态环境行政处罚办法第五十二条";
 
     /// <summary>For the penalty that was told, or else for the one that is given.</summary>
-    public DiscussionNeed Of(Case file, Penalty proposed, DateOnly day)
+    public DiscussionNeed Of(Case caseFile, Penalty proposed, DateOnly day)
     {
-        var penalty = file.Notice?.Penalty ?? proposed;
+        var penalty = caseFile.Notice?.Penalty ?? proposed;
         // A notice of an earlier release was made when every penalty that opens a hearing was discussed.
-        var rule = file.Notice is null ? options.Value : new() { From = DiscussionFrom.Hearing };
-        return (file.Notice?.Discussed ?? ForPenalty(file, penalty, day, rule)).Or(file, penalty);
+        var rule = caseFile.Notice is null ? options.Value : new() { From = DiscussionFrom.Hearing };
+        return (caseFile.Notice?.Discussed ?? ForPenalty(caseFile, penalty, day, rule)).Or(caseFile, penalty);
     }
 
     /// <summary>What a notice that is made now keeps.</summary>
-    public DiscussionNeed Told(Case file, Penalty penalty, DateOnly day) => ForPenalty(file, penalty, day, options.Value);
+    public DiscussionNeed Told(Case caseFile, Penalty penalty, DateOnly day) => ForPenalty(caseFile, penalty, day, options.Value);
 
     /// <summary>The least fine in yuan that has to be discussed, and whether the bureau has set it.</summary>
-    public (decimal Yuan, bool OwnRule) Least(Case file, DateOnly day)
+    public (decimal Yuan, bool OwnRule) Least(Case caseFile, DateOnly day)
     {
-        var (party, byLaw) = (file.Party.CountsAs(), heads.On(day).DiscussedFrom);
-        var own = options.Value.From == DiscussionFrom.Hearing ? law.Threshold(file.Division, day).For(party) : OwnAmount(options.Value, party);
+        var (party, byLaw) = (caseFile.Party.CountsAs(), heads.On(day).DiscussedFrom);
+        var own = options.Value.From == DiscussionFrom.Hearing ? law.Threshold(caseFile.Division, day).For(party) : OwnAmount(options.Value, party);
         return own < byLaw ? (own.Value, true) : (byLaw, false);
     }
 
-    private DiscussionNeed ForPenalty(Case file, Penalty penalty, DateOnly day, DiscussionOptions rule)
+    private DiscussionNeed ForPenalty(Case caseFile, Penalty penalty, DateOnly day, DiscussionOptions rule)
     {
-        var party = file.Party.CountsAs();
+        var party = caseFile.Party.CountsAs();
         if (ByLaw(penalty, heads.On(day)) is { } demanded)
             return new(demanded);
         var own =
-            rule.From == DiscussionFrom.Hearing ? law.Threshold(file.Division, day).Heavy(party, penalty with { Referred = null })
+            rule.From == DiscussionFrom.Hearing ? law.Threshold(caseFile.Division, day).Heavy(party, penalty with { Referred = null })
             : OwnAmount(rule, party) is { } least ? Reaching(penalty, least)
             : null;
         return own is not null ? new(own) { OwnRule = true }

@@ -55,7 +55,7 @@ internal sealed class ExtendDecision(CaseServices services, HeadsMeeting meeting
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var (file, reason) = (work.Case, request.Reason.Trim());
+        var (caseFile, reason) = (work.Case, request.Reason.Trim());
         var clock = (await Clock(work))!;
         var next = Next(work, clock)!;
         var (was, approver) = (clock.Shown, work.Caller.Name);
@@ -81,11 +81,11 @@ internal sealed class ExtendDecision(CaseServices services, HeadsMeeting meeting
                 return down;
             approver = "负责人集体讨论";
         }
-        var asked = file.Extension is { Open: true } waiting ? waiting.On : work.Today;
-        if (await work.Clocks.Extend(file.Id, "decision", approver, reason, asked, work.Cancellation) is { } refused)
+        var asked = caseFile.Extension is { Open: true } waiting ? waiting.On : work.Today;
+        if (await work.Clocks.Extend(caseFile.Id, "decision", approver, reason, asked, work.Cancellation) is { } refused)
             return refused;
         Answer(work, "同意延期", reason);
-        work.Say($"延长办案期限{next.LimitInChinese}，由{was}延至{clock.Shown}");
+        work.AddHistory($"延长办案期限{next.LimitInChinese}，由{was}延至{clock.Shown}");
         return null;
     }
 

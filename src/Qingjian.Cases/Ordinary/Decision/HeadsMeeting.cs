@@ -58,17 +58,17 @@ internal sealed class HeadsMeeting(IOfficers people, Heads heads, IOfficials off
         ];
 
     /// <summary>The heads who may vote on a case, whether they have an account or not; those of its own agency first.</summary>
-    public async Task<IReadOnlyList<PersonCard>> Eligible(Case file, IReadOnlyList<Caller> posts, DateOnly day, CancellationToken ct) =>
+    public async Task<IReadOnlyList<PersonCard>> Eligible(Case caseFile, IReadOnlyList<Caller> posts, DateOnly day, CancellationToken ct) =>
         [
-            .. from person in await people.Colleagues(file.Division, ct)
+            .. from person in await people.Colleagues(caseFile.Division, ct)
             where heads.Include(person, day) || posts.Any(post => post.Role == Role.BureauLeader && post.PersonId == person.PersonId)
-            where Covers(person, file) && CaseSeparation.Check(file.Roles, person.PersonId, CaseRoleKind.Voter) is null
-            orderby person.Organisation.Id != file.Agency.Id
+            where Covers(person, caseFile) && CaseSeparation.Check(caseFile.Roles, person.PersonId, CaseRoleKind.Voter) is null
+            orderby person.Organisation.Id != caseFile.Agency.Id
             select person,
         ];
 
-    private static bool Covers(PersonCard person, Case file) =>
-        file.Division.StartsWith(DivisionScope.Prefix(person.Organisation.Division), StringComparison.Ordinal);
+    private static bool Covers(PersonCard person, Case caseFile) =>
+        caseFile.Division.StartsWith(DivisionScope.Prefix(person.Organisation.Division), StringComparison.Ordinal);
 
     /// <summary>A discussion as held, with its record (DOC24) issued; the voters are entered and may not have investigated.</summary>
     public async Task<Outcome<Discussion>> Held(CaseWork work, DiscussCase.Request request, string proposed)
@@ -86,7 +86,7 @@ internal sealed class HeadsMeeting(IOfficers people, Heads heads, IOfficials off
         foreach (var (person, post, given) in voters)
         {
             var title = person.JobTitle.Length == 0 && post is not null ? post : person.JobTitle;
-            if (work.Enter(person.PersonId, person.Name, CaseRoleKind.Voter, title) is { } same)
+            if (work.AssignRole(person.PersonId, person.Name, CaseRoleKind.Voter, title) is { } same)
                 return same;
             votes.Add(new Vote(person.PersonId, person.Name, title, given.Agrees, (given.Opinion ?? "").Trim()));
         }

@@ -20,17 +20,17 @@ internal static class ListUndecided
         var toDecide = db.Set<DeadlineInstance>().Where(clock => clock.OwnerType == "case" && clock.Key == "decision" && clock.DoneOn == null);
         var undecided = db.Set<Case>()
             .AsNoTracking()
-            .Where(file => CaseStateMachine.Undecided.Contains(file.State))
-            .Select(file => new
+            .Where(caseFile => CaseStateMachine.Undecided.Contains(caseFile.State))
+            .Select(caseFile => new
             {
-                file.Id,
-                file.Title,
-                file.CauseName,
-                file.State,
-                file.Roles,
-                file.FiledOn,
-                DueOn = toDecide.Where(clock => clock.OwnerId == file.Id).Min(clock => clock.DueOn) ?? file.WorkDueOn,
-                file.Party,
+                caseFile.Id,
+                caseFile.Title,
+                caseFile.CauseName,
+                caseFile.State,
+                caseFile.Roles,
+                caseFile.FiledOn,
+                DueOn = toDecide.Where(clock => clock.OwnerId == caseFile.Id).Min(clock => clock.DueOn) ?? caseFile.WorkDueOn,
+                caseFile.Party,
             });
         var rows = await db.Shared("undecided cases", () => undecided.ToListAsync(ct), ct);
         var lines = (

@@ -55,17 +55,17 @@ internal sealed class PassLegalReview(CaseServices services, IOfficers people) :
             },
         ];
 
-    public override bool Stands(Case file) => file.LegalReview is not null;
+    public override bool Stands(Case caseFile) => caseFile.LegalReview is not null;
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var (file, items) = (work.Case, work.Approval!.Items);
+        var (caseFile, items) = (work.Case, work.Approval!.Items);
         var card = (await people.Person(work.Caller.PersonId, work.Cancellation))!;
         var qualification = $"{card.LegalStanding!.Value.InChinese()}（{card.LegalProof}）";
-        var doubts = await Doubts.Open(work.Db, file, work.Cancellation);
-        var paper = await work.Issue("DOC23", _ => ReviewOpinion.Legal(file, items, doubts, request.Opinion, work.Caller.Name, qualification, work.Today));
-        file.LegalReview = Review.Of(work, request.Opinion, paper.Id) with { Qualification = qualification, ConfirmsTypedBasis = file.HasTypedBasis() };
-        work.Say("法制审核通过", request.Opinion);
+        var doubts = await Doubts.Open(work.Db, caseFile, work.Cancellation);
+        var paper = await work.Issue("DOC23", _ => ReviewOpinion.Legal(caseFile, items, doubts, request.Opinion, work.Caller.Name, qualification, work.Today));
+        caseFile.LegalReview = Review.Of(work, request.Opinion, paper.Id) with { Qualification = qualification, ConfirmsTypedBasis = caseFile.HasTypedBasis() };
+        work.AddHistory("法制审核通过", request.Opinion);
         return null;
     }
 }

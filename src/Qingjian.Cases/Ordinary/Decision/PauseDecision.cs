@@ -70,10 +70,10 @@ internal sealed class PauseDecision(CaseServices services) : CaseAction<PauseDec
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var (file, code, word) = (work.Case, CodeOf(request.Ground), request.Ground.InChinese());
-        if (await work.Clocks.Pause(file.Id, "decision", request.From, request.Until?.AddDays(1), code, word, work.Cancellation) is { } why)
+        var (caseFile, code, word) = (work.Case, CodeOf(request.Ground), request.Ground.InChinese());
+        if (await work.Clocks.Pause(caseFile.Id, "decision", request.From, request.Until?.AddDays(1), code, word, work.Cancellation) is { } why)
             return why;
-        work.Say(
+        work.AddHistory(
             $"{word}不计入办案期限：{BeijingTime.InChinese(request.From)}起{(request.Until is { } last ? $"至{BeijingTime.InChinese(last)}" : "")}",
             request.Proof
         );

@@ -19,7 +19,7 @@ internal sealed class RequestExtension(CaseServices services) : CaseAction<Reaso
     {
         var clock = (await work.Clocks.Running(work.Case.Id, "decision", work.Cancellation))!;
         work.Case.Extension = new ExtensionRequest(request.Reason.Trim(), work.Caller.PersonId, work.Caller.Name, work.Today);
-        work.Say($"申请第{clock.Extensions.Count + 1}次延长办案期限（现为{clock.Shown}）");
+        work.AddHistory($"申请第{clock.Extensions.Count + 1}次延长办案期限（现为{clock.Shown}）");
         return null;
     }
 }

@@ -35,7 +35,7 @@ internal sealed class ResumeDecision(CaseServices services) : CaseAction<ResumeD
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (code, word) = (PauseDecision.CodeOf(request.Ground), request.Ground.InChinese());
-        work.Say($"{word}于{BeijingTime.InChinese(request.Until)}结束，办案期限继续计算");
+        work.AddHistory($"{word}于{BeijingTime.InChinese(request.Until)}结束，办案期限继续计算");
         return await work.Clocks.Resume(work.Case.Id, "decision", request.Until.AddDays(1), code, work.Cancellation);
     }
 

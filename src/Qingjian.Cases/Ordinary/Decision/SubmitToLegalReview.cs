@@ -13,7 +13,7 @@ internal sealed class SubmitToLegalReview(CaseServices services) : CaseAction<Em
 
     protected override Task<Refusal?> Execute(CaseWork work, EmptyRequest request)
     {
-        work.Say("提请法制审核", CaseGuards.LegalReviewNeeded(work.Case) ?? "依照本机关规定提请审核");
+        work.AddHistory("提请法制审核", CaseGuards.LegalReviewNeeded(work.Case) ?? "依照本机关规定提请审核");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -23,20 +23,20 @@ internal sealed class ApproveFiling(CaseServices services, UnitHeads heads) : Ca
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var file = work.Case;
-        file.Filing = file.Filing with { Opinion = request.Opinion.Trim(), DecidedByName = work.Caller.Name, DecidedAt = work.Now };
-        file.Filing = file.Filing with { Unit = await heads.AtDecision(work) };
-        file.FiledOn = work.Today;
-        var paper = await work.Issue("DOC12", _ => FilingApproval.Blocks(file, work.Today));
-        file.Number = paper.Number!;
+        var caseFile = work.Case;
+        caseFile.Filing = caseFile.Filing with { Opinion = request.Opinion.Trim(), DecidedByName = work.Caller.Name, DecidedAt = work.Now };
+        caseFile.Filing = caseFile.Filing with { Unit = await heads.AtDecision(work) };
+        caseFile.FiledOn = work.Today;
+        var paper = await work.Issue("DOC12", _ => FilingApproval.Blocks(caseFile, work.Today));
+        caseFile.Number = paper.Number!;
         foreach (var track in await work.Tracks())
-            track.Numbered(file);
+            track.Numbered(caseFile);
         if (await work.Settle<FileClue>(request.Opinion, "已立案") is { } unfiled)
             return unfiled;
-        await work.Start("decision", work.Today);
+        await work.StartClock("decision", work.Today);
         if (await work.TakeSiteOrders() is { } untaken)
             return untaken;
-        work.Say($"批准立案 {file.Number}", request.Opinion);
+        work.AddHistory($"批准立案 {caseFile.Number}", request.Opinion);
         return request.Linked ? await WithLinked.Each<ApproveFiling, Request>(work, _ => true, other => new(request.Opinion, other.Version)) : null;
     }
 }

@@ -176,9 +176,9 @@ internal sealed partial class CaseOrigin(
     private static DateOnly? LastDay(Clue clue) => clue.FactTo is { } last ? BeijingTime.DayOf(last.AddMilliseconds(-1)) : null;
 
     /// <summary>Record, photos, supervision record and clips of cameras as evidence rows of a new case.</summary>
-    public async Task<IReadOnlyList<CaseEvidence>> Evidence(Clue clue, IReadOnlyList<Clue> along, Case file, CancellationToken ct)
+    public async Task<IReadOnlyList<CaseEvidence>> Evidence(Clue clue, IReadOnlyList<Clue> along, Case caseFile, CancellationToken ct)
     {
-        List<Piece> pieces = await Record(clue, ct) is { } record ? await Pieces(record, file, ct) : [];
+        List<Piece> pieces = await Record(clue, ct) is { } record ? await Pieces(record, caseFile, ct) : [];
         foreach (var judged in along.Prepend(clue).Where(each => each.VerdictIds.Count > 0).OrderBy(FirstDay))
             pieces.Add(
                 new(
@@ -188,12 +188,12 @@ internal sealed partial class CaseOrigin(
                     judged.VerdictIds[0],
                     null,
                     null,
-                    file.FoundOn,
+                    caseFile.FoundOn,
                     "污染源自动监控平台",
                     judged.Content
                 )
             );
-        pieces.AddRange(await Clips(along.Prepend(clue), file, ct));
+        pieces.AddRange(await Clips(along.Prepend(clue), caseFile, ct));
         pieces.AddRange(
             clue.FileIds.Select(
                 (id, at) =>
@@ -204,21 +204,21 @@ internal sealed partial class CaseOrigin(
                         id,
                         id,
                         null,
-                        file.FoundOn,
+                        caseFile.FoundOn,
                         // Papers print this, and whoever entered a clue may be a neighbour of the party.
-                        file.Agency.Name,
+                        caseFile.Agency.Name,
                         Compared(at) ? "案件的来源" : clue.Content
                     )
             )
         );
-        return Rows(pieces, file, 0, null);
+        return Rows(pieces, caseFile, 0, null);
 
         bool Compared(int at) => at == 0 && clue is { SourceSubcode: Clue.CrossChecked, Origin: not null };
     }
 
     /// <summary>The record of a further visit and its photos, numbered on from the pieces that the file has.</summary>
-    public async Task<IReadOnlyList<CaseEvidence>> Evidence(Inspection record, Case file, int before, ProofPoint? point, CancellationToken ct) =>
-        Rows(await Pieces(record, file, ct), file, before, point);
+    public async Task<IReadOnlyList<CaseEvidence>> Evidence(Inspection record, Case caseFile, int before, ProofPoint? point, CancellationToken ct) =>
+        Rows(await Pieces(record, caseFile, ct), caseFile, before, point);
 
     private sealed record Piece(
         EvidenceKind Kind,
@@ -236,7 +236,7 @@ internal sealed partial class CaseOrigin(
     }
 
     // Nobody may have watched a clip yet, so it is said to show a place at a time and no more.
-    private async Task<IEnumerable<Piece>> Clips(IEnumerable<Clue> clues, Case file, CancellationToken ct)
+    private async Task<IEnumerable<Piece>> Clips(IEnumerable<Clue> clues, Case caseFile, CancellationToken ct)
     {
         List<KeptClip> kept = [];
         foreach (var clue in clues)
@@ -251,12 +251,12 @@ internal sealed partial class CaseOrigin(
                 clip.FileId,
                 clip.Sha256,
                 BeijingTime.DayOf(clip.From),
-                file.Agency.Name,
+                caseFile.Agency.Name,
                 $"{clip.Period}该点位的现场情况"
             ));
     }
 
-    private async Task<List<Piece>> Pieces(Inspection record, Case file, CancellationToken ct)
+    private async Task<List<Piece>> Pieces(Inspection record, Case caseFile, CancellationToken ct)
     {
         var photos = await db.Photos(record.Id, ct);
         var films = (await files.FindNamed([.. photos.Select(p => p.FileId)], ct))
@@ -274,7 +274,7 @@ internal sealed partial class CaseOrigin(
                 null,
                 record.Sha256,
                 BeijingTime.DayOf(record.StartedAt),
-                file.Agency.Name,
+                caseFile.Agency.Name,
                 seen
             ),
             // Papers are published, so the person is named by his post.
@@ -290,7 +290,7 @@ internal sealed partial class CaseOrigin(
                         null,
                         record.Sha256,
                         BeijingTime.DayOf(asked.From ?? record.StartedAt),
-                        file.Agency.Name,
+                        caseFile.Agency.Name,
                         "被询问人陈述的有关情况"
                     )
             ),
@@ -306,8 +306,8 @@ internal sealed partial class CaseOrigin(
                     BeijingTime.DayOf(p.TakenAt),
                     // The officers only photograph the papers that the party shows them.
                     p.ShowsOwnPapers()
-                        ? file.Party.Post?.Firm ?? file.Party.Name
-                        : file.Agency.Name,
+                        ? caseFile.Party.Post?.Firm ?? caseFile.Party.Name
+                        : caseFile.Agency.Name,
                     p.Proves
                 )
                 {
@@ -316,15 +316,15 @@ internal sealed partial class CaseOrigin(
         ];
     }
 
-    private List<CaseEvidence> Rows(List<Piece> pieces, Case file, int before, ProofPoint? point) =>
+    private List<CaseEvidence> Rows(List<Piece> pieces, Case caseFile, int before, ProofPoint? point) =>
         [
             .. pieces.Select(
                 (piece, at) =>
                     new CaseEvidence
                     {
                         Id = NewId.Make(),
-                        CaseId = file.Id,
-                        Division = file.Division,
+                        CaseId = caseFile.Id,
+                        Division = caseFile.Division,
                         Ordinal = before + at + 1,
                         Kind = piece.Kind,
                         Name = piece.Name,

@@ -12,8 +12,8 @@ internal sealed class EndorseFiling(CaseServices services) : CaseAction<EndorseF
     ) : IRequest;
 
     /// <summary>Whether the proposal lies before him. One that was stored before the step, or before his post was filled, does too.</summary>
-    public static bool Open(Case file) =>
-        file.Filing.Unit?.Standing is null or UnitStanding.Asked or UnitStanding.NoPost || UnitOpinion.IsOwedAfterFiling(file);
+    public static bool Open(Case caseFile) =>
+        caseFile.Filing.Unit?.Standing is null or UnitStanding.Asked or UnitStanding.NoPost || UnitOpinion.IsOwedAfterFiling(caseFile);
 
     public static readonly Rule<CaseWork> Awaited = new("unit-opinion", "立案在等待机构意见", "", it => Open(it.Case) ? null
         : it.Case.Filing.Unit!.Lacking() ? "本案已经退回承办人，请等他重新提请。"
@@ -31,7 +31,7 @@ internal sealed class EndorseFiling(CaseServices services) : CaseAction<EndorseF
             At = work.Now,
         };
         work.Case.Filing = work.Case.Filing with { Unit = given };
-        work.Say(work.Case.State == CaseState.Filing ? "签署机构意见" : "补签机构意见", request.Opinion);
+        work.AddHistory(work.Case.State == CaseState.Filing ? "签署机构意见" : "补签机构意见", request.Opinion);
         return request.Linked ? await WithLinked.Each<EndorseFiling, Request>(work, Open, other => new(request.Opinion, other.Version)) : null;
     }
 }

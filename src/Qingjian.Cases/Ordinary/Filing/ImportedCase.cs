@@ -4,15 +4,15 @@ namespace Qingjian.Cases.Ordinary;
 /// here.</summary>
 internal static class ImportedCase
 {
-    public static bool DecidedElsewhere(this Case file) => file is { ImportedOn: not null, Decision.PaperId: Elsewhere.Id };
+    public static bool DecidedElsewhere(this Case caseFile) => caseFile is { ImportedOn: not null, Decision.PaperId: Elsewhere.Id };
 
-    public static bool NotifiedElsewhere(this Case file) => file.Notice is { PaperId: Elsewhere.Id };
+    public static bool NotifiedElsewhere(this Case caseFile) => caseFile.Notice is { PaperId: Elsewhere.Id };
 
     /// <summary>It came in closed, so there is nothing to do but to correct it.</summary>
-    public static bool ClosedElsewhere(this Case file) => file is { ImportedOn: not null, Closing.PaperId: Elsewhere.Id };
+    public static bool ClosedElsewhere(this Case caseFile) => caseFile is { ImportedOn: not null, Closing.PaperId: Elsewhere.Id };
 
     /// <summary>It was investigated elsewhere and is decided here: its officers enter evidence, basis and weighing of the paper file, for the next papers
     /// are made of them.</summary>
-    public static bool TakesPaperFile(this Case file) =>
-        file is { Report.PaperId: Elsewhere.Id, Notice: null or { PaperId: Elsewhere.Id } } && CaseStateMachine.Undecided.Contains(file.State);
+    public static bool TakesPaperFile(this Case caseFile) =>
+        caseFile is { Report.PaperId: Elsewhere.Id, Notice: null or { PaperId: Elsewhere.Id } } && CaseStateMachine.Undecided.Contains(caseFile.State);
 }

@@ -40,9 +40,9 @@ internal sealed class NewCase(MattersDb db, CausePicks picks, CaseLaw law)
 
     /// <summary>Gives it cause and title, and the tier that was asked for as its basis where that takes nothing further.</summary>
     /// <returns>Why the basis is left to the investigation, as a sentence; empty where it is not, or none was asked for.</returns>
-    public Outcome<string> Rest(Case file, ProposeFiling.Request request)
+    public Outcome<string> Rest(Case caseFile, ProposeFiling.Request request)
     {
-        if (!picks.Settle(file.Violations()[0], request, file.Division).Try(out var one, out var why))
+        if (!picks.Settle(caseFile.Violations()[0], request, caseFile.Division).Try(out var one, out var why))
             return why;
         var left = "";
         if (request.BasisKey is not null && !one.IsTyped())
@@ -51,14 +51,14 @@ internal sealed class NewCase(MattersDb db, CausePicks picks, CaseLaw law)
             if (candidates.FirstOrDefault(each => each.Key == request.BasisKey) is not { } chosen)
                 return Refusal.OfField("no-candidate", "basisKey", "所选档次不属于这个案由，或者在行为终了日不适用，请重新选择。");
             var basis = new LawChoice(chosen, candidates, "立案时对照条文选定，适用行为发生时的法律。", db.Caller.Name, db.Now);
-            var applied = law.Applied(file, one with { Law = basis }, db.Today, Imposed.Unknown);
+            var applied = law.Applied(caseFile, one with { Law = basis }, db.Today, Imposed.Unknown);
             if (BasisRules.FitsParty.WhyNow(applied) is { } unfitting)
                 return Refusal.OfField(unfitting.Code, "basisKey", "所选档次不适用于这一类当事人，请改选档次，或者核对当事人类别。");
             left = applied.Foreign ?? applied.Unassigned?.Message ?? Left(applied);
             one = one with { CauseKey = chosen.Row(), Title = law.OtherTitle(one) ?? chosen.Title ?? one.Title, Law = left.Length == 0 ? basis : null };
         }
-        file.Put(one);
-        file.Retitle();
+        caseFile.Put(one);
+        caseFile.Retitle();
         return left;
     }
 

@@ -104,12 +104,12 @@ internal sealed class ProposeFiling(
         var into = new OpenCase.Into((from, work) => filing.Begin(from, request, work));
         if (!(await workflow.RunForUser<OpenCase, OpenCase.Into>(clue, into, ct)).Try(out var done, out var problem))
             return problem;
-        var file = done.Work.Born.OfType<Case>().Single(each => each.ClueId == clue);
-        return TypedResults.Created($"/api/cases/{file.Id}", CaseDone.Of(file, done.Work));
+        var caseFile = done.Work.Created.OfType<Case>().Single(each => each.ClueId == clue);
+        return TypedResults.Created($"/api/cases/{caseFile.Id}", CaseDone.Of(caseFile, done.Work));
     }
 
     // The case of a clue, which begins with the clue's own act.
-    private async Task<Outcome<string>> Begin(Clue entity, Request request, Work work)
+    private async Task<Outcome<string>> Begin(Clue entity, Request request, UnitOfWork work)
     {
         var along = await origin.Along(entity, request.ActFrom, request.ActTo, work.Cancellation);
         var draft = await origin.Draft(entity, along, work.Cancellation);
@@ -120,10 +120,10 @@ internal sealed class ProposeFiling(
             return why;
         if ((request.OwnName ? draft.Branch : draft.Agency) is not { } agency)
             return NoAgency;
-        var file = making.Of(entity, draft, request, party, agency, []);
-        if (!making.Rest(file, request).Try(out var left, out why))
+        var caseFile = making.Of(entity, draft, request, party, agency, []);
+        if (!making.Rest(caseFile, request).Try(out var left, out why))
             return why;
-        var one = file.Violations()[0];
+        var one = caseFile.Violations()[0];
         IReadOnlyList<string?> ids =
             draft.Officers.Count >= 2 && request.SecondOfficerId is null
                 ? [.. draft.Officers.Take(2).Select(o => o.PersonId)]
@@ -134,32 +134,32 @@ internal sealed class ProposeFiling(
                 await work.Check([FilingRules.InTime], (law, one))
                 ?? await work.Check([FilingRules.FinedOnce], (db, entity.ThreadId, one, null, work.Cancellation))
                 ?? await work.Check(NamedOfficers.Rules, pair)
-                ?? await work.Check(OneFine.Rules, await once.Explain(file, request.AnotherAct, work.Cancellation))
+                ?? await work.Check(OneFine.Rules, await once.Explain(caseFile, request.AnotherAct, work.Cancellation))
             ) is
             { } barred
         )
             return barred;
-        var id = file.Id;
-        file.Roles = await pair.Roles();
-        db.Add(file);
+        var id = caseFile.Id;
+        caseFile.Roles = await pair.Roles();
+        db.Add(caseFile);
         foreach (var other in along)
-            if (await work.Along<Clue, OpenCase, OpenCase.Into>(other, new((_, _) => Task.FromResult<Outcome<string>>(id))) is { } apart)
+            if (await work.RunAction<Clue, OpenCase, OpenCase.Into>(other, new((_, _) => Task.FromResult<Outcome<string>>(id))) is { } apart)
                 return apart;
-        foreach (var evidence in await origin.Evidence(entity, along, file, work.Cancellation))
+        foreach (var evidence in await origin.Evidence(entity, along, caseFile, work.Cancellation))
             db.Add(evidence);
-        if (await CaseProblems.Take(db, file, [.. along.Prepend(entity).Select(each => each.TaskId)], work) is { } untaken)
+        if (await CaseProblems.Take(db, caseFile, [.. along.Prepend(entity).Select(each => each.TaskId)], work) is { } untaken)
             return untaken;
-        await clocks.Start(new("case", id, file.Division), "case_filing", entity.FilingFrom, null, null, work.Cancellation);
+        await clocks.Start(new("case", id, caseFile.Division), "case_filing", entity.FilingFrom, null, null, work.Cancellation);
         if (entity.FilingExtendedOn is { } extended)
             await clocks.Extend(id, "case_filing", "机关负责人", entity.FilingExtensionReason ?? "", extended, work.Cancellation);
-        file.Acted(work.Now, await clocks.Running(id, work.Cancellation));
-        if (await linked.AtFiling(file, request.Responsible, work.Because(request.Reason)) is { } unlinked)
+        caseFile.Acted(work.Now, await clocks.Running(id, work.Cancellation));
+        if (await linked.AtFiling(caseFile, request.Responsible, work.WithReason(request.Reason)) is { } unlinked)
             return unlinked;
         var line =
-            file.HasTypedBasis() ? $"提请立案{TypedBasis.Mark}"
+            caseFile.HasTypedBasis() ? $"提请立案{TypedBasis.Mark}"
             : left.Length > 0 ? $"提请立案（{left.TrimEnd('。')}）"
             : "提请立案";
-        work.Begins(file, "propose-filing", line, new { clue = entity.Id, file.CauseCode });
+        work.Create(caseFile, "propose-filing", line, new { clue = entity.Id, caseFile.CauseCode });
         await heads.AskForNew(work);
         return id;
     }

@@ -13,12 +13,12 @@ internal sealed class RefuseFiling(CaseServices services, ICrimeHints hints) : C
 
     protected override async Task<Refusal?> Execute(CaseWork work, ReasonRequest request)
     {
-        var (file, reason) = (work.Case, request.Reason.Trim());
-        file.Filing = file.Filing with { Opinion = reason, DecidedByName = work.Caller.Name, DecidedAt = work.Now };
-        await work.Issue("DOC13", _ => FilingApproval.Refused(file, reason, work.Today));
+        var (caseFile, reason) = (work.Case, request.Reason.Trim());
+        caseFile.Filing = caseFile.Filing with { Opinion = reason, DecidedByName = work.Caller.Name, DecidedAt = work.Now };
+        await work.Issue("DOC13", _ => FilingApproval.Refused(caseFile, reason, work.Today));
         if (await work.Settle<RefuseClue>(reason, "不予立案") is { } why)
             return why;
-        await work.Ends($"线索{file.ClueNumber}不予立案：{reason}");
+        await work.Ends($"线索{caseFile.ClueNumber}不予立案：{reason}");
         return await CaseProblems.Release(work);
     }
 }

@@ -47,7 +47,7 @@ internal sealed class ResubmitFiling(CaseServices services, CausePicks picks, Ca
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var (file, was) = (work.Case, work.Case.Violations()[0]);
+        var (caseFile, was) = (work.Case, work.Case.Violations()[0]);
         var mended = was with
         {
             CauseCode = request.CauseCode ?? was.CauseCode,
@@ -58,18 +58,18 @@ internal sealed class ResubmitFiling(CaseServices services, CausePicks picks, Ca
             Harm = request.Harm ?? was.Harm,
         };
         // The facts of a daily fine are counted, not typed.
-        if (file.Daily is null && (await work.Check([FilingRules.InTime], (law, mended)) ?? await work.Find(picks, mended, request)) is { } why)
+        if (caseFile.Daily is null && (await work.Check([FilingRules.InTime], (law, mended)) ?? await work.Find(picks, mended, request)) is { } why)
             return why;
-        if (file.Daily is null && !law.Stands(file.Violations()[0], work.Today))
-            file.Law = null;
-        file.Filing = file.Filing with
+        if (caseFile.Daily is null && !law.Stands(caseFile.Violations()[0], work.Today))
+            caseFile.Law = null;
+        caseFile.Filing = caseFile.Filing with
         {
             Reason = request.Reason.Trim(),
             ProposedBy = work.Caller.PersonId,
             ProposedByName = work.Caller.Name,
             ProposedAt = work.Now,
         };
-        await heads.Ask(file, work.Caller, work.Cancellation);
+        await heads.Ask(caseFile, work.Caller, work.Cancellation);
         return null;
     }
 }

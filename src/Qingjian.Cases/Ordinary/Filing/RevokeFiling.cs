@@ -12,10 +12,10 @@ internal sealed class RevokeFiling(CaseServices services, ICrimeHints hints) : C
 
     protected override async Task<Refusal?> Execute(CaseWork work, ReasonRequest request)
     {
-        var (file, reason) = (work.Case, request.Reason.Trim());
-        await work.Issue("DOC14", _ => FilingApproval.Revoked(file, reason, work.Caller.Name, work.Today));
-        await work.Clocks.EndAll(file.Id, work.Today, "撤销立案", work.Cancellation);
-        await work.Ends($"案件{file.Number}撤销立案：{reason}");
+        var (caseFile, reason) = (work.Case, request.Reason.Trim());
+        await work.Issue("DOC14", _ => FilingApproval.Revoked(caseFile, reason, work.Caller.Name, work.Today));
+        await work.Clocks.EndAll(caseFile.Id, work.Today, "撤销立案", work.Cancellation);
+        await work.Ends($"案件{caseFile.Number}撤销立案：{reason}");
         return await CaseProblems.Release(work);
     }
 }

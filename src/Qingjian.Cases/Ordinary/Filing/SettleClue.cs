@@ -11,7 +11,7 @@ internal static class SettleClue
         where TAction : EntityAction<Clue, FilingDecision>
     {
         foreach (var clue in await work.Db.Clues.Where(c => c.Id == work.Case.ClueId || c.CaseId == work.Case.Id).ToListAsync(work.Cancellation))
-            if (await work.Along<Clue, TAction, FilingDecision>(clue, new(opinion)) is { } why)
+            if (await work.RunAction<Clue, TAction, FilingDecision>(clue, new(opinion)) is { } why)
                 return why;
         await work.Clocks.End(work.Case.Id, "case_filing", work.Today, result, work.Cancellation);
         return null;

@@ -16,7 +16,7 @@ internal sealed record UnitOpinion(UnitStanding Standing)
     public bool Lacking() => Standing is UnitStanding.Asked or UnitStanding.SentBack;
 
     /// <summary>An earlier version let the filing be approved without it, and the case is not decided yet.</summary>
-    public static bool IsOwedAfterFiling(Case file) => file.Filing.Unit?.Lacking() == true && CaseStateMachine.Undecided.Contains(file.State);
+    public static bool IsOwedAfterFiling(Case caseFile) => caseFile.Filing.Unit?.Lacking() == true && CaseStateMachine.Undecided.Contains(caseFile.State);
 }
 
 internal enum UnitStanding
@@ -39,9 +39,9 @@ internal enum UnitStanding
 internal sealed class UnitHeads(IPostHolders holders)
 {
     /// <summary>With a proposal, and with one that is made again.</summary>
-    public async Task Ask(Case file, Caller proposer, CancellationToken ct)
+    public async Task Ask(Case caseFile, Caller proposer, CancellationToken ct)
     {
-        var heads = await holders.HoldingIn(Permission.DispatchTasks, file.Division, ct);
+        var heads = await holders.HoldingIn(Permission.DispatchTasks, caseFile.Division, ct);
         var unit =
             heads.Count == 0 ? new UnitOpinion(UnitStanding.NoPost)
             : heads.Contains(proposer.PersonId)
@@ -49,17 +49,17 @@ internal sealed class UnitHeads(IPostHolders holders)
                 {
                     ById = proposer.PersonId,
                     ByName = proposer.Name,
-                    At = file.Filing.ProposedAt,
+                    At = caseFile.Filing.ProposedAt,
                 }
-            : new UnitOpinion(UnitStanding.Asked) { Holds = !heads.Overlaps(await holders.HoldingIn(Permission.ApproveFiling, file.Division, ct)) };
-        file.Filing = file.Filing with { Unit = unit };
+            : new UnitOpinion(UnitStanding.Asked) { Holds = !heads.Overlaps(await holders.HoldingIn(Permission.ApproveFiling, caseFile.Division, ct)) };
+        caseFile.Filing = caseFile.Filing with { Unit = unit };
     }
 
     /// <summary>The same for the cases that began with an act.</summary>
-    public async Task AskForNew(Work work)
+    public async Task AskForNew(UnitOfWork work)
     {
-        foreach (var file in work.Born.OfType<Case>().Where(each => each is { State: CaseState.Filing, Filing.Unit: null }).ToList())
-            await Ask(file, work.Caller, work.Cancellation);
+        foreach (var caseFile in work.Created.OfType<Case>().Where(each => each is { State: CaseState.Filing, Filing.Unit: null }).ToList())
+            await Ask(caseFile, work.Caller, work.Cancellation);
     }
 
     /// <summary>The step as it stands for the caller who decides on the filing now: posts may have changed since the proposal.</summary>

@@ -27,21 +27,21 @@ internal sealed class BeginInterview(CaseServices services, QuestionBanks banks)
             Capacity = request.Capacity,
             Text = known with { Rows = [.. opening.Select(asked => new Question(asked, ""))] },
         };
-        work.Begins(interview, "begin", "开始制作询问笔录");
-        work.Say("开始制作询问笔录");
+        work.Create(interview, "begin", "开始制作询问笔录");
+        work.AddHistory("开始制作询问笔录");
         return null;
     }
 
     // What the cases of the act and the record of the visit already say of somebody of this name. The officers can change it all.
     private static async Task<InterviewText> Known(CaseWork work, string name)
     {
-        var (file, key) = (work.Case, UserInput.NameKey(name));
-        var first = file.FirmCaseId ?? file.Id;
+        var (caseFile, key) = (work.Case, UserInput.NameKey(name));
+        var first = caseFile.FirmCaseId ?? caseFile.Id;
         var family = await work.Db.Set<Case>().AsNoTracking().Where(each => each.Id == first || each.FirmCaseId == first).ToListAsync(work.Cancellation);
         var parties = family.ConvertAll(each => each.Party);
         var own = parties.Find(each => (each.Kind == PartyKind.Person || each.Unnamed()) && UserInput.NameKey(each.Name) == key);
         var led = parties.Find(each => each.Kind == PartyKind.Organisation && UserInput.NameKey(each.LegalRepresentative ?? "") == key);
-        var record = await work.Db.Set<Inspection>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == file.InspectionId, work.Cancellation);
+        var record = await work.Db.Set<Inspection>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseFile.InspectionId, work.Cancellation);
         var met = record is not null && UserInput.NameKey(record.Content.SiteContact) == key ? record.Content : null;
         return new()
         {

@@ -22,11 +22,11 @@ internal sealed class FileInterview(CaseServices services) : ActOnTrack<CaseInte
 
     protected override async Task<Refusal?> Execute(CaseInterview track, Request request, CaseWork work)
     {
-        var (file, ids) = (work.Case, request.FileIds.Distinct().ToList());
+        var (caseFile, ids) = (work.Case, request.FileIds.Distinct().ToList());
         var stored = (await work.Files.Find(ids, work.Cancellation)).ToDictionary(each => each.Id);
         if (stored.Count != ids.Count)
             return Refusal.OfField("no-file", "fileIds", "有文件没有找到，请重新上传。");
-        var before = await work.Db.Set<CaseEvidence>().CountAsync(each => each.CaseId == file.Id, work.Cancellation);
+        var before = await work.Db.Set<CaseEvidence>().CountAsync(each => each.CaseId == caseFile.Id, work.Cancellation);
         var refused = UserInput.Optional(request.Refused);
         var name = $"对{track.Text.Person}的《调查询问笔录》{(refused is null ? "" : "（被询问人拒绝签名）")}";
         foreach (var (at, scan) in ids.Select(id => stored[id]).Index())
@@ -35,8 +35,8 @@ internal sealed class FileInterview(CaseServices services) : ActOnTrack<CaseInte
                 new CaseEvidence
                 {
                     Id = NewId.Make(),
-                    CaseId = file.Id,
-                    Division = file.Division,
+                    CaseId = caseFile.Id,
+                    Division = caseFile.Division,
                     Ordinal = before + at + 1,
                     Kind = track.Capacity == InterviewedAs.Party ? EvidenceKind.PartyStatement : EvidenceKind.Testimony,
                     Name = ids.Count == 1 ? name : $"{name}第{at + 1}部分",
@@ -45,17 +45,17 @@ internal sealed class FileInterview(CaseServices services) : ActOnTrack<CaseInte
                     FileId = scan.Id,
                     Sha256 = scan.Sha256,
                     TakenOn = BeijingTime.DayOf(track.Text.From!.Value),
-                    Provider = file.Agency.Name,
+                    Provider = caseFile.Agency.Name,
                     Proves = request.Proves.Trim(),
                     AddedAt = work.Now,
                     AddedByName = work.Caller.Name,
                 }
             );
-            work.Act.TakeIn(scan.Id, scan.Sha256, scan.Size);
+            work.Audit.AttachFile(scan.Id, scan.Sha256, scan.Size);
         }
         track.FileIds = ids;
-        file.EvidenceVersion++;
-        work.Say(refused is null ? "签名的询问笔录入卷" : "询问笔录入卷，被询问人拒绝签名", refused);
+        caseFile.EvidenceVersion++;
+        work.AddHistory(refused is null ? "签名的询问笔录入卷" : "询问笔录入卷，被询问人拒绝签名", refused);
         return null;
     }
 }

@@ -28,7 +28,7 @@ internal sealed class FinishInterview(CaseServices services) : ActOnTrack<CaseIn
         var code = LooseSheet.Digest(sheet)[..CodeLength];
         track.Text = text;
         track.Sheet = (sheet with { Blocks = [.. sheet.Blocks, new Paragraph($"笔录校验码：{code}", ParagraphKind.Note)] }).ToJson();
-        work.Say($"询问笔录定稿，校验码 {code}");
+        work.AddHistory($"询问笔录定稿，校验码 {code}");
         return null;
     }
 

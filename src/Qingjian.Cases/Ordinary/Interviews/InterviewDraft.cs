@@ -22,8 +22,8 @@ internal static class InterviewDraft
             return Problems.NotFound();
         if (Foreign(interview, db) is { } why)
             return why.ToProblem();
-        var file = await db.Set<Case>().AsNoTracking().SingleAsync(each => each.Id == interview.CaseId, ct);
-        return TypedResults.Ok(new View(interview.Version, interview.Text, [.. file.Violations().Select(one => one.CauseCode)]));
+        var caseFile = await db.Set<Case>().AsNoTracking().SingleAsync(each => each.Id == interview.CaseId, ct);
+        return TypedResults.Ok(new View(interview.Version, interview.Text, [.. caseFile.Violations().Select(one => one.CauseCode)]));
     }
 
     public static async Task<Results<Ok<Saved>, ProblemHttpResult>> Save(string id, Request request, MattersDb db, CancellationToken ct)
@@ -34,9 +34,9 @@ internal static class InterviewDraft
             return why.ToProblem();
         if (interview.Version != request.Version)
             return Problems.ChangedByOther();
-        db.Expect(interview, request.Version);
+        db.ExpectVersion(interview, request.Version);
         interview.Text = request.Text;
-        await db.Commit(new Act("interview.save", "interview", interview.Id, "保存询问笔录草稿"), ct);
+        await db.Commit(new AuditRecord("interview.save", "interview", interview.Id, "保存询问笔录草稿"), ct);
         return TypedResults.Ok(new Saved(interview.Version));
     }
 

@@ -43,17 +43,17 @@ internal sealed class AddEvidence(CaseServices services) : CaseAction<AddEvidenc
     /// <summary>Puts a stored file on the case as its next piece of evidence.</summary>
     public static async Task<Outcome<CaseEvidence>> Keep(CaseWork work, Request request)
     {
-        var file = work.Case;
+        var caseFile = work.Case;
         if (await work.Files.Find([request.FileId], work.Cancellation) is not [var stored])
             return Refusal.OfField("no-file", "fileId", "没有找到证据文件，请重新上传。");
 
-        var ordinal = await work.Db.Set<CaseEvidence>().CountAsync(e => e.CaseId == file.Id, work.Cancellation) + 1;
+        var ordinal = await work.Db.Set<CaseEvidence>().CountAsync(e => e.CaseId == caseFile.Id, work.Cancellation) + 1;
         var added = work.Db.Add(
             new CaseEvidence
             {
                 Id = NewId.Make(),
-                CaseId = file.Id,
-                Division = file.Division,
+                CaseId = caseFile.Id,
+                Division = caseFile.Division,
                 Ordinal = ordinal,
                 Kind = request.Kind,
                 Name = request.Name.Trim(),
@@ -71,9 +71,9 @@ internal sealed class AddEvidence(CaseServices services) : CaseAction<AddEvidenc
                 AddedByName = work.Caller.Name,
             }
         );
-        file.EvidenceVersion++;
-        work.Act.TakeIn(stored.Id, stored.Sha256, stored.Size);
-        work.Say($"登记证据：{request.Name.Trim()}");
+        caseFile.EvidenceVersion++;
+        work.Audit.AttachFile(stored.Id, stored.Sha256, stored.Size);
+        work.AddHistory($"登记证据：{request.Name.Trim()}");
         return added.Entity;
     }
 }

@@ -64,7 +64,7 @@ internal sealed class AddViolation(CaseServices services, CaseLaw law, CausePick
         var added = new Violation(number, request.CauseCode, "", request.Facts, request.Place, request.ActFrom, request.ActTo, request.FoundOn, request.Harm);
         if ((await work.Check([FilingRules.InTime], (law, added)) ?? await work.Find(picks, added, request)) is { } why)
             return why;
-        work.Say($"增列{work.Case.About(number, work.Case.Further[^1].Marked())}");
+        work.AddHistory($"增列{work.Case.About(number, work.Case.Further[^1].Marked())}");
         return null;
     }
 }

@@ -117,8 +117,8 @@ internal sealed class AssessFine(CaseServices services, IWeighing weighing) : Ca
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var file = work.Case;
-        if (!file.Violation(request.Violation).Try(out var one, out var why))
+        var caseFile = work.Case;
+        if (!caseFile.Violation(request.Violation).Try(out var one, out var why))
             return why;
         var grounds = await CaseGround.Of(work, one);
         if (await work.Check(WeighingRules, new(work, one, request, grounds)) is { } forbidden)
@@ -129,8 +129,8 @@ internal sealed class AssessFine(CaseServices services, IWeighing weighing) : Ca
         var weighed = request.TableId is { } id ? await ByTable(work, one, request, id, CaseGround.CutOf(grounds)) : await ByHand(work, one, request);
         if (!weighed.Try(out var assessment, out why))
             return why;
-        var outlier = await weighing.Outlier(file, one, request.Confirmed, work.Cancellation);
-        var offered = await weighing.Tables(file, one, work.Cancellation);
+        var outlier = await weighing.Outlier(caseFile, one, request.Confirmed, work.Cancellation);
+        var offered = await weighing.Tables(caseFile, one, work.Cancellation);
         assessment = assessment with
         {
             OfferedTables = [.. offered.Where(each => !each.ExampleOnly).Select(each => each.Rule.Id)],
@@ -140,9 +140,9 @@ internal sealed class AssessFine(CaseServices services, IWeighing weighing) : Ca
             Outlier = outlier,
             OutlierReason = outlier is null ? null : UserInput.Optional(request.OutlierReason),
         };
-        file.Put(one with { Assessment = assessment });
-        if (assessment.Suggested is not null || file.Further.Count > 0)
-            work.Say(file.About(one.Number, $"裁量：{(assessment.Suggested is { } table ? $"建议 {table} 元，" : "")}确认 {request.Confirmed} 元"));
+        caseFile.Put(one with { Assessment = assessment });
+        if (assessment.Suggested is not null || caseFile.Further.Count > 0)
+            work.AddHistory(caseFile.About(one.Number, $"裁量：{(assessment.Suggested is { } table ? $"建议 {table} 元，" : "")}确认 {request.Confirmed} 元"));
         return null;
     }
 

@@ -51,8 +51,8 @@ internal sealed class CaseGround : IScoped
         ];
 
     /// <summary>The items of pardon among them as sentences of a paper; empty without any.</summary>
-    public static string Pardoning(Case file, IEnumerable<CaseGround> grounds) =>
-        string.Concat(grounds.Where(each => each.Pardons() && each.ItemId != Unlisted).Select(each => $"{file.About(each.Violation, each.Said())}。"));
+    public static string Pardoning(Case caseFile, IEnumerable<CaseGround> grounds) =>
+        string.Concat(grounds.Where(each => each.Pardons() && each.ItemId != Unlisted).Select(each => $"{caseFile.About(each.Violation, each.Said())}。"));
 
     /// <summary>Shares do not add up: of several the one holds that goes furthest.</summary>
     public static FineCut? CutOf(IEnumerable<CaseGround> grounds) => grounds.Select(each => each.Cut).OfType<FineCut>().MaxBy(cut => cut.Most);

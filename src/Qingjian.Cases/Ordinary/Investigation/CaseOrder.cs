@@ -11,30 +11,30 @@ internal static class CaseOrder
     private static readonly CaseState[] Line = [Filed, Investigating, UnderReview, Notified, Decided, Served];
 
     /// <summary>The steps that were left out, or the one that is behind the case, each with its article.</summary>
-    /// <param name="file">The case.</param>
+    /// <param name="caseFile">The case.</param>
     /// <param name="starts">The states that allow the act; that of the case is none of them.</param>
-    public static string Why(Case file, IReadOnlyList<CaseState> starts)
+    public static string Why(Case caseFile, IReadOnlyList<CaseState> starts)
     {
-        var steps = LeftOut(file, starts.MinBy(start => (!Line.Contains(start), Passed(start)))).ToList();
-        return steps.Count > 0 ? $"须先{string.Join("，再", steps)}。" : $"本案已经{Step(file.State)}。";
+        var steps = LeftOut(caseFile, starts.MinBy(start => (!Line.Contains(start), Passed(start)))).ToList();
+        return steps.Count > 0 ? $"须先{string.Join("，再", steps)}。" : $"本案已经{Step(caseFile.State)}。";
     }
 
-    private static IEnumerable<string> LeftOut(Case file, CaseState wanted)
+    private static IEnumerable<string> LeftOut(Case caseFile, CaseState wanted)
     {
-        if (file.State is NotFiled or FilingRevoked or Terminated or Transferred or Revoked or Closed)
+        if (caseFile.State is NotFiled or FilingRevoked or Terminated or Transferred or Revoked or Closed)
             return [];
-        var passed = file is { State: LegalReview or Collective, Notice.ReceivedOn: not null } ? Passed(Notified) : Passed(file.State);
+        var passed = caseFile is { State: LegalReview or Collective, Notice.ReceivedOn: not null } ? Passed(Notified) : Passed(caseFile.State);
         if (passed <= Passed(wanted))
             return
             [
-                .. file.State == Suspended ? [$"恢复调查（{Rules}第三十五条）"] : Array.Empty<string>(),
+                .. caseFile.State == Suspended ? [$"恢复调查（{Rules}第三十五条）"] : Array.Empty<string>(),
                 .. Line.Take(Passed(wanted)).Skip(passed).Select(Step),
                 .. Line.Contains(wanted) ? Array.Empty<string>() : [Step(wanted)],
             ];
         return wanted switch
         {
-            Investigating when file.Decision is null => [$"退回补充调查（{Rules}第四十条）"],
-            LegalReview or Collective when file.Decision is null => [Step(wanted)],
+            Investigating when caseFile.Decision is null => [$"退回补充调查（{Rules}第四十条）"],
+            LegalReview or Collective when caseFile.Decision is null => [Step(wanted)],
             _ => [],
         };
     }

@@ -44,10 +44,10 @@ internal sealed class ChooseBasis(CaseServices services, CaseLaw law, Statutes s
 
     private Refusal? Choose(CaseWork work, Request request)
     {
-        var file = work.Case;
-        if (!file.Violation(request.Violation).Try(out var one, out var why))
+        var caseFile = work.Case;
+        if (!caseFile.Violation(request.Violation).Try(out var one, out var why))
             return why;
-        var candidates = law.Candidates(file, one, work.Today);
+        var candidates = law.Candidates(caseFile, one, work.Today);
         if (candidates.FirstOrDefault(c => c.Key == request.Key) is not { } chosen)
             return Refusal.OfField("no-candidate", "key", "所选依据不在候选之内，请刷新后重新选择。");
         List<Aggravation> found = [.. Enum.GetValues<Aggravation>().Where(each => each != chosen.Terms().If && request.Found?.Contains(each) == true)];
@@ -57,9 +57,9 @@ internal sealed class ChooseBasis(CaseServices services, CaseLaw law, Statutes s
             Found = found,
             Compared = UserInput.Optional(request.Compared),
             NamesEarlierDuty = !chosen.InForceOnActDay,
-            Power = law.Power(chosen, file.Division, work.Today),
+            Power = law.Power(chosen, caseFile.Division, work.Today),
         };
-        var applied = law.Applied(file, one with { Law = basis }, work.Today, Imposed.Unknown);
+        var applied = law.Applied(caseFile, one with { Law = basis }, work.Today, Imposed.Unknown);
         basis = basis with
         {
             Within = applied.Compared?.Only,
@@ -68,7 +68,7 @@ internal sealed class ChooseBasis(CaseServices services, CaseLaw law, Statutes s
         };
         var typed = chosen.ViolatedLaw.Length == 0 || UserInput.Optional(request.DutyReason) is not null;
         applied = applied with { Choice = basis, DutyTyped = typed, ConditionWaits = chosen.Terms().Id is null };
-        if (work.Unit.CheckNow([.. BasisRules.Choice, .. BasisRules.Reasons], applied) is { } barred)
+        if (work.UnitOfWork.CheckNow([.. BasisRules.Choice, .. BasisRules.Reasons], applied) is { } barred)
             return barred;
         // A case that ends without a penalty need not lie within the old law, so the report asks for the facts.
         if (basis.Condition is null)
@@ -88,17 +88,17 @@ internal sealed class ChooseBasis(CaseServices services, CaseLaw law, Statutes s
             if (duty != chosen.ViolatedLaw)
                 basis = basis with { Chosen = chosen with { ViolatedLaw = duty }, DutyReason = dutyReason };
         }
-        if (work.Unit.CheckNow([BasisRules.DutyOfActDay], applied with { Choice = basis }) is { } later)
+        if (work.UnitOfWork.CheckNow([BasisRules.DutyOfActDay], applied with { Choice = basis }) is { } later)
             return later;
         // An amount that was held against another range says nothing in this one.
         var anew = one.Assessment is not null && (one.Law?.Range() != basis.Range() || one.Assessment.Confirmed.Yuan > basis.Most());
-        file.Put(one with { Law = basis, Assessment = anew ? null : one.Assessment });
-        if (one.Law?.Chosen.Key != chosen.Key && file.Follow(one.Number, law, work.Today) is { } twice)
+        caseFile.Put(one with { Law = basis, Assessment = anew ? null : one.Assessment });
+        if (one.Law?.Chosen.Key != chosen.Key && caseFile.Follow(one.Number, law, work.Today) is { } twice)
             return twice;
-        file.EvidenceVersion++;
+        caseFile.EvidenceVersion++;
         var tier = chosen.Tier?.When is { } when ? $"（{when}）" : "";
         var changed = basis.DutyReason is null ? "" : $"；违反的条款改为{basis.Chosen.ViolatedLaw}";
-        work.Say(file.About(one.Number, $"选定法律依据：{chosen.PenaltyLaw}{tier}{changed}{(anew ? "；罚款幅度已变，须重新裁量" : "")}"));
+        work.AddHistory(caseFile.About(one.Number, $"选定法律依据：{chosen.PenaltyLaw}{tier}{changed}{(anew ? "；罚款幅度已变，须重新裁量" : "")}"));
         return null;
     }
 }

@@ -28,19 +28,19 @@ internal sealed class DropViolation(CaseServices services) : CaseAction<DropViol
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var (file, number) = (work.Case, request.Violation);
-        if (!file.Violation(number).Try(out var dropped, out var why))
+        var (caseFile, number) = (work.Case, request.Violation);
+        if (!caseFile.Violation(number).Try(out var dropped, out var why))
             return why;
-        work.Say($"撤回{file.About(number, dropped.CauseName)}（{dropped.ActFrom:yyyy-MM-dd}至{dropped.ActTo:yyyy-MM-dd}）");
-        file.Further = [.. file.Further.Where(each => each.Number != number).Select((each, at) => each with { Number = at + 2 })];
+        work.AddHistory($"撤回{caseFile.About(number, dropped.CauseName)}（{dropped.ActFrom:yyyy-MM-dd}至{dropped.ActTo:yyyy-MM-dd}）");
+        caseFile.Further = [.. caseFile.Further.Where(each => each.Number != number).Select((each, at) => each with { Number = at + 2 })];
         foreach (var ground in await CaseGround.Of(work))
             if (ground.Violation == number)
                 work.Db.Remove(ground);
             else if (ground.Violation > number)
                 ground.Violation--;
-        (await work.Db.Set<EvidenceLinks>().SingleOrDefaultAsync(each => each.Id == file.Id, work.Cancellation))?.Forget(number);
-        file.Retitle();
-        file.EvidenceVersion++;
+        (await work.Db.Set<EvidenceLinks>().SingleOrDefaultAsync(each => each.Id == caseFile.Id, work.Cancellation))?.Forget(number);
+        caseFile.Retitle();
+        caseFile.EvidenceVersion++;
         return null;
     }
 }

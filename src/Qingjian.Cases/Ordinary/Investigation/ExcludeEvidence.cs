@@ -56,7 +56,7 @@ internal sealed class ExcludeEvidence(CaseServices services) : CaseAction<Exclud
             return Refusal.OfField("no-evidence", "evidenceId", "没有找到这件证据，或者它已经排除，请刷新后再选。");
         piece.Excluded = $"{request.Ground.InChinese()}：{request.Reason.Trim()}";
         work.Case.EvidenceVersion++;
-        work.Say($"排除证据：{piece.Name}", piece.Excluded);
+        work.AddHistory($"排除证据：{piece.Name}", piece.Excluded);
         return null;
     }
 }

@@ -10,22 +10,22 @@ internal static class Finding
     /// <summary>Keeps a violation as it was typed, under the cause that was picked for it, or says why not. Every review begins anew.</summary>
     public static async Task<Refusal?> Find(this CaseWork work, CausePicks picks, Violation typed, IPicksCause pick)
     {
-        var file = work.Case;
+        var caseFile = work.Case;
         if (await work.Check([FilingRules.ActDays], (typed.ActFrom, typed.ActTo, work.Today)) is { } days)
             return days;
-        if (!picks.Settle(typed, pick, file.Division).Try(out var one, out var why))
+        if (!picks.Settle(typed, pick, caseFile.Division).Try(out var one, out var why))
             return why;
-        var was = file.Violations().ElementAtOrDefault(one.Number - 1);
+        var was = caseFile.Violations().ElementAtOrDefault(one.Number - 1);
         var moved = was is null || (was.CauseCode, was.ActFrom, was.ActTo) != (one.CauseCode, one.ActFrom, one.ActTo);
         if (
-            (one.Number > 1 || file.Further.Count > 0 || (moved && file.State == CaseState.Filing))
-            && await work.Check([FilingRules.FinedOnce], (work.Db, file.ThreadId, one, file.Id, work.Cancellation)) is { } twice
+            (one.Number > 1 || caseFile.Further.Count > 0 || (moved && caseFile.State == CaseState.Filing))
+            && await work.Check([FilingRules.FinedOnce], (work.Db, caseFile.ThreadId, one, caseFile.Id, work.Cancellation)) is { } twice
         )
             return twice;
-        file.Put(one with { Facts = one.Facts.Trim(), Place = one.Place.Trim() });
+        caseFile.Put(one with { Facts = one.Facts.Trim(), Place = one.Place.Trim() });
         if (was?.Title != one.Title)
-            file.Retitle();
-        file.EvidenceVersion++;
+            caseFile.Retitle();
+        caseFile.EvidenceVersion++;
         return null;
     }
 }

@@ -18,7 +18,7 @@ internal abstract class Forgo(CaseServices services, Mandates mandates, string s
     {
         var mandate = (await Open(work))!;
         work.Forgo(step, mandate.Article, request.Reason);
-        work.Say(work.Act.Title, request.Reason);
+        work.AddHistory(work.Audit.Title, request.Reason);
         return null;
     }
 

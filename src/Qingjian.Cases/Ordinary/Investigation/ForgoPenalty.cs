@@ -18,7 +18,7 @@ internal sealed class ForgoPenalty(CaseServices services, Mandates mandates) : C
             return Refusal.OfField("not-ordered", "step", "本案没有这一项应当作出而尚未作出的处罚，请刷新后再选。");
         foreach (var mandate in open)
             work.Forgo(mandate.Step, mandate.Article, request.Reason);
-        work.Say($"说明不{request.Step}的理由", request.Reason);
+        work.AddHistory($"说明不{request.Step}的理由", request.Reason);
         return null;
     }
 

@@ -61,19 +61,19 @@ internal sealed class OrderRectification(CaseServices services, CaseLaw law, Quo
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var file = work.Case;
-        var basis = CaseText.Article(file.Joined(law.Violated));
-        var bases = file.Violations().Select(quotation.Basis).ToList();
+        var caseFile = work.Case;
+        var basis = CaseText.Article(caseFile.Joined(law.Violated));
+        var bases = caseFile.Violations().Select(quotation.Basis).ToList();
         var evidence = await work.Evidence();
         var names = await PaperNames.Of(work);
         var paper = await work.Issue("DOC15", _ =>
-            RectificationOrder.Blocks(file, names, evidence, request.Content, request.Due, basis, bases, work.Limits, work.Today)
+            RectificationOrder.Blocks(caseFile, names, evidence, request.Content, request.Due, basis, bases, work.Limits, work.Today)
         );
         if (request.ReportOn is { } reported)
-            await work.Start("daily_order_after_report", reported);
-        file.EarlierOrders = file.Orders();
-        file.Rectification = new Rectification(paper.Id, request.Content.Trim(), request.Due, work.Now);
-        work.Say($"制作责令改正决定书 {paper.Number}，期限至{BeijingTime.InChinese(request.Due)}");
+            await work.StartClock("daily_order_after_report", reported);
+        caseFile.EarlierOrders = caseFile.Orders();
+        caseFile.Rectification = new Rectification(paper.Id, request.Content.Trim(), request.Due, work.Now);
+        work.AddHistory($"制作责令改正决定书 {paper.Number}，期限至{BeijingTime.InChinese(request.Due)}");
         return null;
     }
 }

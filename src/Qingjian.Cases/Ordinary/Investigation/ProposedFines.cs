@@ -28,9 +28,9 @@ internal static class ProposedFines
     private const string NoAssessment = "尚未作裁量，不能建议罚款。请先在“裁量”中计算并确认数额。";
 
     /// <summary>The penalty with the fines as they were weighed.</summary>
-    public static Penalty With(Penalty kinds, bool withFine, Case file, IReadOnlyList<CaseGround> grounds)
+    public static Penalty With(Penalty kinds, bool withFine, Case caseFile, IReadOnlyList<CaseGround> grounds)
     {
-        var all = file.Violations();
+        var all = caseFile.Violations();
         return kinds with
         {
             Fine = withFine ? all.Sum(one => one.Assessment?.Confirmed ?? Money.Zero) : null,
@@ -40,7 +40,7 @@ internal static class ProposedFines
         PenaltyPart Part(Violation one) =>
             new(
                 withFine ? one.Assessment?.Confirmed : null,
-                Spared(file, one, grounds) ? string.Join('；', Pardons(one, grounds).Select(each => each.Said())) : null
+                Spared(caseFile, one, grounds) ? string.Join('；', Pardons(one, grounds).Select(each => each.Said())) : null
             );
     }
 
@@ -48,12 +48,12 @@ internal static class ProposedFines
         grounds.Where(each => each.Violation == one.Number && each.Pardons() && each.ItemId != CaseGround.Unlisted);
 
     // An unweighed one of several that meets an item of pardon goes free.
-    private static bool Spared(Case file, Violation one, IEnumerable<CaseGround> grounds) =>
-        file.Further.Count > 0 && one.Assessment is null && Pardons(one, grounds).Any();
+    private static bool Spared(Case caseFile, Violation one, IEnumerable<CaseGround> grounds) =>
+        caseFile.Further.Count > 0 && one.Assessment is null && Pardons(one, grounds).Any();
 
-    private static bool Unweighed(Case file, Violation one, IEnumerable<CaseGround> grounds) =>
+    private static bool Unweighed(Case caseFile, Violation one, IEnumerable<CaseGround> grounds) =>
         one.Assessment is null
-        && (file.Further.Count == 0 || !(one.Unfined() || one.Law?.Chosen.Terms().Fine is { Order: Ordered.May } || Spared(file, one, grounds)));
+        && (caseFile.Further.Count == 0 || !(one.Unfined() || one.Law?.Chosen.Terms().Fine is { Order: Ordered.May } || Spared(caseFile, one, grounds)));
 
     /// <summary>The penalty that was told with the fines that the head decides on; each may only stay or fall, and not below its range.</summary>
     /// <param name="fine">Yuan, for a case with one violation; null keeps what was told.</param>

@@ -40,7 +40,7 @@ internal sealed class RecordFacts(CaseServices services, CausePicks picks) : Cas
         if (!work.Case.Violation(request.Violation).Try(out var was, out var why))
             return why;
         if (work.Case.Further.Count > 0)
-            work.Say(work.Case.About(was.Number, "认定违法事实"));
+            work.AddHistory(work.Case.About(was.Number, "认定违法事实"));
         var (cause, harm) = (request.CauseCode, request.Harm ?? was.Harm);
         return await work.Find(
             picks,

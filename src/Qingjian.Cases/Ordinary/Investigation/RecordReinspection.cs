@@ -60,18 +60,18 @@ internal sealed class RecordReinspection(CaseServices services, FileStore files)
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var (file, order) = (work.Case, work.Case.Rectification!);
+        var (caseFile, order) = (work.Case, work.Case.Rectification!);
         if (request.FileIds is [_, ..] ids && await Attach(work, ids, request) is { } lost)
             return lost;
-        file.Rectification = order with
+        caseFile.Rectification = order with
         {
             ReinspectedOn = request.On,
             Finding = request.Finding,
             FindingNote = request.Note.Trim(),
             ReinspectedByName = work.Caller.Name,
         };
-        await work.Clocks.End(file.Id, "daily_reinspection", request.On, ClosingApproval.Words(request.Finding), work.Cancellation);
-        work.Say($"复查：{ClosingApproval.Words(request.Finding)}", request.Note);
+        await work.Clocks.End(caseFile.Id, "daily_reinspection", request.On, ClosingApproval.Words(request.Finding), work.Cancellation);
+        work.AddHistory($"复查：{ClosingApproval.Words(request.Finding)}", request.Note);
         return await work.TakeSiteOrders();
     }
 
@@ -87,17 +87,17 @@ internal sealed class RecordReinspection(CaseServices services, FileStore files)
     /// <summary>The record of a re-inspection becomes evidence of the case.</summary>
     public static async Task AsEvidence(CaseWork work, IReadOnlyList<StoredFile> sheets, DateOnly on, ReinspectionFinding finding)
     {
-        var file = work.Case;
-        var pending = work.Db.ChangeTracker.Entries<CaseEvidence>().Count(each => each.State == EntityState.Added && each.Entity.CaseId == file.Id);
-        var before = pending + await work.Db.Set<CaseEvidence>().CountAsync(each => each.CaseId == file.Id, work.Cancellation);
+        var caseFile = work.Case;
+        var pending = work.Db.ChangeTracker.Entries<CaseEvidence>().Count(each => each.State == EntityState.Added && each.Entity.CaseId == caseFile.Id);
+        var before = pending + await work.Db.Set<CaseEvidence>().CountAsync(each => each.CaseId == caseFile.Id, work.Cancellation);
         foreach (var (at, sheet) in sheets.Index())
         {
             work.Db.Add(
                 new CaseEvidence
                 {
                     Id = NewId.Make(),
-                    CaseId = file.Id,
-                    Division = file.Division,
+                    CaseId = caseFile.Id,
+                    Division = caseFile.Division,
                     Ordinal = before + at + 1,
                     Kind = EvidenceKind.SiteRecord,
                     Name = sheets.Count == 1 ? "复查笔录" : $"复查笔录（第{at + 1}份）",
@@ -106,16 +106,16 @@ internal sealed class RecordReinspection(CaseServices services, FileStore files)
                     FileId = sheet.Id,
                     Sha256 = sheet.Sha256,
                     TakenOn = on,
-                    Provider = file.Agency.Name,
+                    Provider = caseFile.Agency.Name,
                     Proves = $"复查时{ClosingApproval.Words(finding)}",
                     Point = ProofPoint.Correction,
                     AddedAt = work.Now,
                     AddedByName = work.Caller.Name,
                 }
             );
-            work.Act.TakeIn(sheet.Id, sheet.Sha256, sheet.Size);
+            work.Audit.AttachFile(sheet.Id, sheet.Sha256, sheet.Size);
         }
-        if (file.Decision is null)
-            file.EvidenceVersion++;
+        if (caseFile.Decision is null)
+            caseFile.EvidenceVersion++;
     }
 }

@@ -41,16 +41,16 @@ internal sealed class RequestVisit(CaseServices services, MakeTask maker) : Case
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var file = work.Case;
+        var caseFile = work.Case;
         // A case of daily fines has no clue of its own.
-        var first = file.OriginalId ?? file.Id;
+        var first = caseFile.OriginalId ?? caseFile.Id;
         var clue = await work.Db.Clues.IgnoreQueryFilters().AsNoTracking().FirstAsync(each => each.CaseId == first, work.Cancellation);
         var matter = request.Matter.Trim();
-        var task = await maker.Again(clue, file.Id, new(request.Purpose.InChinese(), matter), work.Cancellation);
-        work.Sends(task, $"发起任务，来自案件 {file.Number}");
-        file.Visits = [.. file.Visits, new(task.Id, task.Number, request.Purpose, matter, work.Today)];
-        var hidden = await work.Db.CaseSeals.AnyAsync(seal => seal.ObjectId == file.Id, work.Cancellation);
-        work.Say($"申请{request.Purpose.InChinese()}，任务 {task.Number}{(hidden ? "（保密：派发人和检查人员须是专案组成员）" : "")}", matter);
+        var task = await maker.Again(clue, caseFile.Id, new(request.Purpose.InChinese(), matter), work.Cancellation);
+        work.CreateTask(task, $"发起任务，来自案件 {caseFile.Number}");
+        caseFile.Visits = [.. caseFile.Visits, new(task.Id, task.Number, request.Purpose, matter, work.Today)];
+        var hidden = await work.Db.CaseSeals.AnyAsync(seal => seal.ObjectId == caseFile.Id, work.Cancellation);
+        work.AddHistory($"申请{request.Purpose.InChinese()}，任务 {task.Number}{(hidden ? "（保密：派发人和检查人员须是专案组成员）" : "")}", matter);
         return null;
     }
 

@@ -40,7 +40,7 @@ internal sealed class ReviewMonitor(CaseServices services) : CaseAction<ReviewMo
         var changed = await Data(work).Where(piece => piece.Excluded != excluded).ToListAsync(work.Cancellation);
         var again = work.Case.MonitorReview is null ? "" : "重新";
         work.Case.MonitorReview = new(request.Document.Trim(), faults, work.Caller.Name, work.Today);
-        work.Say($"{again}审核监控设备和记录：{(faults.Count == 0 ? "符合要求" : string.Join("，", faults))}", request.Document);
+        work.AddHistory($"{again}审核监控设备和记录：{(faults.Count == 0 ? "符合要求" : string.Join("，", faults))}", request.Document);
         foreach (var piece in changed)
             piece.Excluded = excluded;
         if (changed.Count > 0)

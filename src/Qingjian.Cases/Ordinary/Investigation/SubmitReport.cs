@@ -119,7 +119,7 @@ internal sealed class SubmitReport(CaseServices services, CaseLaw law, Mandates 
 
     protected override IEnumerable<RuleHeading> ResultRules => ProposalRules.Select(rule => rule.For<CaseWork>(Proposal.Latest));
 
-    public override bool Stands(Case file) => file.Report is { PaperId: not Elsewhere.Id };
+    public override bool Stands(Case caseFile) => caseFile.Report is { PaperId: not Elsewhere.Id };
 
     private Rule<Proposal>[] ProposalRules =>
         [
@@ -169,20 +169,20 @@ internal sealed class SubmitReport(CaseServices services, CaseLaw law, Mandates 
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var file = work.Case;
+        var caseFile = work.Case;
         var (evidence, grounds) = (await work.Evidence(), await CaseGround.Of(work));
         var proposed = Proposed(work, request, grounds);
         await Excuses(work, request, proposed, await penalties.Proofs(work));
         if (UserInput.Optional(request.AnotherAct) is not null)
-            await once.Explain(file, request.AnotherAct, work.Cancellation);
+            await once.Explain(caseFile, request.AnotherAct, work.Cancellation);
         if (await work.Check(ProposalRules, new(work, proposed)) is { } why)
             return why;
-        proposed = OrderedPenalties.WithReferred(law, file, proposed, work.Today);
+        proposed = OrderedPenalties.WithReferred(law, caseFile, proposed, work.Today);
         var paper = await work.Issue("DOC16", _ =>
-            InvestigationReport.Blocks(file, evidence, request.Course, request.Conclusion, proposed, grounds, work.Today)
+            InvestigationReport.Blocks(caseFile, evidence, request.Course, request.Conclusion, proposed, grounds, work.Today)
         );
-        await work.AskToSign(paper, "调查人员", file.Investigators.Select(each => each.PersonId));
-        file.Report = new Report(
+        await work.AskToSign(paper, "调查人员", caseFile.Investigators.Select(each => each.PersonId));
+        caseFile.Report = new Report(
             request.Course.Trim(),
             request.Conclusion.Trim(),
             proposed,
@@ -196,15 +196,15 @@ internal sealed class SubmitReport(CaseServices services, CaseLaw law, Mandates 
             Ended = request.Ended,
             Doubts = await Doubts.Of(work, proposed, request.Ended),
         };
-        (file.Review, file.SentBack) = (null, false);
-        work.Say($"提交调查报告，建议{CaseText.PenaltyLine(proposed)}");
+        (caseFile.Review, caseFile.SentBack) = (null, false);
+        work.AddHistory($"提交调查报告，建议{CaseText.PenaltyLine(proposed)}");
         return null;
     }
 
     private Penalty Proposed(CaseWork work, Request request, IReadOnlyList<CaseGround> grounds)
     {
-        var file = work.Case;
-        var proposed = ProposedFines.With(new(request.Warning, null, request.Other), request.WithFine, file, grounds) with
+        var caseFile = work.Case;
+        var proposed = ProposedFines.With(new(request.Warning, null, request.Other), request.WithFine, caseFile, grounds) with
         {
             Confiscated = request.Confiscated,
             GainsFound = request.Other.Contains(PenaltyKinds.Confiscation) ? UserInput.Optional(request.GainsFound) : null,
@@ -212,14 +212,14 @@ internal sealed class SubmitReport(CaseServices services, CaseLaw law, Mandates 
             Licence = request.Other.Any(PenaltyKinds.TakesLicence) ? Phrase(request.Licence) : null,
             Instead = request.Instead,
         };
-        var punished = file.Punished(proposed);
-        var parts = proposed.Parts?.Zip(file.Violations(), (part, one) =>
+        var punished = caseFile.Punished(proposed);
+        var parts = proposed.Parts?.Zip(caseFile.Violations(), (part, one) =>
             part with
             {
-                Kinds = [.. Kinds(proposed).Where(kind => law.Carrying(punished, kind, file.Defied(), work.Today).Any(each => each.Number == one.Number))],
+                Kinds = [.. Kinds(proposed).Where(kind => law.Carrying(punished, kind, caseFile.Defied(), work.Today).Any(each => each.Number == one.Number))],
             }
         );
-        return proposed with { OtherBasis = Beyond(new(work, proposed)).Count > 0 ? request.OtherBasis?.Trim() : file.Daily?.Basis, Parts = parts?.ToList() };
+        return proposed with { OtherBasis = Beyond(new(work, proposed)).Count > 0 ? request.OtherBasis?.Trim() : caseFile.Daily?.Basis, Parts = parts?.ToList() };
 
         static string? Phrase(string? typed) => UserInput.Optional(typed?.Trim().TrimEnd('。', '；'));
     }
@@ -238,13 +238,13 @@ internal sealed class SubmitReport(CaseServices services, CaseLaw law, Mandates 
     // Keeps the reasons for what is really left out. One of a report that came back falls away with what it excused.
     private async Task Excuses(CaseWork work, Request request, Penalty proposed, IReadOnlyList<ElementProof> proofs)
     {
-        var (file, tracks) = (work.Case, await work.Tracks());
-        var earlier = file.Forgone;
-        file.Forgone = [];
-        var (all, open) = (mandates.Penalties(file, tracks, work.Today), mandates.Ahead(file, proposed, tracks, work.Today));
+        var (caseFile, tracks) = (work.Case, await work.Tracks());
+        var earlier = caseFile.Forgone;
+        caseFile.Forgone = [];
+        var (all, open) = (mandates.Penalties(caseFile, tracks, work.Today), mandates.Ahead(caseFile, proposed, tracks, work.Today));
         var met = all.Select(each => each.Step).Except(open.Select(each => each.Step));
         var settled = met.Concat(proofs.Where(each => each.EvidenceIds.Count > 0).Select(each => each.Step())).ToHashSet();
-        file.Forgone = earlier.FindAll(each => !settled.Contains(each.Step));
+        caseFile.Forgone = earlier.FindAll(each => !settled.Contains(each.Step));
         foreach (var mandate in open.Where(each => each.Kinds.Count > 0))
             if (ReasonOf(request.Forgone, mandate.Step) is { } reason)
                 work.Forgo(mandate.Step, mandate.Article, reason);

@@ -13,15 +13,15 @@ internal sealed class TakeVisit(CaseServices services, CaseOrigin origin) : Case
 
     protected override async Task<Refusal?> Execute(CaseWork work, Back request)
     {
-        var (file, record) = (work.Case, request.Record);
-        var visit = file.Visits.Single(each => each.TaskId == request.TaskId);
-        var before = await work.Db.Set<CaseEvidence>().IgnoreQueryFilters().CountAsync(e => e.CaseId == file.Id, work.Cancellation);
-        var rows = await origin.Evidence(record, file, before, visit.Purpose == VisitPurpose.Reinspection ? ProofPoint.Correction : null, work.Cancellation);
+        var (caseFile, record) = (work.Case, request.Record);
+        var visit = caseFile.Visits.Single(each => each.TaskId == request.TaskId);
+        var before = await work.Db.Set<CaseEvidence>().IgnoreQueryFilters().CountAsync(e => e.CaseId == caseFile.Id, work.Cancellation);
+        var rows = await origin.Evidence(record, caseFile, before, visit.Purpose == VisitPurpose.Reinspection ? ProofPoint.Correction : null, work.Cancellation);
         work.Db.AddRange(rows);
-        file.Visits = [.. file.Visits.Select(each => each == visit ? visit with { InspectionId = record.Id, Found = record.Content.Found } : each)];
-        if (file.Decision is null)
-            file.EvidenceVersion++;
-        work.Say($"{visit.Purpose.InChinese()}的笔录 {record.Number} 入卷，证据 {rows.Count} 件");
+        caseFile.Visits = [.. caseFile.Visits.Select(each => each == visit ? visit with { InspectionId = record.Id, Found = record.Content.Found } : each)];
+        if (caseFile.Decision is null)
+            caseFile.EvidenceVersion++;
+        work.AddHistory($"{visit.Purpose.InChinese()}的笔录 {record.Number} 入卷，证据 {rows.Count} 件");
         return await work.TakeSiteOrders(record.NotebookId);
     }
 }
@@ -29,14 +29,14 @@ internal sealed class TakeVisit(CaseServices services, CaseOrigin origin) : Case
 /// <summary>Hands the record of a visit to the case that asked for it.</summary>
 internal sealed class ReturnToCase(MattersDb db) : IAfterVisit
 {
-    public async Task<Refusal?> After(FieldTask task, Visit visit, Work work)
+    public async Task<Refusal?> After(FieldTask task, Visit visit, UnitOfWork work)
     {
         // Those who went need not be among those who see the case.
-        var file = task.CaseId is { } id ? await db.Set<Case>().IgnoreQueryFilters().SingleAsync(c => c.Id == id, work.Cancellation) : null;
-        if (file is null || !CaseStateMachine.Underway.Contains(file.State) || !file.Visits.Exists(each => each.TaskId == task.Id))
+        var caseFile = task.CaseId is { } id ? await db.Set<Case>().IgnoreQueryFilters().SingleAsync(c => c.Id == id, work.Cancellation) : null;
+        if (caseFile is null || !CaseStateMachine.Underway.Contains(caseFile.State) || !caseFile.Visits.Exists(each => each.TaskId == task.Id))
             return null;
         var visited = task.MergedInto is { } other ? await db.Tasks.FindAsync([other], work.Cancellation) : task;
         var record = await db.Inspections.FindAsync([visited!.InspectionId], work.Cancellation);
-        return await work.Along<Case, TakeVisit, TakeVisit.Back>(file, new(task.Id, record!));
+        return await work.RunAction<Case, TakeVisit, TakeVisit.Back>(caseFile, new(task.Id, record!));
     }
 }

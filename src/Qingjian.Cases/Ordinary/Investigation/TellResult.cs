@@ -49,7 +49,7 @@ internal sealed class TellResult(CaseServices services) : CaseAction<TellResult.
             ResultNotice.Blocks(work.Case, evidence, request.Body.Trim(), request.ReportNumber.Trim(), request.Result, request.Exceeded, work.Today)
         );
         evidence.NoticePaperId = paper.Id;
-        work.Say($"制作监测结果告知书 {paper.Number}：{evidence.Name}");
+        work.AddHistory($"制作监测结果告知书 {paper.Number}：{evidence.Name}");
         return null;
     }
 }

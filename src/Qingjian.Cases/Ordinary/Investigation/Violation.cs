@@ -53,80 +53,80 @@ internal sealed record Violation(
 internal static class CaseViolations
 {
     /// <summary>At least one, in their order.</summary>
-    public static IReadOnlyList<Violation> Violations(this Case file) =>
+    public static IReadOnlyList<Violation> Violations(this Case caseFile) =>
         [
-            new(1, file.CauseCode, file.CauseName, FoundFacts.Of(file.Facts), file.Place, file.ActFrom, file.ActTo, file.FoundOn, file.Filing.Conditions.Harm)
+            new(1, caseFile.CauseCode, caseFile.CauseName, FoundFacts.Of(caseFile.Facts), caseFile.Place, caseFile.ActFrom, caseFile.ActTo, caseFile.FoundOn, caseFile.Filing.Conditions.Harm)
             {
-                Law = file.Law,
-                Assessment = file.Assessment,
-                Title = file.Filing.ActTitle,
-                CauseKey = file.Filing.CauseKey,
+                Law = caseFile.Law,
+                Assessment = caseFile.Assessment,
+                Title = caseFile.Filing.ActTitle,
+                CauseKey = caseFile.Filing.CauseKey,
             },
-            .. file.Further.Select(each => each with { Facts = FoundFacts.Of(each.Facts) }),
+            .. caseFile.Further.Select(each => each with { Facts = FoundFacts.Of(each.Facts) }),
         ];
 
     /// <summary>Without those that a penalty pardons.</summary>
-    public static IReadOnlyList<Violation> Punished(this Case file, Penalty? penalty) =>
-        [.. file.Violations().Where(one => penalty?.PardonOf(one.Number) is null)];
+    public static IReadOnlyList<Violation> Punished(this Case caseFile, Penalty? penalty) =>
+        [.. caseFile.Violations().Where(one => penalty?.PardonOf(one.Number) is null)];
 
     /// <summary>The one that a request names; the first where it names none.</summary>
-    public static Outcome<Violation> Violation(this Case file, int? number) =>
-        file.Violations().FirstOrDefault(each => each.Number == (number ?? 1)) is { } found
+    public static Outcome<Violation> Violation(this Case caseFile, int? number) =>
+        caseFile.Violations().FirstOrDefault(each => each.Number == (number ?? 1)) is { } found
             ? found
             : Refusal.OfField("no-violation", "violation", "本案没有这一项违法行为，请刷新后再选。");
 
     /// <summary>Keeps it in the place that its number names.</summary>
-    public static void Put(this Case file, Violation one)
+    public static void Put(this Case caseFile, Violation one)
     {
         if (one.Number > 1)
         {
-            file.Further = [.. file.Further.Where(each => each.Number != one.Number).Append(one).OrderBy(each => each.Number)];
+            caseFile.Further = [.. caseFile.Further.Where(each => each.Number != one.Number).Append(one).OrderBy(each => each.Number)];
             return;
         }
-        (file.CauseCode, file.CauseName, file.Facts, file.Place) = (one.CauseCode, one.CauseName, one.Facts, one.Place);
-        (file.ActFrom, file.ActTo, file.Law, file.Assessment) = (one.ActFrom, one.ActTo, one.Law, one.Assessment);
-        file.Filing = file.Filing with { Conditions = file.Filing.Conditions with { Harm = one.Harm }, ActTitle = one.Title, CauseKey = one.CauseKey };
+        (caseFile.CauseCode, caseFile.CauseName, caseFile.Facts, caseFile.Place) = (one.CauseCode, one.CauseName, one.Facts, one.Place);
+        (caseFile.ActFrom, caseFile.ActTo, caseFile.Law, caseFile.Assessment) = (one.ActFrom, one.ActTo, one.Law, one.Assessment);
+        caseFile.Filing = caseFile.Filing with { Conditions = caseFile.Filing.Conditions with { Harm = one.Harm }, ActTitle = one.Title, CauseKey = one.CauseKey };
     }
 
     /// <summary>Names the case by its causes.</summary>
-    public static void Retitle(this Case file)
+    public static void Retitle(this Case caseFile)
     {
-        var causes = file.Violations().Select(each => each.Named()).Distinct().ToList();
+        var causes = caseFile.Violations().Select(each => each.Named()).Distinct().ToList();
         var acts = $"{string.Join('、', causes.Take(2))}{(causes.Count > 2 ? "等" : "")}";
-        file.Title = file.Party.Post is { } post ? $"{file.Party.Name}对{post.Firm}{acts}负有责任案" : $"{file.Party.Name}{acts}案";
+        caseFile.Title = caseFile.Party.Post is { } post ? $"{caseFile.Party.Name}对{post.Firm}{acts}负有责任案" : $"{caseFile.Party.Name}{acts}案";
     }
 
     /// <summary>Its title as papers write it: until it is decided the party is only suspected (涉嫌).</summary>
-    public static string Heading(this Case file) =>
-        file is { Decision: null, Daily: null, OnTheSpot: false }
-        && file.Title.StartsWith(file.Party.Name, StringComparison.Ordinal)
-        && !file.Title.Contains("涉嫌", StringComparison.Ordinal)
-            ? file.Title.Insert(file.Party.Name.Length, "涉嫌")
-            : file.Title;
+    public static string Heading(this Case caseFile) =>
+        caseFile is { Decision: null, Daily: null, OnTheSpot: false }
+        && caseFile.Title.StartsWith(caseFile.Party.Name, StringComparison.Ordinal)
+        && !caseFile.Title.Contains("涉嫌", StringComparison.Ordinal)
+            ? caseFile.Title.Insert(caseFile.Party.Name.Length, "涉嫌")
+            : caseFile.Title;
 
     /// <summary>第二项违法行为; nothing where the case has but one.</summary>
-    public static string Which(this Case file, int number) => file.Further.Count == 0 ? "" : $"第{ChineseNumber.Of(number)}项违法行为";
+    public static string Which(this Case caseFile, int number) => caseFile.Further.Count == 0 ? "" : $"第{ChineseNumber.Of(number)}项违法行为";
 
     /// <summary>A sentence that says which violation it is about, where there are several.</summary>
-    public static string About(this Case file, int number, string said) => file.Further.Count == 0 ? said : $"{file.Which(number)}：{said}";
+    public static string About(this Case caseFile, int number, string said) => caseFile.Further.Count == 0 ? said : $"{caseFile.Which(number)}：{said}";
 
     /// <summary>Each violation with the words that a message about it begins with.</summary>
-    public static IEnumerable<(Violation, string)> EachViolation(this Case file) => file.Violations().Select(one => (one, file.About(one.Number, "")));
+    public static IEnumerable<(Violation, string)> EachViolation(this Case caseFile) => caseFile.Violations().Select(one => (one, caseFile.About(one.Number, "")));
 
     /// <summary>The first refusal that one of the violations meets, saying which.</summary>
-    public static Refusal? RefusedForOne(this Case file, Func<Violation, Refusal?> why) =>
-        file.Violations()
-            .Select(one => why(one) is { } refusal ? refusal with { Message = file.About(one.Number, refusal.Message) } : null)
+    public static Refusal? RefusedForOne(this Case caseFile, Func<Violation, Refusal?> why) =>
+        caseFile.Violations()
+            .Select(one => why(one) is { } refusal ? refusal with { Message = caseFile.About(one.Number, refusal.Message) } : null)
             .OfType<Refusal>()
             .FirstOrDefault();
 
     /// <summary>The facts of all in one text: （一）…。（二）…。</summary>
-    public static string AllFacts(this Case file) => FactsOf(file.Violations());
+    public static string AllFacts(this Case caseFile) => FactsOf(caseFile.Violations());
 
     /// <summary>The same of some of them.</summary>
     public static string FactsOf(IReadOnlyList<Violation> some) =>
         some is [var only] ? only.Facts : string.Concat(some.Select((each, at) => $"（{ChineseNumber.Of(at + 1)}）{each.Facts.TrimEnd('。')}。"));
 
     /// <summary>Something of each, once, joined by ；.</summary>
-    public static string Joined(this Case file, Func<Violation, string?> said) => string.Join('；', file.Violations().Select(said).OfType<string>().Distinct());
+    public static string Joined(this Case caseFile, Func<Violation, string?> said) => string.Join('；', caseFile.Violations().Select(said).OfType<string>().Distinct());
 }

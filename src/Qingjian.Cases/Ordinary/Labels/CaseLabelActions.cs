@@ -101,7 +101,7 @@ internal static class CaseLabelActions
             MadeAt = db.Now,
         };
         db.Add(label);
-        await put.Put(label, new Act("case.label.make", "case-label", label.Id, $"新建案件标签“{name}”"), ct);
+        await put.Put(label, new AuditRecord("case.label.make", "case-label", label.Id, $"新建案件标签“{name}”"), ct);
         live.Raise("case-labels");
         return TypedResults.Ok(new Made(label.Id));
     }
@@ -112,7 +112,7 @@ internal static class CaseLabelActions
             return Problems.NotFound();
         db.RemoveRange(await db.Set<CaseLabelled>().IgnoreQueryFilters().Where(l => l.LabelId == id).ToListAsync(ct));
         db.Remove(label);
-        await db.Commit(new Act("case.label.remove", "case-label", id, $"删除案件标签“{label.Name}”"), ct);
+        await db.Commit(new AuditRecord("case.label.remove", "case-label", id, $"删除案件标签“{label.Name}”"), ct);
         live.Raise("case-labels");
         live.Raise("cases");
         return TypedResults.NoContent();
@@ -138,7 +138,7 @@ internal static class CaseLabelActions
                     At = db.Now,
                 }
             );
-        await db.Commit(new Act("case.label", "case", id, chosen.Labels.Count > 0 ? $"标签：{string.Join('、', chosen.Labels)}" : "去掉手工标签"), ct);
+        await db.Commit(new AuditRecord("case.label", "case", id, chosen.Labels.Count > 0 ? $"标签：{string.Join('、', chosen.Labels)}" : "去掉手工标签"), ct);
         live.Raise("cases");
         return TypedResults.NoContent();
     }

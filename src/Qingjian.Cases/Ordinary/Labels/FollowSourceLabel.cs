@@ -9,7 +9,7 @@ internal sealed class FollowSourceLabel(MattersDb db, PutCaseLabels put) : IHear
         foreach (var label in (await db.Set<CaseLabel>().ToListAsync(ct)).Where(each => each.Rule.Segment == fact.From))
         {
             label.Rule = label.Rule with { Segment = fact.To };
-            await put.Put(label, new Act("case.label.put", "case-label", label.Id, $"案件标签“{label.Name}”的条件：“{fact.From}”改名为“{fact.To}”"), ct);
+            await put.Put(label, new AuditRecord("case.label.put", "case-label", label.Id, $"案件标签“{label.Name}”的条件：“{fact.From}”改名为“{fact.To}”"), ct);
         }
     }
 }

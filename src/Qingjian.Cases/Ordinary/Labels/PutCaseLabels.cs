@@ -12,9 +12,9 @@ internal sealed class PutCaseLabels(MattersDb db, LiveSignals live) : IRecurring
     }
 
     /// <param name="label">The label.</param>
-    /// <param name="act">What somebody did to it, committed with what follows; null commits only when a case gained or lost it.</param>
+    /// <param name="audit">What somebody did to it, committed with what follows; null commits only when a case gained or lost it.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task Put(CaseLabel label, Act? act, CancellationToken ct)
+    public async Task Put(CaseLabel label, AuditRecord? audit, CancellationToken ct)
     {
         var meeting = await CaseFilter.Meeting(label.Rule, db).IgnoreQueryFilters().Select(c => c.Id).ToHashSetAsync(ct);
         // Whoever set the same word by hand keeps it.
@@ -35,9 +35,9 @@ internal sealed class PutCaseLabels(MattersDb db, LiveSignals live) : IRecurring
                     At = db.Now,
                 }
             );
-        if (act is null && off.Count + meeting.Count == 0)
+        if (audit is null && off.Count + meeting.Count == 0)
             return;
-        await db.Commit(act ?? new Act("case.label.put", "case-label", label.Id, $"案件标签“{label.Name}”：新增{meeting.Count}件，移除{off.Count}件"), ct);
+        await db.Commit(audit ?? new AuditRecord("case.label.put", "case-label", label.Id, $"案件标签“{label.Name}”：新增{meeting.Count}件，移除{off.Count}件"), ct);
         live.Raise("cases");
     }
 }

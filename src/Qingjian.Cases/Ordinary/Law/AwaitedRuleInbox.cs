@@ -14,15 +14,15 @@ internal sealed class AwaitedRuleInbox(MattersDb db, IRuleConfirmations confirma
         if (box != InboxBox.Todo || !db.Caller.May(Permission.ConfirmRules))
             return InboxSlice.Empty;
         var cases = await db.Set<Case>()
-            .Where(file => file.AwaitedRules != null && CaseStateMachine.Undecided.Contains(file.State))
-            .OrderBy(file => file.ActedAt)
-            .Select(file => new
+            .Where(caseFile => caseFile.AwaitedRules != null && CaseStateMachine.Undecided.Contains(caseFile.State))
+            .OrderBy(caseFile => caseFile.ActedAt)
+            .Select(caseFile => new
             {
-                file.Number,
-                file.Title,
-                file.AwaitedRules,
-                file.ActedAt,
-                file.WorkDueOn,
+                caseFile.Number,
+                caseFile.Title,
+                caseFile.AwaitedRules,
+                caseFile.ActedAt,
+                caseFile.WorkDueOn,
             })
             .ToListAsync(ct);
         if (cases.Count == 0)

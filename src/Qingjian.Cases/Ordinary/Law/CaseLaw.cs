@@ -35,30 +35,30 @@ internal sealed class CaseLaw(Rulebook book)
         ];
 
     /// <summary>The same for a violation of a case; for a responsible person, what the articles say of him.</summary>
-    public IReadOnlyList<LawCandidate> Candidates(Case file, Violation one, DateOnly today) =>
-        one.IsTyped() ? one.Law?.Candidates ?? [] : Whose(file.Party.Post is not null, Candidates(one.CauseCode, one.ActTo, today, file.Division));
+    public IReadOnlyList<LawCandidate> Candidates(Case caseFile, Violation one, DateOnly today) =>
+        one.IsTyped() ? one.Law?.Candidates ?? [] : Whose(caseFile.Party.Post is not null, Candidates(one.CauseCode, one.ActTo, today, caseFile.Division));
 
     private static IReadOnlyList<LawCandidate> Whose(bool responsible, IReadOnlyList<LawCandidate> firms) => responsible ? PersonsLaw.Of(firms) : firms;
 
     /// <summary>How the chosen basis stands to the other law on a day; null where there is none, or the law has not changed since the act.</summary>
     /// <param name="imposed">Null takes what the case has come to.</param>
-    public LawComparison? Compared(Case file, Violation one, DateOnly today, Imposed? imposed = null)
+    public LawComparison? Compared(Case caseFile, Violation one, DateOnly today, Imposed? imposed = null)
     {
-        if (one.Law is not { } basis || file.Daily is not null)
+        if (one.Law is not { } basis || caseFile.Daily is not null)
             return null;
-        var now = Candidates(file, one, today);
+        var now = Candidates(caseFile, one, today);
         // Where the catalogue no longer has the row of a decided case, the stored candidates tell.
-        var candidates = file.Decision is null || now.Any(c => c.Key == basis.Chosen.Key) ? now : basis.Candidates;
-        return OldOrLighter.Compare(basis, candidates, file.Party, file.Defied(), today, imposed ?? Imposed.Of(one, file.LatestPenalty()));
+        var candidates = caseFile.Decision is null || now.Any(c => c.Key == basis.Chosen.Key) ? now : basis.Candidates;
+        return OldOrLighter.Compare(basis, candidates, caseFile.Party, caseFile.Defied(), today, imposed ?? Imposed.Of(one, caseFile.LatestPenalty()));
     }
 
     /// <summary>The basis of a violation as its rules see it on a Beijing day.</summary>
-    public AppliedBasis Applied(Case file, Violation one, DateOnly day, Imposed imposed) =>
-        new(one.Law!, file.Party, Compared(file, one, day, imposed), NotOurs(one.Law!.Chosen, file.Agency.Division, day))
+    public AppliedBasis Applied(Case caseFile, Violation one, DateOnly day, Imposed imposed) =>
+        new(one.Law!, caseFile.Party, Compared(caseFile, one, day, imposed), NotOurs(one.Law!.Chosen, caseFile.Agency.Division, day))
         {
             Fine = imposed.Fine > Money.Zero ? imposed.Fine : null,
             Punishes = imposed.Fine is not null || imposed.Kinds.Count > 0,
-            Unassigned = Unassigned(one.Law.Chosen, file.Division, day),
+            Unassigned = Unassigned(one.Law.Chosen, caseFile.Division, day),
         };
 
     /// <summary>Why an agency may not punish under a basis in its own name, or null. A provincial department may where the article names its level.</summary>
@@ -102,8 +102,8 @@ internal sealed class CaseLaw(Rulebook book)
         );
 
     /// <summary>The kinds that the bureau may impose under the chosen tier as the case stands: their condition holds, and no other body decides.</summary>
-    public IEnumerable<string> Allowed(Case file, Violation one, DateOnly today) =>
-        one.Law is { } basis ? Terms(one, today).Further.Where(each => each.By is null && basis.Holds(each, file.Defied())).SelectMany(each => each.Kinds) : [];
+    public IEnumerable<string> Allowed(Case caseFile, Violation one, DateOnly today) =>
+        one.Law is { } basis ? Terms(one, today).Further.Where(each => each.By is null && basis.Holds(each, caseFile.Defied())).SelectMany(each => each.Kinds) : [];
 
     /// <summary>The bases that hold for the act itself: the chosen one where it does, as it was stored; else all of the day of the act.</summary>
     public IReadOnlyList<LawCandidate> OfActDay(Violation one)
@@ -182,12 +182,12 @@ internal sealed class CaseLaw(Rulebook book)
     }
 
     /// <summary>The same for a paper of today. Until the decision it follows the catalogue in its candidates, their pairs and the bureau's power.</summary>
-    public LawChoice? BasisOn(Case file, Violation one, DateOnly today)
+    public LawChoice? BasisOn(Case caseFile, Violation one, DateOnly today)
     {
         var basis = Basis(one);
-        if (basis is null || file.Decision is not null)
+        if (basis is null || caseFile.Decision is not null)
             return basis;
-        var now = Candidates(file, one, today);
+        var now = Candidates(caseFile, one, today);
         var paired = basis.Candidates.Select(known =>
             now.FirstOrDefault(c => c.Key == known.Key) is { } listed ? known with { Predecessors = listed.Predecessors } : known
         );
@@ -195,7 +195,7 @@ internal sealed class CaseLaw(Rulebook book)
         {
             Chosen = basis.Chosen with { Predecessors = now.FirstOrDefault(c => c.Key == basis.Chosen.Key)?.Predecessors },
             Candidates = [.. paired, .. now.Where(c => basis.Candidates.All(known => known.Key != c.Key))],
-            Power = Power(basis.Chosen, file.Division, today),
+            Power = Power(basis.Chosen, caseFile.Division, today),
         };
     }
 
@@ -216,7 +216,7 @@ internal sealed class CaseLaw(Rulebook book)
     }
 
     /// <summary>Why one of the violations of a case may no longer be punished, or null.</summary>
-    public Refusal? Lapsed(Case file) => file.RefusedForOne(Lapsed);
+    public Refusal? Lapsed(Case caseFile) => caseFile.RefusedForOne(Lapsed);
 
     /// <summary>Why a violation may no longer be punished, or null.</summary>
     public Refusal? Lapsed(Violation one) => Lapsed(one.ActTo, one.FoundOn, one.Harm);
@@ -262,7 +262,7 @@ internal sealed class CaseLaw(Rulebook book)
             : null;
 
     /// <summary>The same for one of the violations of a case.</summary>
-    public Refusal? Overtaken(Case file, DateOnly today) => file.RefusedForOne(one => Overtaken(one, today));
+    public Refusal? Overtaken(Case caseFile, DateOnly today) => caseFile.RefusedForOne(one => Overtaken(one, today));
 
     /// <summary>The title for facts that speak of another act of the cause than its usual title does; null for all others.</summary>
     public string? OtherTitle(Violation one) => book.Causes(one.ActTo).Entry(one.CauseCode)?.Titles.FirstOrDefault(each => each.Fits(one.Facts))?.Title;
@@ -280,10 +280,10 @@ internal sealed class CaseLaw(Rulebook book)
     }
 
     /// <summary>The statutory limits as the forms of a case name them: those of today, for the decision those of the day of filing.</summary>
-    public IReadOnlyDictionary<string, LimitInWords> Limits(Case file, DateOnly today)
+    public IReadOnlyDictionary<string, LimitInWords> Limits(Case caseFile, DateOnly today)
     {
         var limits = book.DeadlinesOn(today)!.All.ToDictionary(limit => limit.Key);
-        if (file.FiledOn is { } filed)
+        if (caseFile.FiledOn is { } filed)
             limits["decision"] = book.DeadlinesOn(filed)!["decision"];
         return limits.ToDictionary(
             limit => limit.Key,
@@ -296,17 +296,17 @@ internal sealed class CaseLaw(Rulebook book)
     }
 
     /// <summary>In what the chosen basis of a violation can be read in two ways, as the case stands.</summary>
-    public IEnumerable<string> Readings(Case file, Violation one, Penalty penalty, DateOnly today) =>
+    public IEnumerable<string> Readings(Case caseFile, Violation one, Penalty penalty, DateOnly today) =>
         book.Causes(today)
             .Reviews[one.Law!.Chosen.Row()]
-            .Where(each => each.Holds($"{one.Facts} {file.Party.Name}", one.Law.Chosen.Terms(), file.Party.Forms(), penalty.Other))
+            .Where(each => each.Holds($"{one.Facts} {caseFile.Party.Name}", one.Law.Chosen.Terms(), caseFile.Party.Forms(), penalty.Other))
             .Select(each => each.Why);
 
     /// <summary>Another cause that the facts fit better and name in its own words, and for which the bureau has no recorded power; else null.</summary>
-    public Cause? Foreign(Case file, Violation one, DateOnly today) =>
-        book.Causes(today).In(file.Division).Search(one.Facts, "", one.ActTo) is [{ Row: { NeedsAssignment: true } first }, ..]
+    public Cause? Foreign(Case caseFile, Violation one, DateOnly today) =>
+        book.Causes(today).In(caseFile.Division).Search(one.Facts, "", one.ActTo) is [{ Row: { NeedsAssignment: true } first }, ..]
         && first.Code != one.CauseCode
-        && first.AssignmentIn(file.Division, today) is null
+        && first.AssignmentIn(caseFile.Division, today) is null
         && first.Entry.Words.Any(phrase => phrase.Split(' ').All(one.Facts.Contains))
             ? first
             : null;

@@ -4,37 +4,37 @@ namespace Qingjian.Cases.Ordinary;
 internal static class ChangedLaw
 {
     /// <summary>Why the basis of a violation has to be chosen again, or null.</summary>
-    public static Refusal? Outdated(this CaseLaw law, Case file, Violation one, DateOnly today)
+    public static Refusal? Outdated(this CaseLaw law, Case caseFile, Violation one, DateOnly today)
     {
-        if (!MayPunish(file) || one.Law is not { } basis)
+        if (!MayPunish(caseFile) || one.Law is not { } basis)
             return null;
         if (law.Superseded(one, today))
             return Refusal.Of("law-changed", $"{basis.Chosen.PenaltyLaw}已经修改，本案选定的是修改前的罚则。请在调查阶段重新选定法律依据。");
         var ended = basis.Chosen.ValidTo < today && basis.Chosen.ValidTo >= BeijingTime.DayOf(basis.At);
         return law.Overtaken(one, today)
             ?? (
-                ended && law.Compared(file, one, today) is ({ NeedsReason: true } or { OtherIsLighter: true }) and { } compared
+                ended && law.Compared(caseFile, one, today) is ({ NeedsReason: true } or { OtherIsLighter: true }) and { } compared
                     ? Refusal.Of("law-changed", $"选定依据以后，法律已有变化（行政处罚法第37条）。{compared.Said}请在调查阶段重新选定法律依据。")
                     : null
             );
     }
 
     /// <summary>The same for a case, with who has to send it back.</summary>
-    public static Refusal? Outdated(this CaseLaw law, Case file, DateOnly today)
+    public static Refusal? Outdated(this CaseLaw law, Case caseFile, DateOnly today)
     {
-        var why = file.RefusedForOne(one => law.Outdated(file, one, today));
-        return why is null || file.ChoosesBasis() ? why : why with { Message = $"{why.Message}须先由{Returner(file.State).Name}“退回补充调查”。" };
+        var why = caseFile.RefusedForOne(one => law.Outdated(caseFile, one, today));
+        return why is null || caseFile.ChoosesBasis() ? why : why with { Message = $"{why.Message}须先由{Returner(caseFile.State).Name}“退回补充调查”。" };
     }
 
     /// <summary>The day of the last change of law that has outdated a basis of a case; null where none is outdated.</summary>
-    public static DateOnly? OutdatedOn(this CaseLaw law, Case file, DateOnly today) =>
-        file.Violations()
-            .Where(one => law.Outdated(file, one, today) is not null)
-            .SelectMany(one => law.Candidates(file, one, today))
+    public static DateOnly? OutdatedOn(this CaseLaw law, Case caseFile, DateOnly today) =>
+        caseFile.Violations()
+            .Where(one => law.Outdated(caseFile, one, today) is not null)
+            .SelectMany(one => law.Candidates(caseFile, one, today))
             .Max(each => each.ValidTo < today ? each.ValidTo?.AddDays(1) : each.ValidFrom);
 
     /// <summary>Whether the officers can choose a basis without the case being sent back.</summary>
-    public static bool ChoosesBasis(this Case file) => file.State == CaseState.Investigating || file.TakesPaperFile();
+    public static bool ChoosesBasis(this Case caseFile) => caseFile.State == CaseState.Investigating || caseFile.TakesPaperFile();
 
     /// <summary>Who sends a case back from a state after the report.</summary>
     public static (Permission Duty, CaseRoleKind Role, string Name) Returner(CaseState state) =>
@@ -46,15 +46,15 @@ internal static class ChangedLaw
         };
 
     /// <summary>A table that holds now and that a fine was weighed without, or null. One left aside on purpose does not count.</summary>
-    public static async Task<DiscretionTable?> UnusedTable(this IWeighing weighing, Case file, CancellationToken ct)
+    public static async Task<DiscretionTable?> UnusedTable(this IWeighing weighing, Case caseFile, CancellationToken ct)
     {
-        if (!MayPunish(file))
+        if (!MayPunish(caseFile))
             return null;
-        foreach (var one in file.Violations())
+        foreach (var one in caseFile.Violations())
         {
             if (one.Assessment is not { } weighed || weighed is { OfferedTables: null, TableId: "", BeyondTable: true })
                 continue;
-            var binding = (await weighing.Tables(file, one, ct)).Where(table => !table.ExampleOnly).ToList();
+            var binding = (await weighing.Tables(caseFile, one, ct)).Where(table => !table.ExampleOnly).ToList();
             // The version of the act's day stays on offer beside a revision. Where the offer was not kept, their first days tell them apart.
             if (weighed.OfferedTables is { } offered)
                 binding.RemoveAll(table => offered.Contains(table.Rule.Id));
@@ -66,9 +66,9 @@ internal static class ChangedLaw
         return null;
     }
 
-    private static bool MayPunish(Case file) =>
-        file is { Daily: null, State: not CaseState.Filed }
-        && CaseStateMachine.Undecided.Contains(file.State)
-        && file.Report?.Proposed.IsNone() != true
-        && !file.EndsByTransfer();
+    private static bool MayPunish(Case caseFile) =>
+        caseFile is { Daily: null, State: not CaseState.Filed }
+        && CaseStateMachine.Undecided.Contains(caseFile.State)
+        && caseFile.Report?.Proposed.IsNone() != true
+        && !caseFile.EndsByTransfer();
 }

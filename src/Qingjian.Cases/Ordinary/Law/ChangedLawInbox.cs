@@ -18,11 +18,11 @@ internal sealed class ChangedLawInbox(MattersDb db, CaseLaw law, IWeighing weigh
         var named = $"%\"{db.Caller.PersonId}\"%";
         var files = await db.Set<Case>()
             .AsNoTracking()
-            .Where(file => CaseStateMachine.Undecided.Contains(file.State) && file.State != CaseState.Filed)
-            .Where(file => returnable.Contains(file.State) || (investigates && EF.Functions.Like((string)(object)file.Roles, named)))
+            .Where(caseFile => CaseStateMachine.Undecided.Contains(caseFile.State) && caseFile.State != CaseState.Filed)
+            .Where(caseFile => returnable.Contains(caseFile.State) || (investigates && EF.Functions.Like((string)(object)caseFile.Roles, named)))
             .ToListAsync(ct);
         var lines = new List<InboxItem>();
-        foreach (var each in files.Where(file => Handles(file.Roles) || Returns(file)))
+        foreach (var each in files.Where(caseFile => Handles(caseFile.Roles) || Returns(caseFile)))
         {
             var (step, since) = await StepOf(each, ct);
             var arrived = since is { } day && day > BeijingTime.DayOf(each.ActedAt) ? BeijingTime.StartOf(day) : each.ActedAt;
@@ -32,20 +32,20 @@ internal sealed class ChangedLawInbox(MattersDb db, CaseLaw law, IWeighing weigh
         return new([.. lines.OrderBy(line => line.ArrivedAt).Take(most)], lines.Count);
     }
 
-    private async Task<(string? Step, DateOnly? Since)> StepOf(Case file, CancellationToken ct)
+    private async Task<(string? Step, DateOnly? Since)> StepOf(Case caseFile, CancellationToken ct)
     {
-        var handles = Handles(file.Roles);
-        if (law.Outdated(file, db.Today) is null)
-            return handles && await weighing.UnusedTable(file, ct) is { } table ? ("按新的裁量表核对罚款数额", table.Rule.InForceFrom) : (null, null);
-        var since = law.OutdatedOn(file, db.Today);
-        if (file.ChoosesBasis())
+        var handles = Handles(caseFile.Roles);
+        if (law.Outdated(caseFile, db.Today) is null)
+            return handles && await weighing.UnusedTable(caseFile, ct) is { } table ? ("按新的裁量表核对罚款数额", table.Rule.InForceFrom) : (null, null);
+        var since = law.OutdatedOn(caseFile, db.Today);
+        if (caseFile.ChoosesBasis())
             return (handles ? "法律已有变化，请重新选定依据" : null, since);
-        return ($"法律已有变化，请{(handles ? ChangedLaw.Returner(file.State).Name : "")}退回补充调查", since);
+        return ($"法律已有变化，请{(handles ? ChangedLaw.Returner(caseFile.State).Name : "")}退回补充调查", since);
     }
 
     private bool Handles(List<CaseRole> roles) => roles.Any(role => role.Role == CaseRoleKind.Investigator && db.Caller.Is(role.PersonId));
 
     private bool MayReturn(CaseState state) => state is not (CaseState.Filed or CaseState.Investigating) && db.Caller.May(ChangedLaw.Returner(state).Duty);
 
-    private bool Returns(Case file) => MayReturn(file.State) && CaseSeparation.Check(file.Roles, db.Caller, ChangedLaw.Returner(file.State).Role) is null;
+    private bool Returns(Case caseFile) => MayReturn(caseFile.State) && CaseSeparation.Check(caseFile.Roles, db.Caller, ChangedLaw.Returner(caseFile.State).Role) is null;
 }

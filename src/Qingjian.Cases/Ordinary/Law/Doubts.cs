@@ -54,46 +54,46 @@ internal static partial class Doubts
             : report;
 
     /// <summary>Those of the report, and that the time for the decision has run out.</summary>
-    public static async Task<IReadOnlyList<string>> Open(MattersDb db, Case file, CancellationToken ct) =>
-        !Pending(file) ? []
-        : await Expired(db, file, ct) is { } day ? [.. file.Report!.Doubts, Late(day)]
-        : file.Report!.Doubts;
+    public static async Task<IReadOnlyList<string>> Open(MattersDb db, Case caseFile, CancellationToken ct) =>
+        !Pending(caseFile) ? []
+        : await Expired(db, caseFile, ct) is { } day ? [.. caseFile.Report!.Doubts, Late(day)]
+        : caseFile.Report!.Doubts;
 
     /// <summary>The first that no legal review has seen, or null. A review from before the time ran out has not seen that.</summary>
-    public static async Task<string?> Unreviewed(MattersDb db, Case file, CancellationToken ct) =>
-        !file.LegalReviewStands() ? (await Open(db, file, ct) is [var first, ..] ? first : null)
-        : Pending(file) && await Expired(db, file, ct) is { } day && BeijingTime.DayOf(file.LegalReview!.At) <= day ? Late(day)
+    public static async Task<string?> Unreviewed(MattersDb db, Case caseFile, CancellationToken ct) =>
+        !caseFile.LegalReviewStands() ? (await Open(db, caseFile, ct) is [var first, ..] ? first : null)
+        : Pending(caseFile) && await Expired(db, caseFile, ct) is { } day && BeijingTime.DayOf(caseFile.LegalReview!.At) <= day ? Late(day)
         : null;
 
     /// <summary>What a proposed penalty shows.</summary>
     /// <param name="ended">The report says that the conduct has been corrected or has ended.</param>
     public static async Task<IReadOnlyList<string>> Of(CaseWork work, Penalty proposed, bool ended)
     {
-        var file = work.Case;
+        var caseFile = work.Case;
         if (proposed.IsNone())
             return [];
-        if (file.Daily is not null)
+        if (caseFile.Daily is not null)
             return ["按日连续处罚以拒不改正为条件。请核对当事人是否已经采取改正措施，不要只凭复查的结果认定。"];
-        var doubts = file.Punished(proposed).SelectMany(one => Of(work, one, proposed, ended).Select(said => file.About(one.Number, said))).ToList();
+        var doubts = caseFile.Punished(proposed).SelectMany(one => Of(work, one, proposed, ended).Select(said => caseFile.About(one.Number, said))).ToList();
         if (proposed.Fine is not null)
             doubts.AddRange(
-                file.Filing.OtherActs.Where(each => each.Sure)
+                caseFile.Filing.OtherActs.Where(each => each.Sure)
                     .Select(each => $"当事人同一时段的同一案由或者同一事实另有处理，承办人认为是另一行为：{each.Reason.TrimEnd('。')}。")
             );
         var evidence = await work.Evidence();
         if (evidence.All(piece => piece.Kind == EvidenceKind.PartyStatement || piece.Point is ProofPoint.Party or ProofPoint.Defence))
             doubts.Add("违法行为只有当事人的陈述证明。请核对有没有其他证据印证。");
         doubts.AddRange(
-            from sampling in await Sampling.Of(work.Db, file.Id, work.Cancellation)
+            from sampling in await Sampling.Of(work.Db, caseFile.Id, work.Cancellation)
             where sampling is { Method: SamplingMethod.Other, Demanded: 1 } && evidence.Any(piece => piece.Id == sampling.ReportId)
             select $"承办人自填了采样标准“{sampling.Standard}”，只要求1个样品。请对照该标准核对样品数。"
         );
         if (
-            file.Party is { Kind: PartyKind.Organisation } party
+            caseFile.Party is { Kind: PartyKind.Organisation } party
             && (party.CreditCode?.StartsWith("11", StringComparison.Ordinal) == true || PublicBody.IsMatch(party.Name))
         )
             doubts.Add("当事人是机关或者基层组织。请核对它是实施违法行为的单位，而不是主管、监管单位。");
-        if (await Clocks(work.Db, file).Where(clock => clock.Key == "case_filing").FirstOrDefaultAsync(work.Cancellation) is { LateDays: > 30 and var late })
+        if (await Clocks(work.Db, caseFile).Where(clock => clock.Key == "case_filing").FirstOrDefaultAsync(work.Cancellation) is { LateDays: > 30 and var late })
             doubts.Add($"立案比期限晚了{late}日。请核对迟延的原因，以及证据是否仍然可靠。");
         return [.. doubts.Distinct()];
     }
@@ -136,19 +136,19 @@ internal static partial class Doubts
 
     private static decimal Figure(Match said, string group) => decimal.Parse(said.Groups[group].Value, CultureInfo.InvariantCulture);
 
-    private static bool Pending(Case file) => file.Decision is null && file.Report is not null && file.LatestPenalty()?.IsNone() == false;
+    private static bool Pending(Case caseFile) => caseFile.Decision is null && caseFile.Report is not null && caseFile.LatestPenalty()?.IsNone() == false;
 
     private static string Late(DateOnly due) => $"作出决定的期限已于{BeijingTime.InChinese(due)}届满，逾期作出的决定可能被确认违法。";
 
-    private static Task<DateOnly?> Expired(MattersDb db, Case file, CancellationToken ct)
+    private static Task<DateOnly?> Expired(MattersDb db, Case caseFile, CancellationToken ct)
     {
         var today = db.Today;
-        return Clocks(db, file)
+        return Clocks(db, caseFile)
             .Where(clock => clock.Key == "decision" && clock.DoneOn == null && clock.DueOn < today)
             .Select(clock => clock.DueOn)
             .FirstOrDefaultAsync(ct);
     }
 
-    private static IQueryable<DeadlineInstance> Clocks(MattersDb db, Case file) =>
-        db.Set<DeadlineInstance>().AsNoTracking().Where(clock => clock.OwnerId == file.Id);
+    private static IQueryable<DeadlineInstance> Clocks(MattersDb db, Case caseFile) =>
+        db.Set<DeadlineInstance>().AsNoTracking().Where(clock => clock.OwnerId == caseFile.Id);
 }

@@ -7,20 +7,20 @@ internal interface IWeighing
     /// The tables that a violation may be weighed by, fitted to the range of its basis once that is chosen: those of its area on the day of the act and today,
     /// and examples only as long as there is none.
     /// </summary>
-    Task<IReadOnlyList<DiscretionTable>> Tables(Case file, Violation one, CancellationToken ct);
+    Task<IReadOnlyList<DiscretionTable>> Tables(Case caseFile, Violation one, CancellationToken ct);
 
     /// <summary>One of them by id.</summary>
-    Task<Outcome<DiscretionTable>> Table(Case file, Violation one, string id, CancellationToken ct);
+    Task<Outcome<DiscretionTable>> Table(Case caseFile, Violation one, string id, CancellationToken ct);
 
     /// <summary>What the file and the house know of the circumstances.</summary>
-    /// <param name="file">The case.</param>
+    /// <param name="caseFile">The case.</param>
     /// <param name="one">One of its violations.</param>
     /// <param name="fromAct">Look back from the first day of the act; else from its discovery.</param>
     /// <param name="ct">Cancels.</param>
-    Task<IReadOnlyList<Known>> Known(Case file, Violation one, bool fromAct, CancellationToken ct);
+    Task<IReadOnlyList<Known>> Known(Case caseFile, Violation one, bool fromAct, CancellationToken ct);
 
     /// <summary>How a fine in yuan stands out from those of like cases, in a sentence; null where it does not, or there are too few.</summary>
-    Task<string?> Outlier(Case file, Violation one, Money yuan, CancellationToken ct);
+    Task<string?> Outlier(Case caseFile, Violation one, Money yuan, CancellationToken ct);
 }
 
 /// <summary>A circumstance that need not be asked for.</summary>

@@ -24,7 +24,7 @@ internal sealed record Mandate(string Step, string Article, string? Act, string 
     [JsonIgnore]
     public bool Early { get; init; }
 
-    public bool IsForgone(Case file) => file.Forgone.Exists(each => (each.Step, each.Article) == (Step, Article));
+    public bool IsForgone(Case caseFile) => caseFile.Forgone.Exists(each => (each.Step, each.Article) == (Step, Article));
 
     public string Why => $"{Article}规定应当{Step}。{How}";
 }
@@ -41,11 +41,11 @@ internal sealed record Forgone(string Step, string Article, string Reason, strin
 internal interface IMandate
 {
     /// <summary>The steps that are ordered and not taken.</summary>
-    /// <param name="file">The case.</param>
+    /// <param name="caseFile">The case.</param>
     /// <param name="penalty">What is proposed, told or decided; null before the report.</param>
     /// <param name="tracks">What runs beside the case.</param>
     /// <param name="today">Beijing day.</param>
-    IEnumerable<Mandate> Of(Case file, Penalty? penalty, IReadOnlyList<SideTrack> tracks, DateOnly today);
+    IEnumerable<Mandate> Of(Case caseFile, Penalty? penalty, IReadOnlyList<SideTrack> tracks, DateOnly today);
 }
 
 /// <summary>What the law orders in a case and is neither done nor forgone with a reason.</summary>
@@ -55,36 +55,36 @@ internal sealed class Mandates(IEnumerable<IMandate> all, CaseLaw law)
     private static readonly Penalty Unnamed = new(false, null, [""]);
 
     /// <summary>As the case stands.</summary>
-    public IReadOnlyList<Mandate> Open(Case file, IReadOnlyList<SideTrack> tracks, DateOnly today) =>
-        [.. Ahead(file, tracks, today).Where(each => !each.Later)];
+    public IReadOnlyList<Mandate> Open(Case caseFile, IReadOnlyList<SideTrack> tracks, DateOnly today) =>
+        [.. Ahead(caseFile, tracks, today).Where(each => !each.Later)];
 
     /// <summary>The same with what will be owed once it is decided.</summary>
-    public IReadOnlyList<Mandate> Ahead(Case file, IReadOnlyList<SideTrack> tracks, DateOnly today)
+    public IReadOnlyList<Mandate> Ahead(Case caseFile, IReadOnlyList<SideTrack> tracks, DateOnly today)
     {
-        var proposed = file.State is CaseState.Investigating or CaseState.Suspended ? null : file.Notice?.Penalty ?? file.Report?.Proposed;
-        return Ahead(file, file.Decision?.Penalty ?? proposed, tracks, today);
+        var proposed = caseFile.State is CaseState.Investigating or CaseState.Suspended ? null : caseFile.Notice?.Penalty ?? caseFile.Report?.Proposed;
+        return Ahead(caseFile, caseFile.Decision?.Penalty ?? proposed, tracks, today);
     }
 
     /// <summary>The penalties that are open. Before the report that is all which are ordered, the fine included.</summary>
-    public IReadOnlyList<Mandate> Penalties(Case file, IReadOnlyList<SideTrack> tracks, DateOnly today)
+    public IReadOnlyList<Mandate> Penalties(Case caseFile, IReadOnlyList<SideTrack> tracks, DateOnly today)
     {
-        var open = file.State == CaseState.Investigating ? Ahead(file, Unnamed, tracks, today) : Ahead(file, tracks, today);
+        var open = caseFile.State == CaseState.Investigating ? Ahead(caseFile, Unnamed, tracks, today) : Ahead(caseFile, tracks, today);
         return [.. open.Where(each => each.Kinds.Count > 0)];
     }
 
     /// <summary>With this penalty. They go with a penalty; a daily fine leaves them to the case of the first fine.</summary>
-    public List<Mandate> Ahead(Case file, Penalty? penalty, IReadOnlyList<SideTrack> tracks, DateOnly today) =>
-        file.Daily is not null
-        || file.DecidedElsewhere()
-        || file.State is CaseState.Terminated or CaseState.Transferred or CaseState.Revoked
+    public List<Mandate> Ahead(Case caseFile, Penalty? penalty, IReadOnlyList<SideTrack> tracks, DateOnly today) =>
+        caseFile.Daily is not null
+        || caseFile.DecidedElsewhere()
+        || caseFile.State is CaseState.Terminated or CaseState.Transferred or CaseState.Revoked
         || penalty?.IsNone() == true
             ? []
             :
             [
                 .. OrderedPenalties
-                    .Lacking(law, file, penalty, file.FinedByCourt || tracks.Any(track => track.BarsFine() is not null), today)
-                    .Concat(all.SelectMany(each => each.Of(file, penalty, tracks, today)))
-                    .Where(mandate => !mandate.IsForgone(file))
+                    .Lacking(law, caseFile, penalty, caseFile.FinedByCourt || tracks.Any(track => track.BarsFine() is not null), today)
+                    .Concat(all.SelectMany(each => each.Of(caseFile, penalty, tracks, today)))
+                    .Where(mandate => !mandate.IsForgone(caseFile))
                     .DistinctBy(mandate => (mandate.Step, mandate.Article)),
             ];
 }

@@ -50,9 +50,9 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
     {
         var cases = await db.Set<Case>().AsNoTracking().Where(c => c.ThreadId == threadId && !Dropped.Contains(c.State)).ToListAsync(ct);
         // A firm and each of its responsible persons answer for the act once each.
-        var own = cases.Find(file => file.Id == caseId)?.Party;
-        cases.RemoveAll(file => own?.Post is null ? file.Party.Post is not null : !file.Party.IsPerson(own));
-        return cases.Find(file => file.Violations().Any(each => (file.Id != caseId || each.Number != one.Number) && each.IsSameAct(one))) is { } other
+        var own = cases.Find(caseFile => caseFile.Id == caseId)?.Party;
+        cases.RemoveAll(caseFile => own?.Post is null ? caseFile.Party.Post is not null : !caseFile.Party.IsPerson(own));
+        return cases.Find(caseFile => caseFile.Violations().Any(each => (caseFile.Id != caseId || each.Number != one.Number) && each.IsSameAct(one))) is { } other
             ? Refusal.OfField(
                 "act-twice",
                 "actFrom",
@@ -62,37 +62,37 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
     }
 
     /// <summary>The likely doubles of a case that neither side has explained. After its report only those count that have been fined.</summary>
-    public async Task<IReadOnlyList<SameAct>> Open(Case file, CancellationToken ct)
+    public async Task<IReadOnlyList<SameAct>> Open(Case caseFile, CancellationToken ct)
     {
-        if (file.Daily is not null)
+        if (caseFile.Daily is not null)
             return [];
-        var early = file.State is CaseState.Filing or CaseState.Filed or CaseState.Investigating;
-        var acts = file.Punished(file.LatestPenalty());
+        var early = caseFile.State is CaseState.Filing or CaseState.Filed or CaseState.Investigating;
+        var acts = caseFile.Punished(caseFile.LatestPenalty());
         var within =
             from one in acts
             from other in acts
-            where one.Number < other.Number && Alike(one, file, other) is not null
+            where one.Number < other.Number && Alike(one, caseFile, other) is not null
             let id = $"{one.CauseCode} {other.CauseCode}"
-            where file.Filing.OtherActs.All(each => each.Id != id)
-            select new SameAct($"本案{one.Ordinal()}和{other.Ordinal()}", null, Alike(one, file, other)!.Value) { Id = id };
-        return [.. early ? within : [], .. await Of(file.Party, file.EnterpriseId, acts, Counts, ct)];
+            where caseFile.Filing.OtherActs.All(each => each.Id != id)
+            select new SameAct($"本案{one.Ordinal()}和{other.Ordinal()}", null, Alike(one, caseFile, other)!.Value) { Id = id };
+        return [.. early ? within : [], .. await Of(caseFile.Party, caseFile.EnterpriseId, acts, Counts, ct)];
 
         bool Counts(Case other) =>
-            other.Id != file.Id
+            other.Id != caseFile.Id
             && (early || other.Decision is not null)
-            && file.Filing.OtherActs.All(each => each.Id != other.Id)
-            && other.Filing.OtherActs.All(each => each.Id != file.Id);
+            && caseFile.Filing.OtherActs.All(each => each.Id != other.Id)
+            && other.Filing.OtherActs.All(each => each.Id != caseFile.Id);
     }
 
     /// <summary>Keeps a reason for all that are open now, and answers those that stay open.</summary>
-    public async Task<IReadOnlyList<SameAct>> Explain(Case file, string? reason, CancellationToken ct)
+    public async Task<IReadOnlyList<SameAct>> Explain(Case caseFile, string? reason, CancellationToken ct)
     {
-        var open = await Open(file, ct);
+        var open = await Open(caseFile, ct);
         if (UserInput.Optional(reason) is not { } said)
             return open;
-        file.Filing = file.Filing with
+        caseFile.Filing = caseFile.Filing with
         {
-            OtherActs = [.. file.Filing.OtherActs, .. open.Select(each => new AnotherAct(each.Id, each.Sure, said, db.Caller.Name))],
+            OtherActs = [.. caseFile.Filing.OtherActs, .. open.Select(each => new AnotherAct(each.Id, each.Sure, said, db.Caller.Name))],
         };
         return [];
     }
@@ -166,10 +166,10 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
     }
 
     // What a case has fined, or may still fine.
-    private static IEnumerable<Violation> Fined(Case file) =>
-        file.Decision is { } decision ? (decision.Penalty.Fine is null ? [] : file.Punished(decision.Penalty))
-        : file.State == CaseState.Closed ? []
-        : file.Violations();
+    private static IEnumerable<Violation> Fined(Case caseFile) =>
+        caseFile.Decision is { } decision ? (decision.Penalty.Fine is null ? [] : caseFile.Punished(decision.Penalty))
+        : caseFile.State == CaseState.Closed ? []
+        : caseFile.Violations();
 
     private static bool SameParty(Party one, string? itsSource, Party other, string? otherSource)
     {

@@ -12,17 +12,17 @@ internal static class OrderedPenalties
     public const string Fine = "罚款";
 
     /// <param name="law">Knows the tiers.</param>
-    /// <param name="file">The case.</param>
+    /// <param name="caseFile">The case.</param>
     /// <param name="penalty">What is proposed, told or decided; null before the report.</param>
     /// <param name="fineBarred">A court has ruled a fine out.</param>
     /// <param name="today">Beijing day.</param>
-    public static IEnumerable<Mandate> Lacking(CaseLaw law, Case file, Penalty? penalty, bool fineBarred, DateOnly today)
+    public static IEnumerable<Mandate> Lacking(CaseLaw law, Case caseFile, Penalty? penalty, bool fineBarred, DateOnly today)
     {
         var how =
-            file.Decision is not null ? "处罚决定没有这一项"
-            : file.State == CaseState.Investigating ? "请在调查报告中建议这一处罚种类"
+            caseFile.Decision is not null ? "处罚决定没有这一项"
+            : caseFile.State == CaseState.Investigating ? "请在调查报告中建议这一处罚种类"
             : "请退回调查，补入处理建议后告知";
-        foreach (var (one, ordered) in Of(law, file, penalty, today).Where(each => each.Penalty.By is null))
+        foreach (var (one, ordered) in Of(law, caseFile, penalty, today).Where(each => each.Penalty.By is null))
         {
             var curb = ordered.Kinds.All(kind => kind is PenaltyKinds.Limit or PenaltyKinds.Stop);
             IReadOnlyList<string> kinds = curb ? [PenaltyKinds.Limit, PenaltyKinds.Stop] : ordered.Kinds;
@@ -39,25 +39,25 @@ internal static class OrderedPenalties
         }
         if (penalty is not { Fine: null } || fineBarred)
             yield break;
-        foreach (var one in file.Punished(penalty).Where(one => one.Law is not null && law.Terms(one, today).Fine is { Order: Ordered.Shall }))
+        foreach (var one in caseFile.Punished(penalty).Where(one => one.Law is not null && law.Terms(one, today).Fine is { Order: Ordered.Shall }))
             yield return new(Fine, CaseText.Basis([one]), null, $"{how}；依法减轻而不罚款的，由承办人写明理由。") { Kinds = [Fine] };
     }
 
     /// <summary>Each further penalty that a tier orders and whose condition holds, whoever decides it. Of two alternatives, the chosen one.</summary>
-    public static IEnumerable<(Violation One, FurtherPenalty Penalty)> Of(CaseLaw law, Case file, Penalty? penalty, DateOnly today) =>
-        from one in file.Punished(penalty)
+    public static IEnumerable<(Violation One, FurtherPenalty Penalty)> Of(CaseLaw law, Case caseFile, Penalty? penalty, DateOnly today) =>
+        from one in caseFile.Punished(penalty)
         where one.Law is not null
         let all = law.Terms(one, today).Further
         let instead = penalty?.Instead == true
         from further in all
         where all.Any(further.Replaces) ? instead : further.Order == Ordered.Shall && !(instead && all.Any(other => other.Replaces(further)))
-        where one.Law!.Holds(further, file.Defied())
+        where one.Law!.Holds(further, caseFile.Defied())
         select (one, further);
 
     /// <summary>The kinds of the bureau's own that a penalty gives up for the other body's alternative.</summary>
-    public static List<string> Replaced(CaseLaw law, Case file, Penalty penalty, DateOnly today) =>
+    public static List<string> Replaced(CaseLaw law, Case caseFile, Penalty penalty, DateOnly today) =>
         [
-            .. from each in Of(law, file, penalty, today)
+            .. from each in Of(law, caseFile, penalty, today)
             from own in law.Terms(each.One, today).Further
             where each.Penalty.Replaces(own)
             from kind in own.Kinds
@@ -65,22 +65,22 @@ internal static class OrderedPenalties
         ];
 
     /// <summary>The reasons that were given for what this penalty lacks.</summary>
-    public static List<Forgone> Spared(CaseLaw law, Case file, Penalty penalty, DateOnly today)
+    public static List<Forgone> Spared(CaseLaw law, Case caseFile, Penalty penalty, DateOnly today)
     {
-        var lacking = Lacking(law, file, penalty, fineBarred: false, today).Select(each => (each.Step, each.Article)).ToHashSet();
-        lacking.UnionWith(Owed(law, file, penalty, today).Select(each => (each.Referred.Step, each.Referred.Article)));
-        return file.Forgone.FindAll(each => lacking.Contains((each.Step, each.Article)));
+        var lacking = Lacking(law, caseFile, penalty, fineBarred: false, today).Select(each => (each.Step, each.Article)).ToHashSet();
+        lacking.UnionWith(Owed(law, caseFile, penalty, today).Select(each => (each.Referred.Step, each.Referred.Article)));
+        return caseFile.Forgone.FindAll(each => lacking.Contains((each.Step, each.Article)));
     }
 
     /// <summary>What another body approves or decides, one for each body; neither imposed nor forgone.</summary>
-    public static IEnumerable<OwedReferral> ByOthers(CaseLaw law, Case file, Penalty penalty, DateOnly today) =>
-        Owed(law, file, penalty, today)
+    public static IEnumerable<OwedReferral> ByOthers(CaseLaw law, Case caseFile, Penalty penalty, DateOnly today) =>
+        Owed(law, caseFile, penalty, today)
             .Where(each =>
-                !file.Forgone.Exists(reason => reason.Article == each.Referred.Article && reason.Step.StartsWith(Whom(each.By), StringComparison.Ordinal))
+                !caseFile.Forgone.Exists(reason => reason.Article == each.Referred.Article && reason.Step.StartsWith(Whom(each.By), StringComparison.Ordinal))
             );
 
-    private static IEnumerable<OwedReferral> Owed(CaseLaw law, Case file, Penalty penalty, DateOnly today) =>
-        from each in Of(law, file, penalty, today)
+    private static IEnumerable<OwedReferral> Owed(CaseLaw law, Case caseFile, Penalty penalty, DateOnly today) =>
+        from each in Of(law, caseFile, penalty, today)
         where each.Penalty.By is not null && !each.Penalty.Kinds.Any(penalty.Has)
         group each by each.Penalty.By!.Value into body
         let first = body.First()
@@ -93,11 +93,11 @@ internal static class OrderedPenalties
         );
 
     /// <summary>The penalty with what goes to another body as the case stands. A daily fine leaves that to the case of the first fine.</summary>
-    public static Penalty WithReferred(CaseLaw law, Case file, Penalty penalty, DateOnly today)
+    public static Penalty WithReferred(CaseLaw law, Case caseFile, Penalty penalty, DateOnly today)
     {
         List<ReferredPenalty> referred = [];
-        if (file.Daily is null && !penalty.IsNone())
-            referred.AddRange(ByOthers(law, file, penalty, today).Select(each => each.Referred));
+        if (caseFile.Daily is null && !penalty.IsNone())
+            referred.AddRange(ByOthers(law, caseFile, penalty, today).Select(each => each.Referred));
         return penalty with { Referred = referred.Count > 0 ? referred : null };
     }
 

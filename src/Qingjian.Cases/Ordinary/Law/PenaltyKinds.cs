@@ -23,6 +23,6 @@ internal static class PenaltyKinds
     public static string? Unknown(IEnumerable<string> kinds) => kinds.FirstOrDefault(kind => !All.Contains(kind));
 
     /// <summary>The decision limits or stops production, and the order that carries this out is not made yet.</summary>
-    public static bool CurbDue(Case file) =>
-        !file.DecidedElsewhere() && file.Decision?.Penalty.Other.Count(kind => kind is Limit or Stop) > file.Tracks.Count(track => track.Type == CurbTrack);
+    public static bool CurbDue(Case caseFile) =>
+        !caseFile.DecidedElsewhere() && caseFile.Decision?.Penalty.Other.Count(kind => kind is Limit or Stop) > caseFile.Tracks.Count(track => track.Type == CurbTrack);
 }

@@ -26,20 +26,20 @@ internal sealed class AnswerStatement(CaseServices services) : CaseAction<Answer
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var (file, defence) = (work.Case, work.Case.Defence!);
-        var paper = await work.Issue("DOC19", _ => StatementReview.Blocks(file, request.Findings, work.Caller.Name, work.Today));
+        var (caseFile, defence) = (work.Case, work.Case.Defence!);
+        var paper = await work.Issue("DOC19", _ => StatementReview.Blocks(caseFile, request.Findings, work.Caller.Name, work.Today));
         // A supplement is answered beside what was answered before.
         IReadOnlyList<ArgumentFinding> earlier = defence.Unanswered ? defence.Findings : [];
-        file.Defence = defence with
+        caseFile.Defence = defence with
         {
             Findings = [.. earlier, .. request.Findings],
             AnsweredAt = work.Now,
             AnsweredByName = work.Caller.Name,
             AnswerPaperId = paper.Id,
         };
-        if (file.Report is { } report)
-            file.Report = Doubts.Answered(report, request.Findings);
-        work.Say($"复核陈述申辩：{ArgumentFinding.Counted(request.Findings)}");
+        if (caseFile.Report is { } report)
+            caseFile.Report = Doubts.Answered(report, request.Findings);
+        work.AddHistory($"复核陈述申辩：{ArgumentFinding.Counted(request.Findings)}");
         return null;
     }
 }

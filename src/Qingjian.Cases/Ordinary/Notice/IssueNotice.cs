@@ -35,25 +35,25 @@ internal sealed class IssueNotice(CaseServices services, CaseLaw law, PaperTrust
             CaseRules.BasisCurrent,
         ];
 
-    public override bool Stands(Case file) => file.Notice is { PaperId: not Elsewhere.Id };
+    public override bool Stands(Case caseFile) => caseFile.Notice is { PaperId: not Elsewhere.Id };
 
     protected override async Task<Refusal?> Execute(CaseWork work, EmptyRequest request)
     {
-        var file = work.Case;
-        var penalty = OrderedPenalties.WithReferred(law, file, file.Report!.Proposed, work.Today);
-        var threshold = law.Threshold(file.Division, work.Today);
-        var (hearing, why) = threshold.Heavy(file.Party.CountsAs(), penalty) is { } heavy
+        var caseFile = work.Case;
+        var penalty = OrderedPenalties.WithReferred(law, caseFile, caseFile.Report!.Proposed, work.Today);
+        var threshold = law.Threshold(caseFile.Division, work.Today);
+        var (hearing, why) = threshold.Heavy(caseFile.Party.CountsAs(), penalty) is { } heavy
             ? (true, $"应当告知听证权利（{heavy}）")
-            : (false, $"未达到听证门槛（{threshold.Said(file.Party.CountsAs())}）");
+            : (false, $"未达到听证门槛（{threshold.Said(caseFile.Party.CountsAs())}）");
         var evidence = await work.Evidence();
         var paper = await work.Issue(hearing ? "DOC18H" : "DOC18", _ =>
-            [.. PriorNotice.Blocks(file, evidence, penalty, hearing, work.Limits, work.Today), .. file.Daily?.Annex() ?? []]
+            [.. PriorNotice.Blocks(caseFile, evidence, penalty, hearing, work.Limits, work.Today), .. caseFile.Daily?.Annex() ?? []]
         );
-        file.Notice = new Notice(paper.Id, penalty, hearing, why, work.Now) { Discussed = discussion.Told(file, penalty, work.Today) };
-        file.AwaitedRules = null;
+        caseFile.Notice = new Notice(paper.Id, penalty, hearing, why, work.Now) { Discussed = discussion.Told(caseFile, penalty, work.Today) };
+        caseFile.AwaitedRules = null;
         // A hearing asked for under an earlier notice need not be asked for again.
-        file.Defence = hearing ? file.Defence?.Open(file.Hearing) : null;
-        work.Say($"制作{paper.Title} {paper.Number}，拟{CaseText.PenaltyLine(penalty)}", why);
+        caseFile.Defence = hearing ? caseFile.Defence?.Open(caseFile.Hearing) : null;
+        work.AddHistory($"制作{paper.Title} {paper.Number}，拟{CaseText.PenaltyLine(penalty)}", why);
         return null;
     }
 }

@@ -98,7 +98,7 @@ internal sealed class NoticeHearing(CaseServices services, Rulebook book, IOffic
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var file = work.Case;
+        var caseFile = work.Case;
         var (ids, reason) = (request.AssessorIds ?? [], UserInput.Line(request.SecretReason));
         if (!(await Seat(work, request.ChairId, CaseRoleKind.HearingChair, "chairId")).Try(out var chair, out var why))
             return why;
@@ -118,9 +118,9 @@ internal sealed class NoticeHearing(CaseServices services, Rulebook book, IOffic
         };
         if (await work.VoidUnserved("已重新通知听证", "DOC20") is { } unvoided)
             return unvoided;
-        file.Hearing = hearing with { NoticePaperId = (await work.Issue("DOC20", head => HearingPapers.Notice(file, hearing, head))).Id };
-        work.Say($"通知听证：{PaperWords.Of(request.At)}，主持人 {chair.Name}{(request.Secret is null ? "" : "，不公开举行")}");
-        return await work.Clocks.Pause(file.Id, "decision", work.Today, "hearing", "听证", work.Cancellation);
+        caseFile.Hearing = hearing with { NoticePaperId = (await work.Issue("DOC20", head => HearingPapers.Notice(caseFile, hearing, head))).Id };
+        work.AddHistory($"通知听证：{PaperWords.Of(request.At)}，主持人 {chair.Name}{(request.Secret is null ? "" : "，不公开举行")}");
+        return await work.Clocks.Pause(caseFile.Id, "decision", work.Today, "hearing", "听证", work.Cancellation);
     }
 
     private async Task<Outcome<Assessor>> Seat(CaseWork work, string? id, CaseRoleKind role, string field)
@@ -128,19 +128,19 @@ internal sealed class NoticeHearing(CaseServices services, Rulebook book, IOffic
         var word = CaseSeparation.WordOf(role);
         if (id is null || await people.Person(id, work.Cancellation) is not { } person)
             return Refusal.OfField("no-chair", field, $"没有找到{word}，请重新选择。");
-        if (work.Enter(id, person.Name, role, person.JobTitle) is { } same)
+        if (work.AssignRole(id, person.Name, role, person.JobTitle) is { } same)
             return same;
         return new Assessor(id, person.Name, person.Organisation.Name + person.JobTitle);
     }
 
-    private static Refusal? Barred(Case file, string id, CaseRoleKind role, string field)
+    private static Refusal? Barred(Case caseFile, string id, CaseRoleKind role, string field)
     {
         var withdrawn =
-            file.Recusal is { Granted: true } last && last.PersonId == id
+            caseFile.Recusal is { Granted: true } last && last.PersonId == id
                 ? last.Name
-                : file.Roles.Find(held => held.PersonId == id && held.Role == CaseRoleKind.WithdrawnFromHearing)?.Name;
+                : caseFile.Roles.Find(held => held.PersonId == id && held.Role == CaseRoleKind.WithdrawnFromHearing)?.Name;
         return withdrawn is null
-            ? CaseSeparation.Check(file.Roles, id, role)
+            ? CaseSeparation.Check(caseFile.Roles, id, role)
             : Refusal.OfField("withdrawal", field, $"{withdrawn}已经回避，不能担任{CaseSeparation.WordOf(role)}，请另选一人。");
     }
 

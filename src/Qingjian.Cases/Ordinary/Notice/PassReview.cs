@@ -20,16 +20,16 @@ internal sealed class PassReview(CaseServices services, PaperTrust trust) : Case
 
     protected override Rule<CaseWork>[] Rules => [CaseRules.PaperFileEntered, CaseRules.BasisCurrent];
 
-    public override bool Stands(Case file) => file.Review is not null;
+    public override bool Stands(Case caseFile) => caseFile.Review is not null;
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var (file, items) = (work.Case, work.Approval!.Items);
-        var paper = await work.Issue("DOC17", _ => ReviewOpinion.Blocks(file, items, request.Opinion, work.Caller.Name, work.Today));
-        file.Review = Review.Of(work, request.Opinion, paper.Id);
-        var awaited = file.Report!.Proposed.IsNone() ? [] : await trust.Missing(file, work.Cancellation);
-        file.AwaitedRules = awaited.Count == 0 ? null : NameList.Of(awaited.Select(rule => rule.Digest));
-        work.Say("审查通过", request.Opinion);
+        var (caseFile, items) = (work.Case, work.Approval!.Items);
+        var paper = await work.Issue("DOC17", _ => ReviewOpinion.Blocks(caseFile, items, request.Opinion, work.Caller.Name, work.Today));
+        caseFile.Review = Review.Of(work, request.Opinion, paper.Id);
+        var awaited = caseFile.Report!.Proposed.IsNone() ? [] : await trust.Missing(caseFile, work.Cancellation);
+        caseFile.AwaitedRules = awaited.Count == 0 ? null : NameList.Of(awaited.Select(rule => rule.Digest));
+        work.AddHistory("审查通过", request.Opinion);
         return null;
     }
 }

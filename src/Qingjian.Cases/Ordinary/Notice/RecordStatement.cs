@@ -22,21 +22,21 @@ internal sealed class RecordStatement(CaseServices services, FileStore files) : 
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var file = work.Case;
+        var caseFile = work.Case;
         var day = (await PartyWindow.ToEnter(work)).MadeOn(request.On);
         var sheets = await files.Find([.. request.FileIds], work.Cancellation);
         if (sheets.Count != request.FileIds.Distinct().Count())
             return Refusal.OfField("no-file", "fileIds", "有附件没有找到，请重新上传。");
         foreach (var sheet in sheets)
-            work.Act.TakeIn(sheet.Id, sheet.Sha256, sheet.Size);
-        var before = file.Defence ?? new Defence();
-        file.Defence = before with
+            work.Audit.AttachFile(sheet.Id, sheet.Sha256, sheet.Size);
+        var before = caseFile.Defence ?? new Defence();
+        caseFile.Defence = before with
         {
             Statement = before.Statement is { } said ? $"{said}\n{BeijingTime.InChinese(day)}补充：{request.Text.Trim()}" : request.Text.Trim(),
             FileIds = [.. before.FileIds.Union(request.FileIds)],
             StatedAt = work.Now,
             StatedOn = day == work.Today ? null : day,
-            StatedByName = work.Caller.EnterpriseId is null ? file.Party.Name : work.Caller.Name,
+            StatedByName = work.Caller.EnterpriseId is null ? caseFile.Party.Name : work.Caller.Name,
             WaivedAt = null,
             WaivedByName = null,
             AnsweredAt = null,
@@ -44,9 +44,9 @@ internal sealed class RecordStatement(CaseServices services, FileStore files) : 
         };
         // New evidence of the party reopens legal review and discussion (评查细则 items 17, 19).
         if (request.FileIds.Count > 0)
-            file.EvidenceVersion++;
-        file.HearParty();
-        work.Say(before.Statement is null ? "提出陈述申辩" : "补充陈述申辩", request.Text.Trim());
+            caseFile.EvidenceVersion++;
+        caseFile.HearParty();
+        work.AddHistory(before.Statement is null ? "提出陈述申辩" : "补充陈述申辩", request.Text.Trim());
         return null;
     }
 }

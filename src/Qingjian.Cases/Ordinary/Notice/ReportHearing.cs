@@ -26,10 +26,10 @@ internal sealed class ReportHearing(CaseServices services) : CaseAction<ReportHe
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var (file, hearing) = (work.Case, work.Case.Hearing!);
-        var paper = await work.Issue("DOC22", head => HearingPapers.Report(file, hearing, request.Disputes.Trim(), request.Opinion.Trim(), head.Day));
-        file.Hearing = hearing with { ReportPaperId = paper.Id };
-        work.Say($"提交听证报告 {paper.Number}");
+        var (caseFile, hearing) = (work.Case, work.Case.Hearing!);
+        var paper = await work.Issue("DOC22", head => HearingPapers.Report(caseFile, hearing, request.Disputes.Trim(), request.Opinion.Trim(), head.Day));
+        caseFile.Hearing = hearing with { ReportPaperId = paper.Id };
+        work.AddHistory($"提交听证报告 {paper.Number}");
         return null;
     }
 }

@@ -25,18 +25,18 @@ internal sealed class RequestHearing(CaseServices services, FileStore files) : C
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var file = work.Case;
+        var caseFile = work.Case;
         var day = (await PartyWindow.ToEnter(work)).MadeOn(request.On);
         if (request.FileId is { } id)
         {
             if ((await files.Find([id], work.Cancellation)).SingleOrDefault() is not { } sheet)
                 return Refusal.OfField("no-file", "fileId", "没有找到听证申请书，请重新上传。");
-            work.Act.TakeIn(sheet.Id, sheet.Sha256, sheet.Size);
+            work.Audit.AttachFile(sheet.Id, sheet.Sha256, sheet.Size);
         }
-        file.Defence = (file.Defence ?? new Defence()) with { HearingAskedAt = day == work.Today ? work.Now : BeijingTime.StartOf(day) };
-        await work.Clocks.End(file.Id, "hearing_request", day, "已申请听证", work.Cancellation);
-        file.HearParty();
-        work.Say("申请听证", request.Reason);
+        caseFile.Defence = (caseFile.Defence ?? new Defence()) with { HearingAskedAt = day == work.Today ? work.Now : BeijingTime.StartOf(day) };
+        await work.Clocks.End(caseFile.Id, "hearing_request", day, "已申请听证", work.Cancellation);
+        caseFile.HearParty();
+        work.AddHistory("申请听证", request.Reason);
         return null;
     }
 }

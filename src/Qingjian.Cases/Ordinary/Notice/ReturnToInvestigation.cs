@@ -10,21 +10,21 @@ internal sealed class ReturnToInvestigation(CaseServices services) : CaseAction<
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Reviewer;
 
-    protected override CaseRoleKind? RoleIn(Case file) => ChangedLaw.Returner(file.State).Role;
+    protected override CaseRoleKind? RoleIn(Case caseFile) => ChangedLaw.Returner(caseFile.State).Role;
 
     protected override Task<Refusal?> Execute(CaseWork work, ReasonRequest request) => SendBack(work);
 
     /// <summary>All that going back does, but for the state.</summary>
     public static async Task<Refusal?> SendBack(CaseWork work)
     {
-        var file = work.Case;
-        var resumes = file.Hearing?.DayAfter() is { } after && after < work.Today ? after : work.Today;
-        file.Defence = file.Defence?.Open(file.Hearing);
-        file.ReturnedReport = file.Report;
-        (file.Report, file.Review, file.Notice, file.Hearing, file.LegalReview, file.Discussion) = (null, null, null, null, null, null);
-        file.SentBack = true;
+        var caseFile = work.Case;
+        var resumes = caseFile.Hearing?.DayAfter() is { } after && after < work.Today ? after : work.Today;
+        caseFile.Defence = caseFile.Defence?.Open(caseFile.Hearing);
+        caseFile.ReturnedReport = caseFile.Report;
+        (caseFile.Report, caseFile.Review, caseFile.Notice, caseFile.Hearing, caseFile.LegalReview, caseFile.Discussion) = (null, null, null, null, null, null);
+        caseFile.SentBack = true;
         await work.EndWindow("退回补充调查");
         return await work.VoidUnserved("案件退回补充调查", "DOC18", "DOC18H", "DOC20")
-            ?? await work.Clocks.Resume(file.Id, "decision", resumes, "hearing", work.Cancellation);
+            ?? await work.Clocks.Resume(caseFile.Id, "decision", resumes, "hearing", work.Cancellation);
     }
 }

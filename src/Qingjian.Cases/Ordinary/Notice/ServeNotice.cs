@@ -13,11 +13,11 @@ internal sealed class ServeNotice(CaseServices services, Rulebook book, FileStor
 
     protected override async Task<Refusal?> Follow(CaseWork work, Paper paper, DateOnly received)
     {
-        var file = work.Case;
-        file.Notice = file.Notice! with { ReceivedOn = received };
-        await work.Start("statement", received, paper);
-        if (file.Notice.HearingOffered)
-            await work.Start("hearing_request", received, paper);
+        var caseFile = work.Case;
+        caseFile.Notice = caseFile.Notice! with { ReceivedOn = received };
+        await work.StartClock("statement", received, paper);
+        if (caseFile.Notice.HearingOffered)
+            await work.StartClock("hearing_request", received, paper);
         return null;
     }
 }

@@ -44,48 +44,48 @@ internal sealed class WaiveStatement(CaseServices services, FileStore files) : C
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var file = work.Case;
-        var before = file.Defence ?? new Defence();
+        var caseFile = work.Case;
+        var before = caseFile.Defence ?? new Defence();
         var stated = before.Statement is not null;
         var sheet = request.FileId is null ? null : (await files.Find([request.FileId], work.Cancellation)).SingleOrDefault();
         if (sheet is not null)
-            work.Act.TakeIn(sheet.Id, sheet.Sha256, sheet.Size);
-        var hearing = request.Hearing && file.Notice!.HearingOffered;
+            work.Audit.AttachFile(sheet.Id, sheet.Sha256, sheet.Size);
+        var hearing = request.Hearing && caseFile.Notice!.HearingOffered;
         var afterwards = hearing && (stated || before.WaivedAt is not null);
         var rights =
             stated ? "听证"
             : hearing || before.HearingWaived ? "陈述申辩和听证"
             : "陈述申辩";
-        file.Defence = before with
+        caseFile.Defence = before with
         {
             WaivedAt = stated ? null : work.Now,
             WaivedByName =
                 stated ? null
-                : work.Caller.EnterpriseId is null ? file.Party.Name
+                : work.Caller.EnterpriseId is null ? caseFile.Party.Name
                 : work.Caller.Name,
             WaiverFileId = afterwards ? before.WaiverFileId : sheet?.Id,
             HearingWaiverFileId = afterwards ? sheet?.Id : before.HearingWaiverFileId,
             HearingWaived = hearing || before.HearingWaived,
-            HearingAskedAt = hearing && file.Hearing is null ? null : before.HearingAskedAt,
-            WaiverText = $"{file.Party.Name}已收到行政处罚事先告知书，知悉拟处罚的事实、理由、依据和内容，自愿放弃{rights}的权利。",
+            HearingAskedAt = hearing && caseFile.Hearing is null ? null : before.HearingAskedAt,
+            WaiverText = $"{caseFile.Party.Name}已收到行政处罚事先告知书，知悉拟处罚的事实、理由、依据和内容，自愿放弃{rights}的权利。",
         };
-        work.Act.Enter(
+        work.Audit.AddEvidence(
             "evidence.add",
             new
             {
-                file.Id,
-                file.Defence.WaiverText,
+                caseFile.Id,
+                caseFile.Defence.WaiverText,
                 WaivedAt = work.Now,
                 by = work.Caller.PersonId,
-                file.Notice!.PaperId,
+                caseFile.Notice!.PaperId,
             }
         );
         // A statement may be added to until its time is over.
         if (!stated)
-            await work.Clocks.End(file.Id, "statement", work.Today, "当事人放弃", work.Cancellation);
+            await work.Clocks.End(caseFile.Id, "statement", work.Today, "当事人放弃", work.Cancellation);
         if (hearing)
-            await work.Clocks.End(file.Id, "hearing_request", work.Today, "当事人放弃", work.Cancellation);
-        work.Say($"签署放弃{(afterwards ? "听证" : rights)}声明");
+            await work.Clocks.End(caseFile.Id, "hearing_request", work.Today, "当事人放弃", work.Cancellation);
+        work.AddHistory($"签署放弃{(afterwards ? "听证" : rights)}声明");
         return null;
     }
 }

@@ -41,10 +41,10 @@ internal sealed class DecideRecusal(CaseServices services, Successor successor) 
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var file = work.Case;
-        var asked = file.Recusal! with { Granted = request.Granted, AnswerReason = request.Reason.Trim() };
+        var caseFile = work.Case;
+        var asked = caseFile.Recusal! with { Granted = request.Granted, AnswerReason = request.Reason.Trim() };
         var then = "";
-        if (request.Granted && file.IsHandledBy(asked.PersonId))
+        if (request.Granted && caseFile.IsHandledBy(asked.PersonId))
         {
             if (!(await successor.Takes(work, asked.PersonId, request.SuccessorId)).Try(out var comes, out var why))
                 return why;
@@ -52,7 +52,7 @@ internal sealed class DecideRecusal(CaseServices services, Successor successor) 
         }
         else if (request.Granted)
         {
-            file.Roles = file.Roles.ConvertAll(role =>
+            caseFile.Roles = caseFile.Roles.ConvertAll(role =>
                 role.PersonId == asked.PersonId && role.Role is CaseRoleKind.HearingChair or CaseRoleKind.HearingAssessor
                     ? role with
                     {
@@ -60,16 +60,16 @@ internal sealed class DecideRecusal(CaseServices services, Successor successor) 
                     }
                     : role
             );
-            if (file.Hearing is { RecordedAt: null } hearing && hearing.Bench().Any(each => each.PersonId == asked.PersonId))
+            if (caseFile.Hearing is { RecordedAt: null } hearing && hearing.Bench().Any(each => each.PersonId == asked.PersonId))
             {
-                (file.Hearing, then) = (null, "原定的听证不再举行，我局将另行指定听证人员并通知时间、地点。");
+                (caseFile.Hearing, then) = (null, "原定的听证不再举行，我局将另行指定听证人员并通知时间、地点。");
                 if (await work.VoidUnserved($"{asked.Name}回避，原定的听证不再举行", "DOC20") is { } unvoided)
                     return unvoided;
             }
         }
-        file.Recusal = asked;
-        var paper = await work.Issue("RECUSAL", head => RecusalDecision.Blocks(file, asked, then, head));
-        work.Say($"{(request.Granted ? "决定" : "不同意")}{asked.Name}回避 {paper.Number}");
+        caseFile.Recusal = asked;
+        var paper = await work.Issue("RECUSAL", head => RecusalDecision.Blocks(caseFile, asked, then, head));
+        work.AddHistory($"{(request.Granted ? "决定" : "不同意")}{asked.Name}回避 {paper.Number}");
         return null;
     }
 }

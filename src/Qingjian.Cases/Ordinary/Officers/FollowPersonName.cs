@@ -23,9 +23,9 @@ internal sealed class FollowPersonName(MattersDb db, Workflow<FieldTask> tasks, 
             .ToListAsync(ct);
         foreach (var id in open.Where(each => each.Roles.Exists(role => role.PersonId == person)).Select(each => each.Id))
         {
-            var file = await db.Set<Case>().SingleAsync(each => each.Id == id, ct);
-            file.Roles = file.Roles.ConvertAll(role => role.PersonId == person ? role with { Name = fact.To } : role);
-            await cases.Commit(file, cases.BeginChange(file, "rename-person", line, ct));
+            var caseFile = await db.Set<Case>().SingleAsync(each => each.Id == id, ct);
+            caseFile.Roles = caseFile.Roles.ConvertAll(role => role.PersonId == person ? role with { Name = fact.To } : role);
+            await cases.Commit(caseFile, cases.BeginChange(caseFile, "rename-person", line, ct));
         }
     }
 }

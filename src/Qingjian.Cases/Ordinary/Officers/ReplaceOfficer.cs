@@ -44,7 +44,7 @@ internal sealed class ReplaceOfficer(CaseServices services, Successor successor)
         var leaves = work.Case.Investigators.First(each => each.PersonId == request.PersonId);
         if (!(await successor.Takes(work, leaves.PersonId, request.SuccessorId)).Try(out var comes, out var why))
             return why;
-        work.Say($"更换承办人：{comes.Name}接替{leaves.Name}");
+        work.AddHistory($"更换承办人：{comes.Name}接替{leaves.Name}");
         return null;
     }
 }

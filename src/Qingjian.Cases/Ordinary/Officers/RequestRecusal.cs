@@ -14,8 +14,8 @@ internal sealed class RequestRecusal(CaseServices services) : CaseAction<Request
     ) : IRequest, IHasReason;
 
     /// <summary>Who can be asked to withdraw.</summary>
-    public static IEnumerable<(string PersonId, string Name)> People(Case file) =>
-        [.. file.Investigators.Select(each => (each.PersonId, each.Name)), .. file.Hearing is { RecordedAt: null } hearing ? hearing.Bench() : []];
+    public static IEnumerable<(string PersonId, string Name)> People(Case caseFile) =>
+        [.. caseFile.Investigators.Select(each => (each.PersonId, each.Name)), .. caseFile.Hearing is { RecordedAt: null } hearing ? hearing.Bench() : []];
 
     protected override Task<bool> IsOffered(CaseWork work) => Allowed(work);
 
@@ -55,11 +55,11 @@ internal sealed class RequestRecusal(CaseServices services) : CaseAction<Request
 
     private static Refusal? Ask(CaseWork work, Request request)
     {
-        var file = work.Case;
-        if (People(file).FirstOrDefault(each => each.Name == request.Name.Trim()) is not ({ } id, var name))
+        var caseFile = work.Case;
+        if (People(caseFile).FirstOrDefault(each => each.Name == request.Name.Trim()) is not ({ } id, var name))
             return Refusal.OfField("no-person", "name", "所选人员不是本案的承办人、听证主持人或者听证员，请重新选择。");
-        file.Recusal = new(id, name, request.Reason.Trim(), request.Own ? name : file.Party.Name, work.Today);
-        work.Say(request.Own ? $"{name}自行申请回避" : $"当事人申请{name}回避");
+        caseFile.Recusal = new(id, name, request.Reason.Trim(), request.Own ? name : caseFile.Party.Name, work.Today);
+        work.AddHistory(request.Own ? $"{name}自行申请回避" : $"当事人申请{name}回避");
         return null;
     }
 }

@@ -53,19 +53,19 @@ internal sealed class Successor(IOfficers officers)
     /// <returns>The one who takes over, or why he may not.</returns>
     public async Task<Outcome<Officer>> Takes(CaseWork work, string leavesId, string? comesId)
     {
-        var file = work.Case;
+        var caseFile = work.Case;
         if (await work.Check(Rules, (work, comesId)) is { } why)
             return why;
         var comes = (await Officer((work, comesId))).Result();
-        file.Roles =
+        caseFile.Roles =
         [
-            .. file.Roles.Select(role =>
+            .. caseFile.Roles.Select(role =>
                 role.PersonId == leavesId && role.Role == CaseRoleKind.Investigator ? role with { Role = CaseRoleKind.FormerInvestigator } : role
             ),
             new(comes.PersonId, comes.Name, CaseRoleKind.Investigator, comes.CertificateNumber, comes.JobTitle, work.Today),
         ];
         foreach (var track in await work.Tracks())
-            track.HandledBy(file);
+            track.HandledBy(caseFile);
         return comes;
     }
 

@@ -32,16 +32,16 @@ internal sealed class CaseDesks(MattersDb db, IOfficials officials, HeadsMeeting
         public string Of(string desk) => Names[desk] is { Count: 1 or 2 } few ? string.Join('或', few) : desk;
     }
 
-    public async Task<Staff> Of(Case file, CancellationToken ct)
+    public async Task<Staff> Of(Case caseFile, CancellationToken ct)
     {
-        var posts = (await officials.Posts(ct)).Where(post => file.Division.StartsWith(post.Division, StringComparison.Ordinal)).ToList();
-        var voters = await meeting.Eligible(file, posts, db.Today, ct);
+        var posts = (await officials.Posts(ct)).Where(post => caseFile.Division.StartsWith(post.Division, StringComparison.Ordinal)).ToList();
+        var voters = await meeting.Eligible(caseFile, posts, db.Today, ct);
         return new(
             All.ToDictionary(each => each.Desk, each => Holding(each.Duty, each.Role)),
-            [.. voters.Select(each => new Head(each.PersonId, each.Name, each.JobTitle, each.Organisation.Id == file.Agency.Id))],
+            [.. voters.Select(each => new Head(each.PersonId, each.Name, each.JobTitle, each.Organisation.Id == caseFile.Agency.Id))],
             [
                 .. Fit(Permission.LegalReview, CaseRoleKind.HearingChair)
-                    .Where(post => !file.Roles.Exists(held => held.PersonId == post.PersonId && held.Role == CaseRoleKind.WithdrawnFromHearing))
+                    .Where(post => !caseFile.Roles.Exists(held => held.PersonId == post.PersonId && held.Role == CaseRoleKind.WithdrawnFromHearing))
                     .OrderByDescending(post => post.Division.Length)
                     .DistinctBy(post => post.PersonId)
                     .Select(post => new Chair(post.PersonId, post.Name)),
@@ -49,7 +49,7 @@ internal sealed class CaseDesks(MattersDb db, IOfficials officials, HeadsMeeting
         );
 
         List<Caller> Fit(Permission permission, CaseRoleKind role) =>
-            posts.FindAll(post => post.May(permission) && CaseSeparation.Check(file.Roles, post.PersonId, role) is null);
+            posts.FindAll(post => post.May(permission) && CaseSeparation.Check(caseFile.Roles, post.PersonId, role) is null);
 
         IReadOnlyList<string> Holding(Permission permission, CaseRoleKind role)
         {
@@ -58,7 +58,7 @@ internal sealed class CaseDesks(MattersDb db, IOfficials officials, HeadsMeeting
             var near = fit.Where(post => post.Division.Length == nearest).DistinctBy(post => post.PersonId).ToList();
             // The chair would review his own hearing. No article forbids it, so he does where his bureau has nobody else.
             if (role == CaseRoleKind.LegalReviewer && near.Count > 1)
-                near.RemoveAll(post => post.PersonId == file.Hearing?.ChairId);
+                near.RemoveAll(post => post.PersonId == caseFile.Hearing?.ChairId);
             return near.ConvertAll(post => post.Name);
         }
     }

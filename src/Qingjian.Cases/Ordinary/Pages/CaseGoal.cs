@@ -74,11 +74,11 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
         : this;
 
     /// <summary>The same with the hint of a crime for which report and decision wait.</summary>
-    public CaseGoal Hinted(OpenHint? hint, Case file, string reader) =>
+    public CaseGoal Hinted(OpenHint? hint, Case caseFile, string reader) =>
         hint is not null && Act is "submitReport" or "issueNotice" or "decide" or "decideNoPenalty"
             ? this with
             {
-                Lacks = [.. Lacks, new(hint.Step, hint.Act, hint.ByHead ? Heads : Officers(file, reader)) { Why = hint.Why }],
+                Lacks = [.. Lacks, new(hint.Step, hint.Act, hint.ByHead ? Heads : Officers(caseFile, reader)) { Why = hint.Why }],
             }
             : this;
 
@@ -100,7 +100,7 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
                 Lacks = [.. Lacks.Select(lack => lack.Act == LegalReview.Act ? lack with { ForOthers = true } : lack)],
             };
 
-    /// <param name="file">The case.</param>
+    /// <param name="caseFile">The case.</param>
     /// <param name="evidence">Its evidence.</param>
     /// <param name="pardoned">Numbers of the violations that meet an item of pardon.</param>
     /// <param name="window">The party's time to be heard, running or over; null where none began.</param>
@@ -114,7 +114,7 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
     /// <param name="today">Beijing day.</param>
     /// <returns>Null for a case that is over.</returns>
     public static CaseGoal? Of(
-        Case file,
+        Case caseFile,
         IReadOnlyList<CaseEvidence> evidence,
         IReadOnlyList<int> pardoned,
         DeadlineInstance? window,
@@ -128,31 +128,31 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
         DateOnly today
     )
     {
-        var officers = Officers(file, reader);
-        if (Convicted(file, tracks) is { } ending)
+        var officers = Officers(caseFile, reader);
+        if (Convicted(caseFile, tracks) is { } ending)
             return ending;
         var ordered = mandates.Select(each => new Lack(each.Step, each.Act, officers) { Why = each.Why }).ToList();
         // What the paper file of an imported case holds is entered before anything else.
-        List<Lack> unentered = file.TakesPaperFile() ? [.. BeforeReport(file, evidence, file.Report!.Proposed.Fine is null ? [1] : [], officers)] : [];
-        return file.State switch
+        List<Lack> unentered = caseFile.TakesPaperFile() ? [.. BeforeReport(caseFile, evidence, caseFile.Report!.Proposed.Fine is null ? [1] : [], officers)] : [];
+        return caseFile.State switch
         {
-            CaseState.Filing => new("approveFiling", "批准立案", Heads, [.. BeforeApproval(file.Filing.Unit, officers)]),
+            CaseState.Filing => new("approveFiling", "批准立案", Heads, [.. BeforeApproval(caseFile.Filing.Unit, officers)]),
             CaseState.Filed => new("beginInvestigation", "开始调查", officers, []),
-            CaseState.Investigating => new("submitReport", "提交调查报告", officers, [.. BeforeReport(file, evidence, pardoned, officers), .. ordered]),
+            CaseState.Investigating => new("submitReport", "提交调查报告", officers, [.. BeforeReport(caseFile, evidence, pardoned, officers), .. ordered]),
             CaseState.Suspended => new("resume", "恢复调查", Heads, []),
-            CaseState.UnderReview when file.Notice is null && file.Report!.Proposed.IsNone() => new(
+            CaseState.UnderReview when caseFile.Notice is null && caseFile.Report!.Proposed.IsNone() => new(
                 "decideNoPenalty",
                 "作出不予处罚决定",
                 Heads,
-                [.. BeforeNotice(file, null)]
+                [.. BeforeNotice(caseFile, null)]
             ),
-            CaseState.UnderReview or CaseState.LegalReview or CaseState.Collective when file.Notice is null => new(
+            CaseState.UnderReview or CaseState.LegalReview or CaseState.Collective when caseFile.Notice is null => new(
                 "issueNotice",
                 "制作事先告知书",
                 officers,
-                [.. unentered, .. BeforeNotice(file, unfit), .. Confirmation(file, officers), .. ordered]
+                [.. unentered, .. BeforeNotice(caseFile, unfit), .. Confirmation(caseFile, officers), .. ordered]
             ),
-            CaseState.UnderReview or CaseState.LegalReview or CaseState.Collective when file.Notice!.ReceivedOn is null => new(
+            CaseState.UnderReview or CaseState.LegalReview or CaseState.Collective when caseFile.Notice!.ReceivedOn is null => new(
                 "serveNotice",
                 "送达事先告知书",
                 officers,
@@ -164,31 +164,31 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
                 Heads,
                 [
                     .. unentered,
-                    .. BeingHeard(file, window, unserved, officers, today),
-                    .. Reviews(file, needs, unfit, officers),
-                    .. Awaited(file, tracks),
+                    .. BeingHeard(caseFile, window, unserved, officers, today),
+                    .. Reviews(caseFile, needs, unfit, officers),
+                    .. Awaited(caseFile, tracks),
                     .. ordered,
                 ]
             ),
-            CaseState.Decided or CaseState.NoPenalty when file.DecidedElsewhere() => new("recordService", "登记送达日期", officers, []),
+            CaseState.Decided or CaseState.NoPenalty when caseFile.DecidedElsewhere() => new("recordService", "登记送达日期", officers, []),
             CaseState.Decided or CaseState.NoPenalty => new("serveDecision", "送达决定书", officers, []),
-            _ when CaseStateMachine.Closable.Contains(file.State) => file.Closing is not null
+            _ when CaseStateMachine.Closable.Contains(caseFile.State) => caseFile.Closing is not null
                 ? new("close", "批准结案", Heads, ordered)
                 : new(
                     "proposeClosing",
                     "提请结案",
                     officers,
-                    [.. ordered, .. BeforeClosing(file, owed, officers), .. tracks.Select(track => BeforeClosing(track, officers)).OfType<Lack>()]
+                    [.. ordered, .. BeforeClosing(caseFile, owed, officers), .. tracks.Select(track => BeforeClosing(track, officers)).OfType<Lack>()]
                 ),
             _ => null,
         };
     }
 
-    private static string Officers(Case file, string reader) =>
-        file.IsHandledBy(reader) ? "您" : string.Join("、", file.Investigators.Select(each => each.Name));
+    private static string Officers(Case caseFile, string reader) =>
+        caseFile.IsHandledBy(reader) ? "您" : string.Join("、", caseFile.Investigators.Select(each => each.Name));
 
-    private static CaseGoal? Convicted(Case file, IReadOnlyList<SideTrack> tracks) =>
-        file.EndsByTransfer() && tracks.Select(track => track.BarsFine()).OfType<Refusal>().FirstOrDefault() is { } barred
+    private static CaseGoal? Convicted(Case caseFile, IReadOnlyList<SideTrack> tracks) =>
+        caseFile.EndsByTransfer() && tracks.Select(track => track.BarsFine()).OfType<Refusal>().FirstOrDefault() is { } barred
             ? new("endByTransfer", "移送后不再处罚", Heads, []) { Why = $"{barred.Message}仍须给予其他种类处罚的，在调查报告中提出。" }
             : null;
 
@@ -200,67 +200,67 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
             yield return new("修改后重新提请立案", "resubmitFiling", officers) { Why = $"{unit.ByName}退回：{unit.Text}" };
     }
 
-    private static IEnumerable<Lack> Confirmation(Case file, string officers)
+    private static IEnumerable<Lack> Confirmation(Case caseFile, string officers)
     {
-        if (!file.AwaitsConfirmation())
+        if (!caseFile.AwaitsConfirmation())
             yield break;
-        var lack = file.State == CaseState.LegalReview ? LegalReview : new("提请法制审核", "submitToLegalReview", officers);
+        var lack = caseFile.State == CaseState.LegalReview ? LegalReview : new("提请法制审核", "submitToLegalReview", officers);
         yield return lack with
         {
             Why = $"{TypedBases.NeedsReview}，须经法制审核确认。",
         };
     }
 
-    private static IEnumerable<Lack> BeforeReport(Case file, IReadOnlyList<CaseEvidence> evidence, IReadOnlyList<int> pardoned, string officers)
+    private static IEnumerable<Lack> BeforeReport(Case caseFile, IReadOnlyList<CaseEvidence> evidence, IReadOnlyList<int> pardoned, string officers)
     {
         if (evidence.Count == 0)
             yield return new("登记证据", "addEvidence", officers);
         foreach (var untold in evidence.Where(each => each.MonitoringReport && each.ResultToldOn is null))
             yield return new($"告知监测结果：{untold.Name}", "tellResult", officers);
-        foreach (var one in file.Violations())
+        foreach (var one in caseFile.Violations())
         {
             if (one.Law is null)
-                yield return new(file.About(one.Number, "选定法律依据"), "chooseBasis", officers) { Violation = one.Number };
+                yield return new(caseFile.About(one.Number, "选定法律依据"), "chooseBasis", officers) { Violation = one.Number };
             if (one.Assessment is null && !one.Unfined() && !pardoned.Contains(one.Number))
-                yield return new(file.About(one.Number, "裁量罚款数额"), "assessFine", officers) { Violation = one.Number };
+                yield return new(caseFile.About(one.Number, "裁量罚款数额"), "assessFine", officers) { Violation = one.Number };
             if (one.Assessment is { AwaitsApproval: true })
-                yield return new(file.About(one.Number, "批准偏离裁量表"), "approveDeviation", Heads);
+                yield return new(caseFile.About(one.Number, "批准偏离裁量表"), "approveDeviation", Heads);
         }
-        if (file.RestsOnUnreviewedData(evidence))
+        if (caseFile.RestsOnUnreviewedData(evidence))
             yield return new("审核监控记录", "reviewMonitor", officers);
     }
 
-    private static IEnumerable<Lack> BeforeNotice(Case file, Refusal? unfit)
+    private static IEnumerable<Lack> BeforeNotice(Case caseFile, Refusal? unfit)
     {
-        if (!file.Stands(file.Review))
+        if (!caseFile.Stands(caseFile.Review))
             yield return new("案件审查", "passReview", CaseDesks.Reviewer);
         if (unfit is not null)
             yield return Fit(unfit);
     }
 
-    private static IEnumerable<Lack> BeingHeard(Case file, DeadlineInstance? window, HearingService? unserved, string officers, DateOnly today)
+    private static IEnumerable<Lack> BeingHeard(Case caseFile, DeadlineInstance? window, HearingService? unserved, string officers, DateOnly today)
     {
-        if (HearingRules.RecusalDecided.WhyNow(file) is not null)
+        if (HearingRules.RecusalDecided.WhyNow(caseFile) is not null)
             yield return new("决定回避", "decideRecusal", Heads);
-        if (HearingRules.Answered.WhyNow(file) is not null)
+        if (HearingRules.Answered.WhyNow(caseFile) is not null)
             yield return new("复核陈述申辩", "answerStatement", officers);
-        if (HearingRules.Waited.FirstBroken(new(file, window, today)) is not null)
-            yield return new(file.Defence?.WaivedAt is null ? "申辩期届满" : "申请听证的期限届满", null, null) { On = window?.DueOn };
-        if (file is { Defence.HearingAskedAt: not null, Hearing: null })
+        if (HearingRules.Waited.FirstBroken(new(caseFile, window, today)) is not null)
+            yield return new(caseFile.Defence?.WaivedAt is null ? "申辩期届满" : "申请听证的期限届满", null, null) { On = window?.DueOn };
+        if (caseFile is { Defence.HearingAskedAt: not null, Hearing: null })
             yield return new("通知听证", "noticeHearing", officers);
         if (unserved is not null)
             yield return new("送达听证通知书", "servePaper", officers) { On = unserved.By };
-        if (file.Hearing is { RecordedAt: null } hearing)
+        if (caseFile.Hearing is { RecordedAt: null } hearing)
             yield return new("举行听证", "recordHearing", hearing.ChairName) { On = BeijingTime.DayOf(hearing.At) };
-        if (file.Hearing is { RecordedAt: not null, ReportPaperId: null } held)
+        if (caseFile.Hearing is { RecordedAt: not null, ReportPaperId: null } held)
             yield return new("提交听证报告", "reportHearing", held.ChairName);
     }
 
-    private static IEnumerable<Lack> Reviews(Case file, CaseNeeds needs, Refusal? unfit, string officers)
+    private static IEnumerable<Lack> Reviews(Case caseFile, CaseNeeds needs, Refusal? unfit, string officers)
     {
-        if (needs.LegalReview && !file.LegalReviewStands())
-            yield return file.State == CaseState.LegalReview ? LegalReview : new("提请法制审核", "submitToLegalReview", officers);
-        if (needs.Discussion && !file.DiscussionStands())
+        if (needs.LegalReview && !caseFile.LegalReviewStands())
+            yield return caseFile.State == CaseState.LegalReview ? LegalReview : new("提请法制审核", "submitToLegalReview", officers);
+        if (needs.Discussion && !caseFile.DiscussionStands())
             yield return new("集体讨论", "discuss", Heads);
         if (unfit is not null)
             yield return Fit(unfit);
@@ -268,9 +268,9 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
 
     private static Lack LegalReview => new("法制审核", "passLegalReview", Legal);
 
-    private static IEnumerable<Lack> Awaited(Case file, IReadOnlyList<SideTrack> tracks) =>
+    private static IEnumerable<Lack> Awaited(Case caseFile, IReadOnlyList<SideTrack> tracks) =>
         from track in tracks
-        let why = track.BeforeDeciding(file.Notice?.Penalty)
+        let why = track.BeforeDeciding(caseFile.Notice?.Penalty)
         where why is not null
         select new Lack($"{track.DescribeForInbox().Kind}：现在不得作出所告知的处罚", null, null) { Why = why.Message };
 
@@ -281,20 +281,20 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
     private static Lack? BeforeClosing(SideTrack track, string officers) =>
         track.BeforeClosing() is { } what ? new(what, null, track.DescribeForInbox().Entries is [{ Permission: Permission.LegalReview }, ..] ? Legal : officers) : null;
 
-    private static IEnumerable<Lack> BeforeClosing(Case file, Money owed, string officers)
+    private static IEnumerable<Lack> BeforeClosing(Case caseFile, Money owed, string officers)
     {
         // As the guard of the closing has it: without a decision nothing is left to carry out.
-        if (file.Decision is null)
+        if (caseFile.Decision is null)
             yield break;
-        if (PenaltyKinds.CurbDue(file))
+        if (PenaltyKinds.CurbDue(caseFile))
             yield return new("制作限产停产决定书", "orderCurb", Heads);
-        if (owed > Money.Zero && file.Execution?.CourtAcceptedOn is null)
+        if (owed > Money.Zero && caseFile.Execution?.CourtAcceptedOn is null)
             yield return new("缴清罚款", "recordPayment", "当事人");
-        if (file.Rectification is { ReinspectedOn: null })
+        if (caseFile.Rectification is { ReinspectedOn: null })
             yield return new("复查改正情况", "recordReinspection", officers);
-        else if (file.Rectification is { Finding: ReinspectionFinding.Continuing or ReinspectionFinding.Refused })
+        else if (caseFile.Rectification is { Finding: ReinspectionFinding.Continuing or ReinspectionFinding.Refused })
             yield return new("再次责令改正", "orderRectification", officers);
-        if (file.AwaitsPublication())
+        if (caseFile.AwaitsPublication())
             yield return new("公开处罚决定", null, Legal);
     }
 }
@@ -304,9 +304,9 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
 internal sealed record HearingService(DateOnly? By)
 {
     /// <summary>Null where no hearing lies ahead, or its notice is served.</summary>
-    public static HearingService? Of(Case file, IReadOnlyList<Paper> papers, Rulebook book)
+    public static HearingService? Of(Case caseFile, IReadOnlyList<Paper> papers, Rulebook book)
     {
-        if (file.Hearing is not { RecordedAt: null } hearing || papers.Any(paper => paper.Id == hearing.NoticePaperId && paper.Service is not null))
+        if (caseFile.Hearing is not { RecordedAt: null } hearing || papers.Any(paper => paper.Id == hearing.NoticePaperId && paper.Service is not null))
             return null;
         var answer = book.Deadlines.Compute(new DeadlineRequest("hearing_notify", BeijingTime.DayOf(hearing.At)));
         return new(answer is DeadlineAnswer.Known(var limit) ? limit.End : null);

@@ -4,8 +4,8 @@ namespace Qingjian.Cases.Ordinary.Pages;
 internal static class Cautions
 {
     /// <summary>The goal with them, and what its papers lack, added to its warning.</summary>
-    public static CaseGoal Cautioned(this CaseGoal goal, Case file, string ofPapers) =>
-        string.Concat(Before(goal.Act, file).Distinct().Append(ofPapers)) is { Length: > 0 } said ? goal with { Warning = goal.Warning + said } : goal;
+    public static CaseGoal Cautioned(this CaseGoal goal, Case caseFile, string ofPapers) =>
+        string.Concat(Before(goal.Act, caseFile).Distinct().Append(ofPapers)) is { Length: > 0 } said ? goal with { Warning = goal.Warning + said } : goal;
 
     /// <summary>Why the gains that a fine counts from and those that are confiscated need a second look, or null.</summary>
     public static string? Gains(LawChoice law, Money? confiscated) =>
@@ -14,18 +14,18 @@ internal static class Cautions
                 + "不是因为依法退赔的（行政处罚法第二十八条第二款），请退回调查更正。"
             : null;
 
-    private static IEnumerable<string?> Before(string act, Case file)
+    private static IEnumerable<string?> Before(string act, Case caseFile)
     {
         var signs = act is "issueNotice" or "decide";
-        if ((signs || (act == "proposeClosing" && file.Decision is { NoPenalty: false })) && file.TermUnset())
+        if ((signs || (act == "proposeClosing" && caseFile.Decision is { NoPenalty: false })) && caseFile.TermUnset())
             yield return "所选依据规定了须限期完成的事项，本案还没有定下期限。尚未完成的，请承办人“责令改正”，写明事项和期限并送达。";
-        if (act == "decide" && file.Rectification is { ReinspectedOn: null } order)
+        if (act == "decide" && caseFile.Rectification is { ReinspectedOn: null } order)
             yield return $"责令改正的期限到{BeijingTime.InChinese(order.Due)}，还没有复查，改正情况不明；已经改正的，可能应当从轻（行政处罚法第三十二条）。";
-        if (!signs || file.Daily is not null)
+        if (!signs || caseFile.Daily is not null)
             yield break;
-        if (file.Violations() is [{ Law: { } only }] && file.Report?.Proposed is { Fine: not null } proposed)
+        if (caseFile.Violations() is [{ Law: { } only }] && caseFile.Report?.Proposed is { Fine: not null } proposed)
             yield return Gains(only, proposed.Confiscated);
-        if (file.Party.Post is null && !file.Defied() && file.Violations().Any(one => one.Law?.Chosen.Terms().If == Aggravation.Defied))
+        if (caseFile.Party.Post is null && !caseFile.Defied() && caseFile.Violations().Any(one => one.Law?.Chosen.Terms().If == Aggravation.Defied))
             yield return "所选档次以拒不改正或者逾期不改正为条件，本案没有这样的复查记录。请核对证据中有无已送达的责令改正决定和复查笔录。";
     }
 }

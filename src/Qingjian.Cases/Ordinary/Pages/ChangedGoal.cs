@@ -4,68 +4,68 @@ namespace Qingjian.Cases.Ordinary.Pages;
 internal sealed class ChangedGoal(MattersDb db, CaseLaw law, IWeighing weighing, CaseServices services)
 {
     /// <summary>The goal as it stands today.</summary>
-    public async Task<CaseGoal?> Of(Case file, CaseGoal? goal, CancellationToken ct)
+    public async Task<CaseGoal?> Of(Case caseFile, CaseGoal? goal, CancellationToken ct)
     {
         if (goal is null)
             return goal;
-        if (!file.ChoosesBasis() && law.Outdated(file, db.Today) is { } outdated)
-            goal = new("returnToInvestigation", "退回补充调查", ChangedLaw.Returner(file.State).Name, []) { Why = outdated.Message };
+        if (!caseFile.ChoosesBasis() && law.Outdated(caseFile, db.Today) is { } outdated)
+            goal = new("returnToInvestigation", "退回补充调查", ChangedLaw.Returner(caseFile.State).Name, []) { Why = outdated.Message };
         var warning = goal.Warning;
-        if (await weighing.UnusedTable(file, ct) is { Rule: var rule })
+        if (await weighing.UnusedTable(caseFile, ct) is { Rule: var rule })
             warning +=
                 $"{BeijingTime.InChinese(rule.InForceFrom)}起施行的《{rule.Title}》现在适用于本案，罚款还没有按它计算。"
                 + "请对照核对；按它计算较轻的，请在调查阶段重新裁量。";
-        if (file is { CourtBy: { } last, State: CaseState.Served or CaseState.InExecution or CaseState.Demanded } && last < db.Today)
+        if (caseFile is { CourtBy: { } last, State: CaseState.Served or CaseState.InExecution or CaseState.Demanded } && last < db.Today)
             warning = $"申请强制执行的期限已于{BeijingTime.InChinese(last)}届满（行政强制法第五十三条）。请报告局领导和法制机构，并继续催缴。{warning}";
-        if (goal.Act == "decide" && file.LegalReviewStands() && await Doubts.Unreviewed(db, file, ct) is { } late)
+        if (goal.Act == "decide" && caseFile.LegalReviewStands() && await Doubts.Unreviewed(db, caseFile, ct) is { } late)
         {
             var again =
-                file.State == CaseState.LegalReview
+                caseFile.State == CaseState.LegalReview
                     ? new Lack("再次法制审核", "passLegalReview", "法制审核人员")
                     : new("再次提请法制审核", "submitToLegalReview", "承办人");
             goal = goal with { Lacks = [.. goal.Lacks, again with { Why = late }] };
         }
-        var leavers = await Leavers(file, ct);
-        return goal with { Warning = warning, Lacks = [.. leavers, .. Choices(file), .. goal.Lacks] };
+        var leavers = await Leavers(caseFile, ct);
+        return goal with { Warning = warning, Lacks = [.. leavers, .. Choices(caseFile), .. goal.Lacks] };
     }
 
-    private IEnumerable<Lack> Choices(Case file)
+    private IEnumerable<Lack> Choices(Case caseFile)
     {
-        foreach (var one in file.ChoosesBasis() ? file.Violations() : [])
+        foreach (var one in caseFile.ChoosesBasis() ? caseFile.Violations() : [])
         {
-            var again = new Lack(file.About(one.Number, "重新选定法律依据"), "chooseBasis", "承办人") { Violation = one.Number };
-            var compared = one.Assessment is null ? null : law.Compared(file, one, db.Today);
-            if (law.Outdated(file, one, db.Today) is { } why)
+            var again = new Lack(caseFile.About(one.Number, "重新选定法律依据"), "chooseBasis", "承办人") { Violation = one.Number };
+            var compared = one.Assessment is null ? null : law.Compared(caseFile, one, db.Today);
+            if (law.Outdated(caseFile, one, db.Today) is { } why)
                 yield return again with
                 {
                     Why = why.Message,
                 };
             else if (compared is { OtherIsLighter: true })
-                yield return new(file.About(one.Number, "改选应当适用的法律"), null, "承办人")
+                yield return new(caseFile.About(one.Number, "改选应当适用的法律"), null, "承办人")
                 {
                     Why = compared.Said,
-                    Path = $"/cases/{file.Id}/law?violation={one.Number}",
+                    Path = $"/cases/{caseFile.Id}/law?violation={one.Number}",
                 };
             else if (compared?.Only is { } only && one.Law!.Within != only)
                 yield return again with
                 {
-                    What = file.About(one.Number, "写明本案属于旧法处罚的情形"),
+                    What = caseFile.About(one.Number, "写明本案属于旧法处罚的情形"),
                     Why = $"行为时的条款只处罚“{only}”的情形。",
                 };
             else if (compared is { NeedsReason: true } && one.Law!.OldLawReason is null)
                 yield return again with
                 {
-                    What = file.About(one.Number, "写明适用所选法律的理由"),
+                    What = caseFile.About(one.Number, "写明适用所选法律的理由"),
                     Why = compared.Said,
                 };
         }
     }
 
-    private async Task<List<Lack>> Leavers(Case file, CancellationToken ct)
+    private async Task<List<Lack>> Leavers(Case caseFile, CancellationToken ct)
     {
         var lacks = new List<Lack>();
-        foreach (var officer in file.Investigators)
-            if (CaseStateMachine.Underway.Contains(file.State) && await services.Leaves(officer.PersonId, file.Division, ct))
+        foreach (var officer in caseFile.Investigators)
+            if (CaseStateMachine.Underway.Contains(caseFile.State) && await services.Leaves(officer.PersonId, caseFile.Division, ct))
                 lacks.Add(new($"更换承办人{officer.Name}", "replaceOfficer", "局领导") { Why = "已经或者即将离岗。", PersonId = officer.PersonId });
         return lacks;
     }

@@ -25,11 +25,11 @@ internal static class CheckBasis
         CancellationToken ct
     )
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } file)
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } caseFile)
             return Problems.NotFound();
-        if (!file.Violation(violation).Try(out var one, out var why))
+        if (!caseFile.Violation(violation).Try(out var one, out var why))
             return why.ToProblem();
-        var candidates = law.Candidates(file, one, db.Today);
+        var candidates = law.Candidates(caseFile, one, db.Today);
         if (candidates.FirstOrDefault(c => c.Key == key) is not { } chosen)
             return Refusal.OfField("no-candidate", "key", "所选依据不在候选之内，请刷新后重新选择。").ToProblem();
         var basis = new LawChoice(chosen, candidates, "", "", db.Now)
@@ -39,7 +39,7 @@ internal static class CheckBasis
             Found = [.. Enum.GetValues<Aggravation>().Where(each => found?.Split(',').Contains($"{each}", StringComparer.OrdinalIgnoreCase) == true)],
         };
         var weighed = one.Law?.Chosen.Key == key && one.Law.Range() == basis.Range() ? Imposed.Of(one, null) : Imposed.Unknown;
-        var (tier, comparison) = (chosen.Terms(), OldOrLighter.Compare(basis, candidates, file.Party, file.Defied(), db.Today, weighed));
+        var (tier, comparison) = (chosen.Terms(), OldOrLighter.Compare(basis, candidates, caseFile.Party, caseFile.Defied(), db.Today, weighed));
         var conditions = tier
             .Further.Where(each => !basis.Holds(each, false) || each.If is not Aggravation.Other || basis.Found.Contains(Aggravation.Other))
             .Select(each => each.If)
@@ -47,8 +47,8 @@ internal static class CheckBasis
             .Concat(chosen.Detention?.Select(each => each.If) ?? [])
             .OfType<Aggravation>()
             .Union(comparison?.Conditions ?? [])
-            .Where(each => each != tier.If && (each != Aggravation.Defied || !file.Defied()));
-        var powerless = law.NotOurs(chosen, file.Agency.Division, db.Today) ?? law.Unassigned(chosen, file.Division, db.Today)?.Message;
+            .Where(each => each != tier.If && (each != Aggravation.Defied || !caseFile.Defied()));
+        var powerless = law.NotOurs(chosen, caseFile.Agency.Division, db.Today) ?? law.Unassigned(chosen, caseFile.Division, db.Today)?.Message;
         return TypedResults.Ok(new Outlook(chosen.Counts() ?? comparison?.Other?.Counts(), [.. conditions.Order()], comparison) { Powerless = powerless });
     }
 }

@@ -76,22 +76,22 @@ internal static class ListPartyCases
         ];
     }
 
-    private static string Waiting(Case file, PartyWindow window, bool owes) =>
-        file switch
+    private static string Waiting(Case caseFile, PartyWindow window, bool owes) =>
+        caseFile switch
         {
-            { Defence: null } when PartyWindow.ToState.FirstBroken(window) is null && CaseStateMachine.Hears.Contains(file.State) => MayState,
+            { Defence: null } when PartyWindow.ToState.FirstBroken(window) is null && CaseStateMachine.Hears.Contains(caseFile.State) => MayState,
             _ when owes => "缴纳罚款",
             { Rectification: { ServedOn: not null, ReinspectedOn: null } } => "按期改正",
             _ => "无",
         };
 
     // A new notice goes before a decision that fell; one that led to that decision does not.
-    private static string? OutcomeOf(Case file)
+    private static string? OutcomeOf(Case caseFile)
     {
-        if (PartyCases.Received(file) is { } decision)
-            return $"{decision.Number} {CaseText.PenaltyLine(decision.Penalty)}{(file.UndoingOf(decision.PaperId) is { } held ? $"（{held.Mark()}）" : "")}";
-        var fallen = file.Undone.FindLast(each => each.Decision.ReceivedOn is not null);
-        if (file.Notice is { ReceivedOn: not null } notice && file.Revocation() is null && !(notice.IssuedAt <= fallen?.Decision.At))
+        if (PartyCases.Received(caseFile) is { } decision)
+            return $"{decision.Number} {CaseText.PenaltyLine(decision.Penalty)}{(caseFile.UndoingOf(decision.PaperId) is { } held ? $"（{held.Mark()}）" : "")}";
+        var fallen = caseFile.Undone.FindLast(each => each.Decision.ReceivedOn is not null);
+        if (caseFile.Notice is { ReceivedOn: not null } notice && caseFile.Revocation() is null && !(notice.IssuedAt <= fallen?.Decision.At))
             return $"拟{CaseText.PenaltyLine(notice.Penalty)}";
         return fallen is null ? null : $"{fallen.Decision.Number} {fallen.Mark()}";
     }

@@ -98,10 +98,10 @@ internal static class PartyCases
         CancellationToken ct
     )
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id && c.ToldParty, ct) is not { } file)
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id && c.ToldParty, ct) is not { } caseFile)
             return Problems.NotFound();
         var today = db.Today;
-        var owners = file.Owners();
+        var owners = caseFile.Owners();
         var papers = await db.Set<Paper>().AsNoTracking().Where(p => owners.Contains(p.OwnerId) && p.ForParty).OldestFirst().ToListAsync(ct);
         var clocks = await db.Set<DeadlineInstance>()
             .AsNoTracking()
@@ -112,52 +112,52 @@ internal static class PartyCases
         var stamped = await db.Stamped([.. papers.Where(p => p.Service is not null).Select(p => p.Id)], ct);
         var address = await ServiceAddress.Holding(db, id, ct);
         var onlyAsked =
-            file.ImportedOn is null
+            caseFile.ImportedOn is null
             && papers.TrueForAll(p => p.Service is null)
             && await db.Set<Step>().AnyAsync(step => step.ObjectId == id && step.Kind == "case.invite-to-confirm", ct);
-        var next = (await workflow.NextActions(file, ct)).Where(each => each.Blocked is null).Select(each => each.Act).ToHashSet();
+        var next = (await workflow.NextActions(caseFile, ct)).Where(each => each.Blocked is null).Select(each => each.Act).ToHashSet();
         return TypedResults.Ok(
             new PartyCase(
-                file.Id,
-                file.Title,
-                file.State.InChinese(),
-                file.Version,
-                file.Agency.Name,
-                file.Agency.Phone,
-                file.Agency.Address,
+                caseFile.Id,
+                caseFile.Title,
+                caseFile.State.InChinese(),
+                caseFile.Version,
+                caseFile.Agency.Name,
+                caseFile.Agency.Phone,
+                caseFile.Agency.Address,
                     // What is still being looked into is not told before the notice, and nothing to a party that was only asked for its address.
                     onlyAsked ? "见送达的文书"
-                    : file.Notice?.ReceivedOn is null && file.Decision is null ? file.Violations()[0].Facts
-                    : file.AllFacts(),
-                [.. papers.Where(p => p.Service is not null).Select(p => ReadCase.View(p) with { Undone = file.UndoingOf(p.Id)?.Mark(), Unproved = null })],
-                file.Notice is { ReceivedOn: { } received } notice && file.Revocation() is null
-                    ? new(CaseText.PenaltyLine(notice.Penalty), notice.HearingOffered, received) { Parts = [.. PartsOf(file, notice.Penalty)] }
+                    : caseFile.Notice?.ReceivedOn is null && caseFile.Decision is null ? caseFile.Violations()[0].Facts
+                    : caseFile.AllFacts(),
+                [.. papers.Where(p => p.Service is not null).Select(p => ReadCase.View(p) with { Undone = caseFile.UndoingOf(p.Id)?.Mark(), Unproved = null })],
+                caseFile.Notice is { ReceivedOn: { } received } notice && caseFile.Revocation() is null
+                    ? new(CaseText.PenaltyLine(notice.Penalty), notice.HearingOffered, received) { Parts = [.. PartsOf(caseFile, notice.Penalty)] }
                     : null,
-                file.Defence,
-                file.Hearing is { } hearing && (hearing.RecordedAt is not null || papers.Exists(p => p.Id == hearing.NoticePaperId && p.Service is not null))
+                caseFile.Defence,
+                caseFile.Hearing is { } hearing && (hearing.RecordedAt is not null || papers.Exists(p => p.Id == hearing.NoticePaperId && p.Service is not null))
                     ? new(hearing.At, hearing.Place, hearing.ChairName, hearing.RecordedAt is not null)
                     : null,
-                Received(file) is { } decision
+                Received(caseFile) is { } decision
                     ? new(decision.Number, CaseText.PenaltyLine(decision.Penalty), decision.On, decision.ReceivedOn)
                     {
-                        Parts = [.. PartsOf(file, decision.Penalty)],
+                        Parts = [.. PartsOf(caseFile, decision.Penalty)],
                     }
                     : null,
-                await debts.Of(file, today, ct),
-                file.Rectification is { ServedOn: { } served } order
+                await debts.Of(caseFile, today, ct),
+                caseFile.Rectification is { ServedOn: { } served } order
                     ? new(order.Content, order.Due, served, order.ReinspectedOn, order.Finding is { } finding ? ClosingApproval.Words(finding) : null)
                     : null,
                 [.. clocks.Select(c => new ClockView(c.Id, c.Key, c.Name, c.StartOn, c.DueOn, c.NotBefore, c.Provisional, c.DoneOn, c.Working))],
-                next.Contains("recordStatement") && file.Defence?.WaivedAt is null,
+                next.Contains("recordStatement") && caseFile.Defence?.WaivedAt is null,
                 next.Contains("waiveStatement"),
                 next.Contains("requestHearing"),
-                law.Limits(file, today)["hearing_notify"].Limit
+                law.Limits(caseFile, today)["hearing_notify"].Limit
             )
             {
-                MayRecuse = next.Contains("requestRecusal") ? [.. RequestRecusal.People(file).Select(each => each.Name)] : [],
+                MayRecuse = next.Contains("requestRecusal") ? [.. RequestRecusal.People(caseFile).Select(each => each.Name)] : [],
                 ToAcknowledge =
                 [
-                    .. papers.Where(p => p.Service?.Portal is { AcknowledgedAt: null } && CaseStateMachine.Underway.Contains(file.State)).Select(p => p.Id),
+                    .. papers.Where(p => p.Service?.Portal is { AcknowledgedAt: null } && CaseStateMachine.Underway.Contains(caseFile.State)).Select(p => p.Id),
                 ],
                 MayConfirm = next.Contains("confirmOnline"),
                 Confirmed = address is null
@@ -165,18 +165,18 @@ internal static class PartyCases
                     : $"{address.Address}，{address.Receiver}收；{(address.Electronic is { } to ? $"同意电子送达到{to}" : "不同意电子送达")}",
                 Stamped = stamped.ToDictionary(each => each.Key, each => each.Value.SealName),
                 MayNameAgent = next.Contains("nameAgent"),
-                Undone = [.. file.Undone.Where(each => each.Decision.ReceivedOn is not null).Select(Said)],
-                Court = file.Execution is { } execution ? [.. OfCourt(execution)] : [],
+                Undone = [.. caseFile.Undone.Where(each => each.Decision.ReceivedOn is not null).Select(Said)],
+                Court = caseFile.Execution is { } execution ? [.. OfCourt(execution)] : [],
             }
         );
     }
 
     /// <summary>The decision that the party has got. That of an imported, closed case counts although the day of its service is not known.</summary>
-    public static Decision? Received(Case file) =>
-        file is { Decision.ReceivedOn: not null } or { ImportedOn: not null, State: CaseState.Closed } ? file.Decision : null;
+    public static Decision? Received(Case caseFile) =>
+        caseFile is { Decision.ReceivedOn: not null } or { ImportedOn: not null, State: CaseState.Closed } ? caseFile.Decision : null;
 
-    private static IEnumerable<string> PartsOf(Case file, Penalty penalty) =>
-        from pair in file.Violations().Zip(penalty.Parts ?? [])
+    private static IEnumerable<string> PartsOf(Case caseFile, Penalty penalty) =>
+        from pair in caseFile.Violations().Zip(penalty.Parts ?? [])
         let own = new Penalty(false, pair.Second.Fine, [.. pair.Second.Kinds.Where(kind => kind == PenaltyKinds.Warning || penalty.Other.Contains(kind))])
         // A change of the decision may have named the sum alone.
         where pair.Second.Pardon is not null || (!own.IsNone() && penalty.Fine.GetValueOrDefault() == penalty.Parts!.Sum(part => part.Fine ?? Money.Zero))

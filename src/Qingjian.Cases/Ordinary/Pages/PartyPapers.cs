@@ -36,9 +36,9 @@ internal static class PartyPapers
     // The case carries the enterprise, so the filter of cases decides whose papers these are.
     public static async Task<Paper?> Served(MattersDb db, string id, string paper, CancellationToken ct)
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id && c.ToldParty, ct) is not { } file)
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id && c.ToldParty, ct) is not { } caseFile)
             return null;
         var found = await db.Set<Paper>().AsNoTracking().SingleOrDefaultAsync(p => p.Id == paper, ct);
-        return found is { Service: not null, ForParty: true } && file.Owners().Contains(found.OwnerId) ? found : null;
+        return found is { Service: not null, ForParty: true } && caseFile.Owners().Contains(found.OwnerId) ? found : null;
     }
 }

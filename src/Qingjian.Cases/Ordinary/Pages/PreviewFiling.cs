@@ -57,27 +57,27 @@ internal sealed class PreviewFiling(MattersDb db, CaseOrigin origin, NewCase mak
         if (FilingRules.ActDays.WhyNow((request.ActFrom ?? draft.ActFrom, request.ActTo ?? draft.ActTo, db.Today)) is { } days)
             return days.ToProblem();
         var officers = draft.Officers.Take(2).Select(one => new CaseRole(one.PersonId, one.Name, CaseRoleKind.Investigator, one.Certificate, "", db.Today));
-        var file = making.Of(clue, draft, request, SoFar(request.Party, draft.Party), agency, officers);
-        var rests = making.Rest(file, request).Try(out var left, out _) || making.Rest(file, request with { BasisKey = null }).Try(out left, out _);
-        await heads.Ask(file, db.Caller, ct);
-        var (one, evidence) = (file.Violations()[0], await origin.Evidence(clue, along, file, ct));
-        var candidates = law.Candidates(file, one, db.Today);
-        var unproven = (await elements.Proven(file, evidence, db, ct)).Where(each => each.EvidenceIds.Count == 0);
-        var doubles = rests ? await once.Open(file, ct) : [];
+        var caseFile = making.Of(clue, draft, request, SoFar(request.Party, draft.Party), agency, officers);
+        var rests = making.Rest(caseFile, request).Try(out var left, out _) || making.Rest(caseFile, request with { BasisKey = null }).Try(out left, out _);
+        await heads.Ask(caseFile, db.Caller, ct);
+        var (one, evidence) = (caseFile.Violations()[0], await origin.Evidence(clue, along, caseFile, ct));
+        var candidates = law.Candidates(caseFile, one, db.Today);
+        var unproven = (await elements.Proven(caseFile, evidence, db, ct)).Where(each => each.EvidenceIds.Count == 0);
+        var doubles = rests ? await once.Open(caseFile, ct) : [];
         if (doubles.Count > 0)
-            await once.Explain(file, request.AnotherAct, ct);
+            await once.Explain(caseFile, request.AnotherAct, ct);
         var chosen = one.Law?.Chosen ?? candidates.FirstOrDefault(each => each.Key == request.BasisKey);
         return TypedResults.Ok(
             new Outlook(
-                rests ? file.Heading() : null,
+                rests ? caseFile.Heading() : null,
                 left is { Length: > 0 } ? left : OldOrLighter.Note(candidates, one.ActTo, db.Today) ?? OldOrLighter.Lasting(candidates, one.ActFrom),
                 law.Lapsed(one)?.Message,
-                law.Threshold(file.Division, db.Today).Said(file.Party.CountsAs()),
-                [.. unproven.Select(each => new Gap(each.Element.Name, each.Element.How)), .. BeforeReport(file, chosen, evidence, request)],
-                [.. BeforeNotice(file, request)],
-                ProofItem.Of(file, evidence),
-                file.Filing.Unit!.Lacking(),
-                ReadPaper.PaperSheet.Of(new("DOC12", agency.Name, "立案审批表", null, FilingApproval.Proposed(file)))
+                law.Threshold(caseFile.Division, db.Today).Said(caseFile.Party.CountsAs()),
+                [.. unproven.Select(each => new Gap(each.Element.Name, each.Element.How)), .. BeforeReport(caseFile, chosen, evidence, request)],
+                [.. BeforeNotice(caseFile, request)],
+                ProofItem.Of(caseFile, evidence),
+                caseFile.Filing.Unit!.Lacking(),
+                ReadPaper.PaperSheet.Of(new("DOC12", agency.Name, "立案审批表", null, FilingApproval.Proposed(caseFile)))
             )
             {
                 Doubles = doubles,
@@ -92,26 +92,26 @@ internal sealed class PreviewFiling(MattersDb db, CaseOrigin origin, NewCase mak
             ? party
         : known with { Name = UserInput.Line(typed.Name) };
 
-    private static IEnumerable<Gap> BeforeReport(Case file, LawCandidate? chosen, IReadOnlyList<CaseEvidence> evidence, ProposeFiling.Request request)
+    private static IEnumerable<Gap> BeforeReport(Case caseFile, LawCandidate? chosen, IReadOnlyList<CaseEvidence> evidence, ProposeFiling.Request request)
     {
-        if (file.Law is null)
+        if (caseFile.Law is null)
             yield return new("法律依据和档次", "调查中对照条文选定", "causeCode");
         if (chosen?.Terms().Further.Any(each => each is { Order: Ordered.Shall, If: null } && each.Kinds.Contains(PenaltyKinds.Confiscation)) == true)
             yield return new("违法所得有多少", "条文规定应当没收：合同、销售记录和转账流水");
         foreach (var person in request.Responsible?.Persons.Where(each => !string.IsNullOrWhiteSpace(each?.Name)) ?? [])
             yield return new($"{person.Name.Trim()}负什么责任", "任职文件、分工和本人的询问笔录");
-        if (file.RestsOnUnreviewedData(evidence))
+        if (caseFile.RestsOnUnreviewedData(evidence))
             yield return new("自动监测数据的审核", "经法制和技术审核才能作为证据");
     }
 
-    private static IEnumerable<Gap> BeforeNotice(Case file, ProposeFiling.Request request)
+    private static IEnumerable<Gap> BeforeNotice(Case caseFile, ProposeFiling.Request request)
     {
-        foreach (var word in file.Party.Lacks())
+        foreach (var word in caseFile.Party.Lacks())
             yield return new($"当事人的{word}", "决定书必须写明", "party.name");
         foreach (var person in request.Responsible?.Persons.Where(each => !string.IsNullOrWhiteSpace(each?.Name)) ?? [])
             if (string.IsNullOrWhiteSpace(person.IdNumber) || string.IsNullOrWhiteSpace(person.Address))
                 yield return new($"{person.Name.Trim()}的证件号码和住址", "对他的决定书必须写明", "responsible.persons");
-        if (file.HasTypedBasis())
+        if (caseFile.HasTypedBasis())
             yield return new("法制审核确认自填的依据", "不论罚款多少");
     }
 }

@@ -20,14 +20,14 @@ internal sealed record Procedure(
     IReadOnlyList<ProcedureClock> Clocks
 )
 {
-    /// <param name="file">The case.</param>
+    /// <param name="caseFile">The case.</param>
     /// <param name="clocks">All its clocks.</param>
     /// <param name="needs">Which reviews it needs.</param>
     /// <param name="paid">Nothing is owed any more.</param>
     /// <param name="usual">Usual days of a stage, by its name.</param>
     /// <param name="today">Beijing day.</param>
     public static Procedure Of(
-        Case file,
+        Case caseFile,
         IReadOnlyList<DeadlineInstance> clocks,
         CaseNeeds needs,
         bool paid,
@@ -36,13 +36,13 @@ internal sealed record Procedure(
     )
     {
         var window = clocks.LastOrDefault(clock => clock.Key == "statement");
-        var milestones = Milestone.Of(file, window?.DueOn, needs, paid, today).ToList();
-        var stages = Done(file, milestones);
-        stages.AddRange(Ahead(file, milestones, stages is [.., var last] ? last.To!.Value : file.FiledOn ?? file.FoundOn, window, usual, today));
+        var milestones = Milestone.Of(caseFile, window?.DueOn, needs, paid, today).ToList();
+        var stages = Done(caseFile, milestones);
+        stages.AddRange(Ahead(caseFile, milestones, stages is [.., var last] ? last.To!.Value : caseFile.FiledOn ?? caseFile.FoundOn, window, usual, today));
         var running = clocks.Where(clock => clock.DoneOn is null).ToList();
-        var limit = running.Find(clock => clock.Key == Governing(file));
+        var limit = running.Find(clock => clock.Key == Governing(caseFile));
         return new(
-            file.FiledOn ?? file.FoundOn,
+            caseFile.FiledOn ?? caseFile.FoundOn,
             today,
             limit?.DueOn ?? limit?.NotBefore,
             limit?.Name,
@@ -58,59 +58,59 @@ internal sealed record Procedure(
     }
 
     /// <summary>The same with the people of each stage.</summary>
-    public Procedure Staffed(Case file, CaseDesks.Staff staff) =>
+    public Procedure Staffed(Case caseFile, CaseDesks.Staff staff) =>
         this with
         {
             Stages =
             [
-                .. Stages.Select(stage => stage with { By = stage.Standing == StageStanding.Done ? Took(stage.Name, file) : Takes(stage.Name, file, staff) }),
+                .. Stages.Select(stage => stage with { By = stage.Standing == StageStanding.Done ? Took(stage.Name, caseFile) : Takes(stage.Name, caseFile, staff) }),
             ],
         };
 
-    private static string? Took(string stage, Case file) =>
+    private static string? Took(string stage, Case caseFile) =>
         stage switch
         {
-            "立案审批" => file.Filing.DecidedByName,
-            "案件审查" => file.Review?.ByName,
-            "法制审核" => file.LegalReview?.ByName,
-            "集体讨论" => file.Discussion is { } held ? string.Join('、', held.Votes.Select(vote => vote.Name)) : null,
-            "决定" => file.Decision?.ByName,
-            "结案" => file.Closing?.ApprovedByName,
-            _ => Always(stage, file),
+            "立案审批" => caseFile.Filing.DecidedByName,
+            "案件审查" => caseFile.Review?.ByName,
+            "法制审核" => caseFile.LegalReview?.ByName,
+            "集体讨论" => caseFile.Discussion is { } held ? string.Join('、', held.Votes.Select(vote => vote.Name)) : null,
+            "决定" => caseFile.Decision?.ByName,
+            "结案" => caseFile.Closing?.ApprovedByName,
+            _ => Always(stage, caseFile),
         };
 
-    private static string? Takes(string stage, Case file, CaseDesks.Staff staff) =>
+    private static string? Takes(string stage, Case caseFile, CaseDesks.Staff staff) =>
         stage switch
         {
             "案件审查" => staff.Of(CaseDesks.Reviewer),
             "法制审核" => staff.Of(CaseDesks.Legal),
             "集体讨论" => "各位负责人",
             "立案审批" or "决定" or "结案" => staff.Of(CaseDesks.Heads),
-            _ => Always(stage, file),
+            _ => Always(stage, caseFile),
         };
 
-    private static string? Always(string stage, Case file) =>
+    private static string? Always(string stage, Case caseFile) =>
         stage switch
         {
-            "调查取证" or "事先告知" or "送达" or "退款" => Papers.CaseText.Names(file),
+            "调查取证" or "事先告知" or "送达" or "退款" => Papers.CaseText.Names(caseFile),
             "陈述申辩" or "缴款" => "当事人",
-            "听证" => file.Hearing?.ChairName,
+            "听证" => caseFile.Hearing?.ChairName,
             _ => null,
         };
 
     /// <summary>How many days each stage of a decided case took.</summary>
-    public static IEnumerable<(string Stage, int Days)> Took(Case file, DateOnly? heardUntil)
+    public static IEnumerable<(string Stage, int Days)> Took(Case caseFile, DateOnly? heardUntil)
     {
-        var decided = file.Decision!.On;
-        return Done(file, [.. Milestone.Of(file, heardUntil, new(file.LegalReview is not null, file.Discussion is not null), false, decided)])
+        var decided = caseFile.Decision!.On;
+        return Done(caseFile, [.. Milestone.Of(caseFile, heardUntil, new(caseFile.LegalReview is not null, caseFile.Discussion is not null), false, decided)])
             .Where(stage => stage.To <= decided)
             .Select(stage => (stage.Name, stage.To!.Value.DayNumber - stage.From!.Value.DayNumber));
     }
 
     // What was reached, each from where the one before ended: an agency may review or discuss earlier than another.
-    private static List<ProcedureStage> Done(Case file, IReadOnlyList<Milestone> milestones)
+    private static List<ProcedureStage> Done(Case caseFile, IReadOnlyList<Milestone> milestones)
     {
-        var from = file.FiledOn ?? file.FoundOn;
+        var from = caseFile.FiledOn ?? caseFile.FoundOn;
         var done = new List<ProcedureStage>();
         foreach (var (name, on, undone) in milestones.Where(each => each.On is not null).OrderBy(each => each.On))
         {
@@ -122,7 +122,7 @@ internal sealed record Procedure(
     }
 
     private static IEnumerable<ProcedureStage> Ahead(
-        Case file,
+        Case caseFile,
         IReadOnlyList<Milestone> milestones,
         DateOnly from,
         DeadlineInstance? window,
@@ -130,13 +130,13 @@ internal sealed record Procedure(
         DateOnly today
     )
     {
-        if (file.State is CaseState.NotFiled or CaseState.FilingRevoked or CaseState.Closed)
+        if (caseFile.State is CaseState.NotFiled or CaseState.FilingRevoked or CaseState.Closed)
             yield break;
         var open = milestones.Where(each => each.On is null).Select(each => each.Name).ToList();
         // What a decision or an early end has overtaken is not needed any more.
         if (open.Contains("结案"))
             open.RemoveAll(name => name is not ("送达" or "缴款" or "退款" or "结案"));
-        var now = open.Find(name => name == StageOf(file.State)) ?? open.FirstOrDefault();
+        var now = open.Find(name => name == StageOf(caseFile.State)) ?? open.FirstOrDefault();
         if (now is null)
             yield break;
         DateOnly? until =
@@ -164,8 +164,8 @@ internal sealed record Procedure(
             _ => null,
         };
 
-    private static string Governing(Case file) =>
-        file switch
+    private static string Governing(Case caseFile) =>
+        caseFile switch
         {
             { FiledOn: null } => "case_filing",
             { Decision: null } => "decision",

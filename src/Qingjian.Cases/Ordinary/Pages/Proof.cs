@@ -10,21 +10,21 @@ namespace Qingjian.Cases.Ordinary.Pages;
 internal sealed record Proof(ProofPoint Point, string Word, IReadOnlyList<ProofItem> Items, string? Missing)
 {
     /// <summary>A head lacks something exactly when one of its elements has no evidence.</summary>
-    public static IReadOnlyList<Proof> Of(Case file, IReadOnlyList<ElementProof> elements, IReadOnlyList<CaseEvidence> evidence, IReadOnlyList<Paper> papers)
+    public static IReadOnlyList<Proof> Of(Case caseFile, IReadOnlyList<ElementProof> elements, IReadOnlyList<CaseEvidence> evidence, IReadOnlyList<Paper> papers)
     {
         var proofs = elements.GroupBy(each => HeadOf(each.Element)).OrderBy(head => head.Key).Select(Gathered).ToList();
-        if (file.Defence is { Statement: not null } defence)
+        if (caseFile.Defence is { Statement: not null } defence)
         {
             var sent = defence.FileIds.Select((id, at) => new ProofItem($"申辩材料{at + 1}", null, id));
             proofs.Add(Make(ProofPoint.Defence, sent.Concat(Beside(ProofPoint.Defence, "DOC19")), defence.Unanswered ? "待逐条复核" : null));
         }
-        if (file.Rectification is { } order)
+        if (caseFile.Rectification is { } order)
             proofs.Add(Make(ProofPoint.Correction, Beside(ProofPoint.Correction, "DOC15"), order.ReinspectedOn is null ? "缺复查记录" : null));
         return proofs;
 
         IEnumerable<ProofItem> Beside(ProofPoint point, string code) =>
             [
-                .. ProofItem.Of(file, [.. evidence.Where(piece => piece.Point == point)]),
+                .. ProofItem.Of(caseFile, [.. evidence.Where(piece => piece.Point == point)]),
                 .. from paper in papers
                 where paper.Code == code && paper.CancelledReason is null
                 select new ProofItem(paper.Title, $"/papers/{paper.Id}", null),

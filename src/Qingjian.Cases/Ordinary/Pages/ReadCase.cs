@@ -247,7 +247,7 @@ internal static class ReadCase
         CancellationToken ct
     )
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } file)
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } caseFile)
             return Problems.NotFound();
         var today = db.Today;
         var evidence = await db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == id).OrderBy(e => e.Ordinal).ToListAsync(ct);
@@ -260,112 +260,112 @@ internal static class ReadCase
         timing.BringUpToToday(clocks);
         var shown = new List<EvidenceView>();
         foreach (var one in evidence)
-            shown.Add(new(one, one.Kind.InChinese(), await workflow.NextActions(file, one, ct)));
+            shown.Add(new(one, one.Kind.InChinese(), await workflow.NextActions(caseFile, one, ct)));
         evidence.RemoveAll(one => one.Excluded is not null);
         var papers = new List<PaperView>();
-        var owners = file.Owners();
+        var owners = caseFile.Owners();
         var issued = await db.Set<Paper>().AsNoTracking().Where(p => owners.Contains(p.OwnerId)).OldestFirst().ToListAsync(ct);
-        var online = await PortalService.Consent(db, file, ct) is not null;
+        var online = await PortalService.Consent(db, caseFile, ct) is not null;
         foreach (var paper in issued)
             papers.Add(
                 View(paper) with
                 {
-                    Next = await workflow.NextActions(file, paper, ct),
-                    Undone = file.UndoingOf(paper.Id)?.Mark(),
+                    Next = await workflow.NextActions(caseFile, paper, ct),
+                    Undone = caseFile.UndoingOf(paper.Id)?.Mark(),
                     ByPortal = online && paper.GoesToParty(),
                     PortalWarning = online ? await PortalService.Warning(db, paper, ct) : null,
                 }
             );
-        string[] origins = [.. owners, file.ClueId, file.InspectionId ?? "", .. (await advice.On([id], ct)).Select(each => each.Id)];
-        var tracks = await sideTracks.Of(file, ct);
+        string[] origins = [.. owners, caseFile.ClueId, caseFile.InspectionId ?? "", .. (await advice.On([id], ct)).Select(each => each.Id)];
+        var tracks = await sideTracks.Of(caseFile, ct);
         var line = await db.KnownSteps().Of(origins).ToListAsync(ct);
         var clock = ListCases.Nearest(clocks.Where(c => c.DoneOn is null), today);
-        var threshold = law.Threshold(file.Division, today);
-        var debt = await debts.Of(file, today, ct);
-        var discussion = (file.Notice?.Penalty ?? file.Report?.Proposed) is { } penalty ? discussions.Of(file, penalty, today).Why : null;
-        var doubts = await Ordinary.Doubts.Open(db, file, ct);
-        var needs = new CaseNeeds(CaseGuards.LegalReviewNeeded(file) is not null || doubts.Count > 0, discussion is not null);
-        var expected = file.Decision is null && LaterSteps.Expected(file) is { } likely && discussions.Of(file, likely, today).Why is not null;
-        var staff = await desks.Of(file, ct);
-        var elements = await elementLaw.Proven(file, evidence, db, ct);
-        List<int> pardoned = [.. file.State == CaseState.Investigating ? await CaseGround.Pardoned(db, id, ct) : []];
-        var gaps = ElementProof.Gaps(elements, file.Punished(file.Report?.Proposed).Where(one => !pardoned.Contains(one.Number)));
+        var threshold = law.Threshold(caseFile.Division, today);
+        var debt = await debts.Of(caseFile, today, ct);
+        var discussion = (caseFile.Notice?.Penalty ?? caseFile.Report?.Proposed) is { } penalty ? discussions.Of(caseFile, penalty, today).Why : null;
+        var doubts = await Ordinary.Doubts.Open(db, caseFile, ct);
+        var needs = new CaseNeeds(CaseGuards.LegalReviewNeeded(caseFile) is not null || doubts.Count > 0, discussion is not null);
+        var expected = caseFile.Decision is null && LaterSteps.Expected(caseFile) is { } likely && discussions.Of(caseFile, likely, today).Why is not null;
+        var staff = await desks.Of(caseFile, ct);
+        var elements = await elementLaw.Proven(caseFile, evidence, db, ct);
+        List<int> pardoned = [.. caseFile.State == CaseState.Investigating ? await CaseGround.Pardoned(db, id, ct) : []];
+        var gaps = ElementProof.Gaps(elements, caseFile.Punished(caseFile.Report?.Proposed).Where(one => !pardoned.Contains(one.Number)));
         var samplings = evidence.Exists(each => each.MonitoringReport) ? await Sampling.Of(db, id, ct) : [];
-        var doubles = file.State is CaseState.Filing or CaseState.Filed or CaseState.Investigating ? await once.Open(file, ct) : [];
-        var clue = await db.Clues.AsNoTracking().SingleOrDefaultAsync(c => c.Id == file.ClueId, ct);
-        var withheld = file.Visits.Count == 0 ? [] : await db.WithheldVisits().Select(visit => visit.ObjectId).ToListAsync(ct);
+        var doubles = caseFile.State is CaseState.Filing or CaseState.Filed or CaseState.Investigating ? await once.Open(caseFile, ct) : [];
+        var clue = await db.Clues.AsNoTracking().SingleOrDefaultAsync(c => c.Id == caseFile.ClueId, ct);
+        var withheld = caseFile.Visits.Count == 0 ? [] : await db.WithheldVisits().Select(visit => visit.ObjectId).ToListAsync(ct);
         var goal = CaseGoal
             .Of(
-                file,
+                caseFile,
                 evidence,
                 pardoned,
                 clocks.LastOrDefault(each => each.Key == "statement"),
                 needs,
                 debt?.Total ?? Money.Zero,
                 tracks,
-                mandates.Open(file, tracks, today),
-                file.Review is not null && file.Decision is null ? await db.Check(trust.Rules(ct), file) : null,
-                HearingService.Of(file, issued, book),
+                mandates.Open(caseFile, tracks, today),
+                caseFile.Review is not null && caseFile.Decision is null ? await db.Check(trust.Rules(ct), caseFile) : null,
+                HearingService.Of(caseFile, issued, book),
                 db.Caller.PersonId,
                 today
             )
-            ?.After(await services.Incomplete(file, ct))
-            .Unsampled(elementLaw.Measured(file, elements, evidence, samplings))
+            ?.After(await services.Incomplete(caseFile, ct))
+            .Unsampled(elementLaw.Measured(caseFile, elements, evidence, samplings))
             .Unproven(gaps)
-            .Hinted(CaseStateMachine.Undecided.Contains(file.State) ? await hints.Open(file, ct) : null, file, db.Caller.PersonId)
+            .Hinted(CaseStateMachine.Undecided.Contains(caseFile.State) ? await hints.Open(caseFile, ct) : null, caseFile, db.Caller.PersonId)
             .Awaiting(tracks)
-            .Chaired(file.Hearing, staff, db.Caller.PersonId)
-            .Cautioned(file, string.Concat(papers.Select(paper => paper.PortalWarning).Distinct()) + await db.MissingSignatures(issued, ct));
+            .Chaired(caseFile.Hearing, staff, db.Caller.PersonId)
+            .Cautioned(caseFile, string.Concat(papers.Select(paper => paper.PortalWarning).Distinct()) + await db.MissingSignatures(issued, ct));
         return TypedResults.Ok(
             new CaseFile(
-                file,
-                file.State.InChinese(),
-                CaseSources.WordOf(file.SourceCode),
+                caseFile,
+                caseFile.State.InChinese(),
+                CaseSources.WordOf(caseFile.SourceCode),
                 clock?.Name,
                 clock?.DueOn ?? clock?.NotBefore,
                 clock is { DueOn: null } or { Provisional: true },
-                await workflow.NextActions(file, ct),
+                await workflow.NextActions(caseFile, ct),
                 shown,
                 papers,
                 clocks,
                 line,
                 debt,
-                file.Stands(file.Review),
-                file.LegalReviewStands(),
-                CaseGuards.LegalReviewNeeded(file),
+                caseFile.Stands(caseFile.Review),
+                caseFile.LegalReviewStands(),
+                CaseGuards.LegalReviewNeeded(caseFile),
                 discussion,
-                threshold.Said(file.Party.CountsAs())
+                threshold.Said(caseFile.Party.CountsAs())
             )
             {
                 Procedure = Procedure
-                    .Of(file, clocks, needs with { Discussion = needs.Discussion || expected }, debt is { Total.Yuan: 0 }, await UsualDays.Of(db, ct), today)
-                    .Staffed(file, staff),
+                    .Of(caseFile, clocks, needs with { Discussion = needs.Discussion || expected }, debt is { Total.Yuan: 0 }, await UsualDays.Of(db, ct), today)
+                    .Staffed(caseFile, staff),
                 Staff = staff,
-                Later = await later.Of(file, staff, needs.LegalReview, ct),
-                Draft = file.State is CaseState.Filed or CaseState.Investigating ? ReportDraft.Of(file, evidence, issued, gaps is null) : null,
-                Goal = await changed.Of(file, goal, ct),
-                RegisteredParty = file.EnterpriseId is { } firm && await sources.Enterprise(firm, ct) is { } source ? Party.Of(source) : null,
+                Later = await later.Of(caseFile, staff, needs.LegalReview, ct),
+                Draft = caseFile.State is CaseState.Filed or CaseState.Investigating ? ReportDraft.Of(caseFile, evidence, issued, gaps is null) : null,
+                Goal = await changed.Of(caseFile, goal, ct),
+                RegisteredParty = caseFile.EnterpriseId is { } firm && await sources.Enterprise(firm, ct) is { } source ? Party.Of(source) : null,
                 Tracks = [.. tracks.Select(track => TrackLine.For(track, db.Caller, db.Now))],
                 Sealed = await db.CaseSeals.AnyAsync(seal => seal.ObjectId == id, ct),
-                ClosingGrounds = CaseStateMachine.Closable.Contains(file.State) ? ClosingGrounds.Fitting(file, (await debts.Book(file, ct)).On(today), tracks) : [],
-                OpenProblems = CaseStateMachine.Closable.Contains(file.State) || file.State == CaseState.Closed ? await CaseProblems.Open(db, file, ct) : [],
+                ClosingGrounds = CaseStateMachine.Closable.Contains(caseFile.State) ? ClosingGrounds.Fitting(caseFile, (await debts.Book(caseFile, ct)).On(today), tracks) : [],
+                OpenProblems = CaseStateMachine.Closable.Contains(caseFile.State) || caseFile.State == CaseState.Closed ? await CaseProblems.Open(db, caseFile, ct) : [],
                 Elements = elements,
                 Samplings = samplings,
                 Doubles = doubles,
                 Doubts = doubts,
                 Laws =
                 [
-                    .. from one in file.Violations()
-                    let compared = law.Compared(file, one, file.FirstDecision()?.On ?? today)
+                    .. from one in caseFile.Violations()
+                    let compared = law.Compared(caseFile, one, caseFile.FirstDecision()?.On ?? today)
                     where compared is not null
-                    select new TwoLaws(one.Number, compared, LawText.Applied(file, one with { Law = law.BasisOn(file, one, today) }, file.LatestPenalty())),
+                    select new TwoLaws(one.Number, compared, LawText.Applied(caseFile, one with { Law = law.BasisOn(caseFile, one, today) }, caseFile.LatestPenalty())),
                 ],
-                Ordered = mandates.Penalties(file, tracks, today),
-                AllowedKinds = [.. file.Violations().SelectMany(one => law.Allowed(file, one, today)).Distinct()],
-                Proofs = Proof.Of(file, elements, evidence, issued),
-                Undone = [.. file.Undone.Select(UndoneView.Of)],
-                CourtBy = file.CourtBy,
-                Visits = file.Visits.FindAll(visit => !withheld.Contains(visit.TaskId)),
+                Ordered = mandates.Penalties(caseFile, tracks, today),
+                AllowedKinds = [.. caseFile.Violations().SelectMany(one => law.Allowed(caseFile, one, today)).Distinct()],
+                Proofs = Proof.Of(caseFile, elements, evidence, issued),
+                Undone = [.. caseFile.Undone.Select(UndoneView.Of)],
+                CourtBy = caseFile.CourtBy,
+                Visits = caseFile.Visits.FindAll(visit => !withheld.Contains(visit.TaskId)),
                 Curve = clue is { OutletId: { } outlet, FactorCode: { } factor, FactFrom: { } from, FactTo: { } to, FactLimit: { } limit }
                     ? new(outlet, factor, from, to, limit)
                     : null,
@@ -376,9 +376,9 @@ internal static class ReadCase
                     .Select(l => new LabelView(l.Name, l.LabelId == null))
                     .ToListAsync(ct),
                 OrderNumber = clue?.OrderNumber,
-                Orders = file.Orders(),
-                OriginalId = file.OriginalId,
-                Daily = file.Daily,
+                Orders = caseFile.Orders(),
+                OriginalId = caseFile.OriginalId,
+                Daily = caseFile.Daily,
             }
         );
     }

@@ -60,13 +60,13 @@ internal static class ReadCaseChoices
         CancellationToken ct
     )
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } file)
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } caseFile)
             return Problems.NotFound();
-        if (!file.Violation(violation).Try(out var one, out var why))
+        if (!caseFile.Violation(violation).Try(out var one, out var why))
             return why.ToProblem();
         var today = db.Today;
-        var candidates = law.Candidates(file, one, today);
-        var fitting = candidates.ToLookup(c => c.Fits(file.Party));
+        var candidates = law.Candidates(caseFile, one, today);
+        var fitting = candidates.ToLookup(c => c.Fits(caseFile.Party));
         return TypedResults.Ok(
             new View(
                 [.. fitting[true]],
@@ -76,7 +76,7 @@ internal static class ReadCaseChoices
                         .Select(c => new CauseChoice(c.Code, c.Name, c.Element, c.PenaltyArticle, c.FineMin, c.FineMax, c.FineBasis, c.Trust.Word())),
                 ],
                 [
-                    .. (await weighing.Tables(file, one, ct)).Select(t => new TableView(
+                    .. (await weighing.Tables(caseFile, one, ct)).Select(t => new TableView(
                         t.Rule.Id,
                         t.WrittenFor is null ? t.Rule.Title : $"{t.Rule.Clause}（{t.Rule.Document}）",
                         t.ExampleOnly,
@@ -98,11 +98,11 @@ internal static class ReadCaseChoices
                 approvals.Names("case.pass-review", today),
                 approvals.Names("case.pass-legal-review", today),
                 ProposeClosing.Grounds,
-                law.Limits(file, today)
+                law.Limits(caseFile, today)
             )
             {
                 Unfitting = [.. fitting[false]],
-                Sampling = elements.Methods(file.ActTo),
+                Sampling = elements.Methods(caseFile.ActTo),
             }
         );
     }

@@ -11,15 +11,15 @@ internal sealed record ReportDraft(IReadOnlyList<ReportDraft.Piece> Course, IRea
     /// <param name="Path">Page of the record that the words are taken from; null for those that only join others.</param>
     internal sealed record Piece(string Text, string? Path = null);
 
-    /// <param name="file">A case that was filed.</param>
+    /// <param name="caseFile">A case that was filed.</param>
     /// <param name="evidence">Without what was excluded.</param>
     /// <param name="papers">All of its file.</param>
     /// <param name="proven">Every element has evidence.</param>
-    public static ReportDraft Of(Case file, IReadOnlyList<CaseEvidence> evidence, IReadOnlyList<Paper> papers, bool proven) =>
-        new([.. Days(file, evidence, papers)], [.. Found(file, proven)]);
+    public static ReportDraft Of(Case caseFile, IReadOnlyList<CaseEvidence> evidence, IReadOnlyList<Paper> papers, bool proven) =>
+        new([.. Days(caseFile, evidence, papers)], [.. Found(caseFile, proven)]);
 
-    private static IEnumerable<Piece> Days(Case file, IReadOnlyList<CaseEvidence> evidence, IReadOnlyList<Paper> papers) =>
-        from step in Steps(file, evidence, papers)
+    private static IEnumerable<Piece> Days(Case caseFile, IReadOnlyList<CaseEvidence> evidence, IReadOnlyList<Paper> papers) =>
+        from step in Steps(caseFile, evidence, papers)
         group step.Words by step.On into day
         orderby day.Key
         from piece in Sentence(day.Key, day)
@@ -29,11 +29,11 @@ internal sealed record ReportDraft(IReadOnlyList<ReportDraft.Piece> Course, IRea
         [new($"{PaperWords.Of(day)}，我局"), .. steps.SelectMany((words, at) => at == 0 ? words : [new("，"), .. words]), new("。")];
 
     // In the order in which they follow each other on one day.
-    private static IEnumerable<(DateOnly On, Piece[] Words)> Steps(Case file, IReadOnlyList<CaseEvidence> evidence, IReadOnlyList<Paper> papers)
+    private static IEnumerable<(DateOnly On, Piece[] Words)> Steps(Case caseFile, IReadOnlyList<CaseEvidence> evidence, IReadOnlyList<Paper> papers)
     {
-        var party = file.Party.Post?.Firm ?? file.Party.Name;
-        if (file is { ImportedOn: null, Daily: null, FirmCaseId: null })
-            yield return (file.FoundOn, [new("获得"), new($"{CaseSources.WordOf(file.SourceCode)}的线索", $"/clues/{file.ClueId}")]);
+        var party = caseFile.Party.Post?.Firm ?? caseFile.Party.Name;
+        if (caseFile is { ImportedOn: null, Daily: null, FirmCaseId: null })
+            yield return (caseFile.FoundOn, [new("获得"), new($"{CaseSources.WordOf(caseFile.SourceCode)}的线索", $"/clues/{caseFile.ClueId}")]);
         foreach (var same in evidence.Where(each => !each.CameWithClue()).GroupBy(each => (each.TakenOn, each.Origin)))
         {
             var (first, count) = (ProofItem.Of(same.First()), same.Count());
@@ -43,7 +43,7 @@ internal sealed record ReportDraft(IReadOnlyList<ReportDraft.Piece> Course, IRea
                 {
                     "inspection" => [new($"对{party}进行现场检查，制作"), new(first.Name, first.Path)],
                     "interview" => [new("询问有关人员，制作"), new($"{first.Name}{count}份", first.Path)],
-                    "photo" => [new("拍摄"), new($"照片和录像{count}份", file.InspectionId is { } id ? $"/inspections/{id}" : null)],
+                    "photo" => [new("拍摄"), new($"照片和录像{count}份", caseFile.InspectionId is { } id ? $"/inspections/{id}" : null)],
                     _ =>
                     [
                         new("取得"),
@@ -52,27 +52,27 @@ internal sealed record ReportDraft(IReadOnlyList<ReportDraft.Piece> Course, IRea
                 }
             );
         }
-        foreach (var order in file.Orders())
+        foreach (var order in caseFile.Orders())
         {
             if (order.ServedOn is { } served && papers.FirstOrDefault(each => each.Id == order.PaperId) is { } paper)
                 yield return (served, [new("送达"), new($"《{paper.Title}》（{paper.Number}）", $"/papers/{paper.Id}")]);
             if (order is { ReinspectedOn: { } seen, Finding: { } finding })
                 yield return (seen, [new($"进行复查，结果为：{finding.InChinese()}")]);
         }
-        if (file.FiledOn is { } filed)
+        if (caseFile.FiledOn is { } filed)
             yield return (
                 filed,
                 [
                     new("经批准"),
                     new("立案", papers.LastOrDefault(each => each.Code == "DOC12") is { } form ? $"/papers/{form.Id}" : null),
-                    new($"，由{CaseText.Names(file)}调查"),
+                    new($"，由{CaseText.Names(caseFile)}调查"),
                 ]
             );
     }
 
-    private static IEnumerable<Piece> Found(Case file, bool proven)
+    private static IEnumerable<Piece> Found(Case caseFile, bool proven)
     {
-        var all = file.Violations();
+        var all = caseFile.Violations();
         if (all.Any(one => one.Law is null))
             yield break;
         yield return new($"当事人{string.Join('、', all.Select(one => one.Named()).Distinct())}的行为，违反了{CaseText.Violated(all)}的规定");

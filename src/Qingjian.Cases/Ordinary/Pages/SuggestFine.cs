@@ -54,9 +54,9 @@ internal static class SuggestFine
         CancellationToken ct
     )
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } file)
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } caseFile)
             return Problems.NotFound();
-        if (!file.Violation(request.Violation).Try(out var one, out var why))
+        if (!caseFile.Violation(request.Violation).Try(out var one, out var why))
             return why.ToProblem();
         var cut = CaseGround.CutOf(
             await db.Set<CaseGround>().AsNoTracking().Where(each => each.CaseId == id && each.Violation == one.Number).ToListAsync(ct)
@@ -64,12 +64,12 @@ internal static class SuggestFine
         var choices = AssessFine.ByFactor(request.Choices);
         var adjustment = new Adjustment(request.Adjustment, request.AdjustmentPercent, request.Reason) { Cut = cut };
         if (
-            !(await weighing.Table(file, one, request.TableId, ct)).Try(out var table, out why)
+            !(await weighing.Table(caseFile, one, request.TableId, ct)).Try(out var table, out why)
             || !Judgement.Discretion.Suggest(table, choices, adjustment).Try(out var result, out why)
         )
             return why.ToProblem();
         var sways = Sensitivity.Of(table, choices, adjustment);
-        var known = await weighing.Known(file, one, table.LooksBackFromAct, ct);
+        var known = await weighing.Known(caseFile, one, table.LooksBackFromAct, ct);
         return TypedResults.Ok(
             new Suggestion(result.Base, result.Final, result.NeedsCollectiveDiscussion, table.ExampleOnly, result.Working, result.Rulings)
             {

@@ -6,14 +6,14 @@ namespace Qingjian.Cases.Ordinary.Pages;
 internal static class Undoings
 {
     /// <summary>The revocation with which the case ends; null where a decision stands, or the case was taken up again.</summary>
-    public static UndoneDecision? Revocation(this Case file) =>
-        file is { Decision: null, Undone: [.., var last] }
-        && (file.State == CaseState.Revoked || (file.State == CaseState.Closed && file.Report?.At <= last.Decision.At))
+    public static UndoneDecision? Revocation(this Case caseFile) =>
+        caseFile is { Decision: null, Undone: [.., var last] }
+        && (caseFile.State == CaseState.Revoked || (caseFile.State == CaseState.Closed && caseFile.Report?.At <= last.Decision.At))
             ? last
             : null;
 
     /// <summary>What last became of the decision with this paper; null for one that stands untouched, and for any other paper.</summary>
-    public static UndoneDecision? UndoingOf(this Case file, string paperId) => file.Undone.FindLast(each => each.Decision.PaperId == paperId);
+    public static UndoneDecision? UndoingOf(this Case caseFile, string paperId) => caseFile.Undone.FindLast(each => each.Decision.PaperId == paperId);
 
     /// <summary>已撤销, 已变更, 已确认违法 or 已确认无效.</summary>
     public static string Mark(this UndoneDecision undone) => $"已{undone.How.InChinese()}";

@@ -28,19 +28,19 @@ internal static class UsualDays
         var since = db.Now.AddYears(-1);
         var files = await db.Set<Case>()
             .AsNoTracking()
-            .Where(file => Decided.Contains(file.State) && file.CreatedAt > since && file.ImportedOn == null)
-            .OrderByDescending(file => file.CreatedAt)
+            .Where(caseFile => Decided.Contains(caseFile.State) && caseFile.CreatedAt > since && caseFile.ImportedOn == null)
+            .OrderByDescending(caseFile => caseFile.CreatedAt)
             .Take(Most)
             .ToListAsync(ct);
         if (files.Count < Least)
             return new Dictionary<string, int>();
-        var ids = files.Select(file => file.Id).ToList();
+        var ids = files.Select(caseFile => caseFile.Id).ToList();
         var heard = (
             await db.Set<DeadlineInstance>().AsNoTracking().Where(clock => clock.Key == "statement" && ids.Contains(clock.OwnerId)).ToListAsync(ct)
         ).ToLookup(clock => clock.OwnerId, clock => clock.DueOn);
         return files
-            .Where(file => file is { Decision: not null, Undone: [] })
-            .SelectMany(file => Procedure.Took(file, heard[file.Id].LastOrDefault()))
+            .Where(caseFile => caseFile is { Decision: not null, Undone: [] })
+            .SelectMany(caseFile => Procedure.Took(caseFile, heard[caseFile.Id].LastOrDefault()))
             .GroupBy(each => each.Stage, each => each.Days)
             .Where(each => each.Count() >= Least)
             .ToDictionary(each => each.Key, each => each.Order().ElementAt(each.Count() / 2));

@@ -8,9 +8,9 @@ internal static class CaseOutlines
     /// <summary>By the name of its placeholder.</summary>
     public static readonly IReadOnlyDictionary<string, Func<Case, string>> Words = new Dictionary<string, Func<Case, string>>
     {
-        ["当事人名称"] = file => file.Party.Name,
-        ["案由"] = file => file.Heading(),
-        ["立案文号"] = file => file.Number,
+        ["当事人名称"] = caseFile => caseFile.Party.Name,
+        ["案由"] = caseFile => caseFile.Heading(),
+        ["立案文号"] = caseFile => caseFile.Number,
         ["承办人"] = CaseText.Names,
     };
 

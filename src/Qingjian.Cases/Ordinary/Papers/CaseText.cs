@@ -22,18 +22,18 @@ internal static partial class CaseText
 
     /// <summary>Facts, then the evidence list with name, day, provider and what each proves.</summary>
     /// <param name="some">The violations that the paper is about; null for all.</param>
-    public static IEnumerable<Block> FactsAndEvidence(Case file, IReadOnlyList<CaseEvidence> evidence, string opening, IReadOnlyList<Violation>? some = null)
+    public static IEnumerable<Block> FactsAndEvidence(Case caseFile, IReadOnlyList<CaseEvidence> evidence, string opening, IReadOnlyList<Violation>? some = null)
     {
-        List<Violation> told = [.. (some ?? file.Violations()).Select((one, at) => one with { Number = at + 1 })];
+        List<Violation> told = [.. (some ?? caseFile.Violations()).Select((one, at) => one with { Number = at + 1 })];
         // The act is that of the firm, for which he answers.
-        if (file.Party.Post is { } post)
+        if (caseFile.Party.Post is { } post)
             opening = opening.Replace(PartyAddress.Either, "", StringComparison.Ordinal) + post.Firm;
         if (told is [var only])
         {
             yield return Body(
                 opening.Length == 0 ? Ended(only.Facts)
-                : AsInspection(only.Facts, file.Party) is { } whole ? Ended(whole)
-                : opening + Ended(AfterSubject(only.Facts, file.Party))
+                : AsInspection(only.Facts, caseFile.Party) is { } whole ? Ended(whole)
+                : opening + Ended(AfterSubject(only.Facts, caseFile.Party))
             );
             yield return Body($"上述行为的{WhenAndWhere(only)}");
         }
@@ -43,23 +43,23 @@ internal static partial class CaseText
             foreach (var one in told)
                 yield return Body($"（{ChineseNumber.Of(one.Number)}）{Ended(one.Facts)}该行为的{WhenAndWhere(one)}");
         }
-        foreach (var line in PersonsLaw.Answering(file))
+        foreach (var line in PersonsLaw.Answering(caseFile))
             yield return line;
         if (evidence.Count == 0)
             yield break;
         yield return Body("以上事实，有下列证据证明：");
         foreach (var (item, index) in evidence.Select((e, i) => (e, i + 1)))
             yield return Body(
-                $"{index}．{item.Name}（{PaperWords.Of(item.TakenOn)}由{item.Provider}{Obtained(item)}），证明{Ended(Proved(told, item, file.Party))}"
+                $"{index}．{item.Name}（{PaperWords.Of(item.TakenOn)}由{item.Provider}{Obtained(item)}），证明{Ended(Proved(told, item, caseFile.Party))}"
             );
     }
 
     /// <summary>The kinds and amounts of a penalty, numbered when there are several.</summary>
-    /// <param name="file">The case, whose articles have their own words for some kinds.</param>
-    public static IEnumerable<Block> PenaltyLines(Penalty penalty, Case? file = null)
+    /// <param name="caseFile">The case, whose articles have their own words for some kinds.</param>
+    public static IEnumerable<Block> PenaltyLines(Penalty penalty, Case? caseFile = null)
     {
         var fined = penalty.Parts?.Count(part => part.Fine is not null) > 1 ? "合计罚款" : "罚款";
-        var kinds = Kinds(penalty, PaperWords.Of, fined, file?.Punished(penalty));
+        var kinds = Kinds(penalty, PaperWords.Of, fined, caseFile?.Punished(penalty));
         return kinds.Select((kind, at) => Body(kinds.Count == 1 ? $"{kind}。" : $"{at + 1}．{kind}{(at == kinds.Count - 1 ? "。" : "；")}"));
     }
 
@@ -162,24 +162,24 @@ internal static partial class CaseText
     /// <param name="conclusion">What follows from it, e.g. 我局决定对你（单位）作出如下行政处罚：</param>
     /// <param name="besides">A sentence on what else was weighed.</param>
     /// <param name="whose">E.g. 当事人的; empty for 上述.</param>
-    public static IEnumerable<Block> Breach(Case file, Penalty penalty, string conclusion, string besides = "", string whose = "")
+    public static IEnumerable<Block> Breach(Case caseFile, Penalty penalty, string conclusion, string besides = "", string whose = "")
     {
-        if (file.Violations() is [var only])
+        if (caseFile.Violations() is [var only])
         {
             var doer = whose.Length > 0 ? whose : "上述";
             var further = BasisText.Further(only, penalty.Other.Concat(penalty.Warning ? [PenaltyKinds.Warning] : []));
-            yield return Body($"{doer}行为违反了{Violated([only])}的规定。{LawText.Applied(file, only, penalty)}");
-            yield return Body($"{Range(file, only)}{Weighed(only.Assessment)}{besides}{further}依据{Basis([only], penalty.OtherBasis)}的规定，{conclusion}");
+            yield return Body($"{doer}行为违反了{Violated([only])}的规定。{LawText.Applied(caseFile, only, penalty)}");
+            yield return Body($"{Range(caseFile, only)}{Weighed(only.Assessment)}{besides}{further}依据{Basis([only], penalty.OtherBasis)}的规定，{conclusion}");
             yield break;
         }
-        foreach (var one in file.Violations())
-            yield return Body($"{whose}{one.Ordinal()}行为违反了{Violated([one])}的规定。{Follows(file, one, penalty)}");
+        foreach (var one in caseFile.Violations())
+            yield return Body($"{whose}{one.Ordinal()}行为违反了{Violated([one])}的规定。{Follows(caseFile, one, penalty)}");
         var joined = Article($"生态环境行政处罚办法第55条第2款；{penalty.OtherBasis}");
         yield return Body($"{besides}以上各项分别裁量，依据{joined}的规定一并处理，{conclusion}");
     }
 
     // What of a penalty falls on one of several violations.
-    private static string Follows(Case file, Violation one, Penalty penalty)
+    private static string Follows(Case caseFile, Violation one, Penalty penalty)
     {
         if (penalty.PardonOf(one.Number) is { } pardon)
             return $"{pardon}，对该项行为不予行政处罚，予以教育。";
@@ -195,12 +195,12 @@ internal static partial class CaseText
         ];
         return imposed.Count == 0
             ? $"该项行为的处罚依据是{Basis([one])}。"
-            : $"{LawText.Applied(file, one, penalty)}{Range(file, one)}{(fine is null ? "" : Weighed(one.Assessment))}{BasisText.Further(one, kinds)}"
+            : $"{LawText.Applied(caseFile, one, penalty)}{Range(caseFile, one)}{(fine is null ? "" : Weighed(one.Assessment))}{BasisText.Further(one, kinds)}"
                 + $"依据{Basis([one])}的规定，应处{string.Join("，并处", imposed)}。";
     }
 
     // A daily fine is a multiple of the first fine, and has no range.
-    private static string Range(Case file, Violation one) => one.Law is { } law && file.Daily is null ? BasisText.Range(law) : "";
+    private static string Range(Case caseFile, Violation one) => one.Law is { } law && caseFile.Daily is null ? BasisText.Range(law) : "";
 
     /// <summary>The duties that were broken, e.g. 《水污染防治法》第十条.</summary>
     public static string Violated(IEnumerable<Violation> violations) => Article(string.Join('；', violations.Select(one => one.Law?.Broken().ViolatedLaw)));
@@ -227,16 +227,16 @@ internal static partial class CaseText
     public static string Cited(DeadlineRule limit) => Article(Remark.Replace(limit.Source, ""));
 
     /// <summary>Why each step that the law orders is not taken, as sentences.</summary>
-    public static IEnumerable<string> NotTaken(Case file) =>
-        file.Forgone.Select(each =>
+    public static IEnumerable<string> NotTaken(Case caseFile) =>
+        caseFile.Forgone.Select(each =>
             $"未{(each.Article.Length > 0 ? "依" : "")}{each.Article}{each.Step}的理由（{each.ByName}，{PaperWords.Of(each.On)}）：{Ended(each.Reason)}"
         );
 
-    public static string Officers(Case file) => string.Join("、", file.Investigators.Select(o => $"{o.Name}（执法证号：{o.Certificate}）"));
+    public static string Officers(Case caseFile) => string.Join("、", caseFile.Investigators.Select(o => $"{o.Name}（执法证号：{o.Certificate}）"));
 
-    public static string Names(Case file) => string.Join("、", file.Investigators.Select(o => o.Name));
+    public static string Names(Case caseFile) => string.Join("、", caseFile.Investigators.Select(o => o.Name));
 
-    public static Paragraph Contact(Case file) => Ending($"联系人：{Names(file)}　联系电话：{file.Agency.Phone}\n地址：{file.Agency.Address}");
+    public static Paragraph Contact(Case caseFile) => Ending($"联系人：{Names(caseFile)}　联系电话：{caseFile.Agency.Phone}\n地址：{caseFile.Agency.Address}");
 
     /// <summary>Rights of review and suit.</summary>
     public static string Remedies(Agency agency, DeadlineTable limits) =>

@@ -5,22 +5,22 @@ namespace Qingjian.Cases.Ordinary.Papers;
 /// <summary>结案审批表 (DOC41).</summary>
 internal static class ClosingApproval
 {
-    public static IReadOnlyList<Block> Blocks(Case file, IReadOnlyList<Paper> papers, IReadOnlyList<SideTrack> tracks, string by, DateOnly on) =>
+    public static IReadOnlyList<Block> Blocks(Case caseFile, IReadOnlyList<Paper> papers, IReadOnlyList<SideTrack> tracks, string by, DateOnly on) =>
         [
             new Form([
-                new([new("案由", file.Heading())], 2),
-                new([new("当事人", file.Party.Name), new("立案文号", file.Number)]),
+                new([new("案由", caseFile.Heading())], 2),
+                new([new("当事人", caseFile.Party.Name), new("立案文号", caseFile.Number)]),
                 new([
-                    new("立案日期", PaperWords.Of(file.FiledOn!.Value)),
-                    new("决定日期", Decisions(file).LastOrDefault() is { } decided ? PaperWords.Of(decided.On) : "未作处罚决定"),
+                    new("立案日期", PaperWords.Of(caseFile.FiledOn!.Value)),
+                    new("决定日期", Decisions(caseFile).LastOrDefault() is { } decided ? PaperWords.Of(decided.On) : "未作处罚决定"),
                 ]),
                 new(
                     [
                         new(
                             "处理经过",
-                            $"{PaperWords.Of(file.FoundOn)}发现，{PaperWords.Of(file.FiledOn.Value)}立案"
-                                + (file.Notice?.ReceivedOn is { } noticed ? $"，{PaperWords.Of(noticed)}送达事先告知书" : "")
-                                + string.Concat(Decisions(file).Select(each => $"，{PaperWords.Of(each.On)}作出决定（{each.Number}）"))
+                            $"{PaperWords.Of(caseFile.FoundOn)}发现，{PaperWords.Of(caseFile.FiledOn.Value)}立案"
+                                + (caseFile.Notice?.ReceivedOn is { } noticed ? $"，{PaperWords.Of(noticed)}送达事先告知书" : "")
+                                + string.Concat(Decisions(caseFile).Select(each => $"，{PaperWords.Of(each.On)}作出决定（{each.Number}）"))
                                 + "。"
                                 + string.Concat(tracks.Select(TrackLine.Of).Select(track => $"{track.Kind}：{track.State}。"))
                         ),
@@ -28,18 +28,18 @@ internal static class ClosingApproval
                     3
                 ),
                 new([new("文书文号", string.Join("\n", papers.Where(Named).Select(p => $"《{p.Title}》{p.Number}")))], 4),
-                new([new("处理结果", file.Decision is { } result ? CaseText.PenaltyLine(result.Penalty) : file.Closing!.Result)], 2),
-                new([new("执行情况", Executed(file))], 3),
-                new([new("改正情况", Corrected(file))], 2),
+                new([new("处理结果", caseFile.Decision is { } result ? CaseText.PenaltyLine(result.Penalty) : caseFile.Closing!.Result)], 2),
+                new([new("执行情况", Executed(caseFile))], 3),
+                new([new("改正情况", Corrected(caseFile))], 2),
                 new(
                     [
                         new(
                             "结案理由",
-                            string.Join('\n', CaseText.NotTaken(file).Prepend($"{file.Closing!.Ground}。{file.Closing.Result}")),
-                            $"承办人：{file.Closing.ProposedByName}\n{PaperWords.Of(BeijingTime.DayOf(file.Closing.ProposedAt))}"
+                            string.Join('\n', CaseText.NotTaken(caseFile).Prepend($"{caseFile.Closing!.Ground}。{caseFile.Closing.Result}")),
+                            $"承办人：{caseFile.Closing.ProposedByName}\n{PaperWords.Of(BeijingTime.DayOf(caseFile.Closing.ProposedAt))}"
                         )
                         {
-                            SignerId = file.Closing.ProposedBy,
+                            SignerId = caseFile.Closing.ProposedBy,
                         },
                     ],
                     3
@@ -49,20 +49,20 @@ internal static class ClosingApproval
         ];
 
     // One that was revoked was made all the same.
-    private static IEnumerable<Decision> Decisions(Case file) =>
-        file.Undone.Select(each => each.Decision).Append(file.Decision).OfType<Decision>().DistinctBy(each => each.PaperId);
+    private static IEnumerable<Decision> Decisions(Case caseFile) =>
+        caseFile.Undone.Select(each => each.Decision).Append(caseFile.Decision).OfType<Decision>().DistinctBy(each => each.PaperId);
 
     // A proof of service goes with the paper it proves.
     private static bool Named(Paper paper) => paper is { Number: not null, CancelledReason: null, Code: not "DOC36" };
 
-    private static string Executed(Case file)
+    private static string Executed(Case caseFile)
     {
-        var execution = file.Execution ?? new([]);
+        var execution = caseFile.Execution ?? new([]);
         string[] lines =
         [
-            .. file.Undone.SelectMany(each => each.Account?.Payments ?? []).Select(Paid),
-            .. file.Undone.Select(each => $"{each.Decision.Number}于{PaperWords.Of(each.On)}被{each.ByName}{each.How.InChinese()}（{each.Number}）"),
-            .. file.Refunds.Select(each => $"{PaperWords.Of(each.On)}退还{PaperWords.Figures(each.Amount)}元，凭证号{each.VoucherNo}"),
+            .. caseFile.Undone.SelectMany(each => each.Account?.Payments ?? []).Select(Paid),
+            .. caseFile.Undone.Select(each => $"{each.Decision.Number}于{PaperWords.Of(each.On)}被{each.ByName}{each.How.InChinese()}（{each.Number}）"),
+            .. caseFile.Refunds.Select(each => $"{PaperWords.Of(each.On)}退还{PaperWords.Figures(each.Amount)}元，凭证号{each.VoucherNo}"),
             .. execution.Payments.Select(Paid),
             .. execution.CourtAcceptedOn is { } day ? [$"{PaperWords.Of(day)}法院受理强制执行申请（{execution.CourtNumber}）"] : Array.Empty<string>(),
             .. execution.Rulings.Select(each => $"{PaperWords.Of(each.On)}法院裁定{each.Result.InChinese()}（{each.Number}）"),
@@ -75,13 +75,13 @@ internal static class ClosingApproval
         static string Also(string word, Money amount) => amount > Money.Zero ? $"、{word}{PaperWords.Figures(amount)}元" : "";
     }
 
-    private static string Corrected(Case file) =>
-        file.Rectification is { } order
+    private static string Corrected(Case caseFile) =>
+        caseFile.Rectification is { } order
             ? order.ReinspectedOn is { } day
                 ? $"{PaperWords.Of(day)}复查：{Words(order.Finding!.Value)}{(order.FindingNote is { Length: > 0 } note ? $"，{note}" : "")}"
                 : "尚未复查"
-            : file.Decision is { } decision
-                ? file.DecidedElsewhere()
+            : caseFile.Decision is { } decision
+                ? caseFile.DecidedElsewhere()
                     ? "见原案卷"
                     : decision.NoPenalty
                         ? "见不予行政处罚决定书"

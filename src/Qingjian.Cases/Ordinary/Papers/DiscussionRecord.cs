@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Ordinary.Papers;
 internal static class DiscussionRecord
 {
     public static IReadOnlyList<Block> Blocks(
-        Case file,
+        Case caseFile,
         DateOnly on,
         string place,
         IReadOnlyList<Vote> votes,
@@ -15,13 +15,13 @@ internal static class DiscussionRecord
     ) =>
         [
             new Form([
-                new([new("案由", file.Heading())], 2),
+                new([new("案由", caseFile.Heading())], 2),
                 new([new("时间", PaperWords.Of(on)), new("地点", place)]),
                 new([
-                    new("列席", $"{CaseText.Names(file)}（调查人员，介绍案情，不参与表决）{(attending is null ? "" : $"；{attending}")}"),
+                    new("列席", $"{CaseText.Names(caseFile)}（调查人员，介绍案情，不参与表决）{(attending is null ? "" : $"；{attending}")}"),
                     new("记录人", recorder),
                 ]),
-                new([new("案情介绍", file.AllFacts())], 5),
+                new([new("案情介绍", caseFile.AllFacts())], 5),
                 new([new("拟处理意见", proposed)], 2),
                 .. votes.Select(v => new FormRow([new(v.Name, v.Duty), new("意见", Said(v))])),
                 new([new("表决结果", $"到会{votes.Count}人，同意{votes.Count(v => v.Agrees)}人，不同意{votes.Count(v => !v.Agrees)}人。")]),

@@ -5,33 +5,33 @@ namespace Qingjian.Cases.Ordinary.Papers;
 /// <summary>立案审批表 (DOC12), 不予立案审批表 (DOC13), 撤销立案审批表 (DOC14).</summary>
 internal static class FilingApproval
 {
-    public static IReadOnlyList<Block> Blocks(Case file, DateOnly on) =>
-        [Table(file, Grounds(file), "审批意见", $"{file.Filing.Opinion}\n立案日期：{PaperWords.Of(on)}", file.Filing.DecidedByName ?? "", on)];
+    public static IReadOnlyList<Block> Blocks(Case caseFile, DateOnly on) =>
+        [Table(caseFile, Grounds(caseFile), "审批意见", $"{caseFile.Filing.Opinion}\n立案日期：{PaperWords.Of(on)}", caseFile.Filing.DecidedByName ?? "", on)];
 
     /// <summary>As it stands before anybody has decided.</summary>
-    public static IReadOnlyList<Block> Proposed(Case file) => [Table(file, Grounds(file), "审批意见", "", "", null)];
+    public static IReadOnlyList<Block> Proposed(Case caseFile) => [Table(caseFile, Grounds(caseFile), "审批意见", "", "", null)];
 
-    public static IReadOnlyList<Block> Refused(Case file, string reason, DateOnly on) =>
+    public static IReadOnlyList<Block> Refused(Case caseFile, string reason, DateOnly on) =>
         [
             Table(
-                file,
-                file.Filing.Reason,
+                caseFile,
+                caseFile.Filing.Reason,
                 "不予立案意见",
                 $"{Passages.Ended(reason)}依据《生态环境行政处罚办法》第十九条的规定，不予立案。",
-                file.Filing.DecidedByName ?? "",
+                caseFile.Filing.DecidedByName ?? "",
                 on
             ),
             new Paragraph(
-                $"答复举报人情况：{(file.SourceCode == "public_complaint" ? $"见线索（{file.ClueNumber}）的办理记录。" : "本案不是举报案件。")}",
+                $"答复举报人情况：{(caseFile.SourceCode == "public_complaint" ? $"见线索（{caseFile.ClueNumber}）的办理记录。" : "本案不是举报案件。")}",
                 ParagraphKind.Note
             ),
         ];
 
-    public static IReadOnlyList<Block> Revoked(Case file, string reason, string by, DateOnly on) =>
+    public static IReadOnlyList<Block> Revoked(Case caseFile, string reason, string by, DateOnly on) =>
         [
             Table(
-                file,
-                $"原立案文号：{file.Number}\n{file.Filing.Reason}",
+                caseFile,
+                $"原立案文号：{caseFile.Number}\n{caseFile.Filing.Reason}",
                 "撤销立案意见",
                 $"新情况和理由：{Passages.Ended(reason)}依据《生态环境行政处罚办法》第二十条的规定，撤销立案。",
                 by,
@@ -40,18 +40,18 @@ internal static class FilingApproval
             ),
         ];
 
-    private static string Grounds(Case file) =>
-        $"经初步审查，本案同时具备立案条件：有涉嫌违法行为的初步证据；依法应当或者可以给予行政处罚；属于本机关管辖；未超过追责期限。\n{file.Filing.Reason}"
+    private static string Grounds(Case caseFile) =>
+        $"经初步审查，本案同时具备立案条件：有涉嫌违法行为的初步证据；依法应当或者可以给予行政处罚；属于本机关管辖；未超过追责期限。\n{caseFile.Filing.Reason}"
         + (
-            file is { Law.Chosen: var basis, Daily: null }
+            caseFile is { Law.Chosen: var basis, Daily: null }
                 ? $"\n涉嫌违反{CaseText.Article(basis.ViolatedLaw)}，拟依据{CaseText.Article(basis.PenaltyLaw)}处理。"
                 : ""
         )
         + string.Concat(
-            file.Filing.OtherActs.DistinctBy(each => each.Reason).Select(each => $"\n与当事人另案的行为{OneFine.Label}：{Passages.Ended(each.Reason)}")
+            caseFile.Filing.OtherActs.DistinctBy(each => each.Reason).Select(each => $"\n与当事人另案的行为{OneFine.Label}：{Passages.Ended(each.Reason)}")
         )
-        + (file.HasTypedBasis() ? $"{TypedBases.NeedsReview}，须经法制审核确认。" : "")
-        + (file.Linked.Count > 0 ? $"\n另案提请立案的责任人员：{string.Join('、', file.Linked.Select(each => $"{each.Name}（{each.Position}）"))}。" : "");
+        + (caseFile.HasTypedBasis() ? $"{TypedBases.NeedsReview}，须经法制审核确认。" : "")
+        + (caseFile.Linked.Count > 0 ? $"\n另案提请立案的责任人员：{string.Join('、', caseFile.Linked.Select(each => $"{each.Name}（{each.Position}）"))}。" : "");
 
     private static Field Representative(Party party) =>
         party.Kind == PartyKind.Person
@@ -69,29 +69,29 @@ internal static class FilingApproval
             : new("机构意见", "", "承办机构负责人（签名）：　　　　　　年　　月　　日");
 
     // Those who proposed the filing have not seen its revocation, which therefore does not bear their handwriting.
-    private static Form Table(Case file, string filing, string opinionLabel, string opinion, string by, DateOnly? on, bool asProposed = true) =>
+    private static Form Table(Case caseFile, string filing, string opinionLabel, string opinion, string by, DateOnly? on, bool asProposed = true) =>
         new([
-            new([new("案由", file.Heading())]),
-            new([new("案件来源", CaseSources.WordOf(file.SourceCode)), new("线索编号", file.ClueNumber)]),
-            new([new("当事人", $"{file.Party.Name}（信用代码或者证件号码：{file.Party.CreditCode ?? "无"}）")]),
-            new([Representative(file.Party), new("发现日期", PaperWords.Of(file.FoundOn))]),
-            new([new("地址", file.Party.Address)]),
-            new([new("案情简介", file.AllFacts())], 2),
+            new([new("案由", caseFile.Heading())]),
+            new([new("案件来源", CaseSources.WordOf(caseFile.SourceCode)), new("线索编号", caseFile.ClueNumber)]),
+            new([new("当事人", $"{caseFile.Party.Name}（信用代码或者证件号码：{caseFile.Party.CreditCode ?? "无"}）")]),
+            new([Representative(caseFile.Party), new("发现日期", PaperWords.Of(caseFile.FoundOn))]),
+            new([new("地址", caseFile.Party.Address)]),
+            new([new("案情简介", caseFile.AllFacts())], 2),
             new([new("立案理由", filing)], 3),
             new(
                 [
                     new(
                         "承办人意见",
                         "建议办理，请审批。",
-                        $"承办人：{string.Join("、", file.Investigators.Select(o => $"{o.Name}（{o.Certificate}）"))}\n{PaperWords.Of(BeijingTime.DayOf(file.Filing.ProposedAt))}"
+                        $"承办人：{string.Join("、", caseFile.Investigators.Select(o => $"{o.Name}（{o.Certificate}）"))}\n{PaperWords.Of(BeijingTime.DayOf(caseFile.Filing.ProposedAt))}"
                     )
                     {
-                        SignerId = asProposed && file.ImportedOn is null && file.IsHandledBy(file.Filing.ProposedBy) ? file.Filing.ProposedBy : null,
+                        SignerId = asProposed && caseFile.ImportedOn is null && caseFile.IsHandledBy(caseFile.Filing.ProposedBy) ? caseFile.Filing.ProposedBy : null,
                     },
                 ],
                 3
             ),
-            new([UnitHead(file.Filing.Unit) with { SignerId = asProposed ? file.Filing.Unit?.ById : null }], 2),
+            new([UnitHead(caseFile.Filing.Unit) with { SignerId = asProposed ? caseFile.Filing.Unit?.ById : null }], 2),
             new([new(opinionLabel, opinion, $"机关负责人：{by}\n{(on is { } day ? PaperWords.Of(day) : "年　　月　　日")}") { SignerId = Field.Actor }], 3),
         ]);
 }

@@ -26,13 +26,13 @@ internal static class FineAnnex
     }
 
     /// <summary>A table for each fine of the penalty that was weighed by a bureau's table.</summary>
-    public static IEnumerable<Block> Of(Case file, Penalty penalty)
+    public static IEnumerable<Block> Of(Case caseFile, Penalty penalty)
     {
-        foreach (var one in file.Violations())
+        foreach (var one in caseFile.Violations())
         {
             if (one.Assessment is not { } weighed || !Prints(weighed) || penalty.FineFor(one.Number) is not { } fine)
                 continue;
-            yield return new Paragraph($"附表：{(file.Further.Count > 0 ? $"{one.Ordinal()}行为的" : "")}罚款计算过程（金额单位：元）", ParagraphKind.Caption);
+            yield return new Paragraph($"附表：{(caseFile.Further.Count > 0 ? $"{one.Ordinal()}行为的" : "")}罚款计算过程（金额单位：元）", ParagraphKind.Caption);
             yield return new DataTable(
                 [24, 54, 22],
                 [

@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Ordinary.Papers;
 internal static class InvestigationReport
 {
     public static IReadOnlyList<Block> Blocks(
-        Case file,
+        Case caseFile,
         IReadOnlyList<CaseEvidence> evidence,
         string course,
         string conclusion,
@@ -18,40 +18,40 @@ internal static class InvestigationReport
         [
             Head("一、案件由来"),
             Body(
-                $"本案来源于{CaseSources.WordOf(file.SourceCode)}{(file.ImportedOn is null ? $"（{file.ClueNumber}）" : "")}，{PaperWords.Of(file.FoundOn)}发现，"
-                    + $"{PaperWords.Of(file.FiledOn!.Value)}经批准立案（{file.Number}）。调查人员：{Officers(file)}。"
+                $"本案来源于{CaseSources.WordOf(caseFile.SourceCode)}{(caseFile.ImportedOn is null ? $"（{caseFile.ClueNumber}）" : "")}，{PaperWords.Of(caseFile.FoundOn)}发现，"
+                    + $"{PaperWords.Of(caseFile.FiledOn!.Value)}经批准立案（{caseFile.Number}）。调查人员：{Officers(caseFile)}。"
             ),
             Head("二、当事人情况"),
-            .. PartyLines(file.Party),
+            .. PartyLines(caseFile.Party),
             Head("三、调查经过"),
             Body(Ended(course)),
             Head("四、违法事实和证据"),
-            .. FactsAndEvidence(file, evidence, ""),
+            .. FactsAndEvidence(caseFile, evidence, ""),
             .. Gains(proposed),
-            .. Monitor(file, evidence).Select(Body),
+            .. Monitor(caseFile, evidence).Select(Body),
             Head("五、调查结论"),
             Body(Ended(conclusion)),
             Head("六、法律依据、裁量和处理建议"),
-            .. proposed.IsNone() ? [NoPenalty(file, grounds)] : Breach(file, proposed, "建议作出以下处理：", whose: "当事人的"),
-            .. PenaltyLines(proposed, file),
+            .. proposed.IsNone() ? [NoPenalty(caseFile, grounds)] : Breach(caseFile, proposed, "建议作出以下处理：", whose: "当事人的"),
+            .. PenaltyLines(proposed, caseFile),
             .. Referrals(proposed, "建议另行"),
-            .. BasisText.Orders(file.Punished(proposed).Select(one => one.Law?.Chosen)) is { Length: > 0 } orders ? [Body(orders)] : Array.Empty<Block>(),
-            .. NotTaken(file).Select(Body),
-            .. file.Filing.OtherActs.DistinctBy(each => each.Reason).Select(each => Body($"与当事人的另一项行为{OneFine.Label}：{Ended(each.Reason)}")),
-            .. file.Violations().Select(one => Body($"{file.Which(one.Number)}选择该依据的理由：{Ended(one.Law!.Reason)}")),
-            new SignatureLines(["", $"调查人员：{Names(file)}", PaperWords.Of(on)]),
-            .. FineAnnex.Of(file, proposed),
+            .. BasisText.Orders(caseFile.Punished(proposed).Select(one => one.Law?.Chosen)) is { Length: > 0 } orders ? [Body(orders)] : Array.Empty<Block>(),
+            .. NotTaken(caseFile).Select(Body),
+            .. caseFile.Filing.OtherActs.DistinctBy(each => each.Reason).Select(each => Body($"与当事人的另一项行为{OneFine.Label}：{Ended(each.Reason)}")),
+            .. caseFile.Violations().Select(one => Body($"{caseFile.Which(one.Number)}选择该依据的理由：{Ended(one.Law!.Reason)}")),
+            new SignatureLines(["", $"调查人员：{Names(caseFile)}", PaperWords.Of(on)]),
+            .. FineAnnex.Of(caseFile, proposed),
         ];
 
-    private static Paragraph NoPenalty(Case file, IEnumerable<CaseGround> grounds) =>
-        Body($"当事人的行为违反了{Violated(file.Violations())}的规定。{CaseGround.Pardoning(file, grounds)}建议不予行政处罚。");
+    private static Paragraph NoPenalty(Case caseFile, IEnumerable<CaseGround> grounds) =>
+        Body($"当事人的行为违反了{Violated(caseFile.Violations())}的规定。{CaseGround.Pardoning(caseFile, grounds)}建议不予行政处罚。");
 
-    private static IEnumerable<string> Monitor(Case file, IReadOnlyList<CaseEvidence> evidence)
+    private static IEnumerable<string> Monitor(Case caseFile, IReadOnlyList<CaseEvidence> evidence)
     {
-        if (file.MonitorReview is { } review)
+        if (caseFile.MonitorReview is { } review)
             yield return $"依据《行政处罚法》第四十一条的规定，{review.ByName}于{PaperWords.Of(review.On)}审核了监控设备和记录（审核文件：{review.Document}）："
                 + (review.Faults.Count == 0 ? "符合要求。" : $"{string.Join('，', review.Faults)}，自动监测数据不作为本案证据。");
-        else if (file.RestsOnUnreviewedData(evidence))
+        else if (caseFile.RestsOnUnreviewedData(evidence))
             yield return "自动监测数据尚未依照《行政处罚法》第四十一条的规定审核。";
     }
 }

@@ -5,8 +5,8 @@ internal static class LawText
 {
     /// <summary>The sentences for one violation of a case, followed by the grounds of its basis.</summary>
     /// <param name="penalty">Null takes what was weighed.</param>
-    public static string Applied(Case file, Violation one, Penalty? penalty) =>
-        one.Law is not { } law ? "" : (file.Daily is null ? Lasted(law, one.ActFrom) : "") + Applied(law, file.Party, file.Defied(), Imposed.Of(one, penalty));
+    public static string Applied(Case caseFile, Violation one, Penalty? penalty) =>
+        one.Law is not { } law ? "" : (caseFile.Daily is null ? Lasted(law, one.ActFrom) : "") + Applied(law, caseFile.Party, caseFile.Defied(), Imposed.Of(one, penalty));
 
     /// <summary>The same for a basis that has no case.</summary>
     public static string Applied(LawChoice law, Party party, bool defied, Imposed imposed)

@@ -9,24 +9,24 @@ internal static class PartyHeard
     /// <param name="answers">The answers to what was argued at the hearing; without any, the record speaks.</param>
     public static async Task<IReadOnlyList<Block>> Of(CaseWork work, IReadOnlyList<ArgumentFinding> answers)
     {
-        var file = work.Case;
-        var (noticeId, recordId) = (file.Notice?.ReceivedOn is null ? null : file.Notice.PaperId, file.Hearing?.RecordPaperId);
+        var caseFile = work.Case;
+        var (noticeId, recordId) = (caseFile.Notice?.ReceivedOn is null ? null : caseFile.Notice.PaperId, caseFile.Hearing?.RecordPaperId);
         var papers = await work
             .Db.Set<Paper>()
-            .Where(paper => paper.OwnerId == file.Id && (paper.Id == noticeId || (paper.Code == "DOC21" && paper.Id != recordId)))
+            .Where(paper => paper.OwnerId == caseFile.Id && (paper.Id == noticeId || (paper.Code == "DOC21" && paper.Id != recordId)))
             .OldestFirst()
             .ToListAsync(work.Cancellation);
         var earlier = papers.FindAll(paper => paper.Id != noticeId);
-        var orders = file.Orders().FindAll(order => order.ServedOn is not null);
+        var orders = caseFile.Orders().FindAll(order => order.ServedOn is not null);
         var names = orders.Count > 0 ? await PaperNames.Of(work) : null;
         return
         [
             .. orders.Select(order => Ordered(order, names!)),
             .. earlier.Select(record => Body($"本案此前已经组织听证，{PaperWords.Of(record.PrintedOn)}制作听证笔录，其后又作了调查。")),
-            .. papers.Where(paper => paper.Id == noticeId).Select(notice => Told(file.Notice!, notice.Title, notice.Number)),
-            .. file.NotifiedElsewhere() ? [Told(file.Notice!, "行政处罚事先告知书", file.Notice!.Number)] : Array.Empty<Block>(),
-            .. Stated(file, again: earlier.Count > 0),
-            .. Hearing(file, answers, again: earlier.Count > 0),
+            .. papers.Where(paper => paper.Id == noticeId).Select(notice => Told(caseFile.Notice!, notice.Title, notice.Number)),
+            .. caseFile.NotifiedElsewhere() ? [Told(caseFile.Notice!, "行政处罚事先告知书", caseFile.Notice!.Number)] : Array.Empty<Block>(),
+            .. Stated(caseFile, again: earlier.Count > 0),
+            .. Hearing(caseFile, answers, again: earlier.Count > 0),
         ];
     }
 
@@ -54,8 +54,8 @@ internal static class PartyHeard
                 + $"以及陈述申辩{(notice.HearingOffered ? "和要求听证" : "")}的权利。"
         );
 
-    private static IEnumerable<Block> Stated(Case file, bool again) =>
-        file switch
+    private static IEnumerable<Block> Stated(Case caseFile, bool again) =>
+        caseFile switch
         {
             { Defence: { Statement: { } statement } defence } =>
             [
@@ -70,8 +70,8 @@ internal static class PartyHeard
             _ => [Body($"你（单位）在规定期限内未{(again ? "再" : "")}提出陈述申辩。")],
         };
 
-    private static IEnumerable<Block> Hearing(Case file, IReadOnlyList<ArgumentFinding> answers, bool again) =>
-        file switch
+    private static IEnumerable<Block> Hearing(Case caseFile, IReadOnlyList<ArgumentFinding> answers, bool again) =>
+        caseFile switch
         {
             { Hearing: { RecordedAt: not null, PartyAbsent: true } missed } =>
             [

@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Ordinary.Papers;
 internal static class PenaltyDecision
 {
     public static IReadOnlyList<Block> Blocks(
-        Case file,
+        Case caseFile,
         IReadOnlyList<CaseEvidence> evidence,
         Penalty penalty,
         string reason,
@@ -17,45 +17,45 @@ internal static class PenaltyDecision
         IEnumerable<Forgone>? spared = null
     ) =>
         [
-            .. PartyLines(file.Party),
+            .. PartyLines(caseFile.Party),
             Head("一、违法事实和证据"),
-            .. FactsAndEvidence(file, evidence, "经我局调查，你（单位）"),
+            .. FactsAndEvidence(caseFile, evidence, "经我局调查，你（单位）"),
             .. Gains(penalty),
-            .. file.Investigators.Any() ? [Body($"本案由我局执法人员{Officers(file)}调查。")] : Array.Empty<Block>(),
+            .. caseFile.Investigators.Any() ? [Body($"本案由我局执法人员{Officers(caseFile)}调查。")] : Array.Empty<Block>(),
             Head("二、告知、陈述申辩和听证情况"),
             .. heard,
-            .. Deliberated(file),
+            .. Deliberated(caseFile),
             Head("三、行政处罚的依据、种类和裁量理由"),
             // The reason is that of an amount below the one told, and says nothing true above any other.
             .. Breach(
-                file,
+                caseFile,
                 penalty,
                 "我局决定对你（单位）作出如下行政处罚：",
-                penalty.Fine < file.Notice!.Penalty.Fine ? $"作出本决定时另考虑：{Ended(reason)}{Lowered(file, penalty)}" : ""
+                penalty.Fine < caseFile.Notice!.Penalty.Fine ? $"作出本决定时另考虑：{Ended(reason)}{Lowered(caseFile, penalty)}" : ""
             ),
-            .. PenaltyLines(penalty, file),
+            .. PenaltyLines(penalty, caseFile),
             .. Referrals(penalty, "", "的事项，由我局另行办理，不在本决定之内"),
             .. (spared ?? []).Select(each => Body($"{each.Article}规定的{each.Step}，本案不予适用，理由是：{Ended(each.Reason)}")),
-            .. Correction(file),
+            .. Correction(caseFile),
             Head("四、履行方式和期限"),
-            Performing(file.Agency, penalty, limits),
+            Performing(caseFile.Agency, penalty, limits),
             .. Curbs(penalty),
             .. penalty.Confiscated is null
                 ? Array.Empty<Block>()
-                : [Body($"没收的违法所得，限于收到本决定书之日起{limits["pay_fine"].LimitOnPaper}内到{file.Agency.Bank ?? "指定的银行"}缴纳。")],
+                : [Body($"没收的违法所得，限于收到本决定书之日起{limits["pay_fine"].LimitOnPaper}内到{caseFile.Agency.Bank ?? "指定的银行"}缴纳。")],
             Head("五、救济途径和期限"),
-            Body(Remedies(file.Agency, limits)),
+            Body(Remedies(caseFile.Agency, limits)),
             .. evidence.Any(each => each.Origin == "verdict")
                 ? [Body("本案的违法事实有自动监测设备的记录，依据《行政复议法》第三十二条的规定，你（单位）也可以通过我局提交行政复议申请。")]
                 : Array.Empty<Block>(),
             Body("逾期不申请行政复议、不提起行政诉讼，又不履行本决定的，我局将依法申请人民法院强制执行。"),
-            Contact(file),
-            new SignOff(file.Agency.Name, on),
-            .. FineAnnex.Of(file, penalty),
+            Contact(caseFile),
+            new SignOff(caseFile.Agency.Name, on),
+            .. FineAnnex.Of(caseFile, penalty),
         ];
 
     public static IReadOnlyList<Block> NoPenalty(
-        Case file,
+        Case caseFile,
         IReadOnlyList<CaseEvidence> evidence,
         string basis,
         string education,
@@ -64,36 +64,36 @@ internal static class PenaltyDecision
         DateOnly on
     ) =>
         [
-            .. PartyLines(file.Party),
+            .. PartyLines(caseFile.Party),
             Head("一、违法事实和证据"),
-            .. FactsAndEvidence(file, evidence, "经我局调查，你（单位）"),
+            .. FactsAndEvidence(caseFile, evidence, "经我局调查，你（单位）"),
             Head("二、不予行政处罚的依据和理由"),
-            .. Violated(file.Violations()) is { Length: > 0 } duties ? [Body($"上述行为违反了{duties}的规定。")] : Array.Empty<Block>(),
+            .. Violated(caseFile.Violations()) is { Length: > 0 } duties ? [Body($"上述行为违反了{duties}的规定。")] : Array.Empty<Block>(),
             .. heard,
             Body($"{Ended(basis)}我局决定对你（单位）不予行政处罚。"),
             Head("三、教育和改正"),
             Body(Ended(education)),
             Head("四、救济途径和期限"),
-            Body(Remedies(file.Agency, limits)),
-            new SignOff(file.Agency.Name, on),
+            Body(Remedies(caseFile.Agency, limits)),
+            new SignOff(caseFile.Agency.Name, on),
         ];
 
-    private static IEnumerable<Block> Deliberated(Case file)
+    private static IEnumerable<Block> Deliberated(Case caseFile)
     {
         string?[] steps =
         [
-            file.LegalReviewStands() ? "法制审核" : null,
-            file.DiscussionStands() ? $"我局负责人{PaperWords.Of(file.Discussion!.On)}集体讨论" : null,
+            caseFile.LegalReviewStands() ? "法制审核" : null,
+            caseFile.DiscussionStands() ? $"我局负责人{PaperWords.Of(caseFile.Discussion!.On)}集体讨论" : null,
         ];
         if (string.Join('和', steps.OfType<string>()) is { Length: > 0 } said)
             yield return Body($"本案已经{said}。");
     }
 
     // Which fine fell, and from what.
-    private static string Lowered(Case file, Penalty penalty) =>
+    private static string Lowered(Case caseFile, Penalty penalty) =>
         string.Concat(
-            from one in file.Violations()
-            let told = file.Notice!.Penalty.FineFor(one.Number)
+            from one in caseFile.Violations()
+            let told = caseFile.Notice!.Penalty.FineFor(one.Number)
             let fine = penalty.FineFor(one.Number)
             where fine < told
             let which = penalty.Parts is null ? "" : $"{one.Ordinal()}行为的"
@@ -101,19 +101,19 @@ internal static class PenaltyDecision
         );
 
     // 处罚法 art 28: whoever punishes orders the correction; where no order of its own went out, the decision does.
-    private static IEnumerable<Block> Correction(Case file)
+    private static IEnumerable<Block> Correction(Case caseFile)
     {
-        if (file.Party.Post is not null || file.Orders().Exists(order => order.ServedOn is not null))
+        if (caseFile.Party.Post is not null || caseFile.Orders().Exists(order => order.ServedOn is not null))
             yield break;
-        if (file.Report?.Ended == true)
+        if (caseFile.Report?.Ended == true)
         {
             yield return Body("上述违法行为已经改正或者终止，不再责令改正。");
             yield break;
         }
-        var bases = file.Violations().Select(one => one.Law?.Chosen).ToList();
+        var bases = caseFile.Violations().Select(one => one.Law?.Chosen).ToList();
         // The file does not say whether the act goes on.
         var stopped = BasisText.Stopped(bases) is { } stop ? $"；尚未停止的，立即{stop}" : "";
-        var term = file.TermUnset() ? "须限期完成而尚未完成的事项，其期限以我局另行送达的《责令改正违法行为决定书》为准。" : "";
+        var term = caseFile.TermUnset() ? "须限期完成而尚未完成的事项，其期限以我局另行送达的《责令改正违法行为决定书》为准。" : "";
         yield return Body(
             $"{BasisText.Orders(bases)}上述违法行为尚未改正的，依据《中华人民共和国行政处罚法》第二十八条第一款，责令你（单位）立即改正上述违法行为{stopped}。{term}"
         );

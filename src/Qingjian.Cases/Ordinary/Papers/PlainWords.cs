@@ -50,25 +50,25 @@ internal static partial class PlainWords
     private static partial Regex FromReceipt { get; }
 
     /// <summary>The page; null for a paper that does not go to the party.</summary>
-    /// <param name="file">The case as it stands.</param>
+    /// <param name="caseFile">The case as it stands.</param>
     /// <param name="paper">The paper.</param>
     /// <param name="clocks">The clocks that its service started.</param>
-    public static PaperContent? Of(Case file, Paper paper, IReadOnlyList<DeadlineInstance> clocks)
+    public static PaperContent? Of(Case caseFile, Paper paper, IReadOnlyList<DeadlineInstance> clocks)
     {
         if (!paper.ForParty)
             return null;
         var content = PaperContent.FromJson(paper.Content);
-        var said = Sentences(file, content);
+        var said = Sentences(caseFile, content);
         var remedies = said.FindAll(Remedy.IsMatch);
         var demands = said.Except(remedies).Where(each => Demand.IsMatch(each)).ToList();
         (string Title, IEnumerable<string> Lines)[] parts =
         [
-            ("这份文书是什么", [Meaning.GetValueOrDefault(paper.Code) ?? $"这是我局在“{file.Heading()}”中向您发出的《{paper.Title}》。"]),
-            ("我们发现了什么", [Ended(file.AllFacts())]),
-            ("违反了哪项义务", Duty(file, content)),
-            ("为什么是这个数额", Amount(file, paper)),
-            ("您要做什么，什么时候", [.. demands.Count > 0 ? demands : ["请阅读并保存这份文书。"], .. Days(file, paper, said, clocks)]),
-            ("有不同意见怎么办", [.. remedies, $"有不明白的地方，请联系{Names(file)}，电话{file.Agency.Phone}，地址{file.Agency.Address}。"]),
+            ("这份文书是什么", [Meaning.GetValueOrDefault(paper.Code) ?? $"这是我局在“{caseFile.Heading()}”中向您发出的《{paper.Title}》。"]),
+            ("我们发现了什么", [Ended(caseFile.AllFacts())]),
+            ("违反了哪项义务", Duty(caseFile, content)),
+            ("为什么是这个数额", Amount(caseFile, paper)),
+            ("您要做什么，什么时候", [.. demands.Count > 0 ? demands : ["请阅读并保存这份文书。"], .. Days(caseFile, paper, said, clocks)]),
+            ("有不同意见怎么办", [.. remedies, $"有不明白的地方，请联系{Names(caseFile)}，电话{caseFile.Agency.Phone}，地址{caseFile.Agency.Address}。"]),
         ];
         return new(
             "PLAIN",
@@ -87,7 +87,7 @@ internal static partial class PlainWords
     }
 
     // What the agency says in it: neither the facts, nor evidence, nor what it quotes of the law or of the party.
-    private static List<string> Sentences(Case file, PaperContent content)
+    private static List<string> Sentences(Case caseFile, PaperContent content)
     {
         var (lines, told) = (new List<string>(), false);
         foreach (var block in content.Blocks)
@@ -98,23 +98,23 @@ internal static partial class PlainWords
             else if (block is DataTable { Rows: [["期次", _, _], ..] } plan)
                 lines.AddRange(plan.Rows.Skip(1).Select((row, at) => $"{at + 1}．最迟在{row[1]}交{row[2]}元{(at == plan.Rows.Count - 2 ? "。" : "；")}"));
             else if (!told && block is Paragraph { Kind: ParagraphKind.Body } text && !text.Text.Contains(Quotation.Says, StringComparison.Ordinal))
-                lines.Add(file.Violations().Aggregate(text.Text, (rest, one) => rest.Replace(one.Facts.TrimEnd('。'), "", StringComparison.Ordinal)));
+                lines.Add(caseFile.Violations().Aggregate(text.Text, (rest, one) => rest.Replace(one.Facts.TrimEnd('。'), "", StringComparison.Ordinal)));
         return [.. Sentence.Matches(string.Join('\n', lines)).Select(found => Citation.Replace(found.Value, "").Replace("\n", "", StringComparison.Ordinal))];
     }
 
-    private static IEnumerable<string> Duty(Case file, PaperContent content)
+    private static IEnumerable<string> Duty(Case caseFile, PaperContent content)
     {
         var quoted = content
             .Blocks.OfType<Paragraph>()
             .Select(each => each.Text)
             .Where(text => text.Contains(Quotation.Says, StringComparison.Ordinal))
             .ToList();
-        return file.Violations().Select(one => file.About(one.Number, Said(one)));
+        return caseFile.Violations().Select(one => caseFile.About(one.Number, Said(one)));
 
         string Said(Violation one) =>
-            quoted.Find(text => Quotes(text, one.Law?.Broken().ViolatedLaw ?? "") || (one.Law is null && file.Further.Count == 0))
+            quoted.Find(text => Quotes(text, one.Law?.Broken().ViolatedLaw ?? "") || (one.Law is null && caseFile.Further.Count == 0))
             ?? (
-                one.Law is { Chosen.ViolatedLaw.Length: > 0 } && file.Notice?.ReceivedOn is not null
+                one.Law is { Chosen.ViolatedLaw.Length: > 0 } && caseFile.Notice?.ReceivedOn is not null
                     ? $"{one.CauseName}，违反{Violated([one])}。"
                     : $"本案涉及的是“{one.CauseName}”，具体条款见文书。"
             );
@@ -126,36 +126,36 @@ internal static partial class PlainWords
 
     private static string Short(string text) => text.Replace("中华人民共和国", "", StringComparison.Ordinal);
 
-    private static IEnumerable<string> Amount(Case file, Paper paper)
+    private static IEnumerable<string> Amount(Case caseFile, Paper paper)
     {
         var penalty =
-            file.Decision?.PaperId == paper.Id ? file.Decision.Penalty
-            : file.Notice?.PaperId == paper.Id ? file.Notice.Penalty
+            caseFile.Decision?.PaperId == paper.Id ? caseFile.Decision.Penalty
+            : caseFile.Notice?.PaperId == paper.Id ? caseFile.Notice.Penalty
             : null;
         if (penalty is null || penalty.IsNone())
             yield break;
-        foreach (var line in penalty.Fine is null ? [] : Fine(file, penalty))
+        foreach (var line in penalty.Fine is null ? [] : Fine(caseFile, penalty))
             yield return line;
         if (penalty.Other.Contains(PenaltyKinds.Confiscation))
             yield return "违法所得是实施违法行为取得的款项，除依法应当退赔的以外都要没收；它不是罚款。";
         yield return $"所以{(paper.IsNotice() ? "打算" : "决定")}{PenaltyLine(penalty)}。";
     }
 
-    private static IEnumerable<string> Fine(Case file, Penalty penalty)
+    private static IEnumerable<string> Fine(Case caseFile, Penalty penalty)
     {
-        if (file.Daily is { } daily)
+        if (caseFile.Daily is { } daily)
         {
             yield return $"责令改正以后没有改正，每天按原来的罚款{PaperWords.Figures(new(daily.PerDay.Yuan))}元计算，共{daily.Days}天。";
             yield break;
         }
-        foreach (var one in file.Violations())
+        foreach (var one in caseFile.Violations())
             if (penalty.PardonOf(one.Number) is not null)
-                yield return $"{file.Which(one.Number)}这次不处罚。";
+                yield return $"{caseFile.Which(one.Number)}这次不处罚。";
             else if (penalty.Parts is null)
                 foreach (var line in Weighing(one))
                     yield return line;
             else if (penalty.FineFor(one.Number) is { } fine)
-                yield return $"{file.Which(one.Number)}罚款{PaperWords.Figures(new(fine.Yuan))}元。{string.Concat(Weighing(one))}";
+                yield return $"{caseFile.Which(one.Number)}罚款{PaperWords.Figures(new(fine.Yuan))}元。{string.Concat(Weighing(one))}";
     }
 
     private static IEnumerable<string> Weighing(Violation one)
@@ -172,12 +172,12 @@ internal static partial class PlainWords
     }
 
     // A day of a provisional calendar is never printed.
-    private static IEnumerable<string> Days(Case file, Paper paper, List<string> said, IReadOnlyList<DeadlineInstance> clocks)
+    private static IEnumerable<string> Days(Case caseFile, Paper paper, List<string> said, IReadOnlyList<DeadlineInstance> clocks)
     {
         if (said.Exists(FromReceipt.IsMatch))
             yield return $"{(paper.Service is { } service ? $"您在{PaperWords.Of(service.ReceivedOn)}收到文书。" : "")}从收到之日起算的期限，从您收到的次日算起。";
         foreach (var clock in clocks.Where(each => each is { DueOn: not null, Provisional: false }).OrderBy(each => each.DueOn))
-            if ((clock.Key == "pay_fine" ? $"交清{Payable(file.Decision!.Penalty)}" : LastDays.GetValueOrDefault(clock.Key, clock.Name)) is { } what)
+            if ((clock.Key == "pay_fine" ? $"交清{Payable(caseFile.Decision!.Penalty)}" : LastDays.GetValueOrDefault(clock.Key, clock.Name)) is { } what)
                 yield return $"{what}：最后一天是{clock.Shown}。";
     }
 }

@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Ordinary.Papers;
 internal static class PriorNotice
 {
     public static IReadOnlyList<Block> Blocks(
-        Case file,
+        Case caseFile,
         IReadOnlyList<CaseEvidence> evidence,
         Penalty penalty,
         bool hearing,
@@ -15,24 +15,24 @@ internal static class PriorNotice
         DateOnly on
     ) =>
         [
-            .. PartyLines(file.Party),
+            .. PartyLines(caseFile.Party),
             Head("一、违法事实和证据"),
-            .. FactsAndEvidence(file, evidence, "经我局调查，你（单位）"),
+            .. FactsAndEvidence(caseFile, evidence, "经我局调查，你（单位）"),
             .. Gains(penalty),
             Head("二、拟作出的行政处罚及依据"),
-            .. Breach(file, penalty, "我局拟对你（单位）作出如下行政处罚："),
-            .. PenaltyLines(penalty, file),
+            .. Breach(caseFile, penalty, "我局拟对你（单位）作出如下行政处罚："),
+            .. PenaltyLines(penalty, caseFile),
             .. Referrals(penalty, "我局还拟"),
-            .. BasisText.Orders(file.Punished(penalty).Select(one => one.Law?.Chosen)) is { Length: > 0 } orders ? [Body(orders)] : Array.Empty<Block>(),
+            .. BasisText.Orders(caseFile.Punished(penalty).Select(one => one.Law?.Chosen)) is { Length: > 0 } orders ? [Body(orders)] : Array.Empty<Block>(),
             Head("三、陈述申辩的权利"),
             Body(
                 $"依据{Cited(limits["statement"])}的规定，你（单位）可以在收到本告知书之日起{limits["statement"].LimitOnPaper}内"
                     + "向我局进行陈述和申辩。逾期未提出的，视为放弃陈述申辩权利。"
             ),
             .. hearing ? Hearing(limits["hearing_request"]) : [],
-            Contact(file),
-            new SignOff(file.Agency.Name, on),
-            .. FineAnnex.Of(file, penalty),
+            Contact(caseFile),
+            new SignOff(caseFile.Agency.Name, on),
+            .. FineAnnex.Of(caseFile, penalty),
         ];
 
     private static IReadOnlyList<Block> Hearing(DeadlineRule request) =>

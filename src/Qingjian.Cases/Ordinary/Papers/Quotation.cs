@@ -10,13 +10,13 @@ internal sealed class Quotation(Statutes statutes, CaseLaw law, Rulebook book)
 
     /// <summary>The paper with the words of each article before the paragraph that rests on it.</summary>
     /// <param name="blocks">The paper.</param>
-    /// <param name="file">Its case.</param>
+    /// <param name="caseFile">Its case.</param>
     /// <param name="punishing">It imposes something or proposes to, so the articles of the penalty are quoted too.</param>
-    public IReadOnlyList<Block> Into(IReadOnlyList<Block> blocks, Case file, bool punishing)
+    public IReadOnlyList<Block> Into(IReadOnlyList<Block> blocks, Case caseFile, bool punishing)
     {
         var (paper, quoted) = (blocks.ToList(), new HashSet<Citation>());
-        var all = $"违反了{CaseText.Article(file.Joined(law.Violated))}";
-        foreach (var one in file.Violations())
+        var all = $"违反了{CaseText.Article(caseFile.Joined(law.Violated))}";
+        foreach (var one in caseFile.Violations())
         {
             if (law.Violated(one) is not { } duty)
                 continue;
@@ -28,7 +28,7 @@ internal sealed class Quotation(Statutes statutes, CaseLaw law, Rulebook book)
                 continue;
             foreach (var cited in basis.Terms().Further.Select(each => each.Article).OfType<string>().Prepend(basis.PenaltyLaw).Distinct())
                 Before(paper, broken, [CaseText.Article(cited)], cited, day, quoted);
-            foreach (var daily in file.Daily?.Basis.Split('；', StringSplitOptions.RemoveEmptyEntries) ?? [])
+            foreach (var daily in caseFile.Daily?.Basis.Split('；', StringSplitOptions.RemoveEmptyEntries) ?? [])
                 Before(paper, broken, [CaseText.Article(daily)], daily, one.ActTo, quoted);
         }
         return paper;
@@ -53,10 +53,10 @@ internal sealed class Quotation(Statutes statutes, CaseLaw law, Rulebook book)
         law.Basis(one)?.Chosen ?? (law.Presumed(one) is [{ LawArticle.Length: > 0 } row] ? LawCandidate.Of(row, row.Basis.Tiers[0], one.ActTo) : null);
 
     /// <summary>The paper with the full title of each law that is cited or loaded, and of each emission standard that held during the acts.</summary>
-    public IReadOnlyList<Block> Titled(IReadOnlyList<Block> blocks, Case file) =>
+    public IReadOnlyList<Block> Titled(IReadOnlyList<Block> blocks, Case caseFile) =>
         FullTitles.OfStandards(
-            FullTitles.Into(blocks, Titles(file.Violations().SelectMany(one => new[] { law.Violated(one), Basis(one)?.PenaltyLaw }))),
-            file.Violations().SelectMany(one => book.StandardsOn(one.ActTo)).Select(each => (each.Rule.Id, each.Rule.Title)).Distinct()
+            FullTitles.Into(blocks, Titles(caseFile.Violations().SelectMany(one => new[] { law.Violated(one), Basis(one)?.PenaltyLaw }))),
+            caseFile.Violations().SelectMany(one => book.StandardsOn(one.ActTo)).Select(each => (each.Rule.Id, each.Rule.Title)).Distinct()
         );
 
     private IEnumerable<(string Name, string Title)> Titles(IEnumerable<string?> cited) =>

@@ -9,7 +9,7 @@ internal static class RectificationOrder
     public const string Power = "行政处罚法第28条第1款；生态环境行政处罚办法第9条";
 
     public static IReadOnlyList<Block> Blocks(
-        Case file,
+        Case caseFile,
         PaperNames names,
         IReadOnlyList<CaseEvidence> evidence,
         string content,
@@ -20,10 +20,10 @@ internal static class RectificationOrder
         DateOnly on
     ) =>
         [
-            .. PartyLines(file.Party),
+            .. PartyLines(caseFile.Party),
             Head("一、违法事实和证据"),
-            .. FactsAndEvidence(file, evidence, $"我局于{PaperWords.Of(file.FoundOn)}发现并经调查，你（单位）"),
-            .. file.Orders()
+            .. FactsAndEvidence(caseFile, evidence, $"我局于{PaperWords.Of(caseFile.FoundOn)}发现并经调查，你（单位）"),
+            .. caseFile.Orders()
                 .Where(order => order.Finding is ReinspectionFinding.Continuing or ReinspectionFinding.Refused)
                 .Select(order => Defied(order, names)),
             Head("二、责令改正的依据和内容"),
@@ -33,21 +33,21 @@ internal static class RectificationOrder
                     + $"现责令你（单位）{(BasisText.Stopped(bases) is { } stop ? $"立即{stop}，并" : "")}于{PaperWords.Of(due)}前完成以下改正："
             ),
             Body(Ended(content)),
-            Body(file.Decision is null ? $"本决定不是行政处罚。{Ranges(file)}是否给予行政处罚，由我局另行依法决定。" : "本决定不是行政处罚。"),
+            Body(caseFile.Decision is null ? $"本决定不是行政处罚。{Ranges(caseFile)}是否给予行政处罚，由我局另行依法决定。" : "本决定不是行政处罚。"),
             Body($"我局将在本决定书送达之日起{limits["daily_reinspection"].LimitOnPaper}内对改正情况进行复查。{BasisText.Defied(bases)}"),
             Head("三、救济途径和期限"),
-            Body(Remedies(file.Agency, limits)),
-            Contact(file),
-            new SignOff(file.Agency.Name, on),
+            Body(Remedies(caseFile.Agency, limits)),
+            Contact(caseFile),
+            new SignOff(caseFile.Agency.Name, on),
         ];
 
     // Which tier holds is known only once the basis is chosen.
-    private static string Ranges(Case file) =>
+    private static string Ranges(Case caseFile) =>
         string.Concat(
-            from one in file.Violations()
-            let range = one.Law is { } law && file.Daily is null ? BasisText.Range(law) : ""
+            from one in caseFile.Violations()
+            let range = one.Law is { } law && caseFile.Daily is null ? BasisText.Range(law) : ""
             where range.Length > 0
-            select file.About(one.Number, range)
+            select caseFile.About(one.Number, range)
         );
 
     // A further order rests on what the re-inspection found (按日办法 art 14).

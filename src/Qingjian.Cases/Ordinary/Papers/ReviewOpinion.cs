@@ -6,11 +6,11 @@ namespace Qingjian.Cases.Ordinary.Papers;
 /// <summary>案件审查意见表 (DOC17, arts 38-40) and 法制审核意见书 (DOC23, arts 49-50): item by item.</summary>
 internal static class ReviewOpinion
 {
-    public static IReadOnlyList<Block> Blocks(Case file, IReadOnlyList<TickedItem> items, string opinion, string by, DateOnly on) =>
-        [new Form([.. Findings(file, items), new([new("结论", opinion, $"审查人员：{by}\n{PaperWords.Of(on)}") { SignerId = Field.Actor }], 3)])];
+    public static IReadOnlyList<Block> Blocks(Case caseFile, IReadOnlyList<TickedItem> items, string opinion, string by, DateOnly on) =>
+        [new Form([.. Findings(caseFile, items), new([new("结论", opinion, $"审查人员：{by}\n{PaperWords.Of(on)}") { SignerId = Field.Actor }], 3)])];
 
     public static IReadOnlyList<Block> Legal(
-        Case file,
+        Case caseFile,
         IReadOnlyList<TickedItem> items,
         IReadOnlyList<string> doubts,
         string opinion,
@@ -20,8 +20,8 @@ internal static class ReviewOpinion
     ) =>
         [
             new Form([
-                .. Findings(file, items),
-                .. file.Violations().Where(one => one.IsTyped()).Select(one => new FormRow([new("自填依据", Confirmed(one.Law!.Chosen))], 2)),
+                .. Findings(caseFile, items),
+                .. caseFile.Violations().Where(one => one.IsTyped()).Select(one => new FormRow([new("自填依据", Confirmed(one.Law!.Chosen))], 2)),
                 .. doubts.Select(doubt => new FormRow([new("提请注意的疑点", doubt)], 2)),
                 new([new("审核人员资格", qualification ?? "未登记")]),
                 new([new("结论", opinion, $"法制审核人员：{by}\n{PaperWords.Of(on)}") { SignerId = Field.Actor }], 3),
@@ -35,15 +35,15 @@ internal static class ReviewOpinion
     private static string OwnDuty(Violation one) =>
         $"承办人认定违反{CaseText.Violated([one])}，与案由目录所列不同。理由：{Passages.Ended(one.Law!.DutyReason!)}";
 
-    private static IEnumerable<FormRow> Findings(Case file, IReadOnlyList<TickedItem> items) =>
+    private static IEnumerable<FormRow> Findings(Case caseFile, IReadOnlyList<TickedItem> items) =>
         [
-            new([new("案由", file.Heading())], 2),
-            new([new("立案文号", file.Number), new("立案日期", PaperWords.Of(file.FiledOn!.Value))]),
-            new([new("当事人", file.Party.Name), new("承办人", CaseText.Names(file))]),
-            new([new("拟处理意见", CaseText.PenaltyLine(file.Report!.Proposed))], 2),
-            .. file.Violations()
+            new([new("案由", caseFile.Heading())], 2),
+            new([new("立案文号", caseFile.Number), new("立案日期", PaperWords.Of(caseFile.FiledOn!.Value))]),
+            new([new("当事人", caseFile.Party.Name), new("承办人", CaseText.Names(caseFile))]),
+            new([new("拟处理意见", CaseText.PenaltyLine(caseFile.Report!.Proposed))], 2),
+            .. caseFile.Violations()
                 .Where(one => one.Law?.DutyReason is not null)
-                .Select(one => new FormRow([new("改写的条款", file.About(one.Number, OwnDuty(one)))], 2)),
+                .Select(one => new FormRow([new("改写的条款", caseFile.About(one.Number, OwnDuty(one)))], 2)),
             .. items.Select(i => new FormRow([new(i.Name, i.Finding())])),
         ];
 }

@@ -6,11 +6,11 @@ namespace Qingjian.Cases.Ordinary.Papers;
 /// <summary>送达地址确认书 (DOC37) and 送达公告.</summary>
 internal static class ServicePapers
 {
-    public static IReadOnlyList<Block> Address(Case file, string address, string receiver, string phone, string? electronic, string? signed = null) =>
+    public static IReadOnlyList<Block> Address(Case caseFile, string address, string receiver, string phone, string? electronic, string? signed = null) =>
         [
             new Form([
-                new([new("案由", file.Heading())], 2),
-                new([new("当事人", file.Party.Name)]),
+                new([new("案由", caseFile.Heading())], 2),
+                new([new("当事人", caseFile.Party.Name)]),
                 new(
                     [
                         new(
@@ -36,33 +36,33 @@ internal static class ServicePapers
         ];
 
     // It is read by anybody: the gist and the rights, no facts and no numbers of persons.
-    public static IReadOnlyList<Block> Announcement(Case file, Paper paper, string medium, DateOnly on, DeadlineTable limits, PaperHead head)
+    public static IReadOnlyList<Block> Announcement(Case caseFile, Paper paper, string medium, DateOnly on, DeadlineTable limits, PaperHead head)
     {
         var time = limits[Serving.Announcement.Clock];
         return
         [
-            Flush($"{file.Party.Name}："),
+            Flush($"{caseFile.Party.Name}："),
             Body(
-                $"因无法以其他方式送达，依据{Cited(time)}的规定，现向你（单位）公告送达我局于{PaperWords.Of(paper.PrintedOn)}就“{file.Joined(one => one.CauseName)}”一案制作的《{paper.Title}》（{paper.Number}）。"
+                $"因无法以其他方式送达，依据{Cited(time)}的规定，现向你（单位）公告送达我局于{PaperWords.Of(paper.PrintedOn)}就“{caseFile.Joined(one => one.CauseName)}”一案制作的《{paper.Title}》（{paper.Number}）。"
             ),
-            .. Gist(file, paper, limits).Select(Body),
-            Body($"请到我局（{file.Agency.Address}，电话{file.Agency.Phone}）领取该文书。自本公告发出之日起，经过{time.LimitOnPaper}，即视为送达。"),
+            .. Gist(caseFile, paper, limits).Select(Body),
+            Body($"请到我局（{caseFile.Agency.Address}，电话{caseFile.Agency.Phone}）领取该文书。自本公告发出之日起，经过{time.LimitOnPaper}，即视为送达。"),
             Body($"本公告于{PaperWords.Of(on)}刊登于{medium}。"),
             head.Sign,
         ];
     }
 
     /// <summary>What a notice or decision imposes and allows, as anybody may read it; nothing for another paper.</summary>
-    public static IEnumerable<string> Gist(Case file, Paper paper, DeadlineTable limits)
+    public static IEnumerable<string> Gist(Case caseFile, Paper paper, DeadlineTable limits)
     {
-        if (file.Notice is { } notice && notice.PaperId == paper.Id)
+        if (caseFile.Notice is { } notice && notice.PaperId == paper.Id)
             yield return $"我局拟对你（单位）作出的行政处罚是：{PenaltyLine(notice.Penalty)}。你（单位）可以自视为送达之日起{limits["statement"].LimitOnPaper}内进行陈述和申辩"
                 + (notice.HearingOffered ? $"，并可以在{limits["hearing_request"].LimitOnPaper}内要求听证。" : "。");
-        if (file.Decision is not { } decision || decision.PaperId != paper.Id)
+        if (caseFile.Decision is not { } decision || decision.PaperId != paper.Id)
             yield break;
         yield return $"我局的决定是：{PenaltyLine(decision.Penalty)}。"
             + (Payable(decision.Penalty) is { } money ? $"{money}应当自视为送达之日起{limits["pay_fine"].LimitOnPaper}内缴纳。" : "");
-        yield return Remedies(file.Agency, limits)
+        yield return Remedies(caseFile.Agency, limits)
             .Replace("收到本决定书", "视为送达", StringComparison.Ordinal)
             .Replace("本决定", "该决定", StringComparison.Ordinal);
     }

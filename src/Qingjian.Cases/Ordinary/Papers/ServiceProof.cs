@@ -3,8 +3,8 @@ namespace Qingjian.Cases.Ordinary.Papers;
 /// <summary>送达回证 (DOC36): proof of when the party got a paper.</summary>
 internal static class ServiceProof
 {
-    public static IReadOnlyList<Block> Blocks(Case file, Paper paper, Service service) =>
-        service.Portal is { } sent ? Online(file, paper, service, sent) : Blocks(file.Heading(), file.Party.Name, paper, service);
+    public static IReadOnlyList<Block> Blocks(Case caseFile, Paper paper, Service service) =>
+        service.Portal is { } sent ? Online(caseFile, paper, service, sent) : Blocks(caseFile.Heading(), caseFile.Party.Name, paper, service);
 
     public static IReadOnlyList<Block> Blocks(string heading, string party, Paper paper, Service service) =>
         [
@@ -33,7 +33,7 @@ internal static class ServiceProof
         );
 
     /// <summary>The form that goes along with a paper: it names paper and party, and leaves all that happens at the door to the pen.</summary>
-    public static PaperContent Blank(Case file, Paper paper) =>
+    public static PaperContent Blank(Case caseFile, Paper paper) =>
         new(
             "DOC36",
             PaperContent.FromJson(paper.Content).Agency,
@@ -41,9 +41,9 @@ internal static class ServiceProof
             null,
             [
                 new Form([
-                    new([new("案由", file.Heading())]),
+                    new([new("案由", caseFile.Heading())]),
                     new([new("送达文书", $"《{paper.Title}》{paper.Number}")], 2),
-                    new([new("受送达人", file.Party.Name)]),
+                    new([new("受送达人", caseFile.Party.Name)]),
                     new([new("送达方式", "□直接送达　□留置送达　□委托送达　□转交送达")]),
                     new([new("送达地点", "")], 2),
                     new([new("收件人签收", "签名或者盖章：\n\n", "收到日期：　　　　年　　月　　日　　时")], 4),
@@ -72,18 +72,18 @@ internal static class ServiceProof
         };
 
     // Nobody signs for it by hand, so it bears the seal.
-    private static IReadOnlyList<Block> Online(Case file, Paper paper, Service service, PortalDelivery sent) =>
+    private static IReadOnlyList<Block> Online(Case caseFile, Paper paper, Service service, PortalDelivery sent) =>
         [
             new Form([
-                new([new("案由", file.Heading())]),
+                new([new("案由", caseFile.Heading())]),
                 new([new("送达文书", $"《{paper.Title}》{paper.Number}，已加盖“{sent.SealName}”")]),
-                new([new("受送达人", $"{file.Party.Name}（指定收件人：{service.Receiver}）")]),
+                new([new("受送达人", $"{caseFile.Party.Name}（指定收件人：{service.Receiver}）")]),
                 new([new("送达方式", $"按当事人签订的确认书，电子送达到{service.Through}。")]),
                 new([new("到达时间", $"{PaperWords.Of(service.RecordedAt)}（系统记录）"), new("送达人", service.RecordedByName) { SignerId = Field.Actor }]),
                 new([new("文件摘要（SHA-256）", $"PDF:{sent.PdfSha256}\nOFD:{sent.OfdSha256}")]),
                 TimesFrom(service),
             ]),
-            new SignOff(file.Agency.Name, service.ReceivedOn),
+            new SignOff(caseFile.Agency.Name, service.ReceivedOn),
         ];
 
     private static FormRow TimesFrom(Service service) =>

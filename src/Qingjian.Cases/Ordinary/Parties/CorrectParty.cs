@@ -99,14 +99,14 @@ internal sealed class CorrectParty(CaseServices services, ISources sources) : Ca
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var (file, was) = (work.Case, work.Case.Party);
+        var (caseFile, was) = (work.Case, work.Case.Party);
         if (!Read(request, was).Try(out var party, out var unfit))
             return unfit;
         var (changes, reason) = (PartyChange.Between(was, party), UserInput.Text(request.Reason));
-        if (changes.Count == 0 && file.PartyChange is not null)
+        if (changes.Count == 0 && caseFile.PartyChange is not null)
         {
-            file.PartyChange = null;
-            work.Say("撤回更正当事人的申请", reason);
+            caseFile.PartyChange = null;
+            work.AddHistory("撤回更正当事人的申请", reason);
             return null;
         }
         // Under the same code another name is still the same party, until a decision bears the former one.
@@ -117,15 +117,15 @@ internal sealed class CorrectParty(CaseServices services, ISources sources) : Ca
             || (was.Form is not null && party.Form != was.Form)
             || (was.OperatorNumber is not null && party.OperatorNumber != was.OperatorNumber)
             || (string.IsNullOrEmpty(was.CreditCode) ? renamed : party.CreditCode != was.CreditCode)
-            || (file is { Report: not null, Decision: null } && PartyChange.Unfit(file, party).Count > 0);
+            || (caseFile is { Report: not null, Decision: null } && PartyChange.Unfit(caseFile, party).Count > 0);
         // Before the filing is approved the head reads the party anyway.
-        var asks = another && PartyChange.Open.Contains(file.State);
+        var asks = another && PartyChange.Open.Contains(caseFile.State);
         if (await work.Check(ChangeRules, new(work, party, reason, another, renamed, asks)) is { } why)
             return why;
         if (!asks)
             return await PartyChange.Apply(work, party, "补正当事人信息", reason);
-        file.PartyChange = new(party, reason, work.Caller.Name, work.Now);
-        work.Say($"申请更正当事人：{string.Join('；', changes.Select(each => each.Said))}", reason);
+        caseFile.PartyChange = new(party, reason, work.Caller.Name, work.Now);
+        work.AddHistory($"申请更正当事人：{string.Join('；', changes.Select(each => each.Said))}", reason);
         return null;
     }
 

@@ -17,17 +17,17 @@ internal sealed class ApprovePartyChange(CaseServices services) : DecidePartyCha
 {
     protected override async Task<Refusal?> Execute(CaseWork work, ReasonRequest request)
     {
-        var file = work.Case;
-        var reported = file.Report is not null;
+        var caseFile = work.Case;
+        var reported = caseFile.Report is not null;
         if (reported && await ReturnToInvestigation.SendBack(work) is { } why)
             return why;
         if (reported)
-            file.State = CaseState.Investigating;
-        if (file.Rectification is { ServedOn: null })
-            (file.Rectification, file.EarlierOrders) = (file.EarlierOrders.LastOrDefault(), [.. file.EarlierOrders.SkipLast(1)]);
-        file.EvidenceVersion++;
+            caseFile.State = CaseState.Investigating;
+        if (caseFile.Rectification is { ServedOn: null })
+            (caseFile.Rectification, caseFile.EarlierOrders) = (caseFile.EarlierOrders.LastOrDefault(), [.. caseFile.EarlierOrders.SkipLast(1)]);
+        caseFile.EvidenceVersion++;
         var verb = reported ? "批准更正当事人，退回调查，须重新审查和告知" : "批准更正当事人";
-        return await work.VoidUnserved("当事人已更正", "DOC08", "DOC15") ?? await PartyChange.Apply(work, file.PartyChange!.Party, verb, request.Reason);
+        return await work.VoidUnserved("当事人已更正", "DOC08", "DOC15") ?? await PartyChange.Apply(work, caseFile.PartyChange!.Party, verb, request.Reason);
     }
 }
 

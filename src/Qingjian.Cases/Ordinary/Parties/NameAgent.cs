@@ -55,9 +55,9 @@ internal sealed class NameAgent(CaseServices services, FileStore files) : CaseAc
         if (sheets.Count != request.FileIds.Distinct().Count())
             return Refusal.OfField("no-file", "fileIds", "没有找到授权委托书，请重新上传。");
         foreach (var sheet in sheets)
-            work.Act.TakeIn(sheet.Id, sheet.Sha256, sheet.Size);
+            work.Audit.AttachFile(sheet.Id, sheet.Sha256, sheet.Size);
         work.Case.Defence = defence with { Agents = [.. staying, new(name, UserInput.Line(request.Post), UserInput.Line(request.Powers), request.FileIds)] };
-        work.Say($"委托听证代理人{name}{(leaves.Length > 0 && leaves != name ? $"，不再委托{leaves}" : "")}", request.Powers);
+        work.AddHistory($"委托听证代理人{name}{(leaves.Length > 0 && leaves != name ? $"，不再委托{leaves}" : "")}", request.Powers);
         return null;
     }
 

@@ -44,32 +44,32 @@ internal sealed record PartyChange(Party Party, string Reason, string ByName, Da
     /// <param name="verb">What the time line begins with.</param>
     public static async Task<Refusal?> Apply(CaseWork work, Party party, string verb, string reason)
     {
-        var (file, was) = (work.Case, work.Case.Party);
+        var (caseFile, was) = (work.Case, work.Case.Party);
         var changes = Between(was, party);
         List<string> said = [string.Join('；', changes.Select(each => each.Said))];
-        (file.Party, file.PartyChange) = (party, null);
+        (caseFile.Party, caseFile.PartyChange) = (party, null);
         if (party.Name != was.Name)
         {
-            file.Title = file.Title.StartsWith(was.Name, StringComparison.Ordinal) ? party.Name + file.Title[was.Name.Length..] : file.Title;
+            caseFile.Title = caseFile.Title.StartsWith(was.Name, StringComparison.Ordinal) ? party.Name + caseFile.Title[was.Name.Length..] : caseFile.Title;
             foreach (var track in await work.Tracks())
-                track.Renamed(file);
+                track.Renamed(caseFile);
         }
-        foreach (var one in Unfit(file, party).Where(_ => file.Report is null && file.Decision is null))
+        foreach (var one in Unfit(caseFile, party).Where(_ => caseFile.Report is null && caseFile.Decision is null))
         {
-            file.Put(one with { Law = null, Assessment = null });
-            said.Add(file.About(one.Number, $"原选档次不适用于{party.KindWord()}，须重新选定法律依据并裁量"));
+            caseFile.Put(one with { Law = null, Assessment = null });
+            said.Add(caseFile.About(one.Number, $"原选档次不适用于{party.KindWord()}，须重新选定法律依据并裁量"));
         }
-        var waits = file.Notice is { ReceivedOn: null } && changes.Exists(each => each.OnPaper);
+        var waits = caseFile.Notice is { ReceivedOn: null } && changes.Exists(each => each.OnPaper);
         if (waits)
         {
-            file.Notice = null;
+            caseFile.Notice = null;
             said.Add("尚未送达的事先告知书作废，须重新制作");
         }
-        work.Say($"{verb}：{string.Join('。', said)}", reason);
+        work.AddHistory($"{verb}：{string.Join('。', said)}", reason);
         return waits ? await work.VoidUnserved("当事人信息已补正", "DOC18", "DOC18H") : null;
     }
 
     /// <summary>The violations whose chosen tier does not hold for the kind of a party.</summary>
-    public static List<Violation> Unfit(Case file, Party party) =>
-        [.. file.Violations().Where(one => party.Form is { } form && one.Law?.Chosen.Tier?.Fits(form) == false)];
+    public static List<Violation> Unfit(Case caseFile, Party party) =>
+        [.. caseFile.Violations().Where(one => party.Form is { } form && one.Law?.Chosen.Tier?.Fits(form) == false)];
 }

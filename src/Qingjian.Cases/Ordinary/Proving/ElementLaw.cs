@@ -34,22 +34,22 @@ internal sealed partial class ElementLaw(ElementTables files, Rulebook book)
     /// For each violation of a case the general elements, then those of its cause. What came with the clue shows the first alone, so for a further one only
     /// the ticks of the officers count; the party is proven once.
     /// </summary>
-    public IReadOnlyList<ViolationElement> For(Case file) =>
+    public IReadOnlyList<ViolationElement> For(Case caseFile) =>
         [
-            .. from one in file.Violations()
+            .. from one in caseFile.Violations()
             from element in tables
                 .On(one.ActTo)
-                .Body.General.Concat(file.Decision is not null && one.Law is { Chosen.Tier: null } ? AsDecided(one) : OfCause(one))
-                .Concat(file.Daily is null ? Aggravated(one) : [])
-                .Concat(file is { Decision: null, Daily: null } && one.Law?.Chosen.CameDuring(one.ActFrom) == true ? [Lasted] : [])
+                .Body.General.Concat(caseFile.Decision is not null && one.Law is { Chosen.Tier: null } ? AsDecided(one) : OfCause(one))
+                .Concat(caseFile.Daily is null ? Aggravated(one) : [])
+                .Concat(caseFile is { Decision: null, Daily: null } && one.Law?.Chosen.CameDuring(one.ActFrom) == true ? [Lasted] : [])
                 .Concat(
-                    file is { Decision: null, Daily: null } && Exceeds.IsMatch(one.Facts) && !OfCause(one).Any(each => IsMeasured(each, one)) ? [Exceeded] : []
+                    caseFile is { Decision: null, Daily: null } && Exceeds.IsMatch(one.Facts) && !OfCause(one).Any(each => IsMeasured(each, one)) ? [Exceeded] : []
                 )
-                .Concat(file.Party.Post is null ? [] : [PersonsLaw.Responsibility])
+                .Concat(caseFile.Party.Post is null ? [] : [PersonsLaw.Responsibility])
                 .DistinctBy(each => each.Id)
             where one.Number == 1 || element.Id != "party"
             // A daily fine rests on the first decision and on re-inspections.
-            let fit = file.Daily is null ? FitOf(element, one) : null
+            let fit = caseFile.Daily is null ? FitOf(element, one) : null
             let whole = element with
             {
                 Measured = fit?.Measured == true,
@@ -66,8 +66,8 @@ internal sealed partial class ElementLaw(ElementTables files, Rulebook book)
         ];
 
     /// <summary>What a case has for those of some elements that only a measurement proves.</summary>
-    public Measurements Measured(Case file, IEnumerable<ElementProof> proofs, IReadOnlyList<CaseEvidence> evidence, IReadOnlyList<Sampling> samplings) =>
-        new(file, [.. proofs.Where(each => each.Element.Measured)], evidence, samplings, Methods(file.ActTo), one =>
+    public Measurements Measured(Case caseFile, IEnumerable<ElementProof> proofs, IReadOnlyList<CaseEvidence> evidence, IReadOnlyList<Sampling> samplings) =>
+        new(caseFile, [.. proofs.Where(each => each.Element.Measured)], evidence, samplings, Methods(caseFile.ActTo), one =>
             book.Causes(one.ActTo).Entry(one.CauseCode)?.Element
         );
 
@@ -113,19 +113,19 @@ internal sealed partial class ElementLaw(ElementTables files, Rulebook book)
     }
 
     /// <summary>The elements of a case, each with its evidence.</summary>
-    /// <param name="file">The case.</param>
+    /// <param name="caseFile">The case.</param>
     /// <param name="standing">Its evidence without what was excluded.</param>
     /// <param name="db">Holds the ticks of the officers.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<IReadOnlyList<ElementProof>> Proven(Case file, IReadOnlyList<CaseEvidence> standing, MattersDb db, CancellationToken ct)
+    public async Task<IReadOnlyList<ElementProof>> Proven(Case caseFile, IReadOnlyList<CaseEvidence> standing, MattersDb db, CancellationToken ct)
     {
-        var elements = For(file);
+        var elements = For(caseFile);
         List<string> records = elements.Any(each => each.ShownBy.Contains(EvidenceSort.Interview))
             ? [.. standing.Where(piece => piece.Origin == "inspection").Select(piece => piece.OriginId)]
             : [];
         var read = records.Count == 0 ? [] : await db.Inspections.AsNoTracking().Where(each => records.Contains(each.Id)).ToListAsync(ct);
-        var ticks = await db.Set<EvidenceLinks>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == file.Id, ct);
-        return ElementProof.Of(file, elements, standing, [.. read.Where(each => each.Content.Interviews.Count > 0).Select(each => each.Id)], ticks);
+        var ticks = await db.Set<EvidenceLinks>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseFile.Id, ct);
+        return ElementProof.Of(caseFile, elements, standing, [.. read.Where(each => each.Content.Interviews.Count > 0).Select(each => each.Id)], ticks);
     }
 
     internal sealed record Table(IReadOnlyList<ViolationElement> General, IReadOnlyList<OfCauses>? Sets = null)

@@ -16,20 +16,20 @@ internal sealed record ElementProof(ViolationElement Element, IReadOnlyList<stri
     public string Step() => $"就“{Element.Name}”另行取证";
 
     /// <summary>Whether the officers have written down why it needs no evidence of its own.</summary>
-    public bool IsExplained(Case file) => !Element.Measured && file.Forgone.Exists(each => each.Step == Step());
+    public bool IsExplained(Case caseFile) => !Element.Measured && caseFile.Forgone.Exists(each => each.Step == Step());
 
     /// <summary>It is something measured or seen, so that a record or a report would show it unticked; none does, and nobody has said why.</summary>
-    public bool IsPlainGap(Case file) =>
-        EvidenceIds.Count == 0 && Element.ShownBy.Contains(EvidenceSort.Report) && !IsExplained(file) && !(Element.Measured && Fitting.Count == 0);
+    public bool IsPlainGap(Case caseFile) =>
+        EvidenceIds.Count == 0 && Element.ShownBy.Contains(EvidenceSort.Report) && !IsExplained(caseFile) && !(Element.Measured && Fitting.Count == 0);
 
     /// <summary>A piece that lay before the officers proves what they ticked; any other, what its sort shows.</summary>
-    /// <param name="file">The case.</param>
+    /// <param name="caseFile">The case.</param>
     /// <param name="elements">What it has to prove.</param>
     /// <param name="standing">Its evidence without what was excluded.</param>
     /// <param name="interviewed">Ids of the records that hold an interview.</param>
     /// <param name="said">The ticks; null before any.</param>
     public static IReadOnlyList<ElementProof> Of(
-        Case file,
+        Case caseFile,
         IReadOnlyList<ViolationElement> elements,
         IReadOnlyList<CaseEvidence> standing,
         IReadOnlyList<string> interviewed,
@@ -44,7 +44,7 @@ internal sealed record ElementProof(ViolationElement Element, IReadOnlyList<stri
             let pieces = fitting.FindAll(piece => Seen(piece) ? ticks[piece.Id].Contains(element.Id) : Shows(piece, element) is not null)
             select new ElementProof(element, pieces.ConvertAll(piece => piece.Id))
             {
-                Items = ProofItem.Of(file, pieces),
+                Items = ProofItem.Of(caseFile, pieces),
                 Fitting = fitting.ConvertAll(piece => piece.Id),
                 Presumed = pieces.Where(piece => !Seen(piece)).ToDictionary(piece => piece.Id, piece => Why(Shows(piece, element)!.Value)),
             },

@@ -7,12 +7,12 @@ namespace Qingjian.Cases.Ordinary.Proving;
 internal sealed record ProofItem(string Name, string? Path, string? FileId)
 {
     /// <summary>Some pieces of a case. Photos and films are one item: they lie in the record.</summary>
-    public static IReadOnlyList<ProofItem> Of(Case file, IReadOnlyList<CaseEvidence> pieces)
+    public static IReadOnlyList<ProofItem> Of(Case caseFile, IReadOnlyList<CaseEvidence> pieces)
     {
-        var photos = file.InspectionId is null ? [] : pieces.Where(piece => piece.Origin == "photo").ToList();
+        var photos = caseFile.InspectionId is null ? [] : pieces.Where(piece => piece.Origin == "photo").ToList();
         var items = pieces.Except(photos).Select(Of).ToList();
         if (photos.Count > 0)
-            items.Add(new($"照片和录像 {photos.Count} 份", $"/inspections/{file.InspectionId}", null));
+            items.Add(new($"照片和录像 {photos.Count} 份", $"/inspections/{caseFile.InspectionId}", null));
         return items;
     }
 

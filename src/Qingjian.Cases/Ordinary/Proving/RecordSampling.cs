@@ -140,7 +140,7 @@ internal sealed partial class RecordSampling(CaseServices services, ElementLaw l
         row.Samplings = [.. row.Samplings.Where(each => each.ReportId != report.Id), sampling];
         work.Case.EvidenceVersion++;
         var found = sampling.Faults.Count > 0 ? string.Join('；', sampling.Faults) : $"{sampling.Taken}个样品，符合要求";
-        work.Say(
+        work.AddHistory(
             $"登记“{report.Name}”的采样情况：{found}",
             $"{sampling.Laboratory}（{sampling.Accreditation}），{sampling.Samplers}采样，{sampling.Attendance.InChinese()}"
         );

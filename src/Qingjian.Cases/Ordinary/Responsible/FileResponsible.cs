@@ -21,7 +21,7 @@ internal sealed class FileResponsible(CaseServices services, LinkedCases linked)
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        work.Say($"提请对责任人员立案：{string.Join('、', request.Persons.Select(each => UserInput.Line(each.Name)))}");
+        work.AddHistory($"提请对责任人员立案：{string.Join('、', request.Persons.Select(each => UserInput.Line(each.Name)))}");
         return await linked.Later(work, request.Persons, request.Reason);
     }
 }
@@ -29,20 +29,20 @@ internal sealed class FileResponsible(CaseServices services, LinkedCases linked)
 /// <summary>An article that fines the responsible persons without 可以 wants a case against one of them, or a reason.</summary>
 internal sealed class ResponsibleMandate(CaseLaw law) : IMandate
 {
-    public IEnumerable<Mandate> Of(Case file, Penalty? penalty, IReadOnlyList<SideTrack> tracks, DateOnly today) =>
-        First(file, penalty, today) is { } mandate ? [mandate] : [];
+    public IEnumerable<Mandate> Of(Case caseFile, Penalty? penalty, IReadOnlyList<SideTrack> tracks, DateOnly today) =>
+        First(caseFile, penalty, today) is { } mandate ? [mandate] : [];
 
-    private Mandate? First(Case file, Penalty? penalty, DateOnly today)
+    private Mandate? First(Case caseFile, Penalty? penalty, DateOnly today)
     {
         // A 个体工商户 or a citizen is himself the one who answers.
-        if (file.Party.CountsAs() == PartyKind.Person || file.Linked.Count > 0 || file.Forgone.Exists(each => each.Step == LinkedCases.Step))
+        if (caseFile.Party.CountsAs() == PartyKind.Person || caseFile.Linked.Count > 0 || caseFile.Forgone.Exists(each => each.Step == LinkedCases.Step))
             return null;
-        foreach (var one in file.Punished(penalty).Where(each => each.Law is not null))
+        foreach (var one in caseFile.Punished(penalty).Where(each => each.Law is not null))
         {
             var tier = law.Terms(one, today);
             if (
                 tier.Persons is { Order: Ordered.Shall } persons
-                && one.Law!.Holds(persons.If, file.Defied())
+                && one.Law!.Holds(persons.If, caseFile.Defied())
                 && law.FinesPersons(one.Law.Chosen with { Tier = tier }, one, today)
             )
                 return new(

@@ -21,9 +21,9 @@ internal sealed class KeepInStep(MattersDb db) : IAfterEachAction<Case>
         "case.decide-no-penalty",
     ];
 
-    public async Task Run(Case entity, Work work)
+    public async Task Run(Case entity, UnitOfWork work)
     {
-        if (entity is { FirmCaseId: null, Linked.Count: 0 } || work.Act.Kind == "case.follow-linked" || work.Caller.EnterpriseId is not null)
+        if (entity is { FirmCaseId: null, Linked.Count: 0 } || work.Audit.Kind == "case.follow-linked" || work.Caller.EnterpriseId is not null)
             return;
         var (first, ct) = (entity.FirmCaseId ?? entity.Id, work.Cancellation);
         var family = await db.Set<Case>().Where(each => each.Id == first || each.FirmCaseId == first).ToListAsync(ct);
@@ -35,30 +35,30 @@ internal sealed class KeepInStep(MattersDb db) : IAfterEachAction<Case>
         var judged = pieces[entity.Id].Where(piece => db.Entry(piece).Property(each => each.Excluded).IsModified).ToList();
         // That a piece says nothing of one person does not take it from the firm.
         judged.RemoveAll(piece => !firms && piece.Excluded?.StartsWith(Exclusion.Unlawful.InChinese(), StringComparison.Ordinal) != true);
-        var news = firms && (Told.Contains(work.Act.Kind) || entry.Property(each => each.Undone).IsModified) ? work.Act.Title : null;
+        var news = firms && (Told.Contains(work.Audit.Kind) || entry.Property(each => each.Undone).IsModified) ? work.Audit.Title : null;
         var renamed = firms && entity.Party.Post is null && entry.Property(each => each.Party).OriginalValue.Name != entity.Party.Name;
 
-        foreach (var file in family)
+        foreach (var caseFile in family)
         {
             // What a sealed case holds stays in sealed cases.
-            var givers = family.FindAll(each => each != file && (!secret.Contains(each.Id) || secret.Contains(file.Id)));
+            var givers = family.FindAll(each => each != caseFile && (!secret.Contains(each.Id) || secret.Contains(caseFile.Id)));
             List<string> lines = [];
-            if (Gathering.Contains(file.State) || (file == entity && file is { SentBack: true, Report: null }))
-                lines.AddRange(Share(file, [.. pieces[file.Id]], givers.SelectMany(Offered)));
-            if (file == entity || !givers.Contains(entity))
+            if (Gathering.Contains(caseFile.State) || (caseFile == entity && caseFile is { SentBack: true, Report: null }))
+                lines.AddRange(Share(caseFile, [.. pieces[caseFile.Id]], givers.SelectMany(Offered)));
+            if (caseFile == entity || !givers.Contains(entity))
                 continue;
-            lines.AddRange(Exclude(file, pieces[file.Id], judged));
-            if (firms && file.Decision is null && entry.Property(each => each.MonitorReview).IsModified)
-                file.MonitorReview = entity.MonitorReview;
-            if (renamed && file is { Decision: null, Party.Post: { } post })
+            lines.AddRange(Exclude(caseFile, pieces[caseFile.Id], judged));
+            if (firms && caseFile.Decision is null && entry.Property(each => each.MonitorReview).IsModified)
+                caseFile.MonitorReview = entity.MonitorReview;
+            if (renamed && caseFile is { Decision: null, Party.Post: { } post })
             {
-                file.Party = file.Party with { Post = post with { Firm = entity.Party.Name } };
-                file.Title = file.Title.Replace(post.Firm, entity.Party.Name, StringComparison.Ordinal);
+                caseFile.Party = caseFile.Party with { Post = post with { Firm = entity.Party.Name } };
+                caseFile.Title = caseFile.Title.Replace(post.Firm, entity.Party.Name, StringComparison.Ordinal);
                 lines.Add($"所在单位的名称已更正为{entity.Party.Name}");
             }
             if (news is not null)
                 lines.Add($"关联案件“{entity.Title}”：{news}。请核对本案是否受影响");
-            if (lines.Count > 0 && await work.Along<Case, FollowLinked, string>(file, string.Join('；', lines)) is { } why)
+            if (lines.Count > 0 && await work.RunAction<Case, FollowLinked, string>(caseFile, string.Join('；', lines)) is { } why)
                 throw new InvalidOperationException(why.Message);
         }
 
@@ -72,26 +72,26 @@ internal sealed class KeepInStep(MattersDb db) : IAfterEachAction<Case>
 
     private static (string, string, string) Key(CaseEvidence piece) => (piece.Origin, piece.OriginId, piece.Name);
 
-    private List<string> Share(Case file, List<CaseEvidence> has, IEnumerable<(Party Giver, CaseEvidence Piece)> offered)
+    private List<string> Share(Case caseFile, List<CaseEvidence> has, IEnumerable<(Party Giver, CaseEvidence Piece)> offered)
     {
         var fresh = offered.ExceptBy(has.Select(Key), each => Key(each.Piece)).ToList();
         if (fresh.Count == 0)
             return [];
-        db.AddRange(fresh.Select((each, at) => each.Piece.SharedWith(each.Giver, file.Id, has.Count + at + 1, db.Now, db.Caller.Name)));
-        file.EvidenceVersion++;
+        db.AddRange(fresh.Select((each, at) => each.Piece.SharedWith(each.Giver, caseFile.Id, has.Count + at + 1, db.Now, db.Caller.Name)));
+        caseFile.EvidenceVersion++;
         return [$"共用关联案件的证据：{string.Join('、', fresh.Select(each => each.Piece.Name))}"];
     }
 
-    private static List<string> Exclude(Case file, IEnumerable<CaseEvidence> has, List<CaseEvidence> judged)
+    private static List<string> Exclude(Case caseFile, IEnumerable<CaseEvidence> has, List<CaseEvidence> judged)
     {
         List<string> lines = [];
         foreach (var (own, theirs) in has.Join(judged, Key, Key, (own, theirs) => (own, theirs)).Where(pair => pair.own.Excluded != pair.theirs.Excluded))
         {
-            lines.Add($"关联案件{(theirs.Excluded is null ? "恢复" : "排除")}了证据“{own.Name}”{(file.Decision is null ? "" : "，本案已作决定，请复核")}");
-            if (file.Decision is not null)
+            lines.Add($"关联案件{(theirs.Excluded is null ? "恢复" : "排除")}了证据“{own.Name}”{(caseFile.Decision is null ? "" : "，本案已作决定，请复核")}");
+            if (caseFile.Decision is not null)
                 continue;
             own.Excluded = theirs.Excluded;
-            file.EvidenceVersion++;
+            caseFile.EvidenceVersion++;
         }
         return lines;
     }
@@ -100,10 +100,10 @@ internal sealed class KeepInStep(MattersDb db) : IAfterEachAction<Case>
 /// <summary>The line that a linked case gets when another of them moves.</summary>
 internal sealed class FollowLinked : EntityAction<Case, string>
 {
-    public override Task<Refusal?> Execute(Case entity, string ask, Work work)
+    public override Task<Refusal?> Execute(Case entity, string ask, UnitOfWork work)
     {
         entity.ActedAt = work.Now;
-        work.Say(ask);
+        work.AddHistory(ask);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -26,13 +26,13 @@ internal static class PersonsLaw
         ];
 
     /// <summary>The sentence that ties him to the act; nothing in the case of a firm.</summary>
-    public static IEnumerable<Block> Answering(Case file)
+    public static IEnumerable<Block> Answering(Case caseFile)
     {
-        if (file.Party.Post is not { } post)
+        if (caseFile.Party.Post is not { } post)
             yield break;
-        var who = string.Join('、', file.Violations().Select(one => one.Law?.Chosen.Responsible).OfType<string>().Distinct());
+        var who = string.Join('、', caseFile.Violations().Select(one => one.Law?.Chosen.Responsible).OfType<string>().Distinct());
         yield return Passages.Body(
-            $"上述行为发生时，{file.Party.Name}任{post.Firm}{post.Position}，对该行为负有责任{(who.Length > 0 ? $"，属于依法应受处罚的“{who}”" : "")}。"
+            $"上述行为发生时，{caseFile.Party.Name}任{post.Firm}{post.Position}，对该行为负有责任{(who.Length > 0 ? $"，属于依法应受处罚的“{who}”" : "")}。"
         );
     }
 

@@ -20,19 +20,19 @@ internal static class ReadLinked
 
     private static async Task<Results<Ok<Family>, ProblemHttpResult>> Handle(string id, MattersDb db, LinkedCases linked, CancellationToken ct)
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } file)
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } caseFile)
             return Problems.NotFound();
-        var first = file.FirmCaseId ?? id;
+        var first = caseFile.FirmCaseId ?? id;
         var others = await db.Set<Case>()
             .AsNoTracking()
             .Where(each => each.Id != id && (each.Id == first || each.FirmCaseId == first))
             .OrderBy(each => each.CreatedAt)
             .ToListAsync(ct);
-        var provided = linked.Possible(file) ? file.Violations().SelectMany(linked.Provisions) : [];
+        var provided = linked.Possible(caseFile) ? caseFile.Violations().SelectMany(linked.Provisions) : [];
         return TypedResults.Ok(
             new Family(
                 [.. provided.Select(each => $"{each.Tier!.Persons!.Penalty ?? each.PenaltyLaw}：{each.Tier.Persons.Said()}").Distinct()],
-                file.Forgone.Find(each => each.Step == LinkedCases.Step),
+                caseFile.Forgone.Find(each => each.Step == LinkedCases.Step),
                 [.. others.OrderBy(each => each.Id != first).Select(LineOf)]
             )
         );

@@ -10,7 +10,7 @@ internal static class WithLinked
         var id = work.Case.Id;
         var filings = await work.Db.Set<Case>().Where(each => each.FirmCaseId == id && each.State == CaseState.Filing).ToListAsync(work.Cancellation);
         foreach (var other in filings.Where(waits).OrderBy(each => work.Case.Linked.FindIndex(linked => linked.Id == each.Id)))
-            if (await work.Along<Case, TAction, TRequest>(other, ask(other)) is { } why)
+            if (await work.RunAction<Case, TAction, TRequest>(other, ask(other)) is { } why)
                 return why with { Message = $"对{other.Party.Name}的立案：{why.Message}不想一并办理的，请取消勾选。" };
         return null;
     }

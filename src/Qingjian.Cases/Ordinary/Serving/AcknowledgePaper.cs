@@ -17,7 +17,7 @@ internal sealed class AcknowledgePaper(CaseServices services) : PaperAction<Empt
     protected override Task<Refusal?> Execute(CaseWork work, Paper paper, EmptyRequest request)
     {
         paper.Service = paper.Service! with { Portal = paper.Service.Portal! with { AcknowledgedBy = work.Caller.Name, AcknowledgedAt = work.Now } };
-        work.Say($"当事人确认收到《{paper.Title}》{paper.Number}");
+        work.AddHistory($"当事人确认收到《{paper.Title}》{paper.Number}");
         return Task.FromResult<Refusal?>(null);
     }
 }

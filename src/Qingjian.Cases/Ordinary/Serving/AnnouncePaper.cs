@@ -39,22 +39,22 @@ internal sealed class AnnouncePaper(CaseServices services) : PaperAction<Announc
 
     protected override async Task<Refusal?> Execute(CaseWork work, Paper paper, Request request)
     {
-        var (file, on, medium) = (work.Case, request.PublishedOn, UserInput.Line(request.Medium));
-        var notice = await work.Issue("ANNOUNCE", head => ServicePapers.Announcement(file, paper, medium, on, work.Limits, head));
+        var (caseFile, on, medium) = (work.Case, request.PublishedOn, UserInput.Line(request.Medium));
+        var notice = await work.Issue("ANNOUNCE", head => ServicePapers.Announcement(caseFile, paper, medium, on, work.Limits, head));
         work.Db.Add(
             new Announcement
             {
                 Id = paper.Id,
-                Division = file.Division,
+                Division = caseFile.Division,
                 NoticeId = notice.Id,
                 Medium = medium,
                 PublishedOn = on,
             }
         );
-        await work.Clocks.Start(new(work.Act.ObjectType, file.Id, file.Division), Announcement.Clock, on, paper.Id, work.Today, work.Cancellation);
-        if (file.Decision?.PaperId == paper.Id)
-            await work.End("service", "已发出公告", on);
-        work.Say($"公告送达《{paper.Title}》{paper.Number}，{BeijingTime.InChinese(on)}刊登于{medium}");
-        return await work.Clocks.Pause(file.Id, "decision", on, Announcement.Pause, "公告", work.Cancellation);
+        await work.Clocks.Start(new(work.Audit.ObjectType, caseFile.Id, caseFile.Division), Announcement.Clock, on, paper.Id, work.Today, work.Cancellation);
+        if (caseFile.Decision?.PaperId == paper.Id)
+            await work.EndClock("service", "已发出公告", on);
+        work.AddHistory($"公告送达《{paper.Title}》{paper.Number}，{BeijingTime.InChinese(on)}刊登于{medium}");
+        return await work.Clocks.Pause(caseFile.Id, "decision", on, Announcement.Pause, "公告", work.Cancellation);
     }
 }

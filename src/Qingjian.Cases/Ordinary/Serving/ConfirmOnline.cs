@@ -32,7 +32,7 @@ internal sealed class ConfirmOnline(CaseServices services) : CaseAction<ConfirmO
         var signed = $"{who}登录企业端确认\n{PaperWords.Of(work.Now)}";
         var electronic = request.Agrees ? PortalService.AddressOf(work.Case) : null;
         await ConfirmAddress.Issue(work, new(request.Version, request.Address, request.Receiver, request.Phone, electronic), signed);
-        work.Say($"当事人在网上签订送达地址确认书，{(request.Agrees ? "同意" : "不同意")}电子送达");
+        work.AddHistory($"当事人在网上签订送达地址确认书，{(request.Agrees ? "同意" : "不同意")}电子送达");
         return null;
     }
 }

@@ -7,46 +7,46 @@ namespace Qingjian.Cases.Ordinary.Serving;
 internal static class EarlySteps
 {
     /// <summary>Each as a sentence.</summary>
-    public static List<string> Of(Case file, IReadOnlyList<Paper> papers, IReadOnlyList<DeadlineInstance> clocks, Rulebook book) =>
-        [.. Hearing(file, papers, clocks, book), .. Execution(file, papers, clocks, book)];
+    public static List<string> Of(Case caseFile, IReadOnlyList<Paper> papers, IReadOnlyList<DeadlineInstance> clocks, Rulebook book) =>
+        [.. Hearing(caseFile, papers, clocks, book), .. Execution(caseFile, papers, clocks, book)];
 
-    private static IEnumerable<string> Hearing(Case file, IReadOnlyList<Paper> papers, IReadOnlyList<DeadlineInstance> clocks, Rulebook book)
+    private static IEnumerable<string> Hearing(Case caseFile, IReadOnlyList<Paper> papers, IReadOnlyList<DeadlineInstance> clocks, Rulebook book)
     {
-        if (file.FirstDecision() is { } decision)
+        if (caseFile.FirstDecision() is { } decision)
         {
-            var window = clocks.LastOrDefault(clock => clock.Key == "statement" && clock.PaperId == file.Notice?.PaperId);
-            if (file.Notice?.ReceivedOn > decision.On)
+            var window = clocks.LastOrDefault(clock => clock.Key == "statement" && clock.PaperId == caseFile.Notice?.PaperId);
+            if (caseFile.Notice?.ReceivedOn > decision.On)
                 yield return $"{decision.Number}在事先告知书送达以前作出（行政处罚法第六十二条）";
-            else if (window is not null && HearingRules.Waited.FirstBroken(new(file, window, decision.On))?.Code == "window-open")
+            else if (window is not null && HearingRules.Waited.FirstBroken(new(caseFile, window, decision.On))?.Code == "window-open")
                 yield return $"陈述申辩期限至{window.Shown}，当事人没有放弃，{decision.Number}在届满前作出（生态环境行政处罚办法第四十四条）";
             if (papers.Any(paper => paper.Code == "DOC08" && paper.IssuedAt <= decision.At && paper.Service?.ReceivedOn > decision.On))
                 yield return $"{decision.Number}在监测结果告知当事人以前作出";
         }
-        if (file.Hearing is { } hearing && papers.FirstOrDefault(paper => paper.Id == hearing.NoticePaperId)?.Service is { } told)
+        if (caseFile.Hearing is { } hearing && papers.FirstOrDefault(paper => paper.Id == hearing.NoticePaperId)?.Service is { } told)
             if (NoticeHearing.TooSoon(hearing.At, told.ReceivedOn, book, "") is { Code: "hearing-too-soon" } soon)
                 yield return soon.Message.TrimEnd('。');
-        foreach (var order in file.Orders().Where(each => each.ReinspectedOn < each.ServedOn))
+        foreach (var order in caseFile.Orders().Where(each => each.ReinspectedOn < each.ServedOn))
             yield return $"{BeijingTime.InChinese(order.ReinspectedOn!.Value)}的复查早于责令改正决定书的送达（按日连续处罚办法第十条）";
     }
 
-    private static IEnumerable<string> Execution(Case file, IReadOnlyList<Paper> papers, IReadOnlyList<DeadlineInstance> clocks, Rulebook book)
+    private static IEnumerable<string> Execution(Case caseFile, IReadOnlyList<Paper> papers, IReadOnlyList<DeadlineInstance> clocks, Rulebook book)
     {
-        foreach (var curb in papers.Where(paper => paper.Code is "DOC34" or "DOC35" && paper.Service?.ReceivedOn < file.FirstDecision()?.ReceivedOn))
+        foreach (var curb in papers.Where(paper => paper.Code is "DOC34" or "DOC35" && paper.Service?.ReceivedOn < caseFile.FirstDecision()?.ReceivedOn))
             yield return $"《{curb.Title}》先于处罚决定书送达（行政处罚法第六十一条）";
-        if (file.Execution is not { } execution)
+        if (caseFile.Execution is not { } execution)
             yield break;
-        if (Debts.PayClock(file, clocks) is { } pay && papers.Any(paper => paper.Id == execution.DemandPaperId && paper.PrintedOn <= pay.DueOn))
+        if (Debts.PayClock(caseFile, clocks) is { } pay && papers.Any(paper => paper.Id == execution.DemandPaperId && paper.PrintedOn <= pay.DueOn))
             yield return $"缴款期限至{pay.Shown}，催告书在届满前作出（行政强制法第五十四条）";
         if (execution.AppliedToCourtOn is not { } applied)
             yield break;
         if (clocks.LastOrDefault(clock => clock.Key == "demand") is { } demand && applied <= demand.DueOn)
             yield return $"催告期至{demand.Shown}，强制执行在届满前申请（行政强制法第五十四条）";
-        if (execution.Contests.Any(contest => contest.From > applied) || CourtWindow.ContestedUntil(file, clocks) is not { } contested)
+        if (execution.Contests.Any(contest => contest.From > applied) || CourtWindow.ContestedUntil(caseFile, clocks) is not { } contested)
             yield break;
         if (applied <= contested)
             yield return $"复议、起诉的期限至{BeijingTime.InChinese(contested)}，强制执行在届满前申请（行政强制法第五十三条）";
         else if (
-            CourtWindow.DeferredUntil(file, clocks) is null
+            CourtWindow.DeferredUntil(caseFile, clocks) is null
             && book.Deadlines.Compute(new DeadlineRequest(CourtWindow.Key, contested)) is DeadlineAnswer.Known(var limit)
             && applied > limit.End
         )

@@ -44,9 +44,9 @@ internal sealed class FileSignedAddress(CaseServices services, FileStore files) 
         if (sheets.Count != request.FileIds.Distinct().Count())
             return Refusal.OfField("no-file", "fileIds", "有附件没有找到，请重新上传。");
         foreach (var sheet in sheets)
-            work.Act.TakeIn(sheet.Id, sheet.Sha256, sheet.Size);
+            work.Audit.AttachFile(sheet.Id, sheet.Sha256, sheet.Size);
         address.SignedOn = request.SignedOn;
-        work.Say($"当事人签订送达地址确认书，{(address.Electronic is null ? "不同意" : "同意")}电子送达");
+        work.AddHistory($"当事人签订送达地址确认书，{(address.Electronic is null ? "不同意" : "同意")}电子送达");
         return null;
     }
 }

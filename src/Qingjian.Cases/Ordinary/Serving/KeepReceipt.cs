@@ -7,8 +7,8 @@ internal sealed class KeepReceipt(CaseServices services) : CaseAction<KeepReceip
 
     protected override Task<Refusal?> Execute(CaseWork work, Further request)
     {
-        work.Act.TakeIn(request.Sheet.Id, request.Sheet.Sha256, request.Sheet.Size);
-        work.Say(request.Line);
+        work.Audit.AttachFile(request.Sheet.Id, request.Sheet.Sha256, request.Sheet.Size);
+        work.AddHistory(request.Line);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -31,11 +31,11 @@ internal sealed class PortalInbox(MattersDb db) : IInboxSource
             .Where(each => each.ToldParty && each.State != CaseState.Closed)
             .OrderBy(each => each.Id)
             .ToListAsync(ct);
-        foreach (var file in told.Where(each => CaseStateMachine.Underway.Contains(each.State)))
+        foreach (var caseFile in told.Where(each => CaseStateMachine.Underway.Contains(each.State)))
         {
-            if (await Unanswered(db).Where(step => step.ObjectId == file.Id).OrderBy(step => step.Position).FirstOrDefaultAsync(ct) is { } asked)
-                items.Add(Item(file, asked.Id, file.Title, "确认送达方式", asked.At));
-            var owners = file.Owners();
+            if (await Unanswered(db).Where(step => step.ObjectId == caseFile.Id).OrderBy(step => step.Position).FirstOrDefaultAsync(ct) is { } asked)
+                items.Add(Item(caseFile, asked.Id, caseFile.Title, "确认送达方式", asked.At));
+            var owners = caseFile.Owners();
             var papers = db.Set<Paper>()
                 .Where(paper => owners.Contains(paper.OwnerId) && paper.ForParty)
                 .Select(paper => new
@@ -46,11 +46,11 @@ internal sealed class PortalInbox(MattersDb db) : IInboxSource
                     paper.Service,
                 });
             foreach (var paper in (await papers.ToListAsync(ct)).Where(each => each.Service?.Portal is { AcknowledgedAt: null }))
-                items.Add(Item(file, paper.Id, $"{paper.Title}{paper.Number}", "查收文书", paper.Service!.RecordedAt));
+                items.Add(Item(caseFile, paper.Id, $"{paper.Title}{paper.Number}", "查收文书", paper.Service!.RecordedAt));
         }
         return new([.. items.Take(most)], items.Count);
     }
 
-    private InboxItem Item(Case file, string id, string title, string step, DateTimeOffset since) =>
-        new(Kinds[0], id, title, step, file.Agency.Name, since, null, "待确认", $"/my-cases/{file.Id}") { EnterpriseId = file.EnterpriseId };
+    private InboxItem Item(Case caseFile, string id, string title, string step, DateTimeOffset since) =>
+        new(Kinds[0], id, title, step, caseFile.Agency.Name, since, null, "待确认", $"/my-cases/{caseFile.Id}") { EnterpriseId = caseFile.EnterpriseId };
 }

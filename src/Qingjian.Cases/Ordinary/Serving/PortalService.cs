@@ -6,11 +6,11 @@ namespace Qingjian.Cases.Ordinary.Serving;
 internal static class PortalService
 {
     /// <summary>It names the party, so that a consent does not pass to another who takes its place in the case.</summary>
-    public static string AddressOf(Case file) => $"{file.Party.Name}在本系统企业端的账号";
+    public static string AddressOf(Case caseFile) => $"{caseFile.Party.Name}在本系统企业端的账号";
 
     /// <summary>The confirmation that holds now, if it agrees to this way.</summary>
-    public static async Task<ServiceAddress?> Consent(MattersDb db, Case file, CancellationToken ct) =>
-        await ServiceAddress.Holding(db, file.Id, ct) is { } last && last.Electronic == AddressOf(file) ? last : null;
+    public static async Task<ServiceAddress?> Consent(MattersDb db, Case caseFile, CancellationToken ct) =>
+        await ServiceAddress.Holding(db, caseFile.Id, ct) is { } last && last.Electronic == AddressOf(caseFile) ? last : null;
 
     /// <summary>Letters of transfer are served too, but on another authority.</summary>
     public static bool GoesToParty(this Paper paper) => paper is { ForParty: true, Code: not ("DOC43" or "DOC45" or "DOC46") };
@@ -62,6 +62,6 @@ internal static class PortalService
     public static async Task TellStamping(this CaseWork work, Paper paper)
     {
         if (await work.Db.HasOfficialSeal(work.Case.Agency.Name, work.Case.Division, work.Cancellation))
-            work.Act.Tell(new StampingChanged(paper.OwnerId));
+            work.Audit.Tell(new StampingChanged(paper.OwnerId));
     }
 }

@@ -42,7 +42,7 @@ internal sealed class ReadBlankReceipt(MattersDb db, SideTracks tracks, IStandIn
         if (paper is not { ForParty: true, CancelledReason: null } || (paper.Service is not null && !paper.Unproved()))
             return null;
         var caseId = (await tracks.Find(new(paper.OwnerType, paper.OwnerId), ct))?.CaseId ?? paper.OwnerId;
-        var file = await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseId, ct) ?? await standIns.Find(caseId, ct);
-        return file is null ? null : ServiceProof.Blank(file, paper);
+        var caseFile = await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseId, ct) ?? await standIns.Find(caseId, ct);
+        return caseFile is null ? null : ServiceProof.Blank(caseFile, paper);
     }
 }

@@ -43,6 +43,6 @@ internal sealed class ReadPlainPage(MattersDb db, SideTracks tracks, IEnumerable
         if (await db.Set<PlainPage>().AsNoTracking().SingleOrDefaultAsync(page => page.Id == paper.Id, ct) is { } kept)
             return PaperContent.FromJson(kept.Content);
         var caseId = kinds.Any(kind => kind.Type == paper.OwnerType) ? (await tracks.Find(new(paper.OwnerType, paper.OwnerId), ct))?.CaseId : paper.OwnerId;
-        return await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseId, ct) is { } file ? PlainWords.Of(file, paper, []) : null;
+        return await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseId, ct) is { } caseFile ? PlainWords.Of(caseFile, paper, []) : null;
     }
 }

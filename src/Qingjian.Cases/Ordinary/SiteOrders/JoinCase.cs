@@ -9,29 +9,29 @@ internal sealed class JoinCase(MattersDb db) : EntityAction<SiteOrder, JoinCase.
         [FormField("立案文号", Optional = true, Hint = "这个当事人有几个在办案件时才填")] string? CaseNumber = null
     ) : IRequest, IHasReason;
 
-    public override async Task<bool> IsOffered(SiteOrder entity, Work work) => await Cases(entity, work.Cancellation) is [_, ..];
+    public override async Task<bool> IsOffered(SiteOrder entity, UnitOfWork work) => await Cases(entity, work.Cancellation) is [_, ..];
 
-    public override async Task<Refusal?> Execute(SiteOrder entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(SiteOrder entity, Request request, UnitOfWork work)
     {
         var (all, number) = (await Cases(entity, work.Cancellation), UserInput.Text(request.CaseNumber));
         if (all.Count == 0)
             return Refusal.Of("no-case", "这个当事人没有在办的案件。这次检查批准立案时会自动并入。");
-        if (all.FindAll(each => number.Length == 0 || each.Number == number) is not [var file])
+        if (all.FindAll(each => number.Length == 0 || each.Number == number) is not [var caseFile])
             return Refusal.OfField("which-case", "caseNumber", $"请填写其中一个：{string.Join('、', all.Select(each => each.Number))}。");
-        if (!work.Caller.May(Permission.DispatchTasks) && !file.IsHandledBy(work.Caller.PersonId))
+        if (!work.Caller.May(Permission.DispatchTasks) && !caseFile.IsHandledBy(work.Caller.PersonId))
             return Refusal.OfCaller("not-handler", "由案件的承办人或者执法机构负责人并入。");
-        if (!file.HasRoomFor(entity))
+        if (!caseFile.HasRoomFor(entity))
             return Refusal.Of("order-open", "案件里另有一份同期的责令改正决定。已经复查的，请先在案件里登记；两份同时有效的，这一份在这里单独复查。");
-        entity.CaseId = file.Id;
-        work.Say($"并入案件 {file.Number}").At($"/cases/{file.Id}");
-        return await work.Along<Case, TakeSiteOrder, SiteOrder>(file, entity);
+        entity.CaseId = caseFile.Id;
+        work.AddHistory($"并入案件 {caseFile.Number}").LinkTo($"/cases/{caseFile.Id}");
+        return await work.RunAction<Case, TakeSiteOrder, SiteOrder>(caseFile, entity);
     }
 
     // That of its own visit, or else those against its party. The party is stored encrypted, but a title begins with its name.
     private async Task<List<Case>> Cases(SiteOrder order, CancellationToken ct) =>
         await db.CaseOf(order, ct) is { } own
             ? [own]
-            : (await db.Running().Where(file => file.Division == order.Division && file.Title.StartsWith(order.PartyName)).ToListAsync(ct)).FindAll(file =>
-                file.Party.Name == order.PartyName
+            : (await db.Running().Where(caseFile => caseFile.Division == order.Division && caseFile.Title.StartsWith(order.PartyName)).ToListAsync(ct)).FindAll(caseFile =>
+                caseFile.Party.Name == order.PartyName
             );
 }

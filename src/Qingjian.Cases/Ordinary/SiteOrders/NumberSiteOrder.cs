@@ -27,7 +27,7 @@ internal sealed class NumberSiteOrder(MattersDb db, IAgencies agencies, NumberBo
         if (await agencies.For(visit.Division, ct) is not { } agency)
             return ProposeFiling.NoAgency.ToProblem();
         var number = await numbers.Reserve(db, agency, "DOC15", paperId, ct);
-        await db.Commit(new Act("site-order.number", "notebook", visit.Id, $"为现场责令改正取文号 {number}"), ct);
+        await db.Commit(new AuditRecord("site-order.number", "notebook", visit.Id, $"为现场责令改正取文号 {number}"), ct);
         return TypedResults.Ok(new Given(number));
     }
 

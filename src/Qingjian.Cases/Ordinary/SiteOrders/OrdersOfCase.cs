@@ -8,32 +8,32 @@ internal static class OrdersOfCase
 {
     /// <summary>The cases that can take an order: not those against a responsible person, nor daily fines.</summary>
     public static IQueryable<Case> Running(this MattersDb db) =>
-        db.Set<Case>().Where(file => file.FirmCaseId == null && file.OriginalId == null && CaseStateMachine.Underway.Contains(file.State));
+        db.Set<Case>().Where(caseFile => caseFile.FirmCaseId == null && caseFile.OriginalId == null && CaseStateMachine.Underway.Contains(caseFile.State));
 
     /// <summary>The running case that rests on the visit of an order.</summary>
     public static Task<Case?> CaseOf(this MattersDb db, SiteOrder order, CancellationToken ct)
     {
         var records = db.Inspections.Where(record => record.NotebookId == order.NotebookId).Select(record => record.Id);
         var citing = db.Set<CaseEvidence>().Where(piece => piece.Origin == "inspection" && records.Contains(piece.OriginId)).Select(piece => piece.CaseId);
-        return db.Running().Where(file => citing.Contains(file.Id)).OrderBy(file => file.CreatedAt).ThenBy(file => file.Id).FirstOrDefaultAsync(ct);
+        return db.Running().Where(caseFile => citing.Contains(caseFile.Id)).OrderBy(caseFile => caseFile.CreatedAt).ThenBy(caseFile => caseFile.Id).FirstOrDefaultAsync(ct);
     }
 
     /// <summary>Whether it joins without anybody being asked.</summary>
-    public static bool Takes(this Case file, SiteOrder order) => UserInput.NameKey(file.Party.Name) == UserInput.NameKey(order.PartyName) && file.HasRoomFor(order);
+    public static bool Takes(this Case caseFile, SiteOrder order) => UserInput.NameKey(caseFile.Party.Name) == UserInput.NameKey(order.PartyName) && caseFile.HasRoomFor(order);
 
     /// <summary>It comes before or after the rounds that the case has. Rounds that overlap would have their days fined twice.</summary>
-    public static bool HasRoomFor(this Case file, SiteOrder order) =>
-        file.Orders() is not [var first, ..]
-        || (order.MadeAt < first.IssuedAt ? !(order.ReinspectedOn > BeijingTime.DayOf(first.IssuedAt)) : file.Rectification!.ReinspectedOn <= order.ServedOn);
+    public static bool HasRoomFor(this Case caseFile, SiteOrder order) =>
+        caseFile.Orders() is not [var first, ..]
+        || (order.MadeAt < first.IssuedAt ? !(order.ReinspectedOn > BeijingTime.DayOf(first.IssuedAt)) : caseFile.Rectification!.ReinspectedOn <= order.ServedOn);
 
     /// <summary>Takes those that wait on the visits of the case.</summary>
     /// <param name="notebookId">Of a record that is sealed by this very commit.</param>
     public static async Task<Refusal?> TakeSiteOrders(this CaseWork work, string? notebookId = null)
     {
-        var file = work.Case;
-        if (file is not { FirmCaseId: null, OriginalId: null })
+        var caseFile = work.Case;
+        if (caseFile is not { FirmCaseId: null, OriginalId: null })
             return null;
-        var records = file.Visits.Select(visit => visit.InspectionId).Append(file.InspectionId).OfType<string>().ToList();
+        var records = caseFile.Visits.Select(visit => visit.InspectionId).Append(caseFile.InspectionId).OfType<string>().ToList();
         var books = work.Db.Inspections.Where(record => records.Contains(record.Id)).Select(record => record.NotebookId);
         var waiting = await work
             .Db.Set<SiteOrder>()
@@ -42,10 +42,10 @@ internal static class OrdersOfCase
             )
             .OrderByDescending(order => order.MadeAt)
             .ToListAsync(work.Cancellation);
-        foreach (var order in waiting.Where(file.Takes))
+        foreach (var order in waiting.Where(caseFile.Takes))
         {
             await Add(work, order);
-            if (await work.Along<SiteOrder, FollowCase, Case>(order, file) is { } why)
+            if (await work.RunAction<SiteOrder, FollowCase, Case>(order, caseFile) is { } why)
                 return why;
         }
         return null;
@@ -53,7 +53,7 @@ internal static class OrdersOfCase
 
     public static async Task Add(CaseWork work, SiteOrder order)
     {
-        var file = work.Case;
+        var caseFile = work.Case;
         var round = new Rectification(order.PaperId, order.Demand, order.MendBy, order.MadeAt)
         {
             SiteOrderId = order.Id,
@@ -65,15 +65,15 @@ internal static class OrdersOfCase
         };
         if (order is { ReinspectedOn: { } on, Finding: { } found, FileIds.Count: > 0 })
             await RecordReinspection.AsEvidence(work, await work.Files.FindNamed(order.FileIds, work.Cancellation), on, found);
-        if (file.Orders() is [var first, ..] && order.MadeAt < first.IssuedAt)
+        if (caseFile.Orders() is [var first, ..] && order.MadeAt < first.IssuedAt)
         {
-            file.EarlierOrders = [round, .. file.EarlierOrders];
+            caseFile.EarlierOrders = [round, .. caseFile.EarlierOrders];
             return;
         }
-        (file.EarlierOrders, file.Rectification) = (file.Orders(), round);
-        await work.Start(SiteOrder.Clock, order.ServedOn, await work.Db.Set<Paper>().FindAsync([order.PaperId], work.Cancellation));
+        (caseFile.EarlierOrders, caseFile.Rectification) = (caseFile.Orders(), round);
+        await work.StartClock(SiteOrder.Clock, order.ServedOn, await work.Db.Set<Paper>().FindAsync([order.PaperId], work.Cancellation));
         if (order.Finding is { } finding)
-            await work.End(SiteOrder.Clock, ClosingApproval.Words(finding), order.ReinspectedOn);
+            await work.EndClock(SiteOrder.Clock, ClosingApproval.Words(finding), order.ReinspectedOn);
     }
 }
 
@@ -83,7 +83,7 @@ internal sealed class TakeSiteOrder(CaseServices services) : CaseAction<SiteOrde
     protected override async Task<Refusal?> Execute(CaseWork work, SiteOrder request)
     {
         await OrdersOfCase.Add(work, request);
-        work.Say($"现场作出的责令改正决定 {request.Number} 入卷，{BeijingTime.InChinese(request.ServedOn)}送达");
+        work.AddHistory($"现场作出的责令改正决定 {request.Number} 入卷，{BeijingTime.InChinese(request.ServedOn)}送达");
         return null;
     }
 }
@@ -91,10 +91,10 @@ internal sealed class TakeSiteOrder(CaseServices services) : CaseAction<SiteOrde
 /// <summary>The order goes along with an act on its case.</summary>
 internal sealed class FollowCase : EntityAction<SiteOrder, Case>
 {
-    public override Task<Refusal?> Execute(SiteOrder entity, Case request, Work work)
+    public override Task<Refusal?> Execute(SiteOrder entity, Case request, UnitOfWork work)
     {
         entity.CaseId = request.Id;
-        work.Say($"并入案件 {request.Number}").At($"/cases/{request.Id}");
+        work.AddHistory($"并入案件 {request.Number}").LinkTo($"/cases/{request.Id}");
         return Task.FromResult<Refusal?>(null);
     }
 }

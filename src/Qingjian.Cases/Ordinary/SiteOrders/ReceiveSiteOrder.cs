@@ -80,7 +80,7 @@ internal sealed class ReceiveSiteOrder(
         order.SetDue(book);
         var method = signed.RefusalReason is null ? ServiceMethod.Direct : ServiceMethod.Left;
         var work = workflow.BeginCreate(order, "receive", $"现场责令改正，{BeijingTime.InChinese(order.ServedOn)}{ServiceProof.WordOf(method)}", ct);
-        work.Act.TakeIn(sheet.Id, sheet.Sha256, sheet.Size);
+        work.Audit.AttachFile(sheet.Id, sheet.Sha256, sheet.Size);
         var text = request.Lines.Select((line, at) => Set(line) with { Ends = at == request.Lines.Count - 1 });
         Block[] words = [.. text, new SignOff(agency.Name, day)];
         var paper = reserved is not null
@@ -104,8 +104,8 @@ internal sealed class ReceiveSiteOrder(
         };
         var proof = await work.Issue("DOC36", _ => ServiceProof.Blocks(order.Cause, order.PartyName, paper, service), agency);
         (paper.Service, order.PaperId) = (service with { ProofPaperId = proof.Id }, paper.Id);
-        if (await db.CaseOf(order, ct) is { } file && file.Takes(order) && await work.Along<Case, TakeSiteOrder, SiteOrder>(file, order) is null)
-            (order.State, order.CaseId) = (SiteOrderState.InCase, file.Id);
+        if (await db.CaseOf(order, ct) is { } caseFile && caseFile.Takes(order) && await work.RunAction<Case, TakeSiteOrder, SiteOrder>(caseFile, order) is null)
+            (order.State, order.CaseId) = (SiteOrderState.InCase, caseFile.Id);
         await workflow.Commit(order, work);
         return TypedResults.NoContent();
     }

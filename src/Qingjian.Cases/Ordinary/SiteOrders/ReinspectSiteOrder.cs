@@ -11,7 +11,7 @@ internal sealed class ReinspectSiteOrder(MattersDb db, FileStore files, Rulebook
         [FormField("复查笔录和照片", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
-    public override async Task<Refusal?> Execute(SiteOrder entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(SiteOrder entity, Request request, UnitOfWork work)
     {
         if (request.On < entity.ServedOn)
             return Refusal.OfField("reinspection-day", "on", $"复查日期不能早于送达的{BeijingTime.InChinese(entity.ServedOn)}。");
@@ -19,17 +19,17 @@ internal sealed class ReinspectSiteOrder(MattersDb db, FileStore files, Rulebook
             return lost;
         entity.FileIds = [.. request.FileIds ?? []];
         foreach (var sheet in await files.Find(entity.FileIds, work.Cancellation))
-            work.Act.TakeIn(sheet.Id, sheet.Sha256, sheet.Size);
+            work.Audit.AttachFile(sheet.Id, sheet.Sha256, sheet.Size);
         if (request.Finding == ReinspectionFinding.Continuing && request.On <= entity.MendBy && !await AtOnce(entity, work.Cancellation))
         {
             entity.FindingNote = request.Note.Trim();
             entity.SetDue(book);
-            work.Say($"{BeijingTime.InChinese(request.On)}复查：尚未改正，期限届满后须再次复查").Because(request.Note);
+            work.AddHistory($"{BeijingTime.InChinese(request.On)}复查：尚未改正，期限届满后须再次复查").WithReason(request.Note);
             return null;
         }
         (entity.ReinspectedOn, entity.Finding, entity.FindingNote, entity.ReinspectedBy) = (request.On, request.Finding, request.Note.Trim(), work.Caller.Name);
         entity.State = request.Finding is ReinspectionFinding.Corrected or ReinspectionFinding.Stopped ? SiteOrderState.Closed : SiteOrderState.Defied;
-        work.Say($"{BeijingTime.InChinese(request.On)}复查：{request.Finding.InChinese()}").Because(request.Note);
+        work.AddHistory($"{BeijingTime.InChinese(request.On)}复查：{request.Finding.InChinese()}").WithReason(request.Note);
         return null;
     }
 
@@ -45,7 +45,7 @@ internal sealed class ReinspectSiteOrder(MattersDb db, FileStore files, Rulebook
 /// <summary>A re-inspection that was entered wrongly is taken back. The time line keeps it.</summary>
 internal sealed class ReopenSiteOrder(Rulebook book) : EntityAction<SiteOrder, ReasonRequest>
 {
-    public override Task<Refusal?> Execute(SiteOrder entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(SiteOrder entity, ReasonRequest request, UnitOfWork work)
     {
         (entity.ReinspectedOn, entity.Finding, entity.FindingNote, entity.ReinspectedBy, entity.FileIds) = (null, null, null, null, []);
         entity.SetDue(book);

@@ -3,16 +3,16 @@ namespace Qingjian.Cases.Ordinary.SiteOrders;
 /// <summary>审核: a head or supervision officer who was not on site has read the order, and lets it stand.</summary>
 internal sealed class ReviewSiteOrder(MattersDb db) : EntityAction<SiteOrder, EmptyRequest>
 {
-    public override Task<bool> IsOffered(SiteOrder entity, Work work) => Task.FromResult(entity.ReviewedBy is null);
+    public override Task<bool> IsOffered(SiteOrder entity, UnitOfWork work) => Task.FromResult(entity.ReviewedBy is null);
 
-    public override async Task<Refusal?> Guard(SiteOrder entity, Work work) =>
+    public override async Task<Refusal?> Guard(SiteOrder entity, UnitOfWork work) =>
         work.Caller.IsAmong(NameList.In(entity.OfficerIds))
             ? Refusal.OfCaller("same-person", "这份决定是您作出的，请由没有参与的局领导、执法负责人或者监管科室人员审核。")
         : entity.ReviewedBy is { } name ? Refusal.Of("reviewed", $"{name}已经审核过了。")
         : await db.Inspections.AnyAsync(record => record.NotebookId == entity.NotebookId && record.SealedAt != null, work.Cancellation) ? null
         : Refusal.Of("record-unfiled", "决定所依据的笔录还没有入卷。请先处理这次检查的现场记录；不能入卷的，请局领导撤销决定。");
 
-    public override Task<Refusal?> Execute(SiteOrder entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(SiteOrder entity, EmptyRequest request, UnitOfWork work)
     {
         entity.ReviewedBy = work.Caller.Name;
         return Task.FromResult<Refusal?>(null);

@@ -4,11 +4,11 @@ namespace Qingjian.Cases.Ordinary.SiteOrders;
 [Issues("ORDER-REVOKE")]
 internal sealed class RevokeSiteOrder(MattersDb db) : EntityAction<SiteOrder, ReasonRequest>
 {
-    public override async Task<Refusal?> Execute(SiteOrder entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(SiteOrder entity, ReasonRequest request, UnitOfWork work)
     {
         if (
-            await db.Set<Case>().IgnoreQueryFilters().FirstOrDefaultAsync(each => each.Id == entity.CaseId, work.Cancellation) is { } file
-            && await work.Along<Case, DropSiteOrder, SiteOrder>(file, entity) is { } why
+            await db.Set<Case>().IgnoreQueryFilters().FirstOrDefaultAsync(each => each.Id == entity.CaseId, work.Cancellation) is { } caseFile
+            && await work.RunAction<Case, DropSiteOrder, SiteOrder>(caseFile, entity) is { } why
         )
             return why;
         await work.Issue(
@@ -33,15 +33,15 @@ internal sealed class DropSiteOrder(CaseServices services) : CaseAction<SiteOrde
 {
     protected override async Task<Refusal?> Execute(CaseWork work, SiteOrder request)
     {
-        var file = work.Case;
-        var daily = await work.Db.Set<Case>().AsNoTracking().Where(each => each.OriginalId == file.Id).ToListAsync(work.Cancellation);
+        var caseFile = work.Case;
+        var daily = await work.Db.Set<Case>().AsNoTracking().Where(each => each.OriginalId == caseFile.Id).ToListAsync(work.Cancellation);
         if (daily.Exists(each => Stands(each) && each.Daily!.Stretches.Any(days => days.PaperId == request.PaperId)))
             return Refusal.Of("order-fined", "已经依据这份决定提请按日连续处罚。请先撤销该案的立案或者决定。");
-        if (file.Rectification?.SiteOrderId == request.Id)
-            await work.End(SiteOrder.Clock, "决定已撤销");
-        var left = file.Orders().FindAll(order => order.SiteOrderId != request.Id);
-        (file.Rectification, file.EarlierOrders) = (left.LastOrDefault(), [.. left.SkipLast(1)]);
-        work.Say($"现场作出的责令改正决定 {request.Number} 已撤销。需要的请重新责令改正，引用过它的文书请补正");
+        if (caseFile.Rectification?.SiteOrderId == request.Id)
+            await work.EndClock(SiteOrder.Clock, "决定已撤销");
+        var left = caseFile.Orders().FindAll(order => order.SiteOrderId != request.Id);
+        (caseFile.Rectification, caseFile.EarlierOrders) = (left.LastOrDefault(), [.. left.SkipLast(1)]);
+        work.AddHistory($"现场作出的责令改正决定 {request.Number} 已撤销。需要的请重新责令改正，引用过它的文书请补正");
         return null;
 
         static bool Stands(Case fine) =>

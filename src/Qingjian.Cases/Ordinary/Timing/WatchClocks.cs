@@ -40,9 +40,9 @@ internal sealed class WatchClocks(MattersDb db, Clocks clocks) : IRecurring
             return;
         db.AttachRange(due);
         due.ForEach(clock => clock.WarnedOn = today);
-        var act = new Act("deadline.warn", "deadline", "list", $"提醒办案期限 {due.Count} 项");
+        var audit = new AuditRecord("deadline.warn", "deadline", "list", $"提醒办案期限 {due.Count} 项");
         foreach (var group in due.GroupBy(clock => (clock.Division, Late: clock.DueOn < today)))
-            act.Tell(
+            audit.Tell(
                 new OutsideNotice(
                     group.Key.Late ? Missed : Near,
                     group.Key.Late ? "red" : "yellow",
@@ -55,6 +55,6 @@ internal sealed class WatchClocks(MattersDb db, Clocks clocks) : IRecurring
                     Path = $"/clocks?state={(group.Key.Late ? "overdue" : "near")}",
                 }
             );
-        await db.Commit(act, ct);
+        await db.Commit(audit, ct);
     }
 }

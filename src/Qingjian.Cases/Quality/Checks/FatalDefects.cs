@@ -122,8 +122,8 @@ internal static class FatalDefects
             yield return new(25, $"{Named(decision)}的期限至{BeijingTime.InChinese(last)}，到期没有解除", PathOf(decision.Id));
     }
 
-    private static bool Investigated(Case file, string personId) =>
-        file.Roles.Exists(role => role.PersonId == personId && role.Role is CaseRoleKind.Investigator or CaseRoleKind.FormerInvestigator);
+    private static bool Investigated(Case caseFile, string personId) =>
+        caseFile.Roles.Exists(role => role.PersonId == personId && role.Role is CaseRoleKind.Investigator or CaseRoleKind.FormerInvestigator);
 
     private static string Named(Paper paper) => paper.Number is null ? paper.Title : $"{paper.Title}（{paper.Number}）";
 

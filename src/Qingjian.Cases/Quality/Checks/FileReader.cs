@@ -26,9 +26,9 @@ internal sealed class FileReader(MattersDb db, IWeighing scales, Rulebook book, 
 
     private async Task<WholeFile?> Own(string caseId, CancellationToken ct)
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == caseId, ct) is not { } file)
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == caseId, ct) is not { } caseFile)
             return null;
-        var (today, owners) = (db.Today, file.Owners());
+        var (today, owners) = (db.Today, caseFile.Owners());
         var evidence = await db.Set<CaseEvidence>()
             .AsNoTracking()
             .Where(e => e.CaseId == caseId && e.Excluded == null)
@@ -37,7 +37,7 @@ internal sealed class FileReader(MattersDb db, IWeighing scales, Rulebook book, 
         var recordIds = evidence.Where(e => e.Origin == "inspection").Select(e => e.OriginId).ToList();
         var records = await db.Inspections.AsNoTracking().Where(r => recordIds.Contains(r.Id)).OrderBy(r => r.StartedAt).ToListAsync(ct);
         var history = await db.Steps.AsNoTracking().Where(s => owners.Contains(s.ObjectId)).ToListAsync(ct);
-        var whole = new WholeFile(file, today)
+        var whole = new WholeFile(caseFile, today)
         {
             Evidence = evidence,
             Papers = await db.Set<Paper>().AsNoTracking().Where(p => owners.Contains(p.OwnerId) && p.CancelledReason == null).OldestFirst().ToListAsync(ct),
@@ -49,53 +49,53 @@ internal sealed class FileReader(MattersDb db, IWeighing scales, Rulebook book, 
                 .ToListAsync(ct),
             Steps = history,
             Visits = await visits.Of(records, ct),
-            Drafts = await db.Inspections.AsNoTracking().Where(r => r.ThreadId == file.ThreadId && r.State == InspectionState.Draft).ToListAsync(ct),
+            Drafts = await db.Inspections.AsNoTracking().Where(r => r.ThreadId == caseFile.ThreadId && r.State == InspectionState.Draft).ToListAsync(ct),
             Samples = await db.Set<FieldSample>().AsNoTracking().Where(s => recordIds.Contains(s.InspectionId)).ToListAsync(ct),
-            Uncertified = await Uncertified(file, records, ct),
+            Uncertified = await Uncertified(caseFile, records, ct),
             PublishBy =
-                file.Decision is { } decision && book.Deadlines.Compute(new DeadlineRequest("disclosure", decision.On)) is DeadlineAnswer.Known(var limit)
+                caseFile.Decision is { } decision && book.Deadlines.Compute(new DeadlineRequest("disclosure", decision.On)) is DeadlineAnswer.Known(var limit)
                     ? limit.End
                     : null,
-            RequiredFactors = await Required(file, ct),
-            Broken = await steps.Broken(file, history, ct),
-            Elements = await elements.Proven(file, evidence, db, ct),
+            RequiredFactors = await Required(caseFile, ct),
+            Broken = await steps.Broken(caseFile, history, ct),
+            Elements = await elements.Proven(caseFile, evidence, db, ct),
         };
         return whole.Issued("DOC36").Any(proof => proof.CorrectsId is not null)
             ? whole with
             {
-                Untimely = EarlySteps.Of(file, whole.Papers, [.. whole.Clocks.Where(clock => clock.OwnerId == caseId)], book),
+                Untimely = EarlySteps.Of(caseFile, whole.Papers, [.. whole.Clocks.Where(clock => clock.OwnerId == caseId)], book),
             }
             : whole;
     }
 
-    private async Task<List<(Violation, DiscretionFactor)>> Required(Case file, CancellationToken ct)
+    private async Task<List<(Violation, DiscretionFactor)>> Required(Case caseFile, CancellationToken ct)
     {
         var required = new List<(Violation, DiscretionFactor)>();
-        foreach (var one in file.Violations())
-            if (one.Assessment is { TableId.Length: > 0 } assessed && (await scales.Table(file, one, assessed.TableId, ct)).Try(out var table, out _))
+        foreach (var one in caseFile.Violations())
+            if (one.Assessment is { TableId.Length: > 0 } assessed && (await scales.Table(caseFile, one, assessed.TableId, ct)).Try(out var table, out _))
                 required.AddRange(table.Factors.Where(factor => factor.Required).Select(factor => (one, factor)));
         return required;
     }
 
     // Asked of the register as it stands now: a certificate may turn out afterwards not to have held.
-    private async Task<List<FileFinding>> Uncertified(Case file, List<Inspection> records, CancellationToken ct)
+    private async Task<List<FileFinding>> Uncertified(Case caseFile, List<Inspection> records, CancellationToken ct)
     {
         var asked = records
             .SelectMany(record =>
                 record.Crew.Select(member => (member.PersonId, At: record.StartedAt, What: $"现场检查（{record.Number}）", Path: $"/inspections/{record.Id}"))
             )
             .ToList();
-        var investigating = file.State is CaseState.Filed or CaseState.Investigating;
-        if ((investigating ? db.Now : file.Report?.At) is { } at)
+        var investigating = caseFile.State is CaseState.Filed or CaseState.Investigating;
+        if ((investigating ? db.Now : caseFile.Report?.At) is { } at)
             asked.AddRange(
-                file.Investigators.Where(role => role.From <= BeijingTime.DayOf(at))
-                    .Select(role => (role.PersonId, at, investigating ? "调查" : "提交调查报告", $"/cases/{file.Id}#case-facts"))
+                caseFile.Investigators.Where(role => role.From <= BeijingTime.DayOf(at))
+                    .Select(role => (role.PersonId, at, investigating ? "调查" : "提交调查报告", $"/cases/{caseFile.Id}#case-facts"))
             );
 
         var found = new List<FileFinding>();
         foreach (var (person, when, what, path) in asked)
             // Of somebody whom the caller may not see nothing is known.
-            if (!(await officers.MayEnforceAt(person, when, file.Division, ct)).Try(out _, out var why) && why.Code != "officer-unknown")
+            if (!(await officers.MayEnforceAt(person, when, caseFile.Division, ct)).Try(out _, out var why) && why.Code != "officer-unknown")
                 found.Add(new($"{BeijingTime.InChinese(BeijingTime.DayOf(when))}{what}：{why.Message.Split('，')[0].TrimEnd('。')}", path));
         return found;
     }

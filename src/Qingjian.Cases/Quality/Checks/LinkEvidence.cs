@@ -36,7 +36,7 @@ internal sealed class LinkEvidence(CaseServices services, ElementLaw law) : Case
 
         var row = await EvidenceLinks.Of(work);
         (row.Links, row.Seen) = ([.. request.Links.Distinct()], evidence.Values.DefaultIfEmpty().Max());
-        work.Say($"对应证据：{elements.Count}项要件中{row.Links.DistinctBy(link => link.ElementId).Count()}项有证据");
+        work.AddHistory($"对应证据：{elements.Count}项要件中{row.Links.DistinctBy(link => link.ElementId).Count()}项有证据");
         return null;
     }
 }

@@ -102,7 +102,7 @@ internal static class ThreeSystems
     }
 
     // Revoked for good, or in force but held unlawful: neither stays public (处罚法 art 48).
-    private static UndoneDecision? Fallen(Case file) => file.Decision is { } decision ? file.UndoingOf(decision.PaperId) : file.Revocation();
+    private static UndoneDecision? Fallen(Case caseFile) => caseFile.Decision is { } decision ? caseFile.UndoingOf(decision.PaperId) : caseFile.Revocation();
 
-    private static bool Over(Case file) => file.State != CaseState.Filing && !CaseStateMachine.Underway.Contains(file.State);
+    private static bool Over(Case caseFile) => caseFile.State != CaseState.Filing && !CaseStateMachine.Underway.Contains(caseFile.State);
 }

@@ -12,13 +12,13 @@ internal sealed class AnswerObjection : EntityAction<FileReview, AnswerObjection
         [FormField("答复", MaxLength = 2000)] string Answer
     ) : IRequest;
 
-    public override Task<Refusal?> Guard(FileReview entity, Work work) =>
+    public override Task<Refusal?> Guard(FileReview entity, UnitOfWork work) =>
         Task.FromResult(
             entity.Partial(work.Caller)
                 ?? (work.Caller.Is(entity.Scoring?.ById) ? Refusal.OfCaller("review-own-score", "这份案卷由您评分，异议请由其他人员答复。") : null)
         );
 
-    public override Task<Refusal?> Execute(FileReview entity, Request request, Work work)
+    public override Task<Refusal?> Execute(FileReview entity, Request request, UnitOfWork work)
     {
         var answered = entity.Objections[^1] with { Upheld = request.Upheld, Answer = request.Answer.Trim(), AnsweredByName = work.Caller.Name };
         entity.Objections = [.. entity.Objections.SkipLast(1), answered];
@@ -28,7 +28,7 @@ internal sealed class AnswerObjection : EntityAction<FileReview, AnswerObjection
             entity.Score(null);
             entity.State = FileReviewState.Waiting;
         }
-        work.Say(request.Upheld ? "异议成立，重新评查" : "异议不成立，维持评分").Because(request.Answer);
+        work.AddHistory(request.Upheld ? "异议成立，重新评查" : "异议不成立，维持评分").WithReason(request.Answer);
         return Task.FromResult<Refusal?>(null);
     }
 }

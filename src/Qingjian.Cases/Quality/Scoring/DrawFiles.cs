@@ -12,42 +12,42 @@ internal sealed class DrawFiles(MattersDb db, FileReader reader, SecretBox secre
     /// <param name="Value">The public value as it was published.</param>
     internal sealed record Request(long Version, [FormField("公开随机数", Hint = "照公告录入，各数之间空一格；抽取后不能更改")] string Value) : IRequest;
 
-    public override Task<Refusal?> Guard(ReviewRound entity, Work work) =>
+    public override Task<Refusal?> Guard(ReviewRound entity, UnitOfWork work) =>
         Task.FromResult(
             work.Today < entity.ValueOn
                 ? Refusal.Of("round-value-unknown", $"{entity.ValueName}在{BeijingTime.InChinese(entity.ValueOn)}公布，到时再抽取。")
                 : null
         );
 
-    public override async Task<Refusal?> Execute(ReviewRound entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(ReviewRound entity, Request request, UnitOfWork work)
     {
         entity.Value = EnterValue.Plain(request.Value);
         var pool = await db.Set<ReviewPool>().AsNoTracking().SingleAsync(each => each.Id == entity.Id, work.Cancellation);
         foreach (var (place, pick) in pool.Draw(entity.Value, secrets).Index())
         {
             // The list is sealed: what stands on it is drawn, whoever types the value.
-            var file = await db.Set<Case>().IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == pick.Id, work.Cancellation);
-            List<string> owners = [.. file.Owners(), await reader.EarlierId(file.Id, work.Cancellation) ?? file.Id];
+            var caseFile = await db.Set<Case>().IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == pick.Id, work.Cancellation);
+            List<string> owners = [.. caseFile.Owners(), await reader.EarlierId(caseFile.Id, work.Cancellation) ?? caseFile.Id];
             var acted = await db.Steps.Where(step => owners.Contains(step.ObjectId)).Select(step => step.PersonId).Distinct().ToListAsync(work.Cancellation);
             var review = new FileReview
             {
                 Id = NewId.Make(),
-                Division = file.Division,
+                Division = caseFile.Division,
                 RoundId = entity.Id,
                 RoundNumber = entity.Number,
                 Place = place,
-                CaseId = file.Id,
-                CaseNumber = file.Number,
-                Title = file.Title,
+                CaseId = caseFile.Id,
+                CaseNumber = caseFile.Number,
+                Title = caseFile.Title,
                 Kind = entity.Kind,
-                Handlers = [.. file.Investigators.Select(role => role.PersonId)],
-                Involved = [.. file.Roles.Select(role => role.PersonId).Union(acted)],
+                Handlers = [.. caseFile.Investigators.Select(role => role.PersonId)],
+                Involved = [.. caseFile.Roles.Select(role => role.PersonId).Union(acted)],
                 DrawnAt = work.Now,
                 ActedAt = work.Now,
             };
-            work.Begins(review, "draw", $"{entity.Number}抽中");
+            work.Create(review, "draw", $"{entity.Number}抽中");
         }
-        work.Say($"以{entity.ValueName}（{entity.Value}）抽取{entity.Picked}卷");
+        work.AddHistory($"以{entity.ValueName}（{entity.Value}）抽取{entity.Picked}卷");
         return null;
     }
 }

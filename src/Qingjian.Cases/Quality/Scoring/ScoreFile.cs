@@ -20,9 +20,9 @@ internal sealed class ScoreFile(FileReader reader, ScoringLaw law) : EntityActio
         IReadOnlyList<DefectReason> Dismissed
     ) : IRequest;
 
-    public override Task<Refusal?> Guard(FileReview entity, Work work) => Task.FromResult(entity.Partial(work.Caller));
+    public override Task<Refusal?> Guard(FileReview entity, UnitOfWork work) => Task.FromResult(entity.Partial(work.Caller));
 
-    public override async Task<Refusal?> Execute(FileReview entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(FileReview entity, Request request, UnitOfWork work)
     {
         if (await reader.Read(entity.CaseId, work.Cancellation) is not { } file)
             return Refusal.Of("review-no-file", "您不能查看这个案件，请由其他人员评查。");
@@ -48,7 +48,7 @@ internal sealed class ScoreFile(FileReader reader, ScoringLaw law) : EntityActio
             new(request.Marks, [.. request.Deductions.Distinct().Order()], request.Defects, request.Dismissed, score, working, work.Caller.PersonId, work.Caller.Name, work.Now)
         );
         entity.ActedAt = work.Now;
-        work.Say($"评分：{working}").Keep(entity.Scoring!);
+        work.AddHistory($"评分：{working}").AddEvidenceDetail(entity.Scoring!);
         return null;
     }
 

@@ -37,7 +37,7 @@ internal static class SealRound
         var paper = $"|{law.On(today).Body.SheetOf(request.Kind).Paper}|";
         var cases = await db.Set<CaseTally>()
             .Where(each => each.ClosedOn >= request.ClosedFrom && each.ClosedOn <= request.ClosedTo && each.Papers.Contains(paper))
-            .Where(each => db.Set<Case>().Any(file => file.Id == each.Id))
+            .Where(each => db.Set<Case>().Any(caseFile => caseFile.Id == each.Id))
             .Select(each => new
             {
                 each.Id,
@@ -79,7 +79,7 @@ internal static class SealRound
         db.Add(ReviewPool.Of(id, pool, secret, secrets));
         await workflow.Commit(
             round,
-            workflow.BeginCreate(round, "seal", $"封存名单：{cases.Count}卷中抽取{picked}卷", ct).Fixed(round.PoolDigest).Keep(new { round.SecretDigest })
+            workflow.BeginCreate(round, "seal", $"封存名单：{cases.Count}卷中抽取{picked}卷", ct).AttachDigest(round.PoolDigest).AddEvidenceDetail(new { round.SecretDigest })
         );
         return TypedResults.Ok(new Sealed(id));
     }

@@ -96,19 +96,19 @@ internal sealed class CaseTally : IScoped
     public static string ColumnOf(TimedStep step) => $"{step}Days";
 
     /// <summary>Takes over how the case stands now.</summary>
-    /// <param name="file">The case.</param>
+    /// <param name="caseFile">The case.</param>
     /// <param name="clocks">Its clocks of filing and decision, oldest first.</param>
     /// <param name="papers">Codes of its papers and of those of its side tracks.</param>
-    public void Follow(Case file, IReadOnlyList<DeadlineInstance> clocks, IEnumerable<string> papers)
+    public void Follow(Case caseFile, IReadOnlyList<DeadlineInstance> clocks, IEnumerable<string> papers)
     {
-        (EnterpriseId, CaseVersion, Number) = (file.EnterpriseId, file.Version, file.Number);
-        var first = file.FirstDecision();
-        (FiledOn, DecidedOn, ClosedOn) = (file.FiledOn, first?.On, file.Closing?.On);
+        (EnterpriseId, CaseVersion, Number) = (caseFile.EnterpriseId, caseFile.Version, caseFile.Number);
+        var first = caseFile.FirstDecision();
+        (FiledOn, DecidedOn, ClosedOn) = (caseFile.FiledOn, first?.On, caseFile.Closing?.On);
         FiledLate = FiledOn is { } filed && clocks.LastOrDefault(clock => clock.Key == "case_filing")?.DueOn is { } last ? filed > last : null;
-        var punished = file.Punished(file.Decision?.Penalty);
-        var articles = file.Decision is { NoPenalty: false } ? punished.Select(one => one.Law?.Chosen.PenaltyLaw).OfType<string>().Distinct().ToList() : [];
+        var punished = caseFile.Punished(caseFile.Decision?.Penalty);
+        var articles = caseFile.Decision is { NoPenalty: false } ? punished.Select(one => one.Law?.Chosen.PenaltyLaw).OfType<string>().Distinct().ToList() : [];
         // What a table of past decisions says of the basis is free text.
-        if (articles.Count == 0 && file is { ImportedOn: not null, Decision.NoPenalty: false })
+        if (articles.Count == 0 && caseFile is { ImportedOn: not null, Decision.NoPenalty: false })
             articles.Add("历史导入（未归类）");
         (Article, FurtherArticles) = (articles.FirstOrDefault(), NameList.Of(articles.Skip(1)));
         Papers = NameList.Of(papers.Distinct().Order(StringComparer.Ordinal));
@@ -117,15 +117,15 @@ internal sealed class CaseTally : IScoped
             .OfType<FineAssessment>()
             .Select(each => each.TableId.Length > 0 ? each.Suggested : null)
             .ToList();
-        Weigh(suggested.Count == 0 || suggested.Contains(null) ? null : suggested.Sum(each => each!.Value).Yuan, file.Decision?.Penalty.Fine?.Yuan);
+        Weigh(suggested.Count == 0 || suggested.Contains(null) ? null : suggested.Sum(each => each!.Value).Yuan, caseFile.Decision?.Penalty.Fine?.Yuan);
 
-        var (reported, reviewed) = (DayOf(file.Report?.At), DayOf(file.Review?.At));
+        var (reported, reviewed) = (DayOf(caseFile.Report?.At), DayOf(caseFile.Review?.At));
         // An import fills a missing day of discovery with that of the filing.
-        FilingDays = file.ImportedOn is not null && file.FoundOn == FiledOn ? null : Days(file.FoundOn, FiledOn);
+        FilingDays = caseFile.ImportedOn is not null && caseFile.FoundOn == FiledOn ? null : Days(caseFile.FoundOn, FiledOn);
         InvestigationDays = Days(FiledOn, reported);
         ReviewDays = Days(reported, reviewed);
-        NoticeDays = Days(reviewed, file.Notice?.ReceivedOn);
-        DecisionDays = Days(file.Notice?.ReceivedOn, DecidedOn);
+        NoticeDays = Days(reviewed, caseFile.Notice?.ReceivedOn);
+        DecisionDays = Days(caseFile.Notice?.ReceivedOn, DecidedOn);
         ServiceDays = Days(DecidedOn, first?.ReceivedOn);
         ExecutionDays = Days(first?.ReceivedOn, ClosedOn);
         var pauses = clocks.Where(clock => clock.Key == "decision").SelectMany(clock => clock.Pauses).ToList();

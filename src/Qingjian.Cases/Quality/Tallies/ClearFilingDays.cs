@@ -9,7 +9,7 @@ internal sealed class ClearFilingDays(MattersDb db) : IDataMigration
     {
         await db.Set<CaseTally>()
             .IgnoreQueryFilters()
-            .Where(tally => tally.FilingDays == 0 && db.Set<Case>().Any(file => file.Id == tally.Id && file.ImportedOn != null))
+            .Where(tally => tally.FilingDays == 0 && db.Set<Case>().Any(caseFile => caseFile.Id == tally.Id && caseFile.ImportedOn != null))
             .ExecuteUpdateAsync(set => set.SetProperty(tally => tally.FilingDays, (int?)null), ct);
         return true;
     }

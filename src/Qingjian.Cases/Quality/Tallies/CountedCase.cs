@@ -52,29 +52,29 @@ internal sealed class CountedCases(MattersDb db, InquiryLaw law, Rulebook book, 
                 .Join(
                     db.Set<Case>(),
                     tally => tally.Id,
-                    file => file.Id,
-                    (tally, file) =>
+                    caseFile => caseFile.Id,
+                    (tally, caseFile) =>
                         new
                         {
-                            file,
+                            file = caseFile,
                             tally = (CaseTally?)tally,
                             Day = tally.DecidedOn,
                         }
                 )
             : db.Set<Case>()
-                .Where(file => file.FiledOn != null)
+                .Where(caseFile => caseFile.FiledOn != null)
                 .In(slice.Division)
-                .Between(slice, file => file.FiledOn)
+                .Between(slice, caseFile => caseFile.FiledOn)
                 .LeftJoin(
                     db.Set<CaseTally>(),
-                    file => file.Id,
+                    caseFile => caseFile.Id,
                     tally => tally.Id,
-                    (file, tally) =>
+                    (caseFile, tally) =>
                         new
                         {
-                            file,
+                            file = caseFile,
                             tally,
-                            Day = file.FiledOn,
+                            Day = caseFile.FiledOn,
                         }
                 );
         return await files

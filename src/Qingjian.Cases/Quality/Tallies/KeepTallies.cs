@@ -15,8 +15,8 @@ internal sealed class KeepTallies(MattersDb db, LiveSignals live) : QueuedJob("t
         Among(
             db.Set<Case>()
                 .IgnoreQueryFilters()
-                .Where(file => !db.Set<CaseTally>().Any(tally => tally.Id == file.Id && tally.CaseVersion == file.Version))
-                .Select(file => file.Id),
+                .Where(caseFile => !db.Set<CaseTally>().Any(tally => tally.Id == caseFile.Id && tally.CaseVersion == caseFile.Version))
+                .Select(caseFile => caseFile.Id),
             changed,
             ct
         );
@@ -27,7 +27,7 @@ internal sealed class KeepTallies(MattersDb db, LiveSignals live) : QueuedJob("t
 
     protected override async Task WorkOn(List<string> ids, CancellationToken ct)
     {
-        var files = await db.Set<Case>().IgnoreQueryFilters().AsNoTracking().Where(file => ids.Contains(file.Id)).ToListAsync(ct);
+        var files = await db.Set<Case>().IgnoreQueryFilters().AsNoTracking().Where(caseFile => ids.Contains(caseFile.Id)).ToListAsync(ct);
         if (files.Count == 0)
             return;
         var tallies = await db.Set<CaseTally>().Where(tally => ids.Contains(tally.Id)).ToDictionaryAsync(tally => tally.Id, ct);
@@ -39,7 +39,7 @@ internal sealed class KeepTallies(MattersDb db, LiveSignals live) : QueuedJob("t
                 .ThenBy(clock => clock.OpenedAt)
                 .ToListAsync(ct)
         ).ToLookup(clock => clock.OwnerId);
-        var owners = files.Where(file => file.Closing?.On is not null).SelectMany(file => file.Owners()).ToList();
+        var owners = files.Where(caseFile => caseFile.Closing?.On is not null).SelectMany(caseFile => caseFile.Owners()).ToList();
         var papers = (
             await db.Set<Paper>()
                 .IgnoreQueryFilters()
@@ -48,14 +48,14 @@ internal sealed class KeepTallies(MattersDb db, LiveSignals live) : QueuedJob("t
                 .ToListAsync(ct)
         ).ToLookup(paper => paper.OwnerId, paper => paper.Code);
 
-        foreach (var file in files)
-            (tallies.GetValueOrDefault(file.Id) ?? db.Add(new CaseTally { Id = file.Id, Division = file.Division }).Entity).Follow(
-                file,
-                [.. clocks[file.Id]],
-                file.Owners().SelectMany(owner => papers[owner])
+        foreach (var caseFile in files)
+            (tallies.GetValueOrDefault(caseFile.Id) ?? db.Add(new CaseTally { Id = caseFile.Id, Division = caseFile.Division }).Entity).Follow(
+                caseFile,
+                [.. clocks[caseFile.Id]],
+                caseFile.Owners().SelectMany(owner => papers[owner])
             );
-        await db.Commit(new Act("case.tally", "case", "tallies", $"更新案件统计 {files.Count} 件"), ct);
-        await db.Forget();
+        await db.Commit(new AuditRecord("case.tally", "case", "tallies", $"更新案件统计 {files.Count} 件"), ct);
+        await db.DiscardChanges();
         live.Raise("case-tallies");
     }
 }

@@ -37,7 +37,7 @@ internal static class ReadFigures
             asked.Query().Scope + await db.EarlyNote(asked.From, ct),
             Columns,
             Lines(await figures.Of(asked, ct)),
-            new Act("case.export", "case", "list", "导出案件质量统计"),
+            new AuditRecord("case.export", "case", "list", "导出案件质量统计"),
             ct
         );
 

@@ -51,7 +51,7 @@ internal sealed class RemedySet(MattersDb db, IWorkplaces workplaces) : IStoredD
                 one.AppliedOn,
                 one.Kind,
                 one.Outcome,
-                OfCase = db.Set<Case>().Where(file => file.Id == one.CaseId).Select(file => file.Roles).FirstOrDefault(),
+                OfCase = db.Set<Case>().Where(caseFile => caseFile.Id == one.CaseId).Select(caseFile => caseFile.Roles).FirstOrDefault(),
                 OnTheSpot = db.Set<SpotPenalty>().Where(spot => spot.Id == one.CaseId).Select(spot => spot.Officers).FirstOrDefault(),
             })
             .ToCounted(

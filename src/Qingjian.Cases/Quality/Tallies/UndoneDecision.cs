@@ -30,21 +30,21 @@ internal sealed class CountUndone(MattersDb db, LiveSignals live) : IHear<CaseDe
         // This fails while the undoing has not been counted yet, and is then told again.
         var counted = db.Set<UndoneDecision>().IgnoreQueryFilters().Where(row => row.CaseId == fact.CaseId && row.Number == fact.Number);
         db.Remove(await counted.OrderBy(row => row.Id).FirstAsync(row => row.UndoneOn == fact.UndoneOn && row.How == fact.How, ct));
-        await db.Commit(new Act("case.tally", "case", "tallies", $"{fact.Number}不再统计为被纠正的决定"), ct);
+        await db.Commit(new AuditRecord("case.tally", "case", "tallies", $"{fact.Number}不再统计为被纠正的决定"), ct);
         live.Raise("case-tallies");
     }
 
     public async Task Hear(CaseDecisionUndone fact, CancellationToken ct)
     {
         // A penalty on the spot has no case, and is in none of these figures.
-        if (await db.Set<Case>().IgnoreQueryFilters().AsNoTracking().SingleOrDefaultAsync(each => each.Id == fact.CaseId, ct) is not { } file)
+        if (await db.Set<Case>().IgnoreQueryFilters().AsNoTracking().SingleOrDefaultAsync(each => each.Id == fact.CaseId, ct) is not { } caseFile)
             return;
         var row = new UndoneDecision
         {
             Id = NewId.Make(),
             Division = fact.Division,
             CaseId = fact.CaseId,
-            EnterpriseId = file.EnterpriseId,
+            EnterpriseId = caseFile.EnterpriseId,
             Number = fact.Number,
             UndoneOn = fact.On,
             How = fact.How,
@@ -52,7 +52,7 @@ internal sealed class CountUndone(MattersDb db, LiveSignals live) : IHear<CaseDe
             Ground = fact.Ground,
         };
         db.Add(row);
-        await db.Commit(new Act("case.tally", "case", "tallies", $"统计被纠正的决定 {fact.Number}"), ct);
+        await db.Commit(new AuditRecord("case.tally", "case", "tallies", $"统计被纠正的决定 {fact.Number}"), ct);
         live.Raise("case-tallies");
     }
 }

@@ -12,7 +12,7 @@ internal sealed class AllowEarlyDecision(CaseServices services) : ByApprover<Cri
     protected override Task<Refusal?> Execute(CrimeTransfer track, Ticked request, CaseWork work)
     {
         track.FineAllowed = $"{work.Caller.Name}：{request.Reason.Trim()}";
-        work.Say("批准在刑事结果作出前先行决定（处理规则U9）");
+        work.AddHistory("批准在刑事结果作出前先行决定（处理规则U9）");
         return TransferGuards.Done;
     }
 }

@@ -23,7 +23,7 @@ internal sealed class AskForSupervision(CaseServices services) : ActOnTrack<Crim
         var paper = await work.Issue("CRIME-WATCH", head => CrimePapers.Supervision(work.Case, track, request.Reason, head));
         track.Wrote(work, request.Reason, [Enclosure.Of(TransferMaterial.Other, paper)]);
         foreach (var key in new[] { "crime_supplement", "crime_filing", "crime_complete", "crime_reconsider", "crime_reconsidered" })
-            await work.End(key, "已建议立案监督");
+            await work.EndClock(key, "已建议立案监督");
         await work.OwesEntry(track);
         return await work.HoldCase(work.Today);
     }

@@ -9,11 +9,11 @@ internal sealed class AskToComplete(CaseServices services, FileStore files) : Re
     {
         var asked = reply.On == work.Today ? work.Now : BeijingTime.StartOf(reply.On);
         var inTime = await work.Clocks.Running(track.Id, "crime_supplement", work.Cancellation) is { } window && asked <= window.EndsAt;
-        await work.End("crime_supplement", inTime ? "已告知" : "期满后提出补充调查意见", reply.On);
+        await work.EndClock("crime_supplement", inTime ? "已告知" : "期满后提出补充调查意见", reply.On);
         if (inTime)
-            await work.Start("crime_complete", reply.ToldOn);
+            await work.StartClock("crime_complete", reply.ToldOn);
         else
-            work.Say($"{work.Act.Title}（告知期限已过，按补充调查意见办理）");
+            work.AddHistory($"{work.Audit.Title}（告知期限已过，按补充调查意见办理）");
         return null;
     }
 }

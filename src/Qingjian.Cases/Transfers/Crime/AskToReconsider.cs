@@ -25,8 +25,8 @@ internal sealed class AskToReconsider(CaseServices services) : ActOnTrack<CrimeT
     {
         var paper = await work.Issue("CRIME-AGAIN", head => CrimePapers.Reconsideration(work.Case, track, request.Reason, work.Limits, head));
         track.Wrote(work, request.Reason, [Enclosure.Of(TransferMaterial.Other, paper)]);
-        await work.End("crime_reconsider", "已申请");
-        await work.Start("crime_reconsidered", work.Today);
+        await work.EndClock("crime_reconsider", "已申请");
+        await work.StartClock("crime_reconsidered", work.Today);
         await work.OwesEntry(track);
         return await work.HoldCase(work.Today);
     }

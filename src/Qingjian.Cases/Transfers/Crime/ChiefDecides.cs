@@ -21,10 +21,10 @@ internal abstract class ChiefDecides(CaseServices services, IOfficers officers) 
         var title = (await officers.Person(work.Caller.PersonId, work.Cancellation))?.JobTitle ?? work.Caller.PostTitle;
         if (title.Contains('副', StringComparison.Ordinal) && !request.Presides)
             return Refusal.OfField("not-chief", "presides", $"您是{title}。涉嫌犯罪移送须由正职负责人或者主持工作的负责人审批（{TransferLaw.Crimes}第五条）。");
-        var (word, chief) = (work.Act.Title, $"{(request.Presides ? "主持工作的负责人" : "正职负责人")}：{work.Caller.Name}");
+        var (word, chief) = (work.Audit.Title, $"{(request.Presides ? "主持工作的负责人" : "正职负责人")}：{work.Caller.Name}");
         var paper = await work.Issue("DOC44", head => CrimePapers.Approval(work.Case, track, $"{word}。{request.Reason.Trim()}", chief, head.Day));
-        await work.End("crime_approve", word);
-        work.Say($"{word} {paper.Number}");
+        await work.EndClock("crime_approve", word);
+        work.AddHistory($"{word} {paper.Number}");
         return null;
     }
 }
@@ -49,7 +49,7 @@ internal sealed class ApproveCrimeTransfer(CaseServices services, IOfficers offi
     {
         if (await base.Execute(track, request, work) is { } why)
             return why;
-        await work.Start("crime_deliver", work.Now);
+        await work.StartClock("crime_deliver", work.Now);
         await work.OwesEntry(track);
         return null;
     }

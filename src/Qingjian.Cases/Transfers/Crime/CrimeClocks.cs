@@ -19,17 +19,17 @@ internal static class CrimeClocks
     public static Task OwesEntry(this CaseWork work, CrimeTransfer track)
     {
         track.ToEnter = true;
-        return work.Start("crime_platform", work.Today);
+        return work.StartClock("crime_platform", work.Today);
     }
 
     /// <summary>The police decided: what waited for that ends, and the time they took to tell it is kept.</summary>
     public static async Task PoliceDecided(this CaseWork work, TransferReply reply)
     {
-        await work.End("crime_supplement", "未要求补正", reply.On);
+        await work.EndClock("crime_supplement", "未要求补正", reply.On);
         foreach (var key in new[] { "crime_filing", "crime_reconsidered", "crime_complete", "crime_handover" })
-            await work.End(key, reply.Word, reply.On);
-        await work.Start("crime_notify", reply.On);
-        await work.End("crime_notify", "已通知", reply.ToldOn);
+            await work.EndClock(key, reply.Word, reply.On);
+        await work.StartClock("crime_notify", reply.On);
+        await work.EndClock("crime_notify", "已通知", reply.ToldOn);
     }
 
     private static async Task<Refusal?> Watch(this CaseWork work)

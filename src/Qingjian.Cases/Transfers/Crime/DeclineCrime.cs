@@ -16,7 +16,7 @@ internal sealed class DeclineCrime(CaseServices services, FileStore files) : Rep
         if (track.State == CrimeState.Reconsidering)
             track.State = CrimeState.Upheld;
         else
-            await work.Start("crime_reconsider", reply.ToldOn);
+            await work.StartClock("crime_reconsider", reply.ToldOn);
         return await work.ReleaseCase(reply.ToldOn);
     }
 }

@@ -29,8 +29,8 @@ internal sealed class DeliverCrimeTransfer(CaseServices services, Materials mate
 
     protected override async Task<Refusal?> Follow(CrimeTransfer track, CaseWork work)
     {
-        await work.End("crime_deliver", "已移送");
-        if (await TransferDemand.OpenOn(work) is { } demand && await work.Along<TransferDemand, MeetDemand, Transfer>(demand, track) is { } why)
+        await work.EndClock("crime_deliver", "已移送");
+        if (await TransferDemand.OpenOn(work) is { } demand && await work.RunAction<TransferDemand, MeetDemand, Transfer>(demand, track) is { } why)
             return why;
         return await work.HoldCase(work.Today);
     }

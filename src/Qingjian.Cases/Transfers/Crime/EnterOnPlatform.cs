@@ -22,7 +22,7 @@ internal sealed class EnterOnPlatform(CaseServices services) : ActOnTrack<CrimeT
         if (await work.DoneOn("crime_platform", "已录入", request.On ?? work.Today) is { } early)
             return early;
         track.ToEnter = false;
-        work.Say($"录入衔接平台：{request.Entry.Trim()}");
+        work.AddHistory($"录入衔接平台：{request.Entry.Trim()}");
         return null;
     }
 }

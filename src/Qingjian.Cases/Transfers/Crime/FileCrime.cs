@@ -11,7 +11,7 @@ internal sealed class FileCrime(CaseServices services, FileStore files) : ReplyA
     protected override async Task<Refusal?> Follow(CrimeTransfer track, Replying request, TransferReply reply, CaseWork work)
     {
         await work.PoliceDecided(reply);
-        await work.Start("crime_handover", reply.ToldOn);
+        await work.StartClock("crime_handover", reply.ToldOn);
         return null;
     }
 }

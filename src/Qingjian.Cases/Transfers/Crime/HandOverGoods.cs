@@ -29,7 +29,7 @@ internal sealed class HandOverGoods(CaseServices services, FileStore files) : By
             found.Select(file => Enclosure.Of(TransferMaterial.Goods, file)),
             request.On
         );
-        work.Say($"向{request.Receiver.Trim()}移交涉案物品和材料", request.Goods);
+        work.AddHistory($"向{request.Receiver.Trim()}移交涉案物品和材料", request.Goods);
         return null;
     }
 }

@@ -7,7 +7,7 @@ internal sealed class OrderFiling(CaseServices services, FileStore files) : Repl
 {
     protected override async Task<Refusal?> Follow(CrimeTransfer track, Replying request, TransferReply reply, CaseWork work)
     {
-        await work.End("crime_reconsider", "检察院通知立案", reply.ToldOn);
+        await work.EndClock("crime_reconsider", "检察院通知立案", reply.ToldOn);
         return await work.HoldCase(reply.ToldOn);
     }
 }

@@ -65,8 +65,8 @@ internal sealed class ProposeCrimeTransfer(CaseServices services, HintsOfCase hi
         };
         if (await TransferDemand.OpenOn(work) is { } demand)
             demand.TransferId = track.Id;
-        work.Begins(track, "propose", $"提请移送涉嫌{track.Charge}");
-        work.Say($"提请移送涉嫌{track.Charge}");
-        return await work.Along<CrimeTransfer, ReportCrime, EmptyRequest>(track, new(track.Version));
+        work.Create(track, "propose", $"提请移送涉嫌{track.Charge}");
+        work.AddHistory($"提请移送涉嫌{track.Charge}");
+        return await work.RunAction<CrimeTransfer, ReportCrime, EmptyRequest>(track, new(track.Version));
     }
 }

@@ -9,8 +9,8 @@ internal sealed class ReceiveCrimeTransfer(CaseServices services, FileStore file
     {
         // A receipt of an earlier day names no hour: it counts from the first instant it can have been given.
         var at = reply.On == work.Today ? work.Now : new[] { BeijingTime.StartOf(reply.On), track.DeliveredAt!.Value }.Max();
-        await work.Start("crime_supplement", at);
-        await work.Start("crime_filing", reply.On);
+        await work.StartClock("crime_supplement", at);
+        await work.StartClock("crime_filing", reply.On);
         return null;
     }
 }

@@ -11,7 +11,7 @@ internal sealed class ReportCrime(CaseServices services) : ActOnTrack<CrimeTrans
     {
         var evidence = await work.Evidence();
         await work.Issue("CRIME-REPORT", head => CrimePapers.Report(work.Case, track, evidence, head.Day));
-        await work.Start("crime_approve", work.Today);
+        await work.StartClock("crime_approve", work.Today);
         return null;
     }
 }

@@ -7,9 +7,9 @@ internal sealed class TakeCaseBack(CaseServices services) : ByHandler<CrimeTrans
 {
     protected override async Task<Refusal?> Execute(CrimeTransfer track, ReasonRequest request, CaseWork work)
     {
-        await work.End("crime_reconsider", "不申请复议");
+        await work.EndClock("crime_reconsider", "不申请复议");
         if (work.Case.State == CaseState.Closed)
-            work.Say("接收退回；原案已结案，应予处罚的须登记线索重新立案");
+            work.AddHistory("接收退回；原案已结案，应予处罚的须登记线索重新立案");
         return null;
     }
 }

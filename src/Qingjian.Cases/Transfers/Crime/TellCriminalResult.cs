@@ -27,7 +27,7 @@ internal sealed class TellCriminalResult(CaseServices services, FileStore files)
         // From now on it lies before the heads, and what the officers were still to find out is asked no more.
         if (work.Case.EndsByTransfer())
             (work.Case.ActedAt, work.Case.SentBack) = (work.Now, false);
-        work.Say($"{work.Act.Title}：{request.Result.InChinese()}");
+        work.AddHistory($"{work.Audit.Title}：{request.Result.InChinese()}");
         // A case that was ended for the transfer has nothing left to decide after a conviction.
         return track.State != CrimeState.Returned && work.Case.State == CaseState.Transferred ? TransferGuards.Done : work.ReleaseCase(reply.ToldOn);
     }

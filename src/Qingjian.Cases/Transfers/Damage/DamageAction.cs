@@ -37,7 +37,7 @@ internal abstract class DamageAction<TRequest>(CaseServices services, FileStore 
             return why;
         if (found.Count == 0 && Proof(track) is { } proof)
             return Refusal.OfField("damage-proof", "fileIds", $"请上传{proof}（{DamageStateMachine.Rules}）。");
-        work.Say(work.Act.Title, request.Text);
+        work.AddHistory(work.Audit.Title, request.Text);
         if (await Follow(track, request, work) is { } refused)
             return refused;
         List<DamageFile> kept = [.. found.Select(file => new DamageFile(file.Id, file.Name, file.Sha256))];

@@ -14,20 +14,20 @@ internal abstract class DecideClaim<TRequest>(CaseServices services) : ByApprove
 
     protected override async Task<Refusal?> Execute(DamageClaim track, TRequest request, CaseWork work)
     {
-        var (file, word, screening) = (work.Case, work.Act.Title, track.Entries.Last(entry => entry.Step == DamageStep.Screening));
+        var (caseFile, word, screening) = (work.Case, work.Audit.Title, track.Entries.Last(entry => entry.Step == DamageStep.Screening));
         var paper = await work.Issue("DOC47", head =>
             [
                 new Form([
-                    new([new("线索来源", $"{file.Title}（{file.Number}）")], 2),
+                    new([new("线索来源", $"{caseFile.Title}（{caseFile.Number}）")], 2),
                     new([new("责任人", track.Liable), new("登记日期", PaperWords.Of(BeijingTime.DayOf(track.BegunAt)))]),
                     new([new("损害事实", track.Harm)], 5),
-                    new([new("初步核查", screening.Text, TransferText.Signed($"承办人：{CaseText.Names(file)}", screening.On)) { GivenInAct = "screen" }], 5),
+                    new([new("初步核查", screening.Text, TransferText.Signed($"承办人：{CaseText.Names(caseFile)}", screening.On)) { GivenInAct = "screen" }], 5),
                     new([new("是否启动", word), new("磋商部门", track.Negotiator ?? "无")]),
                     new([new("审批意见", request.Reason.Trim(), TransferText.Signed($"负责人：{work.Caller.Name}", head.Day)) { SignerId = Field.Actor }], 3),
                 ]),
             ]
         );
-        work.Say($"{word} {paper.Number}");
+        work.AddHistory($"{word} {paper.Number}");
         return null;
     }
 }

@@ -21,8 +21,8 @@ internal sealed class RaiseDamageClue(CaseServices services) : CaseAction<RaiseD
             Harm = request.Harm.Trim(),
             Liable = string.IsNullOrWhiteSpace(request.Liable) ? work.Case.Party.Name : request.Liable.Trim(),
         };
-        work.Begins(claim, "raise", "登记损害赔偿线索");
-        return work.Along<DamageClaim, AwaitScreening, DateOnly>(claim, work.Today);
+        work.Create(claim, "raise", "登记损害赔偿线索");
+        return work.RunAction<DamageClaim, AwaitScreening, DateOnly>(claim, work.Today);
     }
 }
 
@@ -31,7 +31,7 @@ internal sealed class AwaitScreening(CaseServices services) : ActOnTrack<DamageC
 {
     protected override async Task<Refusal?> Execute(DamageClaim track, DateOnly request, CaseWork work)
     {
-        await work.Start("damage_screening", request);
+        await work.StartClock("damage_screening", request);
         return null;
     }
 }

@@ -7,7 +7,7 @@ internal sealed class ScreenDamage(CaseServices services, FileStore files) : Dam
 {
     protected override async Task<Refusal?> Follow(DamageClaim claim, DamageNote request, CaseWork work)
     {
-        await work.End("damage_screening", "已核查", request.On);
+        await work.EndClock("damage_screening", "已核查", request.On);
         return null;
     }
 }

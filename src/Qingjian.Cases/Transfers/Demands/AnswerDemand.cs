@@ -24,17 +24,17 @@ internal sealed class AnswerDemand(CaseServices services) : ByHandler<TransferDe
             + (string.IsNullOrWhiteSpace(request.Remark) ? "" : Ended(request.Remark));
         var paper = await work.Issue("CRIME-ANSWER", head => Blocks(work.Case, track, done, head));
         track.Wrote(work, done, [Enclosure.Of(TransferMaterial.Other, paper)]);
-        work.Say($"回复{track.Procuratorate} {paper.Number}");
+        work.AddHistory($"回复{track.Procuratorate} {paper.Number}");
         return null;
     }
 
-    private static IReadOnlyList<Block> Blocks(Case file, TransferDemand track, string done, PaperHead head) =>
+    private static IReadOnlyList<Block> Blocks(Case caseFile, TransferDemand track, string done, PaperHead head) =>
         [
             Flush($"{track.Procuratorate}："),
-            Body($"你院就{file.Title}提出的建议移送的检察意见（{track.Number}），我局于{PaperWords.Of(track.Replies[0].ToldOn)}收到。"),
+            Body($"你院就{caseFile.Title}提出的建议移送的检察意见（{track.Number}），我局于{PaperWords.Of(track.Replies[0].ToldOn)}收到。"),
             Body(done),
             Body($"依据{TransferDemand.Article}的规定，现将执行情况通知你院。"),
-            TransferText.Handlers(file),
+            TransferText.Handlers(caseFile),
             head.Sign,
         ];
 }

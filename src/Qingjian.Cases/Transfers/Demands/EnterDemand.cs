@@ -55,9 +55,9 @@ internal sealed class EnterDemand(CaseServices services) : CaseAction<EnterDeman
             AddressedTo = work.Caller.IsOutside ? work.Caller.DivisionCode : work.Case.Agency.Division,
             TransferId = (await work.Tracks()).OfType<CrimeTransfer>().FirstOrDefault(crime => crime.Stands())?.Id,
         };
-        work.Say($"{demand.Procuratorate}建议移送（{demand.Number}）");
-        work.Begins(demand, "demand", "提出检察意见");
-        return await work.Along<TransferDemand, ReceiveDemand, Replying>(
+        work.AddHistory($"{demand.Procuratorate}建议移送（{demand.Number}）");
+        work.Create(demand, "demand", "提出检察意见");
+        return await work.RunAction<TransferDemand, ReceiveDemand, Replying>(
             demand,
             new(0, request.Text, demand.Number, request.On, request.ToldOn, request.FileIds)
         );

@@ -9,8 +9,8 @@ internal sealed class MeetDemand(CaseServices services) : ActOnTrack<TransferDem
     protected override async Task<Refusal?> Execute(TransferDemand track, Transfer request, CaseWork work)
     {
         track.TransferId = request.Id;
-        await work.End(TransferDemand.Term, "已移送");
-        work.Say($"已移送{request.Recipient} {request.Number}");
+        await work.EndClock(TransferDemand.Term, "已移送");
+        work.AddHistory($"已移送{request.Recipient} {request.Number}");
         return null;
     }
 }

@@ -7,7 +7,7 @@ internal sealed class ReceiveDemand(CaseServices services, FileStore files) : Re
 {
     protected override async Task<Refusal?> Follow(TransferDemand track, Replying request, TransferReply reply, CaseWork work)
     {
-        await work.Start(TransferDemand.Term, reply.ToldOn);
+        await work.StartClock(TransferDemand.Term, reply.ToldOn);
         return null;
     }
 }

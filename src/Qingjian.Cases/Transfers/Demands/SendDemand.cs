@@ -24,13 +24,13 @@ internal static class SendDemand
             return unfit.ToProblem();
         var number = DocumentNumber.Read(request.CaseNumber);
         var owners = await db.Set<Paper>().Where(paper => paper.Number == number).Select(paper => paper.OwnerId).ToListAsync(ct);
-        var file = await db.Set<Case>().AsNoTracking().FirstOrDefaultAsync(each => owners.Contains(each.Id), ct);
-        if (file is null || CodeText.Normalise(file.Party.Name, out _) != CodeText.Normalise(request.PartyName, out _))
+        var caseFile = await db.Set<Case>().AsNoTracking().FirstOrDefaultAsync(each => owners.Contains(each.Id), ct);
+        if (caseFile is null || CodeText.Normalise(caseFile.Party.Name, out _) != CodeText.Normalise(request.PartyName, out _))
             return Refusal.OfField("case-unknown", "caseNumber", "本辖区没有当事人和文号都相符的案件，请核对，或者向生态环境部门查询。").ToProblem();
-        var input = new EnterDemand.Request(file.Version, request.Procuratorate, request.Number, request.Text, FileIds: request.FileIds);
-        if (!(await workflow.RunForUser<EnterDemand, EnterDemand.Request>(file.Id, input, ct)).Try(out var done, out var problem))
+        var input = new EnterDemand.Request(caseFile.Version, request.Procuratorate, request.Number, request.Text, FileIds: request.FileIds);
+        if (!(await workflow.RunForUser<EnterDemand, EnterDemand.Request>(caseFile.Id, input, ct)).Try(out var done, out var problem))
             return problem;
-        var id = done.Work.Born.OfType<TransferDemand>().Single().Id;
+        var id = done.Work.Created.OfType<TransferDemand>().Single().Id;
         return TypedResults.Created($"/api/transfer-demands/{id}", new Sent(id));
     }
 }

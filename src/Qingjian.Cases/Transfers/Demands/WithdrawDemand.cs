@@ -7,7 +7,7 @@ internal sealed class WithdrawDemand(CaseServices services, FileStore files) : R
 {
     protected override async Task<Refusal?> Follow(TransferDemand track, Replying request, TransferReply reply, CaseWork work)
     {
-        await work.End(TransferDemand.Term, "检察意见已撤回", reply.On);
+        await work.EndClock(TransferDemand.Term, "检察意见已撤回", reply.On);
         return null;
     }
 }

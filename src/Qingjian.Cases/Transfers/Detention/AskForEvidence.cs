@@ -9,7 +9,7 @@ internal sealed class AskForEvidence(CaseServices services, FileStore files) : R
     {
         if (await work.Clocks.Latest(track.Id, "detention_supplement", work.Cancellation) is { } window && reply.On > window.DueOn)
             return Refusal.Of("supplement-late", $"告知补充证据的期限已于{window.Shown}届满，可由公安机关自行调查取证（{TransferLaw.Detention}第十三条）。");
-        await work.End("detention_supplement", "已告知", reply.On);
+        await work.EndClock("detention_supplement", "已告知", reply.On);
         return null;
     }
 }

@@ -22,7 +22,7 @@ internal sealed class CheckDetention(CaseServices services) : ByApprover<Detenti
         track.LegalOpinion = new(request.Reason.Trim(), work.Caller.Name, work.Today) { Result = request.Result };
         if (request.Result == DetentionFinding.SentBack)
             track.State = DetentionState.SentBack;
-        work.Say(request.Result is { } result ? $"{work.Act.Title}：{result.InChinese()}" : work.Act.Title, request.Reason);
+        work.AddHistory(request.Result is { } result ? $"{work.Audit.Title}：{result.InChinese()}" : work.Audit.Title, request.Reason);
         return TransferGuards.Done;
     }
 }

@@ -26,7 +26,7 @@ internal sealed class DeliverDetention(CaseServices services, Materials material
 
     protected override async Task<Refusal?> Follow(DetentionTransfer track, CaseWork work)
     {
-        await work.End("detention_transfer", "已移送");
+        await work.EndClock("detention_transfer", "已移送");
         return null;
     }
 }

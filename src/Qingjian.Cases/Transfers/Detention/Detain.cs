@@ -33,10 +33,10 @@ internal sealed class Detain(CaseServices services, FileStore files) : ReplyActi
         if (detainees is not null && request.Days is not (>= 1 and <= MostDays))
             return Refusal.OfField("detention-days", "days", $"拘留日数应为1至{MostDays}的整数，请按决定书填写。");
         (track.Detainees, track.Days) = (detainees, request.Days);
-        await work.End("detention_supplement", "未要求补证", reply.On);
-        await work.End("detention_return", "已决定拘留，未退回", reply.On);
-        await work.Start("detention_copy", reply.On);
-        await work.End("detention_copy", "已抄送", reply.ToldOn);
+        await work.EndClock("detention_supplement", "未要求补证", reply.On);
+        await work.EndClock("detention_return", "已决定拘留，未退回", reply.On);
+        await work.StartClock("detention_copy", reply.On);
+        await work.EndClock("detention_copy", "已抄送", reply.ToldOn);
         return null;
     }
 }

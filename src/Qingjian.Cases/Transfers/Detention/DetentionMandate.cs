@@ -10,19 +10,19 @@ internal sealed class DetentionMandate(TransferLaw law, CaseLaw causes) : IManda
 {
     public const string Step = "移送行政拘留";
 
-    public IEnumerable<Mandate> Of(Case file, Penalty? penalty, IReadOnlyList<SideTrack> tracks, DateOnly today) =>
-        file is { Decision: null or { NoPenalty: false }, FirmCaseId: null }
+    public IEnumerable<Mandate> Of(Case caseFile, Penalty? penalty, IReadOnlyList<SideTrack> tracks, DateOnly today) =>
+        caseFile is { Decision: null or { NoPenalty: false }, FirmCaseId: null }
         && !tracks.Any(track => track is DetentionTransfer || (track is CrimeTransfer crime && crime.Stands()))
-        && file.Punished(penalty)
-            .Where(one => one.Law is not null || file.Decision is not null)
+        && caseFile.Punished(penalty)
+            .Where(one => one.Law is not null || caseFile.Decision is not null)
             .SelectMany(one => law.Grounds(one, causes).Where(each => each.Causes is [_, ..]))
-            .FirstOrDefault(each => each.Ordered && (!each.AfterOrder || file.Defied()))
+            .FirstOrDefault(each => each.Ordered && (!each.AfterOrder || caseFile.Defied()))
             is { } ground
             ?
             [
                 new(Step, CaseText.Article(ground.Source), "proposeDetention", "请提请移送；确实不适用的，由承办人“说明不移送拘留的理由”。")
                 {
-                    Later = file.Decision is null,
+                    Later = caseFile.Decision is null,
                 },
             ]
             : [];

@@ -8,19 +8,19 @@ namespace Qingjian.Cases.Transfers.Detention;
 /// <summary>移送行政拘留审批表 (DOC42) and the letter with its list (DOC43).</summary>
 internal static class DetentionPapers
 {
-    public static IReadOnlyList<Block> Approval(Case file, DetentionTransfer track, string opinion, string head, DateOnly on) =>
+    public static IReadOnlyList<Block> Approval(Case caseFile, DetentionTransfer track, string opinion, string head, DateOnly on) =>
         [
             new Form([
-                .. Opening(file),
+                .. Opening(caseFile),
                 new([new("责任人员", track.Persons)], 2),
-                new([new("案情", $"{Ended(track.Facts)}{Decided(file)}")], 4),
+                new([new("案情", $"{Ended(track.Facts)}{Decided(caseFile)}")], 4),
                 new([new("移送依据", $"{track.Basis}：{track.Ground}")], 2),
                 new(
                     [
                         new(
                             "执法机构意见",
                             "经核查尚不构成犯罪，建议移送公安机关。",
-                            Signed($"经办人：{CaseText.Names(file)}", BeijingTime.DayOf(track.BegunAt))
+                            Signed($"经办人：{CaseText.Names(caseFile)}", BeijingTime.DayOf(track.BegunAt))
                         )
                         {
                             GivenInAct = "propose",
@@ -41,11 +41,11 @@ internal static class DetentionPapers
             ]),
         ];
 
-    public static IReadOnlyList<Block> Letter(Case file, DetentionTransfer track, IReadOnlyList<MaterialLine> lines, DeadlineTable limits, PaperHead head) =>
+    public static IReadOnlyList<Block> Letter(Case caseFile, DetentionTransfer track, IReadOnlyList<MaterialLine> lines, DeadlineTable limits, PaperHead head) =>
         [
             Flush($"{track.Recipient}："),
-            Body($"我局在办理{file.Title}（{file.Number}）中查明：{Ended(track.Facts)}{Decided(file)}"),
-            Body($"当事人：{Ended(file.Party.Described)}直接负责的主管人员和其他直接责任人员：{Ended(track.Persons)}"),
+            Body($"我局在办理{caseFile.Title}（{caseFile.Number}）中查明：{Ended(track.Facts)}{Decided(caseFile)}"),
+            Body($"当事人：{Ended(caseFile.Party.Described)}直接负责的主管人员和其他直接责任人员：{Ended(track.Persons)}"),
             Body(
                 $"上述行为属于{track.Basis}规定的情形，尚不构成犯罪。依据{TransferLaw.Detention}第二条、第十条的规定，现将本案移送你单位，"
                     + $"建议对上述人员依法处以行政拘留{(track.Term is { } term ? $"（{term}）" : "")}。"
@@ -54,13 +54,13 @@ internal static class DetentionPapers
                 $"决定拘留的，请自决定之日起{limits["detention_copy"].LimitOnPaper}内将决定书抄送我局；"
                     + $"认为不符合拘留条件的，请在受案后{limits["detention_return"].LimitOnPaper}内书面说明理由并退回案卷材料。"
             ),
-            Handlers(file),
+            Handlers(caseFile),
             head.Sign,
             .. ListAndReceipt(lines, track.Recipient),
         ];
 
-    private static string Decided(Case file) =>
-        file.Decision is { NoPenalty: false } decision
+    private static string Decided(Case caseFile) =>
+        caseFile.Decision is { NoPenalty: false } decision
             ? $"我局已于{PaperWords.Of(decision.On)}作出行政处罚决定（{decision.Number}）：{CaseText.PenaltyLine(decision.Penalty)}。"
             : "我局尚未作出行政处罚决定。";
 }

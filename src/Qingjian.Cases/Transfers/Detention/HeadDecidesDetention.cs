@@ -12,9 +12,9 @@ internal abstract class HeadDecidesDetention(CaseServices services) : ByApprover
 
     protected override async Task<Refusal?> Execute(DetentionTransfer track, Ticked request, CaseWork work)
     {
-        var opinion = $"{work.Act.Title}。{request.Reason.Trim()}";
+        var opinion = $"{work.Audit.Title}。{request.Reason.Trim()}";
         var paper = await work.Issue("DOC42", head => DetentionPapers.Approval(work.Case, track, opinion, work.Caller.Name, head.Day));
-        work.Say($"{work.Act.Title} {paper.Number}");
+        work.AddHistory($"{work.Audit.Title} {paper.Number}");
         return null;
     }
 }
@@ -25,7 +25,7 @@ internal sealed class ApproveDetention(CaseServices services) : HeadDecidesDeten
 {
     protected override async Task<Refusal?> Execute(DetentionTransfer track, Ticked request, CaseWork work)
     {
-        await work.Start("detention_transfer", work.Today);
+        await work.StartClock("detention_transfer", work.Today);
         return await base.Execute(track, request, work);
     }
 }

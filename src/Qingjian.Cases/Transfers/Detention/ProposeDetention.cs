@@ -91,19 +91,19 @@ internal sealed class ProposeDetention(CaseServices services, TransferLaw law, C
             },
         ];
 
-    private DetentionGround? Ground(Case file, Request request) => Open(law, causes, file).FirstOrDefault(each => each.Code == request.Ground);
+    private DetentionGround? Ground(Case caseFile, Request request) => Open(law, causes, caseFile).FirstOrDefault(each => each.Code == request.Ground);
 
     protected override Task<Refusal?> Execute(CaseWork work, Request request) => Task.FromResult(Propose(work, request));
 
     private Refusal? Propose(CaseWork work, Request request)
     {
-        var file = work.Case;
-        var ground = Ground(file, request)!;
-        var (basis, early) = (CaseText.Article(ground.Source), file.Decision is not { NoPenalty: false });
-        List<Violation> carrying = [.. file.Punished(file.Decision?.Penalty).Where(one => law.Grounds(one, causes).Any(each => each.Code == ground.Code))];
+        var caseFile = work.Case;
+        var ground = Ground(caseFile, request)!;
+        var (basis, early) = (CaseText.Article(ground.Source), caseFile.Decision is not { NoPenalty: false });
+        List<Violation> carrying = [.. caseFile.Punished(caseFile.Decision?.Penalty).Where(one => law.Grounds(one, causes).Any(each => each.Code == ground.Code))];
         var track = new DetentionTransfer
         {
-            Sender = file.Agency.Name,
+            Sender = caseFile.Agency.Name,
             Facts = CaseViolations.FactsOf(carrying),
             Ground = ground.Name,
             Basis = basis,
@@ -111,17 +111,17 @@ internal sealed class ProposeDetention(CaseServices services, TransferLaw law, C
             Persons = request.Persons.Trim(),
             Enclosures = early ? [new(TransferMaterial.Decision, EnclosureKind.Excuse, "", $"在处罚决定前移送：{request.Early!.Trim()}", null)] : [],
         };
-        work.Say("提请移送行政拘留", early ? request.Early : null);
-        work.Begins(track, "propose", $"提请移送行政拘留，依据{basis}");
+        work.AddHistory("提请移送行政拘留", early ? request.Early : null);
+        work.Create(track, "propose", $"提请移送行政拘留，依据{basis}");
         return null;
     }
 
-    private static IEnumerable<DetentionGround> Open(TransferLaw law, CaseLaw causes, Case file) =>
-        file.Punished(file.Decision?.Penalty)
+    private static IEnumerable<DetentionGround> Open(TransferLaw law, CaseLaw causes, Case caseFile) =>
+        caseFile.Punished(caseFile.Decision?.Penalty)
             .SelectMany(one => law.Grounds(one, causes))
             .DistinctBy(ground => ground.Code)
             .OrderBy(ground => ground.Causes is [])
-            .ThenBy(ground => ground.AfterOrder && !file.Defied());
+            .ThenBy(ground => ground.AfterOrder && !caseFile.Defied());
 
     private static async Task<Results<Ok<List<Choice>>, ProblemHttpResult>> Choices(
         string id,
@@ -130,9 +130,9 @@ internal sealed class ProposeDetention(CaseServices services, TransferLaw law, C
         CaseLaw causes,
         CancellationToken ct
     ) =>
-        await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } file
+        await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } caseFile
             ? TypedResults.Ok(
-                Open(law, causes, file).Select(g => new Choice(g.Code, g.Name, CaseText.Article(g.Source), g.Detention, g.Causes is not [])).ToList()
+                Open(law, causes, caseFile).Select(g => new Choice(g.Code, g.Name, CaseText.Article(g.Source), g.Detention, g.Causes is not [])).ToList()
             )
             : Problems.NotFound();
 }

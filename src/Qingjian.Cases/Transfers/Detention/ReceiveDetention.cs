@@ -7,8 +7,8 @@ internal sealed class ReceiveDetention(CaseServices services, FileStore files) :
 {
     protected override async Task<Refusal?> Follow(DetentionTransfer track, Receiving request, TransferReply reply, CaseWork work)
     {
-        await work.Start("detention_supplement", reply.On);
-        await work.Start("detention_return", reply.On);
+        await work.StartClock("detention_supplement", reply.On);
+        await work.StartClock("detention_return", reply.On);
         return null;
     }
 }

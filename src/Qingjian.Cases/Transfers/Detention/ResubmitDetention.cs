@@ -10,7 +10,7 @@ internal sealed class ResubmitDetention(CaseServices services) : ByHandler<Deten
     protected override Task<Refusal?> Execute(DetentionTransfer track, Request request, CaseWork work)
     {
         (track.Persons, track.LegalOpinion) = (request.Persons.Trim(), null);
-        work.Say(work.Act.Title, request.Text);
+        work.AddHistory(work.Audit.Title, request.Text);
         return TransferGuards.Done;
     }
 }

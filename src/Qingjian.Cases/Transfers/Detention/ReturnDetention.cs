@@ -9,9 +9,9 @@ internal sealed class ReturnDetention(CaseServices services, FileStore files) : 
     {
         var last = (await work.Clocks.Running(track.Id, "detention_return", work.Cancellation))?.DueOn;
         var late = reply.On > last ? $"（逾期{reply.On.DayNumber - last!.Value.DayNumber}日）" : "";
-        await work.End("detention_supplement", "未要求补证", reply.On);
-        await work.End("detention_return", $"已退回{late}", reply.On);
-        work.Say($"{work.Act.Title}{late}");
+        await work.EndClock("detention_supplement", "未要求补证", reply.On);
+        await work.EndClock("detention_return", $"已退回{late}", reply.On);
+        work.AddHistory($"{work.Audit.Title}{late}");
         return null;
     }
 }

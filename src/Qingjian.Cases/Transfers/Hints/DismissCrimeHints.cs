@@ -27,7 +27,7 @@ internal sealed class DismissCrimeHints(CaseServices services, HintsOfCase hints
     {
         var found = await hints.Of(work.Case, work.Cancellation);
         (await hints.Check(work.Case, work.Cancellation)).Dismissal = HintDismissal.Of(found.Hints, request.Reason, work.Caller.Name, work.Today);
-        work.Say($"认定不涉嫌犯罪，报负责人批准（提示：{string.Join("；", found.OpenHints().Select(hint => hint.Working))}）");
+        work.AddHistory($"认定不涉嫌犯罪，报负责人批准（提示：{string.Join("；", found.OpenHints().Select(hint => hint.Working))}）");
         return null;
     }
 }

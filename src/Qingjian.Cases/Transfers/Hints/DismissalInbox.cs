@@ -14,25 +14,25 @@ internal sealed class DismissalInbox(MattersDb db, HintsOfCase hints) : IInboxSo
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.DecideCases))
             return InboxSlice.Empty;
-        var underway = db.Set<Case>().AsNoTracking().Where(file => HintsOfCase.Answered.Contains(file.State));
-        var checks = await db.Set<CrimeCheck>().AsNoTracking().Where(check => underway.Any(file => file.Id == check.CaseId)).ToListAsync(ct);
+        var underway = db.Set<Case>().AsNoTracking().Where(caseFile => HintsOfCase.Answered.Contains(caseFile.State));
+        var checks = await db.Set<CrimeCheck>().AsNoTracking().Where(check => underway.Any(caseFile => caseFile.Id == check.CaseId)).ToListAsync(ct);
         var ids = checks.Where(check => check.Dismissal is { ApprovedByName: null }).Select(check => check.CaseId).ToList();
         if (ids.Count == 0)
             return InboxSlice.Empty;
         List<InboxItem> lines = [];
-        foreach (var file in await underway.Where(file => ids.Contains(file.Id)).OrderBy(file => file.ActedAt).ToListAsync(ct))
-            if (CaseSeparation.Check(file.Roles, db.Caller, CaseRoleKind.Decider) is null && await hints.Of(file, ct) is { AwaitsApproval: true } found)
+        foreach (var caseFile in await underway.Where(caseFile => ids.Contains(caseFile.Id)).OrderBy(caseFile => caseFile.ActedAt).ToListAsync(ct))
+            if (CaseSeparation.Check(caseFile.Roles, db.Caller, CaseRoleKind.Decider) is null && await hints.Of(caseFile, ct) is { AwaitsApproval: true } found)
                 lines.Add(
                     new(
                         Kind,
-                        file.Id,
-                        $"{file.Number} {file.Title}".Trim(),
+                        caseFile.Id,
+                        $"{caseFile.Number} {caseFile.Title}".Trim(),
                         "审批不涉嫌犯罪的认定",
                         found.Dismissal!.ByName,
-                        file.ActedAt,
-                        file.WorkDueOn is { } day ? BeijingTime.EndOf(day) : null,
+                        caseFile.ActedAt,
+                        caseFile.WorkDueOn is { } day ? BeijingTime.EndOf(day) : null,
                         "待批准",
-                        $"/cases/{file.Id}"
+                        $"/cases/{caseFile.Id}"
                     )
                 );
         return new([.. lines.Take(most)], lines.Count);

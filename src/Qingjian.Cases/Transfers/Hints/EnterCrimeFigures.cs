@@ -75,7 +75,7 @@ internal sealed class EnterCrimeFigures(CaseServices services, HintsOfCase hints
         var check = await hints.Check(work.Case, work.Cancellation);
         if (check.Figures != figures)
             (check.Figures, check.Dismissal) = (figures, null);
-        work.Act.Enter("evidence.add", figures);
+        work.Audit.AddEvidence("evidence.add", figures);
         return null;
     }
 }

@@ -36,17 +36,17 @@ internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes,
     private (string Id, CaseHints Hints)? known;
 
     /// <summary>Worked out once in a request, for the page asks it for several of its buttons.</summary>
-    public async Task<CaseHints> Of(Case file, CancellationToken ct)
+    public async Task<CaseHints> Of(Case caseFile, CancellationToken ct)
     {
-        if (known is { } last && last.Id == file.Id)
+        if (known is { } last && last.Id == caseFile.Id)
             return last.Hints;
-        var check = await db.Set<CrimeCheck>().AsNoTracking().SingleOrDefaultAsync(each => each.CaseId == file.Id, ct);
-        var (rules, figures) = (law.Triggers(file.ActTo), check?.Figures ?? new());
-        var first = await Facts(file, rules.Body, figures, ct);
+        var check = await db.Set<CrimeCheck>().AsNoTracking().SingleOrDefaultAsync(each => each.CaseId == caseFile.Id, ct);
+        var (rules, figures) = (law.Triggers(caseFile.ActTo), check?.Figures ?? new());
+        var first = await Facts(caseFile, rules.Body, figures, ct);
         // The measured value is that of the clue, and so of the first violation. Of each trigger the nearest approach counts.
         List<CrimeHint> hints =
         [
-            .. file
+            .. caseFile
                 .Further.Select(one => first with { Cause = one.CauseCode, ActDay = one.ActTo, Factor = null })
                 .Prepend(first)
                 .SelectMany(facts => CrimeHints.Of(rules.Body, facts, figures))
@@ -54,24 +54,24 @@ internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes,
                 .Select(same => same.MaxBy(hint => (hint.Reached, hint.Standing == HintStanding.Unknown))!),
         ];
         // A measured value that comes near no trigger has answered the question.
-        if (hints.Count == 0 && file.Violations().FirstOrDefault(one => (one.Number > 1 || first.Factor is null) && causes.MayBeCrime(one)) is { } risky)
+        if (hints.Count == 0 && caseFile.Violations().FirstOrDefault(one => (one.Number > 1 || first.Factor is null) && causes.MayBeCrime(one)) is { } risky)
             hints.Add(new(General, risky.Named(), "", HintStanding.Unknown, "这类行为可能构成犯罪；涉及的物质、数量、违法所得和后果须查明"));
-        var transfers = file.Tracks.Exists(track => track.Type == CrimeTransfer.Type)
-            ? await db.Set<CrimeTransfer>().AsNoTracking().Where(each => each.CaseId == file.Id).ToListAsync(ct)
+        var transfers = caseFile.Tracks.Exists(track => track.Type == CrimeTransfer.Type)
+            ? await db.Set<CrimeTransfer>().AsNoTracking().Where(each => each.CaseId == caseFile.Id).ToListAsync(ct)
             : [];
         var approved = check?.Dismissal is { ApprovedByName: not null } given ? given : null;
         // What nobody has looked into is open as well, or leaving the figures out would pass. The general remark on a cause names no trigger.
         var open = hints
-            .Where(hint => hint.Reached || (hint is { Standing: HintStanding.Unknown, Code: not General } && file.Decision is null))
+            .Where(hint => hint.Reached || (hint is { Standing: HintStanding.Unknown, Code: not General } && caseFile.Decision is null))
             .Where(hint => !transfers.Exists(transfer => transfer.Answers(hint)) && approved?.Covers(hint) != true)
             .Select(hint => hint.Code);
-        known = (file.Id, new(rules.Document, hints, check?.Figures, check?.Dismissal, [.. open], ChargeOf(hints, rules.Body, rules.Document)));
+        known = (caseFile.Id, new(rules.Document, hints, check?.Figures, check?.Dismissal, [.. open], ChargeOf(hints, rules.Body, rules.Document)));
         return known.Value.Hints;
     }
 
-    public async Task<OpenHint?> Open(Case file, CancellationToken ct)
+    public async Task<OpenHint?> Open(Case caseFile, CancellationToken ct)
     {
-        var found = await Of(file, ct);
+        var found = await Of(caseFile, ct);
         if (found.Open.Count == 0)
             return null;
         var working = string.Join("；", found.OpenHints().Select(hint => hint.Working));
@@ -83,7 +83,7 @@ internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes,
                 $"本案有涉嫌犯罪的提示：{working}。承办人认定不涉嫌犯罪，尚未经局领导批准。理由：{Passages.Ended(found.Dismissal!.Reason)}"
             );
         var said = $"本案有涉嫌犯罪的提示尚未处理：{working}。";
-        var ways = $"涉嫌犯罪的，请{(file.State == CaseState.Filing ? "先立案，再" : "")}“提请移送涉嫌犯罪”；不涉嫌的，请“认定不涉嫌犯罪”，报局领导批准。";
+        var ways = $"涉嫌犯罪的，请{(caseFile.State == CaseState.Filing ? "先立案，再" : "")}“提请移送涉嫌犯罪”；不涉嫌的，请“认定不涉嫌犯罪”，报局领导批准。";
         return found.OpenHints().Any(hint => hint.Reached) ? new("提请移送涉嫌犯罪", "proposeCrimeTransfer", false, said + ways)
             : found.Figures is null ? new("核对是否涉嫌犯罪", "enterCrimeFigures", false, $"{said}请先“核对是否涉嫌犯罪”。{ways}")
             : new("认定是否涉嫌犯罪", "dismissCrimeHints", false, said + ways);
@@ -101,13 +101,13 @@ internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes,
     }
 
     /// <summary>The row of a case, to be changed.</summary>
-    public async Task<CrimeCheck> Check(Case file, CancellationToken ct) =>
-        await db.Set<CrimeCheck>().SingleOrDefaultAsync(each => each.CaseId == file.Id, ct) ?? db.Add(new CrimeCheck { CaseId = file.Id }).Entity;
+    public async Task<CrimeCheck> Check(Case caseFile, CancellationToken ct) =>
+        await db.Set<CrimeCheck>().SingleOrDefaultAsync(each => each.CaseId == caseFile.Id, ct) ?? db.Add(new CrimeCheck { CaseId = caseFile.Id }).Entity;
 
-    private async Task<CrimeFacts> Facts(Case file, CrimeTriggers rules, CrimeFigures figures, CancellationToken ct)
+    private async Task<CrimeFacts> Facts(Case caseFile, CrimeTriggers rules, CrimeFigures figures, CancellationToken ct)
     {
         var clue = await db
-            .Clues.Where(each => each.Id == file.ClueId)
+            .Clues.Where(each => each.Id == caseFile.ClueId)
             .Select(each => new
             {
                 each.FactorCode,
@@ -119,24 +119,24 @@ internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes,
         var others = await db.Set<Case>()
             .IgnoreQueryFilters()
             .AsNoTracking()
-            .Where(other => other.EnterpriseId != null && other.EnterpriseId == file.EnterpriseId && other.Id != file.Id)
+            .Where(other => other.EnterpriseId != null && other.EnterpriseId == caseFile.EnterpriseId && other.Id != caseFile.Id)
             .ToListAsync(ct);
         // The list of key units is long, and only one trigger asks for it.
         var asked =
             figures.Tampered
-            || rules.Triggers.Any(each => each.Measure == CrimeMeasure.Tampering && file.Violations().Any(one => each.Causes!.Contains(one.CauseCode)));
+            || rules.Triggers.Any(each => each.Measure == CrimeMeasure.Tampering && caseFile.Violations().Any(one => each.Causes!.Contains(one.CauseCode)));
         return new(
-            file.CauseCode,
-            file.ActTo,
+            caseFile.CauseCode,
+            caseFile.ActTo,
             clue?.FactorCode,
             clue?.FactValue,
             clue?.FactLimit,
-            asked && file.EnterpriseId is { } enterprise && await sources.IsKeyUnit(enterprise, ct),
+            asked && caseFile.EnterpriseId is { } enterprise && await sources.IsKeyUnit(enterprise, ct),
             [.. others.Select(other => other.FirstDecision()).Where(decision => decision is { NoPenalty: false }).Select(decision => decision!.On)]
         )
         {
             PermitClass =
-                asked && file.EnterpriseId is { } id && await entries.Of("permit", null, id, file.ActTo, ct) is [var permit, ..]
+                asked && caseFile.EnterpriseId is { } id && await entries.Of("permit", null, id, caseFile.ActTo, ct) is [var permit, ..]
                     ? UserInput.Optional(permit.Answers.GetValueOrDefault("level"))
                     : null,
         };

@@ -16,22 +16,22 @@ internal sealed class DeliverReferral(CaseServices services, Materials materials
     private static string? ToApprove(string? step) =>
         step is not null && step.StartsWith(OrderedPenalties.ToGovernment, StringComparison.Ordinal) ? step[OrderedPenalties.ToGovernment.Length..] : null;
 
-    private static IReadOnlyList<Block> Blocks(Case file, Referral track, IReadOnlyList<MaterialLine> lines, PaperHead head) =>
+    private static IReadOnlyList<Block> Blocks(Case caseFile, Referral track, IReadOnlyList<MaterialLine> lines, PaperHead head) =>
         [
             Flush($"{track.Recipient}："),
-            Body($"我局在办理{file.Heading()}（{file.Number}）中查明：{Ended(track.Facts)}"),
-            Body($"当事人：{Ended(file.Party.Described)}"),
+            Body($"我局在办理{caseFile.Heading()}（{caseFile.Number}）中查明：{Ended(track.Facts)}"),
+            Body($"当事人：{Ended(caseFile.Party.Described)}"),
             Body($"{Ended(track.Why)}{(track.Designation is { } number ? $"上级机关已指定管辖（{number}）。" : "")}"),
-            Body(track.Step is { } step ? Asks(file, step) : HandsOver(track)),
-            TransferText.Handlers(file),
+            Body(track.Step is { } step ? Asks(caseFile, step) : HandsOver(track)),
+            TransferText.Handlers(caseFile),
             head.Sign,
             .. TransferText.ListAndReceipt(lines, track.Recipient, ToApprove(track.Step) is null ? TransferText.ListCaption : "附件材料清单"),
         ];
 
-    private static string Asks(Case file, string step)
+    private static string Asks(Case caseFile, string step)
     {
-        var referred = (file.Decision?.Penalty ?? file.Notice?.Penalty ?? file.Report?.Proposed)?.Referred?.FirstOrDefault(each => each.Step == step);
-        var decided = file.Decision is { } decision ? $"我局已就其他事项作出行政处罚决定（{decision.Number}）。" : "";
+        var referred = (caseFile.Decision?.Penalty ?? caseFile.Notice?.Penalty ?? caseFile.Report?.Proposed)?.Referred?.FirstOrDefault(each => each.Step == step);
+        var decided = caseFile.Decision is { } decision ? $"我局已就其他事项作出行政处罚决定（{decision.Number}）。" : "";
         var lead = decided + (referred is null ? "现" : $"依据{referred.Article}的规定，现");
         return ToApprove(step) is { } order ? $"{lead}报请批准对当事人{order}。妥否，请批示。" : $"{lead}{step}，请签收后将回执退回我局。";
     }

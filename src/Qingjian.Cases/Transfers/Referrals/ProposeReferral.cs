@@ -54,21 +54,21 @@ internal sealed class ProposeReferral(CaseServices services, CaseLaw law) : Case
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var file = work.Case;
+        var caseFile = work.Case;
         var designation = UserInput.Optional(request.Designation);
         var step = await StepOf(work, request);
         var track = new Referral
         {
-            Sender = file.Agency.Name,
-            Facts = file.AllFacts(),
+            Sender = caseFile.Agency.Name,
+            Facts = caseFile.AllFacts(),
             Recipient = request.Recipient.Trim(),
             ToBureau = request.ToBureau,
             Why = request.Why.Trim(),
             Designation = designation,
             Step = step.Length > 0 ? step : null,
         };
-        work.Say($"提请移送{track.Recipient}", track.Why);
-        work.Begins(track, "propose", $"提请移送{track.Recipient}");
+        work.AddHistory($"提请移送{track.Recipient}", track.Why);
+        work.Create(track, "propose", $"提请移送{track.Recipient}");
         return null;
     }
 

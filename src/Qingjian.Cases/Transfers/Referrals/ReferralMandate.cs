@@ -6,8 +6,8 @@ namespace Qingjian.Cases.Transfers.Referrals;
 /// <summary>A penalty that the article orders and another body decides is referred to that body once the bureau has decided: one referral for each.</summary>
 internal sealed class ReferralMandate(CaseLaw law) : IMandate
 {
-    public IEnumerable<Mandate> Of(Case file, Penalty? penalty, IReadOnlyList<SideTrack> tracks, DateOnly today) =>
-        from each in Owed(law, file, penalty, tracks, today)
+    public IEnumerable<Mandate> Of(Case caseFile, Penalty? penalty, IReadOnlyList<SideTrack> tracks, DateOnly today) =>
+        from each in Owed(law, caseFile, penalty, tracks, today)
         select new Mandate(
             each.Referred.Step,
             each.Referred.Article,
@@ -16,16 +16,16 @@ internal sealed class ReferralMandate(CaseLaw law) : IMandate
         )
         {
             Kinds = each.Kinds,
-            Later = file.Decision is null,
+            Later = caseFile.Decision is null,
         };
 
     /// <summary>What no referral to its body has met. One that the head refused has its reason; one that came back has to go out again.</summary>
-    public static IEnumerable<OwedReferral> Owed(CaseLaw law, Case file, Penalty? penalty, IReadOnlyList<SideTrack> tracks, DateOnly today)
+    public static IEnumerable<OwedReferral> Owed(CaseLaw law, Case caseFile, Penalty? penalty, IReadOnlyList<SideTrack> tracks, DateOnly today)
     {
-        if (penalty is null || file.Daily is not null || file.Decision is { NoPenalty: true })
+        if (penalty is null || caseFile.Daily is not null || caseFile.Decision is { NoPenalty: true })
             return [];
         var sent = tracks.OfType<Referral>().Where(each => each.State != ReferralState.Returned).ToList();
-        return OrderedPenalties.ByOthers(law, file, penalty, today).Where(owed => !sent.Exists(each => Meets(each, owed)));
+        return OrderedPenalties.ByOthers(law, caseFile, penalty, today).Where(owed => !sent.Exists(each => Meets(each, owed)));
 
         static bool Meets(Referral referral, OwedReferral owed) =>
             referral.Step is null ? owed.By == ImposedBy.Government && Referral.IsGovernment(referral.Recipient) : referral.Step == owed.Referred.Step;

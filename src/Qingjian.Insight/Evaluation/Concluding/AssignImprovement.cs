@@ -16,9 +16,9 @@ internal sealed class AssignImprovement(InsightDb db, IPersonnel personnel, IPos
         [FormField("目标值", Optional = true)] decimal? Target = null
     ) : IRequest;
 
-    public override Task<Refusal?> Guard(ConcludedEvaluation entity, Work work) => Task.FromResult(entity.FromAbove(work.Caller));
+    public override Task<Refusal?> Guard(ConcludedEvaluation entity, UnitOfWork work) => Task.FromResult(entity.FromAbove(work.Caller));
 
-    public override async Task<Refusal?> Execute(ConcludedEvaluation entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(ConcludedEvaluation entity, Request request, UnitOfWork work)
     {
         var sheet = (await db.Set<KeptSheet>().AsNoTracking().SingleAsync(kept => kept.Id == entity.Id, work.Cancellation)).Sheet;
         if (sheet.Gauges.FirstOrDefault(each => each.Head.Key == request.Gauge) is not { } gauge)
@@ -52,9 +52,9 @@ internal sealed class AssignImprovement(InsightDb db, IPersonnel personnel, IPos
             AssignedAt = work.Now,
             DueAt = BeijingTime.EndOf(request.DueOn),
         };
-        work.Say($"交办改进事项：{item.Title}")
-            .At($"/improvements/{item.Id}")
-            .Begins(item, "assign", $"交给{owner.Name}，{BeijingTime.InChinese(request.DueOn)}前完成");
+        work.AddHistory($"交办改进事项：{item.Title}")
+            .LinkTo($"/improvements/{item.Id}")
+            .Create(item, "assign", $"交给{owner.Name}，{BeijingTime.InChinese(request.DueOn)}前完成");
         return null;
     }
 }

@@ -62,7 +62,7 @@ internal static class ConcludeEvaluation
             }
         );
         var digest = Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(sheet, StoredJson.Options)));
-        await workflow.Commit(evaluation, workflow.BeginCreate(evaluation, "conclude", "作出评估结论", ct).Fixed(digest));
+        await workflow.Commit(evaluation, workflow.BeginCreate(evaluation, "conclude", "作出评估结论", ct).AttachDigest(digest));
         return TypedResults.Ok(new Concluded(evaluation.Id));
     }
 }

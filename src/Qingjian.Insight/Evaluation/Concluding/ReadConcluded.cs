@@ -53,12 +53,12 @@ internal static class ReadConcluded
         CancellationToken ct
     ) => await Find(id, db, ct) is var (evaluation, sheet) ? await SheetLines.Export(sheet, TitleOf(evaluation), id, request, ct) : Problems.NotFound();
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Paper(string id, InsightDb db, AuditTrail trail, CancellationToken ct)
+    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Paper(string id, InsightDb db, AuditTrail auditTrail, CancellationToken ct)
     {
         if (await Find(id, db, ct) is not var (evaluation, sheet))
             return Problems.NotFound();
         var title = TitleOf(evaluation);
-        await trail.Note(new Act("evaluation.export", "evaluation", id, $"下载{title}"), ct);
+        await auditTrail.Record(new AuditRecord("evaluation.export", "evaluation", id, $"下载{title}"), ct);
         return TypedResults.File(
             EvaluationPaper.Write(title, evaluation, sheet, await ReadImprovements.Of(id, db, ct)),
             "application/vnd.openxmlformats-officedocument.wordprocessingml.document",

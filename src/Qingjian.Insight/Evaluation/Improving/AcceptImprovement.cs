@@ -3,14 +3,14 @@ namespace Qingjian.Insight.Evaluation.Improving;
 /// <summary>Ends an item and keeps the figure that it has come to. A missed target does not stand in the way: whoever accepts gives his reason.</summary>
 internal sealed class AcceptImprovement(ImprovementFigures figures) : EntityAction<Improvement, ReasonRequest>
 {
-    public override Task<Refusal?> Guard(Improvement entity, Work work) => Task.FromResult(entity.OwnWork(work.Caller));
+    public override Task<Refusal?> Guard(Improvement entity, UnitOfWork work) => Task.FromResult(entity.OwnWork(work.Caller));
 
-    public override async Task<Refusal?> Execute(Improvement entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(Improvement entity, ReasonRequest request, UnitOfWork work)
     {
         if (!(await figures.Since(entity, work.Today, work.Cancellation)).Try(out var reached, out var why))
             return why;
         entity.Reached = reached;
-        work.Keep(new { before = entity.Evaluated.Cell.Value, reached = reached.Cell.Value });
+        work.AddEvidenceDetail(new { before = entity.Evaluated.Cell.Value, reached = reached.Cell.Value });
         return null;
     }
 }

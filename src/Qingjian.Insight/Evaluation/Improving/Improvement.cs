@@ -62,7 +62,7 @@ internal sealed class Improvement : IStateful<ImprovementState>
     public long Version { get; set; }
 
     /// <summary>Why an item of an area cannot be given to somebody until a day; null when it can.</summary>
-    public static async Task<Refusal?> Unfit(Employee? owner, string division, DateOnly dueOn, IPostHolders holders, Work work) =>
+    public static async Task<Refusal?> Unfit(Employee? owner, string division, DateOnly dueOn, IPostHolders holders, UnitOfWork work) =>
         owner is not { Left: false } || !division.StartsWith(DivisionScope.Prefix(owner.Division), StringComparison.Ordinal)
             ? Refusal.OfField("improvement-owner", "ownerId", "请选择管辖这个地区的机构的在岗人员。")
         : !(await holders.Holding(Permission.ReadReports, work.Cancellation)).ContainsKey(owner.Id)

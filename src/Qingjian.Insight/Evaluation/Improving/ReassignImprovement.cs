@@ -6,15 +6,15 @@ internal sealed class ReassignImprovement(IPersonnel personnel, IPostHolders hol
         : IRequest,
             IHasReason;
 
-    public override Task<Refusal?> Guard(Improvement entity, Work work) => Task.FromResult(entity.OwnWork(work.Caller));
+    public override Task<Refusal?> Guard(Improvement entity, UnitOfWork work) => Task.FromResult(entity.OwnWork(work.Caller));
 
-    public override async Task<Refusal?> Execute(Improvement entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Improvement entity, Request request, UnitOfWork work)
     {
         var owner = await personnel.Find(request.OwnerId, work.Cancellation);
         if (await Improvement.Unfit(owner, entity.Division, request.DueOn, holders, work) is { } unfit)
             return unfit;
         (entity.OwnerId, entity.OwnerName, entity.DueAt) = (owner!.Id, owner.Name, BeijingTime.EndOf(request.DueOn));
-        work.Say($"改为由{owner.Name}于{BeijingTime.InChinese(request.DueOn)}前完成");
+        work.AddHistory($"改为由{owner.Name}于{BeijingTime.InChinese(request.DueOn)}前完成");
         return null;
     }
 }

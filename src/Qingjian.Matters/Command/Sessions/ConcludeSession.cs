@@ -6,10 +6,10 @@ namespace Qingjian.Matters.Command.Sessions;
 [Issues("JOINT-SESSION")]
 internal sealed class ConcludeSession(MattersDb db, Attendees attendees, ISources sources, MakeTask maker) : EntityAction<JointSession, EmptyRequest>
 {
-    public override async Task<Refusal?> Guard(JointSession entity, Work work) =>
+    public override async Task<Refusal?> Guard(JointSession entity, UnitOfWork work) =>
         entity.Remarks.Count == 0 ? Refusal.Of("session-empty", "还没有记录发言，请先记录。") : await ConveneSession.Sealed(db, entity.AboutId, work.Cancellation);
 
-    public override async Task<Refusal?> Execute(JointSession entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(JointSession entity, EmptyRequest request, UnitOfWork work)
     {
         entity.Number = (await work.Issue("JOINT-SESSION", head => Blocks(entity, head))).Number;
         foreach (var (at, motion) in entity.Motions.Index())
@@ -23,9 +23,9 @@ internal sealed class ConcludeSession(MattersDb db, Attendees attendees, ISource
                     return Refusal.Of("resolution-unfit", $"第{at + 1}项议定事项：企业已经迁出您的辖区，请删去后重新记录。");
                 task = await maker.For(firm, new("会商议定的检查", motion.Text), work.Cancellation);
                 task.DueAt = BeijingTime.EndOf(motion.DueOn);
-                work.Begins(task, "plan", $"发起任务，来自{entity.Number}");
+                work.Create(task, "plan", $"发起任务，来自{entity.Number}");
             }
-            work.Begins(
+            work.Create(
                 new Resolution
                 {
                     Id = motion.Id,
@@ -47,7 +47,7 @@ internal sealed class ConcludeSession(MattersDb db, Attendees attendees, ISource
                 $"交{motion.Owner}办理，来自{entity.Number}"
             );
         }
-        work.Say($"形成{entity.Number}，议定{entity.Motions.Count}项");
+        work.AddHistory($"形成{entity.Number}，议定{entity.Motions.Count}项");
         return null;
     }
 

@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Command.Sessions;
 /// <summary>不再办理. A visit that was begun for it has its own life, and is dismissed there.</summary>
 internal sealed class DropResolution : EntityAction<Resolution, ReasonRequest>
 {
-    public override Task<Refusal?> Execute(Resolution entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(Resolution entity, ReasonRequest request, UnitOfWork work)
     {
         (entity.Result, entity.EndedAt) = (request.Reason.Trim(), work.Now);
         return Task.FromResult<Refusal?>(null);

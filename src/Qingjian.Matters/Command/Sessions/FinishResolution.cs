@@ -6,7 +6,7 @@ internal sealed class FinishResolution(MattersDb db) : EntityAction<Resolution, 
 {
     internal sealed record Request(long Version, [FormField<Resolution>] string Result) : IRequest;
 
-    public override async Task<Refusal?> Guard(Resolution entity, Work work)
+    public override async Task<Refusal?> Guard(Resolution entity, UnitOfWork work)
     {
         if (!work.Caller.Is(entity.OwnerId))
             return Refusal.OfCaller("resolution-of-other", $"这一项由{entity.Owner}负责，由他报告完成。");
@@ -16,10 +16,10 @@ internal sealed class FinishResolution(MattersDb db) : EntityAction<Resolution, 
             : null;
     }
 
-    public override Task<Refusal?> Execute(Resolution entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Resolution entity, Request request, UnitOfWork work)
     {
         (entity.Result, entity.EndedAt) = (request.Result.Trim(), work.Now);
-        work.Because(entity.Result);
+        work.WithReason(entity.Result);
         return Task.FromResult<Refusal?>(null);
     }
 }

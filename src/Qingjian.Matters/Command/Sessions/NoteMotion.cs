@@ -11,7 +11,7 @@ internal sealed class NoteMotion(Attendees attendees, ISources sources, IListing
         [FormField("需要现场检查", Optional = true, Hint = "同时发起对涉及企业的检查任务，计入它的年度检查频次")] bool Visit = false
     ) : IRequest;
 
-    public override async Task<Refusal?> Execute(JointSession entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(JointSession entity, Request request, UnitOfWork work)
     {
         if (!(await attendees.Owner(request.OwnerId, request.DueOn, work.Cancellation)).Try(out var owner, out var why))
             return why;
@@ -19,7 +19,7 @@ internal sealed class NoteMotion(Attendees attendees, ISources sources, IListing
             return Refusal.OfField("resolution-visit", "visit", none);
         entity.Motions = [.. entity.Motions, new(NewId.Make(), request.Text.Trim(), owner.PersonId, $"{owner.Name}（{owner.Unit}）", request.DueOn, request.Visit)];
         entity.Share();
-        work.Say($"记录议定事项，由{owner.Name}负责");
+        work.AddHistory($"记录议定事项，由{owner.Name}负责");
         return null;
     }
 

@@ -5,7 +5,7 @@ internal sealed class StrikeLine : EntityAction<JointSession, StrikeLine.Request
 {
     internal sealed record Request(long Version, string LineId) : IRequest;
 
-    public override Task<Refusal?> Execute(JointSession entity, Request request, Work work)
+    public override Task<Refusal?> Execute(JointSession entity, Request request, UnitOfWork work)
     {
         var text = entity.Remarks.FirstOrDefault(each => each.Id == request.LineId)?.Text ?? entity.Motions.FirstOrDefault(each => each.Id == request.LineId)?.Text;
         if (text is null)
@@ -13,7 +13,7 @@ internal sealed class StrikeLine : EntityAction<JointSession, StrikeLine.Request
         entity.Remarks = [.. entity.Remarks.Where(each => each.Id != request.LineId)];
         entity.Motions = [.. entity.Motions.Where(each => each.Id != request.LineId)];
         entity.Share();
-        work.Say("删去一条").Because(text);
+        work.AddHistory("删去一条").WithReason(text);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -13,7 +13,7 @@ internal sealed class RaiseCrossHit(MattersDb db, CrossLaw law, HitRows rows, IS
 
     internal sealed record Request(long Version, [FormField("补充情况", Optional = true, MaxLength = 500)] string? Remark = null) : IRequest;
 
-    public override async Task<Refusal?> Execute(CrossHit entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(CrossHit entity, Request request, UnitOfWork work)
     {
         var (check, proof) = (
             (await law.InForce(db, work.Cancellation)).Find(each => each.Check.Id == entity.CheckCode)?.Check,
@@ -59,8 +59,8 @@ internal sealed class RaiseCrossHit(MattersDb db, CrossLaw law, HitRows rows, IS
             work.Cancellation
         );
         (entity.ClueId, entity.DecidedAt, entity.Remark) = (clue.Id, work.Now, null);
-        work.Say($"转为线索{clue.Number}").Begins(clue, "register", "登记线索，来源：数据碰撞");
-        work.Act.Enter("evidence.add", sheet.Sha256, sheet.Size);
+        work.AddHistory($"转为线索{clue.Number}").Create(clue, "register", "登记线索，来源：数据碰撞");
+        work.Audit.AddEvidence("evidence.add", sheet.Sha256, sheet.Size);
         return null;
     }
 }
@@ -68,7 +68,7 @@ internal sealed class RaiseCrossHit(MattersDb db, CrossLaw law, HitRows rows, IS
 /// <summary>属正常. A later export does not list it again, unless each row is a breach by itself and a later one has come.</summary>
 internal sealed class SettleCrossHit : EntityAction<CrossHit, ReasonRequest>
 {
-    public override Task<Refusal?> Execute(CrossHit entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(CrossHit entity, ReasonRequest request, UnitOfWork work)
     {
         (entity.Remark, entity.DecidedAt) = (UserInput.Text(request.Reason), work.Now);
         return Task.FromResult<Refusal?>(null);
@@ -78,15 +78,15 @@ internal sealed class SettleCrossHit : EntityAction<CrossHit, ReasonRequest>
 /// <summary>重新核实: it was settled by mistake, or its clue was withdrawn.</summary>
 internal sealed class ReopenCrossHit(MattersDb db) : EntityAction<CrossHit, ReasonRequest>
 {
-    public override async Task<bool> IsOffered(CrossHit entity, Work work) => await Guard(entity, work) is null;
+    public override async Task<bool> IsOffered(CrossHit entity, UnitOfWork work) => await Guard(entity, work) is null;
 
-    public override async Task<Refusal?> Guard(CrossHit entity, Work work) =>
+    public override async Task<Refusal?> Guard(CrossHit entity, UnitOfWork work) =>
         entity.State == CrossHitState.Raised
         && await db.Clues.IgnoreQueryFilters().AnyAsync(clue => clue.Id == entity.ClueId && !db.Withdrawals.Any(mark => mark.Id == clue.Id), work.Cancellation)
             ? Refusal.Of("cross-clue", "已经转为线索。转错了的，请先在线索上撤回。")
             : null;
 
-    public override Task<Refusal?> Execute(CrossHit entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(CrossHit entity, ReasonRequest request, UnitOfWork work)
     {
         (entity.Remark, entity.DecidedAt, entity.ClueId) = (null, null, null);
         return Task.FromResult<Refusal?>(null);
@@ -101,9 +101,9 @@ internal sealed class IdentifyCrossParty(MattersDb db, ISources sources) : Entit
         [FormField("企业", Optional = true, Hint = "以后导入的表也照此对应。先前对应错了的，留空即取消")] string? EnterpriseId = null
     ) : IRequest;
 
-    public override Task<bool> IsOffered(CrossHit entity, Work work) => Task.FromResult(entity.Proof.Names.Count > 0);
+    public override Task<bool> IsOffered(CrossHit entity, UnitOfWork work) => Task.FromResult(entity.Proof.Names.Count > 0);
 
-    public override async Task<Refusal?> Execute(CrossHit entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(CrossHit entity, Request request, UnitOfWork work)
     {
         var (names, id) = (entity.Proof.Names, UserInput.Optional(request.EnterpriseId));
         var (firm, said) = (
@@ -120,7 +120,7 @@ internal sealed class IdentifyCrossParty(MattersDb db, ISources sources) : Entit
                 var alias = said.Find(each => each.Id == name) ?? db.Add(new CrossAlias { Id = name, SourceId = firm.Id }).Entity;
                 (alias.SourceId, alias.SaidAt) = (firm.Id, work.Now);
             }
-        work.Say(firm is null ? "取消对应的企业" : $"对应到{firm.Name}");
+        work.AddHistory(firm is null ? "取消对应的企业" : $"对应到{firm.Name}");
         return null;
     }
 }
@@ -130,20 +130,20 @@ internal sealed class RenewCrossHit : EntityAction<CrossHit, RenewCrossHit.As>
 {
     internal sealed record As(FoundHit Found, CrossCheck Check);
 
-    public override Task<Refusal?> Execute(CrossHit entity, As request, Work work)
+    public override Task<Refusal?> Execute(CrossHit entity, As request, UnitOfWork work)
     {
         if (entity.DecidedAt is not null)
             (entity.FoundAt, entity.DecidedAt, entity.ClueId) = (work.Now, null, null);
-        work.Say($"重新比对：{entity.As(request.Found, request.Check).Figure}");
+        work.AddHistory($"重新比对：{entity.As(request.Found, request.Check).Figure}");
         return Task.FromResult<Refusal?>(null);
     }
 }
 
 internal sealed class LapseCrossHit : EntityAction<CrossHit, EmptyRequest>
 {
-    public override Task<Refusal?> Execute(CrossHit entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(CrossHit entity, EmptyRequest request, UnitOfWork work)
     {
-        work.Say("按现在的表格和规则不再成立，自动撤回");
+        work.AddHistory("按现在的表格和规则不再成立，自动撤回");
         return Task.FromResult<Refusal?>(null);
     }
 }

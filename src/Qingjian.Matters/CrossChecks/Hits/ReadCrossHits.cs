@@ -92,13 +92,13 @@ internal sealed class ReadCrossHits(MattersDb db, CrossLaw law, HitRows rows, IS
         string id,
         MattersDb db,
         HitRows rows,
-        AuditTrail trail,
+        AuditTrail auditTrail,
         CancellationToken ct
     )
     {
         if (await db.Set<CrossHit>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } hit)
             return Problems.NotFound();
-        await trail.Note(new Act("cross-hit.export", "cross-hit", id, $"导出{hit.Party}的比对表"), ct);
+        await auditTrail.Record(new AuditRecord("cross-hit.export", "cross-hit", id, $"导出{hit.Party}的比对表"), ct);
         return TypedResults.File(HitRows.AsSheet(hit, await rows.Of(hit, int.MaxValue, ct)), XlsxBook.MediaType, $"比对表-{hit.CheckCode}.xlsx");
     }
 

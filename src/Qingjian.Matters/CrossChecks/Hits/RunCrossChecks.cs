@@ -65,7 +65,7 @@ internal sealed class RunCrossChecks(MattersDb db, CrossLaw law, Workflow<CrossH
             db.ChangeTracker.Clear();
             var run = await db.FindAsync<CrossRun>([one.Check.Id], ct) ?? db.Add(new CrossRun { Id = one.Check.Id }).Entity;
             (run.Basis, run.RanAt, run.Unjudged, run.Failure) = (basisOf(one), db.Now, found?.Unjudged ?? 0, why?.Message);
-            await db.Commit(new Act("cross-check.run", "cross-check", run.Id, $"比对“{one.Check.Title}”：{why?.Message ?? $"{found!.Hits.Count}条"}"), ct);
+            await db.Commit(new AuditRecord("cross-check.run", "cross-check", run.Id, $"比对“{one.Check.Title}”：{why?.Message ?? $"{found!.Hits.Count}条"}"), ct);
         }
         live.Raise("cross-hits");
     }

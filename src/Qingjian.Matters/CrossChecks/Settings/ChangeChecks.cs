@@ -89,7 +89,7 @@ internal static class ChangeChecks
         );
         var title = $"{(request.Paused ? "停用" : "修改")}比对“{check.Title}”";
         await db.Commit(
-            new Act("cross-check.change", "cross-check", check.Id, title).Enter("config", new { rule = HitWords.RuleOf(check), request.Paused }),
+            new AuditRecord("cross-check.change", "cross-check", check.Id, title).AddEvidence("config", new { rule = HitWords.RuleOf(check), request.Paused }),
             ct
         );
         live.Raise("cross-hits");

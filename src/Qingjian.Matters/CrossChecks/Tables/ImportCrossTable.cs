@@ -114,7 +114,7 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
 
             string Words(CrossField field) => CrossField.Words(read.Values[field.Name], field.Kind);
 
-            async Task<Act?> Take()
+            async Task<AuditRecord?> Take()
             {
                 if (await db.FindAsync<CrossBatch>([batch!.Id], ct) is null)
                     db.Add(batch);
@@ -156,7 +156,7 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
 
     public Task<bool> Holds(string importId, CancellationToken ct) => Batches(importId).AnyAsync(ct);
 
-    public async Task Undo(string importId, Func<Act>? record, UndoReport report, CancellationToken ct)
+    public async Task Undo(string importId, Func<AuditRecord>? record, UndoReport report, CancellationToken ct)
     {
         var rows = db.Set<CrossRow>().Where(row => row.ImportId == importId);
         var places = await rows.Where(row => row.Part == 0).Select(row => row.Place).ToListAsync(ct);
@@ -164,7 +164,7 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
             report.Goes(new(place, table.Name), 1, 0);
         if (record is null)
             return;
-        await db.BeginAct(ct);
+        await db.BeginTransaction(ct);
         await ChooseNewest(importId, importId, ct);
         await rows.ExecuteDeleteAsync(ct);
         await db.Set<CrossName>().Where(name => name.ImportId == importId).ExecuteDeleteAsync(ct);

@@ -97,11 +97,11 @@ internal static class LoadCalendarYear
                     LoadedAt = earlier.Select(at => at.AddMilliseconds(1)).Append(db.Now).Max(),
                 }
             );
-            var act = new Act("calendar.load", "calendar", $"{year}", $"载入{year}年{(request.Provisional ? "暂定" : "")}工作日历，重算期限 {moved.Count} 项")
+            var audit = new AuditRecord("calendar.load", "calendar", $"{year}", $"载入{year}年{(request.Provisional ? "暂定" : "")}工作日历，重算期限 {moved.Count} 项")
             {
                 Reason = request.Document.Trim(),
             };
-            act.Enter(
+            audit.AddEvidence(
                     "config",
                     new
                     {
@@ -117,7 +117,7 @@ internal static class LoadCalendarYear
                     }
                 )
                 .Tell(new CalendarYearLoaded(year));
-            await db.Commit(act, ct);
+            await db.Commit(audit, ct);
             // Scopes that begin from here on count with the new year; what was open has been counted above.
             law.Take(file);
             news.Tell(LoadedYears.Topic);

@@ -15,7 +15,7 @@ internal static class RecountWaiting
         foreach (var kind in scope.ServiceProvider.GetServices<IRunningDeadlines>())
             moved.AddRange(await kind.RecountWaiting(law.Book, "工作日历更新", ct));
         if (moved.Count > 0)
-            await db.Commit(new Act("calendar.recount", "calendar", "start", $"按已有的工作日历重算期限 {moved.Count} 项"), ct);
+            await db.Commit(new AuditRecord("calendar.recount", "calendar", "start", $"按已有的工作日历重算期限 {moved.Count} 项"), ct);
     }
 
     private static async Task<bool> Waiting(MattersDb db, CancellationToken ct) =>

@@ -53,7 +53,7 @@ internal sealed class BringStatute(MattersDb db, Workflow<StatuteText> workflow,
             whole && !head.Ends ? "最后几条里没有“自×年×月×日起施行”，文件可能不完整，请核对最后一条。" : null,
         ];
         text.Enter(read.Articles, db.Caller, db.Now).Remarks = [.. remarks.OfType<string>(), .. read.Remarks];
-        await workflow.Commit(text, workflow.BeginCreate(text, "upload", $"导入{kept.Name}，共{text.ArticleCount}条", ct).Fixed(kept.Sha256));
+        await workflow.Commit(text, workflow.BeginCreate(text, "upload", $"导入{kept.Name}，共{text.ArticleCount}条", ct).AttachDigest(kept.Sha256));
         return TypedResults.Ok(new Brought(text.Id, text.Title, text.ArticleCount, text.Faults()));
     }
 

@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Handbook.Loading;
 /// all others of its law and first day.</summary>
 internal sealed class ConfirmStatute(MattersDb db, IInstallationArea area) : StatuteAct<EmptyRequest>(area)
 {
-    public override async Task<Refusal?> Guard(StatuteText entity, Work work)
+    public override async Task<Refusal?> Guard(StatuteText entity, UnitOfWork work)
     {
         if (!StatuteText.Confirming.Any(permission => work.Caller.May(permission)))
             return Refusal.OfCaller("no-duty", "法规文本由法制审核人员或者局领导核对后启用。");
@@ -17,18 +17,18 @@ internal sealed class ConfirmStatute(MattersDb db, IInstallationArea area) : Sta
             : null;
     }
 
-    public override async Task<Refusal?> Execute(StatuteText entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(StatuteText entity, EmptyRequest request, UnitOfWork work)
     {
         var (corrects, name, day, whole) = (entity.CorrectsId, entity.Name, entity.FirstDay, entity.Whole);
         var before = await db.Set<StatuteText>()
             .Where(each => each.State == StatuteTextState.InUse && (each.Id == corrects || (whole && each.Name == name && each.FirstDay == day)))
             .ToListAsync(work.Cancellation);
         foreach (var old in before)
-            if (await work.Along<StatuteText, StateChange<StatuteText, EmptyRequest>, EmptyRequest>(old, new(old.Version)) is { } why)
+            if (await work.RunAction<StatuteText, StateChange<StatuteText, EmptyRequest>, EmptyRequest>(old, new(old.Version)) is { } why)
                 return why;
         (entity.ConfirmedByName, entity.ConfirmedAt) = (work.Caller.Name, work.Now);
         var words = JsonSerializer.SerializeToUtf8Bytes(entity.Articles, StoredJson.Options);
-        work.Say($"核对无误，启用，共{entity.ArticleCount}条").Fixed(Convert.ToHexStringLower(SHA256.HashData(words)));
+        work.AddHistory($"核对无误，启用，共{entity.ArticleCount}条").AttachDigest(Convert.ToHexStringLower(SHA256.HashData(words)));
         return null;
     }
 }

@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Handbook.Loading;
 /// that was withdrawn by mistake comes back.</summary>
 internal sealed class CorrectStatute(MattersDb db, IInstallationArea area) : StatuteAct<ReasonRequest>(area)
 {
-    public override async Task<Refusal?> Guard(StatuteText entity, Work work) =>
+    public override async Task<Refusal?> Guard(StatuteText entity, UnitOfWork work) =>
         await base.Guard(entity, work)
         ?? (
             await db.Set<StatuteText>().AnyAsync(each => each.CorrectsId == entity.Id && each.State == StatuteTextState.Drafted, work.Cancellation)
@@ -12,7 +12,7 @@ internal sealed class CorrectStatute(MattersDb db, IInstallationArea area) : Sta
                 : null
         );
 
-    public override Task<Refusal?> Execute(StatuteText entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(StatuteText entity, ReasonRequest request, UnitOfWork work)
     {
         var copy = new StatuteText
         {
@@ -28,7 +28,7 @@ internal sealed class CorrectStatute(MattersDb db, IInstallationArea area) : Sta
             FileName = entity.FileName,
             CorrectsId = entity.Id,
         }.Enter(entity.Articles, work.Caller, work.Now);
-        work.Say("起草更正稿").At($"/statute-texts/{copy.Id}").Begins(copy, "copy", "起草更正稿");
+        work.AddHistory("起草更正稿").LinkTo($"/statute-texts/{copy.Id}").Create(copy, "copy", "起草更正稿");
         return Task.FromResult<Refusal?>(null);
     }
 }

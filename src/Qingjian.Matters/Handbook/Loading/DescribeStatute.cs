@@ -20,7 +20,7 @@ internal sealed class DescribeStatute(Statutes statutes, IInstallationArea area)
         : last < first || last?.Year > 2200 ? Refusal.OfField("statute-days", "lastDay", "最后有效日不能早于施行日期，年份也要正确，请改正。")
         : null;
 
-    public override Task<Refusal?> Execute(StatuteText entity, Request request, Work work)
+    public override Task<Refusal?> Execute(StatuteText entity, Request request, UnitOfWork work)
     {
         if (Unfit(request.FirstDay, request.LastDay) is { } why)
             return Task.FromResult<Refusal?>(why);
@@ -33,7 +33,7 @@ internal sealed class DescribeStatute(Statutes statutes, IInstallationArea area)
         (entity.Issuer, entity.Document) = (UserInput.Text(request.Issuer), UserInput.Text(request.Document));
         entity.Enter(entity.Articles, work.Caller, work.Now);
         var until = request.LastDay is { } last ? $"，有效至{BeijingTime.InChinese(last)}" : "";
-        work.Say($"修改登记内容：{name}{(request.Whole ? "全文" : "节选")}，自{BeijingTime.InChinese(request.FirstDay)}起施行{until}");
+        work.AddHistory($"修改登记内容：{name}{(request.Whole ? "全文" : "节选")}，自{BeijingTime.InChinese(request.FirstDay)}起施行{until}");
         return Task.FromResult<Refusal?>(null);
     }
 }

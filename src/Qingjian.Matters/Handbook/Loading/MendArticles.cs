@@ -10,9 +10,9 @@ internal sealed class MendArticles(IInstallationArea area) : StatuteAct<MendArti
         [FormField("要删去的条", Optional = true, Example = "例如：第5条、第九条之一")] string? Remove = null
     ) : IRequest;
 
-    public override Task<Refusal?> Execute(StatuteText entity, Request request, Work work) => Task.FromResult(Mend(entity, request, work));
+    public override Task<Refusal?> Execute(StatuteText entity, Request request, UnitOfWork work) => Task.FromResult(Mend(entity, request, work));
 
-    private static Refusal? Mend(StatuteText entity, Request request, Work work)
+    private static Refusal? Mend(StatuteText entity, Request request, UnitOfWork work)
     {
         var read = ArticleSplitter.Split((request.Text ?? "").ReplaceLineEndings("\n").Split('\n'));
         var removed = new List<string>();
@@ -36,7 +36,7 @@ internal sealed class MendArticles(IInstallationArea area) : StatuteAct<MendArti
             return Refusal.OfField("statute-article", "remove", "不能删去全部条文。这个文本不要了，请撤回。");
         entity.Enter(articles, work.Caller, work.Now).Remarks = [.. entity.Remarks, .. read.Remarks];
         string[] done = [pasted.Count > 0 ? $"改正{StatuteText.Some(pasted)}" : "", removed.Count > 0 ? $"删去{StatuteText.Some(removed)}" : ""];
-        work.Say(string.Join('，', done.Where(each => each.Length > 0)));
+        work.AddHistory(string.Join('，', done.Where(each => each.Length > 0)));
         return null;
 
         string HeadingAt(int? number) => entity.Articles.LastOrDefault(each => each.Number == number || (entity.Whole && each.Number < number))?.Heading ?? "";

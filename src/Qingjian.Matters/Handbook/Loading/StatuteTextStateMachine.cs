@@ -23,11 +23,11 @@ internal static class StatuteTextStateMachine
 /// <summary>An act on a text, by somebody whose jurisdiction is wide enough.</summary>
 internal abstract class StatuteAct<TRequest>(IInstallationArea area) : EntityAction<StatuteText, TRequest>
 {
-    public override Task<Refusal?> Guard(StatuteText entity, Work work) => area.NotForStatutes(work.Cancellation);
+    public override Task<Refusal?> Guard(StatuteText entity, UnitOfWork work) => area.NotForStatutes(work.Cancellation);
 }
 
 /// <summary>撤回: from now on nothing is quoted from it. Papers that were issued stay as they are.</summary>
 internal sealed class WithdrawStatute(IInstallationArea area) : StatuteAct<ReasonRequest>(area)
 {
-    public override Task<Refusal?> Execute(StatuteText entity, ReasonRequest request, Work work) => Task.FromResult<Refusal?>(null);
+    public override Task<Refusal?> Execute(StatuteText entity, ReasonRequest request, UnitOfWork work) => Task.FromResult<Refusal?>(null);
 }

@@ -9,7 +9,7 @@ internal sealed class MendProblem(FileStore files) : EntityAction<SelfAudit, Men
     /// <param name="FileIds">Photos and papers.</param>
     internal sealed record Request(long Version, string ItemId, [SignerLabel("整改情况")] string Mended, [SignerLabel("附件")] IReadOnlyList<string> FileIds) : IRequest;
 
-    public override async Task<Refusal?> Execute(SelfAudit entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(SelfAudit entity, Request request, UnitOfWork work)
     {
         if (entity.Problems.FirstOrDefault(each => each.ItemId == request.ItemId && each.Mended is null) is not { } problem)
             return Refusal.OfField("audit-problem", "itemId", "请选择一个还没有整改的问题。");
@@ -21,7 +21,7 @@ internal sealed class MendProblem(FileStore files) : EntityAction<SelfAudit, Men
         entity.Problems = [.. entity.Problems.Select(each => each == problem ? each with { Mended = said, MendedAt = work.Now, FileIds = attached } : each)];
         if (entity.Problems.All(each => each.Mended is not null))
             entity.State = AuditState.Mended;
-        work.Say($"整改“{problem.Question}”").Because(said);
+        work.AddHistory($"整改“{problem.Question}”").WithReason(said);
         return null;
     }
 }

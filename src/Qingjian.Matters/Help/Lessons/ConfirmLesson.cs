@@ -3,15 +3,15 @@ namespace Qingjian.Matters.Help.Lessons;
 /// <summary>确认已学: by whoever read it, in his own name.</summary>
 internal sealed class ConfirmLesson : EntityAction<Lesson, EmptyRequest>
 {
-    public override Task<Refusal?> Guard(Lesson entity, Work work) =>
+    public override Task<Refusal?> Guard(Lesson entity, UnitOfWork work) =>
         Task.FromResult(
             entity.Readers.Any(reader => work.Caller.Is(reader.PersonId)) ? Refusal.OfCaller("lesson-read", "您已经确认学过，不用再次确认。") : null
         );
 
-    public override Task<Refusal?> Execute(Lesson entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(Lesson entity, EmptyRequest request, UnitOfWork work)
     {
         entity.Readers = [.. entity.Readers, new(work.Caller.PersonId, work.Caller.Name, work.Now)];
-        work.Say($"{work.Caller.Name}确认已学");
+        work.AddHistory($"{work.Caller.Name}确认已学");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -72,7 +72,7 @@ internal static class PublishLesson
         });
         var work = workflow.BeginCreate(lessons[0], "publish", "发布培训", ct);
         foreach (var lesson in lessons.Skip(1))
-            work.Begins(lesson, "publish", "发布培训");
+            work.Create(lesson, "publish", "发布培训");
         foreach (var lesson in lessons)
             work.Tell(
                 new OutsideNotice("lesson.published", "", "", lesson.Division, lesson.EnterpriseId, ["enterprise"])

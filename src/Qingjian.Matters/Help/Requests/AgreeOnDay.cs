@@ -9,10 +9,10 @@ internal sealed class AgreeOnDay : EntityAction<HelpRequest, AgreeOnDay.Request>
         [FormField<HelpRequest>("前往人员", Hint = "姓名和单位，企业凭此接待")] string Visitors
     ) : IRequest;
 
-    public override Task<Refusal?> Execute(HelpRequest entity, Request request, Work work)
+    public override Task<Refusal?> Execute(HelpRequest entity, Request request, UnitOfWork work)
     {
         (entity.Day, entity.Visitors) = (request.Day, request.Visitors.Trim());
-        work.Say($"约定{request.Day:yyyy-MM-dd}上门，{entity.Visitors}");
+        work.AddHistory($"约定{request.Day:yyyy-MM-dd}上门，{entity.Visitors}");
         return Task.FromResult<Refusal?>(null);
     }
 }

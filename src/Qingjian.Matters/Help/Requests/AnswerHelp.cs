@@ -7,7 +7,7 @@ internal sealed class AnswerHelp : EntityAction<HelpRequest, AnswerHelp.Request>
 {
     internal sealed record Request(long Version, [FormField<HelpRequest>("答复", Hint = "企业能看到全文；涉及法规的请写明条款")] string Advice) : IRequest;
 
-    public override Task<Refusal?> Execute(HelpRequest entity, Request request, Work work)
+    public override Task<Refusal?> Execute(HelpRequest entity, Request request, UnitOfWork work)
     {
         entity.Advice = request.Advice.Trim();
         work.Tell(

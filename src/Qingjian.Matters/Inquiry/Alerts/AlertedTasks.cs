@@ -9,7 +9,7 @@ internal sealed record AlertChanged(string Title, string Division, string? Eleme
 /// <summary>解除.</summary>
 internal sealed class LiftAlert : EntityAction<AlertMode, ReasonRequest>
 {
-    public override Task<Refusal?> Execute(AlertMode entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(AlertMode entity, ReasonRequest request, UnitOfWork work)
     {
         work.Tell(new AlertChanged(entity.Title, entity.Division, entity.Element, entity.Label));
         return Task.FromResult<Refusal?>(null);

@@ -100,10 +100,10 @@ internal sealed class HurryTask(AlertClock clock) : EntityAction<FieldTask, Hurr
     /// <param name="Alert">The alert.</param>
     internal sealed record For(string Alert);
 
-    public override Task<Refusal?> Execute(FieldTask entity, For request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, For request, UnitOfWork work)
     {
         clock.Turn(entity, alert: true, work.Now);
-        work.Say($"转入战时：{request.Alert}；优先级为{entity.Priority.Raised(alert: true).InChinese()}，时限缩短");
+        work.AddHistory($"转入战时：{request.Alert}；优先级为{entity.Priority.Raised(alert: true).InChinese()}，时限缩短");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -12,9 +12,9 @@ internal sealed class AddToClue(MattersDb db) : EntityAction<Clue, AddToClue.Fur
     /// <summary>What the clue said before others' complaints were added to it.</summary>
     public static string Reported(string content) => content.Split(Added)[0];
 
-    public override async Task<Refusal?> Execute(Clue entity, Further request, Work work)
+    public override async Task<Refusal?> Execute(Clue entity, Further request, UnitOfWork work)
     {
-        work.Because(request.Matter).Say($"并入群众举报{request.Number}");
+        work.WithReason(request.Matter).AddHistory($"并入群众举报{request.Number}");
         if (
             entity.State is not (ClueState.Registered or ClueState.Verified or ClueState.Inspecting)
             || entity.Content.Contains(request.Matter, StringComparison.Ordinal)

@@ -17,6 +17,6 @@ internal sealed class AnswerTransfer(Workflow<Clue> workflow) : IHear<TransferAn
 /// <summary>How an act that decides on a clue tells whoever handed it over.</summary>
 internal static class TransferAnswers
 {
-    public static Work Answers(this Work work, Clue clue, string result) =>
+    public static UnitOfWork Answers(this UnitOfWork work, Clue clue, string result) =>
         clue.CameFrom is { } sender ? work.Tell(new TransferAnswered(sender, $"线索{clue.Number}{result}")) : work;
 }

@@ -3,10 +3,10 @@ namespace Qingjian.Matters.Inquiry.Clues;
 /// <summary>查无: the inspection found no violation.</summary>
 internal sealed class ClearClue : EntityAction<Clue, Findings>
 {
-    public override Task<Refusal?> Execute(Clue entity, Findings request, Work work)
+    public override Task<Refusal?> Execute(Clue entity, Findings request, UnitOfWork work)
     {
         request.Enter(entity, found: false, work);
-        work.Say("线索经现场检查未发现违法行为");
+        work.AddHistory("线索经现场检查未发现违法行为");
         return Task.FromResult<Refusal?>(null);
     }
 }

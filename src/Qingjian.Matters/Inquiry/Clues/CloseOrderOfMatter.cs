@@ -14,7 +14,7 @@ internal sealed class CloseOrderOfMatter(IOrders orders) : IHear<MatterEnded>
 internal static class MatterEndings
 {
     /// <summary>Tells that a clue ended without a case; nothing for a clue that no order raised.</summary>
-    public static Work Ends(this Work work, Clue clue, string result, bool established = false) =>
+    public static UnitOfWork Ends(this UnitOfWork work, Clue clue, string result, bool established = false) =>
         clue.OrderId is { } order
             ? work.Tell(new MatterEnded(order, $"线索{clue.Number}{result}", $"/clues/{clue.Id}", established))
             : work.Answers(clue, result);

@@ -185,20 +185,20 @@ internal sealed class Clue : IStateful<ClueState>, INumbered, IHoldsFiles, IWith
         clue.SourceCode == "public_complaint" || clue.SourceSubcode == "model" || clue.SourceSubcode == "grid" || clue.Origin != null;
 
     /// <summary>Enters what the initial review came to.</summary>
-    public void Review(string opinion, Work work) => (Opinion, ReviewedBy, ReviewedAt) = (opinion.Trim(), work.Caller.PersonId, work.Now);
+    public void Review(string opinion, UnitOfWork work) => (Opinion, ReviewedBy, ReviewedAt) = (opinion.Trim(), work.Caller.PersonId, work.Now);
 
     /// <summary>Whether he registered it, or found the violation on site.</summary>
     public bool IsHandledBy(Caller caller) => caller.IsAmong(FoundBy.Append(RegisteredBy));
 
     /// <summary>Enters what the giver was told, where he was told something.</summary>
-    public void Tell(string? reply, Work work)
+    public void Tell(string? reply, UnitOfWork work)
     {
         if (!string.IsNullOrWhiteSpace(reply))
             (Reply, RepliedAt) = (reply.Trim(), work.Now);
     }
 
     /// <summary>Tells its origin, where it has one, that nobody goes.</summary>
-    public void CallOff(Work work)
+    public void CallOff(UnitOfWork work)
     {
         if (Origin is not null)
             work.Tell(new ResponseCalledOff(Origin));
@@ -206,7 +206,7 @@ internal sealed class Clue : IStateful<ClueState>, INumbered, IHoldsFiles, IWith
 
     /// <summary>Tells its origin of a decision that came before the officers' record, which then no longer reaches the clue.</summary>
     /// <param name="found">It was filed or punished.</param>
-    public void Forestall(bool found, Work work)
+    public void Forestall(bool found, UnitOfWork work)
     {
         if (Origin is null || FindingsAt is not null)
             return;

@@ -7,7 +7,7 @@ namespace Qingjian.Matters.Inquiry.Clues;
 internal sealed class ClueRegister(MattersDb db, InquiryLaw law, FilingClock filing)
 {
     /// <summary>Adds the paper to the pending change of the act.</summary>
-    public async Task Make(Clue clue, string handling, Work work)
+    public async Task Make(Clue clue, string handling, UnitOfWork work)
     {
         // A clue that came back to the review, from a dismissed task or a dispute, has its paper; the time line keeps the later opinion.
         if (await db.Set<Paper>().IgnoreQueryFilters().AnyAsync(paper => paper.OwnerId == clue.Id && paper.Number == clue.Number, work.Cancellation))

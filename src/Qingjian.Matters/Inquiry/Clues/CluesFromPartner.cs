@@ -34,11 +34,11 @@ internal sealed class CluesFromPartner(
                 ? workflow.BeginCreate(clue = await Make(fact, ct), "register", $"收到{fact.From.Name}用交换包移送的线索{Cell(fact, Number)}", ct)
                 : workflow.BeginChange(clue, "sent-again", $"{fact.From.Name}重新发来这条线索，请核对有没有更正", ct);
             foreach (var file in await files.FindNamed(fact.FileIds, ct))
-                work.Act.TakeIn(file.Id, file.Sha256, file.Size);
+                work.Audit.AttachFile(file.Id, file.Sha256, file.Size);
             string[] told =
                 db.Entry(clue).State == EntityState.Added ? [Found, Reason, CluesForPartner.Findings, Attached] : [Target, Place, Content, Reason, Attached];
             var said = told.Where(heading => Cell(fact, heading).Length > 0).Select(heading => $"{heading}：{Cell(fact, heading)}");
-            await workflow.Commit(clue, work.Because(string.Join('\n', said)));
+            await workflow.Commit(clue, work.WithReason(string.Join('\n', said)));
         }
         else if (clue is not null && new HearFromPartner.Told(DayOf(fact, Received) ?? db.Today, Cell(fact, Outcome)) is var told && told.IsNewTo(clue))
             await workflow.Run<HearFromPartner, HearFromPartner.Told>(clue, told, ct);
@@ -103,12 +103,12 @@ internal sealed class HearFromPartner : EntityAction<Clue, HearFromPartner.Told>
         public bool IsNewTo(Clue clue) => clue.TransferReceivedOn is null || (Outcome.Length > 0 && Outcome != clue.TransferOutcome);
     }
 
-    public override Task<Refusal?> Execute(Clue entity, Told request, Work work)
+    public override Task<Refusal?> Execute(Clue entity, Told request, UnitOfWork work)
     {
         entity.TransferReceivedOn ??= request.ReceivedOn;
         if (request.Outcome.Length > 0)
-            work.Because(entity.TransferOutcome = request.Outcome);
-        work.Say($"{entity.TransferredTo}用交换包{(request.Outcome.Length > 0 ? "反馈办理结果" : "签收")}");
+            work.WithReason(entity.TransferOutcome = request.Outcome);
+        work.AddHistory($"{entity.TransferredTo}用交换包{(request.Outcome.Length > 0 ? "反馈办理结果" : "签收")}");
         return Task.FromResult<Refusal?>(null);
     }
 }

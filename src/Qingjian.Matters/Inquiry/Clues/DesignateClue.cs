@@ -16,9 +16,9 @@ internal sealed class DesignateClue(TransferClue transfer) : EntityAction<Clue, 
         : IRequest,
             IHasReason;
 
-    public override Task<bool> IsOffered(Clue entity, Work work) => Task.FromResult(entity.Dispute is { Outcome: null });
+    public override Task<bool> IsOffered(Clue entity, UnitOfWork work) => Task.FromResult(entity.Dispute is { Outcome: null });
 
-    private static readonly Rule<(Clue Clue, Work Work)>[] Rules =
+    private static readonly Rule<(Clue Clue, UnitOfWork Work)>[] Rules =
     [
         new("dispute-none", "有等待指定的管辖争议", "", it => it.Clue.Dispute is not { Outcome: null }, "没有等待指定的管辖争议。"),
         new("dispute-party", "由报请的机关指定", "", it =>
@@ -26,12 +26,12 @@ internal sealed class DesignateClue(TransferClue transfer) : EntityAction<Clue, 
                 ? $"由{it.Clue.Dispute.Arbiter}指定，请等待它的决定。"
                 : null
         ),
-        ClueRules.NotInCase.For<(Clue Clue, Work Work)>(it => it.Clue),
+        ClueRules.NotInCase.For<(Clue Clue, UnitOfWork Work)>(it => it.Clue),
     ];
 
-    public override Task<Refusal?> Guard(Clue entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(Clue entity, UnitOfWork work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Execute(Clue entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Clue entity, Request request, UnitOfWork work)
     {
         var dispute = entity.Dispute!;
         entity.Dispute = dispute with { Outcome = request.To == Designation.Theirs ? dispute.With : "登记线索的单位" };
@@ -51,7 +51,7 @@ internal sealed class DesignateClue(TransferClue transfer) : EntityAction<Clue, 
             );
             (entity.FilingDone, entity.State) = (null, ClueState.Registered);
         }
-        work.Say($"{dispute.Arbiter}指定由{entity.Dispute.Outcome}管辖");
+        work.AddHistory($"{dispute.Arbiter}指定由{entity.Dispute.Outcome}管辖");
         return null;
     }
 }

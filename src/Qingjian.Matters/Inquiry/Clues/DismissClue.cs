@@ -12,15 +12,15 @@ internal sealed class DismissClue(ClueRegister register) : EntityAction<Clue, Di
         [FormField<Clue>(Optional = true, Hint = "可以以后再补。")] string? Reply
     ) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Guard(Clue entity, Work work) => work.Check([ClueRules.NotInCase], entity);
+    public override Task<Refusal?> Guard(Clue entity, UnitOfWork work) => work.Check([ClueRules.NotInCase], entity);
 
-    public override async Task<Refusal?> Execute(Clue entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Clue entity, Request request, UnitOfWork work)
     {
         entity.Review(request.Reason, work);
         entity.Tell(request.Reply, work);
         entity.CallOff(work);
         entity.FilingDone = work.Today;
-        work.Say("排除线索").Ends(entity, $"经初核排除：{entity.Opinion}");
+        work.AddHistory("排除线索").Ends(entity, $"经初核排除：{entity.Opinion}");
         await register.Make(entity, $"排除：{entity.Opinion}", work);
         return null;
     }

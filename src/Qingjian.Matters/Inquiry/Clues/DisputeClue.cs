@@ -18,7 +18,7 @@ internal sealed class DisputeClue(IOfficers officers) : EntityAction<Clue, Dispu
         [FormField("报请的机关", Picker = Picker.Unit, MaxLength = 60, Optional = true, Hint = "不填为本系统中的上一级生态环境局")] string? Arbiter = null
     ) : IRequest, IHasReason;
 
-    public override Task<bool> IsOffered(Clue entity, Work work) => Task.FromResult(entity is { Dispute: null, TransferReceivedOn: null });
+    public override Task<bool> IsOffered(Clue entity, UnitOfWork work) => Task.FromResult(entity is { Dispute: null, TransferReceivedOn: null });
 
     private static readonly Rule<Clue>[] Rules =
     [
@@ -29,9 +29,9 @@ internal sealed class DisputeClue(IOfficers officers) : EntityAction<Clue, Dispu
         new("dispute-known", "只报请一次", "", it => it.Dispute is { } known ? $"已经报请{known.Arbiter}指定管辖，不能再次报请。" : null),
     ];
 
-    public override Task<Refusal?> Guard(Clue entity, Work work) => work.Check(Rules, entity);
+    public override Task<Refusal?> Guard(Clue entity, UnitOfWork work) => work.Check(Rules, entity);
 
-    public override async Task<Refusal?> Execute(Clue entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Clue entity, Request request, UnitOfWork work)
     {
         var (named, area) = (UserInput.Text(request.Arbiter), work.Caller.Division);
         var above =
@@ -41,7 +41,7 @@ internal sealed class DisputeClue(IOfficers officers) : EntityAction<Clue, Dispu
         if (above is null && named.Length == 0)
             return Refusal.OfField("dispute-arbiter", "arbiter", "本系统中没有上一级机关，请写明报请哪个机关指定。");
         entity.Dispute = new(request.With.Trim(), above?.Name ?? named, above?.Division, work.Now);
-        work.Say($"与{entity.Dispute.With}对管辖有争议，报请{entity.Dispute.Arbiter}指定");
+        work.AddHistory($"与{entity.Dispute.With}对管辖有争议，报请{entity.Dispute.Arbiter}指定");
         return null;
     }
 }

@@ -7,11 +7,11 @@ internal sealed class DropTask : EntityAction<Clue, DropTask.Dropped>
     /// <param name="Reason">Why it was dismissed.</param>
     internal sealed record Dropped(string Task, string Reason) : IHasReason;
 
-    public override Task<Refusal?> Execute(Clue entity, Dropped request, Work work)
+    public override Task<Refusal?> Execute(Clue entity, Dropped request, UnitOfWork work)
     {
         entity.TaskId = null;
         entity.CallOff(work);
-        work.Say($"任务 {request.Task} 已排除，线索重新初核");
+        work.AddHistory($"任务 {request.Task} 已排除，线索重新初核");
         return Task.FromResult<Refusal?>(null);
     }
 }

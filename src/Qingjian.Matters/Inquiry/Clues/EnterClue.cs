@@ -22,7 +22,7 @@ internal sealed class EnterClue(
         var joins = clue.ThreadId == clue.Id ? "" : "；并入同一排放口的线索串";
         var work = workflow.BeginCreate(clue, "register", $"登记线索，来源：{words}{joins}", ct);
         foreach (var file in await files.Find(clue.FileIds, ct))
-            work.Act.Enter("evidence.add", file.Sha256, file.Size);
+            work.Audit.AddEvidence("evidence.add", file.Sha256, file.Size);
         await workflow.Commit(clue, work);
         return clue;
     }

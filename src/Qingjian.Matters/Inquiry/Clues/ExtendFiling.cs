@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Inquiry.Clues;
 /// <summary>延长立案期限: once, with the head's approval, before the time is over (办法30 art 18).</summary>
 internal sealed class ExtendFiling(FilingClock clock, Clocks clocks, IPostHolders holders) : EntityAction<Clue, ReasonRequest>
 {
-    private Rule<(Clue Clue, Work Work)>[] Rules =>
+    private Rule<(Clue Clue, UnitOfWork Work)>[] Rules =>
         [
             new("filing-extended-already", "立案期限只延长一次", "生态环境行政处罚办法第十八条", it =>
                 it.Clue.FilingExtended ? "立案期限已经延长过一次，依法不能再延长。" : null
@@ -16,13 +16,13 @@ internal sealed class ExtendFiling(FilingClock clock, Clocks clocks, IPostHolder
             ),
         ];
 
-    public override Task<Refusal?> Guard(Clue entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(Clue entity, UnitOfWork work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Execute(Clue entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(Clue entity, ReasonRequest request, UnitOfWork work)
     {
         (entity.FilingExtended, entity.FilingExtendedOn, entity.FilingExtensionReason) = (true, work.Today, request.Reason.Trim());
         (entity.FilingWarn, entity.FilingDue) = clock.Extended(entity.FilingFrom, work.Today);
-        work.Say($"批准延长立案期限{(entity.IsHandledBy(work.Caller) ? OwnApproval.Noted : "")}");
+        work.AddHistory($"批准延长立案期限{(entity.IsHandledBy(work.Caller) ? OwnApproval.Noted : "")}");
         return entity.CaseId is { } file ? await clocks.Extend(file, "case_filing", "机关负责人", request.Reason.Trim(), work.Today, work.Cancellation) : null;
     }
 }

@@ -7,11 +7,11 @@ internal sealed record FilingDecision(string Reason) : IHasReason;
 /// <summary>立案: the clue is a case from now on.</summary>
 internal sealed class FileClue : EntityAction<Clue, FilingDecision>
 {
-    public override Task<Refusal?> Execute(Clue entity, FilingDecision request, Work work)
+    public override Task<Refusal?> Execute(Clue entity, FilingDecision request, UnitOfWork work)
     {
         entity.FilingDone = work.Today;
         entity.Forestall(found: true, work);
-        work.Say("线索立案").Answers(entity, "已立案");
+        work.AddHistory("线索立案").Answers(entity, "已立案");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -21,14 +21,14 @@ internal sealed class ReceiptOfClue : EntityAction<Clue, ReceiptOfClue.Request>
         Field = "on",
     };
 
-    public override Task<Refusal?> Guard(Clue entity, Work work) => work.Check(Rules, entity);
+    public override Task<Refusal?> Guard(Clue entity, UnitOfWork work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Execute(Clue entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Clue entity, Request request, UnitOfWork work)
     {
         if (work.CheckNow([AfterTransfer], (entity, request.On)) is { } why)
             return Task.FromResult<Refusal?>(why);
         entity.TransferReceivedOn = request.On;
-        work.Say($"{entity.TransferredTo}签收：{request.By.Trim()}");
+        work.AddHistory($"{entity.TransferredTo}签收：{request.By.Trim()}");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -40,13 +40,13 @@ internal sealed class OutcomeOfClue : EntityAction<Clue, OutcomeOfClue.Request>
 
     private static readonly Rule<Clue>[] Rules = [new("transfer-ended", "还没有登记办理结果", "", it => it.TransferOutcome is not null, "办理结果已经登记。")];
 
-    public override Task<Refusal?> Guard(Clue entity, Work work) => work.Check(Rules, entity);
+    public override Task<Refusal?> Guard(Clue entity, UnitOfWork work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Execute(Clue entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Clue entity, Request request, UnitOfWork work)
     {
         entity.TransferOutcome = request.Outcome.Trim();
         entity.TransferReceivedOn ??= work.Today;
-        work.Because(entity.TransferOutcome).Say($"{entity.TransferredTo}反馈办理结果");
+        work.WithReason(entity.TransferOutcome).AddHistory($"{entity.TransferredTo}反馈办理结果");
         return Task.FromResult<Refusal?>(null);
     }
 }

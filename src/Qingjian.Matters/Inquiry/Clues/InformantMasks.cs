@@ -77,7 +77,7 @@ internal sealed class InformantMasks(MattersDb db, ISources sources, InformantFi
             return;
         foreach (var file in open)
             db.KeepFileName(id, IndexOf(file), file.Name);
-        await db.Commit(new Act($"{type}.seal", type, id, $"{number} 封存所附文件的原名"), ct);
+        await db.Commit(new AuditRecord($"{type}.seal", type, id, $"{number} 封存所附文件的原名"), ct);
         foreach (var file in open)
             await files.Seal(file, IndexOf(file), ct);
 

@@ -7,7 +7,7 @@ internal sealed class InspectedAtOnce(ClueRegister register) : EntityAction<Clue
 {
     internal sealed record By(FieldTask Task);
 
-    public override async Task<Refusal?> Execute(Clue entity, By request, Work work)
+    public override async Task<Refusal?> Execute(Clue entity, By request, UnitOfWork work)
     {
         entity.TaskId = request.Task.Id;
         entity.Review("已当场检查，同意补办审批手续。", work);

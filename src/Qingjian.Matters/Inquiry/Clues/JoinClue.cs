@@ -10,13 +10,13 @@ internal sealed class JoinClue(ClueRegister register) : EntityAction<Clue, JoinC
     /// <param name="Reason">The opinion on both.</param>
     internal sealed record Into(FieldTask Task, string Clue, string Reason) : IHasReason;
 
-    public override async Task<Refusal?> Execute(Clue entity, Into request, Work work)
+    public override async Task<Refusal?> Execute(Clue entity, Into request, UnitOfWork work)
     {
         (entity.TaskId, entity.ThreadId) = (request.Task.Id, request.Task.ThreadId);
         request.Task.Heed(entity);
         entity.Review(request.Reason, work);
         request.Task.Facts += $"\n{entity.Content}";
-        work.Say($"与{request.Clue}一并核实，并入任务 {request.Task.Number}");
+        work.AddHistory($"与{request.Clue}一并核实，并入任务 {request.Task.Number}");
         await register.Make(entity, $"{entity.Opinion}\n与{request.Clue}一并检查（任务{request.Task.Number}）。", work);
         return null;
     }

@@ -31,7 +31,7 @@ internal sealed class LookAtReporter(MattersDb db) : EntityAction<Clue, ReasonRe
 
     private static async Task<Results<Ok<Opened>, ProblemHttpResult>> Handle(string id, ReasonRequest request, Workflow<Clue> workflow, CancellationToken ct) =>
         (await workflow.RunForUser<LookAtReporter, ReasonRequest>(id, request, ct)).Try(out var done, out var problem)
-            ? TypedResults.Ok(done.Work.Born.OfType<Opened>().Single())
+            ? TypedResults.Ok(done.Work.Created.OfType<Opened>().Single())
             : problem;
 
     private Rule<(string? ClueId, CancellationToken Stop)>[] Rules =>
@@ -42,12 +42,12 @@ internal sealed class LookAtReporter(MattersDb db) : EntityAction<Clue, ReasonRe
             NotInvestigator(db),
         ];
 
-    public override Task<Refusal?> Guard(Clue entity, Work work) => work.Check(Rules, (entity.Id, work.Cancellation));
+    public override Task<Refusal?> Guard(Clue entity, UnitOfWork work) => work.Check(Rules, (entity.Id, work.Cancellation));
 
-    public override async Task<Refusal?> Execute(Clue entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(Clue entity, ReasonRequest request, UnitOfWork work)
     {
         var words = await db.Originals(entity.Id, work.Cancellation);
-        work.Because(InformantMask.Of("", "", words.Select(each => each.Text)).Hide(request.Reason)).Makes(new Opened(words));
+        work.WithReason(InformantMask.Of("", "", words.Select(each => each.Text)).Hide(request.Reason)).AddResult(new Opened(words));
         return null;
     }
 }

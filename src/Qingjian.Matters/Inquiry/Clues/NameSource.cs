@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Inquiry.Clues;
 internal sealed class NameSource : EntityAction<Clue, NameSource.As>
 {
     /// <param name="Move">Opens or finds the file, and puts the clue and what came of it there; or says why not.</param>
-    internal sealed record As(Func<Work, Task<Refusal?>> Move);
+    internal sealed record As(Func<UnitOfWork, Task<Refusal?>> Move);
 
-    public override Task<Refusal?> Execute(Clue entity, As request, Work work) => request.Move(work);
+    public override Task<Refusal?> Execute(Clue entity, As request, UnitOfWork work) => request.Move(work);
 }

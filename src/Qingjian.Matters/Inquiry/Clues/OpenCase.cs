@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Inquiry.Clues;
 internal sealed class OpenCase : EntityAction<Clue, OpenCase.Into>
 {
     /// <param name="Begin">Lets the case begin with this act and says its id, or why there is none.</param>
-    internal sealed record Into(Func<Clue, Work, Task<Outcome<string>>> Begin);
+    internal sealed record Into(Func<Clue, UnitOfWork, Task<Outcome<string>>> Begin);
 
     public override Refusal? StateRefusal(Clue entity) =>
         ClueRules.NotInCase.WhyNow(entity)
@@ -15,14 +15,14 @@ internal sealed class OpenCase : EntityAction<Clue, OpenCase.Into>
                 : $"线索现在是“{entity.State.InChinese()}”，不能提请立案。"
         );
 
-    public override Task<Refusal?> Guard(Clue entity, Work work) => work.Check([ClueRules.NotInCase], entity);
+    public override Task<Refusal?> Guard(Clue entity, UnitOfWork work) => work.Check([ClueRules.NotInCase], entity);
 
-    public override async Task<Refusal?> Execute(Clue entity, Into request, Work work)
+    public override async Task<Refusal?> Execute(Clue entity, Into request, UnitOfWork work)
     {
         if (!(await request.Begin(entity, work)).Try(out var id, out var why))
             return why;
         entity.CaseId = id;
-        work.Say("转入案件办理").At($"/cases/{id}");
+        work.AddHistory("转入案件办理").LinkTo($"/cases/{id}");
         return null;
     }
 }

@@ -3,7 +3,7 @@ using Qingjian.Platform.Audit;
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>An informant's file as it came, with its position: for a while after the caller has looked at the informant, and on the record too.</summary>
-internal sealed class OriginalFiles(MattersDb db, FileStore files, AuditTrail trail)
+internal sealed class OriginalFiles(MattersDb db, FileStore files, AuditTrail auditTrail)
 {
     private static readonly TimeSpan Open = TimeSpan.FromHours(1);
 
@@ -15,7 +15,7 @@ internal sealed class OriginalFiles(MattersDb db, FileStore files, AuditTrail tr
             return Problems.NotFound();
         if (!await db.Steps.AnyAsync(step => step.ObjectId == id && step.Kind == look && step.PersonId == me && step.At >= since, ct))
             return Refusal.Of("informant-unasked", "原件带有拍摄位置。请先点“查看举报人”写明用途，再下载。").ToProblem();
-        await trail.Note(new Act($"{type}.original", type, id, $"{number} 下载{file.Name}的原件"), ct);
+        await auditTrail.Record(new AuditRecord($"{type}.original", type, id, $"{number} 下载{file.Name}的原件"), ct);
         return TypedResults.File(files.Open(file), FileKinds.Unknown, file.Name);
     }
 }

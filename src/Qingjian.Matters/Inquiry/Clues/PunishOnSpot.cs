@@ -8,13 +8,13 @@ internal sealed class PunishOnSpot : EntityAction<Clue, PunishOnSpot.Decided>
     /// <param name="Path">Its page.</param>
     internal sealed record Decided(string Id, string Number, string Path);
 
-    public override Task<Refusal?> Guard(Clue entity, Work work) => work.Check([ClueRules.NotInCase], entity);
+    public override Task<Refusal?> Guard(Clue entity, UnitOfWork work) => work.Check([ClueRules.NotInCase], entity);
 
-    public override Task<Refusal?> Execute(Clue entity, Decided request, Work work)
+    public override Task<Refusal?> Execute(Clue entity, Decided request, UnitOfWork work)
     {
         (entity.FilingDone, entity.SpotPenaltyId) = (work.Today, request.Id);
         entity.Forestall(found: true, work);
-        work.Say($"当场处罚 {request.Number}").At(request.Path).Answers(entity, "已当场处罚");
+        work.AddHistory($"当场处罚 {request.Number}").LinkTo(request.Path).Answers(entity, "已当场处罚");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -19,7 +19,7 @@ internal sealed class RecountFiling(MattersDb db) : IRunningDeadlines
                 continue;
             var (was, now) = (Words(clue.FilingDue, clue.FilingWarn), Words(due, warn));
             (clue.FilingWarn, clue.FilingDue) = (warn, due);
-            db.Note(new Act("clue.recount", "clue", clue.Id, $"{because}，立案期限由{was}重算为{now}"));
+            db.Note(new AuditRecord("clue.recount", "clue", clue.Id, $"{because}，立案期限由{was}重算为{now}"));
             moved.Add(new("clue", clue.Id, clue.Number, "立案", was, now));
         }
         return moved;

@@ -3,11 +3,11 @@ namespace Qingjian.Matters.Inquiry.Clues;
 /// <summary>不予立案.</summary>
 internal sealed class RefuseClue : EntityAction<Clue, FilingDecision>
 {
-    public override Task<Refusal?> Execute(Clue entity, FilingDecision request, Work work)
+    public override Task<Refusal?> Execute(Clue entity, FilingDecision request, UnitOfWork work)
     {
         entity.FilingDone = work.Today;
         entity.Forestall(found: false, work);
-        work.Say("线索不予立案");
+        work.AddHistory("线索不予立案");
         return Task.FromResult<Refusal?>(null);
     }
 }

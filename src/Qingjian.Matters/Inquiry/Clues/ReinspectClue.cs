@@ -7,9 +7,9 @@ internal sealed class ReinspectClue : EntityAction<Clue, ReinspectClue.SentBack>
     /// <param name="Reason">What was lacking.</param>
     internal sealed record SentBack(string Task, string Reason) : IHasReason;
 
-    public override Task<Refusal?> Execute(Clue entity, SentBack request, Work work)
+    public override Task<Refusal?> Execute(Clue entity, SentBack request, UnitOfWork work)
     {
-        work.Say($"任务 {request.Task} 的反馈被退回，线索重新检查");
+        work.AddHistory($"任务 {request.Task} 的反馈被退回，线索重新检查");
         return Task.FromResult<Refusal?>(null);
     }
 }

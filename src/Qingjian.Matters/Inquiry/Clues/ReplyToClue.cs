@@ -7,13 +7,13 @@ internal sealed class ReplyToClue : EntityAction<Clue, ReplyToClue.Request>
     /// <param name="Reply">What he was told.</param>
     internal sealed record Request(long Version, [FormField<Clue>("答复内容", Code = "reply-missing")] string Reply) : IRequest;
 
-    public override Task<Refusal?> Execute(Clue entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Clue entity, Request request, UnitOfWork work)
     {
         entity.Tell(request.Reply, work);
         // What came as a row of a table is answered in one, without a letter.
         if (entity is { SourceCode: Clue.FromAbove, SentBy: not null } or { ParcelKey: not null })
             entity.AnsweredOn ??= work.Today;
-        work.Because(request.Reply).Say("答复线索的来源方");
+        work.WithReason(request.Reply).AddHistory("答复线索的来源方");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -25,9 +25,9 @@ internal sealed class TransferClue(ClueRegister register, InquiryLaw law, IOffic
         ),
     ];
 
-    public override Task<Refusal?> Guard(Clue entity, Work work) => work.Check(Rules, entity);
+    public override Task<Refusal?> Guard(Clue entity, UnitOfWork work) => work.Check(Rules, entity);
 
-    public override async Task<Refusal?> Execute(Clue entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Clue entity, Request request, UnitOfWork work)
     {
         if ((await units.Book(work.Cancellation)).Unknown("to", request.To, entity.Division, work) is { } unknown)
             return unknown;
@@ -37,19 +37,19 @@ internal sealed class TransferClue(ClueRegister register, InquiryLaw law, IOffic
     }
 
     /// <summary>Ends the clue here and starts the clocks of whoever gets it.</summary>
-    internal async Task HandOver(Clue entity, string to, string reason, Work work)
+    internal async Task HandOver(Clue entity, string to, string reason, UnitOfWork work)
     {
         entity.Review(reason, work);
         (entity.TransferredTo, entity.FilingDone) = (to.Trim(), work.Today);
         var handling = $"移送{entity.TransferredTo}：{entity.Opinion}";
-        work.Say($"线索移送{entity.TransferredTo}").Ends(entity, handling, established: true);
+        work.AddHistory($"线索移送{entity.TransferredTo}").Ends(entity, handling, established: true);
         await register.Make(entity, handling, work);
         await Send(entity, null, work);
     }
 
     /// <summary>Issues the letter to the unit that the clue names, and starts the clocks for its receipt and its reply.</summary>
     /// <param name="replaces">The letter that went to the wrong unit.</param>
-    internal async Task Send(Clue entity, PaperLink? replaces, Work work)
+    internal async Task Send(Clue entity, PaperLink? replaces, UnitOfWork work)
     {
         var limits = law.Steps(work.Today).Body;
         entity.TransferReceiptBy = limits.TransferReceiptDays is { } first ? work.Today.AddDays(first) : null;
@@ -62,7 +62,7 @@ internal sealed class TransferClue(ClueRegister register, InquiryLaw law, IOffic
     }
 
     // An agency of the house has it at once, and the filing clock runs on from the finding.
-    private async Task Deliver(Clue entity, OrganisationCard agency, string? letter, Work work)
+    private async Task Deliver(Clue entity, OrganisationCard agency, string? letter, UnitOfWork work)
     {
         var sees = entity.Division.StartsWith(DivisionScope.Prefix(agency.Division), StringComparison.Ordinal);
         var theirs = await entry.Make(
@@ -84,6 +84,6 @@ internal sealed class TransferClue(ClueRegister register, InquiryLaw law, IOffic
         );
         (theirs.CameFrom, entity.TransferReceivedOn) = (entity.Id, work.Today);
         (theirs.SentBy, theirs.SentNumber, theirs.SentReceivedOn) = (entity.HandlerName ?? "本局", letter, work.Today);
-        work.Begins(theirs, "register", $"收到移送的线索{entity.Number}：{entity.Opinion}");
+        work.Create(theirs, "register", $"收到移送的线索{entity.Number}：{entity.Opinion}");
     }
 }

@@ -8,9 +8,9 @@ internal sealed class RedirectClue(MattersDb db, IUnits units, TransferClue tran
         : IRequest,
             IHasReason;
 
-    public override Task<bool> IsOffered(Clue entity, Work work) => Task.FromResult(entity.TransferOutcome is null);
+    public override Task<bool> IsOffered(Clue entity, UnitOfWork work) => Task.FromResult(entity.TransferOutcome is null);
 
-    private Rule<(Clue Clue, Work Work)>[] Rules =>
+    private Rule<(Clue Clue, UnitOfWork Work)>[] Rules =>
         [
             new("transfer-ended", "对方还没有反馈办理结果", "", it => it.Clue.TransferOutcome is not null, "对方已经反馈办理结果，不能再改送。"),
             new("transfer-begun", "对方还没有开始办理", "", async it =>
@@ -20,9 +20,9 @@ internal sealed class RedirectClue(MattersDb db, IUnits units, TransferClue tran
             ),
         ];
 
-    public override Task<Refusal?> Guard(Clue entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(Clue entity, UnitOfWork work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Execute(Clue entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Clue entity, Request request, UnitOfWork work)
     {
         var (book, to) = (await units.Book(work.Cancellation), UserInput.Line(request.To));
         if (book.Unknown("to", to, entity.Division, work) is { } unknown)
@@ -30,9 +30,9 @@ internal sealed class RedirectClue(MattersDb db, IUnits units, TransferClue tran
         if ((book.Find(to, entity.Division)?.Name ?? to) == (book.Find(entity.TransferredTo, entity.Division)?.Name ?? entity.TransferredTo))
             return Refusal.OfField("transfer-same", "to", "现在就是移送给这个单位的，请选择另一个。");
         foreach (var theirs in await Theirs(entity).Where(each => each.State == ClueState.Registered).ToListAsync(work.Cancellation))
-            if (await work.Along<Clue, RecallClue, RecallClue.For>(theirs, new(request.Reason)) is { } refused)
+            if (await work.RunAction<Clue, RecallClue, RecallClue.For>(theirs, new(request.Reason)) is { } refused)
                 return refused;
-        work.Say($"更正接收单位：由{entity.TransferredTo}改为{to}");
+        work.AddHistory($"更正接收单位：由{entity.TransferredTo}改为{to}");
         (entity.TransferredTo, entity.TransferReceivedOn) = (to, null);
         await transfer.Send(entity, (await db.Papers(entity.Id, work.Cancellation)).LastOrDefault(paper => paper.Code == "CLUEMOVE"), work);
         return null;
@@ -47,7 +47,7 @@ internal sealed class RecallClue : EntityAction<Clue, RecallClue.For>
 {
     internal sealed record For(string Reason) : IHasReason;
 
-    public override Task<Refusal?> Execute(Clue entity, For request, Work work)
+    public override Task<Refusal?> Execute(Clue entity, For request, UnitOfWork work)
     {
         entity.Review($"移送单位收回：{request.Reason}", work);
         entity.FilingDone = work.Today;
@@ -65,7 +65,7 @@ internal sealed class AmendTransfer : EntityAction<Clue, AmendTransfer.Request>
         [FormField<Clue>("办理结果", Property = nameof(Clue.TransferOutcome), Optional = true, Hint = "对方其实还没有反馈的，清空")] string? Outcome = null
     ) : IRequest, IHasReason;
 
-    public override Task<bool> IsOffered(Clue entity, Work work) => Task.FromResult(entity.TransferReceivedOn is not null);
+    public override Task<bool> IsOffered(Clue entity, UnitOfWork work) => Task.FromResult(entity.TransferReceivedOn is not null);
 
     private static readonly Rule<(Clue Clue, DateOnly? On, string? Outcome)>[] Rules =
     [
@@ -76,14 +76,14 @@ internal sealed class AmendTransfer : EntityAction<Clue, AmendTransfer.Request>
         new("transfer-day", "有办理结果的有签收日期", "", it => it is (_, null, not null), "有办理结果的必须填写签收日期。") { Field = "receivedOn" },
     ];
 
-    public override Task<Refusal?> Execute(Clue entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Clue entity, Request request, UnitOfWork work)
     {
         var outcome = UserInput.Text(request.Outcome) is { Length: > 0 } text ? text : null;
         if (work.CheckNow(Rules, (entity, request.ReceivedOn, outcome)) is { } why)
             return Task.FromResult<Refusal?>(why);
         var changes = LetterChanges.Of(("签收日期", entity.TransferReceivedOn, request.ReceivedOn), ("办理结果", entity.TransferOutcome, outcome));
         (entity.TransferReceivedOn, entity.TransferOutcome) = (request.ReceivedOn, outcome);
-        work.Because($"{changes}。{request.Reason.Trim()}");
+        work.WithReason($"{changes}。{request.Reason.Trim()}");
         return Task.FromResult(changes.Length == 0 ? LetterChanges.None : null);
     }
 }
@@ -100,7 +100,7 @@ internal sealed class LogLetter(InquiryLaw law, IUnits units) : EntityAction<Clu
         [FormField("更正的理由", MaxLength = 500, Optional = true, Hint = "改动已经登记的来函时填写")] string? Reason = null
     ) : IRequest;
 
-    public override Task<bool> IsOffered(Clue entity, Work work) => Task.FromResult(IsFromOutside(entity));
+    public override Task<bool> IsOffered(Clue entity, UnitOfWork work) => Task.FromResult(IsFromOutside(entity));
 
     private static readonly Rule<Clue>[] Rules =
     [
@@ -112,9 +112,9 @@ internal sealed class LogLetter(InquiryLaw law, IUnits units) : EntityAction<Clu
         new("transfer-day", "答复期限不早于签收", "", it => it.AnswerBy < it.ReceivedOn, "答复期限不能早于签收日期。") { Field = "answerBy" },
     ];
 
-    public override Task<Refusal?> Guard(Clue entity, Work work) => work.Check(Rules, entity);
+    public override Task<Refusal?> Guard(Clue entity, UnitOfWork work) => work.Check(Rules, entity);
 
-    public override async Task<Refusal?> Execute(Clue entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Clue entity, Request request, UnitOfWork work)
     {
         var book = await units.Book(work.Cancellation);
         if ((book.Unknown("from", request.From, entity.Division, work) ?? work.CheckNow(RequestRules, request)) is { } why)
@@ -123,7 +123,7 @@ internal sealed class LogLetter(InquiryLaw law, IUnits units) : EntityAction<Clu
         var number = UserInput.Line(request.Number) is { Length: > 0 } text ? text : null;
         var due = request.AnswerBy ?? (law.Steps(work.Today).Body.TransferOutcomeDays is { } days ? request.ReceivedOn.AddDays(days) : null);
         if (entity.SentBy is null)
-            work.Say($"签收{from}来函{number}");
+            work.AddHistory($"签收{from}来函{number}");
         else
         {
             var changes = LetterChanges.Of(
@@ -136,7 +136,7 @@ internal sealed class LogLetter(InquiryLaw law, IUnits units) : EntityAction<Clu
                 return LetterChanges.None;
             if (UserInput.Text(request.Reason).Length == 0)
                 return Refusal.OfField("reason-missing", "reason", "请写明更正的理由。");
-            work.Say("更正来函").Because($"{changes}。{UserInput.Text(request.Reason)}");
+            work.AddHistory("更正来函").WithReason($"{changes}。{UserInput.Text(request.Reason)}");
         }
         (entity.SentBy, entity.SentNumber, entity.SentReceivedOn, entity.AnswerBy) = (from, number, request.ReceivedOn, due);
         return null;
@@ -151,18 +151,18 @@ internal sealed class AnswerLetter : EntityAction<Clue, AnswerLetter.Request>
 {
     internal sealed record Request(long Version, [FormField("办理情况", MaxLength = 2000)] string Outcome) : IRequest;
 
-    public override Task<bool> IsOffered(Clue entity, Work work) => Task.FromResult(entity is { SentBy: not null, CameFrom: null });
+    public override Task<bool> IsOffered(Clue entity, UnitOfWork work) => Task.FromResult(entity is { SentBy: not null, CameFrom: null });
 
     private static readonly Rule<Clue>[] Rules = [new("transfer-no-letter", "已经登记来函", "", it => it.SentBy is null, "请先登记来函。")];
 
-    public override Task<Refusal?> Guard(Clue entity, Work work) => work.Check(Rules, entity);
+    public override Task<Refusal?> Guard(Clue entity, UnitOfWork work) => work.Check(Rules, entity);
 
-    public override async Task<Refusal?> Execute(Clue entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Clue entity, Request request, UnitOfWork work)
     {
         entity.AnsweredOn ??= work.Today;
         if (entity is { SourceCode: Clue.FromAbove } or { ParcelKey: not null })
             entity.Tell(request.Outcome, work);
-        await work.Say($"函复{entity.SentBy}").Issue("CLUEREPLY", head => ClueLetters.Answer(entity, request.Outcome, work.Caller.Name, head));
+        await work.AddHistory($"函复{entity.SentBy}").Issue("CLUEREPLY", head => ClueLetters.Answer(entity, request.Outcome, work.Caller.Name, head));
         return null;
     }
 }

@@ -23,9 +23,9 @@ internal sealed class VerifyClue(MattersDb db, MakeTask maker, ClueRegister regi
         return TypedResults.Ok(await sent.Select(task => new Answer(task.Id, task.Number)).SingleAsync(ct));
     }
 
-    public override Task<Refusal?> Guard(Clue entity, Work work) => work.Check([ClueRules.NotInCase], entity);
+    public override Task<Refusal?> Guard(Clue entity, UnitOfWork work) => work.Check([ClueRules.NotInCase], entity);
 
-    public override async Task<Refusal?> Execute(Clue entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Clue entity, Request request, UnitOfWork work)
     {
         if (string.IsNullOrWhiteSpace(request.Opinion))
             return Refusal.OfField("opinion-missing", "opinion", "请写明处理意见，例如：情况具体，建议现场核查。");
@@ -37,20 +37,20 @@ internal sealed class VerifyClue(MattersDb db, MakeTask maker, ClueRegister regi
             return Refusal.OfField("other-thread", "joinTaskId", "只能并入同一对象的任务，请刷新后重新选择。");
         task.Heed(entity);
         if (!joins)
-            work.Begins(task, "initiate", $"发起任务，来自线索 {entity.Number}");
-        else if (await work.Along<FieldTask, JoinTask, JoinTask.Further>(task, new(entity)) is { } why)
+            work.Create(task, "initiate", $"发起任务，来自线索 {entity.Number}");
+        else if (await work.RunAction<FieldTask, JoinTask, JoinTask.Further>(task, new(entity)) is { } why)
             return why;
 
         foreach (var id in request.Along?.Distinct() ?? [])
         {
             if (doubles.Find(each => each.Id == id) is not { } other)
                 return Refusal.OfField("clue-not-double", "along", "所选的线索已经由别人办理，请刷新后重新选择。");
-            if (await work.Along<Clue, JoinClue, JoinClue.Into>(other, new(task, entity.Number, request.Opinion)) is { } apart)
+            if (await work.RunAction<Clue, JoinClue, JoinClue.Into>(other, new(task, entity.Number, request.Opinion)) is { } apart)
                 return apart;
         }
         (entity.TaskId, entity.ThreadId) = (task.Id, task.ThreadId);
         entity.Review(request.Opinion, work);
-        work.Because(request.Opinion).Say($"核实线索，{(joins ? "并入" : "发起")}任务 {task.Number}");
+        work.WithReason(request.Opinion).AddHistory($"核实线索，{(joins ? "并入" : "发起")}任务 {task.Number}");
         await register.Make(entity, $"{entity.Opinion}\n派出检查（任务{task.Number}）。", work);
         return null;
     }

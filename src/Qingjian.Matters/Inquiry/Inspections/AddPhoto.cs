@@ -89,7 +89,7 @@ internal static class AddPhoto
         var dropped = DraftRecord.DropStaleSignatures(record, [.. photos, photo]);
         Touch(db, record);
         await db.Commit(
-            new Act("inspection.photo", "inspection", id, $"笔录 {record.Number} 加入照片：{photo.Subject}").Enter(
+            new AuditRecord("inspection.photo", "inspection", id, $"笔录 {record.Number} 加入照片：{photo.Subject}").AddEvidence(
                 "evidence.add",
                 file.Sha256,
                 file.Size,
@@ -112,7 +112,7 @@ internal static class AddPhoto
         db.Remove(taken);
         var dropped = DraftRecord.DropStaleSignatures(record, photos.Where(p => p != taken));
         Touch(db, record);
-        await db.Commit(new Act("inspection.photo-out", "inspection", id, $"笔录 {record.Number} 移出照片：{taken.Subject}（原件和存证保留）"), ct);
+        await db.Commit(new AuditRecord("inspection.photo-out", "inspection", id, $"笔录 {record.Number} 移出照片：{taken.Subject}（原件和存证保留）"), ct);
         return TypedResults.Ok(new Answer(photo, record.Version, dropped));
     }
 

@@ -32,9 +32,9 @@ internal sealed class AmendInspection(MattersDb db, Rulebook book) : EntityActio
             entity.State == InspectionState.Draft ? "笔录还没有封存，直接修改即可，不用补正。" : $"笔录 {entity.Number} 已作废，不用补正。"
         );
 
-    public override Task<Refusal?> Guard(Inspection entity, Work work) => Task.FromResult(entity.NotOfCrew(work.Caller));
+    public override Task<Refusal?> Guard(Inspection entity, UnitOfWork work) => Task.FromResult(entity.NotOfCrew(work.Caller));
 
-    public override async Task<Refusal?> Execute(Inspection entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Inspection entity, Request request, UnitOfWork work)
     {
         if (string.IsNullOrWhiteSpace(request.Text))
             return Refusal.OfField("amendment-empty", "text", "请写明补正的内容：原文哪一处，改为什么。");
@@ -87,7 +87,7 @@ internal sealed class AmendInspection(MattersDb db, Rulebook book) : EntityActio
             Sha256 = RecordText.Digest(text),
         };
         db.Add(amendment);
-        work.Say($"补正笔录（第 {ordinal} 次）").Fixed(amendment.Sha256).Act.Enter("evidence.add", amendment.Sha256, Encoding.UTF8.GetByteCount(text));
+        work.AddHistory($"补正笔录（第 {ordinal} 次）").AttachDigest(amendment.Sha256).Audit.AddEvidence("evidence.add", amendment.Sha256, Encoding.UTF8.GetByteCount(text));
         return null;
     }
 }

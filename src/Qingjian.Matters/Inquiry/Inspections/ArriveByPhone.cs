@@ -38,23 +38,23 @@ internal sealed class ArriveByPhone(MattersDb db, IOfficers officers, BlankRecor
         return await Unfit(task, arrival, ct);
     }
 
-    public override async Task<Refusal?> Execute(FieldTask entity, Arrival request, Work work)
+    public override async Task<Refusal?> Execute(FieldTask entity, Arrival request, UnitOfWork work)
     {
         if (await Unfit(entity, request, work.Cancellation) is { } unfit)
             return unfit;
         var record = await Begin(entity, request, work);
         (entity.Crew, entity.LeadPersonId, entity.SecondPersonId) = ([.. request.Crew], request.Crew[0].PersonId, request.Crew[1].PersonId);
         (entity.ArrivedAt, entity.InspectionId) = (record.StartedAt, record.Id);
-        work.Say($"到达现场：{string.Join("、", request.Crew.Select(member => member.Name))}（手机记录于 {BeijingTime.ClockOf(request.At):MM-dd HH:mm}）");
+        work.AddHistory($"到达现场：{string.Join("、", request.Crew.Select(member => member.Name))}（手机记录于 {BeijingTime.ClockOf(request.At):MM-dd HH:mm}）");
         return null;
     }
 
     /// <summary>The record of the visit; alone it stands beside the task and does not move it.</summary>
-    public async Task<Inspection> Begin(FieldTask task, Arrival arrival, Work work)
+    public async Task<Inspection> Begin(FieldTask task, Arrival arrival, UnitOfWork work)
     {
         var record = await blank.For(task, arrival.Crew, arrival.Checklist, new() { Place = task.Place, PartyName = task.Target }, work);
         (record.StartedAt, record.NotebookId, record.OnPhone) = (arrival.At < work.Now ? arrival.At : work.Now, arrival.NotebookId, true);
-        work.Begins(record, "begin", $"开始笔录 {record.Number}");
+        work.Create(record, "begin", $"开始笔录 {record.Number}");
         return record;
     }
 

@@ -27,11 +27,11 @@ internal sealed class BeginInspection(
     {
         if (!(await workflow.RunForUser<BeginInspection, Request>(id, request, ct)).Try(out var done, out var problem))
             return problem;
-        var record = done.Work.Born.OfType<Inspection>().Single();
+        var record = done.Work.Created.OfType<Inspection>().Single();
         return TypedResults.Created($"/api/inspections/{record.Id}", new Answer(record.Id, record.Number));
     }
 
-    public override async Task<Refusal?> Guard(FieldTask entity, Work work)
+    public override async Task<Refusal?> Guard(FieldTask entity, UnitOfWork work)
     {
         if (entity.NotOfCrew(work.Caller) is { } stranger)
             return stranger;
@@ -46,7 +46,7 @@ internal sealed class BeginInspection(
         return await OnePlaceAtATime.Unfinished(db, entity.LeadPersonId!, entity.SecondPersonId!, work.Cancellation);
     }
 
-    public override async Task<Refusal?> Execute(FieldTask entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(FieldTask entity, Request request, UnitOfWork work)
     {
         if (!(await Fit(entity, work)).Try(out var crew, out var unfit))
             return unfit;
@@ -55,12 +55,12 @@ internal sealed class BeginInspection(
         var hearsay = await db.Set<Clue>().Where(Clue.IsHearsay).AnyAsync(clue => clue.TaskId == entity.Id, work.Cancellation);
         var record = await blank.For(entity, crew, checklist, Known(entity, enterprise, request, hearsay), work);
         (entity.ArrivedAt, entity.InspectionId) = (work.Now, record.Id);
-        work.Say($"到达现场：{string.Join("、", crew.Select(member => member.Name))}").Begins(record, "begin", $"开始笔录 {record.Number}");
+        work.AddHistory($"到达现场：{string.Join("、", crew.Select(member => member.Name))}").Create(record, "begin", $"开始笔录 {record.Number}");
         return null;
     }
 
     // The certificate must hold on the day of the act, not only on the day of dispatch.
-    private Task<Outcome<IReadOnlyList<CrewMember>>> Fit(FieldTask task, Work work) =>
+    private Task<Outcome<IReadOnlyList<CrewMember>>> Fit(FieldTask task, UnitOfWork work) =>
         DispatchTask.Decide(officers, db, task, task.LeadPersonId!, task.SecondPersonId!, work.Now, work.Cancellation);
 
     // Pure: what the registry and the order already say is not asked of the officer again.

@@ -10,7 +10,7 @@ internal sealed class BlankRecord(MattersDb db, IOfficers officers)
         IReadOnlyList<CrewMember> crew,
         (FormDefinition Form, string Sha256)? checklist,
         RecordContent known,
-        Work work
+        UnitOfWork work
     )
     {
         var bureau = await officers.OrganisationFor(task.Division, OrganisationKind.Bureau, work.Cancellation);

@@ -7,13 +7,13 @@ internal sealed class DiscardInspection(MattersDb db) : EntityAction<Inspection,
 {
     public override Refusal? StateRefusal(Inspection entity) => entity.Closed();
 
-    public override Task<Refusal?> Guard(Inspection entity, Work work) => Task.FromResult(entity.NotOfCrew(work.Caller));
+    public override Task<Refusal?> Guard(Inspection entity, UnitOfWork work) => Task.FromResult(entity.NotOfCrew(work.Caller));
 
-    public override async Task<Refusal?> Execute(Inspection entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(Inspection entity, ReasonRequest request, UnitOfWork work)
     {
-        entity.DiscardReason = work.Act.Reason;
-        work.Say("作废笔录");
+        entity.DiscardReason = work.Audit.Reason;
+        work.AddHistory("作废笔录");
         var task = await db.Tasks.SingleAsync(task => task.Id == entity.TaskId, work.Cancellation);
-        return await work.Along<FieldTask, LeaveSite, LeaveSite.Discarded>(task, new(entity.Number, request.Reason));
+        return await work.RunAction<FieldTask, LeaveSite, LeaveSite.Discarded>(task, new(entity.Number, request.Reason));
     }
 }

@@ -37,25 +37,25 @@ internal static class PrintInspection
         string id,
         MattersDb db,
         PrintedRecord printed,
-        AuditTrail trail,
+        AuditTrail auditTrail,
         CancellationToken ct
-    ) => Download(id, db, printed, null, trail, ct);
+    ) => Download(id, db, printed, null, auditTrail, ct);
 
     private static Task<Results<FileContentHttpResult, ProblemHttpResult>> Pdf(
         string id,
         MattersDb db,
         PrintedRecord printed,
         PdfConverter converter,
-        AuditTrail trail,
+        AuditTrail auditTrail,
         CancellationToken ct
-    ) => Download(id, db, printed, converter, trail, ct);
+    ) => Download(id, db, printed, converter, auditTrail, ct);
 
     private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Download(
         string id,
         MattersDb db,
         PrintedRecord printed,
         PdfConverter? converter,
-        AuditTrail trail,
+        AuditTrail auditTrail,
         CancellationToken ct
     )
     {
@@ -66,7 +66,7 @@ internal static class PrintInspection
         var paper = await printed.Docx(record, ct);
         if (converter is not null && !(await converter.Convert(paper, Convert.ToHexStringLower(SHA256.HashData(paper)), ct)).Try(out paper, out var why))
             return why.ToProblem(StatusCodes.Status503ServiceUnavailable);
-        await trail.Note(new Act("inspection.print", "inspection", id, $"下载笔录文书 {record.Number}"), ct);
+        await auditTrail.Record(new AuditRecord("inspection.print", "inspection", id, $"下载笔录文书 {record.Number}"), ct);
         return TypedResults.File(
             paper,
             converter is null ? MediaType : "application/pdf",

@@ -31,18 +31,18 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : EntityA
 
     public override Refusal? StateRefusal(Inspection entity) => entity.Closed();
 
-    public override async Task<Refusal?> Guard(Inspection entity, Work work) => entity.NotOfCrew(work.Caller) ?? entity.Closed() ?? await Lacks(entity, work);
+    public override async Task<Refusal?> Guard(Inspection entity, UnitOfWork work) => entity.NotOfCrew(work.Caller) ?? entity.Closed() ?? await Lacks(entity, work);
 
     /// <summary>What stands in the way whoever seals it.</summary>
-    public async Task<Refusal?> Lacks(Inspection entity, Work work) =>
+    public async Task<Refusal?> Lacks(Inspection entity, UnitOfWork work) =>
         SealCheck.AsRefusal(SealCheck.Of(entity, await db.Photos(entity.Id, work.Cancellation), work.Now))
         ?? await Unqualified(entity, work.Cancellation)
         ?? await OnePlaceAtATime.Overlap(db, entity.Id, entity.LeadPersonId, entity.SecondPersonId, entity.StartedAt, entity.EndedAt!.Value, work.Cancellation);
 
-    public override async Task<Refusal?> Execute(Inspection entity, Request request, Work work) => await work.Check([Interviews], entity) ?? await Seal(entity, work);
+    public override async Task<Refusal?> Execute(Inspection entity, Request request, UnitOfWork work) => await work.Check([Interviews], entity) ?? await Seal(entity, work);
 
     /// <summary>Seals a record that lacks nothing.</summary>
-    public async Task<Refusal?> Seal(Inspection entity, Work work)
+    public async Task<Refusal?> Seal(Inspection entity, UnitOfWork work)
     {
         entity.SealedText = RecordText.Seal(entity, await db.Photos(entity.Id, work.Cancellation));
         entity.Sha256 = RecordText.Digest(entity.SealedText);
@@ -51,22 +51,22 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : EntityA
         var what = entity.Crew.Any(officer => work.Caller.Is(officer.PersonId))
             ? "封存现场检查笔录"
             : $"{string.Join('、', entity.Crew.Select(officer => officer.Name))}在现场签字的检查笔录入卷封存";
-        work.Say(what).Fixed(entity.Sha256).Act.Enter("evidence.add", entity.Sha256, Encoding.UTF8.GetByteCount(entity.SealedText));
+        work.AddHistory(what).AttachDigest(entity.Sha256).Audit.AddEvidence("evidence.add", entity.Sha256, Encoding.UTF8.GetByteCount(entity.SealedText));
         var task = await db.Tasks.SingleAsync(task => task.Id == entity.TaskId, work.Cancellation);
         await RegisterNotice(entity, work);
         // A record that was taken in beside the task's own tells the task nothing.
         return task.InspectionId != entity.Id
             ? null
-            : await work.Along<FieldTask, TakeFeedback, Visit>(
+            : await work.RunAction<FieldTask, TakeFeedback, Visit>(
                 task,
                 new(entity.Content.Found!.Value, FoundFacts.Of(entity.Content.Violation, entity.Checklist), entity.Content.Measures)
             );
     }
 
-    public static Task<Answer> Fixed(Inspection entity, Work work) => Task.FromResult(new Answer(entity.Sha256!));
+    public static Task<Answer> Fixed(Inspection entity, UnitOfWork work) => Task.FromResult(new Answer(entity.Sha256!));
 
     // The record says that the notice was handed over, and the party has signed it, or refused to before a witness.
-    private async Task RegisterNotice(Inspection record, Work work)
+    private async Task RegisterNotice(Inspection record, UnitOfWork work)
     {
         if (record.Content is not { NoticeHandedAt: { } at } said)
             return;

@@ -26,9 +26,9 @@ internal sealed class SignInspection(MattersDb db, FileStore files) : EntityActi
 
     public override Refusal? StateRefusal(Inspection entity) => entity.Closed();
 
-    public override Task<Refusal?> Guard(Inspection entity, Work work) => Task.FromResult(entity.NotOfCrew(work.Caller) ?? entity.Closed());
+    public override Task<Refusal?> Guard(Inspection entity, UnitOfWork work) => Task.FromResult(entity.NotOfCrew(work.Caller) ?? entity.Closed());
 
-    public override async Task<Refusal?> Execute(Inspection entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Inspection entity, Request request, UnitOfWork work)
     {
         var file = string.IsNullOrEmpty(request.FileId) ? null : (await files.Find([request.FileId], work.Cancellation)).SingleOrDefault();
         var digest = RecordText.ContentDigest(entity, await db.Photos(entity.Id, work.Cancellation));
@@ -41,13 +41,13 @@ internal sealed class SignInspection(MattersDb db, FileStore files) : EntityActi
             ),
             signature,
         ];
-        work.Because(signature.Reason).Say(signature.Refused ? $"{signature.Name}拒绝在笔录上签名" : $"{signature.Name}在笔录上签名");
+        work.WithReason(signature.Reason).AddHistory(signature.Refused ? $"{signature.Name}拒绝在笔录上签名" : $"{signature.Name}在笔录上签名");
         if (file is not null)
-            work.Act.Enter("evidence.add", file.Sha256, file.Size);
+            work.Audit.AddEvidence("evidence.add", file.Sha256, file.Size);
         return null;
     }
 
-    public static Task<Answer> Signed(Inspection entity, Work work) => Task.FromResult(new Answer(entity.Version));
+    public static Task<Answer> Signed(Inspection entity, UnitOfWork work) => Task.FromResult(new Answer(entity.Version));
 
     internal static Outcome<Signature> Decide(Inspection record, Request request, StoredFile? file, string digest, DateTimeOffset now)
     {

@@ -14,7 +14,7 @@ internal sealed record PhoneRecord(DateTimeOffset StartedAt, DateTimeOffset? End
 /// <summary>转到电脑续写: the phone is lost or its record unfit; the two officers go on in the office pages and have it signed there.</summary>
 internal sealed class ContinueInOffice(MattersDb db) : EntityAction<Inspection, PhoneRecord>
 {
-    public override Task<Refusal?> Execute(Inspection entity, PhoneRecord request, Work work)
+    public override Task<Refusal?> Execute(Inspection entity, PhoneRecord request, UnitOfWork work)
     {
         request.Into(entity, db);
         return Task.FromResult<Refusal?>(null);
@@ -28,7 +28,7 @@ internal sealed class SealFromPhone(MattersDb db, SealInspection sealing) : Enti
     /// <param name="Signatures">Each on the digest of that text.</param>
     internal sealed record Signed(PhoneRecord Record, string Sheet, IReadOnlyList<Signature> Signatures);
 
-    public override async Task<Refusal?> Execute(Inspection entity, Signed request, Work work)
+    public override async Task<Refusal?> Execute(Inspection entity, Signed request, UnitOfWork work)
     {
         request.Record.Into(entity, db);
         (entity.Sheet, entity.SheetSha256, entity.Signatures) = (request.Sheet, RecordText.Digest(request.Sheet), [.. request.Signatures]);

@@ -22,11 +22,11 @@ internal static class WriteInspection
             && await OnePlaceAtATime.Overlap(db, id, record.LeadPersonId, record.SecondPersonId, request.StartedAt, end, ct) is { } twice
         )
             return twice.ToProblem();
-        db.Expect(record, request.Version);
+        db.ExpectVersion(record, request.Version);
         (record.StartedAt, record.EndedAt, record.Content) = (request.StartedAt, request.EndedAt, request.Content.Normalised());
         var dropped = DraftRecord.DropStaleSignatures(record, await db.Photos(id, ct));
         await db.Commit(
-            new Act("inspection.write", "inspection", id, dropped > 0 ? $"修改笔录 {record.Number}，原签名 {dropped} 个失效" : $"填写笔录 {record.Number}"),
+            new AuditRecord("inspection.write", "inspection", id, dropped > 0 ? $"修改笔录 {record.Number}，原签名 {dropped} 个失效" : $"填写笔录 {record.Number}"),
             ct
         );
         return TypedResults.Ok(new Answer(record.Version, dropped));

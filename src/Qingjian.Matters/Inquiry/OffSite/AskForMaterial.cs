@@ -49,7 +49,7 @@ internal sealed class GiveMaterial(FileStore files) : EntityAction<MaterialReque
 {
     internal sealed record Request(long Version, [FormField("说明", MaxLength = 1000)] string Answer, [FormField("材料")] IReadOnlyList<string> FileIds) : IRequest;
 
-    public override async Task<Refusal?> Execute(MaterialRequest entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(MaterialRequest entity, Request request, UnitOfWork work)
     {
         if (await files.Lacking(request.FileIds, work.Cancellation) is { } lacking)
             return lacking;

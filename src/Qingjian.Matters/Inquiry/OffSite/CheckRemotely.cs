@@ -5,14 +5,14 @@ namespace Qingjian.Matters.Inquiry.OffSite;
 /// <summary>改为非现场检查: nobody drives there, and no visit is counted. Whoever stands on the positive list is checked like this unless there is a clue.</summary>
 internal sealed class CheckRemotely(IListings listings) : EntityAction<FieldTask, EmptyRequest>
 {
-    public override async Task<Refusal?> Guard(FieldTask entity, Work work) =>
+    public override async Task<Refusal?> Guard(FieldTask entity, UnitOfWork work) =>
         entity.EnterpriseId is null ? Refusal.Of("remote-no-firm", "没有登记的企业，不能非现场检查。")
         : entity.ClueId is not null ? Refusal.Of("remote-clue", "有线索的任务要到现场核查。")
         : entity.DrawId is not null && await listings.ExemptsFromVisit(entity.EnterpriseId, work.Cancellation) is null
             ? Refusal.Of("remote-drawn", "抽中的企业由抽中的人员到现场检查；只有正面清单内的改为非现场。")
         : null;
 
-    public override Task<Refusal?> Execute(FieldTask entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, EmptyRequest request, UnitOfWork work)
     {
         var check = new RemoteCheck
         {
@@ -25,7 +25,7 @@ internal sealed class CheckRemotely(IListings listings) : EntityAction<FieldTask
             BegunAt = work.Now,
             BegunBy = work.Caller.Name,
         };
-        work.Begins(check, "begin", $"发起非现场检查，来自任务 {entity.Number}").At($"/remote-checks/{check.Id}");
+        work.Create(check, "begin", $"发起非现场检查，来自任务 {entity.Number}").LinkTo($"/remote-checks/{check.Id}");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -33,10 +33,10 @@ internal sealed class CheckRemotely(IListings listings) : EntityAction<FieldTask
 /// <summary>The result comes back to the task. A suspicion became a clue, which brings a visit.</summary>
 internal sealed class TakeRemote : EntityAction<FieldTask, Visit>
 {
-    public override Task<Refusal?> Execute(FieldTask entity, Visit request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, Visit request, UnitOfWork work)
     {
         (entity.Found, entity.Findings, entity.Measures, entity.FeedbackAt) = (request.Found, request.Findings, request.Measures, work.Now);
-        work.Say($"非现场检查：{(request.Found ? "建议现场检查" : "未发现问题")}");
+        work.AddHistory($"非现场检查：{(request.Found ? "建议现场检查" : "未发现问题")}");
         return Task.FromResult<Refusal?>(null);
     }
 }

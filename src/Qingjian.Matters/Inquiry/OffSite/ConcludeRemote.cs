@@ -13,7 +13,7 @@ internal sealed class ConcludeRemote(MattersDb db, WhatCanBeSeen seen, ISources 
         [FormField("建议到现场检查", Optional = true)] bool Visit = false
     ) : IRequest;
 
-    public override async Task<Refusal?> Execute(RemoteCheck entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(RemoteCheck entity, Request request, UnitOfWork work)
     {
         (entity.Seen, entity.Findings, entity.DoneBy, entity.DoneAt) = (await seen.Of(entity, work.Cancellation), request.Findings.Trim(), work.Caller.Name, work.Now);
         if (request.Visit)
@@ -34,14 +34,14 @@ internal sealed class ConcludeRemote(MattersDb db, WhatCanBeSeen seen, ISources 
                 },
                 work.Cancellation
             );
-            work.Begins(clue, "register", "非现场检查发现疑点，登记线索");
+            work.Create(clue, "register", "非现场检查发现疑点，登记线索");
         }
         if (
             await db.Tasks.FirstOrDefaultAsync(each => each.Id == entity.TaskId, work.Cancellation) is { } task
-            && await work.Along<FieldTask, TakeRemote, Visit>(task, new(request.Visit, entity.Findings, "")) is { } why
+            && await work.RunAction<FieldTask, TakeRemote, Visit>(task, new(request.Visit, entity.Findings, "")) is { } why
         )
             return why;
-        work.Say(request.Visit ? "建议现场检查" : "未发现问题");
+        work.AddHistory(request.Visit ? "建议现场检查" : "未发现问题");
         return await work.Issue(
             "REMOTE",
             [

@@ -122,11 +122,11 @@ internal static class ListOutreach
         var (stays, was) = (request.People > 0, $"{task.OutreachPeople}人次，{task.Outreach}");
         if (!(await Handouts.Replace(db, id, stays ? request.Materials ?? [] : [], ct)).Try(out var handed, out var why))
             return why.ToProblem();
-        db.Expect(task, request.Version);
+        db.ExpectVersion(task, request.Version);
         task.Outreach = stays ? request.Matter.Trim() : null;
         task.OutreachPeople = stays ? request.People : null;
         var line = stays ? $"更正普法记录：{was} → {request.People}人次，{task.Outreach} {handed}".Trim() : $"撤回普法记录：{was}";
-        await workflow.Commit(task, workflow.BeginChange(task, "correct-outreach", line, ct).Because(request.Reason));
+        await workflow.Commit(task, workflow.BeginChange(task, "correct-outreach", line, ct).WithReason(request.Reason));
         return TypedResults.NoContent();
     }
 }

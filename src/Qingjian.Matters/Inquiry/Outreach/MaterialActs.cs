@@ -49,12 +49,12 @@ internal sealed class RestockMaterial : EntityAction<OutreachMaterial, RestockMa
 {
     internal sealed record Request(long Version, [FormField("入库份数", Min = 1, Max = 1_000_000)] int Copies) : IRequest;
 
-    public override Task<Refusal?> Guard(OutreachMaterial entity, Work work) => Task.FromResult(entity.NotKeptBy(work.Caller));
+    public override Task<Refusal?> Guard(OutreachMaterial entity, UnitOfWork work) => Task.FromResult(entity.NotKeptBy(work.Caller));
 
-    public override Task<Refusal?> Execute(OutreachMaterial entity, Request request, Work work)
+    public override Task<Refusal?> Execute(OutreachMaterial entity, Request request, UnitOfWork work)
     {
         entity.Copies += request.Copies;
-        work.Say($"入库{request.Copies}份，累计{entity.Copies}份");
+        work.AddHistory($"入库{request.Copies}份，累计{entity.Copies}份");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -71,9 +71,9 @@ internal sealed class EditMaterial(FileStore files) : EntityAction<OutreachMater
         [FormField("更换文件", Optional = true, Hint = "不上传就保留原有的")] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
-    public override Task<Refusal?> Guard(OutreachMaterial entity, Work work) => Task.FromResult(entity.NotKeptBy(work.Caller));
+    public override Task<Refusal?> Guard(OutreachMaterial entity, UnitOfWork work) => Task.FromResult(entity.NotKeptBy(work.Caller));
 
-    public override async Task<Refusal?> Execute(OutreachMaterial entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(OutreachMaterial entity, Request request, UnitOfWork work)
     {
         if (await files.Lacking(request.FileIds, work.Cancellation) is { } lacking)
             return lacking;
@@ -81,7 +81,7 @@ internal sealed class EditMaterial(FileStore files) : EntityAction<OutreachMater
         (entity.Title, entity.Kind, entity.Copies, entity.Summary) = (request.Title.Trim(), request.Kind, request.Copies, UserInput.Text(request.Summary));
         if (request.FileIds is { Count: > 0 })
             entity.FileIds = request.FileIds;
-        work.Say($"修改：{was} → {Words(entity)}{(request.FileIds is { Count: > 0 } ? "；更换文件" : "")}");
+        work.AddHistory($"修改：{was} → {Words(entity)}{(request.FileIds is { Count: > 0 } ? "；更换文件" : "")}");
         return null;
     }
 

@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>接受 by one of the two officers.</summary>
 internal sealed class AcceptTask(MattersDb db) : EntityAction<FieldTask, EmptyRequest>
 {
-    private Rule<(FieldTask Task, Work Work)>[] Rules =>
+    private Rule<(FieldTask Task, UnitOfWork Work)>[] Rules =>
         [
             TaskRules.OfCrew,
             .. TaskRules.Step,
@@ -14,11 +14,11 @@ internal sealed class AcceptTask(MattersDb db) : EntityAction<FieldTask, EmptyRe
             ),
         ];
 
-    public override Task<Refusal?> Guard(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(FieldTask entity, UnitOfWork work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Execute(FieldTask entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, EmptyRequest request, UnitOfWork work)
     {
-        work.Say("接受任务");
+        work.AddHistory("接受任务");
         return Task.FromResult<Refusal?>(null);
     }
 }

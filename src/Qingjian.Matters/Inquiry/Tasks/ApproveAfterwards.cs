@@ -6,5 +6,5 @@ internal sealed class ApproveAfterwards : EntityAction<FieldTask, ApproveAfterwa
 {
     internal sealed record Form(IReadOnlyList<Field> Facts);
 
-    public override Task<Refusal?> Execute(FieldTask entity, Form request, Work work) => work.Issue("DOC02", request.Facts);
+    public override Task<Refusal?> Execute(FieldTask entity, Form request, UnitOfWork work) => work.Issue("DOC02", request.Facts);
 }

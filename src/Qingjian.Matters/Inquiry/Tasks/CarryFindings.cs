@@ -11,13 +11,13 @@ internal sealed record Visit(bool Found, string Findings, string Measures);
 /// <summary>Carries what was found back to the task and to every clue it looked into.</summary>
 internal static class CarryFindings
 {
-    public static async Task<Refusal?> Back(MattersDb db, FieldTask task, Visit visit, Work work)
+    public static async Task<Refusal?> Back(MattersDb db, FieldTask task, Visit visit, UnitOfWork work)
     {
         (task.Found, task.Findings, task.Measures, task.FeedbackAt) = (visit.Found, visit.Findings, visit.Measures, work.Now);
         var findings = Of(task, visit);
         foreach (var clue in await db.Clues.Where(clue => clue.TaskId == task.Id && clue.State == ClueState.Inspecting).ToListAsync(work.Cancellation))
         {
-            var moved = visit.Found ? work.Along<Clue, ConfirmClue, Findings>(clue, findings) : work.Along<Clue, ClearClue, Findings>(clue, findings);
+            var moved = visit.Found ? work.RunAction<Clue, ConfirmClue, Findings>(clue, findings) : work.RunAction<Clue, ClearClue, Findings>(clue, findings);
             if (await moved is { } why)
                 return why;
         }

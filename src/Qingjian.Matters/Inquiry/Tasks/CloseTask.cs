@@ -5,21 +5,21 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>办结 by the side that initiated. A clue that the visit did not bear out ends with the task; what was found waits for its case.</summary>
 internal sealed class CloseTask(MattersDb db) : EntityAction<FieldTask, Remarked>
 {
-    public override Task<Refusal?> Guard(FieldTask entity, Work work) => work.Check([TaskRules.NotOwn, .. TaskRules.Step], (entity, work));
+    public override Task<Refusal?> Guard(FieldTask entity, UnitOfWork work) => work.Check([TaskRules.NotOwn, .. TaskRules.Step], (entity, work));
 
-    public override Task<Refusal?> Execute(FieldTask entity, Remarked request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, Remarked request, UnitOfWork work)
     {
-        work.Because(request.Remark).Say("办结任务");
+        work.WithReason(request.Remark).AddHistory("办结任务");
         return End(db, entity, work);
     }
 
     /// <summary>Ends a task whatever ended it.</summary>
-    public static async Task<Refusal?> End(MattersDb db, FieldTask entity, Work work)
+    public static async Task<Refusal?> End(MattersDb db, FieldTask entity, UnitOfWork work)
     {
         entity.ClosedAt = work.Now;
         var unfounded = db.Clues.Where(clue => clue.TaskId == entity.Id && clue.State == ClueState.Unfounded && clue.FilingDone == null);
         foreach (var clue in await unfounded.ToListAsync(work.Cancellation))
-            if (await work.Along<Clue, EndClue, EndClue.Unfounded>(clue, new(entity.Number)) is { } why)
+            if (await work.RunAction<Clue, EndClue, EndClue.Unfounded>(clue, new(entity.Number)) is { } why)
                 return why;
         return null;
     }

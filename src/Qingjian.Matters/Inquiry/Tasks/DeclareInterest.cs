@@ -39,9 +39,9 @@ internal static class DeclareInterest
             DeclaredAt = db.Now,
         };
         db.Recusals.Add(row);
-        var act = new Act("recusal.declare", "recusal", row.Id, $"{row.PersonName}申报对{firm.Name}回避") { Reason = row.Reason };
-        db.Note(act);
-        await db.Commit(act, ct);
+        var audit = new AuditRecord("recusal.declare", "recusal", row.Id, $"{row.PersonName}申报对{firm.Name}回避") { Reason = row.Reason };
+        db.Note(audit);
+        await db.Commit(audit, ct);
         return TypedResults.Created(
             $"/api/recusals/{row.Id}",
             new ListRecusals.Row(row.Id, row.PersonId, row.PersonName, row.EnterpriseId, row.Target, row.Reason, row.DeclaredAt, null, null, row.Version, true)
@@ -56,11 +56,11 @@ internal static class DeclareInterest
             return Refusal.Of("recusal-ended", "这项回避已经解除。").ToProblem();
         if (string.IsNullOrWhiteSpace(request.Reason))
             return Refusal.OfField("reason-missing", "reason", "请写明解除的理由。").ToProblem();
-        db.Expect(row, request.Version);
+        db.ExpectVersion(row, request.Version);
         (row.EndedAt, row.EndReason) = (db.Now, request.Reason.Trim());
-        var act = new Act("recusal.end", "recusal", row.Id, $"{row.PersonName}解除对{row.Target}的回避") { Reason = row.EndReason };
-        db.Note(act);
-        await db.Commit(act, ct);
+        var audit = new AuditRecord("recusal.end", "recusal", row.Id, $"{row.PersonName}解除对{row.Target}的回避") { Reason = row.EndReason };
+        db.Note(audit);
+        await db.Commit(audit, ct);
         return TypedResults.NoContent();
     }
 }

@@ -5,15 +5,15 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>撤销: the task ends before anybody went, a notice that was not handed over is void, and its clues are free again.</summary>
 internal sealed class DismissTask(MattersDb db) : EntityAction<FieldTask, ReasonRequest>
 {
-    public override async Task<Refusal?> Execute(FieldTask entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(FieldTask entity, ReasonRequest request, UnitOfWork work)
     {
         entity.ClosedAt = work.Now;
-        work.Say("撤销任务");
+        work.AddHistory("撤销任务");
         var notices = await db.Set<Paper>().Where(paper => paper.OwnerId == entity.Id && paper.Code == "DOC03").ToListAsync(work.Cancellation);
         foreach (var notice in notices.Where(paper => paper is { CancelledReason: null, Service: null }))
             await db.Cancel(notice, "任务已撤销", work.Cancellation);
         foreach (var clue in await db.Clues.Where(clue => clue.TaskId == entity.Id && clue.State == ClueState.Inspecting).ToListAsync(work.Cancellation))
-            if (await work.Along<Clue, DropTask, DropTask.Dropped>(clue, new(entity.Number, request.Reason)) is { } why)
+            if (await work.RunAction<Clue, DropTask, DropTask.Dropped>(clue, new(entity.Number, request.Reason)) is { } why)
                 return why;
         return null;
     }

@@ -37,9 +37,9 @@ internal sealed class DispatchTask(
 
     private sealed record Visit(FieldTask Task, DateOnly Day, Outcome<IReadOnlyList<CrewMember>> Crew, CancellationToken Stop);
 
-    private Rule<(FieldTask Task, Work Work)>[] Rules =>
+    private Rule<(FieldTask Task, UnitOfWork Work)>[] Rules =>
         [
-            rules.NotExempt.For<(FieldTask Task, Work Work)>(it => (it.Task.FollowsUp ? null : it.Task.EnterpriseId, it.Task.Target, it.Work.Cancellation)),
+            rules.NotExempt.For<(FieldTask Task, UnitOfWork Work)>(it => (it.Task.FollowsUp ? null : it.Task.EnterpriseId, it.Task.Target, it.Work.Cancellation)),
             .. TaskRules.Step,
         ];
 
@@ -74,9 +74,9 @@ internal sealed class DispatchTask(
             Field = field,
         };
 
-    public override Task<Refusal?> Guard(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(FieldTask entity, UnitOfWork work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Execute(FieldTask entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(FieldTask entity, Request request, UnitOfWork work)
     {
         if (work.CheckNow(RequestRules, (entity, request)) is { } why)
             return why;
@@ -90,7 +90,7 @@ internal sealed class DispatchTask(
     }
 
     /// <summary>Names the two officers and approves their visit.</summary>
-    internal async Task<Refusal?> Send(FieldTask entity, string lead, string second, DateOnly? visitOn, string? instruction, Work work)
+    internal async Task<Refusal?> Send(FieldTask entity, string lead, string second, DateOnly? visitOn, string? instruction, UnitOfWork work)
     {
         var day = visitOn ?? work.Today;
         if ((work.CheckNow([rules.VisitAhead], visitOn) ?? await Follow(entity, work)) is { } unfit)
@@ -105,13 +105,13 @@ internal sealed class DispatchTask(
         if (entity.FeedbackBy < BeijingTime.StartOf(day))
             entity.FeedbackBy = null;
         entity.VisitCode ??= NewId.Make()[..12].ToUpperInvariant();
-        work.Because(instruction).Say($"派发任务：{string.Join("、", crew.Select(member => member.Name))}");
-        entity.Instruction = work.Act.Reason ?? entity.Instruction;
+        work.WithReason(instruction).AddHistory($"派发任务：{string.Join("、", crew.Select(member => member.Name))}");
+        entity.Instruction = work.Audit.Reason ?? entity.Instruction;
         return await Approve(entity, work);
     }
 
     // A clue is looked into where the act was done; a planned visit goes where the enterprise is now.
-    private async Task<Refusal?> Follow(FieldTask task, Work work)
+    private async Task<Refusal?> Follow(FieldTask task, UnitOfWork work)
     {
         if (task.FollowsUp || task.EnterpriseId is not { } id)
             return null;
@@ -132,7 +132,7 @@ internal sealed class DispatchTask(
     }
 
     // 行政检查审批表 (DOC02).
-    private async Task<Refusal?> Approve(FieldTask task, Work work)
+    private async Task<Refusal?> Approve(FieldTask task, UnitOfWork work)
     {
         var clues = await db.Clues.AsNoTracking().Where(c => c.TaskId == task.Id).OrderBy(c => c.RegisteredAt).Select(c => c.Number).ToListAsync(work.Cancellation);
         // With one that the same commit brings into the task.
@@ -178,7 +178,7 @@ internal sealed class DispatchTask(
         if (refused is not null)
             return refused;
         // The step goes on naming the approval. On days when the notice has no series of its own, it bears the number of its approval.
-        var approval = work.Born.OfType<Paper>().Last();
+        var approval = work.Created.OfType<Paper>().Last();
         if (!work.Caller.May(Permission.ApproveFiling))
             work.AskHeadToApprove(approval, BeijingTime.EndOf(task.VisitOn!.Value));
         await work.Issue(
@@ -186,7 +186,7 @@ internal sealed class DispatchTask(
             head => VisitNotice.Blocks(task, power, frequency, law.Matters(work.Today).Body.Of(task.Matters).Select(each => each.Name), head),
             number: book.PaperOn("DOC03", work.Today).NumberWord is null ? approval.Number : null
         );
-        work.Fixed(approval.DocxSha256);
+        work.AttachDigest(approval.DocxSha256);
         return null;
     }
 

@@ -6,11 +6,11 @@ internal sealed class CallOffDrawnTask(DismissTask dismiss) : EntityAction<Field
     /// <summary>States in which a visit is still to come.</summary>
     public static readonly TaskState[] Coming = [TaskState.Triaged, TaskState.Returned, TaskState.Dispatched, TaskState.Accepted];
 
-    public override async Task<Refusal?> Execute(FieldTask entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(FieldTask entity, ReasonRequest request, UnitOfWork work)
     {
         if (await dismiss.Execute(entity, request, work) is { } why)
             return why;
-        work.Say("撤销任务");
+        work.AddHistory("撤销任务");
         return null;
     }
 }
@@ -22,11 +22,11 @@ internal sealed class RecallDrawnTask : EntityAction<FieldTask, RecallDrawnTask.
     /// <param name="Line">For the time line.</param>
     internal sealed record Request(IReadOnlyList<string> Crew, string Line);
 
-    public override Task<Refusal?> Execute(FieldTask entity, Request request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, Request request, UnitOfWork work)
     {
         entity.DrawnCrew = request.Crew;
         (entity.Crew, entity.LeadPersonId, entity.SecondPersonId, entity.VisitOn) = ([], null, null, null);
-        work.Say(request.Line);
+        work.AddHistory(request.Line);
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -34,21 +34,21 @@ internal sealed class RecallDrawnTask : EntityAction<FieldTask, RecallDrawnTask.
 /// <summary>上门无人: the officers of a drawn task came and met nobody. It counts as no visit, and waits for another day.</summary>
 internal sealed class FindNobodyIn : EntityAction<FieldTask, ReasonRequest>
 {
-    public override Task<bool> IsOffered(FieldTask entity, Work work) => Task.FromResult(entity.DrawId is not null && entity.VisitOn <= work.Today);
+    public override Task<bool> IsOffered(FieldTask entity, UnitOfWork work) => Task.FromResult(entity.DrawId is not null && entity.VisitOn <= work.Today);
 
-    private static readonly Rule<(FieldTask Task, Work Work)>[] Rules =
+    private static readonly Rule<(FieldTask Task, UnitOfWork Work)>[] Rules =
     [
         TaskRules.OfCrew,
         new("visit-to-come", "已经到批准的检查日期", "", it => it.Task.VisitOn > it.Work.Today, "还没有到批准的检查日期；不能去的，请退回任务。"),
     ];
 
-    public override Task<Refusal?> Guard(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(FieldTask entity, UnitOfWork work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Execute(FieldTask entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, ReasonRequest request, UnitOfWork work)
     {
         entity.NobodyInOn = [.. entity.NobodyInOn, work.Today];
-        entity.ReturnReason = $"上门无人：{work.Act.Reason}";
-        work.Say($"第{entity.NobodyInOn.Count}次上门无人");
+        entity.ReturnReason = $"上门无人：{work.Audit.Reason}";
+        work.AddHistory($"第{entity.NobodyInOn.Count}次上门无人");
         return Task.FromResult<Refusal?>(null);
     }
 }

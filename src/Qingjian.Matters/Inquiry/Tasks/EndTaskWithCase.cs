@@ -6,9 +6,9 @@ internal sealed class EndTaskWithCase(MattersDb db) : EntityAction<FieldTask, En
     /// <param name="Number">Number of the case.</param>
     internal sealed record CaseClosed(string Number);
 
-    public override Task<Refusal?> Execute(FieldTask entity, CaseClosed request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, CaseClosed request, UnitOfWork work)
     {
-        work.Say($"案件{request.Number}结案，任务随之办结");
+        work.AddHistory($"案件{request.Number}结案，任务随之办结");
         return CloseTask.End(db, entity, work);
     }
 }

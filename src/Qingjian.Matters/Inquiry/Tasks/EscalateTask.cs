@@ -6,14 +6,14 @@ internal sealed class EscalateTask : EntityAction<FieldTask, EscalateTask.Late>
     /// <param name="Percent">Mark reached: 80, 100 or 150 per cent of the time.</param>
     internal sealed record Late(int Percent);
 
-    public override Task<Refusal?> Execute(FieldTask entity, Late request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, Late request, UnitOfWork work)
     {
         entity.Escalated = request.Percent;
         var words =
             request.Percent < 100 ? $"已用 {request.Percent}% 时限，请抓紧"
             : request.Percent == 100 ? "已到时限"
             : $"已超时限至 {request.Percent}%，报上级督促";
-        work.Say($"“{entity.State.InChinese()}”环节{words}");
+        work.AddHistory($"“{entity.State.InChinese()}”环节{words}");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -30,9 +30,9 @@ internal sealed class ExtendTask : EntityAction<FieldTask, ExtendTask.Request>
         },
     ];
 
-    public override Task<Refusal?> Guard(FieldTask entity, Work work) => work.Check([TaskRules.NotOwn], (entity, work));
+    public override Task<Refusal?> Guard(FieldTask entity, UnitOfWork work) => work.Check([TaskRules.NotOwn], (entity, work));
 
-    public override Task<Refusal?> Execute(FieldTask entity, Request request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, Request request, UnitOfWork work)
     {
         if (work.CheckNow(Rules, (entity, request.Until, work.Now)) is { } why)
             return Task.FromResult<Refusal?>(why);
@@ -43,7 +43,7 @@ internal sealed class ExtendTask : EntityAction<FieldTask, ExtendTask.Request>
             entity.DueAt = request.Until;
         entity.Extended++;
         entity.Escalated = 0;
-        work.Say($"“{entity.State.InChinese()}”环节延期至{BeijingTime.ClockOf(request.Until):M月d日HH:mm}");
+        work.AddHistory($"“{entity.State.InChinese()}”环节延期至{BeijingTime.ClockOf(request.Until):M月d日HH:mm}");
         return Task.FromResult<Refusal?>(null);
     }
 }

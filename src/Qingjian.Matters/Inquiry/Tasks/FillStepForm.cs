@@ -9,9 +9,9 @@ internal sealed class FillStepForm : EntityAction<FieldTask, FillStepForm.Reques
 {
     internal sealed record Request(long Version, IReadOnlyList<FormAnswer> Answers) : IRequest;
 
-    public override Task<bool> IsOffered(FieldTask entity, Work work) => Task.FromResult(entity.StepForm is not null);
+    public override Task<bool> IsOffered(FieldTask entity, UnitOfWork work) => Task.FromResult(entity.StepForm is not null);
 
-    private static readonly Rule<(FieldTask Task, Work Work)>[] Rules =
+    private static readonly Rule<(FieldTask Task, UnitOfWork Work)>[] Rules =
     [
         new("step-no-form", "这一环节有要填写的表单", "", it => it.Task.StepForm is null, "这一环节没有要填写的表单。"),
         new("step-of-others", "由办理这一环节的人填写", "", it => LiesBefore(it.Task, it.Work.Caller) ? null : TaskRules.OfOthers(it.Task)),
@@ -24,9 +24,9 @@ internal sealed class FillStepForm : EntityAction<FieldTask, FillStepForm.Reques
         && !caller.IsAmong(entry.Except)
         && (entry.People.Count == 0 || caller.IsAmong(entry.People));
 
-    public override Task<Refusal?> Guard(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(FieldTask entity, UnitOfWork work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Execute(FieldTask entity, Request request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, Request request, UnitOfWork work)
     {
         var (form, answers) = (entity.StepForm!, request.Answers.DistinctBy(each => each.ItemId).ToList());
         if (answers.Exists(each => each.Answer.Length + each.Note.Length > 2000))
@@ -40,7 +40,7 @@ internal sealed class FillStepForm : EntityAction<FieldTask, FillStepForm.Reques
             select $"{each.Question.Question}：{each.Question.InWords(each.Answer!.Answer)} {each.Answer.Note}".Trim(),
         ];
         (entity.Forms, entity.StepForm) = ([.. entity.Forms, new(form.Title, work.Caller.Name, work.Now, lines)], null);
-        work.Say($"填写{form.Title}").Keep(lines);
+        work.AddHistory($"填写{form.Title}").AddEvidenceDetail(lines);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -17,7 +17,7 @@ internal sealed class InviteToTask(MattersDb db, IOfficers officers) : EntityAct
             )
             : Problems.NotFound();
 
-    public override async Task<Refusal?> Execute(FieldTask entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(FieldTask entity, Request request, UnitOfWork work)
     {
         if ((await Free(entity, work.Cancellation)).Find(each => each.PersonId == request.PersonId) is not { } person)
             return Refusal.OfField("companion-unknown", "personId", "请从列表中选择：本市在岗、没有申报回避、还不在这项任务里的人员。");
@@ -25,7 +25,7 @@ internal sealed class InviteToTask(MattersDb db, IOfficers officers) : EntityAct
             return Refusal.OfField("not-member", "personId", $"这项任务属于保密的专案，请先把{person.Name}加入专案组。");
         entity.Companions = [.. entity.Companions, new(person.PersonId, person.Name, person.Organisation.ShortName, person.Organisation.Division, request.Joining)];
         entity.Guests = NameList.Of(entity.Companions.Where(each => !each.FromElsewhere).Select(each => each.PersonId));
-        work.Say($"{request.Joining.InChinese()}：{person.Organisation.ShortName}{person.Name}");
+        work.AddHistory($"{request.Joining.InChinese()}：{person.Organisation.ShortName}{person.Name}");
         return null;
     }
 

@@ -11,11 +11,11 @@ internal sealed class JoinTask : EntityAction<FieldTask, JoinTask.Further>
     public override Refusal? StateRefusal(FieldTask entity) =>
         Refusal.Of("task-beyond-joining", $"任务 {entity.Number} 现在是“{entity.State.InChinese()}”，不能再并入，请发起新任务。");
 
-    public override Task<Refusal?> Execute(FieldTask entity, Further request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, Further request, UnitOfWork work)
     {
         if (entity.ThreadId != request.Clue.ThreadId)
             entity.Facts += $"\n{request.Clue.Content}";
-        work.Say($"任务并入线索 {request.Clue.Number}");
+        work.AddHistory($"任务并入线索 {request.Clue.Number}");
         return Task.FromResult<Refusal?>(null);
     }
 }

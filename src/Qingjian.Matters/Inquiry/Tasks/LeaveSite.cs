@@ -7,10 +7,10 @@ internal sealed class LeaveSite : EntityAction<FieldTask, LeaveSite.Discarded>
     /// <param name="Reason">Why it was discarded.</param>
     internal sealed record Discarded(string Record, string Reason) : IHasReason;
 
-    public override Task<Refusal?> Execute(FieldTask entity, Discarded request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, Discarded request, UnitOfWork work)
     {
         (entity.InspectionId, entity.ArrivedAt) = (null, null);
-        work.Say($"笔录 {request.Record} 作废，任务等待重新到场");
+        work.AddHistory($"笔录 {request.Record} 作废，任务等待重新到场");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -7,20 +7,20 @@ internal sealed class MergeTask(MattersDb db) : EntityAction<FieldTask, MergeTas
 {
     internal sealed record Request(long Version, [FormField("一并检查的任务", Hint = "填任务编号；这家企业其他待派发的任务列在页面上")] string Number) : IRequest;
 
-    public override Task<bool> IsOffered(FieldTask entity, Work work) => Others(entity).AnyAsync(work.Cancellation);
+    public override Task<bool> IsOffered(FieldTask entity, UnitOfWork work) => Others(entity).AnyAsync(work.Cancellation);
 
-    public override async Task<Refusal?> Execute(FieldTask entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(FieldTask entity, Request request, UnitOfWork work)
     {
         var number = DocumentNumber.Read(request.Number);
         if (await Others(entity).FirstOrDefaultAsync(each => each.Number == number, work.Cancellation) is not { } other)
             return Refusal.OfField("merge-unknown", "number", "没有这个任务：只能并入同一家企业、还没有派发的任务。");
-        if (await work.Along<FieldTask, JoinVisit, JoinVisit.With>(other, new(entity)) is { } why)
+        if (await work.RunAction<FieldTask, JoinVisit, JoinVisit.With>(other, new(entity)) is { } why)
             return why;
         foreach (var clue in await db.Clues.Where(clue => clue.TaskId == other.Id && clue.State == ClueState.Inspecting).ToListAsync(work.Cancellation))
             clue.TaskId = entity.Id;
         entity.Matters = [.. entity.Matters.Union(other.Matters)];
         entity.Facts = $"{entity.Facts}\n{other.Facts}";
-        work.Say($"并入{other.Number}，一次检查");
+        work.AddHistory($"并入{other.Number}，一次检查");
         return null;
     }
 
@@ -40,10 +40,10 @@ internal sealed class JoinVisit : EntityAction<FieldTask, JoinVisit.With>
 {
     internal sealed record With(FieldTask Task);
 
-    public override Task<Refusal?> Execute(FieldTask entity, With request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, With request, UnitOfWork work)
     {
         (entity.MergedInto, entity.ClosedAt) = (request.Task.Id, work.Now);
-        work.Say($"并入{request.Task.Number}，一次检查").At($"/tasks/{request.Task.Id}");
+        work.AddHistory($"并入{request.Task.Number}，一次检查").LinkTo($"/tasks/{request.Task.Id}");
         return Task.FromResult<Refusal?>(null);
     }
 }

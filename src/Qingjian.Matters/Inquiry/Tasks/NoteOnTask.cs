@@ -6,7 +6,7 @@ internal sealed class NoteOnTask : EntityAction<FieldTask, NoteOnTask.Request>
     internal sealed record Request(long Version, [FormField("情况", MaxLength = 2000, Hint = "协同检查的写查了什么、发现什么；采样的写点位、因子、样品编号")] string Note)
         : IRequest;
 
-    private static readonly Rule<(FieldTask Task, Work Work)>[] Rules =
+    private static readonly Rule<(FieldTask Task, UnitOfWork Work)>[] Rules =
     [
         new("not-companion", "由协同检查或者采样的人员登记", "", it =>
             it.Task.Companions.Any(each => it.Work.Caller.Is(each.PersonId) && each.Joining != Joining.Informed) ? null : "只有协同检查和采样的人员登记。"
@@ -16,12 +16,12 @@ internal sealed class NoteOnTask : EntityAction<FieldTask, NoteOnTask.Request>
         },
     ];
 
-    public override Task<Refusal?> Guard(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(FieldTask entity, UnitOfWork work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Execute(FieldTask entity, Request request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, Request request, UnitOfWork work)
     {
         entity.Companions = [.. entity.Companions.Select(each => work.Caller.Is(each.PersonId) ? each with { Note = request.Note.Trim() } : each)];
-        work.Because(request.Note);
+        work.WithReason(request.Note);
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -29,10 +29,10 @@ internal sealed class NoteOnTask : EntityAction<FieldTask, NoteOnTask.Request>
 /// <summary>The same of an officer of another city, who says it at the point of his campaign.</summary>
 internal sealed class NoteOfGuest : EntityAction<FieldTask, Companion>
 {
-    public override Task<Refusal?> Execute(FieldTask entity, Companion request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, Companion request, UnitOfWork work)
     {
         entity.Companions = [.. entity.Companions.Where(each => each.PersonId != request.PersonId), request];
-        work.Say($"{request.Unit}{request.Name}登记协同情况").Because(request.Note);
+        work.AddHistory($"{request.Unit}{request.Name}登记协同情况").WithReason(request.Note);
         return Task.FromResult<Refusal?>(null);
     }
 }

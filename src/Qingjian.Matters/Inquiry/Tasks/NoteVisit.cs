@@ -9,10 +9,10 @@ internal sealed class NoteVisit(MattersDb db) : EntityAction<FieldTask, NoteVisi
         [FormField("联合检查的部门", MaxLength = 200, Optional = true, Picker = Picker.Units, Hint = "同一次入企、各查各的事项的其他部门")] string? JointWith = null
     ) : IRequest;
 
-    public override Task<Refusal?> Guard(FieldTask entity, Work work) =>
+    public override Task<Refusal?> Guard(FieldTask entity, UnitOfWork work) =>
         Task.FromResult(work.Caller.May(Permission.DispatchTasks) ? null : entity.NotOfCrew(work.Caller));
 
-    public override async Task<Refusal?> Execute(FieldTask entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(FieldTask entity, Request request, UnitOfWork work)
     {
         var (code, joint) = (UserInput.Optional(UserInput.Narrow(UserInput.Filled(request.OfficialCode))), UserInput.Optional(UserInput.Line(UserInput.Filled(request.JointWith))));
         if ((code, joint) == (entity.OfficialCode, entity.JointWith))
@@ -26,7 +26,7 @@ internal sealed class NoteVisit(MattersDb db) : EntityAction<FieldTask, NoteVisi
         )
             return Refusal.OfField("visit-code-used", "officialCode", $"这个检查码已经登记在{twin}上，请核对。");
         (entity.OfficialCode, entity.JointWith) = (code, joint);
-        work.Say($"检查码：{code ?? "未登记"}；联合检查：{joint ?? "无"}");
+        work.AddHistory($"检查码：{code ?? "未登记"}；联合检查：{joint ?? "无"}");
         return null;
     }
 }

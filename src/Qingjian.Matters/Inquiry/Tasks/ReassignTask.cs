@@ -15,7 +15,7 @@ internal sealed class ReassignTask(DispatchTask dispatch, CrewFitness fitness, T
         : IRequest,
             IHasReason;
 
-    public override async Task<Refusal?> Execute(FieldTask entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(FieldTask entity, Request request, UnitOfWork work)
     {
         var same = entity.LeadPersonId == request.Lead && entity.SecondPersonId == request.Second;
         if (same && (request.VisitOn ?? entity.VisitOn) == entity.VisitOn)
@@ -26,8 +26,8 @@ internal sealed class ReassignTask(DispatchTask dispatch, CrewFitness fitness, T
         // The state stays, so nothing else gives the new crew, or the new day, its own time to accept.
         if (entity.State == TaskState.Dispatched)
             clock.Start(entity, work.Now);
-        work.Because(request.Reason)
-            .Say(
+        work.WithReason(request.Reason)
+            .AddHistory(
                 $"改派任务：{string.Join("、", entity.Crew.Select(member => member.Name))}（原 {before}）{(day == entity.VisitOn ? "" : $"，检查日期由{day:M月d日}改为{entity.VisitOn:M月d日}")}"
             );
         return null;

@@ -12,14 +12,14 @@ internal sealed class RecordOutreach(MattersDb db) : EntityAction<FieldTask, Rec
         IReadOnlyList<HandedMaterial>? Materials = null
     ) : IRequest;
 
-    public override Task<Refusal?> Guard(FieldTask entity, Work work) => work.Check([TaskRules.OfCrew], (entity, work));
+    public override Task<Refusal?> Guard(FieldTask entity, UnitOfWork work) => work.Check([TaskRules.OfCrew], (entity, work));
 
-    public override async Task<Refusal?> Execute(FieldTask entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(FieldTask entity, Request request, UnitOfWork work)
     {
         if (!(await Handouts.Replace(db, entity.Id, request.Materials ?? [], work.Cancellation)).Try(out var handed, out var why))
             return why;
         (entity.Outreach, entity.OutreachPeople) = (request.Matter.Trim(), request.People);
-        work.Say($"普法{request.People}人次：{entity.Outreach}{(handed.Length > 0 ? $"；材料：{handed}" : "")}");
+        work.AddHistory($"普法{request.People}人次：{entity.Outreach}{(handed.Length > 0 ? $"；材料：{handed}" : "")}");
         return null;
     }
 }

@@ -11,7 +11,7 @@ internal sealed class ResendTask(MattersDb db, IOfficers officers, DispatchTask 
     /// <param name="Day">Beijing day of the visit.</param>
     internal sealed record Visit(string Lead, string Second, DateOnly Day);
 
-    public override async Task<Refusal?> Execute(FieldTask entity, Visit request, Work work)
+    public override async Task<Refusal?> Execute(FieldTask entity, Visit request, UnitOfWork work)
     {
         if (work.Caller.HeadsVisits)
         {
@@ -19,7 +19,7 @@ internal sealed class ResendTask(MattersDb db, IOfficers officers, DispatchTask 
                 return refused;
             if (entity.State == TaskState.Dispatched)
                 clock.Start(entity, work.Now);
-            work.Say($"更正后重新派发：{string.Join("、", entity.Crew.Select(member => member.Name))}");
+            work.AddHistory($"更正后重新派发：{string.Join("、", entity.Crew.Select(member => member.Name))}");
             return null;
         }
         var crew = await DispatchTask.Decide(officers, db, entity, request.Lead, request.Second, DispatchTask.Instant(request.Day, work.Now), work.Cancellation);
@@ -27,7 +27,7 @@ internal sealed class ResendTask(MattersDb db, IOfficers officers, DispatchTask 
             return why;
         (entity.Crew, entity.LeadPersonId, entity.SecondPersonId, entity.VisitOn) = ([.. members], request.Lead, request.Second, request.Day);
         entity.State = TaskState.Triaged;
-        work.Say("更正后等待重新派发");
+        work.AddHistory("更正后等待重新派发");
         return null;
     }
 }

@@ -3,13 +3,13 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>重算期限: a step that was stored with too early a deadline gets the right one, and is no longer escalated for the wrong one.</summary>
 internal sealed class RetimeTask(TaskClock clock) : EntityAction<FieldTask, EmptyRequest>
 {
-    public override Task<Refusal?> Execute(FieldTask entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, EmptyRequest request, UnitOfWork work)
     {
         var form = entity.StepForm;
         clock.Start(entity, entity.StepSince);
         entity.StepForm = form;
         var by = entity.WaitsWithItsDraw() ? "抽查的公开期限" : "批准的检查日期";
-        work.Say($"按{by}，“{entity.State.InChinese()}”环节的期限重算为{BeijingTime.InChinese(BeijingTime.DayOf(entity.StepDue!.Value))}");
+        work.AddHistory($"按{by}，“{entity.State.InChinese()}”环节的期限重算为{BeijingTime.InChinese(BeijingTime.DayOf(entity.StepDue!.Value))}");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -7,7 +7,7 @@ internal sealed class SendBackTask(MattersDb db) : EntityAction<FieldTask, Reaso
 {
     private static readonly ClueState[] Judged = [ClueState.Confirmed, ClueState.Unfounded];
 
-    private Rule<(FieldTask Task, Work Work)>[] Rules =>
+    private Rule<(FieldTask Task, UnitOfWork Work)>[] Rules =>
         [
             TaskRules.NotOwn,
             new("task-in-case", "检查还没有作为案件的依据", "", async it =>
@@ -17,15 +17,15 @@ internal sealed class SendBackTask(MattersDb db) : EntityAction<FieldTask, Reaso
             ),
         ];
 
-    public override Task<Refusal?> Guard(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(FieldTask entity, UnitOfWork work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Execute(FieldTask entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(FieldTask entity, ReasonRequest request, UnitOfWork work)
     {
         entity.Reworks++;
-        entity.ReturnReason = work.Act.Reason;
-        work.Say("任务退回返工");
+        entity.ReturnReason = work.Audit.Reason;
+        work.AddHistory("任务退回返工");
         foreach (var clue in await db.Clues.Where(clue => clue.TaskId == entity.Id && Judged.Contains(clue.State)).ToListAsync(work.Cancellation))
-            if (await work.Along<Clue, ReinspectClue, ReinspectClue.SentBack>(clue, new(entity.Number, request.Reason)) is { } why)
+            if (await work.RunAction<Clue, ReinspectClue, ReinspectClue.SentBack>(clue, new(entity.Number, request.Reason)) is { } why)
                 return why;
         return null;
     }

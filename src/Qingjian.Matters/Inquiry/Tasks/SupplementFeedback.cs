@@ -13,7 +13,7 @@ internal sealed class SupplementFeedback(MattersDb db) : EntityAction<FieldTask,
     public override Refusal? StateRefusal(FieldTask entity) =>
         entity.State == TaskState.OnSite ? Refusal.Of("feedback-by-record", "现场检查的反馈随笔录封存一并提交，请先完成并封存笔录。") : null;
 
-    private Rule<(FieldTask Task, Work Work)>[] Rules =>
+    private Rule<(FieldTask Task, UnitOfWork Work)>[] Rules =>
         [
             TaskRules.OfCrew,
             new("no-sealed-record", "有封存的笔录", "", async it =>
@@ -21,19 +21,19 @@ internal sealed class SupplementFeedback(MattersDb db) : EntityAction<FieldTask,
             ),
         ];
 
-    public override Task<Refusal?> Guard(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
+    public override Task<Refusal?> Guard(FieldTask entity, UnitOfWork work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Execute(FieldTask entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(FieldTask entity, Request request, UnitOfWork work)
     {
         if (string.IsNullOrWhiteSpace(request.Findings))
             return Refusal.OfField("findings-missing", "findings", "请写明补充的情况。");
         var found = (await Record(entity, work))!.Content.Found == true;
         var measures = string.IsNullOrWhiteSpace(request.Measures) ? entity.Measures ?? "" : request.Measures.Trim();
-        work.Because(request.Findings).Say("补充反馈");
+        work.WithReason(request.Findings).AddHistory("补充反馈");
         return await CarryFindings.Back(db, entity, new(found, request.Findings.Trim(), measures), work);
     }
 
-    private Task<Inspection?> Record(FieldTask task, Work work) =>
+    private Task<Inspection?> Record(FieldTask task, UnitOfWork work) =>
         db
             .Inspections.AsNoTracking()
             .Where(record => record.TaskId == task.Id && record.State == InspectionState.Sealed)

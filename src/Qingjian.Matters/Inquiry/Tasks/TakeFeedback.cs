@@ -6,15 +6,15 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 internal interface IAfterVisit
 {
     /// <summary>Does its part within the same commit, or says why not.</summary>
-    Task<Refusal?> After(FieldTask task, Visit visit, Work work);
+    Task<Refusal?> After(FieldTask task, Visit visit, UnitOfWork work);
 }
 
 /// <summary>反馈: the sealed record brings the findings. What a visit without a clue finds becomes one, so that a case can follow.</summary>
 internal sealed class TakeFeedback(MattersDb db, EnterClue entry, IEnumerable<IAfterVisit> after) : EntityAction<FieldTask, Visit>
 {
-    public override async Task<Refusal?> Execute(FieldTask entity, Visit request, Work work)
+    public override async Task<Refusal?> Execute(FieldTask entity, Visit request, UnitOfWork work)
     {
-        work.Say($"反馈：{(request.Found ? "查实" : "未发现违法行为")}");
+        work.AddHistory($"反馈：{(request.Found ? "查实" : "未发现违法行为")}");
         if (await CarryFindings.Back(db, entity, request, work) is { } why)
             return why;
         if (request.Found && entity.ClueId is null && !await db.Clues.AnyAsync(clue => clue.TaskId == entity.Id, work.Cancellation))
@@ -28,7 +28,7 @@ internal sealed class TakeFeedback(MattersDb db, EnterClue entry, IEnumerable<IA
         return null;
     }
 
-    private async Task Raise(FieldTask task, Visit visit, Work work)
+    private async Task Raise(FieldTask task, Visit visit, UnitOfWork work)
     {
         var clue = await entry.Make(
             new()
@@ -48,6 +48,6 @@ internal sealed class TakeFeedback(MattersDb db, EnterClue entry, IEnumerable<IA
         );
         (clue.State, clue.ThreadId, clue.TaskId) = (ClueState.Confirmed, task.ThreadId, task.Id);
         CarryFindings.Of(task, visit).Enter(clue, visit.Found, work);
-        work.Begins(clue, "register", $"日常检查查实，登记线索，来自任务 {task.Number}");
+        work.Create(clue, "register", $"日常检查查实，登记线索，来自任务 {task.Number}");
     }
 }

@@ -3,21 +3,21 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>What a task has to meet when it is planned, triaged, dispatched or corrected, and who takes its steps.</summary>
 internal sealed class TaskRules(MattersDb db, ISources sources, IListings listings, InquiryLaw law)
 {
-    public static readonly Rule<(FieldTask Task, Work Work)> OfCrew = new("not-of-crew", "由任务的承办人办理", "", it => it.Task.NotOfCrew(it.Work.Caller));
+    public static readonly Rule<(FieldTask Task, UnitOfWork Work)> OfCrew = new("not-of-crew", "由任务的承办人办理", "", it => it.Task.NotOfCrew(it.Work.Caller));
 
-    public static readonly Rule<(FieldTask Task, Work Work)> NotOwn = new("own-task", "不由任务的承办人核验、退回、办结或者延期", "", it =>
+    public static readonly Rule<(FieldTask Task, UnitOfWork Work)> NotOwn = new("own-task", "不由任务的承办人核验、退回、办结或者延期", "", it =>
         it.Task.Has(it.Work.Caller) ? "您是这项任务的承办人，不能核验、退回、办结或者延长自己的任务，请由其他人员办理。" : null
     )
     {
         OfCaller = true,
     };
 
-    public static readonly Rule<(FieldTask Task, Work Work)> OfRole = new("step-of-others", "由联动规则指定的岗位办理", "", it =>
+    public static readonly Rule<(FieldTask Task, UnitOfWork Work)> OfRole = new("step-of-others", "由联动规则指定的岗位办理", "", it =>
         it.Task.StepRoles.Count == 0 || it.Work.Caller.Role is not { } role || it.Task.StepRoles.Contains(role) ? null : OfOthers(it.Task)
     );
 
     /// <summary>What the bureau's own rule asks of the present step.</summary>
-    public static readonly Rule<(FieldTask Task, Work Work)>[] Step =
+    public static readonly Rule<(FieldTask Task, UnitOfWork Work)>[] Step =
     [
         OfRole,
         new("step-form-open", "已经填写这一环节的表单", "", it => it.Task.StepForm is { } form ? $"请先填写{form.Title}。" : null),

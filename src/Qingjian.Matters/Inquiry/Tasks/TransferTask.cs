@@ -24,7 +24,7 @@ internal sealed class TransferTask(IOfficers officers, TaskClock clock) : Entity
         },
     ];
 
-    public override async Task<Refusal?> Execute(FieldTask entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(FieldTask entity, Request request, UnitOfWork work)
     {
         if (await officers.Organisation(request.OrganisationId, work.Cancellation) is not { } unit)
             return Refusal.OfField("unit-unknown", "organisationId", "没有找到这个单位，请重新选择。");
@@ -35,7 +35,7 @@ internal sealed class TransferTask(IOfficers officers, TaskClock clock) : Entity
         // The state stays, so nothing else gives the other unit its own time to dispatch.
         if (entity.State == TaskState.Triaged)
             clock.Start(entity, work.Now);
-        work.Say($"任务转办至{unit.ShortName}");
+        work.AddHistory($"任务转办至{unit.ShortName}");
         return null;
     }
 }

@@ -10,19 +10,19 @@ internal sealed class TriageTask(TaskRules rules) : EntityAction<FieldTask, Tria
     /// <param name="Instruction">What to look at.</param>
     internal sealed record Request(long Version, TaskPriority Priority, bool Alert, DateOnly? DueOn, string? Instruction) : IRequest;
 
-    public override Task<Refusal?> Guard(FieldTask entity, Work work) => work.Check(TaskRules.Step, (entity, work));
+    public override Task<Refusal?> Guard(FieldTask entity, UnitOfWork work) => work.Check(TaskRules.Step, (entity, work));
 
-    public override Task<Refusal?> Execute(FieldTask entity, Request request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, Request request, UnitOfWork work)
     {
         DateTimeOffset? due = request.DueOn is { } last ? BeijingTime.StartOf(last.AddDays(1)) : null;
         if (work.CheckNow([rules.DueAhead("dueOn")], due) is { } why)
             return Task.FromResult<Refusal?>(why);
-        work.Because(request.Instruction);
+        work.WithReason(request.Instruction);
         // Triage never takes a task out of an alert.
         var alert = request.Alert || entity.Alert;
-        (entity.Priority, entity.Alert, entity.TriagedBy, entity.Instruction) = (request.Priority, alert, work.Caller.PersonId, work.Act.Reason);
+        (entity.Priority, entity.Alert, entity.TriagedBy, entity.Instruction) = (request.Priority, alert, work.Caller.PersonId, work.Audit.Reason);
         entity.DueAt = due;
-        work.Say(
+        work.AddHistory(
             $"研判任务：{entity.Priority.InChinese()}{(entity.Alert ? "，战时" : "")}{(request.DueOn is { } day ? $"，{BeijingTime.InChinese(day)}前办结" : "")}"
         );
         return Task.FromResult<Refusal?>(null);

@@ -3,11 +3,11 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>督办: the task stands in the box of that name of whoever has it.</summary>
 internal sealed class UrgeTask : EntityAction<FieldTask, ReasonRequest>
 {
-    public override Task<Refusal?> Execute(FieldTask entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, ReasonRequest request, UnitOfWork work)
     {
         entity.Urged++;
         entity.UrgedAt = work.Now;
-        work.Say("督办任务");
+        work.AddHistory("督办任务");
         return Task.FromResult<Refusal?>(null);
     }
 }

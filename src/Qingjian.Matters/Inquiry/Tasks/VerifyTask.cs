@@ -8,12 +8,12 @@ internal sealed record Remarked(long Version, string? Remark) : IRequest;
 /// <summary>核验通过 by the side that initiated, never by the officers who went.</summary>
 internal sealed class VerifyTask : EntityAction<FieldTask, Remarked>
 {
-    public override Task<Refusal?> Guard(FieldTask entity, Work work) => work.Check([TaskRules.NotOwn, .. TaskRules.Step], (entity, work));
+    public override Task<Refusal?> Guard(FieldTask entity, UnitOfWork work) => work.Check([TaskRules.NotOwn, .. TaskRules.Step], (entity, work));
 
-    public override Task<Refusal?> Execute(FieldTask entity, Remarked request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, Remarked request, UnitOfWork work)
     {
         entity.VerifiedBy = work.Caller.PersonId;
-        work.Because(request.Remark).Say("任务反馈核验通过");
+        work.WithReason(request.Remark).AddHistory("任务反馈核验通过");
         return Task.FromResult<Refusal?>(null);
     }
 }

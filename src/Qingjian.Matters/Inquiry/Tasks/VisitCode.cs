@@ -101,10 +101,10 @@ internal sealed class ScanVisit : EntityAction<FieldTask, ScanVisit.Seen>
 {
     internal sealed record Seen;
 
-    public override Task<Refusal?> Execute(FieldTask entity, Seen request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, Seen request, UnitOfWork work)
     {
         entity.ScannedAt = work.Now;
-        work.Say("企业扫码核验了检查人员");
+        work.AddHistory("企业扫码核验了检查人员");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -116,12 +116,12 @@ internal sealed class RateVisit : EntityAction<FieldTask, RateVisit.Request>
 
     private static readonly Rule<FieldTask>[] Rules = [new("visit-rated", "只评价一次", "", it => it.Rating is not null, "已经评价过了，谢谢。")];
 
-    public override Task<Refusal?> Guard(FieldTask entity, Work work) => work.Check(Rules, entity);
+    public override Task<Refusal?> Guard(FieldTask entity, UnitOfWork work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Execute(FieldTask entity, Request request, Work work)
+    public override Task<Refusal?> Execute(FieldTask entity, Request request, UnitOfWork work)
     {
         (entity.Rating, entity.RatingRemark) = (request.Rating, UserInput.Text(request.Remark) is { Length: > 0 } said ? said : null);
-        work.Because(entity.RatingRemark).Say($"企业评价本次检查：{request.Rating.InChinese()}");
+        work.WithReason(entity.RatingRemark).AddHistory($"企业评价本次检查：{request.Rating.InChinese()}");
         return Task.FromResult<Refusal?>(null);
     }
 }

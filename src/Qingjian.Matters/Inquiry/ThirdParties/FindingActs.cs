@@ -70,7 +70,7 @@ internal sealed class AmendThirdPartyFinding : EntityAction<ThirdPartyFinding, A
         [FormField("理由", MaxLength = 500)] string Reason
     ) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Execute(ThirdPartyFinding entity, Request request, Work work)
+    public override Task<Refusal?> Execute(ThirdPartyFinding entity, Request request, UnitOfWork work)
     {
         (string Label, string Old, string Now)[] fields =
         [
@@ -82,7 +82,7 @@ internal sealed class AmendThirdPartyFinding : EntityAction<ThirdPartyFinding, A
         if (changes.Length == 0)
             return Task.FromResult<Refusal?>(Refusal.Of("finding-same", "内容没有改动。"));
         (entity.Target, entity.Place, entity.Content) = (fields[0].Now, fields[1].Now, fields[2].Now);
-        work.Say($"更正：{changes}").Tell(new ThirdPartyReported(entity.Id, $"更正：{changes}", request.Reason.Trim()));
+        work.AddHistory($"更正：{changes}").Tell(new ThirdPartyReported(entity.Id, $"更正：{changes}", request.Reason.Trim()));
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -90,7 +90,7 @@ internal sealed class AmendThirdPartyFinding : EntityAction<ThirdPartyFinding, A
 /// <summary>撤回 by the third party. It cannot end the clue: the firm that it reported might ask it to.</summary>
 internal sealed class WithdrawThirdPartyFinding : EntityAction<ThirdPartyFinding, ReasonRequest>
 {
-    public override Task<Refusal?> Execute(ThirdPartyFinding entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(ThirdPartyFinding entity, ReasonRequest request, UnitOfWork work)
     {
         work.Tell(new ThirdPartyReported(entity.Id, "撤回了这项上报，是否继续核实由本局决定", request.Reason.Trim()));
         return Task.FromResult<Refusal?>(null);

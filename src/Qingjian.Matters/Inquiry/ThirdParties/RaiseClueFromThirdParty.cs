@@ -22,7 +22,7 @@ internal sealed class RaiseClueFromThirdParty(MattersDb db, ISources sources, En
         // Whoever has yet to review the clue reads it with the matter.
         if (clue.State is ClueState.Registered or ClueState.Verified)
             clue.Content += $"\n{finding.BodyName}{said}。";
-        await clues.Commit(clue, clues.BeginChange(clue, "third-party", finding.BodyName + said, ct).Because(fact.Reason));
+        await clues.Commit(clue, clues.BeginChange(clue, "third-party", finding.BodyName + said, ct).WithReason(fact.Reason));
     }
 
     private async Task Raise(ThirdPartyFinding finding, CancellationToken ct)
@@ -50,6 +50,6 @@ internal sealed class RaiseClueFromThirdParty(MattersDb db, ISources sources, En
         );
         finding.ClueId = clue.Id;
         var work = findings.BeginChange(finding, "register", "已登记为线索，由执法人员核实", ct);
-        await findings.Commit(finding, work.Begins(clue, "register", $"登记线索，来源：第三方机构{finding.BodyName}"));
+        await findings.Commit(finding, work.Create(clue, "register", $"登记线索，来源：第三方机构{finding.BodyName}"));
     }
 }

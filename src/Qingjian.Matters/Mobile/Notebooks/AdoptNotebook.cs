@@ -9,11 +9,11 @@ namespace Qingjian.Matters.Mobile.Notebooks;
 /// </summary>
 internal sealed class AdoptNotebook(MattersDb db, FileNotebook filing, ArriveByPhone arriving) : EntityAction<Notebook, ReasonRequest>
 {
-    public override async Task<Refusal?> Guard(Notebook entity, Work work) => entity.Writes ? FileNotebook.Unsigned(await Noted.Of(db, entity, work.Cancellation)) : null;
+    public override async Task<Refusal?> Guard(Notebook entity, UnitOfWork work) => entity.Writes ? FileNotebook.Unsigned(await Noted.Of(db, entity, work.Cancellation)) : null;
 
-    public override Task<Refusal?> Execute(Notebook entity, ReasonRequest request, Work work) => db.DoneBy(entity.Writer(), () => TakeIn(entity, work));
+    public override Task<Refusal?> Execute(Notebook entity, ReasonRequest request, UnitOfWork work) => db.DoneBy(entity.Writer(), () => TakeIn(entity, work));
 
-    private async Task<Refusal?> TakeIn(Notebook entity, Work work)
+    private async Task<Refusal?> TakeIn(Notebook entity, UnitOfWork work)
     {
         entity.Obstacle = null;
         if (!entity.Writes)
@@ -33,7 +33,7 @@ internal sealed class AdoptNotebook(MattersDb db, FileNotebook filing, ArriveByP
             record.NotebookId = entity.Id;
         else if (!ArriveByPhone.Possible.Contains(task.State))
             record = await arriving.Begin(task, arrival, work);
-        else if (await work.Along<FieldTask, ArriveByPhone, ArriveByPhone.Arrival>(task, arrival) is { } why)
+        else if (await work.RunAction<FieldTask, ArriveByPhone, ArriveByPhone.Arrival>(task, arrival) is { } why)
             return why;
         else
             record = db.Inspections.Local.Single(each => each.Id == task.InspectionId);

@@ -7,20 +7,20 @@ internal sealed class CloseNotebook(MattersDb db, Intake intake) : EntityAction<
 {
     internal sealed record Closing;
 
-    public override async Task<Refusal?> Execute(Notebook entity, Closing request, Work work)
+    public override async Task<Refusal?> Execute(Notebook entity, Closing request, UnitOfWork work)
     {
         entity.Closed = true;
         var noted = await Noted.Of(db, entity, work.Cancellation);
         if (await intake.RecordOf(entity, work.Cancellation) is { OnPhone: true } record)
             record.EndedAt = noted.Sheet?.EndedAt ?? work.Now;
-        work.Say($"现场结束，共 {entity.Count} 条记录").Fixed(entity.Head);
+        work.AddHistory($"现场结束，共 {entity.Count} 条记录").AttachDigest(entity.Head);
         // Whoever only carries the notebook cannot discard the record: that waits until it is whole, and then for a person.
         return noted.Abandoned is null || !work.Caller.Is(entity.PersonId) ? null : await Discard(noted, work);
     }
 
     /// <summary>Discards the record of a visit that was given up, so that its task waits for the visit again.</summary>
-    public async Task<Refusal?> Discard(Noted noted, Work work) =>
+    public async Task<Refusal?> Discard(Noted noted, UnitOfWork work) =>
         await intake.RecordOf(noted.Book, work.Cancellation) is { State: InspectionState.Draft, OnPhone: true } record
-            ? await work.Along<Inspection, DiscardInspection, ReasonRequest>(record, new(record.Version, noted.Abandoned!))
+            ? await work.RunAction<Inspection, DiscardInspection, ReasonRequest>(record, new(record.Version, noted.Abandoned!))
             : null;
 }

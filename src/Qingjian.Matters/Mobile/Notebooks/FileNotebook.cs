@@ -10,17 +10,17 @@ internal sealed class FileNotebook(MattersDb db, Intake intake, CloseNotebook cl
     /// <param name="Hindrance">Why its record could not be begun.</param>
     internal sealed record Whole(Refusal? Hindrance);
 
-    public override Task<Refusal?> Execute(Notebook entity, Whole request, Work work) => db.DoneBy(entity.Writer(), () => TakeIn(entity, request, work));
+    public override Task<Refusal?> Execute(Notebook entity, Whole request, UnitOfWork work) => db.DoneBy(entity.Writer(), () => TakeIn(entity, request, work));
 
-    private async Task<Refusal?> TakeIn(Notebook entity, Whole request, Work work)
+    private async Task<Refusal?> TakeIn(Notebook entity, Whole request, UnitOfWork work)
     {
         var noted = await Noted.Of(db, entity, work.Cancellation);
         (entity.Closed, entity.CompleteAt) = (true, work.Now);
-        work.Say($"记录和证据传完，共 {entity.Count} 条记录").Fixed(entity.Head);
+        work.AddHistory($"记录和证据传完，共 {entity.Count} 条记录").AttachDigest(entity.Head);
         if (noted.Abandoned is { } reason)
         {
             (entity.State, entity.Obstacle) = (NotebookState.SetAside, $"记录人作废：{reason}");
-            work.Because(reason).Say("记录人作废了这次记录");
+            work.WithReason(reason).AddHistory("记录人作废了这次记录");
             return await closing.Discard(noted, work);
         }
         if (entity.IsSighting() && (await sightings.Of(entity, work.Cancellation))?.State is var state and not SightingState.Approved)
@@ -47,7 +47,7 @@ internal sealed class FileNotebook(MattersDb db, Intake intake, CloseNotebook cl
     }
 
     /// <summary>Seals a record with what was signed on the phone, or says what is wrong with that.</summary>
-    public async Task<Refusal?> Seal(Noted noted, Inspection record, Work work)
+    public async Task<Refusal?> Seal(Noted noted, Inspection record, UnitOfWork work)
     {
         if (Unsigned(noted) is { } open)
             return open;
@@ -59,7 +59,7 @@ internal sealed class FileNotebook(MattersDb db, Intake intake, CloseNotebook cl
             if (await SignatureOf(noted, note, work.Cancellation) is { } signature)
                 signatures.Add(signature);
         var written = new PhoneRecord(sheet.StartedAt, sheet.EndedAt, sheet.Content, noted.Photos(record, sheet.Exhibits, work.Now));
-        return await work.Along<Inspection, SealFromPhone, SealFromPhone.Signed>(record, new(written, noted.SheetText!, signatures));
+        return await work.RunAction<Inspection, SealFromPhone, SealFromPhone.Signed>(record, new(written, noted.SheetText!, signatures));
     }
 
     /// <summary>A refusal for a notebook that was not read and sealed on its phone.</summary>

@@ -81,7 +81,7 @@ internal sealed class Notebook : IStateful<NotebookState>
     public bool IsSighting() => TaskId == TaskIdAfter(Id);
 
     /// <summary>What it tells was done by its officer, whoever takes it in.</summary>
-    public Doer Writer() => new(PersonId, PersonName, "执法人员");
+    public OriginalActor Writer() => new(PersonId, PersonName, "执法人员");
 
     public InboxSummary DescribeForInbox() =>
         new(

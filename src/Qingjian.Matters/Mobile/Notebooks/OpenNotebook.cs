@@ -71,7 +71,7 @@ internal static class OpenNotebook
             Head = id,
         };
         var line = db.Caller.Is(phone.PersonId) ? $"{name}的手机开始传来记录" : $"从导出文件收入{name}手机上的记录";
-        await workflow.Commit(book, workflow.BeginCreate(book, "open", line, ct).Keep(cover));
+        await workflow.Commit(book, workflow.BeginCreate(book, "open", line, ct).AddEvidenceDetail(cover));
         return TypedResults.Ok(await intake.Of(book, null, ct));
     }
 

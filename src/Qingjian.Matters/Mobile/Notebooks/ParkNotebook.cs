@@ -5,13 +5,13 @@ internal sealed class ParkNotebook(MattersDb db, Intake intake) : EntityAction<N
 {
     internal sealed record Unfit(string Reason) : IHasReason;
 
-    public override async Task<Refusal?> Execute(Notebook entity, Unfit request, Work work)
+    public override async Task<Refusal?> Execute(Notebook entity, Unfit request, UnitOfWork work)
     {
         (entity.Closed, entity.CompleteAt, entity.Obstacle) = (true, entity.CompleteAt ?? work.Now, request.Reason);
         // Without an end the record would keep both officers from beginning another.
         if (await intake.RecordOf(entity, work.Cancellation) is { OnPhone: true, EndedAt: null } record)
             record.EndedAt = (await Noted.Of(db, entity, work.Cancellation)).Notes[^1].At is var last && last > record.StartedAt && last < work.Now ? last : work.Now;
-        work.Fixed(entity.Head);
+        work.AttachDigest(entity.Head);
         return null;
     }
 }

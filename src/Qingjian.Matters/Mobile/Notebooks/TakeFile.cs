@@ -87,7 +87,7 @@ internal static class TakeFile
             row.Fault = closed.Message;
         else if (note is not null && medium == Carrier.Photo && (await copies.Of(stored, Marks(book, note), stored.Division, ct)).Try(out var copy, out _))
             row.ShownId = copy.Id;
-        await db.Commit(new Act("notebook.file", "notebook", id, $"{book.DescribeForInbox().Title} 传来{medium.InChinese()} {stored.Name}"), ct);
+        await db.Commit(new AuditRecord("notebook.file", "notebook", id, $"{book.DescribeForInbox().Title} 传来{medium.InChinese()} {stored.Name}"), ct);
         parts.Forget(id + file);
         live.Raise("notebooks");
         return TypedResults.Ok(new Progress([], stored.Sha256));

@@ -54,12 +54,12 @@ internal static class TakeNotes
             .Where(note => note.NotebookId == id && numbers.Contains(note.N))
             .ToDictionaryAsync(note => note.N, note => note.Sha256, ct);
         var files = await db.Set<NotebookFile>().Where(file => file.NotebookId == id).Select(file => file.FileId).ToHashSetAsync(ct);
-        var (before, act) = (book.Count, new Act("notebook.notes", "notebook", id, ""));
+        var (before, audit) = (book.Count, new AuditRecord("notebook.notes", "notebook", id, ""));
         var replies = request.Notes.Select(Take).ToList();
         if (book.Count > before)
         {
             book.HeardAt = db.Now;
-            await db.Commit(act with { Title = $"{book.DescribeForInbox().Title} 传来第 {before + 1} 至 {book.Count} 条记录" }, ct);
+            await db.Commit(audit with { Title = $"{book.DescribeForInbox().Title} 传来第 {before + 1} 至 {book.Count} 条记录" }, ct);
             live.Raise("notebooks");
         }
         return TypedResults.Ok(new Answer(replies, await intake.Of(book, await intake.Arrive(book, ct), ct)));
@@ -98,7 +98,7 @@ internal static class TakeNotes
                         Parts = file.Parts,
                     }
                 );
-            act.Enter("evidence.add", digest, bytes.Length);
+            audit.AddEvidence("evidence.add", digest, bytes.Length);
             (book.Count, book.Head, here[sent.N]) = (sent.N, digest, digest);
             return new(sent.N, Fate.Taken);
         }

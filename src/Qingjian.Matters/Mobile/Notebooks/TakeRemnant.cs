@@ -49,7 +49,7 @@ internal static class TakeRemnant
                 Remnant = remnant,
             }
         );
-        await db.Commit(new Act("notebook.remnant", "notebook", id, $"{book.DescribeForInbox().Title} 报来存到一半的{remnant.Medium.InChinese()}"), ct);
+        await db.Commit(new AuditRecord("notebook.remnant", "notebook", id, $"{book.DescribeForInbox().Title} 报来存到一半的{remnant.Medium.InChinese()}"), ct);
         return TypedResults.NoContent();
     }
 }

@@ -38,7 +38,7 @@ internal static class EnrolPhone
             PublicKey = request.PublicKey,
             EnrolledAt = db.Now,
         };
-        await workflow.Commit(phone, workflow.BeginCreate(phone, "enrol", "登记手机", ct).Keep(new { phone.PublicKey }));
+        await workflow.Commit(phone, workflow.BeginCreate(phone, "enrol", "登记手机", ct).AddEvidenceDetail(new { phone.PublicKey }));
         return TypedResults.Ok(new Enrolled(phone.Id, phone.PersonId, phone.PersonName, installation.ForSealing, installation.ForChecking));
     }
 }

@@ -46,12 +46,12 @@ internal sealed class InstallationKeys(IServiceScopeFactory scopes, SecretBox bo
         );
         try
         {
-            await db.Commit(new Act("phone.keys", "phone", Only, "生成移动执法密钥"), ct);
+            await db.Commit(new AuditRecord("phone.keys", "phone", Only, "生成移动执法密钥"), ct);
         }
         catch (DbUpdateException)
         {
             // Another process was first; its keys count.
-            await db.Forget();
+            await db.DiscardChanges();
         }
         return await db.Set<FieldKey>().SingleAsync(ct);
     }

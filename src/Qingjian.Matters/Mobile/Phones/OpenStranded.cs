@@ -25,7 +25,7 @@ internal static class OpenStranded
             return Refusal.Of("phone-lost", "这部手机已经报失。请负责人登记找回，之后自动再试。").ToProblem();
         if (!Waiting.Contains(request.Name) || Open(request, id, await keys.Get(ct)) is not { } text)
             return Refusal.Of("stranded-unreadable", "旧钥匙加密的这一项打不开。请凭记忆重新登记。").ToProblem();
-        await db.Commit(new Act("phone.stranded", "phone", id, $"为{phone.DescribeForInbox().Title}打开旧钥匙加密的待传内容"), ct);
+        await db.Commit(new AuditRecord("phone.stranded", "phone", id, $"为{phone.DescribeForInbox().Title}打开旧钥匙加密的待传内容"), ct);
         return TypedResults.Ok(new Opened(Encoding.UTF8.GetString(text)));
     }
 

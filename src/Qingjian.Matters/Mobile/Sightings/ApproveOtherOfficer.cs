@@ -7,14 +7,14 @@ namespace Qingjian.Matters.Mobile.Sightings;
 [Issues("DOC02")]
 internal sealed class ApproveOtherOfficer(MattersDb db, ApproveSighting approval) : EntityAction<Sighting, EmptyRequest>
 {
-    public override Task<bool> IsOffered(Sighting entity, Work work) => Task.FromResult(entity.SecondChanged);
+    public override Task<bool> IsOffered(Sighting entity, UnitOfWork work) => Task.FromResult(entity.SecondChanged);
 
-    public override Task<Refusal?> Guard(Sighting entity, Work work) =>
+    public override Task<Refusal?> Guard(Sighting entity, UnitOfWork work) =>
         Task.FromResult(
             entity.NotToDecide(work.Caller) ?? (entity.SecondChanged ? null : Refusal.Of("nothing-corrected", "检查人员与审批表相同，不需要再批准。"))
         );
 
-    public override async Task<Refusal?> Execute(Sighting entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(Sighting entity, EmptyRequest request, UnitOfWork work)
     {
         var taskId = Notebook.TaskIdAfter(entity.NotebookId);
         if (
@@ -25,6 +25,6 @@ internal sealed class ApproveOtherOfficer(MattersDb db, ApproveSighting approval
         entity.SecondChanged = false;
         var facts = approval.Facts(entity, clue, task, work);
         Field corrects = new("更正说明", $"{PaperWords.Of(entity.DecidedAt!.Value)}批准的审批表所列检查人员有误，以本表为准。");
-        return await work.Along<FieldTask, ApproveAfterwards, ApproveAfterwards.Form>(task, new([.. facts[..^1], corrects, facts[^1]]));
+        return await work.RunAction<FieldTask, ApproveAfterwards, ApproveAfterwards.Form>(task, new([.. facts[..^1], corrects, facts[^1]]));
     }
 }

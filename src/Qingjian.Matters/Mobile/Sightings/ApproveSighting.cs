@@ -11,7 +11,7 @@ namespace Qingjian.Matters.Mobile.Sightings;
 [Issues("DOC02")]
 internal sealed class ApproveSighting(MattersDb db, TakeSighting sightings, SightedClue clues, MakeTask maker, Rulebook law) : EntityAction<Sighting, EmptyRequest>
 {
-    public override async Task<Refusal?> Guard(Sighting entity, Work work)
+    public override async Task<Refusal?> Guard(Sighting entity, UnitOfWork work)
     {
         if (entity.NotToDecide(work.Caller) is { } stranger)
             return stranger;
@@ -22,7 +22,7 @@ internal sealed class ApproveSighting(MattersDb db, TakeSighting sightings, Sigh
             : Refusal.Of(why.Code, $"{string.Concat(why.Fields!.Values.SelectMany(each => each))}这次检查不能批准，可以不予批准后另派人员核查。");
     }
 
-    public override async Task<Refusal?> Execute(Sighting entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(Sighting entity, EmptyRequest request, UnitOfWork work)
     {
         if (!(await sightings.Crew(entity, work.Cancellation)).Try(out var crew, out var unfit))
             return unfit;
@@ -34,15 +34,15 @@ internal sealed class ApproveSighting(MattersDb db, TakeSighting sightings, Sigh
         (entity.DecidedAt, entity.RefusedFor) = (work.Now, null);
 
         if (known is null)
-            work.Begins(clue, "register", SightedClue.FirstLine);
-        work.Begins(task, "initiate", $"当场检查补办审批，来自线索 {clue.Number}");
-        work.Say($"补办审批，列为任务 {task.Number}").Tell(new SightingDecided(book.Id));
-        return await work.Along<Clue, InspectedAtOnce, InspectedAtOnce.By>(clue, new(task))
-            ?? await work.Along<FieldTask, ApproveAfterwards, ApproveAfterwards.Form>(task, new(Facts(entity, clue, task, work)));
+            work.Create(clue, "register", SightedClue.FirstLine);
+        work.Create(task, "initiate", $"当场检查补办审批，来自线索 {clue.Number}");
+        work.AddHistory($"补办审批，列为任务 {task.Number}").Tell(new SightingDecided(book.Id));
+        return await work.RunAction<Clue, InspectedAtOnce, InspectedAtOnce.By>(clue, new(task))
+            ?? await work.RunAction<FieldTask, ApproveAfterwards, ApproveAfterwards.Form>(task, new(Facts(entity, clue, task, work)));
     }
 
     /// <summary>What the 行政检查审批表 says.</summary>
-    public Field[] Facts(Sighting sighting, Clue clue, FieldTask task, Work work) =>
+    public Field[] Facts(Sighting sighting, Clue clue, FieldTask task, UnitOfWork work) =>
         [
             new("检查对象", task.Target),
             new("检查地点", task.Place),

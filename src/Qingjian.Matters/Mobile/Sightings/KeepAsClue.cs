@@ -3,9 +3,9 @@ namespace Qingjian.Matters.Mobile.Sightings;
 /// <summary>No record will come of it, and what was seen goes to the initial review like any clue.</summary>
 internal sealed class KeepAsClue(SightedClue clues) : EntityAction<Sighting, ReasonRequest>
 {
-    public override async Task<Refusal?> Execute(Sighting entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(Sighting entity, ReasonRequest request, UnitOfWork work)
     {
-        work.Begins(await clues.Make(entity, work.Cancellation), "register", SightedClue.FirstLine);
+        work.Create(await clues.Make(entity, work.Cancellation), "register", SightedClue.FirstLine);
         return null;
     }
 }

@@ -3,11 +3,11 @@ namespace Qingjian.Matters.Mobile.Sightings;
 /// <summary>不需建档: what was inspected is no standing source, and its officers are no longer reminded.</summary>
 internal sealed class LeaveUnregistered : EntityAction<Sighting, ReasonRequest>
 {
-    public override Task<bool> IsOffered(Sighting entity, Work work) => Task.FromResult(entity is { EnterpriseId: null, NeedsNoFile: false });
+    public override Task<bool> IsOffered(Sighting entity, UnitOfWork work) => Task.FromResult(entity is { EnterpriseId: null, NeedsNoFile: false });
 
-    public override Task<Refusal?> Guard(Sighting entity, Work work) => Task.FromResult(entity.NotToRegister(work.Caller));
+    public override Task<Refusal?> Guard(Sighting entity, UnitOfWork work) => Task.FromResult(entity.NotToRegister(work.Caller));
 
-    public override Task<Refusal?> Execute(Sighting entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(Sighting entity, ReasonRequest request, UnitOfWork work)
     {
         entity.NeedsNoFile = true;
         return Task.FromResult<Refusal?>(null);

@@ -10,7 +10,7 @@ internal sealed class LinkSighted(MattersDb db, ISources sources, ICasesOfClue c
     internal sealed record Request(long Version, [FormField("企业", Optional = true, Hint = "原来关联错了、又没有它的档案的，留空")] string? EnterpriseId = null)
         : IRequest;
 
-    public override async Task<Refusal?> Guard(Sighting entity, Work work) =>
+    public override async Task<Refusal?> Guard(Sighting entity, UnitOfWork work) =>
         entity.NotToRegister(work.Caller)
         ?? (
             await db.Clues.AnyAsync(clue => clue.Id == entity.ClueId && (clue.CaseId ?? clue.SpotPenaltyId) != null, work.Cancellation)
@@ -19,12 +19,12 @@ internal sealed class LinkSighted(MattersDb db, ISources sources, ICasesOfClue c
                 : null
         );
 
-    public override async Task<Refusal?> Execute(Sighting entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Sighting entity, Request request, UnitOfWork work)
     {
         var firm = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.Enterprise(request.EnterpriseId, work.Cancellation);
         if (firm is null && (entity.EnterpriseId is null || !string.IsNullOrEmpty(request.EnterpriseId)))
             return Refusal.OfField("source-unknown", "enterpriseId", "请选择您辖区内的一家企业。");
-        work.Say(firm is null ? $"取消与{entity.Target}档案的关联" : $"关联{firm.Name}的档案").Tell(new SightingLinked(entity.Id, Registered: false));
+        work.AddHistory(firm is null ? $"取消与{entity.Target}档案的关联" : $"关联{firm.Name}的档案").Tell(new SightingLinked(entity.Id, Registered: false));
         await Move(entity, firm?.Id, firm?.Name ?? (entity.PartyName.Length > 0 ? entity.PartyName : entity.Place), work.Cancellation);
         return null;
     }

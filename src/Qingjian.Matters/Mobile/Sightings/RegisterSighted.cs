@@ -15,15 +15,15 @@ internal sealed class RegisterSighted(MattersDb db, ISources sources, LinkSighte
         [FormField("是已登记单位的另一个厂区", Optional = true)] bool AnotherPlant = false
     ) : IRequest;
 
-    public override Task<bool> IsOffered(Sighting entity, Work work) => Task.FromResult(entity.EnterpriseId is null);
+    public override Task<bool> IsOffered(Sighting entity, UnitOfWork work) => Task.FromResult(entity.EnterpriseId is null);
 
-    public override Task<Refusal?> Guard(Sighting entity, Work work) =>
+    public override Task<Refusal?> Guard(Sighting entity, UnitOfWork work) =>
         Task.FromResult(
             entity.NotToRegister(work.Caller)
                 ?? (entity.EnterpriseId is null ? null : Refusal.Of("sighting-registered", "已经有档案了。关联错了的，请用“关联已有档案”改正。"))
         );
 
-    public override async Task<Refusal?> Execute(Sighting entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Sighting entity, Request request, UnitOfWork work)
     {
         string? code = null;
         if (!string.IsNullOrWhiteSpace(request.CreditCode))
@@ -52,7 +52,7 @@ internal sealed class RegisterSighted(MattersDb db, ISources sources, LinkSighte
         }
 
         var note = $"{entity.PersonName}于{BeijingTime.InChinese(BeijingTime.DayOf(entity.FoundAt))}现场发现。";
-        work.Say($"建立{name}的档案")
+        work.AddHistory($"建立{name}的档案")
             .Tell(
                 // The firm's own accounts read the note, and a grid worker is its neighbour.
                 new SourceFound(

@@ -52,7 +52,7 @@ internal sealed class SightedClue(MattersDb db, EnterClue entry, InformantMasks 
         db.Entry(clue).Property(each => each.FileIds).CurrentValue = [.. clue.FileIds, .. more.Select(each => each.File.StoredId!)];
         var work = workflow.BeginChange(clue, "attach", $"收到现场的照片等 {more.Count} 份", ct);
         foreach (var (file, size) in more)
-            work.Act.Enter("evidence.add", file.Sha256, size);
+            work.Audit.AddEvidence("evidence.add", file.Sha256, size);
         await workflow.Commit(clue, work);
         await masks.SealFiles(clue, CancellationToken.None);
     }

@@ -99,7 +99,7 @@ internal sealed class TakeSighting(
         var clue = sighting.State == SightingState.Reported ? await clues.Make(sighting, ct) : null;
         (book.Target, book.Division) = (sighting.Target, sighting.Division);
         var work = workflow.BeginCreate(sighting, "report", clue is null ? "当场检查，报请补办审批" : $"现场发现，登记线索 {clue.Number}", ct);
-        await workflow.Commit(sighting, clue is null ? work : work.Begins(clue, "register", SightedClue.FirstLine));
+        await workflow.Commit(sighting, clue is null ? work : work.Create(clue, "register", SightedClue.FirstLine));
         return sighting;
 
         // A wrong clock must not move the time limit for filing by years.

@@ -104,7 +104,7 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
         var now = BeijingTime.ClockOf(db.Now);
         var duties = new DutiesOfDays(sources, due.ConvertAll(each => each.Outlet.Id), ct);
         gather.Expect(due.Select(each => (each.Outlet.Id, each.Leaves, each.From)), now);
-        var (steps, quiet, acts) = (0, new List<AlarmStanding>(), new List<Act>());
+        var (steps, quiet, audits) = (0, new List<AlarmStanding>(), new List<AuditRecord>());
         foreach (var watched in due)
         {
             var (outlet, from) = (watched.Outlet, watched.From);
@@ -117,14 +117,14 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
                 var row = Row(condition, standing, outlet, state, AlarmRest.Until(condition.Rule, state, feed, now));
                 steps += events.Count;
                 if (events.Count > 0)
-                    acts.Add(ActOf(condition, row, isNew: standing is null, outlet, events));
+                    audits.Add(ActOf(condition, row, isNew: standing is null, outlet, events));
                 else if (standing is null || !StillSays(standing, row))
                     quiet.Add(row);
             }
-            if (acts.Count >= ActsAtOnce)
-                await Keep(acts, ct);
+            if (audits.Count >= ActsAtOnce)
+                await Keep(audits, ct);
         }
-        await Keep(acts, ct);
+        await Keep(audits, ct);
         await Remember(quiet, ct);
         return steps;
     }
@@ -186,11 +186,11 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
         };
     }
 
-    private Act ActOf(AlarmCondition condition, AlarmStanding row, bool isNew, SourceOutlet outlet, IReadOnlyList<AlarmEvent> events)
+    private AuditRecord ActOf(AlarmCondition condition, AlarmStanding row, bool isNew, SourceOutlet outlet, IReadOnlyList<AlarmEvent> events)
     {
         db.Entry(row).State = isNew ? EntityState.Added : EntityState.Modified;
         List<object> rows = [row];
-        var act = new Act(
+        var audit = new AuditRecord(
             "alarm.step",
             "alarm-condition",
             condition.Id,
@@ -199,20 +199,20 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
         {
             Rows = rows,
         };
-        rows.AddRange(events.Select(each => Put(condition, row, each, act)));
-        return act;
+        rows.AddRange(events.Select(each => Put(condition, row, each, audit)));
+        return audit;
     }
 
-    private async Task Keep(List<Act> acts, CancellationToken ct)
+    private async Task Keep(List<AuditRecord> audits, CancellationToken ct)
     {
-        if (acts.Count == 0)
+        if (audits.Count == 0)
             return;
-        await db.InTurn(() => db.CommitAll(acts, ct), ct);
+        await db.InTurn(() => db.CommitAll(audits, ct), ct);
         db.ChangeTracker.Clear();
-        acts.Clear();
+        audits.Clear();
     }
 
-    private AlarmStep Put(AlarmCondition condition, AlarmStanding row, AlarmEvent each, Act act)
+    private AlarmStep Put(AlarmCondition condition, AlarmStanding row, AlarmEvent each, AuditRecord audit)
     {
         var level = each.Level == 0 ? null : condition.Rule.Levels[each.Level - 1];
         var step = new AlarmStep
@@ -237,7 +237,7 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
         if (level is null || each.Kind is not (AlarmEventKind.Raised or AlarmEventKind.Again))
             return step;
         var factor = level.When.Leaves().FirstOrDefault(term => term.Factor.Length > 0)?.Factor;
-        act.Tell(
+        audit.Tell(
                 new AlarmConditionRaised(step.Id, condition.Id, row.OutletId, $"{level.Name}：{condition.Name}", each.Say, level.Colour, step.At)
                 {
                     Factor = factor,

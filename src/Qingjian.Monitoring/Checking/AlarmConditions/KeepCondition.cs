@@ -76,7 +76,7 @@ internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmLock
         await using var mine = await turn.Take(db, ct);
         if (await db.Set<AlarmCondition>().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } condition)
             return Problems.NotFound();
-        db.Expect(condition, form.Version);
+        db.ExpectVersion(condition, form.Version);
         if (await ConditionForms.Fault(form, db.Caller.Division, sources, ct) is { } fault)
             return fault.ToProblem();
         var before = condition.Wording;
@@ -90,7 +90,7 @@ internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmLock
         await using var mine = await turn.Take(db, ct);
         if (await db.Set<AlarmCondition>().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } condition)
             return Problems.NotFound();
-        db.Expect(condition, request.Version);
+        db.ExpectVersion(condition, request.Version);
         if (request.Reason.Trim().Length is 0 or > 500)
             return Refusal.OfField("reason-missing", "reason", "请写明原因，不超过500字。").ToProblem();
         if (condition.Enabled == on)
@@ -118,7 +118,7 @@ internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmLock
         };
         db.Add(change);
         db.RemoveRange(await db.Set<AlarmStanding>().IgnoreQueryFilters().Where(standing => standing.ConditionId == condition.Id).ToListAsync(ct));
-        var act = new Act(kind, "alarm-condition", condition.Id, title) { Reason = change.Reason }.Enter(
+        var audit = new AuditRecord(kind, "alarm-condition", condition.Id, title) { Reason = change.Reason }.AddEvidence(
             "config",
             new
             {
@@ -128,7 +128,7 @@ internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmLock
                 change.Reason,
             }
         );
-        await db.InTurn(() => db.Commit(act, ct), ct);
+        await db.InTurn(() => db.Commit(audit, ct), ct);
         live.Raise("alarm-conditions");
     }
 }

@@ -45,7 +45,7 @@ internal static class TryCondition
         ISources sources,
         ConditionTrials trials,
         IOptions<ReadingOptions> kept,
-        AuditTrail trail,
+        AuditTrail auditTrail,
         CancellationToken ct
     )
     {
@@ -69,7 +69,7 @@ internal static class TryCondition
                 .ToProblem();
         var trial = new ConditionTrial(NewId.Make(), db.Caller, request.Scope, request.Rule, from, now);
         await trials.Ask(trial, ct);
-        await trail.Note(new Act("alarm.try", "alarm-condition", "try", $"试算报警条件：{from:yyyy-MM-dd HH:mm}起的数据"), ct);
+        await auditTrail.Record(new AuditRecord("alarm.try", "alarm-condition", "try", $"试算报警条件：{from:yyyy-MM-dd HH:mm}起的数据"), ct);
         return TypedResults.Ok(new Asked(trial.Id));
     }
 

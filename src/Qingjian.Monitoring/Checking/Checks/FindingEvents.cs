@@ -8,14 +8,14 @@ namespace Qingjian.Monitoring.Checking.Checks;
 internal static class FindingEvents
 {
     /// <summary>Tells a new finding, where its check pulls a trigger.</summary>
-    /// <param name="act">The act that keeps it.</param>
+    /// <param name="audit">The act that keeps it.</param>
     /// <param name="finding">The finding.</param>
     /// <param name="rule">The settings of the check.</param>
     /// <param name="triggers">Which finding pulls which trigger.</param>
-    public static Act Found(this Act act, CheckFinding finding, PatternRule rule, TriggerRule? triggers) =>
+    public static AuditRecord Found(this AuditRecord audit, CheckFinding finding, PatternRule rule, TriggerRule? triggers) =>
         triggers?.OfFinding(finding.Code) is not { } pull
-            ? act
-            : act.Tell(
+            ? audit
+            : audit.Tell(
                 new SupervisionEvent(
                     finding.Id,
                     pull.Trigger,

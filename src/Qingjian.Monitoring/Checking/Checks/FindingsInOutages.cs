@@ -35,7 +35,7 @@ internal sealed class FindingsInOutages(MonitoringDb db, OutageRecounts recounts
         if (gone.Count > 0)
         {
             gone.ForEach(finding => finding.GoneAt = db.Now);
-            await db.Commit(new Act("check.find", "list", "findings", $"数据核查：{gone.Count}项断线由平台中断造成，不再成立"), ct);
+            await db.Commit(new AuditRecord("check.find", "list", "findings", $"数据核查：{gone.Count}项断线由平台中断造成，不再成立"), ct);
             live.Raise("findings");
         }
         db.ChangeTracker.Clear();

@@ -72,11 +72,11 @@ internal sealed class KeepFindings(MonitoringDb db, Rulebook book, LiveSignals l
             }
         if (fresh + changed == 0)
             return 0;
-        var act = new Act("check.find", "outlet", outlet.Id, $"{outlet.EnterpriseName} {outlet.Code} 数据核查：新发现{fresh}项，更新{changed}项");
+        var audit = new AuditRecord("check.find", "outlet", outlet.Id, $"{outlet.EnterpriseName} {outlet.Code} 数据核查：新发现{fresh}项，更新{changed}项");
         var triggers = book.TriggersOn(BeijingTime.DayOf(now));
         foreach (var entry in db.ChangeTracker.Entries<CheckFinding>().Where(entry => entry.State == EntityState.Added))
-            act.Found(entry.Entity, rule, triggers);
-        await db.Commit(act, ct);
+            audit.Found(entry.Entity, rule, triggers);
+        await db.Commit(audit, ct);
         db.ChangeTracker.Clear();
         live.Raise("findings");
         return fresh + changed;

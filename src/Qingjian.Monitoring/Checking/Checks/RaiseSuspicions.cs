@@ -89,8 +89,8 @@ internal sealed class RaiseSuspicions(MonitoringDb db, GatherMorning gather, Rul
         };
         db.Suspicions.Add(suspicion);
         await db.Commit(
-            new Act("check.suspect", "outlet", outlet.Id, $"{outlet.EnterpriseName} {outlet.Code} {title}")
-                .Enter(
+            new AuditRecord("check.suspect", "outlet", outlet.Id, $"{outlet.EnterpriseName} {outlet.Code} {title}")
+                .AddEvidence(
                     "case.step",
                     new
                     {

@@ -68,7 +68,7 @@ internal static class SetAsideFinding
             return Problems.NotFound();
         if (Fault(finding, request.Reason, aside) is { } why)
             return why.ToProblem();
-        db.Expect(finding, request.Version);
+        db.ExpectVersion(finding, request.Version);
         await Keep(finding, request.Reason.Trim(), aside, db, live, ct);
         return TypedResults.Ok(new Changed(finding.Id, finding.Version, finding.SetAsideAt));
     }
@@ -80,7 +80,7 @@ internal static class SetAsideFinding
             ? (db.Now, db.Caller.Name, reason)
             : ((DateTimeOffset?)null, (string?)null, (string?)null);
         await db.Commit(
-            new Act(
+            new AuditRecord(
                 aside ? "finding.set-aside" : "finding.take-up",
                 "finding",
                 finding.Id,
@@ -88,7 +88,7 @@ internal static class SetAsideFinding
             )
             {
                 Reason = reason,
-            }.Enter(
+            }.AddEvidence(
                 "case.step",
                 new
                 {

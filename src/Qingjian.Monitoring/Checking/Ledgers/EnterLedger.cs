@@ -67,8 +67,8 @@ internal sealed class EnterLedger(MonitoringDb db, ISources sources, LiveSignals
             return fault;
         if (await db.Set<LedgerDay>().AnyAsync(row => row.OutletId == request.OutletId && row.Day == request.Day && row.SupersededAt == null, ct))
             return Refusal.OfField("ledger-twice", "day", $"{request.Day:yyyy-MM-dd}的台账已经填报；数值有误的，请在该行点“更正”。");
-        var (row, act) = New(duties, request.Figures, request.Note);
-        await db.Commit(act, ct);
+        var (row, audit) = New(duties, request.Figures, request.Note);
+        await db.Commit(audit, ct);
         live.Raise("ledgers");
         return new Entered(row.Id, row.Version, $"已填报{row.Day:M月d日}的台账，与监测数据的衡算结果稍后在“物料衡算”中查看。");
     }
@@ -89,21 +89,21 @@ internal sealed class EnterLedger(MonitoringDb db, ISources sources, LiveSignals
             return unsaid;
         if (request.Figures == before.Figures)
             return Refusal.Of("ledger-same", "各项数值与原来相同，没有更正。");
-        db.Expect(before, request.Version);
-        var (row, act) = Replacing(before, duties, request.Figures, request.Note ?? before.Note, request.Reason);
-        await db.Commit(act, ct);
+        db.ExpectVersion(before, request.Version);
+        var (row, audit) = Replacing(before, duties, request.Figures, request.Note ?? before.Note, request.Reason);
+        await db.Commit(audit, ct);
         live.Raise("ledgers");
         return new Entered(row.Id, row.Version, "已更正，原数值留存；该日的物料衡算随后重新进行。");
     }
 
     /// <summary>Adds a first row of a day that was found good; the caller commits.</summary>
-    public (LedgerDay Row, Act Act) New(OutletDuties duties, LedgerFigures figures, string? note)
+    public (LedgerDay Row, AuditRecord Act) New(OutletDuties duties, LedgerFigures figures, string? note)
     {
         var row = Row(duties, figures, note);
         db.Add(row);
         return (
             row,
-            new Act("ledger.enter", "ledger", row.Id, $"填报台账：{row.EnterpriseName} {row.OutletName} {row.Day:yyyy-MM-dd} {row.Figures.InChinese}").Enter(
+            new AuditRecord("ledger.enter", "ledger", row.Id, $"填报台账：{row.EnterpriseName} {row.OutletName} {row.Day:yyyy-MM-dd} {row.Figures.InChinese}").AddEvidence(
                 "case.step",
                 Content(row)
             )
@@ -111,14 +111,14 @@ internal sealed class EnterLedger(MonitoringDb db, ISources sources, LiveSignals
     }
 
     /// <summary>Adds a row that takes the place of another, which is kept; the caller commits.</summary>
-    public (LedgerDay Row, Act Act) Replacing(LedgerDay before, OutletDuties duties, LedgerFigures figures, string? note, string reason)
+    public (LedgerDay Row, AuditRecord Act) Replacing(LedgerDay before, OutletDuties duties, LedgerFigures figures, string? note, string reason)
     {
         var row = Row(duties, figures, note, before.Id, reason.Trim());
         before.SupersededAt = db.Now;
         db.Add(row);
         return (
             row,
-            new Act(
+            new AuditRecord(
                 "ledger.correct",
                 "ledger",
                 row.Id,
@@ -126,7 +126,7 @@ internal sealed class EnterLedger(MonitoringDb db, ISources sources, LiveSignals
             )
             {
                 Reason = row.Reason,
-            }.Enter("case.step", Content(row))
+            }.AddEvidence("case.step", Content(row))
         );
     }
 

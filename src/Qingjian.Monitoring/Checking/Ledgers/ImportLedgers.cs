@@ -73,7 +73,7 @@ internal sealed class ImportLedgers(MonitoringDb db, ISources sources, EnterLedg
                 cells.Number(Demand)
             );
             if (outlet is null || cells.Day(Date) is not { } day)
-                return cells.Close(Titles, () => Task.FromResult<Act?>(null));
+                return cells.Close(Titles, () => Task.FromResult<AuditRecord?>(null));
             if (!duties.TryGetValue(outlet.Id, out var held))
                 duties[outlet.Id] = held = await sources.DutiesOf(outlet.Id, today, ct);
             var (note, reason, dutiesOfDay) = (cells.Text(Note), cells.Text(Reason), held! with { Day = day });
@@ -82,7 +82,7 @@ internal sealed class ImportLedgers(MonitoringDb db, ISources sources, EnterLedg
             if (!seen.TryAdd((outlet.Id, day), row.Place()))
                 cells.Fault(Date, $"与{seen[(outlet.Id, day)]}是同一个排放口、同一天。");
             if (!known.TryGetValue((outlet.Id, day), out var before))
-                return cells.Close(Titles, () => Task.FromResult<Act?>(ledgers.New(dutiesOfDay, figures, note).Act));
+                return cells.Close(Titles, () => Task.FromResult<AuditRecord?>(ledgers.New(dutiesOfDay, figures, note).Act));
             if (before.Figures == figures)
                 cells.Note(Date, "已经填报，数值相同，不再写入。");
             else if (reason.Length == 0)
@@ -102,7 +102,7 @@ internal sealed class ImportLedgers(MonitoringDb db, ISources sources, EnterLedg
         return Task.CompletedTask;
     }
 
-    private async Task<Act?> Correct(LedgerDay known, OutletDuties duties, LedgerFigures figures, string note, string reason, CancellationToken ct)
+    private async Task<AuditRecord?> Correct(LedgerDay known, OutletDuties duties, LedgerFigures figures, string note, string reason, CancellationToken ct)
     {
         var before = await db.Set<LedgerDay>().SingleAsync(row => row.Id == known.Id, ct);
         return ledgers.Replacing(before, duties, figures, note.Length > 0 ? note : before.Note, reason).Act;

@@ -111,12 +111,12 @@ internal sealed class SetInlet(MonitoringDb db, ISources sources, IStations stat
         };
         db.Add(inlet);
         await db.Commit(
-            new Act(
+            new AuditRecord(
                 "inlet.set",
                 "outlet",
                 outlet.Id,
                 $"登记进水口：{outlet.EnterpriseName} {outlet.Code} 自{request.FromOn:yyyy-MM-dd}起为{(inlet.Mn is { } named ? $"数采仪{named}" : "无")}"
-            ).Enter(
+            ).AddEvidence(
                 "config",
                 new
                 {

@@ -98,13 +98,13 @@ internal sealed class AnswerQuestion(FileStore files) : EntityAction<DataQuestio
         [FormField("证明材料", Optional = true)] IReadOnlyList<string>? FileIds
     ) : IRequest;
 
-    public override async Task<Refusal?> Execute(DataQuestion entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(DataQuestion entity, Request request, UnitOfWork work)
     {
         if (await files.Lacking(request.FileIds, work.Cancellation) is { } lacking)
             return lacking;
         (entity.Cause, entity.Answer, entity.FileIds) = (request.Cause, request.Answer.Trim(), request.FileIds ?? []);
         (entity.AnsweredBy, entity.AnsweredAt) = (work.Caller.Name, work.Now);
-        work.Because(entity.Answer).Say($"答复：{request.Cause.InChinese()}");
+        work.WithReason(entity.Answer).AddHistory($"答复：{request.Cause.InChinese()}");
         return null;
     }
 }

@@ -83,7 +83,7 @@ internal sealed class DecideMorning(
                 db.Add(today);
             var why = await take(request, matter, outlet, ct);
             stored |= why is null;
-            await db.Forget();
+            await db.DiscardChanges();
             return why;
         }
     }
@@ -118,7 +118,7 @@ internal sealed class DecideMorning(
             AskedAt = now,
             DueAt = now.AddHours(draft.AnswerHours),
         };
-        await workflow.Commit(question, workflow.BeginCreate(question, "ask", $"问询：{question.Subject}", ct).Because(question.Text));
+        await workflow.Commit(question, workflow.BeginCreate(question, "ask", $"问询：{question.Subject}", ct).WithReason(question.Text));
         if (!await officials.HasAccount(outlet.EnterpriseId, ct))
             withoutAccount.Add(outlet.EnterpriseName);
         return null;
@@ -177,9 +177,9 @@ internal sealed class DecideMorning(
     private async Task Keep(string kind, GatheredMatter matter, string what, string reason, CancellationToken ct)
     {
         var leading = matter.Leading;
-        var act = new Act(kind, "finding", leading.Id, $"{leading.EnterpriseName} {leading.OutletName} {matter.Subject}：{what}") { Reason = reason };
+        var audit = new AuditRecord(kind, "finding", leading.Id, $"{leading.EnterpriseName} {leading.OutletName} {matter.Subject}：{what}") { Reason = reason };
         await db.Commit(
-            act.Enter(
+            audit.AddEvidence(
                 "case.step",
                 new
                 {

@@ -91,7 +91,7 @@ internal static class AmountSeries
             scope: null,
             Columns,
             bars,
-            new Act("amount.series-export", "list", "amounts", $"导出排放量序列 {query.Factor} {bars.Count} 条"),
+            new AuditRecord("amount.series-export", "list", "amounts", $"导出排放量序列 {query.Factor} {bars.Count} 条"),
             ct
         );
     }

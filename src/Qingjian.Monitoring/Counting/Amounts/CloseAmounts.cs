@@ -85,7 +85,7 @@ internal sealed class CloseAmounts(MonitoringDb db, MeasureAmounts measure, Touc
         }
         if (changed > 0)
         {
-            await db.Commit(new Act("amount.count", "amount", NewId.Make(), $"排放量统计（{why}）：{outlets.Length}个排放口，{changed}条"), ct);
+            await db.Commit(new AuditRecord("amount.count", "amount", NewId.Make(), $"排放量统计（{why}）：{outlets.Length}个排放口，{changed}条"), ct);
             live.Raise("amounts");
         }
         db.ChangeTracker.Clear();

@@ -102,12 +102,12 @@ internal static class SetFlowBasis
         var since = request.FromOn is null ? "" : $"自{from:yyyy-MM-dd}起";
         db.States.Add(new() { Key = $"{JudgementState.FlowRecount} {outlet.Id} {basis.Id}" });
         await db.Commit(
-            new Act(
+            new AuditRecord(
                 "flow-basis.set",
                 "outlet",
                 outlet.Id,
                 $"登记流量基准：{outlet.EnterpriseName} {outlet.Code} {since}为{FlowBasis.WordOf(request.State)}"
-            ).Enter(
+            ).AddEvidence(
                 "config",
                 new
                 {

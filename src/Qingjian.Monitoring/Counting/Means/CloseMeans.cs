@@ -68,7 +68,7 @@ internal sealed class CloseMeans(
             }
             if (changed > 0)
             {
-                await db.Commit(new Act("mean.count", "mean", NewId.Make(), $"均值计算（{why}）：{day:yyyy-MM-dd}，{some.Length}个排放口，{changed}条"), ct);
+                await db.Commit(new AuditRecord("mean.count", "mean", NewId.Make(), $"均值计算（{why}）：{day:yyyy-MM-dd}，{some.Length}个排放口，{changed}条"), ct);
                 live.Raise("readings");
             }
             db.ChangeTracker.Clear();

@@ -87,7 +87,7 @@ internal sealed class CloseTransmission(
         }
         if (changed > 0)
         {
-            await db.Commit(new Act("transmission.count", "day", day, $"{day} 传输有效率{why}：{changed}个排放口"), ct);
+            await db.Commit(new AuditRecord("transmission.count", "day", day, $"{day} 传输有效率{why}：{changed}个排放口"), ct);
             live.Raise("transmission");
         }
         db.ChangeTracker.Clear();

@@ -56,11 +56,11 @@ internal static class CheckPublished
                 }
             );
         else
-            db.Expect(check, request.Version);
+            db.ExpectVersion(check, request.Version);
         var struck = string.Join('；', check.Lines.Except(lines).Select(Words).Take(50));
         (check.Address, check.CheckedOn, check.CheckedBy, check.Lines) = (request.Address.Trim(), request.CheckedOn, db.Caller.Name, lines);
         var title = $"核对{firm.Name}{request.Year}年自行监测的公开情况：公开{lines.Count}项";
-        await db.Commit(new Act("self-monitoring.check", "source", id, title) { Reason = struck.Length == 0 ? null : $"更正或者去掉：{struck}" }, ct);
+        await db.Commit(new AuditRecord("self-monitoring.check", "source", id, title) { Reason = struck.Length == 0 ? null : $"更正或者去掉：{struck}" }, ct);
         live.Raise("manual-results");
         return TypedResults.NoContent();
     }

@@ -99,7 +99,7 @@ internal sealed class ImportResults(MonitoringDb db, ISources sources, ISourceRu
                     .ToDictionaryAsync(each => (each.Factor, each.SampledAt, each.Purpose), ct);
             }
             if (Read(cells, outlet, outlet is null ? [] : units[outlet.Id], outlet is null ? [] : known[outlet.Id], barred) is not { } made)
-                return cells.Close(Titles, () => Task.FromResult<Act?>(null));
+                return cells.Close(Titles, () => Task.FromResult<AuditRecord?>(null));
             cells.Names(Factor, made.FactorName);
             cells.Fills(Purpose, made.Purpose.InChinese());
             cells.Effect = made.Exceeded == true ? "结论是超标" : null;
@@ -255,19 +255,19 @@ internal sealed class ImportResults(MonitoringDb db, ISources sources, ISourceRu
         return converted;
     }
 
-    private Task<Act?> Take(ManualResult made)
+    private Task<AuditRecord?> Take(ManualResult made)
     {
         db.Add(made);
-        return Task.FromResult<Act?>(new Act("manual-result.enter", "manual-result", made.Id, Sentence("登记手工监测结果", made)));
+        return Task.FromResult<AuditRecord?>(new AuditRecord("manual-result.enter", "manual-result", made.Id, Sentence("登记手工监测结果", made)));
     }
 
-    private async Task<Act?> Change(string id, ManualResult made, CancellationToken ct)
+    private async Task<AuditRecord?> Change(string id, ManualResult made, CancellationToken ct)
     {
         var row = await db.Set<ManualResult>().SingleAsync(each => each.Id == id, ct);
         (row.Value, row.Below, row.LimitText, row.Exceeded) = (made.Value, made.Below, made.LimitText, made.Exceeded);
         (row.Above, row.OrEqual, row.ConvertedText) = (made.Above, made.OrEqual, made.ConvertedText);
         (row.Laboratory, row.ReportNo, row.MadeBy, row.MadeAt) = (made.Laboratory, made.ReportNo, made.MadeBy, made.MadeAt);
-        return new Act("manual-result.edit", "manual-result", id, Sentence("按导入的清单更改手工监测结果", row));
+        return new AuditRecord("manual-result.edit", "manual-result", id, Sentence("按导入的清单更改手工监测结果", row));
     }
 
     private static string Sentence(string act, ManualResult of) => $"{act}：{of.EnterpriseName} {of.OutletName} {of.FactorName} {of.ValueText} {of.Unit}";

@@ -63,6 +63,6 @@ internal sealed class CountMeterDays(MonitoringDb db)
                 changed++;
             }
         if (changed > 0)
-            await db.Commit(new Act("meter.count", "enterprise", meters[0].EnterpriseId!, $"统计日用电量：{meters[0].EnterpriseName} {changed}项"), ct);
+            await db.Commit(new AuditRecord("meter.count", "enterprise", meters[0].EnterpriseId!, $"统计日用电量：{meters[0].EnterpriseName} {changed}项"), ct);
     }
 }

@@ -39,7 +39,7 @@ internal sealed class LinkMeters(MonitoringDb db, ISources sources, LiveSignals 
             CreatedAt = db.Now,
         };
         db.Add(linkage);
-        await db.Commit(new Act("linkage.register", "linkage", linkage.Id, $"登记联动关系：{enterprise.Name} {linkage.Name}").Enter("config", linkage), ct);
+        await db.Commit(new AuditRecord("linkage.register", "linkage", linkage.Id, $"登记联动关系：{enterprise.Name} {linkage.Name}").AddEvidence("config", linkage), ct);
         live.Raise("meters");
         return linkage.Id;
     }
@@ -54,7 +54,7 @@ internal sealed class LinkMeters(MonitoringDb db, ISources sources, LiveSignals 
     {
         if (await db.Set<MeterLinkage>().FirstOrDefaultAsync(each => each.Id == id && each.RetiredAt == null, ct) is not { } linkage)
             return Problems.NotFound();
-        db.Expect(linkage, form.Version);
+        db.ExpectVersion(linkage, form.Version);
         if (MeterForms.Fault(form with { EnterpriseId = linkage.EnterpriseId! }, await Meters(db, linkage.EnterpriseId!, ct)) is { } fault)
             return fault.ToProblem();
         (linkage.Name, linkage.Production, linkage.Treatment, linkage.Relation, linkage.LeadMinutes, linkage.LagMinutes) = (
@@ -65,7 +65,7 @@ internal sealed class LinkMeters(MonitoringDb db, ISources sources, LiveSignals 
             form.LeadMinutes,
             form.LagMinutes
         );
-        await db.Commit(new Act("linkage.change", "linkage", id, $"修改联动关系：{linkage.EnterpriseName} {linkage.Name}").Enter("config", linkage), ct);
+        await db.Commit(new AuditRecord("linkage.change", "linkage", id, $"修改联动关系：{linkage.EnterpriseName} {linkage.Name}").AddEvidence("config", linkage), ct);
         live.Raise("meters");
         return TypedResults.NoContent();
     }
@@ -80,12 +80,12 @@ internal sealed class LinkMeters(MonitoringDb db, ISources sources, LiveSignals 
     {
         if (await db.Set<MeterLinkage>().FirstOrDefaultAsync(each => each.Id == id && each.RetiredAt == null, ct) is not { } linkage)
             return Problems.NotFound();
-        db.Expect(linkage, request.Version);
+        db.ExpectVersion(linkage, request.Version);
         if (string.IsNullOrWhiteSpace(request.Reason))
             return Refusal.OfField("reason-missing", "reason", "请写明停用的原因。").ToProblem();
         linkage.RetiredAt = db.Now;
         await db.Commit(
-            new Act("linkage.retire", "linkage", id, $"停用联动关系：{linkage.EnterpriseName} {linkage.Name}") { Reason = request.Reason.Trim() },
+            new AuditRecord("linkage.retire", "linkage", id, $"停用联动关系：{linkage.EnterpriseName} {linkage.Name}") { Reason = request.Reason.Trim() },
             ct
         );
         live.Raise("meters");

@@ -47,7 +47,7 @@ internal sealed class RegisterMeter(MonitoringDb db, ISources sources, IStations
             CreatedAt = db.Now,
         };
         db.Add(meter);
-        await db.Commit(new Act("meter.register", "meter", meter.Id, $"登记用电监控点：{enterprise.Name} {meter.Name}").Enter("config", meter), ct);
+        await db.Commit(new AuditRecord("meter.register", "meter", meter.Id, $"登记用电监控点：{enterprise.Name} {meter.Name}").AddEvidence("config", meter), ct);
         live.Raise("meters");
         return meter.Id;
     }
@@ -64,7 +64,7 @@ internal sealed class RegisterMeter(MonitoringDb db, ISources sources, IStations
     {
         if (await db.Set<MeterPoint>().FirstOrDefaultAsync(each => each.Id == id && each.RetiredAt == null, ct) is not { } meter)
             return Problems.NotFound();
-        db.Expect(meter, form.Version);
+        db.ExpectVersion(meter, form.Version);
         var others = await db.Set<MeterPoint>()
             .AsNoTracking()
             .Where(each => each.EnterpriseId == meter.EnterpriseId && each.Id != id && each.RetiredAt == null)
@@ -83,7 +83,7 @@ internal sealed class RegisterMeter(MonitoringDb db, ISources sources, IStations
             form.IdleShare,
             form.OutletId
         );
-        await db.Commit(new Act("meter.change", "meter", id, $"修改用电监控点：{meter.EnterpriseName} {meter.Name}").Enter("config", meter), ct);
+        await db.Commit(new AuditRecord("meter.change", "meter", id, $"修改用电监控点：{meter.EnterpriseName} {meter.Name}").AddEvidence("config", meter), ct);
         live.Raise("meters");
         return TypedResults.NoContent();
     }
@@ -103,7 +103,7 @@ internal sealed class RegisterMeter(MonitoringDb db, ISources sources, IStations
     {
         if (await db.Set<MeterPoint>().FirstOrDefaultAsync(each => each.Id == id && each.RetiredAt == null, ct) is not { } meter)
             return Problems.NotFound();
-        db.Expect(meter, request.Version);
+        db.ExpectVersion(meter, request.Version);
         if (string.IsNullOrWhiteSpace(request.Reason))
             return Refusal.OfField("reason-missing", "reason", "请写明停用的原因，例如设备已拆除。").ToProblem();
         if (
@@ -114,7 +114,7 @@ internal sealed class RegisterMeter(MonitoringDb db, ISources sources, IStations
         )
             return Refusal.Of("meter-linked", $"联动关系“{used.Name}”还在用这台设备，请先修改或者停用该联动关系。").ToProblem(StatusCodes.Status409Conflict);
         meter.RetiredAt = db.Now;
-        await db.Commit(new Act("meter.retire", "meter", id, $"停用用电监控点：{meter.EnterpriseName} {meter.Name}") { Reason = request.Reason.Trim() }, ct);
+        await db.Commit(new AuditRecord("meter.retire", "meter", id, $"停用用电监控点：{meter.EnterpriseName} {meter.Name}") { Reason = request.Reason.Trim() }, ct);
         live.Raise("meters");
         return TypedResults.NoContent();
     }

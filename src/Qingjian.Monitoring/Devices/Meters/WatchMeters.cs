@@ -94,7 +94,7 @@ internal sealed class WatchMeters(MonitoringDb db, MeterPower power, CountMeterD
         }
         var found = all.Where(finding => finding.From > from).ToList();
         var open = known.Where(row => row.FromAt > from).ToList();
-        var act = new Act("linkage.find", "linkage", linkage.Id, "");
+        var audit = new AuditRecord("linkage.find", "linkage", linkage.Id, "");
         foreach (var finding in found)
         {
             var production = linkage.Production.Sum(id => Energy.Between(read.GetValueOrDefault(id) ?? [], finding.From, finding.To, rule).Kwh);
@@ -131,7 +131,7 @@ internal sealed class WatchMeters(MonitoringDb db, MeterPower power, CountMeterD
             if (finding.Fault == LinkageFault.During && await ClueDue(linkage, now, rule, ct))
             {
                 row.ToldAt = now;
-                act.Tell(
+                audit.Tell(
                     new ElectricityBreach("treatment_off", row.Id, linkage.EnterpriseId!, linkage.Division, say, finding.From, finding.To, rule.Rule.Digest)
                 );
             }
@@ -143,7 +143,7 @@ internal sealed class WatchMeters(MonitoringDb db, MeterPower power, CountMeterD
         }
         if (changes.Count == 0)
             return;
-        await db.Commit(act with { Title = $"治污设施联动：{changes[0]}{(changes.Count > 1 ? $"等{changes.Count}项" : "")}" }, ct);
+        await db.Commit(audit with { Title = $"治污设施联动：{changes[0]}{(changes.Count > 1 ? $"等{changes.Count}项" : "")}" }, ct);
         live.Raise("meters");
 
         IReadOnlyList<IReadOnlyList<MeterSpan>> States(IReadOnlyList<string> ids) =>

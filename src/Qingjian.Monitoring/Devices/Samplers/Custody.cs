@@ -4,7 +4,7 @@ namespace Qingjian.Monitoring.Devices.Samplers;
 internal sealed class Custody(FileStore files)
 {
     /// <summary>One more line of the chain; refused when a photo is unknown.</summary>
-    public async Task<Refusal?> Pass(Sample sample, SampleStateMachine.Request request, Work work)
+    public async Task<Refusal?> Pass(Sample sample, SampleStateMachine.Request request, UnitOfWork work)
     {
         List<string> photos = [.. (request.FileIds ?? []).Distinct()];
         if ((await files.Find(photos, work.Cancellation)).Count != photos.Count)
@@ -12,15 +12,15 @@ internal sealed class Custody(FileStore files)
         var step = new CustodyStep(
             work.Now,
             $"{work.Caller.Name}（{work.Caller.PostTitle}）",
-            work.Act.Title,
+            work.Audit.Title,
             UserInput.Optional(request.To),
             UserInput.Optional(request.SealNo),
             UserInput.Optional(request.Note),
             photos
         );
         sample.Custody = [.. sample.Custody, step];
-        work.Because(step.Note)
-            .Keep(
+        work.WithReason(step.Note)
+            .AddEvidenceDetail(
                 new
                 {
                     sample.Number,

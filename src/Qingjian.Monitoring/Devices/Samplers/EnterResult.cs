@@ -3,7 +3,7 @@ namespace Qingjian.Monitoring.Devices.Samplers;
 /// <summary>出具检测结果: it then shows at the verdict that led to the sample.</summary>
 internal sealed class EnterResult(Custody custody) : EntityAction<Sample, SampleStateMachine.Request>
 {
-    public override async Task<Refusal?> Execute(Sample entity, SampleStateMachine.Request request, Work work)
+    public override async Task<Refusal?> Execute(Sample entity, SampleStateMachine.Request request, UnitOfWork work)
     {
         if (request.ResultValue is not (>= 0) || UserInput.Optional(request.ResultUnit) is not { } unit)
             return Refusal.OfField("result-missing", "resultValue", "请填写检测结果和单位。");

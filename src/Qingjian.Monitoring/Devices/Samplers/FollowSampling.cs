@@ -104,7 +104,7 @@ internal sealed partial class FollowSampling(
 
     private async Task Write(SampleTask task, string title, CancellationToken ct)
     {
-        await db.Commit(new Act("sample.follow", "sample-task", task.Id, title), ct);
+        await db.Commit(new AuditRecord("sample.follow", "sample-task", task.Id, title), ct);
         live.Raise("samplers");
     }
 

@@ -6,10 +6,10 @@ internal class NoteSample : EntityAction<Sample, string>
     /// <param name="entity">The sample.</param>
     /// <param name="ask">What happened, Chinese.</param>
     /// <param name="work">The act.</param>
-    public override Task<Refusal?> Execute(Sample entity, string ask, Work work)
+    public override Task<Refusal?> Execute(Sample entity, string ask, UnitOfWork work)
     {
         entity.Custody = [.. entity.Custody, new(work.Now, "系统", ask, null, null, null, [])];
-        work.Say(ask);
+        work.AddHistory(ask);
         return Task.FromResult<Refusal?>(null);
     }
 }

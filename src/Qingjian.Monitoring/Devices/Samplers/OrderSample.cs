@@ -44,7 +44,7 @@ internal static class OrderSample
         };
         db.Add(task);
         await db.Commit(
-            new Act("sample.order", "sampler", id, $"下达留样：{sampler.EnterpriseName} {sampler.OutletName}") { Reason = task.Why }.Enter(
+            new AuditRecord("sample.order", "sampler", id, $"下达留样：{sampler.EnterpriseName} {sampler.OutletName}") { Reason = task.Why }.AddEvidence(
                 "evidence.add",
                 new
                 {
@@ -100,7 +100,7 @@ internal sealed class RetainSample(MonitoringDb db, SamplingGuard guard, Ruleboo
             }
         );
         await db.Commit(
-            new Act(
+            new AuditRecord(
                 "sample.order",
                 "sampler",
                 sampler.Id,

@@ -3,7 +3,7 @@ namespace Qingjian.Monitoring.Devices.Samplers;
 /// <summary>实验室接收. A seal that is not the one put on is not refused but has to be explained: the laboratory saw what it saw.</summary>
 internal sealed class ReceiveSample(Custody custody) : EntityAction<Sample, SampleStateMachine.Request>
 {
-    public override async Task<Refusal?> Execute(Sample entity, SampleStateMachine.Request request, Work work)
+    public override async Task<Refusal?> Execute(Sample entity, SampleStateMachine.Request request, UnitOfWork work)
     {
         if (UserInput.Optional(request.SealNo) is not { } seal)
             return Refusal.OfField("seal-missing", "sealNo", "请填写接收时看到的封条号。");

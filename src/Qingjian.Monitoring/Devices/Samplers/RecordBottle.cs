@@ -119,7 +119,7 @@ internal sealed class RecordBottle(MonitoringDb db, GatewayDb gateway, Workflow<
         (task.State, task.VaseNo, task.EndedAt, task.Outcome) = (SampleTaskState.Done, vase, db.Now, $"已留样，{vase}号瓶，样品编号{sample.Number}");
         var work = samples
             .BeginCreate(sample, "retained", task.Outcome, ct)
-            .Keep(
+            .AddEvidenceDetail(
                 new
                 {
                     sample.Number,
@@ -133,7 +133,7 @@ internal sealed class RecordBottle(MonitoringDb db, GatewayDb gateway, Workflow<
                 }
             );
         foreach (var before in overwritten.Where(_ => !refilled))
-            await work.Along<Sample, OverwriteSample, string>(before, "同一瓶号再次留样，原样品被覆盖");
+            await work.RunAction<Sample, OverwriteSample, string>(before, "同一瓶号再次留样，原样品被覆盖");
         await samples.Commit(sample, work);
         if (refilled)
             await samples.Run<OverwriteSample, string>(sample, "瓶号迟报，同一瓶号此后已再次留样", ct);
@@ -142,7 +142,7 @@ internal sealed class RecordBottle(MonitoringDb db, GatewayDb gateway, Workflow<
     private async Task Reject(SampleTask task, Sampler sampler, int vase, string why, CancellationToken ct)
     {
         (task.State, task.VaseNo, task.EndedAt, task.Outcome) = (SampleTaskState.Failed, vase, db.Now, why);
-        await db.Commit(new Act("sample.follow", "sample-task", task.Id, $"{sampler.EnterpriseName} {sampler.OutletName}留样失败：{why}"), ct);
+        await db.Commit(new AuditRecord("sample.follow", "sample-task", task.Id, $"{sampler.EnterpriseName} {sampler.OutletName}留样失败：{why}"), ct);
         live.Raise("samplers");
     }
 

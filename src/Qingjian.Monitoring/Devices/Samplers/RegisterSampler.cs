@@ -53,7 +53,7 @@ internal sealed class RegisterSampler(MonitoringDb db, ISources sources, IStatio
         };
         db.Add(sampler);
         await db.Commit(
-            new Act("sampler.register", "sampler", sampler.Id, $"登记自动采样器：{sampler.EnterpriseName} {sampler.OutletName}").Enter("config", sampler),
+            new AuditRecord("sampler.register", "sampler", sampler.Id, $"登记自动采样器：{sampler.EnterpriseName} {sampler.OutletName}").AddEvidence("config", sampler),
             ct
         );
         live.Raise("samplers");
@@ -73,12 +73,12 @@ internal sealed class RegisterSampler(MonitoringDb db, ISources sources, IStatio
     {
         if (await db.Set<Sampler>().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } sampler)
             return Problems.NotFound();
-        db.Expect(sampler, form.Version);
+        db.ExpectVersion(sampler, form.Version);
         if (Fault(form) is { } fault)
             return fault.ToProblem();
         (sampler.Name, sampler.Bottles, sampler.VolumeMl, sampler.Automatic) = (form.Name.Trim(), form.Bottles, form.VolumeMl, form.Automatic);
         await db.Commit(
-            new Act("sampler.change", "sampler", id, $"修改自动采样器：{sampler.EnterpriseName} {sampler.OutletName}").Enter("config", sampler),
+            new AuditRecord("sampler.change", "sampler", id, $"修改自动采样器：{sampler.EnterpriseName} {sampler.OutletName}").AddEvidence("config", sampler),
             ct
         );
         live.Raise("samplers");

@@ -19,11 +19,11 @@ internal sealed class ConfirmGap(MonitoringDb db) : IHear<GapFound>
     {
         ArgumentNullException.ThrowIfNull(fact);
         var gap = fact.Reached;
-        var act = new Act("verdict.judge", "verdict", gap.VerdictId, $"核对{gap.FactorName}");
+        var audit = new AuditRecord("verdict.judge", "verdict", gap.VerdictId, $"核对{gap.FactorName}");
         if (await db.Verdicts.AnyAsync(each => each.Id == gap.VerdictId && each.SupersededAt == null, ct))
-            await db.Commit(act.Tell(gap), ct);
+            await db.Commit(audit.Tell(gap), ct);
         // An order may name the earlier verdict, and would never hear of this one.
         else if (fact.Before is { } before)
-            await db.Commit(act.Tell(new ExceedanceEnded(gap.OutletId, gap.Factor, gap.Start, "数据补传后已重新判定。", before)), ct);
+            await db.Commit(audit.Tell(new ExceedanceEnded(gap.OutletId, gap.Factor, gap.Start, "数据补传后已重新判定。", before)), ct);
     }
 }

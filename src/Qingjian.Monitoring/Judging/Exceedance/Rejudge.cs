@@ -35,7 +35,7 @@ internal static class Rejudge
         Replay replay,
         SpanReplay spans,
         Rulebook book,
-        AuditTrail trail,
+        AuditTrail auditTrail,
         CancellationToken ct
     )
     {
@@ -77,7 +77,7 @@ internal static class Rejudge
                 ? $"按{BeijingTime.InChinese(other)}施行的规则计算，{compared.Count}组中{differing}组与存储的判定不同；未写入任何结果。"
             : differing == 0 ? $"按当日施行的规则重新判定{groups.Count}组，{compared.Count}组已存储的判定全部逐字节一致；未写入任何结果。"
             : $"按当日施行的规则重新判定，{compared.Count}组中{differing}组与存储的判定不一致；未写入任何结果，请查看数据修订和标记。";
-        await trail.Note(new Act("verdict.rejudge", "outlet", request.OutletId, $"重新判定 {request.Day:yyyy-MM-dd}：{sentence}"), ct);
+        await auditTrail.Record(new AuditRecord("verdict.rejudge", "outlet", request.OutletId, $"重新判定 {request.Day:yyyy-MM-dd}：{sentence}"), ct);
         return TypedResults.Ok(new Answer(sentence, compared.Count > 0 && differing == 0, book.Digest, groups, lines));
     }
 }

@@ -138,7 +138,7 @@ internal static class ReviewHours
         var (law, reason) = (result.Now[0].Law, request.Reason.Trim());
         var clocks = request.Hours.Distinct().Order().ToList();
         var name = law.Rules.Factors(request.Factor)?.Name ?? request.Factor;
-        var act = new Act(
+        var audit = new AuditRecord(
             "verdict.review",
             "outlet",
             request.OutletId,
@@ -166,7 +166,7 @@ internal static class ReviewHours
                 At = db.Now,
             };
             db.Reviews.Add(review);
-            act.Enter(
+            audit.AddEvidence(
                 "case.step",
                 new
                 {
@@ -183,8 +183,8 @@ internal static class ReviewHours
             );
         }
         var start = BeijingTime.StartOf(request.Day);
-        act.Tell(new HoursReviewed(request.OutletId, start.AddHours(clocks[0]), start.AddHours(clocks[^1] + 1)));
-        await db.Commit(act, ct);
+        audit.Tell(new HoursReviewed(request.OutletId, start.AddHours(clocks[0]), start.AddHours(clocks[^1] + 1)));
+        await db.Commit(audit, ct);
         live.Raise("inbox");
         return await Show(request.OutletId, request.Factor, request.Day, db, replay, days, files, ct);
     }

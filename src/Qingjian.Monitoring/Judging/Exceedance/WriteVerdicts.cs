@@ -23,22 +23,22 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
             else
                 db.States.Add(new JudgementState { Key = key, Value = value });
         }
-        var act = new Act("verdict.judge", "verdict", NewId.Make(), $"{why}：判定{changed.Count}组，{changed.Sum(each => each.Verdicts.Count)}项");
+        var audit = new AuditRecord("verdict.judge", "verdict", NewId.Make(), $"{why}：判定{changed.Count}组，{changed.Sum(each => each.Verdicts.Count)}项");
         var digests = changed.SelectMany(each => each.Digests).ToList();
         var root = BatchRoot.Of(digests);
         if (changed.Count > 0)
         {
-            await Records(changed, why, act, ct);
-            act.Enter("reading.batch", root, digests.Count);
+            await Records(changed, why, audit, ct);
+            audit.AddEvidence("reading.batch", root, digests.Count);
         }
         else if (state.Count == 0)
             return 0;
 
         await using var transaction = await db.Database.BeginTransactionAsync(ct);
         await db.ProveTurn(ct);
-        await new JudgedRows(db).Write([.. changed.Select(each => each.Row)], act.ObjectId, book.Digest, root, digests.Count, ct);
+        await new JudgedRows(db).Write([.. changed.Select(each => each.Row)], audit.ObjectId, book.Digest, root, digests.Count, ct);
         if (changed.Count > 0)
-            await db.Commit(act, ct);
+            await db.Commit(audit, ct);
         else
             await Remember(state, ct);
         await transaction.CommitAsync(ct);
@@ -58,7 +58,7 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
             return;
         var (outlets, from, to) = (rows.Select(row => row.OutletId).Distinct().ToList(), rows.Min(Instant), rows.Max(Instant));
         var gone = rows.Select(row => (row.OutletId, row.Period, Instant(row))).ToHashSet();
-        var act = new Act("verdict.judge", "verdict", NewId.Make(), $"{why}：撤回{rows.Count}组判定");
+        var audit = new AuditRecord("verdict.judge", "verdict", NewId.Make(), $"{why}：撤回{rows.Count}组判定");
         var records = db
             .Verdicts.Where(VerdictRecord.IsSingle)
             .Where(v => v.SupersededAt == null && outlets.Contains(v.OutletId) && v.StartAt >= from && v.StartAt <= to);
@@ -66,12 +66,12 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
         {
             (known.SupersededAt, known.SupersededWhy) = (db.Now, why);
             if (known.Outcome is VerdictOutcome.Exceeded or VerdictOutcome.Warning)
-                act.Tell(new ExceedanceEnded(known.OutletId, known.Factor, known.StartAt, $"{why}，这个时段不再有数据。", known.Id));
+                audit.Tell(new ExceedanceEnded(known.OutletId, known.Factor, known.StartAt, $"{why}，这个时段不再有数据。", known.Id));
         }
         await using var transaction = await db.Database.BeginTransactionAsync(ct);
         await db.ProveTurn(ct);
         await new JudgedRows(db).Remove(rows, ct);
-        await db.Commit(act, ct);
+        await db.Commit(audit, ct);
         await transaction.CommitAsync(ct);
         db.ChangeTracker.Clear();
         live.Raise("verdicts");
@@ -104,7 +104,7 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
         return changed;
     }
 
-    private async Task Records(List<JudgedNow> changed, string why, Act act, CancellationToken ct)
+    private async Task Records(List<JudgedNow> changed, string why, AuditRecord audit, CancellationToken ct)
     {
         var now = db.Now;
         var outlets = changed.Select(each => each.Row.OutletId).Distinct().ToList();
@@ -118,7 +118,7 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
         var after = await HoursAfter(changed, ct);
         foreach (var each in changed.OrderBy(each => each.Row.Start))
         {
-            Gone(each, before[(each.Row.OutletId, each.Row.Period, Instant(each.Row))], current, why, act, now);
+            Gone(each, before[(each.Row.OutletId, each.Row.Period, Instant(each.Row))], current, why, audit, now);
             foreach (var (verdict, digest) in each.Verdicts.Zip(each.Digests))
             {
                 var at = Instant(each.Row);
@@ -136,9 +136,9 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
                     db.Verdicts.Add(record);
                     current[(record.OutletId, record.Factor, record.Period, record.StartAt)] = record;
                 }
-                Tell(act, verdict, record, known, at, wasOver: current.ContainsKey((verdict.Subject, verdict.Pollutant, LimitPeriod.Hour, at.AddHours(-1))));
+                Tell(audit, verdict, record, known, at, wasOver: current.ContainsKey((verdict.Subject, verdict.Pollutant, LimitPeriod.Hour, at.AddHours(-1))));
                 if (record is not null && verdict.Period == LimitPeriod.Hour && after.Contains((verdict.Subject, verdict.Pollutant, each.Row.Slot + 1)))
-                    act.Tell(new ExceedanceEnded(verdict.Subject, verdict.Pollutant, at.AddHours(1), "后一小时此前已判定达标。", null));
+                    audit.Tell(new ExceedanceEnded(verdict.Subject, verdict.Pollutant, at.AddHours(1), "后一小时此前已判定达标。", null));
             }
         }
     }
@@ -170,7 +170,7 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
         IEnumerable<VerdictRecord> before,
         Dictionary<(string, string, LimitPeriod, DateTimeOffset), VerdictRecord> current,
         string why,
-        Act act,
+        AuditRecord audit,
         DateTimeOffset now
     )
     {
@@ -179,28 +179,28 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
             (known.SupersededAt, known.SupersededWhy) = (now, why);
             current.Remove((known.OutletId, known.Factor, known.Period, known.StartAt));
             if (known.Outcome is VerdictOutcome.Exceeded or VerdictOutcome.Warning)
-                act.Tell(new ExceedanceEnded(known.OutletId, known.Factor, known.StartAt, $"重新判定后不再有“{known.FactorName}”的情形。", known.Id));
+                audit.Tell(new ExceedanceEnded(known.OutletId, known.Factor, known.StartAt, $"重新判定后不再有“{known.FactorName}”的情形。", known.Id));
         }
     }
 
     // wasOver: the hour before has a record, and a compliant one now ends what it told.
-    private void Tell(Act act, Verdict verdict, VerdictRecord? record, VerdictRecord? known, DateTimeOffset at, bool wasOver)
+    private void Tell(AuditRecord audit, Verdict verdict, VerdictRecord? record, VerdictRecord? known, DateTimeOffset at, bool wasOver)
     {
         if (record is not null && book.SupervisionOn(db.Today)?.TriggerOf(verdict) is { } trigger)
         {
             // A warning goes into another order than the exceedance that it replaces.
             if (known is { Outcome: VerdictOutcome.Exceeded } && record.Outcome != VerdictOutcome.Exceeded)
-                act.Tell(new ExceedanceEnded(verdict.Subject, verdict.Pollutant, at, verdict.Sentence, known.Id));
+                audit.Tell(new ExceedanceEnded(verdict.Subject, verdict.Pollutant, at, verdict.Sentence, known.Id));
             var reached = record.Reached(trigger);
             if (record.Factor == MarkVerdict.Unmarked)
-                act.Tell(new GapFound(reached, known?.Id), db.Now + ConfirmGap.Wait);
+                audit.Tell(new GapFound(reached, known?.Id), db.Now + ConfirmGap.Wait);
             else
-                act.Tell(reached);
+                audit.Tell(reached);
         }
         else if (known is not null && known.Outcome is VerdictOutcome.Exceeded or VerdictOutcome.Warning)
-            act.Tell(new ExceedanceEnded(verdict.Subject, verdict.Pollutant, at, verdict.Sentence, known.Id));
+            audit.Tell(new ExceedanceEnded(verdict.Subject, verdict.Pollutant, at, verdict.Sentence, known.Id));
         else if (wasOver && verdict is { Period: LimitPeriod.Hour, Outcome: VerdictOutcome.Compliant })
-            act.Tell(new ExceedanceEnded(verdict.Subject, verdict.Pollutant, at, verdict.Sentence, null));
+            audit.Tell(new ExceedanceEnded(verdict.Subject, verdict.Pollutant, at, verdict.Sentence, null));
     }
 
     private VerdictRecord Record(Verdict verdict, string digest, OutletLaw law, DateTimeOffset at, int hoursInWindow, DateTimeOffset now)

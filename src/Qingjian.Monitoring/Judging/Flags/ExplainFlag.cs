@@ -11,13 +11,13 @@ internal sealed class ExplainFlag : EntityAction<DeviceFlag, ExplainFlag.Request
         [FormField("依据", MaxLength = 500, Example = "例如：厂家通讯协议说明书第12页")] string Basis
     ) : IRequest;
 
-    public override Task<Refusal?> Execute(DeviceFlag entity, Request request, Work work)
+    public override Task<Refusal?> Execute(DeviceFlag entity, Request request, UnitOfWork work)
     {
         entity.Rejudging |= entity.Meaning != request.Meaning;
         (entity.Meaning, entity.Basis) = (request.Meaning, request.Basis.Trim());
-        work.Say($"标记“{entity.Flag}”登记为：{request.Meaning?.InChinese()}")
-            .Because(entity.Basis)
-            .Keep(
+        work.AddHistory($"标记“{entity.Flag}”登记为：{request.Meaning?.InChinese()}")
+            .WithReason(entity.Basis)
+            .AddEvidenceDetail(
                 new
                 {
                     entity.Mn,

@@ -60,7 +60,7 @@ internal sealed class MarkReportedStates(MonitoringDb db, ReportedStates reporte
                 continue;
             }
             known.Add(mark);
-            await Keep(mark, mark.FromAt, workflow.BeginCreate(mark, "make", $"标记“{mark.Name}” {mark.Span}{MakeMark.Said(mark)}", ct).Because(mark.Note), outlet);
+            await Keep(mark, mark.FromAt, workflow.BeginCreate(mark, "make", $"标记“{mark.Name}” {mark.Span}{MakeMark.Said(mark)}", ct).WithReason(mark.Note), outlet);
         }
 
         (string?, bool, bool?) Alike(ReportedState? state) => (state?.Meaning.Standard, state?.Value.ReceivedAt > due, state?.OneOfSeveral);
@@ -88,14 +88,14 @@ internal sealed class MarkReportedStates(MonitoringDb db, ReportedStates reporte
             && near.Append(mark).Sum(each => (each.ToAt - each.FromAt).TotalHours) > longest;
     }
 
-    private Task Keep(Mark mark, DateTimeOffset newFrom, Work work, MarkedOutlet outlet)
+    private Task Keep(Mark mark, DateTimeOffset newFrom, UnitOfWork work, MarkedOutlet outlet)
     {
         if (mark.State == MarkState.Standing)
             work.Tell(new MarkAccepted(mark.Id, mark.OutletId, newFrom, mark.ToAt));
         // The protocol has no flag for some conditions, such as 烘炉, so a note on their order alone warns nobody.
         if (mark.WantsReview && db.Now - mark.ToAt <= options.Value.OrderWithin)
-            outlets.Events(work.Act, mark, outlet);
-        return workflow.Commit(mark, work.Keep(mark.Kept()));
+            outlets.Events(work.Audit, mark, outlet);
+        return workflow.Commit(mark, work.AddEvidenceDetail(mark.Kept()));
     }
 
     // The enterprise made its statement when the packet arrived, however much later it is read.

@@ -76,7 +76,7 @@ internal static class KeepGuidance
             At = db.Now,
         };
         db.Guidances.Add(line);
-        await db.Commit(new Act("guidance.add", "guidance", line.Id, $"云端帮扶 {firm.Name} {line.Day:yyyy-MM-dd}：{line.Topic}"), ct);
+        await db.Commit(new AuditRecord("guidance.add", "guidance", line.Id, $"云端帮扶 {firm.Name} {line.Day:yyyy-MM-dd}：{line.Topic}"), ct);
         return TypedResults.Ok(await LogOf(enterpriseId, db, ct));
     }
 

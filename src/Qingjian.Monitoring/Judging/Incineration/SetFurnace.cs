@@ -43,10 +43,10 @@ internal static class SetFurnace
                 }
             );
         else
-            db.Expect(row, request.Version);
+            db.ExpectVersion(row, request.Version);
         (row.Name, row.SpareProbes, row.Shown) = (request.Name.Trim(), spare, request.Shown);
         await db.Commit(
-            new Act(
+            new AuditRecord(
                 "furnace.set",
                 "furnace",
                 outletId,

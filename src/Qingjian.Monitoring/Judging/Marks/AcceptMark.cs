@@ -3,16 +3,16 @@ namespace Qingjian.Monitoring.Judging.Marks;
 /// <summary>采纳: an officer accepts a mark that waits, or that the data speak against. It takes the place of the one it was made for.</summary>
 internal sealed class AcceptMark(MonitoringDb db) : EntityAction<Mark, ReasonRequest>
 {
-    public override Task<Refusal?> Guard(Mark entity, Work work) =>
+    public override Task<Refusal?> Guard(Mark entity, UnitOfWork work) =>
         Task.FromResult(entity.WantsReview ? null : Refusal.Of("mark-stands", "这项标记已经有效，没有待审核的疑点，不用采纳；不认可的可以“不予采纳”。"));
 
-    public override async Task<Refusal?> Execute(Mark entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(Mark entity, ReasonRequest request, UnitOfWork work)
     {
-        (entity.ReviewedAt, entity.ReviewReason, entity.AcceptedBy, entity.AcceptedAt) = (work.Now, work.Act.Reason, work.Caller.Name, work.Now);
+        (entity.ReviewedAt, entity.ReviewReason, entity.AcceptedBy, entity.AcceptedAt) = (work.Now, work.Audit.Reason, work.Caller.Name, work.Now);
         // A reviewed mark can do more than one that only stands, so it is told even when it stood.
-        work.Say($"采纳标记“{entity.Name}” {entity.Span}").Keep(entity.Kept()).Stands(entity);
+        work.AddHistory($"采纳标记“{entity.Name}” {entity.Span}").AddEvidenceDetail(entity.Kept()).Stands(entity);
         return entity.Replaces is { } id && await db.Marks.FirstOrDefaultAsync(mark => mark.Id == id, work.Cancellation) is { State: MarkState.Standing } earlier
-            ? await work.Along<Mark, GiveWay, GiveWay.To>(earlier, new(entity))
+            ? await work.RunAction<Mark, GiveWay, GiveWay.To>(earlier, new(entity))
             : null;
     }
 }

@@ -20,9 +20,9 @@ internal sealed class ChangeMark(OutletMarks outlets, PlaceMark place) : EntityA
         [SignerLabel("附件")] IReadOnlyList<string>? FileIds = null
     ) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Guard(Mark entity, Work work) => MarkStateMachine.NotOfOrder(entity);
+    public override Task<Refusal?> Guard(Mark entity, UnitOfWork work) => MarkStateMachine.NotOfOrder(entity);
 
-    public override async Task<Refusal?> Execute(Mark entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Mark entity, Request request, UnitOfWork work)
     {
         var wish = new MarkWish(request.Kind, request.From, request.To, request.Factors, request.Reason, request.FileIds);
         if (await outlets.Find(entity.OutletId, null, DateOnly.FromDateTime(wish.Wanted.From), work.Cancellation) is not { } outlet)
@@ -32,25 +32,25 @@ internal sealed class ChangeMark(OutletMarks outlets, PlaceMark place) : EntityA
 
         var now = rows[0];
         var (before, after) = ($"“{entity.Name}” {entity.Span}", $"“{now.Name}” {now.Span}");
-        work.Keep(entity.Kept()).Begins(now, "make", $"由{before}修改为{after}{MakeMark.Said(now)}", now.Kept());
+        work.AddEvidenceDetail(entity.Kept()).Create(now, "make", $"由{before}修改为{after}{MakeMark.Said(now)}", now.Kept());
         if (now.State == MarkState.Standing)
             work.Stands(now);
-        outlets.Events(work.Act, now, outlet);
+        outlets.Events(work.Audit, now, outlet);
         // What had no effect yet gives way at once; what has, only to one that takes effect.
         if (entity.State == MarkState.Standing && now.State != MarkState.Standing)
-            work.Say($"修改为{after}待审核，审核前原标记继续有效");
+            work.AddHistory($"修改为{after}待审核，审核前原标记继续有效");
         else
         {
-            work.Say($"由{after}代替").Ends(entity);
+            work.AddHistory($"由{after}代替").Ends(entity);
             entity.State = MarkState.Replaced;
         }
         return null;
     }
 
     /// <summary>The mark that stands or waits in place of it.</summary>
-    public static async Task<MakeMark.Made> Answer(Mark entity, Work work)
+    public static async Task<MakeMark.Made> Answer(Mark entity, UnitOfWork work)
     {
-        var now = work.Born.OfType<Mark>().Single();
-        return new([MarkView.Of(now, await work.Next(now))], MakeMark.Sentence([now]), false);
+        var now = work.Created.OfType<Mark>().Single();
+        return new([MarkView.Of(now, await work.NextActions(now))], MakeMark.Sentence([now]), false);
     }
 }

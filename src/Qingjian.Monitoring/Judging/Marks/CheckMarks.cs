@@ -42,8 +42,8 @@ internal sealed class CheckMarks(MonitoringDb db, OutletMarks outlets, Rulebook 
             mark.Doubts = [.. mark.Doubts, .. more];
             mark.Doubtful = mark.Doubts.Any(doubt => doubt.Doubtful);
             var work = workflow.BeginChange(mark, "doubt", $"标记“{mark.Name}” {mark.Span}发现疑点：{string.Join("；", more.Select(doubt => doubt.Say))}", ct)
-                .Keep(mark.Kept());
-            work.Act.Doubted(mark, more, now, outlet.Catalogue.Rule.Trust, book.TriggersOn(BeijingTime.DayOf(now)));
+                .AddEvidenceDetail(mark.Kept());
+            work.Audit.Doubted(mark, more, now, outlet.Catalogue.Rule.Trust, book.TriggersOn(BeijingTime.DayOf(now)));
             await workflow.Commit(mark, work);
         }
     }

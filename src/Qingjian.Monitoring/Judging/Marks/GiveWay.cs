@@ -6,9 +6,9 @@ internal sealed class GiveWay : EntityAction<Mark, GiveWay.To>
     /// <param name="Later">The mark that stands from now on.</param>
     internal sealed record To(Mark Later);
 
-    public override Task<Refusal?> Execute(Mark entity, To request, Work work)
+    public override Task<Refusal?> Execute(Mark entity, To request, UnitOfWork work)
     {
-        work.Say($"由“{request.Later.Name}” {request.Later.Span}代替").Because(request.Later.Note).Keep(entity.Kept()).Ends(entity);
+        work.AddHistory($"由“{request.Later.Name}” {request.Later.Span}代替").WithReason(request.Later.Note).AddEvidenceDetail(entity.Kept()).Ends(entity);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -59,13 +59,13 @@ internal static class MakeMark
         if (!(await place.Rows(outlet, wish, key, null, ct)).Try(out var rows, out var why))
             return why.ToProblem();
         db.NameForSigner(rows[0].OutletId, rows[0].OutletName);
-        var work = workflow.BeginCreate(rows[0], "make", Line(rows[0]), ct).Because(rows[0].Note).Keep(rows[0].Kept());
+        var work = workflow.BeginCreate(rows[0], "make", Line(rows[0]), ct).WithReason(rows[0].Note).AddEvidenceDetail(rows[0].Kept());
         foreach (var row in rows.Skip(1))
-            work.Begins(row, "make", Line(row), row.Kept());
+            work.Create(row, "make", Line(row), row.Kept());
         foreach (var row in rows.Where(row => row.State == MarkState.Standing))
             work.Stands(row);
         foreach (var row in rows)
-            outlets.Events(work.Act, row, outlet);
+            outlets.Events(work.Audit, row, outlet);
         await workflow.Commit(rows[0], work);
         return TypedResults.Ok(new Made(await MarkView.Of(rows, workflow, ct), Sentence(rows), false));
     }

@@ -79,13 +79,13 @@ internal sealed class OutletMarks(MonitoringDb db, Rulebook book, ISources sourc
     }
 
     /// <summary>What the supervision rules hear of a mark that was made or changed now.</summary>
-    public Act Events(Act act, Mark mark, MarkedOutlet outlet)
+    public AuditRecord Events(AuditRecord audit, Mark mark, MarkedOutlet outlet)
     {
         var kind = outlet.Catalogue.Find(mark.Kind);
         var longest = kind?.EventHours
             ?? (mark.Kind == "device-fault" ? book.MarkChecksOn(BeijingTime.DayOf(mark.FromAt))?.Find("device-long")?.Threshold : null);
         var shares = outlet.Catalogue.Incineration is { } rule ? book.IncinerationOn(rule, BeijingTime.DayOf(mark.FromAt))?.QuotaWarn : null;
-        return act.Doubted(mark, mark.Doubts, db.Now, outlet.Catalogue.Rule.Trust, book.TriggersOn(db.Today))
+        return audit.Doubted(mark, mark.Doubts, db.Now, outlet.Catalogue.Rule.Trust, book.TriggersOn(db.Today))
             .Lasting(mark, longest, shares?.Where(share => share < 1).DefaultIfEmpty(1).Max() ?? 1, db.Now, outlet.Catalogue.Rule.Trust);
     }
 }

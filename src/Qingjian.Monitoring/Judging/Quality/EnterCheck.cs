@@ -103,7 +103,7 @@ internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook boo
         db.NameForSigner(check.Kind.ToString(), ListQualityChecks.WordOf(check.Kind, duties.Outlet.Medium));
         db.Add(check);
         var work = workflow.BeginCreate(check, "enter", $"登记质控记录：{say}", ct)
-            .Keep(
+            .AddEvidenceDetail(
                 new
                 {
                     check.OutletId,
@@ -118,7 +118,7 @@ internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook boo
                 }
             );
         if (!own)
-            await effect.Tell(work.Act, check, ct);
+            await effect.Tell(work.Audit, check, ct);
         await workflow.Commit(check, work);
         return new Entered(
             check.Id,

@@ -7,7 +7,7 @@ namespace Qingjian.Monitoring.Judging.Quality;
 internal sealed class QualityEffect(MonitoringDb db, LayOutOfControl lay)
 {
     /// <summary>Notes on the record what it changed, and tells it so that the hours are judged anew.</summary>
-    public async Task Tell(Act act, QualityCheck check, CancellationToken ct)
+    public async Task Tell(AuditRecord audit, QualityCheck check, CancellationToken ct)
     {
         var now = BeijingTime.ClockOf(db.Now);
         var others = await db.Set<QualityCheck>()
@@ -23,7 +23,7 @@ internal sealed class QualityEffect(MonitoringDb db, LayOutOfControl lay)
         if (Changed(lay.PeriodsOf(others, now), lay.PeriodsOf([.. others, check], now), now) is not var (from, to))
             return;
         (check.TouchedFrom, check.TouchedTo) = (BeijingTime.InstantOf(from), BeijingTime.InstantOf(to));
-        act.Tell(new OutOfControlChanged(check.Id, check.OutletId, check.TouchedFrom.Value, check.TouchedTo.Value));
+        audit.Tell(new OutOfControlChanged(check.Id, check.OutletId, check.TouchedFrom.Value, check.TouchedTo.Value));
     }
 
     /// <summary>From the first to the last moment at which two sets of periods differ; null when they agree.</summary>

@@ -214,7 +214,7 @@ internal static class RuleEndpoints
             db.Confirmations.Remove(before);
         db.Confirmations.Add(RuleConfirmation.Of(digest, rule.Path, rule.Title, request.Source, request.Note, db, book.ChangesSince(rule).Count()));
         await db.Commit(
-            new Act("rule.confirm", "rule", digest, $"确认规则“{rule.Title}”（{rule.Document}）") { Reason = request.Note.Trim() }.Enter(
+            new AuditRecord("rule.confirm", "rule", digest, $"确认规则“{rule.Title}”（{rule.Document}）") { Reason = request.Note.Trim() }.AddEvidence(
                 "config",
                 new
                 {

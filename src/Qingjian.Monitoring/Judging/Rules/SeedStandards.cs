@@ -16,7 +16,7 @@ internal static class SeedStandards
             db.Confirmations.Add(
                 RuleConfirmation.Of(rule.Digest, rule.Path, rule.Title, "演示数据", "演示用的确认，未核对原文", db, book.ChangesSince(rule).Count())
             );
-            await db.Commit(new Act("rule.confirm", "rule", rule.Digest, $"确认规则“{rule.Title}”（{rule.Document}）"), ct);
+            await db.Commit(new AuditRecord("rule.confirm", "rule", rule.Digest, $"确认规则“{rule.Title}”（{rule.Document}）"), ct);
         }
     }
 }

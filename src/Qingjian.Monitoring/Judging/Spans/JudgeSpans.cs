@@ -83,7 +83,7 @@ internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue d
                 )
                 .ToListAsync(ct)
         ).ToDictionary(v => (v.OutletId, v.Factor, v.StartAt));
-        var (act, supervision) = (new Act("verdict.judge", "verdict", NewId.Make(), ""), book.SupervisionOn(db.Today));
+        var (audit, supervision) = (new AuditRecord("verdict.judge", "verdict", NewId.Make(), ""), book.SupervisionOn(db.Today));
         var (digests, gone) = (new List<string>(), 0);
         foreach (var each in judged)
         {
@@ -97,19 +97,19 @@ internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue d
             db.Verdicts.Add(record);
             digests.Add(record.Digest);
             if (supervision?.TriggerOf(each.Verdict) is { } trigger)
-                act.Tell(record.Reached(trigger));
+                audit.Tell(record.Reached(trigger));
         }
         foreach (var before in known.Values)
         {
             (before.SupersededAt, before.SupersededWhy) = (db.Now, "数据、标记或者判定有变化，重新统计后不再达到");
-            act.Tell(new ExceedanceEnded(before.OutletId, before.Factor, before.StartAt, "重新统计后不再达到", before.Id));
+            audit.Tell(new ExceedanceEnded(before.OutletId, before.Factor, before.StartAt, "重新统计后不再达到", before.Id));
             gone++;
         }
         if (digests.Count + gone == 0)
             return;
         if (digests.Count > 0)
-            act.Enter("reading.batch", BatchRoot.Of(digests), digests.Count);
-        await db.InTurn(() => db.Commit(act with { Title = $"累计判定：{digests.Count}项" + (gone > 0 ? $"，{gone}项不再达到" : "") }, ct), ct);
+            audit.AddEvidence("reading.batch", BatchRoot.Of(digests), digests.Count);
+        await db.InTurn(() => db.Commit(audit with { Title = $"累计判定：{digests.Count}项" + (gone > 0 ? $"，{gone}项不再达到" : "") }, ct), ct);
         db.ChangeTracker.Clear();
         live.Raise("verdicts");
     }

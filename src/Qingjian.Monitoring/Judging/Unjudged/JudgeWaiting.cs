@@ -137,7 +137,7 @@ internal sealed class JudgeWaiting(
 
     private async Task Commit(string title, CancellationToken ct)
     {
-        await db.InTurn(() => db.Commit(new Act("verdict.catch-up", "verdict", NewId.Make(), title), ct), ct);
+        await db.InTurn(() => db.Commit(new AuditRecord("verdict.catch-up", "verdict", NewId.Make(), title), ct), ct);
         db.ChangeTracker.Clear();
         live.Raise("verdicts");
     }

@@ -69,7 +69,7 @@ internal static class MendUnjudged
         if (!(await Found(ids, find, ct)).Try(out var subjects, out var why))
             return why.ToProblem();
         var rows = await db.Set<UnjudgedFactor>().Where(row => ids.Contains(row.SubjectId)).ToDictionaryAsync(row => (row.SubjectId, row.Code), ct);
-        List<Act> acts = [];
+        List<AuditRecord> audits = [];
         foreach (var one in subjects)
         {
             var moved = one.Factors.Where(each => (each.Row.WaivedBy is null) == (reason is not null) && rows.ContainsKey((one.Id, each.Row.Code))).ToList();
@@ -83,17 +83,17 @@ internal static class MendUnjudged
                 continue;
             var what = $"{one.Name}的{string.Join('、', moved.Select(each => ReadSource.NameOf(each.Row.Code)))}";
             var type = one.Reason == UnjudgedReason.NoOutlet ? "monitor" : "outlet";
-            acts.Add(
+            audits.Add(
                 reason is null
-                    ? new Act("outlet.resume", type, one.Id, $"恢复提醒：{what}没有判定")
-                    : new Act("outlet.waive", type, one.Id, $"确认{what}不需判定") { Reason = reason }
+                    ? new AuditRecord("outlet.resume", type, one.Id, $"恢复提醒：{what}没有判定")
+                    : new AuditRecord("outlet.waive", type, one.Id, $"确认{what}不需判定") { Reason = reason }
             );
         }
-        if (acts.Count == 0)
+        if (audits.Count == 0)
             return Refusal.Of("unjudged-done", "所选的行已经这样处理过了，请刷新页面。").ToProblem();
-        await db.CommitAll(acts, ct);
+        await db.CommitAll(audits, ct);
         live.Raise("verdicts");
-        return TypedResults.Ok(new Mended(acts.Count));
+        return TypedResults.Ok(new Mended(audits.Count));
     }
 
     private static async Task<Outcome<List<UnjudgedSubject>>> Found(IReadOnlyList<string> ids, FindUnjudged find, CancellationToken ct) =>

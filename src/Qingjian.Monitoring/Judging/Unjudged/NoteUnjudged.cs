@@ -54,7 +54,7 @@ internal sealed class NoteUnjudged(MonitoringDb db, FindUnjudged find, IStations
         }
         if (changed.Count > 0)
         {
-            await db.Commit(new Act("verdict.unjudged", "verdict", NewId.Make(), $"{changed.Count}个排放口或者数采仪有数据没有判定"), ct);
+            await db.Commit(new AuditRecord("verdict.unjudged", "verdict", NewId.Make(), $"{changed.Count}个排放口或者数采仪有数据没有判定"), ct);
             live.Raise("verdicts");
         }
         db.ChangeTracker.Clear();

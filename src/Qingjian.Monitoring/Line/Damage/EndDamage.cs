@@ -3,9 +3,9 @@ namespace Qingjian.Monitoring.Line.Damage;
 /// <summary>The block can be read again, as after its file was put back from a backup.</summary>
 internal sealed class EndDamage : EntityAction<DamagedBlock, EmptyRequest>
 {
-    public override Task<Refusal?> Execute(DamagedBlock entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(DamagedBlock entity, EmptyRequest request, UnitOfWork work)
     {
-        work.Say("复查时已能完整读出；损坏期间跳过的解析、存证和转发不会自动补做");
+        work.AddHistory("复查时已能完整读出；损坏期间跳过的解析、存证和转发不会自动补做");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -12,14 +12,14 @@ internal sealed class AssignMn(MonitoringDb db, IStations stations, VisibleStati
             string? Mn = null
     ) : IRequest;
 
-    public override Task<Refusal?> Guard(LoggerEnrolment entity, Work work) => Task.FromResult(OfOtherArea(entity, stations, visible));
+    public override Task<Refusal?> Guard(LoggerEnrolment entity, UnitOfWork work) => Task.FromResult(OfOtherArea(entity, stations, visible));
 
     public static Refusal? OfOtherArea(LoggerEnrolment entity, IStations stations, VisibleStations visible) =>
         entity.Mn is { } mn && stations.Find(mn) is { } station && !visible.MaySee(station)
             ? Refusal.OfCaller("enrolment-foreign", "这台数采仪已由其他地区受理，请联系该地区的工程师。")
             : null;
 
-    public override async Task<Refusal?> Execute(LoggerEnrolment entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(LoggerEnrolment entity, Request request, UnitOfWork work)
     {
         var mn = string.IsNullOrWhiteSpace(request.Mn) ? entity.Mn ?? entity.ProposedMn : request.Mn.Trim();
         if (visible.OfMn(mn) is not { State: MonitorState.Active } station)
@@ -32,7 +32,7 @@ internal sealed class AssignMn(MonitoringDb db, IStations stations, VisibleStati
         if (entity.Mn != station.Mn && work.Now - links.Find(station.Mn)?.LastPacketAt < TimeSpan.FromMinutes(10))
             return Refusal.OfField("enrolment-taken", "mn", "十分钟内还有设备用这个 MN 上报。请核对 MN；更换设备的，请等旧设备停止上报十分钟。");
         entity.Assign(station.Mn);
-        work.Say($"同意入网，MN 为 {station.Mn}");
+        work.AddHistory($"同意入网，MN 为 {station.Mn}");
         return null;
     }
 }

@@ -3,10 +3,10 @@ namespace Qingjian.Monitoring.Line.Enrolling;
 /// <summary>The logger has taken its MN. The request says how that is known.</summary>
 internal sealed class FinishEnrolment : EntityAction<LoggerEnrolment, string>
 {
-    public override Task<Refusal?> Execute(LoggerEnrolment entity, string ask, Work work)
+    public override Task<Refusal?> Execute(LoggerEnrolment entity, string ask, UnitOfWork work)
     {
         entity.Trouble = null;
-        work.Say(ask);
+        work.AddHistory(ask);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -6,9 +6,9 @@ namespace Qingjian.Monitoring.Line.Enrolling;
 /// <summary>The device gets no MN, and troubles nobody when it asks again.</summary>
 internal sealed class RefuseLogger(IStations stations, VisibleStations visible) : EntityAction<LoggerEnrolment, ReasonRequest>
 {
-    public override Task<Refusal?> Guard(LoggerEnrolment entity, Work work) => Task.FromResult(AssignMn.OfOtherArea(entity, stations, visible));
+    public override Task<Refusal?> Guard(LoggerEnrolment entity, UnitOfWork work) => Task.FromResult(AssignMn.OfOtherArea(entity, stations, visible));
 
-    public override Task<Refusal?> Execute(LoggerEnrolment entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(LoggerEnrolment entity, ReasonRequest request, UnitOfWork work)
     {
         entity.Assign(null);
         return Task.FromResult<Refusal?>(null);

@@ -4,9 +4,9 @@ namespace Qingjian.Monitoring.Line.Enrolling;
 /// decides anew.</summary>
 internal sealed class ReopenEnrolment : EntityAction<LoggerEnrolment, string>
 {
-    public override Task<Refusal?> Execute(LoggerEnrolment entity, string ask, Work work)
+    public override Task<Refusal?> Execute(LoggerEnrolment entity, string ask, UnitOfWork work)
     {
-        work.Say($"从 {ask} 再次申请，原来的 MN 为 {entity.Mn}");
+        work.AddHistory($"从 {ask} 再次申请，原来的 MN 为 {entity.Mn}");
         (entity.Peer, entity.AskedAt) = (ask, work.Now);
         entity.Assign(null);
         return Task.FromResult<Refusal?>(null);

@@ -3,10 +3,10 @@ namespace Qingjian.Monitoring.Line.Forwarding;
 /// <summary>The new terms hold for what still waits, too.</summary>
 internal sealed class ChangeRelay(CheckTerms check) : EntityAction<Relay, RelayTerms>
 {
-    public override Task<Refusal?> Execute(Relay entity, RelayTerms request, Work work)
+    public override Task<Refusal?> Execute(Relay entity, RelayTerms request, UnitOfWork work)
     {
         var why = check.Apply(request, entity);
-        work.Say($"修改设置，转发到{entity.Name}（{entity.Address}:{entity.Port}）").Keep(request);
+        work.AddHistory($"修改设置，转发到{entity.Name}（{entity.Address}:{entity.Port}）").AddEvidenceDetail(request);
         return Task.FromResult(why);
     }
 }

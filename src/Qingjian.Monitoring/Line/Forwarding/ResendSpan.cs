@@ -17,12 +17,12 @@ internal sealed class ResendSpan(MonitoringDb db, IStations stations) : EntityAc
     public static async Task<bool> IsGoingOn(Relay relay, MonitoringDb db, CancellationToken ct) =>
         (await db.Set<RelayProgress>().AsNoTracking().FirstOrDefaultAsync(row => row.RelayId == relay.Id, ct))?.IsOn(relay.Errand) == true;
 
-    public override async Task<Refusal?> Guard(Relay entity, Work work) =>
+    public override async Task<Refusal?> Guard(Relay entity, UnitOfWork work) =>
         await IsGoingOn(entity, db, work.Cancellation) ? Refusal.Of("relay-resending", "上一次补发还没有全部排入队列。请等它完成，或者先停止补发。") : null;
 
-    public override Task<Refusal?> Execute(Relay entity, Request request, Work work) => Task.FromResult(Order(entity, request, work));
+    public override Task<Refusal?> Execute(Relay entity, Request request, UnitOfWork work) => Task.FromResult(Order(entity, request, work));
 
-    private Refusal? Order(Relay entity, Request request, Work work)
+    private Refusal? Order(Relay entity, Request request, UnitOfWork work)
     {
         var mn = UserInput.NameKey(request.Mn ?? "") is { Length: > 0 } typed ? typed : null;
         if (request.Until <= request.From || request.Until - request.From > TimeSpan.FromDays(MostDays))
@@ -32,7 +32,7 @@ internal sealed class ResendSpan(MonitoringDb db, IStations stations) : EntityAc
         if (mn is not null && !entity.Choice.Monitors()(stations.Find(mn)))
             return Refusal.OfField("relay-mn", "mn", "这个平台不接收这个 MN 的报文，请核对。");
         entity.Errand = new(NewId.Make(), request.From, request.Until, mn);
-        work.Say($"补发 {BeijingTime.ClockOf(request.From):yyyy-MM-dd HH:mm} 至 {BeijingTime.ClockOf(request.Until):yyyy-MM-dd HH:mm} 的报文（{mn ?? "全部监控点"}）");
+        work.AddHistory($"补发 {BeijingTime.ClockOf(request.From):yyyy-MM-dd HH:mm} 至 {BeijingTime.ClockOf(request.Until):yyyy-MM-dd HH:mm} 的报文（{mn ?? "全部监控点"}）");
         return null;
     }
 }

@@ -102,7 +102,7 @@ internal static class ListLinks
     )
     {
         var rows = Sort(Rows(query, stations, links, addresses, book, clock).Where(row => InState(row, query.State)), query.Sort).ToList();
-        return await sheet.Answer("数采仪链路", query, Columns, rows, new Act("link.export", "list", "links", $"导出数采仪链路 {rows.Count} 条"), ct);
+        return await sheet.Answer("数采仪链路", query, Columns, rows, new AuditRecord("link.export", "list", "links", $"导出数采仪链路 {rows.Count} 条"), ct);
     }
 
     private static bool InState(LinkRow row, string? state) =>

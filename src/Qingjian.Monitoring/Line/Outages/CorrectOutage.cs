@@ -10,13 +10,13 @@ internal sealed class CorrectOutage(OutageGuards guards, OutageRecounts recounts
         [FormField("恢复时间", Optional = true, Hint = "尚未恢复的留空")] DateTimeOffset? EndedAt = null
     ) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Guard(Outage entity, Work work) =>
+    public override Task<Refusal?> Guard(Outage entity, UnitOfWork work) =>
         Task.FromResult(
             guards.OfArea()
                 ?? (entity is { Cause: not OutageCause.Entered, EndedAt: null } ? Refusal.Of("outage-lasts", "系统测得的中断仍在持续，请在恢复后修改。") : null)
         );
 
-    public override async Task<Refusal?> Execute(Outage entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Outage entity, Request request, UnitOfWork work)
     {
         if (request.EndedAt is null && entity.Cause != OutageCause.Entered)
             return Refusal.OfField("outage-end", "endedAt", "这次中断已经恢复，请填写恢复时间。");
@@ -26,7 +26,7 @@ internal sealed class CorrectOutage(OutageGuards guards, OutageRecounts recounts
         recounts.Ask(entity.Since, entity.EndedAt);
         (entity.Since, entity.EndedAt, entity.Note, entity.Deducted) = (request.Since, request.EndedAt, request.Reason.Trim(), true);
         recounts.Ask(entity.Since, entity.EndedAt);
-        work.Say($"起止时间由“{before}”改为“{entity.Times()}”");
+        work.AddHistory($"起止时间由“{before}”改为“{entity.Times()}”");
         return null;
     }
 }

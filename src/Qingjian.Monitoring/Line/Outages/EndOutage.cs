@@ -5,11 +5,11 @@ internal sealed class EndOutage(OutageRecounts recounts) : EntityAction<Outage, 
 {
     internal sealed record Until(DateTimeOffset At);
 
-    public override Task<Refusal?> Execute(Outage entity, Until request, Work work)
+    public override Task<Refusal?> Execute(Outage entity, Until request, UnitOfWork work)
     {
         recounts.Ask(entity.Since, entity.EndedAt > request.At ? entity.EndedAt : request.At);
         entity.EndedAt = request.At;
-        work.Say($"恢复，共中断{(request.At - entity.Since).TotalMinutes:0}分钟");
+        work.AddHistory($"恢复，共中断{(request.At - entity.Since).TotalMinutes:0}分钟");
         return Task.FromResult<Refusal?>(null);
     }
 }

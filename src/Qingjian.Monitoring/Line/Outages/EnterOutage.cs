@@ -31,7 +31,7 @@ internal static class EnterOutage
             Note = request.Reason.Trim(),
         };
         recounts.Ask(outage.Since, outage.EndedAt);
-        await workflow.Commit(outage, workflow.BeginCreate(outage, "enter", $"登记平台中断：{outage.Times()}", ct).Because(outage.Note));
+        await workflow.Commit(outage, workflow.BeginCreate(outage, "enter", $"登记平台中断：{outage.Times()}", ct).WithReason(outage.Note));
         return TypedResults.Ok(new Entered(id));
     }
 }

@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Supervision.Cards;
 /// <summary>公布: anybody sees the unit and the computation on the public site.</summary>
 internal sealed class PublishCard : EntityAction<Card, CardStateMachine.Request>
 {
-    public override Task<Refusal?> Execute(Card entity, CardStateMachine.Request request, Work work)
+    public override Task<Refusal?> Execute(Card entity, CardStateMachine.Request request, UnitOfWork work)
     {
         entity.PublishedAt = work.Now;
         work.Tell(

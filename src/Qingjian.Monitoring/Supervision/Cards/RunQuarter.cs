@@ -115,9 +115,9 @@ internal static class RunQuarter
                 RanAt = db.Now,
             }
         );
-        var act = new Act("card.run", "card-run", run, $"测算{request.Year}年第{request.Quarter}季度黄红牌：{units.Count}家中黄牌{yellow}家、红牌{red}家");
+        var audit = new AuditRecord("card.run", "card-run", run, $"测算{request.Year}年第{request.Quarter}季度黄红牌：{units.Count}家中黄牌{yellow}家、红牌{red}家");
         await db.Commit(
-            act.Enter(
+            audit.AddEvidence(
                 "config",
                 new
                 {

@@ -16,6 +16,6 @@ internal sealed class DemoRoster(MonitoringDb db, IOfficers officers)
         if (!PlanShifts.Of(today.AddDays(-7), today.AddDays(30), Turns, people, people.Count >= 4 ? 2 : 1).Try(out var planned, out _))
             return;
         db.Shifts.AddRange(planned.Select(shift => RosterActions.Shift(bureau, shift, db.Caller.Name, db.Now)));
-        await db.Commit(new Act("duty.roster", "organisation", bureau.Id, $"{bureau.ShortName}演示排班{planned.Count}班"), ct);
+        await db.Commit(new AuditRecord("duty.roster", "organisation", bureau.Id, $"{bureau.ShortName}演示排班{planned.Count}班"), ct);
     }
 }

@@ -14,7 +14,7 @@ internal sealed class EndAlarms(MonitoringDb db, LiveSignals live) : IHear<Order
             .OrderBy(a => a.Position)
             .ToListAsync(ct);
         var key = DutyAlarm.OrderKey(fact.Trigger, fact.Factor, fact.Day);
-        var acts = new List<Act>();
+        var audits = new List<AuditRecord>();
         foreach (var alarm in open)
         {
             var awaited = alarm.AwaitedOrders!.Split('\n', StringSplitOptions.RemoveEmptyEntries).ToList();
@@ -24,11 +24,11 @@ internal sealed class EndAlarms(MonitoringDb db, LiveSignals live) : IHear<Order
             if (awaited.Count == 0)
                 (alarm.AcknowledgedAt, alarm.AcknowledgedBy, alarm.Note) = (db.Now, "系统", $"{fact.Sentence}，警情随之结束。");
             var said = awaited.Count == 0 ? "警情随督办单结束" : "警情的部分督办单已处理";
-            acts.Add(new("duty.alarm.decided", "duty-alarm", alarm.Id, $"{said}：{alarm.EnterpriseName} {alarm.Title}") { Rows = [alarm] });
+            audits.Add(new("duty.alarm.decided", "duty-alarm", alarm.Id, $"{said}：{alarm.EnterpriseName} {alarm.Title}") { Rows = [alarm] });
         }
-        if (acts.Count == 0)
+        if (audits.Count == 0)
             return;
-        await db.CommitAll([.. acts], ct);
+        await db.CommitAll([.. audits], ct);
         live.Raise("duty");
     }
 }

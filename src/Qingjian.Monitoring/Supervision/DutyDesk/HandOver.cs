@@ -94,12 +94,12 @@ internal static class HandOver
         };
         db.Handovers.Add(handover);
         await db.Commit(
-            new Act(
+            new AuditRecord(
                 "duty.give",
                 "duty-handover",
                 handover.Id,
                 $"{shift.OrganisationName}{BeijingTime.ClockOf(shift.FromAt):M月d日}{shift.Name}交班，移交{handover.OpenItems.Count}项"
-            ).Enter(
+            ).AddEvidence(
                 "case.step",
                 new
                 {
@@ -137,12 +137,12 @@ internal static class HandOver
         db.Entry(handover).Property(h => h.Version).OriginalValue = request.Version;
         (handover.TakenById, handover.TakenBy, handover.TakenAt, handover.TakenNote) = (db.Caller.PersonId, db.Caller.Name, db.Now, request.Note.Trim());
         await db.Commit(
-            new Act(
+            new AuditRecord(
                 "duty.take",
                 "duty-handover",
                 id,
                 $"{handover.OrganisationName}{BeijingTime.ClockOf(handover.FromAt):M月d日}{handover.ShiftName}由{handover.TakenBy}接班"
-            ).Enter(
+            ).AddEvidence(
                 "case.step",
                 new
                 {

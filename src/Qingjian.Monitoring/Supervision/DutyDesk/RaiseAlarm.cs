@@ -174,7 +174,7 @@ internal sealed class RaiseAlarm(
 
     // What values come to, by the law and by the bureau's own conditions, is one event of the outlet while nobody has answered it: warned, then exceeded.
     // Other things are the same event when they are called the same.
-    private Act Put(string kind, Cause cause, SourceOutlet outlet, List<DutyAlarm> open)
+    private AuditRecord Put(string kind, Cause cause, SourceOutlet outlet, List<DutyAlarm> open)
     {
         if (open.Find(a => a.OutletId == outlet.Id && (OfValues.Contains(kind) ? OfValues.Contains(a.Kind) : a.Title == cause.Title)) is { } same)
         {
@@ -234,7 +234,7 @@ internal sealed class TellUnattended(MonitoringDb db, IOptions<DutyOptions> opti
         {
             alarm.ToldAt = db.Now;
             await db.Commit(
-                new Act(
+                new AuditRecord(
                     "duty.unattended",
                     "duty-alarm",
                     alarm.Id,

@@ -82,7 +82,7 @@ internal static class RosterActions
                 .ToProblem();
         db.Shifts.AddRange(planned.Select(shift => Shift(organisation, shift, db.Caller.Name, db.Now)));
         await db.Commit(
-            new Act(
+            new AuditRecord(
                 "duty.roster",
                 "organisation",
                 organisation.Id,
@@ -134,7 +134,7 @@ internal static class RosterActions
         var before = string.Join("、", shift.People.Select(each => each.Name));
         (shift.People, shift.EditedBy, shift.EditedAt) = (people, db.Caller.Name, db.Now);
         await db.Commit(
-            new Act(
+            new AuditRecord(
                 "duty.swap",
                 "duty-shift",
                 id,

@@ -112,7 +112,7 @@ internal static class ListLatest
             scope: null,
             Sheet,
             rows,
-            new Act("reading.latest-export", "list", "latest", $"导出最新数据 {rows.Count} 条"),
+            new AuditRecord("reading.latest-export", "list", "latest", $"导出最新数据 {rows.Count} 条"),
             ct
         );
     }

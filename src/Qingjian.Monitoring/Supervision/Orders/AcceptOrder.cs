@@ -7,24 +7,24 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 /// <summary>采纳: the explanation holds and the order is closed. Accepted marks take effect, so that their hours are judged anew.</summary>
 internal sealed class AcceptOrder(MonitoringDb db, Rulebook book) : EntityAction<SupervisionOrder, CheckOrder.Request>
 {
-    public override async Task<Refusal?> Execute(SupervisionOrder entity, CheckOrder.Request request, Work work)
+    public override async Task<Refusal?> Execute(SupervisionOrder entity, CheckOrder.Request request, UnitOfWork work)
     {
         var answer = await db.Settle(entity, "accepted", work);
-        (entity.ClosedAt, entity.CloseNote) = (work.Now, work.Act.Reason);
+        (entity.ClosedAt, entity.CloseNote) = (work.Now, work.Audit.Reason);
         var marks = request.AcceptMarks && answer is not null ? answer.Marks : [];
-        work.Say("采纳企业说明，办结" + (marks.Count > 0 ? $"；采纳标记{marks.Count}项" : ""));
+        work.AddHistory("采纳企业说明，办结" + (marks.Count > 0 ? $"；采纳标记{marks.Count}项" : ""));
         var kinds = book.SupervisionOn(work.Today)?.Marks ?? [];
         foreach (var stated in marks)
         {
             var mark = MarkOf(entity, answer!, stated, kinds.FirstOrDefault(kind => kind.Code == stated.Kind)?.Effect, work);
-            work.Begins(mark, "make", $"随督办反馈标记“{mark.Name}” {mark.Span}", mark.Kept());
+            work.Create(mark, "make", $"随督办反馈标记“{mark.Name}” {mark.Span}", mark.Kept());
             if (mark.Effect is not null)
                 work.Tell(new MarkAccepted(mark.Id, mark.OutletId, mark.FromAt, mark.ToAt));
         }
         return null;
     }
 
-    private static Mark MarkOf(SupervisionOrder order, OrderAnswer answer, StatedMark stated, MarkEffect? effect, Work work) =>
+    private static Mark MarkOf(SupervisionOrder order, OrderAnswer answer, StatedMark stated, MarkEffect? effect, UnitOfWork work) =>
         new()
         {
             Id = NewId.Make(),
@@ -35,7 +35,7 @@ internal sealed class AcceptOrder(MonitoringDb db, Rulebook book) : EntityAction
             OutletName = order.OutletName,
             State = MarkState.Standing,
             ReviewedAt = work.Now,
-            ReviewReason = work.Act.Reason,
+            ReviewReason = work.Audit.Reason,
             Factors = order.Factor.Length > 0 ? [order.Factor] : [],
             Kind = stated.Kind,
             Name = stated.Name,

@@ -32,7 +32,7 @@ internal sealed class AnswerOrder(MonitoringDb db, Rulebook book, FileStore file
     );
 
     // An early warning shows why it needs none.
-    public override Task<Refusal?> Guard(SupervisionOrder entity, Work work) =>
+    public override Task<Refusal?> Guard(SupervisionOrder entity, UnitOfWork work) =>
         Task.FromResult(
             book.SupervisionOn(work.Today) is null ? Refusal.Of("no-supervision-rule", "没有载入电子督办规则，请联系系统管理员。")
             : entity.State == OrderState.Reminded
@@ -40,7 +40,7 @@ internal sealed class AnswerOrder(MonitoringDb db, Rulebook book, FileStore file
             : null
         );
 
-    public override async Task<Refusal?> Execute(SupervisionOrder entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(SupervisionOrder entity, Request request, UnitOfWork work)
     {
         var rule = book.SupervisionOn(work.Today)!;
         if (!Decide(entity, request, rule, work.Now).Try(out var marks, out var why))
@@ -74,7 +74,7 @@ internal sealed class AnswerOrder(MonitoringDb db, Rulebook book, FileStore file
         entity.FirstAnsweredAt ??= work.Now;
         entity.ReceivedAt ??= work.Now;
         entity.ReceivedBy ??= work.Caller.Name;
-        work.Say($"企业反馈：{answer.CauseName}" + (answer.Late ? "（逾期）" : "")).Because(answer.Text).Inform("order.answered", entity, "county");
+        work.AddHistory($"企业反馈：{answer.CauseName}" + (answer.Late ? "（逾期）" : "")).WithReason(answer.Text).Inform("order.answered", entity, "county");
         return null;
     }
 

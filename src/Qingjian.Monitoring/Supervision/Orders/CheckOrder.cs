@@ -12,7 +12,7 @@ internal static class CheckOrder
 
     /// <summary>Keeps who checked, and with the answer what came of it.</summary>
     /// <returns>The answer that was open; null when there was none.</returns>
-    public static async Task<OrderAnswer?> Settle(this MonitoringDb db, SupervisionOrder order, string outcome, Work work)
+    public static async Task<OrderAnswer?> Settle(this MonitoringDb db, SupervisionOrder order, string outcome, UnitOfWork work)
     {
         (order.CheckedAt, order.CheckedBy) = (work.Now, work.Caller.Name);
         if (outcome != "sentBack")
@@ -23,7 +23,7 @@ internal static class CheckOrder
             .ThenByDescending(a => a.At)
             .FirstOrDefaultAsync(work.Cancellation);
         if (answer is not null)
-            (answer.Outcome, answer.OutcomeReason, answer.OutcomeAt, answer.OutcomeBy) = (outcome, work.Act.Reason, work.Now, work.Caller.Name);
+            (answer.Outcome, answer.OutcomeReason, answer.OutcomeAt, answer.OutcomeBy) = (outcome, work.Audit.Reason, work.Now, work.Caller.Name);
         return answer;
     }
 }

@@ -8,12 +8,12 @@ internal sealed class CloseOrder : EntityAction<SupervisionOrder, CloseOrder.Res
     /// <param name="Path">Page that tells more; null for none.</param>
     internal sealed record Result(string Note, string Line, string? Path = null, bool Established = false);
 
-    public override Task<Refusal?> Execute(SupervisionOrder entity, Result request, Work work)
+    public override Task<Refusal?> Execute(SupervisionOrder entity, Result request, UnitOfWork work)
     {
         (entity.ClosedAt, entity.CloseNote, entity.Established) = (entity.ClosedAt ?? work.Now, request.Note, request.Established);
-        work.Say(request.Line);
+        work.AddHistory(request.Line);
         if (request.Path is { } path)
-            work.At(path);
+            work.LinkTo(path);
         return Task.FromResult<Refusal?>(null);
     }
 }

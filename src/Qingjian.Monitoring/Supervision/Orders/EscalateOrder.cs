@@ -10,7 +10,7 @@ internal sealed class EscalateOrder(MonitoringDb db, DeliverOrder deliver) : Ent
     /// <param name="Last">There is none above.</param>
     internal sealed record Late(OrderLevel Level, bool Last);
 
-    public override async Task<Refusal?> Execute(SupervisionOrder entity, Late request, Work work)
+    public override async Task<Refusal?> Execute(SupervisionOrder entity, Late request, UnitOfWork work)
     {
         await db.Deliveries.Where(delivery => delivery.OrderId == entity.Id).LoadAsync(work.Cancellation);
         for (var step = entity.Level + 1; step <= request.Level.Level; step++)
@@ -18,8 +18,8 @@ internal sealed class EscalateOrder(MonitoringDb db, DeliverOrder deliver) : Ent
                 await deliver.Climb(entity, word, work.Cancellation);
         (entity.Level, entity.UnansweredTold) = (request.Level.Level, request.Last);
         var reached = await deliver.Reaches(entity, WordOf(request.Level.Level), work.Cancellation);
-        work.Say(reached ? $"逾期未反馈，升级至{request.Level.Name}" : $"逾期未反馈；{request.Level.Name}没有人使用本系统，需要时请另行报告")
-            .Because($"应于{BeijingTime.ClockOf(entity.DueAt):M月d日HH:mm}前反馈")
+        work.AddHistory(reached ? $"逾期未反馈，升级至{request.Level.Name}" : $"逾期未反馈；{request.Level.Name}没有人使用本系统，需要时请另行报告")
+            .WithReason($"应于{BeijingTime.ClockOf(entity.DueAt):M月d日HH:mm}前反馈")
             .Inform("order.overdue", entity, "enterprise", WordOf(request.Level.Level) ?? "county");
         var outcome = await deliver.Reaches(entity, "enterprise", work.Cancellation)
             ? $"应于{BeijingTime.ClockOf(entity.DueAt):yyyy年M月d日HH:mm}前反馈，逐级升级后仍未反馈"

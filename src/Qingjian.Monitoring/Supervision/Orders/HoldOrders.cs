@@ -28,7 +28,7 @@ internal sealed class HoldOrders(MonitoringDb db, Rulebook book, IRuleConfirmati
             }
         );
         var title = $"{string.Join('、', standards.Select(rule => rule.Document))}尚未确认，暂缓下发督办单";
-        await db.Commit(new Act("order.hold", "verdict", verdictId, title), ct);
+        await db.Commit(new AuditRecord("order.hold", "verdict", verdictId, title), ct);
         live.Raise("inbox");
         return true;
     }

@@ -6,6 +6,6 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 internal static class InformOutside
 {
     /// <summary>Kind, level and number go out, nothing of the matter.</summary>
-    public static Work Inform(this Work work, string kind, SupervisionOrder order, params IReadOnlyList<string> to) =>
+    public static UnitOfWork Inform(this UnitOfWork work, string kind, SupervisionOrder order, params IReadOnlyList<string> to) =>
         work.Tell(new OutsideNotice(kind, order.Colour, order.Number, order.Division, order.EnterpriseId, to) { Path = $"/orders/{order.Id}" });
 }

@@ -168,7 +168,7 @@ internal sealed class IssueOrder(
         await workflow.Commit(
             order,
             workflow.BeginCreate(order, "issue", $"下发{kind.Name}：{order.Title}", ct)
-                .Because(cause.Occurrence.Sentence)
+                .WithReason(cause.Occurrence.Sentence)
                 .Inform(kind.NeedsAnswer ? "order.issued" : "order.warning", order, levels.Distinct().ToList())
         );
     }

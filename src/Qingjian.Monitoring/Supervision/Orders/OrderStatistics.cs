@@ -116,7 +116,7 @@ internal static class OrderStatistics
             query.Scope + await db.EarlyNote(query.From, ct),
             Columns,
             table.Rows.Append(table.Sum),
-            new Act("order.statistics.export", "order", "statistics", "导出督办统计"),
+            new AuditRecord("order.statistics.export", "order", "statistics", "导出督办统计"),
             ct
         );
     }

@@ -17,7 +17,7 @@ internal static class ReceiveOrder
             }
             catch (DbUpdateConcurrencyException) when (tried < Tries)
             {
-                await db.Forget();
+                await db.DiscardChanges();
             }
     }
 

@@ -10,13 +10,13 @@ internal sealed class ReissueOrder(Rulebook book) : EntityAction<SupervisionOrde
 
     internal sealed record Again(OrderClass Kind, DateTimeOffset DueAt, List<string> Levels);
 
-    public override Task<Refusal?> Execute(SupervisionOrder entity, Again request, Work work)
+    public override Task<Refusal?> Execute(SupervisionOrder entity, Again request, UnitOfWork work)
     {
         entity.State = request.Kind.NeedsAnswer ? OrderState.Issued : OrderState.Reminded;
         (entity.IssuedAt, entity.DueAt, entity.FirstDueAt) = (work.Now, request.DueAt, request.Kind.NeedsAnswer ? request.DueAt : null);
         (entity.ClosedAt, entity.CloseNote, entity.AnsweredAt, entity.CheckedAt, entity.CheckedBy, entity.Level) = (null, null, null, null, null, 0);
         IssueOrder.SetCheckDue(entity, book);
-        work.Say($"重新下发{request.Kind.Name}：{entity.Title}").Inform(request.Kind.NeedsAnswer ? "order.issued" : "order.warning", entity, request.Levels);
+        work.AddHistory($"重新下发{request.Kind.Name}：{entity.Title}").Inform(request.Kind.NeedsAnswer ? "order.issued" : "order.warning", entity, request.Levels);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 /// <summary>核实为超标: the exceedance stands and becomes a clue.</summary>
 internal sealed class UpholdOrder(MonitoringDb db) : EntityAction<SupervisionOrder, CheckOrder.Request>
 {
-    public override async Task<Refusal?> Guard(SupervisionOrder entity, Work work)
+    public override async Task<Refusal?> Guard(SupervisionOrder entity, UnitOfWork work)
     {
         if (Blocked(entity, work.Now) is { } why)
             return why;
@@ -17,11 +17,11 @@ internal sealed class UpholdOrder(MonitoringDb db) : EntityAction<SupervisionOrd
             : Refusal.Of("no-exceedance", "本单所依据的判定尚未作出（日终后判定），现在不能核实为超标；请待判定后再核实，急需查处的请登记线索。");
     }
 
-    public override async Task<Refusal?> Execute(SupervisionOrder entity, CheckOrder.Request request, Work work)
+    public override async Task<Refusal?> Execute(SupervisionOrder entity, CheckOrder.Request request, UnitOfWork work)
     {
         await db.Settle(entity, "upheld", work);
         var standing = entity.Standing;
-        work.Say("核实为超标，转为线索")
+        work.AddHistory("核实为超标，转为线索")
             .Tell(
                 new ExceedanceUpheld(
                     entity.Id,

@@ -8,7 +8,7 @@ internal sealed class UrgeCheck(MonitoringDb db, DeliverOrder deliver) : EntityA
     /// <param name="Level">The level that urges.</param>
     internal sealed record Late(OrderLevel Level);
 
-    public override async Task<Refusal?> Execute(SupervisionOrder entity, Late request, Work work)
+    public override async Task<Refusal?> Execute(SupervisionOrder entity, Late request, UnitOfWork work)
     {
         entity.Level = request.Level.Level;
         (entity.Urged, entity.UrgedAt) = (entity.Urged + 1, work.Now);
@@ -16,8 +16,8 @@ internal sealed class UrgeCheck(MonitoringDb db, DeliverOrder deliver) : EntityA
         var to = request.Level.Level >= 3 ? "province" : "city";
         await deliver.Climb(entity, to, work.Cancellation);
         var reached = await deliver.Reaches(entity, to, work.Cancellation);
-        work.Say(reached ? $"核查逾期，由{request.Level.Name}催办" : "核查逾期，系统自动催办")
-            .Because($"应于{BeijingTime.ClockOf(entity.CheckDueAt!.Value):M月d日HH:mm}前核查")
+        work.AddHistory(reached ? $"核查逾期，由{request.Level.Name}催办" : "核查逾期，系统自动催办")
+            .WithReason($"应于{BeijingTime.ClockOf(entity.CheckDueAt!.Value):M月d日HH:mm}前核查")
             .Inform("order.urged", entity, "county", to);
         return null;
     }

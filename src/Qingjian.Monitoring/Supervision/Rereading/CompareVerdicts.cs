@@ -44,7 +44,7 @@ internal sealed class CompareVerdicts(
                 }
             );
         row.Hours = [.. row.Hours.Union(hours)];
-        await db.Commit(new Act("verdict.reread", "outlet", outletId, $"{day:yyyy-MM-dd} {cause}"), ct);
+        await db.Commit(new AuditRecord("verdict.reread", "outlet", outletId, $"{day:yyyy-MM-dd} {cause}"), ct);
         db.ChangeTracker.Clear();
     }
 
@@ -68,7 +68,7 @@ internal sealed class CompareVerdicts(
                 await workflow.Commit(
                     change,
                     workflow.BeginCreate(change, "find", $"{row.Cause}：{change.Summary}", ct)
-                        .Keep(
+                        .AddEvidenceDetail(
                             new
                             {
                                 change.OutletId,
@@ -78,7 +78,7 @@ internal sealed class CompareVerdicts(
                         )
                 );
             else
-                await db.Commit(new Act("verdict.reread", "outlet", row.OutletId, $"{day:yyyy-MM-dd} 的判定没有变化"), ct);
+                await db.Commit(new AuditRecord("verdict.reread", "outlet", row.OutletId, $"{day:yyyy-MM-dd} 的判定没有变化"), ct);
             db.ChangeTracker.Clear();
         }
     }

@@ -30,7 +30,7 @@ internal sealed class FollowLimits(MonitoringDb db, Rulebook book, ISources sour
         {
             done += await rejudge.Days(outletId, known is null ? days : days.FindAll(each => known.DifferOn(each, spans)), known is not null, ct);
             db.Entry(new JudgedLimits { Id = outletId, Spans = spans }).State = known is null ? EntityState.Added : EntityState.Modified;
-            await db.Commit(new Act("verdict.limits", "outlet", outletId, "核对已有判定所用的限值"), ct);
+            await db.Commit(new AuditRecord("verdict.limits", "outlet", outletId, "核对已有判定所用的限值"), ct);
             db.ChangeTracker.Clear();
             if (done >= DaysInOneRun)
                 return;

@@ -51,7 +51,7 @@ public sealed class AuditRow
     /// <summary>Digest of the rows after.</summary>
     public string? AfterDigest { get; init; }
 
-    internal static AuditRow Of(Act act, Caller caller, DateTimeOffset at, string result, string? before, string? after) =>
+    internal static AuditRow Of(AuditRecord audit, Caller caller, DateTimeOffset at, string result, string? before, string? after) =>
         new()
         {
             At = at,
@@ -60,12 +60,12 @@ public sealed class AuditRow
             Post = caller.PostTitle,
             Division = caller.Division,
             Address = caller.Address,
-            Kind = act.Kind,
-            ObjectType = act.ObjectType,
-            ObjectId = act.ObjectId,
-            Title = act.Title,
+            Kind = audit.Kind,
+            ObjectType = audit.ObjectType,
+            ObjectId = audit.ObjectId,
+            Title = audit.Title,
             Result = result,
-            Reason = act.Reason,
+            Reason = audit.Reason,
             BeforeDigest = before,
             AfterDigest = after,
         };

@@ -10,11 +10,11 @@ public sealed class AuditTrail
     internal AuditTrail(PlatformDb db) => this.db = db;
 
     /// <summary>Records something seen or done that changes no business row.</summary>
-    public Task Note(Act act, CancellationToken ct) => db.Commit(act, ct);
+    public Task Record(AuditRecord audit, CancellationToken ct) => db.Commit(audit, ct);
 
     /// <summary>Records a look at planned visits that are withheld from the caller, and that he is shown all the same.</summary>
     public Task ShownVisits(IReadOnlyList<string> taskIds) => VisitLooks.Note(db, db.ComingVisits.Where(visit => taskIds.Contains(visit.ObjectId)));
 
     /// <summary>Records a refusal. <paramref name="why"/> is the code and message told to the person.</summary>
-    public async Task Refused(Act act, string why, CancellationToken ct) => await db.Refuse(act, why, ct);
+    public async Task RecordRefusal(AuditRecord audit, string why, CancellationToken ct) => await db.Refuse(audit, why, ct);
 }

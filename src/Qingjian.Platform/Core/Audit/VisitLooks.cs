@@ -69,6 +69,6 @@ public static class VisitLooks
         var today = await looks.Where(same => same.Max(row => row.At) >= since).Select(same => same.Key).ToHashSetAsync();
         first.RemoveAll(visit => today.Contains(visit.ObjectId));
         if (first.Count > 0)
-            await db.CommitAll(first.ConvertAll(visit => new Act(Kind, "task", visit.ObjectId, $"查看尚未实施的任务 {visit.Number}")), CancellationToken.None);
+            await db.CommitAll(first.ConvertAll(visit => new AuditRecord(Kind, "task", visit.ObjectId, $"查看尚未实施的任务 {visit.Number}")), CancellationToken.None);
     }
 }

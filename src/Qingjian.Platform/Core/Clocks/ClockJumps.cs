@@ -23,7 +23,7 @@ internal sealed partial class ClockJumps(
 
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan Every = TimeSpan.FromSeconds(1);
-    private readonly Queue<Act> unwritten = [];
+    private readonly Queue<AuditRecord> unwritten = [];
     private (DateTimeOffset Time, long Timer) last = (clock.GetUtcNow(), clock.GetTimestamp());
 
     /// <summary>One look. A jump that cannot be written now is written at a later one.</summary>
@@ -38,14 +38,14 @@ internal sealed partial class ClockJumps(
         if ((now - due).Duration() > Limit)
         {
             var title = $"服务器 {node.Name} 的时钟被{(now > due ? "拨快" : "拨慢")}了{MachineClock.Words((now - due).Duration())}";
-            unwritten.Enqueue(new Act("clock.jump", Subject, Subject, title) { Reason = $"从 {Told(due)} 跳到 {Told(now)}" });
+            unwritten.Enqueue(new AuditRecord("clock.jump", Subject, Subject, title) { Reason = $"从 {Told(due)} 跳到 {Told(now)}" });
             Jumped(log, due, now);
             jobs.AskAll(jobs.Kinds);
         }
-        for (; unwritten.TryPeek(out var act); unwritten.Dequeue())
+        for (; unwritten.TryPeek(out var audit); unwritten.Dequeue())
         {
             await using var scope = scopes.AsSystem();
-            await scope.ServiceProvider.GetRequiredService<AuditTrail>().Note(act, ct);
+            await scope.ServiceProvider.GetRequiredService<AuditTrail>().Record(audit, ct);
         }
     }
 

@@ -49,7 +49,7 @@ internal sealed record StoredTime(DateTimeOffset At, long Confirmations, string?
                 "today",
                 $"所填日期与服务器的日期（{BeijingTime.InChinese(shown)}）不一致。如所填无误，请校正服务器的时钟。"
             );
-        await db.BeginAct(ct);
+        await db.BeginTransaction(ct);
         await db.Database.ExecuteSqlAsync(
             $"""
             INSERT INTO platform_clock (id, at, confirmations) VALUES ('only', {now.ToUnixTimeMilliseconds()}, 1)
@@ -57,7 +57,7 @@ internal sealed record StoredTime(DateTimeOffset At, long Confirmations, string?
             """,
             ct
         );
-        await db.Commit(new Act("clock.confirm", ClockJumps.Subject, ClockJumps.Subject, $"确认今天是{BeijingTime.InChinese(today)}{how}"), ct);
+        await db.Commit(new AuditRecord("clock.confirm", ClockJumps.Subject, ClockJumps.Subject, $"确认今天是{BeijingTime.InChinese(today)}{how}"), ct);
         return null;
     }
 }

@@ -117,8 +117,8 @@ internal sealed partial class WatchClockHold(
         await using var scope = scopes.AsSystem();
         foreach (var listener in scope.ServiceProvider.GetServices<IClockHoldListener>())
             await listener.Changed(held, ct);
-        var act = new Act(held ? "clock.hold" : "clock.release", ClockJumps.Subject, ClockJumps.Subject, title) { Reason = reason };
-        await scope.ServiceProvider.GetRequiredService<AuditTrail>().Note(act, ct);
+        var audit = new AuditRecord(held ? "clock.hold" : "clock.release", ClockJumps.Subject, ClockJumps.Subject, title) { Reason = reason };
+        await scope.ServiceProvider.GetRequiredService<AuditTrail>().Record(audit, ct);
     }
 
     private static string Told(DateTimeOffset time) =>

@@ -66,7 +66,7 @@ internal sealed class AskCorrection(
     public static Task<Results<Ok<Asked>, ProblemHttpResult>> Handle(Request request, AskCorrection input, CancellationToken ct) => input.Make(request, ct);
 
     /// <summary>Puts the line of each thing on its time line, as a part of the act that makes the correction.</summary>
-    public static void Note(Correction correction, TriedCorrection tried, Work work)
+    public static void Note(Correction correction, TriedCorrection tried, UnitOfWork work)
     {
         var people = correction.DecidedBy is null ? "" : $"（{correction.AskedBy}申请，{correction.DecidedBy}批准）";
         foreach (var line in tried.Run.Lines)
@@ -127,9 +127,9 @@ internal sealed class AskCorrection(
             State = waits ? CorrectionState.Waiting : CorrectionState.Done,
         };
         if (waits)
-            await db.Forget();
+            await db.DiscardChanges();
         var work = workflow.BeginCreate(correction, "ask", waits ? $"申请{request.Purpose.InChinese()}" : $"{request.Purpose.InChinese()}，当即生效", ct)
-            .Because(run.Reason);
+            .WithReason(run.Reason);
         if (!waits)
             Note(correction, tried, work);
         await workflow.Commit(correction, work);
@@ -165,7 +165,7 @@ internal sealed class AskCorrection(
         }
         finally
         {
-            await workflow.Db.Forget();
+            await workflow.Db.DiscardChanges();
         }
     }
 

@@ -23,7 +23,7 @@ internal sealed class CorrectionRun(string id, IServiceProvider services, IReadO
     public Dictionary<string, object> Parts { get; } = [];
 
     /// <summary>Each puts the line of one thing on its time line, as a part of the given act and with the given reason.</summary>
-    public List<Action<Work, string>> Lines { get; } = [];
+    public List<Action<UnitOfWork, string>> Lines { get; } = [];
     public string Touches => NameList.Of(Parts.Keys.Order(StringComparer.Ordinal));
 }
 
@@ -45,7 +45,7 @@ public sealed class CorrectionContext<T>
     {
         (this.run, Entity, first) = (run, entity, run.Parts.Count == 0);
         workflow = run.Services.GetRequiredService<Workflow<T>>();
-        Work = workflow.BeginChange(entity, "correction", "更正", run.Stop).Because(run.Reason);
+        Work = workflow.BeginChange(entity, "correction", "更正", run.Stop).WithReason(run.Reason);
         var entry = workflow.Db.Entry(entity);
         before = entry.Properties.ToDictionary(each => each.Metadata.Name, each => each.CurrentValue);
         // Its version moves in any case: whoever has the old page open is told.
@@ -58,7 +58,7 @@ public sealed class CorrectionContext<T>
     public T Entity { get; }
 
     /// <summary>For papers, facts and acts that go along. Its line and reason are written by the correction.</summary>
-    public Work Work { get; }
+    public UnitOfWork Work { get; }
 
     /// <summary>Why it is corrected.</summary>
     public string Reason
@@ -179,7 +179,7 @@ public sealed class CorrectionContext<T>
             run.Consequences.Add(consequence);
     }
 
-    private void Note(Work with, string reason)
+    private void Note(UnitOfWork with, string reason)
     {
         var values = told.Select(each => new
         {
@@ -187,10 +187,10 @@ public sealed class CorrectionContext<T>
             Old = each.Guarded ? Digest(each.Value.Old) : each.Value.Old,
             New = each.Guarded ? Digest(each.Value.New) : each.Value.New,
         });
-        Work.Say(Line())
-            .Because(reason)
-            .At($"/corrections/{run.Id}")
-            .Keep(
+        Work.AddHistory(Line())
+            .WithReason(reason)
+            .LinkTo($"/corrections/{run.Id}")
+            .AddEvidenceDetail(
                 new
                 {
                     CorrectionId = run.Id,

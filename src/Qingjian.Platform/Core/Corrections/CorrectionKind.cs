@@ -278,7 +278,7 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
         if (run.IsPreview || run.Services.GetService<IAfterEachAction<T>>() is not { } after)
             return;
         await after.Run(correction.Entity, correction.Work);
-        run.Reason = correction.Work.Act.Reason ?? "";
+        run.Reason = correction.Work.Audit.Reason ?? "";
     }
 
     private static async Task<string> Shown(

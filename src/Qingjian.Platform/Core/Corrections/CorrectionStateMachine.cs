@@ -24,9 +24,9 @@ internal static class CorrectionStateMachine
 /// <summary>不予批准: nothing changes.</summary>
 internal sealed class RefuseCorrection : EntityAction<Correction, ReasonRequest>
 {
-    public override Task<Refusal?> Guard(Correction entity, Work work) => Task.FromResult(CorrectionStateMachine.NotBefore(entity, work.Caller));
+    public override Task<Refusal?> Guard(Correction entity, UnitOfWork work) => Task.FromResult(CorrectionStateMachine.NotBefore(entity, work.Caller));
 
-    public override Task<Refusal?> Execute(Correction entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(Correction entity, ReasonRequest request, UnitOfWork work)
     {
         entity.DecidedAt = work.Now;
         return Task.FromResult<Refusal?>(null);
@@ -51,11 +51,11 @@ internal sealed class ApproveCorrection(CorrectionKinds kinds, IServiceProvider 
         return answer.Try(out _, out var problem) ? TypedResults.NoContent() : problem;
     }
 
-    public override async Task<Refusal?> Guard(Correction entity, Work work) =>
+    public override async Task<Refusal?> Guard(Correction entity, UnitOfWork work) =>
         CorrectionStateMachine.NotBefore(entity, work.Caller)
         ?? (kinds.Of(entity.ObjectType) is { } kind && await kind.Stale(services, entity, work.Cancellation) is { } why ? Stale(why) : null);
 
-    public override async Task<Refusal?> Execute(Correction entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(Correction entity, EmptyRequest request, UnitOfWork work)
     {
         if (kinds.Of(entity.ObjectType) is not { } kind || kind.DeskOf(services).Db != work.Db)
             return Refusal.Of("correction-singly", "请打开这项申请，看过牵动的事项后逐件批准。");

@@ -29,8 +29,8 @@ public static class AccessRules
     internal static async Task<ProblemHttpResult> Deny(HttpContext http, Caller caller, string why)
     {
         var path = http.Request.Path.Value ?? "";
-        var act = new Act("access.denied", "endpoint", $"{http.Request.Method} {(path.Length > 200 ? path[..200] : path)}", "无权访问");
-        await http.RequestServices.GetRequiredService<AuditTrail>().Refused(act, why, http.RequestAborted);
+        var audit = new AuditRecord("access.denied", "endpoint", $"{http.Request.Method} {(path.Length > 200 ? path[..200] : path)}", "无权访问");
+        await http.RequestServices.GetRequiredService<AuditTrail>().RecordRefusal(audit, why, http.RequestAborted);
         return Problems.Make(403, "no-duty", $"当前岗位“{caller.PostTitle}”没有这项权限，请切换岗位或联系安全管理员。");
     }
 

@@ -60,7 +60,7 @@ internal static class WaitingFacts
         if (fact.ToldAt is not null)
             return Refusal.Of("fact-done", "这项处理已经完成，不需要再试。").ToProblem();
         fact.NextAt = db.Now;
-        await db.Commit(new Act("fact.retry", "fact", $"{id}", $"立即重试：{Show(fact, Titles(subscriptions)).Undone}"), ct);
+        await db.Commit(new AuditRecord("fact.retry", "fact", $"{id}", $"立即重试：{Show(fact, Titles(subscriptions)).Undone}"), ct);
         live.Raise("facts");
         return TypedResults.NoContent();
     }

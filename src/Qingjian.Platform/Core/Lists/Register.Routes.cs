@@ -52,8 +52,8 @@ public sealed partial class Register<T, TRow>
                     all = Among(all, ticked);
                     sheet.Progress.Total = all.Count;
                     var head = Head is null ? new(Title, query.Scope) : (ExportHead)(await call.Call(Head))!;
-                    var act = new Act(kind, type, head.ObjectId ?? id, $"导出{head.Title} {all.Count} 条");
-                    return await sheet.Answer(head.Title, head.Scope, Sheet, all.Rows, act, call.Stop);
+                    var audit = new AuditRecord(kind, type, head.ObjectId ?? id, $"导出{head.Title} {all.Count} 条");
+                    return await sheet.Answer(head.Title, head.Scope, Sheet, all.Rows, audit, call.Stop);
                 }
             )
             .Requires(Reads);

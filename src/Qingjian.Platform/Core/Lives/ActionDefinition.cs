@@ -79,13 +79,13 @@ internal abstract class ActionDefinition<T>(Type act, string name, string word, 
     public abstract void Lead(T entity, object was);
 
     /// <summary>Whether there is anything to do it to.</summary>
-    public abstract Task<bool> Useful(IServiceProvider services, T entity, Work work);
+    public abstract Task<bool> Useful(IServiceProvider services, T entity, UnitOfWork work);
 
     /// <summary>What stands in the way although the state allows it.</summary>
-    public abstract Task<Vocabulary.Refusal?> Guard(IServiceProvider services, T entity, Work work);
+    public abstract Task<Vocabulary.Refusal?> Guard(IServiceProvider services, T entity, UnitOfWork work);
 
     /// <summary>Does it, or says why not.</summary>
-    public abstract Task<Vocabulary.Refusal?> Execute(IServiceProvider services, T entity, object request, Work work);
+    public abstract Task<Vocabulary.Refusal?> Execute(IServiceProvider services, T entity, object request, UnitOfWork work);
 
     /// <summary>What is asked, read from a body whose act is known by its name alone.</summary>
     /// <exception cref="BadHttpRequestException">The body is not what the act asks for.</exception>
@@ -95,7 +95,7 @@ internal abstract class ActionDefinition<T>(Type act, string name, string word, 
 
     /// <summary>The route of an act for people, who need <paramref name="permission"/>; <paramref name="answer"/> makes what it answers, null answers
     /// nothing.</summary>
-    public virtual void Map<TAnswer>(RouteGroupBuilder group, Permission? permission, Func<T, Work, Task<TAnswer>>? answer) { }
+    public virtual void Map<TAnswer>(RouteGroupBuilder group, Permission? permission, Func<T, UnitOfWork, Task<TAnswer>>? answer) { }
 }
 
 /// <summary>An act that the house takes by itself, or that has a route of its own.</summary>
@@ -128,12 +128,12 @@ internal class ActionDefinition<T, TState, TAction, TRequest>(string name, strin
             throw new InvalidOperationException($"{Act.Name} leads to {chosen}, which its way does not name.");
     }
 
-    public override Task<bool> Useful(IServiceProvider services, T entity, Work work) => services.GetRequiredService<TAction>().IsOffered(entity, work);
+    public override Task<bool> Useful(IServiceProvider services, T entity, UnitOfWork work) => services.GetRequiredService<TAction>().IsOffered(entity, work);
 
-    public override Task<Vocabulary.Refusal?> Guard(IServiceProvider services, T entity, Work work) =>
+    public override Task<Vocabulary.Refusal?> Guard(IServiceProvider services, T entity, UnitOfWork work) =>
         Blocks is null ? services.GetRequiredService<TAction>().Guard(entity, work) : Task.FromResult(Blocks(entity, work.Caller));
 
-    public override Task<Vocabulary.Refusal?> Execute(IServiceProvider services, T entity, object request, Work work) =>
+    public override Task<Vocabulary.Refusal?> Execute(IServiceProvider services, T entity, object request, UnitOfWork work) =>
         services.GetRequiredService<TAction>().Execute(entity, (TRequest)request, work);
 
     public override object Read(JsonElement body, JsonSerializerOptions options)
@@ -163,9 +163,9 @@ internal class UserActionDefinition<T, TState, TAction, TRequest>(StateMachine<T
 
     public override bool Previews => Act.IsDefined(typeof(IssuesAttribute), inherit: false);
 
-    public override void Map<TAnswer>(RouteGroupBuilder group, Permission? permission, Func<T, Work, Task<TAnswer>>? answer) => Route(group, permission!.Value, answer);
+    public override void Map<TAnswer>(RouteGroupBuilder group, Permission? permission, Func<T, UnitOfWork, Task<TAnswer>>? answer) => Route(group, permission!.Value, answer);
 
-    protected void Route<TAnswer>(RouteGroupBuilder group, Permission permission, Func<T, Work, Task<TAnswer>>? answer)
+    protected void Route<TAnswer>(RouteGroupBuilder group, Permission permission, Func<T, UnitOfWork, Task<TAnswer>>? answer)
     {
         // An act without a path of its own edits the thing itself.
         var (method, pattern) = path.Length == 0 ? (HttpMethods.Put, "/{id}") : (HttpMethods.Post, $"/{{id}}/{path}");
@@ -200,7 +200,7 @@ internal sealed class AnsweringActionDefinition<T, TState, TAction, TRequest, TO
     Permission permission,
     Transition<TState> transition,
     string path,
-    Func<T, Work, Task<TOwn>> own
+    Func<T, UnitOfWork, Task<TOwn>> own
 ) : UserActionDefinition<T, TState, TAction, TRequest>(stateMachine, name, word, permission, transition, path)
     where T : class, IStateful<TState>
     where TState : struct, Enum
@@ -210,7 +210,7 @@ internal sealed class AnsweringActionDefinition<T, TState, TAction, TRequest, TO
     // Among many its answer would be lost.
     public override bool IsPosted => false;
 
-    public override void Map<TAnswer>(RouteGroupBuilder group, Permission? permission, Func<T, Work, Task<TAnswer>>? answer) => Route(group, permission!.Value, own);
+    public override void Map<TAnswer>(RouteGroupBuilder group, Permission? permission, Func<T, UnitOfWork, Task<TAnswer>>? answer) => Route(group, permission!.Value, own);
 }
 
 /// <summary>On the endpoint of an act, by which an act on many finds it.</summary>

@@ -41,15 +41,15 @@ public abstract class EntityAction<T, TRequest>
     where T : class, IStateful
 {
     /// <summary>Whether there is anything to do it to yet. Where not, it is not offered; whoever asks all the same is answered by the act.</summary>
-    public virtual Task<bool> IsOffered(T entity, Work work) => Task.FromResult(true);
+    public virtual Task<bool> IsOffered(T entity, UnitOfWork work) => Task.FromResult(true);
 
     /// <summary>
     /// The guard: says why the act cannot be done now, whatever the request holds, or null when it can. The page shows this beside the button.
     /// </summary>
-    public virtual Task<Refusal?> Guard(T entity, Work work) => Task.FromResult<Refusal?>(null);
+    public virtual Task<Refusal?> Guard(T entity, UnitOfWork work) => Task.FromResult<Refusal?>(null);
 
     /// <summary>The effect: changes the rows, or returns a refusal, in which case the changes are discarded.</summary>
-    public abstract Task<Refusal?> Execute(T entity, TRequest request, Work work);
+    public abstract Task<Refusal?> Execute(T entity, TRequest request, UnitOfWork work);
 
     /// <summary>What it says in a state that does not allow it, where the words of the life do not say enough.</summary>
     public virtual Refusal? StateRefusal(T entity) => null;
@@ -60,18 +60,18 @@ public sealed class StateChange<T, TRequest> : EntityAction<T, TRequest>
     where T : class, IStateful
 {
     /// <inheritdoc/>
-    public override Task<Refusal?> Execute(T entity, TRequest request, Work work) => Task.FromResult<Refusal?>(null);
+    public override Task<Refusal?> Execute(T entity, TRequest request, UnitOfWork work) => Task.FromResult<Refusal?>(null);
 }
 
 /// <summary>The unit of work of one running command: who acts, when, and what else is written in the same transaction.</summary>
-public sealed class Work
+public sealed class UnitOfWork
 {
     private readonly IServiceProvider services;
     private readonly IStateful entity;
     private readonly List<object> born = [];
 
-    internal Work(ModuleDb db, IServiceProvider services, IStateful entity, Act act, CancellationToken ct) =>
-        (Db, this.services, this.entity, Act, Cancellation) = (db, services, entity, act, ct);
+    internal UnitOfWork(ModuleDb db, IServiceProvider services, IStateful entity, AuditRecord audit, CancellationToken ct) =>
+        (Db, this.services, this.entity, Audit, Cancellation) = (db, services, entity, audit, ct);
 
     internal ModuleDb Db { get; }
 
@@ -91,7 +91,7 @@ public sealed class Work
     public object? Part { get; internal init; }
 
     /// <summary>The act as trail, time line and log will keep it.</summary>
-    public Act Act { get; private set; }
+    public AuditRecord Audit { get; private set; }
 
     internal string? Sha256 { get; private set; }
     internal string? Path { get; private set; }
@@ -110,49 +110,49 @@ public sealed class Work
     public Refusal? CheckNow<TSubject>(IEnumerable<Rule<TSubject>> rules, TSubject subject) => Db.CheckNow(rules, subject);
 
     /// <summary>The line of the time line, where the act's own word does not say enough.</summary>
-    public Work Say(string title)
+    public UnitOfWork AddHistory(string title)
     {
-        Act = Act with { Title = title };
+        Audit = Audit with { Title = title };
         return this;
     }
 
     /// <summary>Open pages are not told to count their inbox again: for an act that a crowd takes at once, each on a thing of his own.</summary>
-    public Work Quietly()
+    public UnitOfWork WithoutInboxSignal()
     {
         Topics.Remove("inbox");
         return this;
     }
 
     /// <summary>The reason, where it is not in the request's <see cref="IHasReason.Reason"/>.</summary>
-    public Work Because(string? reason)
+    public UnitOfWork WithReason(string? reason)
     {
-        Act = Act with { Reason = UserInput.Optional(reason) };
+        Audit = Audit with { Reason = UserInput.Optional(reason) };
         return this;
     }
 
     /// <summary>Tells a fact to whoever listens, after the commit.</summary>
-    public Work Tell(object fact)
+    public UnitOfWork Tell(object fact)
     {
-        Act.Tell(fact);
+        Audit.Tell(fact);
         return this;
     }
 
     /// <summary>The step fixed something (a paper, a sealed record): its digest stands on the time line.</summary>
-    public Work Fixed(string sha256)
+    public UnitOfWork AttachDigest(string sha256)
     {
         Sha256 = sha256;
         return this;
     }
 
     /// <summary>Page that tells more, shown on the time line.</summary>
-    public Work At(string path)
+    public UnitOfWork LinkTo(string path)
     {
         Path = path;
         return this;
     }
 
     /// <summary>Adds a detail to the evidence entry of the step, e.g. the decided amount. Unlike <see cref="Workflow{T}.Commit"/> it does not commit.</summary>
-    public Work Keep(object detail)
+    public UnitOfWork AddEvidenceDetail(object detail)
     {
         Detail = detail;
         return this;
@@ -162,10 +162,10 @@ public sealed class Work
     public Dictionary<string, string> Names { get; } = [];
 
     /// <summary>What began with it or was made by it, for the answer of its route.</summary>
-    public IReadOnlyList<object> Born => born;
+    public IReadOnlyList<object> Created => born;
 
     /// <summary>It made something that has no life of its own, e.g. a paper.</summary>
-    public Work Makes(object made)
+    public UnitOfWork AddResult(object made)
     {
         born.Add(made);
         return this;
@@ -241,8 +241,8 @@ public sealed class Work
 
     private async Task<Paper> Issue(PaperDraft draft)
     {
-        var paper = await services.GetRequiredService<PaperIssuer>().Issue(Db, draft, Act, Cancellation);
-        Fixed(paper.DocxSha256).Makes(paper).Papers.Add(paper);
+        var paper = await services.GetRequiredService<PaperIssuer>().Issue(Db, draft, Audit, Cancellation);
+        AttachDigest(paper.DocxSha256).AddResult(paper).Papers.Add(paper);
         return paper;
     }
 
@@ -252,26 +252,26 @@ public sealed class Work
     /// <param name="name">Name of the act it begins by, e.g. <c>issue</c>.</param>
     /// <param name="title">Chinese line.</param>
     /// <param name="detail">What else its evidence entry is to keep.</param>
-    public Work Begins<TOther>(TOther other, string name, string title, object? detail = null)
+    public UnitOfWork Create<TOther>(TOther other, string name, string title, object? detail = null)
         where TOther : class, IStateful
     {
-        Topics.UnionWith(services.GetRequiredService<Workflow<TOther>>().AddNew(other, name, title, detail, Act.Reason));
+        Topics.UnionWith(services.GetRequiredService<Workflow<TOther>>().AddNew(other, name, title, detail, Audit.Reason));
         born.Add(other);
         return this;
     }
 
     /// <summary>What the caller may do next with a thing, for the answer of a route.</summary>
-    public Task<IReadOnlyList<NextAction>> Next<TOther>(TOther entity)
+    public Task<IReadOnlyList<NextAction>> NextActions<TOther>(TOther entity)
         where TOther : class, IStateful => services.GetRequiredService<Workflow<TOther>>().NextActions(entity, Cancellation);
 
     /// <summary>Another thing moves with this one: its own table decides, its own line, entry and record are written, all in the same commit.</summary>
     /// <returns>Why it may not move; null when it did.</returns>
-    public Task<Refusal?> Along<TOther, TAction, TRequest>(TOther other, TRequest request)
+    public Task<Refusal?> RunAction<TOther, TAction, TRequest>(TOther other, TRequest request)
         where TOther : class, IStateful
         where TAction : EntityAction<TOther, TRequest> => services.GetRequiredService<Workflow<TOther>>().Join<TAction, TRequest>(this, other, request);
 
     /// <summary>The same on a part of the other thing.</summary>
-    public Task<Refusal?> Along<TOther, TAction, TRequest>(TOther other, object part, TRequest request)
+    public Task<Refusal?> RunAction<TOther, TAction, TRequest>(TOther other, object part, TRequest request)
         where TOther : class, IStateful
         where TAction : EntityAction<TOther, TRequest> => services.GetRequiredService<Workflow<TOther>>().Join<TAction, TRequest>(this, other, request, part);
 }

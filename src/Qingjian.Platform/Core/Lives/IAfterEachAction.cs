@@ -5,5 +5,5 @@ namespace Qingjian.Platform.Lives;
 public interface IAfterEachAction<in T>
 {
     /// <summary>May change the thing and the words of the line.</summary>
-    Task Run(T entity, Work work);
+    Task Run(T entity, UnitOfWork work);
 }

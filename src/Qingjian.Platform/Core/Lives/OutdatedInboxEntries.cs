@@ -29,7 +29,7 @@ public static class OutdatedInboxEntries
     private static async Task Write<T>(ModuleDb db, T entity, DateTimeOffset lastMoved, CancellationToken ct)
         where T : class, IStateful
     {
-        await db.Forget();
+        await db.DiscardChanges();
         // The version is written back unchanged, which fails if somebody has acted since it was read.
         db.Attach(entity).Property(each => each.Version).IsModified = true;
         foreach (var row in await WorkflowRecords.Turns(db, [entity], lastMoved, ct))
@@ -43,6 +43,6 @@ public static class OutdatedInboxEntries
         {
             // That act has written the items.
         }
-        await db.Forget();
+        await db.DiscardChanges();
     }
 }

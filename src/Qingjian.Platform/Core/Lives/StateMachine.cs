@@ -176,7 +176,7 @@ public sealed class StateMachine<T, TState> : StateMachine<T>
         string word,
         Permission permission,
         Transition<TState> transition,
-        Func<T, Work, Task<TAnswer>> answer,
+        Func<T, UnitOfWork, Task<TAnswer>> answer,
         string? path = null
     )
         where TAction : EntityAction<T, TRequest>

@@ -91,7 +91,7 @@ public sealed record StepView(
 }
 
 /// <summary>Somebody who did earlier and elsewhere what the caller now brings in.</summary>
-public sealed record Doer(string PersonId, string Name, string Post);
+public sealed record OriginalActor(string PersonId, string Name, string Post);
 
 /// <summary>Writing and reading time lines.</summary>
 public static class EntityHistory
@@ -104,7 +104,7 @@ public static class EntityHistory
 
     /// <summary>The lines of these acts name their doer, and after their words who brought them in. Rights, audit trail and the actor of the entries stay
     /// the caller's.</summary>
-    public static async Task<T> DoneBy<T>(this ModuleDb db, Doer doer, Func<Task<T>> acts)
+    public static async Task<T> DoneBy<T>(this ModuleDb db, OriginalActor doer, Func<Task<T>> acts)
     {
         ArgumentNullException.ThrowIfNull(db);
         ArgumentNullException.ThrowIfNull(doer);
@@ -123,7 +123,7 @@ public static class EntityHistory
 
     /// <summary>Puts the act on the time line of its object; the next <see cref="ModuleDb.Commit"/> writes it with entry and audit record.</summary>
     /// <param name="db">Context of the module.</param>
-    /// <param name="act">The act; its kind, title and reason are the line.</param>
+    /// <param name="audit">The act; its kind, title and reason are the line.</param>
     /// <param name="from">State before.</param>
     /// <param name="to">State after.</param>
     /// <param name="sha256">Digest of what the step fixed.</param>
@@ -132,33 +132,33 @@ public static class EntityHistory
     /// <param name="line">The line, where the act's title names the thing and the page of the thing need not.</param>
     public static Step Note(
         this ModuleDb db,
-        Act act,
+        AuditRecord audit,
         object? from = null,
         object? to = null,
         string? sha256 = null,
         string? path = null,
         object? detail = null,
         string? line = null
-    ) => db.Note(act, from, to, sha256, path, detail, line, declared: false);
+    ) => db.Note(audit, from, to, sha256, path, detail, line, declared: false);
 
-    internal static Step Note(this ModuleDb db, Act act, object? from, object? to, string? sha256, string? path, object? detail, string? line, bool declared)
+    internal static Step Note(this ModuleDb db, AuditRecord audit, object? from, object? to, string? sha256, string? path, object? detail, string? line, bool declared)
     {
         ArgumentNullException.ThrowIfNull(db);
-        ArgumentNullException.ThrowIfNull(act);
+        ArgumentNullException.ThrowIfNull(audit);
         var who = db.Doer ?? new(db.Caller.PersonId, db.Caller.Name, db.Caller.PostTitle);
         var step = new Step
         {
             Id = NewId.Make(),
-            ObjectType = act.ObjectType,
-            ObjectId = act.ObjectId,
+            ObjectType = audit.ObjectType,
+            ObjectId = audit.ObjectId,
             At = db.Now,
             PersonId = who.PersonId,
             PersonName = who.Name,
             Post = who.Post,
-            Kind = act.Kind,
-            Title = (line ?? act.Title) + (db.Doer is null ? "" : $"，由{db.Caller.Name}{EnteredForAnother}"),
-            TrailTitle = act.Title,
-            Reason = act.Reason,
+            Kind = audit.Kind,
+            Title = (line ?? audit.Title) + (db.Doer is null ? "" : $"，由{db.Caller.Name}{EnteredForAnother}"),
+            TrailTitle = audit.Title,
+            Reason = audit.Reason,
             FromState = from?.ToString(),
             ToState = to?.ToString(),
             Sha256 = sha256,

@@ -48,11 +48,11 @@ public sealed partial class Workflow<T>
     private readonly ModuleDb db;
     private readonly StateMachine<T> stateMachine;
     private readonly IServiceProvider services;
-    private readonly AuditTrail trail;
+    private readonly AuditTrail auditTrail;
     private readonly LiveSignals live;
 
-    internal Workflow(ModuleDb db, StateMachine<T> stateMachine, IServiceProvider services, AuditTrail trail, LiveSignals live) =>
-        (this.db, this.stateMachine, this.services, this.trail, this.live) = (db, stateMachine, services, trail, live);
+    internal Workflow(ModuleDb db, StateMachine<T> stateMachine, IServiceProvider services, AuditTrail auditTrail, LiveSignals live) =>
+        (this.db, this.stateMachine, this.services, this.auditTrail, this.live) = (db, stateMachine, services, auditTrail, live);
 
     /// <summary>Runs and commits an act that the program itself asks for, such as a listener or another module, on a row that is already loaded.</summary>
     /// <returns>Why it may not be done; null when it was. A refusal forgets every pending change of the module's context.</returns>
@@ -94,7 +94,7 @@ public sealed partial class Workflow<T>
         {
             if (await db.Set<T>().Where(still).FirstOrDefaultAsync(entity => entity.Id == id, ct) is not { } entity || change(entity) is not { } line)
             {
-                await db.Forget();
+                await db.DiscardChanges();
                 return false;
             }
             await Commit(entity, BeginChange(entity, name, line, ct));
@@ -113,7 +113,7 @@ public sealed partial class Workflow<T>
             }
             catch (DbUpdateConcurrencyException)
             {
-                await db.Forget();
+                await db.DiscardChanges();
             }
             // A commit goes through all that the context holds: without this the thousandth would pay for all before it.
             foreach (var written in db.ChangeTracker.Entries().Where(entry => entry.State == EntityState.Unchanged && !held.Contains(entry.Entity)).ToList())
@@ -127,7 +127,7 @@ public sealed partial class Workflow<T>
     /// <param name="name">Name of the act, e.g. <c>issue</c>.</param>
     /// <param name="title">Chinese line.</param>
     /// <param name="ct">Cancels.</param>
-    public Work BeginCreate(T entity, string name, string title, CancellationToken ct)
+    public UnitOfWork BeginCreate(T entity, string name, string title, CancellationToken ct)
     {
         if (db.Entry(entity).State == EntityState.Detached)
             db.Add(entity);
@@ -136,10 +136,10 @@ public sealed partial class Workflow<T>
     }
 
     /// <summary>Starts a change that leaves the state as it is and has its own line in the time line. <see cref="Commit"/> commits it.</summary>
-    public Work BeginChange(T entity, string name, string title, CancellationToken ct) => WorkOn(entity, name, title, ct);
+    public UnitOfWork BeginChange(T entity, string name, string title, CancellationToken ct) => WorkOn(entity, name, title, ct);
 
     /// <summary>Commits what <see cref="BeginCreate"/> or <see cref="BeginChange"/> started.</summary>
-    public async Task Commit(T entity, Work work)
+    public async Task Commit(T entity, UnitOfWork work)
     {
         ArgumentNullException.ThrowIfNull(work);
         var state = stateMachine.StateOf(entity);
@@ -208,7 +208,7 @@ public sealed partial class Workflow<T>
             return new((await Closed(row, entity, ct)).ToProblem());
         if (entity.Version != shown)
             return new(Problems.ChangedByOther());
-        db.Expect(entity, shown);
+        db.ExpectVersion(entity, shown);
         await TakePost(row, entity, part, ct);
         var (work, refused) = await RunAndCommit(row, entity, part, request, ct);
         return refused is null ? new(entity, work) : new(refused.ToProblem());
@@ -250,12 +250,12 @@ public sealed partial class Workflow<T>
         }
         finally
         {
-            await db.Forget();
+            await db.DiscardChanges();
         }
     }
 
     /// <summary>Moves a thing as part of another's act; the other's commit writes it.</summary>
-    internal async Task<Refusal?> Join<TAction, TRequest>(Work with, T entity, TRequest request, object? part = null)
+    internal async Task<Refusal?> Join<TAction, TRequest>(UnitOfWork with, T entity, TRequest request, object? part = null)
         where TAction : EntityAction<T, TRequest>
     {
         var row = stateMachine.FindAction(typeof(TAction), entity);
@@ -263,22 +263,22 @@ public sealed partial class Workflow<T>
         if (await Try(row, entity, request!, work) is { } why)
             return why;
         with.Topics.UnionWith(work.Topics);
-        with.Act.Adopt(work.Act);
+        with.Audit.Merge(work.Audit);
         with.Papers.AddRange(work.Papers);
         return null;
     }
 
     /// <summary>Writes the line of a change that <see cref="BeginChange"/> started, as part of another's act.</summary>
-    internal void AddChange(Work with, T entity, Work work)
+    internal void AddChange(UnitOfWork with, T entity, UnitOfWork work)
     {
         Note(entity, work, stateMachine.StateOf(entity), stateMachine.StateOf(entity));
         with.Topics.UnionWith(work.Topics);
-        with.Act.Adopt(work.Act);
+        with.Audit.Merge(work.Audit);
     }
 
     /// <summary>The desk of another kind on this one's context.</summary>
     internal Workflow<TOther> For<TOther>(StateMachine<TOther> other)
-        where TOther : class, IStateful => new(db, other, services, trail, live);
+        where TOther : class, IStateful => new(db, other, services, auditTrail, live);
 
     internal ModuleDb Db => db;
 
@@ -293,28 +293,28 @@ public sealed partial class Workflow<T>
     {
         if (db.Entry(entity).State == EntityState.Detached)
             db.Add(entity);
-        var work = WorkOn(entity, name, title, default).Because(reason);
+        var work = WorkOn(entity, name, title, default).WithReason(reason);
         if (detail is not null)
-            work.Keep(detail);
+            work.AddEvidenceDetail(detail);
         Note(entity, work, null, stateMachine.StateOf(entity));
         return work.Topics;
     }
 
-    private async Task<(Work Work, Refusal? Refused)> RunAndCommit(ActionDefinition<T> row, T entity, object? part, object request, CancellationToken ct)
+    private async Task<(UnitOfWork Work, Refusal? Refused)> RunAndCommit(ActionDefinition<T> row, T entity, object? part, object request, CancellationToken ct)
     {
         var work = WorkOn(entity, row.Name, row.Label, ct, part);
         if (await Try(row, entity, request, work) is { } why)
         {
-            await db.Forget();
+            await db.DiscardChanges();
             if (why.OfPerson)
-                await trail.Refused(work.Act, why.Message, ct);
+                await auditTrail.RecordRefusal(work.Audit, why.Message, ct);
             return (work, why);
         }
         await Save(work);
         return (work, null);
     }
 
-    private async Task<Refusal?> Try(ActionDefinition<T> row, T entity, object request, Work work)
+    private async Task<Refusal?> Try(ActionDefinition<T> row, T entity, object request, UnitOfWork work)
     {
         if (!row.IsAllowedFor(entity))
             return await Closed(row, entity, work.Cancellation);
@@ -324,7 +324,7 @@ public sealed partial class Workflow<T>
         {
             if (string.IsNullOrWhiteSpace(reason))
                 return Refusal.OfField("reason-missing", "reason", $"请写明{row.Label}的理由，理由会留在经过里。");
-            work.Because(reason);
+            work.WithReason(reason);
         }
         if (await row.Guard(services, entity, work) is { } blocked)
             return blocked;
@@ -352,24 +352,24 @@ public sealed partial class Workflow<T>
         row.Closed(services, entity)
         ?? stateMachine.StateRefusal(row, entity, [.. (await NextActions(entity, ct)).Where(next => next.Blocked is null).Select(next => next.Word).Distinct()]);
 
-    private void Note(T entity, Work work, object? from, object to)
+    private void Note(T entity, UnitOfWork work, object? from, object to)
     {
         if (!to.Equals(from))
             stateMachine.Entered?.Invoke(services, entity, work.Now);
-        var line = work.Act.Title;
+        var line = work.Audit.Title;
         var summary = entity.DescribeForInbox();
-        work.Say($"{summary.AuditTitle ?? summary.Title} {line}");
-        db.Note(work.Act, from, to, work.Sha256, work.Path, work.Detail, line, declared: true);
+        work.AddHistory($"{summary.AuditTitle ?? summary.Title} {line}");
+        db.Note(work.Audit, from, to, work.Sha256, work.Path, work.Detail, line, declared: true);
     }
 
-    private async Task Save(Work work)
+    private async Task Save(UnitOfWork work)
     {
-        await db.Commit(work.Act, work.Cancellation);
+        await db.Commit(work.Audit, work.Cancellation);
         live.RaiseFor(db, work.Topics);
     }
 
-    private Work WorkOn(T entity, string name, string title, CancellationToken ct, object? part = null) =>
-        new(db, services, entity, new Act($"{stateMachine.AuditPrefix}.{name}", stateMachine.Type, entity.Id, title), ct) { Topics = { stateMachine.Topic }, Part = part };
+    private UnitOfWork WorkOn(T entity, string name, string title, CancellationToken ct, object? part = null) =>
+        new(db, services, entity, new AuditRecord($"{stateMachine.AuditPrefix}.{name}", stateMachine.Type, entity.Id, title), ct) { Topics = { stateMachine.Topic }, Part = part };
 
     /// <summary>The things of the caller's area, to be read.</summary>
     internal IQueryable<T> All => db.Set<T>().AsNoTracking();
@@ -407,14 +407,14 @@ public sealed partial class Workflow<T>
     public readonly struct Answer
     {
         private readonly ProblemHttpResult? problem;
-        private readonly (T Thing, Work Work) done;
+        private readonly (T Thing, UnitOfWork Work) done;
 
-        internal Answer(T entity, Work work) => done = (entity, work);
+        internal Answer(T entity, UnitOfWork work) => done = (entity, work);
 
         internal Answer(ProblemHttpResult problem) => this.problem = problem;
 
         /// <summary>True with the thing and the work when it was done; false with the problem when not.</summary>
-        public bool Try(out (T Thing, Work Work) done, out ProblemHttpResult problem)
+        public bool Try(out (T Thing, UnitOfWork Work) done, out ProblemHttpResult problem)
         {
             (done, problem) = (this.done, this.problem!);
             return this.problem is null;

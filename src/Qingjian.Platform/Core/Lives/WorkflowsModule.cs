@@ -46,7 +46,7 @@ public static class WorkflowsModule
     /// <param name="group">Address of the things.</param>
     /// <param name="stateMachine">Their life.</param>
     /// <param name="answer">What each act answers.</param>
-    public static void MapWorkflow<T, TAnswer>(this RouteGroupBuilder group, StateMachine<T> stateMachine, Func<T, Work, Task<TAnswer>> answer)
+    public static void MapWorkflow<T, TAnswer>(this RouteGroupBuilder group, StateMachine<T> stateMachine, Func<T, UnitOfWork, Task<TAnswer>> answer)
         where T : class, IStateful
     {
         ArgumentNullException.ThrowIfNull(stateMachine);
@@ -104,7 +104,7 @@ public static class WorkflowsModule
         where T : class, IStateful => EntityDetails<TRow>.Map(group, reads, view, runs);
 
     /// <summary>Maps the acts that a further duty may do too, at an address of its own: the party on its own cases.</summary>
-    public static void MapWorkflow<T, TAnswer>(this RouteGroupBuilder group, StateMachine<T> stateMachine, Permission also, Func<T, Work, Task<TAnswer>> answer)
+    public static void MapWorkflow<T, TAnswer>(this RouteGroupBuilder group, StateMachine<T> stateMachine, Permission also, Func<T, UnitOfWork, Task<TAnswer>> answer)
         where T : class, IStateful
     {
         ArgumentNullException.ThrowIfNull(stateMachine);

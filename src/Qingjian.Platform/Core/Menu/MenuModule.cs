@@ -110,7 +110,7 @@ internal static class MenuModule
         if (await db.Set<Favourites>().FirstOrDefaultAsync(row => row.Id == person, ct) is not { } kept)
             db.Add(kept = new() { Id = person });
         kept.Paths = paths;
-        await db.Commit(new Act("menu.favourites", "account", person, $"设置常用功能{paths.Count}项"), ct);
+        await db.Commit(new AuditRecord("menu.favourites", "account", person, $"设置常用功能{paths.Count}项"), ct);
         return TypedResults.NoContent();
     }
 

@@ -58,13 +58,13 @@ public sealed class SettingsStore
         if (await Barred(group, change.Version, ct) is { } barred)
             return barred;
         if (await db.Set<SettingRow>().SingleOrDefaultAsync(each => each.Id == group.Id, ct) is { } row)
-            db.Expect(row, change.Version);
+            db.ExpectVersion(row, change.Version);
         else
             db.Add(row = new() { Id = group.Id });
         row.Plain = JsonSerializer.Serialize(change.Values);
         row.SealedSecrets = change.Secrets.Count == 0 ? null : box.Seal(JsonSerializer.Serialize(change.Secrets));
         (row.ChangedBy, row.ChangedAt) = (db.Caller.Name, db.Now);
-        await db.Commit(new Act("setting.change", "setting", group.Id, $"修改系统设置“{group.Title}”：{change.Said}"), ct);
+        await db.Commit(new AuditRecord("setting.change", "setting", group.Id, $"修改系统设置“{group.Title}”：{change.Said}"), ct);
         stored.Take([Open(row, box)]);
         news.Tell(StoredSettings.Topic);
         live.Raise(StoredSettings.Topic);

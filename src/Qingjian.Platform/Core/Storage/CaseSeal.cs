@@ -31,7 +31,7 @@ public sealed class CaseSeal
             : type.ClrType.GetProperties().FirstOrDefault(each => each.IsDefined(typeof(UnderSealAttribute)))?.Name ?? (IsOfCase(type) ? NamesCase : null);
 
     /// <summary>Seals for what the pending change brings to something sealed, and for what it brings to that in turn.</summary>
-    internal static async Task<IReadOnlyList<CaseSeal>> Spread(ModuleDb db, IReadOnlyList<Act> acts, CancellationToken ct)
+    internal static async Task<IReadOnlyList<CaseSeal>> Spread(ModuleDb db, IReadOnlyList<AuditRecord> audits, CancellationToken ct)
     {
         var brought = (
             from entry in db.ChangeTracker.Entries()
@@ -42,7 +42,7 @@ public sealed class CaseSeal
             from id in ((entry.Entity as IHoldsFiles)?.Files() ?? []).Concat(joins && entry.Entity is IStateful entity ? [entity.Id] : [])
             select (To: (string)link.CurrentValue!, Id: id)
         )
-            .Concat(acts.SelectMany(act => act.Files))
+            .Concat(audits.SelectMany(audit => audit.Files))
             .ToLookup(each => each.To, each => each.Id);
         if (brought.Count == 0)
             return [];

@@ -19,23 +19,23 @@ public abstract partial class ModuleDb
     /// <summary>Writes all pending changes with the record of the act, its steps and whose turn it is then.</summary>
     /// <exception cref="DbUpdateConcurrencyException">Somebody else changed a row meanwhile; nothing is written.</exception>
     /// <exception cref="InvalidOperationException">The state of a thing with a life was changed beside its table of acts.</exception>
-    public Task Commit(Act act, CancellationToken ct) => CommitAll([act], ct);
+    public Task Commit(AuditRecord audit, CancellationToken ct) => CommitAll([audit], ct);
 
     /// <summary>The same for several acts of one kind that are written together, as those of an imported list; each has its own line in the trail.</summary>
     /// <exception cref="InvalidOperationException">A thing with a life was moved: that takes an act of its own.</exception>
-    public async Task CommitAll(IReadOnlyList<Act> acts, CancellationToken ct)
+    public async Task CommitAll(IReadOnlyList<AuditRecord> audits, CancellationToken ct)
     {
-        ArgumentNullException.ThrowIfNull(acts);
+        ArgumentNullException.ThrowIfNull(audits);
         UnfitBody.BarCommit();
         if (caller.OnlyReads)
-            throw new InvalidOperationException($"{acts[0].Kind} would be written by a caller who only reads.");
-        await Signed(acts[0], ct);
+            throw new InvalidOperationException($"{audits[0].Kind} would be written by a caller who only reads.");
+        await Signed(audits[0], ct);
         ChangeTracker.DetectChanges();
         // From here on nothing changes but through its entry: each further look at all of them would cost as much as the commit.
         ChangeTracker.AutoDetectChangesEnabled = false;
         try
         {
-            await Write(acts, ct);
+            await Write(audits, ct);
         }
         finally
         {
@@ -44,21 +44,21 @@ public abstract partial class ModuleDb
     }
 
     // What an enterprise states is written once somebody signs for it. Everything was checked by now, so what is kept for signing is fit to be signed.
-    private async Task Signed(Act act, CancellationToken ct)
+    private async Task Signed(AuditRecord audit, CancellationToken ct)
     {
         if (caller.Statement is not { } statement)
             return;
-        var (division, enterprise) = AreaOf(act.ObjectId);
+        var (division, enterprise) = AreaOf(audit.ObjectId);
         caller.Current = caller.Current.For(enterprise);
         if (!caller.Current.Signs)
         {
-            await Forget();
-            throw new UnsignedException(act, division, enterprise ?? caller.Current.EnterpriseId);
+            await DiscardChanges();
+            throw new UnsignedException(audit, division, enterprise ?? caller.Current.EnterpriseId);
         }
-        await statement.Give(this, act, division, enterprise ?? caller.Current.EnterpriseId, ct);
+        await statement.Give(this, audit, division, enterprise ?? caller.Current.EnterpriseId, ct);
     }
 
-    private async Task Write(IReadOnlyList<Act> acts, CancellationToken ct)
+    private async Task Write(IReadOnlyList<AuditRecord> audits, CancellationToken ct)
     {
         // Before any digest is taken.
         foreach (var entry in ChangeTracker.Entries().ToList())
@@ -68,7 +68,7 @@ public abstract partial class ModuleDb
         if (steps.Count > 0 && caller.Current != Access.Caller.System)
             DemandTrustedClock();
         var stateful = WorkflowRecords.Moved(ChangeTracker, steps);
-        if (acts.Count != 1 && steps.Count > 0)
+        if (audits.Count != 1 && steps.Count > 0)
             throw new InvalidOperationException("A step belongs to one act.");
         var changed = ChangeTracker
             .Entries()
@@ -77,20 +77,20 @@ public abstract partial class ModuleDb
         await Sequence(changed, ct);
         // Of several acts each digests its own thing and what hangs on it.
         var own =
-            acts.Count == 1 ? null : changed.SelectMany(e => RowDigests.Ids(e).Distinct().Select(id => (id, e))).ToLookup(pair => pair.id, pair => pair.e);
-        var digests = acts.Select(act => RowDigests.Of(own is null ? changed : act.Rows?.Select(row => Entry(row)) ?? own[act.ObjectId])).ToList();
+            audits.Count == 1 ? null : changed.SelectMany(e => RowDigests.Ids(e).Distinct().Select(id => (id, e))).ToLookup(pair => pair.id, pair => pair.e);
+        var digests = audits.Select(audit => RowDigests.Of(own is null ? changed : audit.Rows?.Select(row => Entry(row)) ?? own[audit.ObjectId])).ToList();
         var now = Now;
         List<object> lines = [.. FormerRow.Of(ChangeTracker, now)];
         foreach (var entry in ChangeTracker.Entries<IVersioned>().Where(e => e.State is EntityState.Added or EntityState.Modified))
             entry.Property(row => row.Version).CurrentValue++;
-        if (Tracing is not null && await Tracing.Of(changed, acts.Select(act => act.Kind).Concat(steps.Select(step => step.Kind)), now, ct) is { } trace)
+        if (Tracing is not null && await Tracing.Of(changed, audits.Select(audit => audit.Kind).Concat(steps.Select(step => step.Kind)), now, ct) is { } trace)
             lines.Add(trace);
 
-        foreach (var (act, (before, after)) in acts.Zip(digests))
+        foreach (var (audit, (before, after)) in audits.Zip(digests))
         {
-            lines.Add(AuditRow.Of(act, caller.Current, now, "done", before, after));
-            foreach (var item in act.Evidence)
-                lines.Add(EntryOf(item, item.ObjectType ?? act.ObjectType, item.ObjectId ?? act.ObjectId, now, act.Area));
+            lines.Add(AuditRow.Of(audit, caller.Current, now, "done", before, after));
+            foreach (var item in audit.Evidence)
+                lines.Add(EntryOf(item, item.ObjectType ?? audit.ObjectType, item.ObjectId ?? audit.ObjectId, now, audit.Area));
         }
         foreach (var row in changed)
             if (VouchedTable.Of(row.Metadata)?.Written(row) is { } item)
@@ -101,10 +101,10 @@ public abstract partial class ModuleDb
             step.EntryId = entry.Id;
             lines.Add(entry);
             // Whatever moved beside the act has its own record: who looks for the thing finds it.
-            if (step.ObjectId != acts[0].ObjectId || step.Kind != acts[0].Kind)
+            if (step.ObjectId != audits[0].ObjectId || step.Kind != audits[0].Kind)
                 lines.Add(
                     AuditRow.Of(
-                        new Act(step.Kind, step.ObjectType, step.ObjectId, step.TrailTitle) { Reason = step.Reason },
+                        new AuditRecord(step.Kind, step.ObjectType, step.ObjectId, step.TrailTitle) { Reason = step.Reason },
                         caller.Current,
                         now,
                         "done",
@@ -113,7 +113,7 @@ public abstract partial class ModuleDb
                     )
                 );
         }
-        lines.AddRange(acts.SelectMany(act => act.Facts).Select(fact => OutboxRow.Of(fact, now)));
+        lines.AddRange(audits.SelectMany(audit => audit.Facts).Select(fact => OutboxRow.Of(fact, now)));
         if (caller.Receipt is { } receipt)
         {
             lines.AddRange(
@@ -127,11 +127,11 @@ public abstract partial class ModuleDb
             caller.Receipt = null;
         }
         lines.AddRange(steps);
-        lines.AddRange(await CaseSeal.Spread(this, acts, ct));
+        lines.AddRange(await CaseSeal.Spread(this, audits, ct));
         var entries = await WorkflowRecords.Turns(this, stateful, now, ct);
         lines.AddRange(entries);
         lines.AddRange(await SearchRow.Of(this, changed, entries, ct));
-        (change ??= new()).Add(this, changed, acts.Select(act => act.ObjectId).Concat(steps.Select(step => step.ObjectId)), entries);
+        (change ??= new()).Add(this, changed, audits.Select(audit => audit.ObjectId).Concat(steps.Select(step => step.ObjectId)), entries);
         await AppendWithRequest(lines, now, ct);
     }
 
@@ -192,8 +192,8 @@ public abstract partial class ModuleDb
         };
     }
 
-    internal Task Refuse(Act act, string why, CancellationToken ct) =>
-        Append([AuditRow.Of(act with { Reason = why }, caller.Current, Now, "refused", null, null)], ct);
+    internal Task Refuse(AuditRecord audit, string why, CancellationToken ct) =>
+        Append([AuditRow.Of(audit with { Reason = why }, caller.Current, Now, "refused", null, null)], ct);
 
     // Lines are written once and never looked at again: kept, they would be searched at each later commit of the same context.
     private async Task Append(List<object> lines, CancellationToken ct)

@@ -12,7 +12,7 @@ public abstract partial class ModuleDb
     public async Task HandOver(string from, string to, IReadOnlyCollection<string> except, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(except);
-        await BeginAct(ct);
+        await BeginTransaction(ct);
         foreach (var table in (await TablesWith("enterprise_id", ct)).Except(except))
 #pragma warning disable EF1002 // Names out of the database's own catalogue.
             await Database.ExecuteSqlRawAsync($"UPDATE {table} SET enterprise_id = {{0}} WHERE enterprise_id = {{1}}", [to, from], ct);
@@ -31,7 +31,7 @@ public abstract partial class ModuleDb
     /// <summary>Removes with the next <see cref="Commit"/> the rows of a table that name some things.</summary>
     internal async Task RemoveNamed(string table, string column, object[] names, CancellationToken ct)
     {
-        await BeginAct(ct);
+        await BeginTransaction(ct);
         var text = $"DELETE FROM {table} WHERE {Among(column, names)}";
         await Database.ExecuteSqlRawAsync(text, names, ct);
     }

@@ -28,7 +28,7 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
     internal CallerContext Context => caller;
 
     /// <summary>Whom new lines of time lines name instead of the caller.</summary>
-    internal Lives.Doer? Doer { get; set; }
+    internal Lives.OriginalActor? Doer { get; set; }
 
     /// <summary>Whoever looks at several enterprises acts on a thing of one of them in his post there.</summary>
     internal void StandFor(object entity) => Caller = Caller.For((entity as IOfEnterprise)?.EnterpriseId);
@@ -52,7 +52,7 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
     public DateOnly Today => BeijingTime.DayOf(Now);
 
     /// <summary>The row must still have the version the page was shown; else the commit fails with 409.</summary>
-    public void Expect<T>(T row, long version)
+    public void ExpectVersion<T>(T row, long version)
         where T : class, IVersioned
     {
         // Whoever signs has before him what was filled in, however often the thing was touched since; its state is asked all the same.
@@ -84,7 +84,7 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
         DemandTrustedClock();
         if (this.GetService<RestoredCopy>().OnlyReads)
             throw new RefusedException(RestoredCopy.Refusal);
-        await BeginAct(ct);
+        await BeginTransaction(ct);
         return (
             await Database
                 .SqlQuery<int>(
@@ -135,7 +135,7 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
     /// <summary>A number of a series was used outside the program: from the next commit on, <see cref="NextNumber"/> gives higher ones.</summary>
     public async Task GoOnAfter(string series, string division, int year, int used, CancellationToken ct)
     {
-        await BeginAct(ct);
+        await BeginTransaction(ct);
         await Database.ExecuteSqlAsync(
             $"""
             INSERT INTO platform_counter (series, division, year, last) VALUES ({series}, {division}, {year}, {used})
@@ -149,7 +149,7 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
     public Task<int> Encrypting(Func<Task<int>> update) => ColumnCipher.Writing(this, update);
 
     /// <summary>Forgets all pending changes and gives numbers back that were taken for them.</summary>
-    public async Task Forget()
+    public async Task DiscardChanges()
     {
         ChangeTracker.Clear();
         if (numbering is not { } open)
@@ -159,7 +159,7 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
     }
 
     /// <summary>From here on, statements that change rows directly count only with the next commit.</summary>
-    public async Task BeginAct(CancellationToken ct) => numbering ??= await Database.BeginTransactionAsync(ct);
+    public async Task BeginTransaction(CancellationToken ct) => numbering ??= await Database.BeginTransactionAsync(ct);
 
     /// <inheritdoc />
     protected override void ConfigureConventions(ModelConfigurationBuilder configurationBuilder) => ModelConventions.Apply(configurationBuilder);

@@ -43,7 +43,7 @@ public sealed class UndoTraces
     /// <param name="record">Makes the act of each commit; null for a preview.</param>
     /// <param name="report">Gets what became of each row.</param>
     /// <param name="ct">Cancels between commits.</param>
-    public async Task Run(string importId, long? from, int most, Func<Act>? record, UndoReport report, CancellationToken ct)
+    public async Task Run(string importId, long? from, int most, Func<AuditRecord>? record, UndoReport report, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(report);
         var first = from ?? long.MaxValue;
@@ -79,7 +79,7 @@ public sealed class UndoTraces
         }
     }
 
-    private async Task TakeBack(long position, Func<Act> record, UndoReport report, CancellationToken ct)
+    private async Task TakeBack(long position, Func<AuditRecord> record, UndoReport report, CancellationToken ct)
     {
         if (await Commit(position, null, record, report, ct))
             return;
@@ -94,7 +94,7 @@ public sealed class UndoTraces
     }
 
     // The trace changes in the same transaction, by its version: of two who take it back at once, one fails and finds the rest.
-    private async Task<bool> Commit(long position, int? only, Func<Act> record, UndoReport report, CancellationToken ct)
+    private async Task<bool> Commit(long position, int? only, Func<AuditRecord> record, UndoReport report, CancellationToken ct)
     {
         try
         {
@@ -104,16 +104,16 @@ public sealed class UndoTraces
             var rows = await Prepare(trace, [.. trace.Rows.Take(first..end)], ct);
             if (trace.Version == 1 || rows.Exists(row => row.Reason is null))
             {
-                var act = record();
+                var audit = record();
                 var going = rows.Where(row => row.Reason is null).SelectMany(row => row.Records).ToList();
                 var ruled = going.SelectMany(each => rules[each.Change.Table].Select(rule => (rule, each))).ToLookup(pair => pair.rule, pair => pair.each);
-                NoteSteps(rows, act);
+                NoteSteps(rows, audit);
                 await referrers.RemoveDerived(going, ct);
                 foreach (var same in ruled)
                     await same.Key.Undoing([.. same], ct);
                 var staying = rows.Where(row => row.Reason is not null).Reverse().Select(row => row.Traced);
                 Shrink(trace, [.. trace.Rows.Take(first), .. staying, .. trace.Rows.Skip(end)]);
-                await db.Commit(act, ct);
+                await db.Commit(audit, ct);
                 Wrote = true;
                 foreach (var same in ruled)
                     await same.Key.Undone([.. same], CancellationToken.None);
@@ -128,7 +128,7 @@ public sealed class UndoTraces
         finally
         {
             referrers.Forget();
-            await db.Forget();
+            await db.DiscardChanges();
         }
     }
 
@@ -242,7 +242,7 @@ public sealed class UndoTraces
     }
 
     // A thing that was there before keeps the import's line in its time line, so another one has to say that it no longer holds.
-    private void NoteSteps(List<Row> rows, Act act)
+    private void NoteSteps(List<Row> rows, AuditRecord audit)
     {
         foreach (var row in rows.Where(row => row.Reason is null))
         foreach (var record in row.Records.Where(each => each.Entry.Entity is IStateful))
@@ -254,7 +254,7 @@ public sealed class UndoTraces
                 continue;
             var line = row.Traced.Label is { } label ? $"撤销导入，取消导入时登记的内容（{label}）" : "撤销导入，恢复导入前的内容";
             db.Note(
-                new(ActKind, type, entity.Id, line) { Reason = act.Reason },
+                new(ActKind, type, entity.Id, line) { Reason = audit.Reason },
                 state.OriginalValue,
                 state.CurrentValue,
                 null,

@@ -22,7 +22,7 @@ internal sealed class Statement(string bodySha256, IAgencies agencies, IEnterpri
 
     /// <summary>Whoever acts may sign: the same commit ends the submission and gives the receipt. A request that commits more
     /// than once gets one receipt.</summary>
-    public async Task Give(ModuleDb db, Act act, string division, string? enterpriseId, CancellationToken ct)
+    public async Task Give(ModuleDb db, AuditRecord audit, string division, string? enterpriseId, CancellationToken ct)
     {
         if (given)
             return;
@@ -42,7 +42,7 @@ internal sealed class Statement(string bodySha256, IAgencies agencies, IEnterpri
                 new PaperHead(agency ?? new("", "生态环境局", "", division, "", "", ""), number, today),
                 [
                     new("报送单位", enterpriseId is null ? "" : await enterprises.Of(enterpriseId, ct) ?? ""),
-                    new("事项", act.Title),
+                    new("事项", audit.Title),
                     new("收到时间", $"{BeijingTime.ClockOf(db.Now):yyyy-MM-dd HH:mm:ss}"),
                     new("签署人", db.Caller.Name),
                     new("填报人", submission?.FilledBy ?? db.Caller.Name),
@@ -59,8 +59,8 @@ internal sealed class Statement(string bodySha256, IAgencies agencies, IEnterpri
                 Division = division,
                 EnterpriseId = enterpriseId,
                 Number = number,
-                Title = act.Title,
-                AboutId = act.ObjectId,
+                Title = audit.Title,
+                AboutId = audit.ObjectId,
                 At = db.Now,
                 SignedBy = db.Caller.Name,
                 FilledBy = submission?.FilledBy,
@@ -68,14 +68,14 @@ internal sealed class Statement(string bodySha256, IAgencies agencies, IEnterpri
                 ContentSha256 = digest,
             }
         );
-        act.Enter(EntryTypes.EvidenceAdded, digest, bytes.Length);
+        audit.AddEvidence(EntryTypes.EvidenceAdded, digest, bytes.Length);
     }
 
     private static void End(ModuleDb db, Submission submission)
     {
         (submission.State, submission.SignedBy, submission.DecidedAt) = (SubmissionState.Signed, db.Caller.Name, db.Now);
         db.Note(
-            new Act("submission.sign", "submission", submission.Id, $"{submission.Title} 签署"),
+            new AuditRecord("submission.sign", "submission", submission.Id, $"{submission.Title} 签署"),
             SubmissionState.Waiting,
             SubmissionState.Signed,
             sha256: null,
@@ -88,9 +88,9 @@ internal sealed class Statement(string bodySha256, IAgencies agencies, IEnterpri
 }
 
 /// <summary>Somebody who may not sign for the enterprise came as far as the commit: nothing was written.</summary>
-internal sealed class UnsignedException(Act act, string division, string? enterpriseId) : Exception($"{act.Kind} has to be signed for.")
+internal sealed class UnsignedException(AuditRecord audit, string division, string? enterpriseId) : Exception($"{audit.Kind} has to be signed for.")
 {
-    public Act Act => act;
+    public AuditRecord Act => audit;
     public string Division => division;
     public string? EnterpriseId => enterpriseId;
 }

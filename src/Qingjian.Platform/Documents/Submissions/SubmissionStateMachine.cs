@@ -18,7 +18,7 @@ internal static class SubmissionStateMachine
     /// <summary>退回: the reason goes to whoever filled it in.</summary>
     internal sealed class SendBack : EntityAction<Submission, ReasonRequest>
     {
-        public override Task<Refusal?> Execute(Submission entity, ReasonRequest request, Work work)
+        public override Task<Refusal?> Execute(Submission entity, ReasonRequest request, UnitOfWork work)
         {
             entity.DecidedAt = work.Now;
             return Task.FromResult<Refusal?>(null);

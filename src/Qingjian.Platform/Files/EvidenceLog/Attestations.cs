@@ -48,12 +48,12 @@ public sealed class Attestations
 
     /// <summary>Enters a content with the commit of an act.</summary>
     /// <returns>Its SHA-256, lower-case hexadecimal.</returns>
-    public static string Enter(Act act, byte[] content)
+    public static string Enter(AuditRecord audit, byte[] content)
     {
-        ArgumentNullException.ThrowIfNull(act);
+        ArgumentNullException.ThrowIfNull(audit);
         ArgumentNullException.ThrowIfNull(content);
         var digest = SaltedDigest.Of(content).ToHex();
-        act.Enter(EntryTypes.EvidenceAdded, digest, content.Length);
+        audit.AddEvidence(EntryTypes.EvidenceAdded, digest, content.Length);
         return digest;
     }
 

@@ -186,7 +186,7 @@ internal static class EvidenceEndpoints
             return Refusal.Of("log-closed", "存证日志暂时不可用，不能更换密钥，请稍后再试。").ToProblem();
         var key = evidenceLog.NextKey();
         var id = key.Id.ToString("x8", System.Globalization.CultureInfo.InvariantCulture);
-        await db.Commit(new Act("evidence.key", "log-key", id, "更换存证签名密钥").Enter(EntryTypes.Key, new { Key = key.ToString() }), ct);
+        await db.Commit(new AuditRecord("evidence.key", "log-key", id, "更换存证签名密钥").AddEvidence(EntryTypes.Key, new { Key = key.ToString() }), ct);
         await sequencer.Reopen(ct);
         return TypedResults.Ok(new KeyView(key.ToString()));
     }

@@ -51,7 +51,7 @@ internal static class ExportEvidence
             query,
             Columns,
             rows.Select(r => new Line(r, words.Of(r.ObjectType), r.Index < signed)),
-            new Act("evidence.export", "list", "evidence", $"导出存证条目 {rows.Count} 条"),
+            new AuditRecord("evidence.export", "list", "evidence", $"导出存证条目 {rows.Count} 条"),
             ct
         );
     }

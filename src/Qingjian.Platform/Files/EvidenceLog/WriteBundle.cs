@@ -30,8 +30,8 @@ internal sealed class WriteBundle(PlatformDb db, FileStore files, LocalEvidenceL
         var keys = evidenceLog.Keys;
         // In the area of the object: in that of a caller who sees all areas, the entry would open the object to everybody.
         var beside = rows.FindLast(row => row.ObjectId == request.About.Id) ?? rows[^1];
-        var act = new Act("evidence.bundle", request.About.Type, request.About.Id, "下载证据包") { Area = (beside.Division, beside.EnterpriseId) };
-        entries.AddRange(await HandOut(act, await Describe(request, entries, contents, ct), keys, ct));
+        var audit = new AuditRecord("evidence.bundle", request.About.Type, request.About.Id, "下载证据包") { Area = (beside.Division, beside.EnterpriseId) };
+        entries.AddRange(await HandOut(audit, await Describe(request, entries, contents, ct), keys, ct));
         if (await sequencer.SignUpTo(entries.Max(static each => each.Row.LogIndex ?? long.MaxValue), ct) is not { } head || evidenceLog.Current is not { } log)
             return Waiting;
         await BundleWriter.Write(
@@ -136,21 +136,21 @@ internal sealed class WriteBundle(PlatformDb db, FileStore files, LocalEvidenceL
     }
 
     // Description and index enter under an object of their own: later bundles tell of this handing-out and need not carry them.
-    private async Task<List<(EvidenceRow, BundleFile?)>> HandOut(Act act, BundleDescription description, string keys, CancellationToken ct)
+    private async Task<List<(EvidenceRow, BundleFile?)>> HandOut(AuditRecord audit, BundleDescription description, string keys, CancellationToken ct)
     {
         var (said, index) = (description.ToBytes(), BundleIndex.Of(description));
         var handout = Handout.Of(description.HandedOutBy, said, index, keys);
-        var own = new Act("evidence.bundle", "bundle", NewId.Make(), "证据包")
-            .Enter(EntryTypes.EvidenceAdded, handout.Members[BundleDescription.FileName], said.Length)
-            .Enter(EntryTypes.EvidenceAdded, handout.Members[BundleIndex.FileName], index.Length);
-        act.Enter(EntryTypes.CaseStep, handout).Adopt(own);
-        await db.Commit(act, ct);
+        var own = new AuditRecord("evidence.bundle", "bundle", NewId.Make(), "证据包")
+            .AddEvidence(EntryTypes.EvidenceAdded, handout.Members[BundleDescription.FileName], said.Length)
+            .AddEvidence(EntryTypes.EvidenceAdded, handout.Members[BundleIndex.FileName], index.Length);
+        audit.AddEvidence(EntryTypes.CaseStep, handout).Merge(own);
+        await db.Commit(audit, ct);
         await sequencer.CatchUp(ct);
 
-        var digests = act.Evidence.ConvertAll(static item => item.Sha256);
+        var digests = audit.Evidence.ConvertAll(static item => item.Sha256);
         var rows = await db
             .Evidence.AsNoTracking()
-            .Where(row => digests.Contains(row.Sha256) && (row.ObjectId == act.ObjectId || row.ObjectId == own.ObjectId))
+            .Where(row => digests.Contains(row.Sha256) && (row.ObjectId == audit.ObjectId || row.ObjectId == own.ObjectId))
             .OrderBy(row => row.LogIndex)
             .ToListAsync(ct);
         return rows.ConvertAll<(EvidenceRow, BundleFile?)>(row =>

@@ -79,7 +79,7 @@ internal static class ExportsModule
             return Problems.Make(422, "export-no-file", export.Failure ?? (export.Size is null ? "这份导出没有完成，请在“我的导出”中查看进度。" : Gone));
         if (export.MayShow(await db.SealedFromCaller(ct)))
             return Problems.Make(422, "export-no-file", RightsChanged);
-        await db.Commit(new Act("export.fetch", "list", id, $"下载导出的文件 {export.FileName}"), ct);
+        await db.Commit(new AuditRecord("export.fetch", "list", id, $"下载导出的文件 {export.FileName}"), ct);
         response.ContentLength = export.Size;
         return TypedResults.File(files.Open(export), export.MediaType, export.FileName);
     }
@@ -89,7 +89,7 @@ internal static class ExportsModule
         if (await db.OwnExports().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } export)
             return Problems.NotFound();
         db.Remove(export);
-        await db.Commit(new Act("export.delete", "list", id, export.Size is null ? $"取消导出{export.Title}" : $"删除导出的文件 {export.FileName}"), ct);
+        await db.Commit(new AuditRecord("export.delete", "list", id, export.Size is null ? $"取消导出{export.Title}" : $"删除导出的文件 {export.FileName}"), ct);
         files.Forget(export);
         return TypedResults.NoContent();
     }

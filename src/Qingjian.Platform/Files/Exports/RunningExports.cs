@@ -57,7 +57,7 @@ internal sealed class RunningExports(
             if (!await HoldOne(Enumerable.Range(0, MostInAll).Select(place => $"export place {place}")) || !await HoldOne([KeptExport.LeaseOf(export.Id)]))
                 return Refusal.Of("exports-busy", $"系统最多同时导出{MostInAll}份大表，现在已满。请稍后再试，或者缩小筛选范围。");
             db.Add(export);
-            await db.Commit(new Act("export.background", "list", export.Id, $"转入后台导出{export.Title}"), CancellationToken.None);
+            await db.Commit(new AuditRecord("export.background", "list", export.Id, $"转入后台导出{export.Title}"), CancellationToken.None);
             var work = running[export.Id] = Task.Run(() => Follow(export, call, held));
             taken = true;
             _ = work.ContinueWith(ended => running.TryRemove(KeyValuePair.Create(export.Id, ended)), TaskScheduler.Default);

@@ -25,20 +25,20 @@ public sealed class MediaRelay
     private readonly MediaConnection connection;
     private readonly MediaSessions sessions;
     private readonly CallerContext caller;
-    private readonly AuditTrail trail;
+    private readonly AuditTrail auditTrail;
 
-    internal MediaRelay(MediaConnection connection, MediaSessions sessions, CallerContext caller, AuditTrail trail) =>
-        (this.connection, this.sessions, this.caller, this.trail) = (connection, sessions, caller, trail);
+    internal MediaRelay(MediaConnection connection, MediaSessions sessions, CallerContext caller, AuditTrail auditTrail) =>
+        (this.connection, this.sessions, this.caller, this.auditTrail) = (connection, sessions, caller, auditTrail);
 
     private static Refusal Unreadable => Refusal.Of("media-offer", "没能建立视频连接。请刷新页面再试，或者换用新版浏览器。");
 
     /// <summary>Lets the caller receive a stream. The act is audited when a session opens, and not at its renewals.</summary>
-    public Task<Results<Ok<MediaAnswer>, ProblemHttpResult>> Watch(string path, MediaOffer offer, Act act, CancellationToken ct) =>
-        Pass("whep", path, offer, act, ct);
+    public Task<Results<Ok<MediaAnswer>, ProblemHttpResult>> Watch(string path, MediaOffer offer, AuditRecord audit, CancellationToken ct) =>
+        Pass("whep", path, offer, audit, ct);
 
     /// <summary>Lets the caller send a stream, whose path begins with <c>call-</c>. It is recorded for a day if the path ends in <c>-field</c>.</summary>
-    public Task<Results<Ok<MediaAnswer>, ProblemHttpResult>> Publish(string path, MediaOffer offer, Act act, CancellationToken ct) =>
-        Pass("whip", path, offer, act, ct);
+    public Task<Results<Ok<MediaAnswer>, ProblemHttpResult>> Publish(string path, MediaOffer offer, AuditRecord audit, CancellationToken ct) =>
+        Pass("whip", path, offer, audit, ct);
 
     /// <summary>Disconnects one person, or with null everybody, from these paths now, if the media server can be reached.</summary>
     public async Task Disconnect(IReadOnlyCollection<string> paths, string? personId, CancellationToken ct)
@@ -55,7 +55,7 @@ public sealed class MediaRelay
         }
     }
 
-    private async Task<Results<Ok<MediaAnswer>, ProblemHttpResult>> Pass(string protocol, string path, MediaOffer offer, Act act, CancellationToken ct)
+    private async Task<Results<Ok<MediaAnswer>, ProblemHttpResult>> Pass(string protocol, string path, MediaOffer offer, AuditRecord audit, CancellationToken ct)
     {
         var query = QueryOf(caller.Current.PersonId);
         try
@@ -74,7 +74,7 @@ public sealed class MediaRelay
             var said = await answer.Content.ReadAsStringAsync(ct);
             if (answer.StatusCode != HttpStatusCode.Created || !answer.Headers.TryGetValues("ID", out var ids))
                 return Why(answer, said).ToProblem();
-            await trail.Note(act, ct);
+            await auditTrail.Record(audit, ct);
             return TypedResults.Ok(new MediaAnswer(ids.First(), said));
         }
         catch (MediaServerException fault)

@@ -22,26 +22,26 @@ public sealed record SheetRequest(
 )
 {
     /// <summary>Hands out rows that a list's own filter found.</summary>
-    public Task<FileStreamHttpResult> Answer<T>(string title, ListQuery query, SheetColumns<T> columns, IEnumerable<T> rows, Act act, CancellationToken ct) =>
-        Answer(title, query.Scope, columns, rows, act, ct);
+    public Task<FileStreamHttpResult> Answer<T>(string title, ListQuery query, SheetColumns<T> columns, IEnumerable<T> rows, AuditRecord audit, CancellationToken ct) =>
+        Answer(title, query.Scope, columns, rows, audit, ct);
 
     /// <summary>Notes the act, then hands out the rows.</summary>
     /// <param name="title">Title of the table and name of the file.</param>
     /// <param name="scope">Which rows in words; null when all.</param>
     /// <param name="columns">Columns of the list.</param>
     /// <param name="rows">Rows in their order.</param>
-    /// <param name="act">The line in the trail.</param>
+    /// <param name="audit">The line in the trail.</param>
     /// <param name="ct">Ends waiting.</param>
     public async Task<FileStreamHttpResult> Answer<T>(
         string title,
         string? scope,
         SheetColumns<T> columns,
         IEnumerable<T> rows,
-        Act act,
+        AuditRecord audit,
         CancellationToken ct
     )
     {
-        await Trail.Note(act, ct);
+        await Trail.Record(audit, ct);
         (Progress.Title, Progress.Scope) = (title, scope);
         var who = Caller.Current;
         return SheetExport.Answer(

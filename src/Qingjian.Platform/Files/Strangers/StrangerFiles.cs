@@ -59,7 +59,7 @@ public sealed class StrangerFiles
                     continue;
                 }
                 db.Remove(file);
-                await db.Commit(new Act("file.remove", "file", id, $"删除公众上传的文件 {file.Name}").Enter(EntryTypes.CaseStep, sha256, file.Size), ct);
+                await db.Commit(new AuditRecord("file.remove", "file", id, $"删除公众上传的文件 {file.Name}").AddEvidence(EntryTypes.CaseStep, sha256, file.Size), ct);
             }
             // Until the log says that it was removed, a check would miss the content.
             if (!await WasRemovedLongAgo(id, ct))

@@ -153,7 +153,7 @@ public sealed class LanguageModel
             Model = service.Model,
         };
 
-    private static Act ActOf(string kind, ModelCall call, string word) => new(kind, "assistant-call", call.Id, $"智能助手“{call.Purpose}”：{word}");
+    private static AuditRecord ActOf(string kind, ModelCall call, string word) => new(kind, "assistant-call", call.Id, $"智能助手“{call.Purpose}”：{word}");
 }
 
 /// <summary>Counts the calls of this process.</summary>

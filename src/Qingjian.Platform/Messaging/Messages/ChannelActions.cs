@@ -214,8 +214,8 @@ internal static class ChannelActions
         if (MessageChannel.IsText(channel.Kind) && Receipts.PathOf(channel, box) is null)
             channel.SealedReceiptKey = box.Seal(Receipts.NewKey());
         (channel.ChangedBy, channel.ChangedAt) = (db.Caller.Name, db.Now);
-        var act = new Act(kind, "message-channel", channel.Id, $"{title}“{channel.Name}”（{MessageChannel.WordOf(channel.Kind)}）");
-        await db.Commit(act with { Reason = dropped ? "地址改变，原来的密钥已清除" : null }, ct);
+        var audit = new AuditRecord(kind, "message-channel", channel.Id, $"{title}“{channel.Name}”（{MessageChannel.WordOf(channel.Kind)}）");
+        await db.Commit(audit with { Reason = dropped ? "地址改变，原来的密钥已清除" : null }, ct);
         return TypedResults.Ok(new Changed(channel.Id, channel.Version, dropped, tooLong));
     }
 
@@ -239,7 +239,7 @@ internal static class ChannelActions
             TemplateParameters.Refill(message, channel, kinds);
             (message.State, message.Attempts, message.NextAt) = (MessageState.Waiting, 0, db.Now);
         }
-        await db.Commit(new Act("message.resend-all", "message-channel", id, $"重发“{channel.Name}”最近一天发送失败的消息{dead.Count}条"), ct);
+        await db.Commit(new AuditRecord("message.resend-all", "message-channel", id, $"重发“{channel.Name}”最近一天发送失败的消息{dead.Count}条"), ct);
         live.Raise("messages");
         return TypedResults.Ok(new Resent(dead.Count));
     }

@@ -92,7 +92,7 @@ internal static class MessageRecords
         if (await db.Channels.AsNoTracking().FirstOrDefaultAsync(c => c.Id == message.ChannelId, ct) is { } channel)
             TemplateParameters.Refill(message, channel, kinds);
         (message.State, message.Attempts, message.NextAt) = (MessageState.Waiting, 0, db.Now);
-        await db.Commit(new Act("message.resend", "message", id, $"重发消息{message.Number}"), ct);
+        await db.Commit(new AuditRecord("message.resend", "message", id, $"重发消息{message.Number}"), ct);
         live.Raise("messages");
         return TypedResults.NoContent();
     }

@@ -25,17 +25,17 @@ internal sealed class PlaceMessages(
         if (channels.Count == 0)
             return;
         var subscriptions = (await db.Subscriptions.AsNoTracking().ToListAsync(ct)).FindAll(each => channels.ContainsKey(each.ChannelId));
-        List<Act> acts = [];
+        List<AuditRecord> audits = [];
         foreach (var fact in facts)
-            if (await Place(fact, channels, subscriptions.FindAll(each => each.Wants(fact)), ct) is { } act)
-                acts.Add(act);
-        if (acts.Count == 0)
+            if (await Place(fact, channels, subscriptions.FindAll(each => each.Wants(fact)), ct) is { } audit)
+                audits.Add(audit);
+        if (audits.Count == 0)
             return;
-        await db.CommitAll(acts, ct);
+        await db.CommitAll(audits, ct);
         live.Raise("messages");
     }
 
-    private async Task<Act?> Place(
+    private async Task<AuditRecord?> Place(
         OutsideNotice fact,
         Dictionary<string, MessageChannel> channels,
         List<MessageSubscription> subscribed,

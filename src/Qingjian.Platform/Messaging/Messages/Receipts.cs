@@ -68,15 +68,15 @@ internal static class Receipts
         return TypedResults.Ok(new Heard(0, "接收成功", 0, "OK"));
     }
 
-    private static Act Settle(OutsideMessage message, DeliveryReport report, DateTimeOffset now)
+    private static AuditRecord Settle(OutsideMessage message, DeliveryReport report, DateTimeOffset now)
     {
         if (report.Arrived)
         {
             (message.State, message.DeliveredAt) = (MessageState.Delivered, now);
-            return new Act("message.delivered", "message", message.Id, $"{message.Number} 经{message.ChannelName}送达手机");
+            return new AuditRecord("message.delivered", "message", message.Id, $"{message.Number} 经{message.ChannelName}送达手机");
         }
         (message.State, message.Fault) = (MessageState.Undelivered, $"手机没有收到：{report.Says}");
-        return new Act("message.undelivered", "message", message.Id, $"{message.Number} 经{message.ChannelName}没有送达手机") { Reason = message.Fault };
+        return new AuditRecord("message.undelivered", "message", message.Id, $"{message.Number} 经{message.ChannelName}没有送达手机") { Reason = message.Fault };
     }
 
     private static string? KeyOf(MessageChannel channel, SecretBox box)

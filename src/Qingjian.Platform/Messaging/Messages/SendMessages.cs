@@ -166,27 +166,27 @@ internal sealed class SendMessages(
     }
 
     /// <summary>What an attempt leads to: sent, tried again later, or dead.</summary>
-    internal static Act Settle(OutsideMessage message, MessageChannel channel, Reception came, DateTimeOffset now, int[] waits)
+    internal static AuditRecord Settle(OutsideMessage message, MessageChannel channel, Reception came, DateTimeOffset now, int[] waits)
     {
         message.Fault = came.Fault;
         if (came.Pause is { } pause && !message.Test)
         {
             (message.State, message.NextAt) = (MessageState.Retrying, QuietHours.Leave(now + pause, channel, message.Level));
-            return new Act("message.pause", "message", message.Id, $"{message.Number} 经{message.ChannelName}暂缓，对方限制发送速度") { Reason = came.Fault };
+            return new AuditRecord("message.pause", "message", message.Id, $"{message.Number} 经{message.ChannelName}暂缓，对方限制发送速度") { Reason = came.Fault };
         }
         message.Attempts++;
         if (came.Fault is null)
         {
             (message.State, message.SentAt, message.NextAt, message.Reference) = (MessageState.Sent, now, null, came.Reference);
-            return new Act("message.send", "message", message.Id, $"{message.Number} 经{message.ChannelName}发出");
+            return new AuditRecord("message.send", "message", message.Id, $"{message.Number} 经{message.ChannelName}发出");
         }
         if (message.Test || came.Over || message.Attempts > waits.Length)
         {
             (message.State, message.NextAt) = (MessageState.Dead, null);
-            return new Act("message.dead", "message", message.Id, $"{message.Number} 经{message.ChannelName}发送失败") { Reason = came.Fault };
+            return new AuditRecord("message.dead", "message", message.Id, $"{message.Number} 经{message.ChannelName}发送失败") { Reason = came.Fault };
         }
         (message.State, message.NextAt) = (MessageState.Retrying, QuietHours.Leave(now.AddSeconds(waits[message.Attempts - 1]), channel, message.Level));
-        return new Act("message.retry", "message", message.Id, $"{message.Number} 经{message.ChannelName}第{message.Attempts}次未送达") { Reason = came.Fault };
+        return new AuditRecord("message.retry", "message", message.Id, $"{message.Number} 经{message.ChannelName}第{message.Attempts}次未送达") { Reason = came.Fault };
     }
 
     /// <inheritdoc />

@@ -130,7 +130,7 @@ internal static partial class SubscriptionActions
             MadeAt = db.Now,
         };
         db.Subscriptions.Add(subscription);
-        await db.Commit(new Act("message.subscribe", "message-subscription", subscription.Id, $"订阅消息：{subscription.Contact}，{channel.Name}"), ct);
+        await db.Commit(new AuditRecord("message.subscribe", "message-subscription", subscription.Id, $"订阅消息：{subscription.Contact}，{channel.Name}"), ct);
         return TypedResults.Ok(new ChannelActions.Changed(subscription.Id, 1));
     }
 
@@ -139,7 +139,7 @@ internal static partial class SubscriptionActions
         if (await db.Subscriptions.FirstOrDefaultAsync(s => s.Id == id, ct) is not { } found || !Visible(found, db.Caller))
             return Problems.NotFound();
         db.Subscriptions.Remove(found);
-        await db.Commit(new Act("message.unsubscribe", "message-subscription", id, $"取消消息订阅：{found.Contact}"), ct);
+        await db.Commit(new AuditRecord("message.unsubscribe", "message-subscription", id, $"取消消息订阅：{found.Contact}"), ct);
         return TypedResults.NoContent();
     }
 

@@ -70,7 +70,7 @@ internal static class TemplateActions
         else
             db.Entry(template).Property(t => t.Version).OriginalValue = request.Version;
         (template.Text, template.ChangedBy, template.ChangedAt) = (text, db.Caller.Name, db.Now);
-        await db.Commit(new Act("message.template", "message-template", kind, $"修改消息模板“{known.Name}”"), ct);
+        await db.Commit(new AuditRecord("message.template", "message-template", kind, $"修改消息模板“{known.Name}”"), ct);
         return TypedResults.Ok(new ChannelActions.Changed(kind, template.Version));
     }
 }

@@ -55,7 +55,7 @@ internal static class TestChannel
         SendMessages.Settle(message, channel, came, db.Now, []);
         db.Messages.Add(message);
         var title = $"测试消息通道“{channel.Name}”：{(came.Fault is null ? "已发出" : "没有发出")}";
-        await db.Commit(new Act("message.test", "message-channel", channel.Id, title) { Reason = came.Fault }, ct);
+        await db.Commit(new AuditRecord("message.test", "message-channel", channel.Id, title) { Reason = came.Fault }, ct);
         live.Raise("messages");
         return TypedResults.Ok(new Result(came.Fault is null, came.Fault, message.Text));
     }

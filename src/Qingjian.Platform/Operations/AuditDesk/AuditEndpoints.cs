@@ -98,7 +98,7 @@ internal static class AuditEndpoints
             .Where(r => r.Position <= last)
             .Being(r => r.Result, query.State)
             .ToAll(query, Orders, Row(db), ct);
-        return await sheet.Answer("审计记录", scope: null, Columns, rows, new Act("audit.export", "list", "audit", $"导出审计记录{rows.Count}条"), ct);
+        return await sheet.Answer("审计记录", scope: null, Columns, rows, new AuditRecord("audit.export", "list", "audit", $"导出审计记录{rows.Count}条"), ct);
     }
 
     private static async Task<Ok<Page<View>>> List(

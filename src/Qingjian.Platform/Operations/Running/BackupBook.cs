@@ -89,7 +89,7 @@ public sealed class BackupBook
         ArgumentNullException.ThrowIfNull(note);
         note.Position = await NextPosition(ct);
         db.Add(note);
-        await db.Commit(new Act("backup.end", "backup", note.Id, $"备份{(note.Fault is null ? "完成" : "失败")}（{note.MadeBy}）"), ct);
+        await db.Commit(new AuditRecord("backup.end", "backup", note.Id, $"备份{(note.Fault is null ? "完成" : "失败")}（{note.MadeBy}）"), ct);
     }
 
     /// <summary>Counts a scheduled backup into the line of its day, whose act stands for it too.</summary>
@@ -120,7 +120,7 @@ public sealed class BackupBook
         ArgumentNullException.ThrowIfNull(note);
         note.Position = (await db.Set<DrillNote>().MaxAsync(each => (long?)each.Position, ct) ?? 0) + 1;
         db.Add(note);
-        await db.Commit(new Act("backup.drilled", "backup", note.Id, $"恢复演练{(note.Fault is null ? "通过" : "失败")}（{note.MadeBy}）"), ct);
+        await db.Commit(new AuditRecord("backup.drilled", "backup", note.Id, $"恢复演练{(note.Fault is null ? "通过" : "失败")}（{note.MadeBy}）"), ct);
     }
 
     /// <summary>Enters what a check found.</summary>
@@ -128,7 +128,7 @@ public sealed class BackupBook
     {
         var note = await db.Set<BackupNote>().SingleAsync(each => each.Id == id, ct);
         (note.CheckedAt, note.Mismatch) = (db.Now, mismatch);
-        await db.Commit(new Act("backup.checked", "backup", id, $"备份核验结束：{(mismatch is null ? "全部相符" : "不符")}"), ct);
+        await db.Commit(new AuditRecord("backup.checked", "backup", id, $"备份核验结束：{(mismatch is null ? "全部相符" : "不符")}"), ct);
     }
 
     private async Task<long> NextPosition(CancellationToken ct) => (await db.Set<BackupNote>().MaxAsync(note => (long?)note.Position, ct) ?? 0) + 1;

@@ -16,7 +16,7 @@ internal static class ForgetProgram
             return Refusal.Of("program-running", "这个程序还在报告运行状况。请先停止它，五分钟后再试。").ToProblem();
         await db.Set<Beat>().Where(beat => beat.Program == gone.Id).ExecuteDeleteAsync(ct);
         db.Remove(new ProgramRow { Id = gone.Id, Report = "" });
-        await db.Commit(new Act("program.forget", "program", gone.Id, $"程序 {gone.Machine} 不再使用"), ct);
+        await db.Commit(new AuditRecord("program.forget", "program", gone.Id, $"程序 {gone.Machine} 不再使用"), ct);
         return TypedResults.NoContent();
     }
 }

@@ -71,7 +71,7 @@ internal static class JobEndpoints
             return Problems.NotFound();
         if (jobs.Runs.Exists(run => run.Key == key && run.Running))
             return Refusal.Of("job-running", $"“{job.Title}”正在运行，请等它结束。").ToProblem();
-        await db.Commit(new Act("job.run", "job", key, $"立即运行：{job.Title}"), ct);
+        await db.Commit(new AuditRecord("job.run", "job", key, $"立即运行：{job.Title}"), ct);
         jobs.AskInstallation(job);
         return TypedResults.NoContent();
     }

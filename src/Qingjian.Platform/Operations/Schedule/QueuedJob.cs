@@ -101,7 +101,7 @@ public abstract class QueuedJob(string queueName) : IRecurring
         }
         catch (Exception fault) when (!ct.IsCancellationRequested)
         {
-            await Db.Forget();
+            await Db.DiscardChanges();
             if (batch.Length > 1)
                 return await WorkOff(batch[..(batch.Length / 2)], ct) + await WorkOff(batch[(batch.Length / 2)..], ct);
             // Somebody else wrote the row meanwhile, which is no fault.
@@ -110,7 +110,7 @@ public abstract class QueuedJob(string queueName) : IRecurring
             await Queue.Failed(batch[0], ct);
             return ids.Count;
         }
-        await Db.Forget();
+        await Db.DiscardChanges();
         await Queue.Remove(batch.SelectMany(same => same), ct);
         return ids.Count;
     }

@@ -21,7 +21,7 @@ public static class WaitingRows
             catch (Exception fault) when (!ct.IsCancellationRequested)
             {
                 first ??= ExceptionDispatchInfo.Capture(fault);
-                await db.Forget();
+                await db.DiscardChanges();
             }
         first?.Throw();
     }

@@ -82,8 +82,8 @@ public sealed class KeyRotation
         var row = keys.Make(number, suite, db.Caller.Name);
         SealingFolder.Sync(scope.GetRequiredService<MainDatabase>());
         db.Add(row);
-        var act = new Act("data-key.make", "data-key", row.Id, $"生成第{number}把数据密钥（{(suite == CipherSuite.Sm4 ? "SM4" : "AES-256")}）");
-        await db.Commit(number == 1 ? act : act.Enter(EntryTypes.Config, new { row.Number, row.Head }), ct);
+        var audit = new AuditRecord("data-key.make", "data-key", row.Id, $"生成第{number}把数据密钥（{(suite == CipherSuite.Sm4 ? "SM4" : "AES-256")}）");
+        await db.Commit(number == 1 ? audit : audit.AddEvidence(EntryTypes.Config, new { row.Number, row.Head }), ct);
         keys.Read();
     }
 }

@@ -115,7 +115,7 @@ public sealed partial class Cells(IReadOnlyList<TemplateColumn> columns, ImportR
     /// <summary>The row with faults and notes by column; field names of forms are turned into columns by <paramref name="titles"/>.</summary>
     /// <param name="titles">Columns by the names of the form's fields.</param>
     /// <param name="take">Prepares the change of a good row.</param>
-    public CheckedRow Close(IReadOnlyDictionary<string, string> titles, Func<Task<Act?>> take)
+    public CheckedRow Close(IReadOnlyDictionary<string, string> titles, Func<Task<AuditRecord?>> take)
     {
         // Where the cell itself is spoilt, what the form says of an empty field only confuses.
         List<CellRemark> faults =

@@ -67,7 +67,7 @@ public sealed record CellChange(int Column, string From, string To);
 /// <param name="Notes">Cells to look at.</param>
 /// <param name="Take">Prepares the change in <see cref="IImportKind.Db"/> and says what it is, or null where the record of the whole import will do; the
 /// caller commits. Null for a faulty row.</param>
-public sealed record CheckedRow(ImportRow Row, IReadOnlyList<CellRemark> Faults, IReadOnlyList<CellRemark> Notes, Func<Task<Act?>>? Take)
+public sealed record CheckedRow(ImportRow Row, IReadOnlyList<CellRemark> Faults, IReadOnlyList<CellRemark> Notes, Func<Task<AuditRecord?>>? Take)
 {
     /// <summary>Nothing stops the row.</summary>
     public bool IsGood => Faults.Count == 0;

@@ -19,5 +19,5 @@ public interface IUndoingKind : IImportKind
     /// <param name="record">Makes the act of each commit; null for a preview, which changes nothing.</param>
     /// <param name="report">Gets what became of each row.</param>
     /// <param name="ct">Cancels.</param>
-    Task Undo(string importId, Func<Act>? record, UndoReport report, CancellationToken ct);
+    Task Undo(string importId, Func<AuditRecord>? record, UndoReport report, CancellationToken ct);
 }

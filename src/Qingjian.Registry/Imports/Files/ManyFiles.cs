@@ -90,7 +90,7 @@ internal static class ManyFiles
     public static async Task<ImportBatch> Begin(IExportKind kind, string name, RegistryDb db, CancellationToken ct)
     {
         var batch = await UploadImport.Begin(kind, name, changes: true, [], db, ct);
-        await db.Commit(new Act("import.upload", "import", batch.Id, $"开始上传一批{kind.Name}：{name}"), ct);
+        await db.Commit(new AuditRecord("import.upload", "import", batch.Id, $"开始上传一批{kind.Name}：{name}"), ct);
         db.ChangeTracker.Clear();
         return batch;
     }
@@ -140,7 +140,7 @@ internal static class ManyFiles
             else
                 return Refusal.OfField("import-answer", "answers", "请从列出的选项中选择。").ToProblem();
         if (db.ChangeTracker.HasChanges())
-            await db.Commit(new Act("import.remember", "import", id, $"记住导入{kind.Name}时选定的写法"), ct);
+            await db.Commit(new AuditRecord("import.remember", "import", id, $"记住导入{kind.Name}时选定的写法"), ct);
         return await Start(id, kind, FileStep.Check, file => file.Waits || file.Check.Remarks.Count > 0 || file.Step != FileStep.None, false, db, line, ct);
     }
 
@@ -167,7 +167,7 @@ internal static class ManyFiles
         if (!kinds.Allowed(kind.Key)!.Value.Try(out _, out var why))
             return why.ToProblem(403);
         (file.Waits, file.Check) = (false, file.Check with { Waiting = 0, Refused = 0, Doubts = [], Problem = "其余的行不再导入。" });
-        await db.Commit(new Act("import.file", "import", id, $"“{file.Name}”其余的行不再导入"), ct);
+        await db.Commit(new AuditRecord("import.file", "import", id, $"“{file.Name}”其余的行不再导入"), ct);
         return TypedResults.Ok(await ViewOf(id, db, ct));
     }
 

@@ -37,7 +37,7 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
                     Check = new() { Problem = why?.Message },
                 }
             );
-            await db.Commit(new Act("import.upload", "import", id, $"上传第{number}个文件：{path}"), ct);
+            await db.Commit(new AuditRecord("import.upload", "import", id, $"上传第{number}个文件：{path}"), ct);
             db.ChangeTracker.Clear();
             await GoesOn(id, ct);
         }
@@ -89,7 +89,7 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
                 }
             }
             (file.Step, file.Waits, files) = (FileStep.None, file.Check.Problem is not null || file.Check.Waiting > 0, files + (takes ? 1 : 0));
-            await db.Commit(new Act("import.file", "import", id, takes ? $"导入“{file.Name}”：收下{taken - before}行" : $"检查“{file.Name}”"), ct);
+            await db.Commit(new AuditRecord("import.file", "import", id, takes ? $"导入“{file.Name}”：收下{taken - before}行" : $"检查“{file.Name}”"), ct);
             db.ChangeTracker.Clear();
             await GoesOn(id, ct);
         }

@@ -46,7 +46,7 @@ internal sealed class WatchFolders(RegistryDb db, IPostHolders holders, IService
             if (fault == folder.Fault)
                 continue;
             (folder.Fault, folder.At) = (fault, db.Now);
-            await db.Commit(new Act("import.watch", "import", $"{folder.Kind} {folder.Division}", fault ?? "自动导入恢复正常"), ct);
+            await db.Commit(new AuditRecord("import.watch", "import", $"{folder.Kind} {folder.Division}", fault ?? "自动导入恢复正常"), ct);
         }
     }
 

@@ -111,7 +111,7 @@ internal sealed class WatchedFolder : IScoped, IVersioned
         else if (folder is not null)
             db.Remove(folder);
         var title = request.Watched ? $"自动导入{export.Name}，{(request.Judges ? "导入后判定" : "不判定")}" : $"停止自动导入{export.Name}";
-        await db.Commit(new Act("import.watch", "import", $"{kind} {own}", title), ct);
+        await db.Commit(new AuditRecord("import.watch", "import", $"{kind} {own}", title), ct);
         return await Show(kind, kinds, db, options, database, ct);
     }
 }

@@ -213,7 +213,7 @@ internal static class AccountEndpoints
         if (PasswordRules.Faults(await policies.InForce(ct), account, [post], request.Password) is { } weak)
             return Vocabulary.Refusal.OfField("weak-password", "password", weak).ToProblem();
         (account.MustChange, account.PasswordSince) = (true, clock.GetUtcNow());
-        await db.Commit(new Act("account.create", "account", account.Id, $"新建账号 {account.UserName}（{account.DisplayName}），岗位：{post.Said()}"), ct);
+        await db.Commit(new AuditRecord("account.create", "account", account.Id, $"新建账号 {account.UserName}（{account.DisplayName}），岗位：{post.Said()}"), ct);
         return TypedResults.Ok(account.Id);
     }
 
@@ -234,7 +234,7 @@ internal static class AccountEndpoints
             return why.ToProblem();
         if (Bodiless(post) is { } bodiless)
             return bodiless.ToProblem();
-        await db.Commit(new Act("post.give", "account", account.Id, $"授予岗位 {post.Said()}"), ct);
+        await db.Commit(new AuditRecord("post.give", "account", account.Id, $"授予岗位 {post.Said()}"), ct);
         return TypedResults.Ok(post.Id);
     }
 
@@ -251,7 +251,7 @@ internal static class AccountEndpoints
     }
 
     /// <summary>Ends a post with its sessions and tokens; the caller commits.</summary>
-    internal static async Task<Act> End(Post post, string accountId, SignInDb db, CancellationToken ct)
+    internal static async Task<AuditRecord> End(Post post, string accountId, SignInDb db, CancellationToken ct)
     {
         post.Until = db.Today.AddDays(-1);
         db.Sessions.RemoveRange(await db.Sessions.Where(s => s.PostId == post.Id).ToListAsync(ct));
@@ -259,7 +259,7 @@ internal static class AccountEndpoints
     }
 
     /// <summary>Disables an account and ends its sessions and tokens, or enables it; the caller commits.</summary>
-    internal static async Task<Act> SetDisabled(Account account, bool disabled, SignInDb db, CancellationToken ct)
+    internal static async Task<AuditRecord> SetDisabled(Account account, bool disabled, SignInDb db, CancellationToken ct)
     {
         account.Disabled = disabled;
         if (disabled)
@@ -296,7 +296,7 @@ internal static class AccountEndpoints
             return Vocabulary.Refusal.OfField("weak-password", "password", why).ToProblem();
         ChangePassword.Set(account, request.Password, mustChange: true, db, users);
         db.Sessions.RemoveRange(await db.Sessions.Where(s => s.AccountId == id).ToListAsync(ct));
-        await db.Commit(new Act("account.password", "account", id, "重设口令"), ct);
+        await db.Commit(new AuditRecord("account.password", "account", id, "重设口令"), ct);
         await door.Unlock(account);
         return TypedResults.NoContent();
     }

@@ -30,7 +30,7 @@ internal static class ChangePassword
             return Refusal.OfField("password-locked", "current", "原口令连续输错，已暂时锁定，请稍后再试；忘记口令请联系安全管理员。").ToProblem();
         if (!right)
         {
-            await db.Commit(new Act("account.password-fail", "account", account.Id, "修改口令时原口令不对"), ct);
+            await db.Commit(new AuditRecord("account.password-fail", "account", account.Id, "修改口令时原口令不对"), ct);
             return Refusal.OfField("password-current", "current", "原口令不对，请重新输入；连续输错会暂时锁定。").ToProblem();
         }
         var policy = await policies.InForce(ct);
@@ -43,7 +43,7 @@ internal static class ChangePassword
         Set(account, request.Password, mustChange: false, db, users);
         var mine = Sessions.HashOf(Sessions.SecretOf(http.Request)!);
         db.Sessions.RemoveRange(await db.Sessions.Where(s => s.AccountId == account.Id && s.Hash != mine).ToListAsync(ct));
-        await db.Commit(new Act("account.own-password", "account", account.Id, "修改本人口令"), ct);
+        await db.Commit(new AuditRecord("account.own-password", "account", account.Id, "修改本人口令"), ct);
         return TypedResults.NoContent();
     }
 

@@ -65,7 +65,7 @@ internal static class FirstAdministrator
         account.PasswordSince = clock.GetUtcNow();
         db.Add(new OpeningMark { BegunAt = clock.GetUtcNow() });
         await db.Commit(
-            new Act(
+            new AuditRecord(
                 "account.first",
                 "account",
                 account.Id,

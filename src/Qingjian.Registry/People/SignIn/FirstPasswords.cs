@@ -76,7 +76,7 @@ internal static class ReissuePasswords
             slips.Add(await passwords.Draw(account, [.. posts[account.PersonId]], ct));
         db.Sessions.RemoveRange(await db.Sessions.Where(session => ids.Contains(session.AccountId)).ToListAsync(ct));
         var done = request.Forgotten ? "重设口令" : "重发初始口令";
-        await db.CommitAll([.. accounts.Select(account => new Act("account.password", "account", account.Id, $"{done} {account.UserName}"))], ct);
+        await db.CommitAll([.. accounts.Select(account => new AuditRecord("account.password", "account", account.Id, $"{done} {account.UserName}"))], ct);
         foreach (var account in accounts)
             await door.Unlock(account);
         return TypedResults.Ok(slips);

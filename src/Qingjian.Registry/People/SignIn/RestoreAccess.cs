@@ -25,7 +25,7 @@ internal static class RestoreAccess
         if (Fault(account, request, db) is { } why)
             return why.ToProblem();
         await ForgetFactor(account, db, factors, ct);
-        await db.Commit(new Act("factor.reset", "account", id, $"重置动态码 {account.UserName}") { Reason = request.Reason }, ct);
+        await db.Commit(new AuditRecord("factor.reset", "account", id, $"重置动态码 {account.UserName}") { Reason = request.Reason }, ct);
         await door.Unlock(account);
         return TypedResults.NoContent();
     }
@@ -38,7 +38,7 @@ internal static class RestoreAccess
         if (account is null || !(await db.PostsOf(account, ct)).Exists(post => post.Role == Role.SecurityAdministrator))
             return Refusal.Of("no-security-administrator", $"“{userName}”不是安全管理员的账号。其他人的动态码请安全管理员在页面上重置。");
         await ForgetFactor(account, db, scope.GetRequiredService<SecondFactors>(), ct);
-        await db.Commit(new Act("factor.reset", "account", account.Id, $"重置动态码 {account.UserName}") { Reason = "在服务器上执行命令" }, ct);
+        await db.Commit(new AuditRecord("factor.reset", "account", account.Id, $"重置动态码 {account.UserName}") { Reason = "在服务器上执行命令" }, ct);
         await scope.GetRequiredService<CredentialChecker>().Unlock(account);
         return null;
     }
@@ -66,7 +66,7 @@ internal static class RestoreAccess
             return Problems.NotFound();
         if (Fault(account, request, db) is { } why)
             return why.ToProblem();
-        await db.Commit(new Act("account.unlock", "account", id, $"解除锁定 {account.UserName}") { Reason = request.Reason }, ct);
+        await db.Commit(new AuditRecord("account.unlock", "account", id, $"解除锁定 {account.UserName}") { Reason = request.Reason }, ct);
         await door.Unlock(account);
         live.Raise("inbox");
         return TypedResults.NoContent();

@@ -83,7 +83,7 @@ internal static class ScreenKey
                 Address = me.Address,
             }
         );
-        await db.Commit(new Act("screen.hang", "account", account.Id, $"驾驶舱挂屏{request.Days}天"), ct);
+        await db.Commit(new AuditRecord("screen.hang", "account", account.Id, $"驾驶舱挂屏{request.Days}天"), ct);
         http.Response.Cookies.Append(
             Cookie,
             secret,
@@ -103,7 +103,7 @@ internal static class ScreenKey
     private static async Task<NoContent> TakeDown(SignInDb db, HttpContext http, CancellationToken ct)
     {
         await Forget(db, http, ct);
-        await db.Commit(new Act("screen.take-down", "account", db.Caller.PersonId, "结束驾驶舱挂屏"), ct);
+        await db.Commit(new AuditRecord("screen.take-down", "account", db.Caller.PersonId, "结束驾驶舱挂屏"), ct);
         http.Response.Cookies.Delete(Cookie, new CookieOptions { Path = Address });
         return TypedResults.NoContent();
     }

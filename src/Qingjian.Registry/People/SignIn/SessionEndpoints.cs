@@ -81,7 +81,7 @@ internal static class SessionEndpoints
         {
             var hash = Sessions.HashOf(secret);
             db.Sessions.RemoveRange(await db.Sessions.Where(s => s.Hash == hash && s.Kind == Sessions.Browser).ToListAsync(ct));
-            await db.Commit(new Act("session.close", "account", db.Caller.PersonId, "退出登录"), ct);
+            await db.Commit(new AuditRecord("session.close", "account", db.Caller.PersonId, "退出登录"), ct);
         }
         http.Response.Cookies.Delete(Sessions.Cookie);
         return TypedResults.NoContent();
@@ -112,7 +112,7 @@ internal static class SessionEndpoints
         var all = request.Together && post.EnterpriseId is not null ? await sessions.PostsOf(me.PersonId, ct) : [post];
         (session.PostId, session.Together) = (post.Id, all.Count > 1);
         caller.Current = Sessions.CallerOf(await db.Accounts.AsNoTracking().FirstAsync(a => a.Id == session.AccountId, ct), all, me.Address);
-        await db.Commit(new Act("session.switch-post", "post", post.Id, $"切换岗位为{caller.Current.PostTitle}"), ct);
+        await db.Commit(new AuditRecord("session.switch-post", "post", post.Id, $"切换岗位为{caller.Current.PostTitle}"), ct);
         return await Get(db, registry, sessions, ct);
     }
 
@@ -151,7 +151,7 @@ internal static class SessionEndpoints
             Address = me.Address,
         };
         db.Sessions.Add(token);
-        await db.Commit(new Act("token.make", "account", account.Id, $"新建个人令牌 {token.Name}"), ct);
+        await db.Commit(new AuditRecord("token.make", "account", account.Id, $"新建个人令牌 {token.Name}"), ct);
         return TypedResults.Ok(new TokenMade(secret, token.EndsAt));
     }
 
@@ -161,7 +161,7 @@ internal static class SessionEndpoints
         if (session is null)
             return Problems.NotFound();
         db.Sessions.Remove(session);
-        await db.Commit(new Act("session.end", "account", session.AccountId, $"结束会话或令牌 {session.Name}"), ct);
+        await db.Commit(new AuditRecord("session.end", "account", session.AccountId, $"结束会话或令牌 {session.Name}"), ct);
         return TypedResults.NoContent();
     }
 

@@ -145,7 +145,7 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
             db.Sessions.RemoveRange(await others.Skip(policy.MostSessions - 1).ToListAsync(ct));
         db.Sessions.Add(session);
         caller.Current = CallerOf(account, posts[0], session.Address);
-        await db.Commit(new Act("session.open", "account", account.Id, by.Length == 0 ? "登录" : $"登录（{by}）"), ct);
+        await db.Commit(new AuditRecord("session.open", "account", account.Id, by.Length == 0 ? "登录" : $"登录（{by}）"), ct);
         http.Response.Cookies.Append(
             Cookie,
             secret,

@@ -63,7 +63,7 @@ internal sealed class WeComContacts(SignInDb db) : IEnterpriseContacts
         if (!empty && WeComAccount.Read(request.Account) is null)
             return Refusal.OfField("wecom-account", "account", WeComAccount.Wanted).ToProblem();
         account.WeCom = empty ? null : WeComAccount.Read(request.Account);
-        await db.Commit(new Act("account.wecom", "account", account.Id, empty ? "清空企业微信账号" : "更改企业微信账号"), ct);
+        await db.Commit(new AuditRecord("account.wecom", "account", account.Id, empty ? "清空企业微信账号" : "更改企业微信账号"), ct);
         return TypedResults.NoContent();
     }
 }

@@ -56,12 +56,12 @@ internal static class ApplyAsModelUnit
         };
         try
         {
-            await workflow.Commit(review, workflow.BeginCreate(review, "apply", $"申报，自评{review.OwnPoints}分", ct).Keep(new { Sheet = sheet.Sha256, marks }));
+            await workflow.Commit(review, workflow.BeginCreate(review, "apply", $"申报，自评{review.OwnPoints}分", ct).AddEvidenceDetail(new { Sheet = sheet.Sha256, marks }));
         }
         catch (DbUpdateException)
         {
             // Sent twice at once: the store lets one stand.
-            await db.Forget();
+            await db.DiscardChanges();
             if ((await Applicant(db, personnel, ct)).Try(out _, out why))
                 throw;
             return why.ToProblem();

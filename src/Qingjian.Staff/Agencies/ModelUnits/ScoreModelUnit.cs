@@ -5,9 +5,9 @@ internal sealed class ScoreModelUnit(UnitGauges gauges) : EntityAction<ModelUnit
 {
     internal sealed record Request(long Version, IReadOnlyList<ModelUnitMark> Marks) : IRequest;
 
-    public override Task<Refusal?> Guard(ModelUnitReview entity, Work work) => Task.FromResult(entity.Partial(work.Caller));
+    public override Task<Refusal?> Guard(ModelUnitReview entity, UnitOfWork work) => Task.FromResult(entity.Partial(work.Caller));
 
-    public override async Task<Refusal?> Execute(ModelUnitReview entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(ModelUnitReview entity, Request request, UnitOfWork work)
     {
         if (!ModelUnitMark.For([.. entity.Lines.Select(line => line.Item)], request.Marks, explained: true).Try(out var marks, out var why))
             return why;
@@ -18,7 +18,7 @@ internal sealed class ScoreModelUnit(UnitGauges gauges) : EntityAction<ModelUnit
                 return Refusal.OfField("model-unit-note", mark.Code, $"“{line.Item.Name}”的得分高于按数据算出的建议分，请写明理由。");
         entity.Lines = [.. entity.Lines.Zip(marks, (line, mark) => line with { Points = mark.Points, Note = mark.Note, Seen = read(line.Item)?.Words })];
         (entity.Points, entity.ReviewerName, entity.ActedAt) = (marks.Sum(mark => mark.Points), work.Caller.Name, work.Now);
-        work.Say($"评审得分{entity.Points}分").Keep(new { marks });
+        work.AddHistory($"评审得分{entity.Points}分").AddEvidenceDetail(new { marks });
         return null;
     }
 }

@@ -5,7 +5,7 @@ internal sealed class PassMentoring : EntityAction<Mentoring, PassMentoring.Requ
 {
     internal sealed record Request(long Version, [FormField("考核意见", MaxLength = 1000)] string Review) : IRequest;
 
-    public override Task<Refusal?> Guard(Mentoring entity, Work work) =>
+    public override Task<Refusal?> Guard(Mentoring entity, UnitOfWork work) =>
         Task.FromResult(
             entity.OwnPair(work.Caller)
                 ?? (
@@ -15,7 +15,7 @@ internal sealed class PassMentoring : EntityAction<Mentoring, PassMentoring.Requ
                 )
         );
 
-    public override Task<Refusal?> Execute(Mentoring entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Mentoring entity, Request request, UnitOfWork work)
     {
         entity.Review = UserInput.Text(request.Review);
         return Task.FromResult<Refusal?>(null);

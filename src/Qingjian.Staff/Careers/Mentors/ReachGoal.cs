@@ -9,16 +9,16 @@ internal sealed class ReachGoal : EntityAction<Mentoring, ReachGoal.Request>
         [FormField("达成情况", MaxLength = 300, Example = "例如：在哪次任务中独立完成")] string Shown
     ) : IRequest;
 
-    public override Task<bool> IsOffered(Mentoring entity, Work work) => Task.FromResult(entity.Goals.Any(goal => goal.ReachedOn is null));
+    public override Task<bool> IsOffered(Mentoring entity, UnitOfWork work) => Task.FromResult(entity.Goals.Any(goal => goal.ReachedOn is null));
 
-    public override Task<Refusal?> Guard(Mentoring entity, Work work) => Task.FromResult(entity.NotMentor(work.Caller));
+    public override Task<Refusal?> Guard(Mentoring entity, UnitOfWork work) => Task.FromResult(entity.NotMentor(work.Caller));
 
-    public override Task<Refusal?> Execute(Mentoring entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Mentoring entity, Request request, UnitOfWork work)
     {
         if (!entity.Goals.Any(goal => goal.Text == request.Goal && goal.ReachedOn is null))
             return Task.FromResult<Refusal?>(Refusal.OfField("goal-unknown", "goal", "请选择一个还没有达成的目标。"));
         entity.Goals = [.. entity.Goals.Select(goal => goal.Text == request.Goal ? new(goal.Text, work.Today, UserInput.Text(request.Shown)) : goal)];
-        work.Say($"达成目标：{request.Goal}");
+        work.AddHistory($"达成目标：{request.Goal}");
         return Task.FromResult<Refusal?>(null);
     }
 }

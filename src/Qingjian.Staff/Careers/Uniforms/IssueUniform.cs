@@ -49,7 +49,7 @@ internal static class IssueUniform
         }
         var title = $"配发{person.Name}{(garments.Count == 1 ? garments[0].Name : $"制式服装{garments.Count}种")}";
         await db.Commit(
-            new Act("uniform.issue", "person", person.Id, title) { Reason = UserInput.Text(request.Reason) is { Length: > 0 } said ? said : null },
+            new AuditRecord("uniform.issue", "person", person.Id, title) { Reason = UserInput.Text(request.Reason) is { Length: > 0 } said ? said : null },
             ct
         );
         live.Raise("people");
@@ -69,7 +69,7 @@ internal static class IssueUniform
             return Problems.NotFound();
         db.UniformIssues.Remove(issue);
         await db.Commit(
-            new Act("uniform.remove", "person", person.Id, $"删除{person.Name}{BeijingTime.InChinese(issue.IssuedOn)}配发{issue.Name}的记录"),
+            new AuditRecord("uniform.remove", "person", person.Id, $"删除{person.Name}{BeijingTime.InChinese(issue.IssuedOn)}配发{issue.Name}的记录"),
             ct
         );
         live.Raise("people");

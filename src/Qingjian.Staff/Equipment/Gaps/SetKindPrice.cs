@@ -46,7 +46,7 @@ internal static class SetKindPrice
             ).Entity;
         price.Price = request.Price;
         var said = request.Price is { } yuan ? $"定为{yuan}元" : "取消";
-        await db.Commit(new Act("equipment-gap.price", ListGaps.Type, id, $"{found.Name}的参考单价{said}"), ct);
+        await db.Commit(new AuditRecord("equipment-gap.price", ListGaps.Type, id, $"{found.Name}的参考单价{said}"), ct);
         live.Raise(DeviceStateMachine.Table.Topic);
         return TypedResults.NoContent();
     }

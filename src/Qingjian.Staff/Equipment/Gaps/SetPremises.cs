@@ -38,7 +38,7 @@ internal static class SetPremises
             ?? db.Add(new Premises { Id = id, Division = card.Division }).Entity;
         (premises.Division, premises.Offices, premises.Applies) = (card.Division, (int?)request.Offices, request.Applies);
         var said = $"{(request.Applies ? "适用" : "不适用")}装备标准，办公室{(premises.Offices is { } count ? $"{count}间" : "间数未填")}";
-        await db.Commit(new Act("equipment-gap.premises", ListGaps.Type, id, $"{card.ShortName}{said}"), ct);
+        await db.Commit(new AuditRecord("equipment-gap.premises", ListGaps.Type, id, $"{card.ShortName}{said}"), ct);
         live.Raise(DeviceStateMachine.Table.Topic);
         return TypedResults.NoContent();
     }

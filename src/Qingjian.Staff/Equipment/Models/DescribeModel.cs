@@ -33,7 +33,7 @@ internal static class DescribeModel
             return Refusal.OfField("model-video", "videoIds", $"“{other.Name}”不是视频，请放到说明书里。").ToProblem();
         if (!(await guideFiles.Take(request.ManualIds, model.Manuals, "manualIds", ct)).Try(out var manuals, out why))
             return why.ToProblem();
-        db.Expect(model, request.Version);
+        db.ExpectVersion(model, request.Version);
         (model.Maker, model.Parameters, model.Troubleshooting) = (
             UserInput.Line(request.Maker),
             UserInput.Text(request.Parameters),
@@ -42,7 +42,7 @@ internal static class DescribeModel
         (model.Videos, model.Manuals) = (videos, manuals);
         if (model.KeptBy.Length == 0)
             model.KeptBy = db.Caller.DivisionCode;
-        await db.Commit(new Act("equipment-model.describe", DeviceModel.Type, id, $"修改型号资料 {model.KindName} {model.Name}"), ct);
+        await db.Commit(new AuditRecord("equipment-model.describe", DeviceModel.Type, id, $"修改型号资料 {model.KindName} {model.Name}"), ct);
         return TypedResults.NoContent();
     }
 }

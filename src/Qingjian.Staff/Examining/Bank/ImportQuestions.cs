@@ -100,7 +100,7 @@ internal sealed class ImportQuestions(StaffDb db, Banks banks, LiveSignals live)
             return ValueTask.FromResult(cells.Close(Titles, () =>
                 {
                     db.Add(question!);
-                    return Task.FromResult<Act?>(null);
+                    return Task.FromResult<AuditRecord?>(null);
                 }));
         };
     }

@@ -31,7 +31,7 @@ internal static class KeepQuestions
         if (await Unfit(question, faults, db, ct) is { } why)
             return why.ToProblem();
         db.Add(question);
-        await db.Commit(new Act($"{Type}.enter", Type, question.Id, $"{course.Title} 录入{question.Kind.InChinese()}"), ct);
+        await db.Commit(new AuditRecord($"{Type}.enter", Type, question.Id, $"{course.Title} 录入{question.Kind.InChinese()}"), ct);
         live.Raise(Topic);
         return TypedResults.Ok(new Entered(question.Id));
     }
@@ -47,12 +47,12 @@ internal static class KeepQuestions
     {
         if (await (await banks.Questions(ct)).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } question)
             return Problems.NotFound();
-        db.Expect(question, request.Version);
+        db.ExpectVersion(question, request.Version);
         List<Refusal> faults = [];
         QuestionForm.Fill(question, request.Stem, request.Options, request.Solution, request.Explanation, faults);
         if (await Unfit(question, faults, db, ct) is { } why)
             return why.ToProblem();
-        await db.Commit(new Act($"{Type}.correct", Type, id, $"修改{question.Kind.InChinese()}"), ct);
+        await db.Commit(new AuditRecord($"{Type}.correct", Type, id, $"修改{question.Kind.InChinese()}"), ct);
         live.Raise(Topic);
         return TypedResults.NoContent();
     }
@@ -68,7 +68,7 @@ internal static class KeepQuestions
                 .Of("exam-question-needed", $"删除后，“{needing.Title}”就抽不够{question.Kind.InChinese()}了。请先补充一道，或者等考试结束。")
                 .ToProblem();
         db.Remove(question);
-        await db.Commit(new Act($"{Type}.remove", Type, id, $"删除{question.Kind.InChinese()}"), ct);
+        await db.Commit(new AuditRecord($"{Type}.remove", Type, id, $"删除{question.Kind.InChinese()}"), ct);
         live.Raise(Topic);
         return TypedResults.NoContent();
     }

@@ -10,9 +10,9 @@ internal sealed class CloseExam(StaffDb db) : EntityAction<Exam, ReasonRequest>
             ? Refusal.Of("exam-writing", $"还有{writing}人正在答题，请等他们交卷或者时间用完。")
             : null;
 
-    public override Task<Refusal?> Guard(Exam entity, Work work) => StillWriting(entity, db, work.Cancellation);
+    public override Task<Refusal?> Guard(Exam entity, UnitOfWork work) => StillWriting(entity, db, work.Cancellation);
 
-    public override Task<Refusal?> Execute(Exam entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(Exam entity, ReasonRequest request, UnitOfWork work)
     {
         if (work.Now < entity.ClosesAt)
             entity.ClosesAt = work.Now;

@@ -72,7 +72,7 @@ internal static class SetExam
         await workflow.Commit(
             exam,
             workflow.BeginCreate(exam, "set", "发布考试", ct)
-                .Keep(
+                .AddEvidenceDetail(
                     new
                     {
                         exam.Parts,

@@ -8,15 +8,15 @@ internal sealed class SetMakeUp(StaffDb db, Banks banks) : EntityAction<Exam, Se
 {
     internal sealed record Request(long Version, [FormField("开考时间")] DateTimeOffset OpensAt, [FormField("截止时间")] DateTimeOffset ClosesAt) : IRequest;
 
-    public override Task<bool> IsOffered(Exam entity, Work work) => Task.FromResult(entity.MakeUpId is null);
+    public override Task<bool> IsOffered(Exam entity, UnitOfWork work) => Task.FromResult(entity.MakeUpId is null);
 
-    public override async Task<Refusal?> Guard(Exam entity, Work work) =>
+    public override async Task<Refusal?> Guard(Exam entity, UnitOfWork work) =>
         entity.MakeUpId is not null ? Refusal.Of("exam-made-up", "已经安排过补考；还要再考的，请在那次补考结束后安排。")
         : await db.Sittings.CountAsync(s => s.ExamId == entity.Id && s.State == SittingState.Marking, work.Cancellation) is > 0 and var waiting
             ? Refusal.Of("exam-unmarked", $"还有{waiting}份答卷没有阅完，请先阅卷。")
         : null;
 
-    public override async Task<Refusal?> Execute(Exam entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Exam entity, Request request, UnitOfWork work)
     {
         if ((Exam.UnfitTimes(request.OpensAt, request.ClosesAt, entity.Minutes, work.Now) ?? await banks.Short(entity.CourseId, entity.Parts, work.Cancellation)) is { } why)
             return why;
@@ -41,7 +41,7 @@ internal sealed class SetMakeUp(StaffDb db, Banks banks) : EntityAction<Exam, Se
             SetById = work.Caller.PersonId,
         };
         entity.MakeUpId = next.Id;
-        work.Begins(next, "set", "发布补考").At($"/exams/{next.Id}");
+        work.Create(next, "set", "发布补考").LinkTo($"/exams/{next.Id}");
         return null;
     }
 }

@@ -52,7 +52,7 @@ internal static class BeginSitting
         };
         try
         {
-            await workflow.Commit(sitting, workflow.BeginCreate(sitting, "begin", "开始答题", ct).Quietly());
+            await workflow.Commit(sitting, workflow.BeginCreate(sitting, "begin", "开始答题", ct).WithoutInboxSignal());
             return TypedResults.Ok(new Begun(sitting.Id));
         }
         catch (DbUpdateException)

@@ -3,7 +3,7 @@ namespace Qingjian.Staff.Examining.Sittings;
 /// <summary>Time is up: the house hands in what was saved.</summary>
 internal sealed class CollectSitting(Grading grading) : EntityAction<Sitting, EmptyRequest>
 {
-    public override async Task<Refusal?> Execute(Sitting entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(Sitting entity, EmptyRequest request, UnitOfWork work)
     {
         await grading.Collect(entity, work);
         return null;

@@ -10,9 +10,9 @@ internal sealed class CorrectMark(Grading grading, Markers markers) : EntityActi
         [FormField("更正的理由", MaxLength = 300, Hint = "考生看得到。由合格改为不合格的，证书随即作废，资格随即撤销。")] string Reason
     ) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Guard(Sitting entity, Work work) => markers.Guard(entity, work);
+    public override Task<Refusal?> Guard(Sitting entity, UnitOfWork work) => markers.Guard(entity, work);
 
-    public override async Task<Refusal?> Execute(Sitting entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Sitting entity, Request request, UnitOfWork work)
     {
         var (place, before) = (request.Question - 1, entity.Score);
         if (entity.Questions.ElementAtOrDefault(place) is not { } question)
@@ -26,8 +26,8 @@ internal sealed class CorrectMark(Grading grading, Markers markers) : EntityActi
         };
         entity.Questions = [.. entity.Questions.Select((each, at) => at == place ? corrected : each)];
         await grading.Settle(entity, work);
-        work.Say($"更正评分，总分由{before}分改为{entity.Score}分")
-            .Keep(
+        work.AddHistory($"更正评分，总分由{before}分改为{entity.Score}分")
+            .AddEvidenceDetail(
                 new
                 {
                     request.Question,

@@ -9,7 +9,7 @@ namespace Qingjian.Staff.Examining.Sittings;
 [Issues("STAFF-PASS")]
 internal sealed class Grading(StaffDb db, AnswerWriter writer, IAgencies agencies, IOfficers officers, EquipmentLaw equipment, PostTrainingLaw postTraining)
 {
-    public async Task Collect(Sitting sitting, Work work)
+    public async Task Collect(Sitting sitting, UnitOfWork work)
     {
         await writer.Flush();
         var drafts = await db.DraftAnswers.Where(each => each.SittingId == sitting.Id).ToDictionaryAsync(each => each.Place, work.Cancellation);
@@ -20,7 +20,7 @@ internal sealed class Grading(StaffDb db, AnswerWriter writer, IAgencies agencie
             await Settle(sitting, work);
     }
 
-    public async Task Settle(Sitting sitting, Work work)
+    public async Task Settle(Sitting sitting, UnitOfWork work)
     {
         var exam = await db.Exams.IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == sitting.ExamId, work.Cancellation);
         sitting.Score = sitting.Questions.Sum(question => question.Earned);
@@ -31,7 +31,7 @@ internal sealed class Grading(StaffDb db, AnswerWriter writer, IAgencies agencie
             await Revoke(sitting, work);
     }
 
-    private async Task Revoke(Sitting sitting, Work work)
+    private async Task Revoke(Sitting sitting, UnitOfWork work)
     {
         const string why = "更正评分后不合格";
         await db.Cancel(await db.Set<Paper>().IgnoreQueryFilters().SingleAsync(paper => paper.Id == sitting.PaperId, work.Cancellation), why, work.Cancellation);
@@ -40,7 +40,7 @@ internal sealed class Grading(StaffDb db, AnswerWriter writer, IAgencies agencie
         (sitting.PaperId, sitting.Number) = (null, null);
     }
 
-    private async Task Certify(Sitting sitting, ExamAward award, Work work)
+    private async Task Certify(Sitting sitting, ExamAward award, UnitOfWork work)
     {
         var until = award.Kind == QualificationKind.PostTraining ? postTraining.LastDay(work.Today, work.Today) : award.LastDay(work.Today);
         var person = await officers.Person(sitting.PersonId, work.Cancellation);

@@ -7,9 +7,9 @@ internal sealed class MarkSitting(Grading grading, Markers markers) : EntityActi
 
     internal sealed record Request(long Version, IReadOnlyList<Mark> Marks) : IRequest;
 
-    public override Task<Refusal?> Guard(Sitting entity, Work work) => markers.Guard(entity, work);
+    public override Task<Refusal?> Guard(Sitting entity, UnitOfWork work) => markers.Guard(entity, work);
 
-    public override async Task<Refusal?> Execute(Sitting entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Sitting entity, Request request, UnitOfWork work)
     {
         var questions = entity.Questions.ToList();
         foreach (var (place, question) in entity.Questions.Index().Where(each => each.Item.Earned is null))

@@ -6,7 +6,7 @@ namespace Qingjian.Staff.Examining.Sittings;
 /// <summary>Points are given by somebody of the centre who is no examinee of the course.</summary>
 internal sealed class Markers(Candidacy candidacy)
 {
-    public async Task<Refusal?> Guard(Sitting sitting, Work work) =>
+    public async Task<Refusal?> Guard(Sitting sitting, UnitOfWork work) =>
         Centre.Only(sitting.CentreDivision, work.Caller)
         ?? (
             work.Caller.Is(sitting.PersonId) || (await candidacy.Courses(work.Cancellation)).Contains(sitting.CourseId)

@@ -3,11 +3,11 @@ namespace Qingjian.Staff.Experts.Invitations;
 /// <summary>申明回避: he is not invited to this matter again.</summary>
 internal sealed class DeclareConflict : EntityAction<ExpertInvitation, ReasonRequest>
 {
-    public override Task<Refusal?> Guard(ExpertInvitation entity, Work work) => Task.FromResult(entity.NotAnswering(work.Caller));
+    public override Task<Refusal?> Guard(ExpertInvitation entity, UnitOfWork work) => Task.FromResult(entity.NotAnswering(work.Caller));
 
-    public override Task<Refusal?> Execute(ExpertInvitation entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(ExpertInvitation entity, ReasonRequest request, UnitOfWork work)
     {
-        work.Say($"专家{entity.ExpertName}申明有利害关系，回避");
+        work.AddHistory($"专家{entity.ExpertName}申明有利害关系，回避");
         return Task.FromResult<Refusal?>(null);
     }
 }

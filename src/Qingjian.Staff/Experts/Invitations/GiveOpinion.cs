@@ -13,7 +13,7 @@ internal sealed class GiveOpinion(GuideFiles guideFiles, IEnumerable<IAdvisable>
         [FormField("附件", Optional = true, Hint = "外聘专家的意见须附本人签名的原件扫描件。")] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
-    public override async Task<Refusal?> Guard(ExpertInvitation entity, Work work)
+    public override async Task<Refusal?> Guard(ExpertInvitation entity, UnitOfWork work)
     {
         if (entity.NotAnswering(work.Caller) is { } other)
             return other;
@@ -23,7 +23,7 @@ internal sealed class GiveOpinion(GuideFiles guideFiles, IEnumerable<IAdvisable>
         return null;
     }
 
-    public override async Task<Refusal?> Execute(ExpertInvitation entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(ExpertInvitation entity, Request request, UnitOfWork work)
     {
         if (!(await guideFiles.Take(request.FileIds, [], "fileIds", work.Cancellation)).Try(out var files, out var why))
             return why;
@@ -31,14 +31,14 @@ internal sealed class GiveOpinion(GuideFiles guideFiles, IEnumerable<IAdvisable>
             return Refusal.OfField("opinion-unsigned", "fileIds", "代外聘专家录入意见，请上传其签名的意见原件。");
         (entity.Opinion, entity.Enclosures, entity.GivenAt) = (UserInput.Text(request.Opinion), files, work.Now);
         foreach (var file in files)
-            work.Act.Enter("evidence.add", file.Sha256, file.Size);
+            work.Audit.AddEvidence("evidence.add", file.Sha256, file.Size);
         await Write(entity, work, entity.PersonId is null ? $"由{work.Caller.Name}按签名原件录入" : "专家本人登录系统提交");
-        work.Say($"专家{entity.ExpertName}出具意见");
+        work.AddHistory($"专家{entity.ExpertName}出具意见");
         return null;
     }
 
     /// <summary>Issues the opinion as it stands.</summary>
-    public static Task<Paper> Write(ExpertInvitation entity, Work work, string how, string? correctsId = null) =>
+    public static Task<Paper> Write(ExpertInvitation entity, UnitOfWork work, string how, string? correctsId = null) =>
         work.Issue(
             "EXPERT-OPINION",
             head =>

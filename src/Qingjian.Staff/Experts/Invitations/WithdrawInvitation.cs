@@ -2,11 +2,11 @@ namespace Qingjian.Staff.Experts.Invitations;
 
 internal sealed class WithdrawInvitation : EntityAction<ExpertInvitation, ReasonRequest>
 {
-    public override Task<Refusal?> Guard(ExpertInvitation entity, Work work) => Task.FromResult(entity.NotInviter(work.Caller));
+    public override Task<Refusal?> Guard(ExpertInvitation entity, UnitOfWork work) => Task.FromResult(entity.NotInviter(work.Caller));
 
-    public override Task<Refusal?> Execute(ExpertInvitation entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(ExpertInvitation entity, ReasonRequest request, UnitOfWork work)
     {
-        work.Say($"撤回对专家{entity.ExpertName}的邀请");
+        work.AddHistory($"撤回对专家{entity.ExpertName}的邀请");
         return Task.FromResult<Refusal?>(null);
     }
 }

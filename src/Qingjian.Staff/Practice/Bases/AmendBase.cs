@@ -9,7 +9,7 @@ internal sealed class AmendBase(StaffDb db) : EntityAction<TrainingBase, AmendBa
         [FormField("可以练什么", Optional = true, MaxLength = 500)] string? About = null
     ) : IRequest;
 
-    public override async Task<Refusal?> Execute(TrainingBase entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(TrainingBase entity, Request request, UnitOfWork work)
     {
         if (TrainingBase.Unfit(request.Seats) is { } unfit)
             return unfit;

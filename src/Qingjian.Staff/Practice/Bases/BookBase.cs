@@ -37,7 +37,7 @@ internal static class BookBase
             }
             catch (DbUpdateConcurrencyException)
             {
-                await db.Forget();
+                await db.DiscardChanges();
             }
     }
 

@@ -2,7 +2,7 @@ namespace Qingjian.Staff.Practice.Runs;
 
 internal sealed class CollectRun : EntityAction<SceneRun, EmptyRequest>
 {
-    public override Task<Refusal?> Execute(SceneRun entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(SceneRun entity, EmptyRequest request, UnitOfWork work)
     {
         entity.Settle(work.Now);
         return Task.FromResult<Refusal?>(null);

@@ -2,9 +2,9 @@ namespace Qingjian.Staff.Practice.Runs;
 
 internal sealed class FinishRun : EntityAction<SceneRun, EmptyRequest>
 {
-    public override Task<Refusal?> Guard(SceneRun entity, Work work) => Task.FromResult(entity.NotPlayer(work.Caller));
+    public override Task<Refusal?> Guard(SceneRun entity, UnitOfWork work) => Task.FromResult(entity.NotPlayer(work.Caller));
 
-    public override Task<Refusal?> Execute(SceneRun entity, EmptyRequest request, Work work)
+    public override Task<Refusal?> Execute(SceneRun entity, EmptyRequest request, UnitOfWork work)
     {
         entity.Settle(work.Now);
         return Task.FromResult<Refusal?>(null);

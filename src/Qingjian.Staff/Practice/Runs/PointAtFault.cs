@@ -7,7 +7,7 @@ internal sealed class PointAtFault : EntityAction<SceneRun, PointAtFault.Request
 {
     internal sealed record Request(long Version, string Picture, double X, double Y) : IRequest;
 
-    public override Task<Refusal?> Guard(SceneRun entity, Work work) =>
+    public override Task<Refusal?> Guard(SceneRun entity, UnitOfWork work) =>
         Task.FromResult(
             entity.NotPlaying(work)
                 ?? (
@@ -17,7 +17,7 @@ internal sealed class PointAtFault : EntityAction<SceneRun, PointAtFault.Request
                 )
         );
 
-    public override Task<Refusal?> Execute(SceneRun entity, Request request, Work work)
+    public override Task<Refusal?> Execute(SceneRun entity, Request request, UnitOfWork work)
     {
         var point = new ScenePoint(request.Picture, request.X, request.Y);
         if (!point.IsOn(entity.Pictures))

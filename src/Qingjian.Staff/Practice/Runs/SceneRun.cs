@@ -49,7 +49,7 @@ internal sealed class SceneRun : IStateful<SceneRunState>
 
     public Refusal? NotPlayer(Caller caller) => caller.Is(PersonId) ? null : Refusal.OfCaller("run-player", "实训由本人完成。");
 
-    public Refusal? NotPlaying(Work work) => NotPlayer(work.Caller) ?? (work.Now < EndsAt ? null : Refusal.Of("run-over", "时间已到，请结束实训查看成绩。"));
+    public Refusal? NotPlaying(UnitOfWork work) => NotPlayer(work.Caller) ?? (work.Now < EndsAt ? null : Refusal.Of("run-over", "时间已到，请结束实训查看成绩。"));
 
     public void Put(int place, PlayedSpot played) => Spots = [.. Spots.Select((each, at) => at == place ? played : each)];
 

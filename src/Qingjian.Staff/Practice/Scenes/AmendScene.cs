@@ -10,10 +10,10 @@ internal sealed class AmendScene(ScenePictures pictures) : EntityAction<Scene, A
         [FormField("添加照片", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
-    public override async Task<Refusal?> Execute(Scene entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(Scene entity, Request request, UnitOfWork work)
     {
         (entity.Title, entity.Brief, entity.Minutes) = (UserInput.Line(request.Title), UserInput.Text(request.Brief), request.Minutes);
-        work.Say(request.FileIds is { Count: > 0 } added ? $"添加{added.Count}张照片" : "修改");
+        work.AddHistory(request.FileIds is { Count: > 0 } added ? $"添加{added.Count}张照片" : "修改");
         return Scene.Unfit(request.Minutes) ?? await pictures.Add(entity, request.FileIds, work.Cancellation);
     }
 }

@@ -7,10 +7,10 @@ internal sealed class PlaceSpots : EntityAction<Scene, PlaceSpots.Request>
 
     internal sealed record Request(long Version, IReadOnlyList<string> Pictures, IReadOnlyList<HotSpot> Spots) : IRequest;
 
-    public override Task<Refusal?> Execute(Scene entity, Request request, Work work)
+    public override Task<Refusal?> Execute(Scene entity, Request request, UnitOfWork work)
     {
         (entity.Pictures, entity.Spots) = ([.. entity.Pictures.Intersect(request.Pictures)], [.. request.Spots.OfType<HotSpot>().Select(spot => spot.Tidy())]);
-        work.Say($"保存{entity.Spots.Count}个热点");
+        work.AddHistory($"保存{entity.Spots.Count}个热点");
         return Task.FromResult(Fault(entity));
     }
 

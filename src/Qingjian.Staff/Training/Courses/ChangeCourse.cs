@@ -17,5 +17,5 @@ internal sealed class ChangeCourse(CourseForm form) : EntityAction<Course, Chang
         [FormField("资料和视频", Optional = true, Hint = CourseForm.FilesHint)] IReadOnlyList<string>? FileIds = null
     ) : IRequest, ICourseFacts;
 
-    public override Task<Refusal?> Execute(Course entity, Request request, Work work) => form.Fill(entity, request, work.Cancellation);
+    public override Task<Refusal?> Execute(Course entity, Request request, UnitOfWork work) => form.Fill(entity, request, work.Cancellation);
 }

@@ -22,20 +22,20 @@ internal static class TrainingOrderStateMachine
 
 internal sealed class ServeOrder : EntityAction<TrainingOrder, TrainingSession>
 {
-    public override Task<Refusal?> Execute(TrainingOrder entity, TrainingSession request, Work work)
+    public override Task<Refusal?> Execute(TrainingOrder entity, TrainingSession request, UnitOfWork work)
     {
         entity.SessionId = request.Id;
-        work.Say($"安排在{PaperWords.Of(request.StartsAt)}开班").At($"/training-sessions/{request.Id}");
+        work.AddHistory($"安排在{PaperWords.Of(request.StartsAt)}开班").LinkTo($"/training-sessions/{request.Id}");
         return Task.FromResult<Refusal?>(null);
     }
 }
 
 internal sealed class ReopenOrder : EntityAction<TrainingOrder, TrainingSession>
 {
-    public override Task<Refusal?> Execute(TrainingOrder entity, TrainingSession request, Work work)
+    public override Task<Refusal?> Execute(TrainingOrder entity, TrainingSession request, UnitOfWork work)
     {
         entity.SessionId = null;
-        work.Say("培训班取消，重新等待安排").At($"/training-sessions/{request.Id}");
+        work.AddHistory("培训班取消，重新等待安排").LinkTo($"/training-sessions/{request.Id}");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -5,10 +5,10 @@ namespace Qingjian.Staff.Training.Sessions;
 /// <summary>取消培训班: its orders wait again.</summary>
 internal sealed class CancelSession(StaffDb db) : EntityAction<TrainingSession, ReasonRequest>
 {
-    public override async Task<Refusal?> Execute(TrainingSession entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(TrainingSession entity, ReasonRequest request, UnitOfWork work)
     {
         foreach (var order in await db.TrainingOrders.Where(o => o.SessionId == entity.Id).ToListAsync(work.Cancellation))
-            if (await work.Along<TrainingOrder, ReopenOrder, TrainingSession>(order, entity) is { } why)
+            if (await work.RunAction<TrainingOrder, ReopenOrder, TrainingSession>(order, entity) is { } why)
                 return why;
         return null;
     }

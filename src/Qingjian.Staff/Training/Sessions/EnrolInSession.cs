@@ -3,7 +3,7 @@ namespace Qingjian.Staff.Training.Sessions;
 /// <summary>报名: everybody for himself, while there are seats and the session has not ended.</summary>
 internal sealed class EnrolInSession(StaffDb db, Units units) : EntityAction<TrainingSession, EmptyRequest>
 {
-    public override async Task<Refusal?> Guard(TrainingSession entity, Work work) =>
+    public override async Task<Refusal?> Guard(TrainingSession entity, UnitOfWork work) =>
         work.Caller.Is(entity.TrainerId) || !Centre.Serves(entity.Division, work.Caller)
             ? Refusal.OfCaller("training-not-for", "这个班面向本辖区的学员，讲师和辖区以外的人员不报名。")
         : await Enrolment.Own(db, entity.Id, work.Cancellation) is not null ? Refusal.OfCaller("training-enrolled", "您已经报名了。")
@@ -11,7 +11,7 @@ internal sealed class EnrolInSession(StaffDb db, Units units) : EntityAction<Tra
         : entity.Enrolled >= entity.Seats ? Refusal.Of("training-full", $"{entity.Seats}个名额已经报满，请本单位负责人点单下一期。")
         : null;
 
-    public override async Task<Refusal?> Execute(TrainingSession entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(TrainingSession entity, EmptyRequest request, UnitOfWork work)
     {
         db.Add(
             new Enrolment

@@ -9,10 +9,10 @@ internal sealed class InviteTrainer(Trainers trainers) : EntityAction<TrainingSe
         [FormField("外请讲师", Optional = true, MaxLength = 60, Hint = Trainers.OutsideHint)] string? Outsider = null
     ) : IRequest;
 
-    public override async Task<Refusal?> Execute(TrainingSession entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(TrainingSession entity, Request request, UnitOfWork work)
     {
         var why = await trainers.Invite(entity, request.TrainerId, request.Outsider, work.Cancellation);
-        work.Say($"改请{entity.TrainerName}授课");
+        work.AddHistory($"改请{entity.TrainerName}授课");
         return why;
     }
 }

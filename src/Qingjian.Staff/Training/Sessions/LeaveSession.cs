@@ -3,10 +3,10 @@ namespace Qingjian.Staff.Training.Sessions;
 /// <summary>取消报名: the seat is free again.</summary>
 internal sealed class LeaveSession(StaffDb db) : EntityAction<TrainingSession, EmptyRequest>
 {
-    public override async Task<Refusal?> Guard(TrainingSession entity, Work work) =>
+    public override async Task<Refusal?> Guard(TrainingSession entity, UnitOfWork work) =>
         await Enrolment.Own(db, entity.Id, work.Cancellation) is null ? Refusal.OfCaller("training-not-enrolled", "您没有报名这个班。") : null;
 
-    public override async Task<Refusal?> Execute(TrainingSession entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(TrainingSession entity, EmptyRequest request, UnitOfWork work)
     {
         db.Remove((await Enrolment.Own(db, entity.Id, work.Cancellation))!);
         entity.Enrolled--;

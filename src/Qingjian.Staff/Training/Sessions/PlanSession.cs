@@ -58,7 +58,7 @@ internal static class PlanSession
             return nobody.ToProblem();
         var work = workflow.BeginCreate(session, "plan", $"安排培训，邀请{session.TrainerName}授课", ct);
         foreach (var order in orders)
-            if (await work.Along<TrainingOrder, ServeOrder, TrainingSession>(order, session) is { } gone)
+            if (await work.RunAction<TrainingOrder, ServeOrder, TrainingSession>(order, session) is { } gone)
                 return gone.ToProblem();
         await workflow.Commit(session, work);
         return TypedResults.Ok(new Planned(session.Id));

@@ -5,12 +5,12 @@ internal sealed class RateSession(StaffDb db) : EntityAction<TrainingSession, Ra
 {
     internal sealed record Request(long Version, int Content, int Trainer, int Use, string? Remark = null) : IRequest;
 
-    public override async Task<Refusal?> Guard(TrainingSession entity, Work work) =>
+    public override async Task<Refusal?> Guard(TrainingSession entity, UnitOfWork work) =>
         await Enrolment.Own(db, entity.Id, work.Cancellation) is { Present: true, Feedback: null }
             ? null
             : Refusal.OfCaller("training-rater", "到场的学员可以评价一次。");
 
-    public override async Task<Refusal?> Execute(TrainingSession entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(TrainingSession entity, Request request, UnitOfWork work)
     {
         foreach (var (field, mark) in new[] { ("content", request.Content), ("trainer", request.Trainer), ("use", request.Use) })
             if (mark is < 1 or > 5)

@@ -7,14 +7,14 @@ internal sealed class RecordAttendance(StaffDb db) : EntityAction<TrainingSessio
 {
     internal sealed record Request(long Version, IReadOnlyList<string> PresentIds) : IRequest;
 
-    public override Task<Refusal?> Guard(TrainingSession entity, Work work) =>
+    public override Task<Refusal?> Guard(TrainingSession entity, UnitOfWork work) =>
         Task.FromResult(
             !entity.IsLedBy(work.Caller) ? Refusal.OfCaller("training-roll", "出勤由讲师或开班单位登记。")
             : work.Now < entity.StartsAt ? Refusal.Of("training-early", $"{PaperWords.Of(entity.StartsAt)}开班后才能登记出勤。")
             : null
         );
 
-    public override async Task<Refusal?> Execute(TrainingSession entity, Request request, Work work)
+    public override async Task<Refusal?> Execute(TrainingSession entity, Request request, UnitOfWork work)
     {
         var (roll, present) = (await db.Enrolments.Where(each => each.SessionId == entity.Id).ToListAsync(work.Cancellation), request.PresentIds.ToHashSet());
         if (present.Count == 0 || !present.IsSubsetOf(roll.Select(each => each.PersonId)))
@@ -24,9 +24,9 @@ internal sealed class RecordAttendance(StaffDb db) : EntityAction<TrainingSessio
         // A trainer from a county moves the orders of other counties too.
         var orders = db.TrainingOrders.IgnoreQueryFilters().Where(o => o.SessionId == entity.Id && o.State == TrainingOrderState.Planned);
         foreach (var order in await orders.ToListAsync(work.Cancellation))
-            if (await work.Along<TrainingOrder, StateChange<TrainingOrder, TrainingSession>, TrainingSession>(order, entity) is { } why)
+            if (await work.RunAction<TrainingOrder, StateChange<TrainingOrder, TrainingSession>, TrainingSession>(order, entity) is { } why)
                 return why;
-        work.Say($"登记出勤：报名{roll.Count}人，到场{present.Count}人").Keep(new { Present = present });
+        work.AddHistory($"登记出勤：报名{roll.Count}人，到场{present.Count}人").AddEvidenceDetail(new { Present = present });
         return null;
     }
 }

@@ -54,7 +54,7 @@ public abstract partial class LaboratoryTests
             await services
                 .GetRequiredService<ValueGate>()
                 .Admit(site, SitePeriod.Sample, [(new(2026, 10, 1, 0, 0, 0, TimeSpan.FromHours(8)), undetected)], default);
-            await db.Commit(new Act("site.values", "site", siteId, "测试"), default);
+            await db.Commit(new AuditRecord("site.values", "site", siteId, "测试"), default);
             return true;
         });
         var november = new DateTimeOffset(2026, 11, 1, 0, 0, 0, TimeSpan.FromHours(8));
@@ -183,7 +183,7 @@ public abstract partial class LaboratoryTests
                 db.Add(row);
                 if (row is MonitoringPlan again)
                     services.GetRequiredService<Workflow<MonitoringPlan>>().AddNew(again, "begin", "测试");
-                var stopped = await Should.ThrowAsync<DbUpdateException>(() => db.Commit(new Act("test.second", "test", "test", "测试"), default));
+                var stopped = await Should.ThrowAsync<DbUpdateException>(() => db.Commit(new AuditRecord("test.second", "test", "test", "测试"), default));
                 await ActivatorUtilities.CreateInstance<Breakage>(services).TryHandleAsync(http, stopped, default);
                 return http.Response.StatusCode;
             });

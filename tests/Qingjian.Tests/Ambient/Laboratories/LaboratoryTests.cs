@@ -268,7 +268,7 @@ public abstract partial class LaboratoryTests(HostFixture host)
                     Readers = NameList.Of(["analyst"]),
                 }
             );
-            await db.Commit(new Act("test.seal", "case", "case", "测试"), default);
+            await db.Commit(new AuditRecord("test.seal", "case", "case", "测试"), default);
             return true;
         });
         ((await analyst.Read("/api/lab-samples")).Figure("total"), (await reviewer.Read("/api/lab-samples")).Figure("total")).ShouldBe((5, 3));

@@ -130,7 +130,7 @@ public abstract class AmbientQualityTests(HostFixture host)
                     ],
                 }
             );
-            await db.Commit(new Act("test.river", "river", "upper", "河段"), default);
+            await db.Commit(new AuditRecord("test.river", "river", "upper", "河段"), default);
             return 0;
         });
         var (lower, upper) = (
@@ -246,7 +246,7 @@ public abstract class AmbientQualityTests(HostFixture host)
                         Why = "日结",
                     })
             );
-            await db.Commit(new Act("test.amounts", "outlet", "kiln", "排放量"), default);
+            await db.Commit(new AuditRecord("test.amounts", "outlet", "kiln", "排放量"), default);
             return 0;
         });
         var found = await engineer.Read($"/api/emissions?pairing=dust&division={Shangzhou}");

@@ -206,7 +206,7 @@ internal sealed class TracingScene
         {
             var db = services.GetRequiredService<TDb>();
             db.AddRange(rows);
-            await db.Commit(new Act("test.scene", "scene", NewId.Make(), "布置场景"), default);
+            await db.Commit(new AuditRecord("test.scene", "scene", NewId.Make(), "布置场景"), default);
             return true;
         });
 }

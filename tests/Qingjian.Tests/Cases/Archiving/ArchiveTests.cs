@@ -237,13 +237,13 @@ public abstract class ArchiveTests(HostFixture host)
         await story.Close("终止调查");
         await Seed<MattersDb>(story, async db =>
         {
-            var file = await db.Set<Case>().SingleAsync(each => each.Id == story.Case);
-            file.Closing = file.Closing! with { Archived = new(new(2026, 9, 20), "2026-罚-3", ArchiveTerm.TenYears, "秦雪峰") };
+            var caseFile = await db.Set<Case>().SingleAsync(each => each.Id == story.Case);
+            caseFile.Closing = caseFile.Closing! with { Archived = new(new(2026, 9, 20), "2026-罚-3", ArchiveTerm.TenYears, "秦雪峰") };
             db.Add(
                 new CaseSeal
                 {
-                    CaseId = file.Id,
-                    ObjectId = file.Id,
+                    CaseId = caseFile.Id,
+                    ObjectId = caseFile.Id,
                     Readers = $"|{story.OfficerId}|",
                 }
             );

@@ -283,7 +283,7 @@ public sealed class PapersOfCaseOnSqlite(SqliteHost host) : PapersOfCaseTests(ho
             var db = all.GetRequiredService<MattersDb>();
             var first = await db.Steps.OrderBy(step => step.Position).FirstAsync(step => step.ObjectId == story.Case);
             return ProvedSteps.Docx(
-                await db.Set<Case>().SingleAsync(file => file.Id == story.Case),
+                await db.Set<Case>().SingleAsync(caseFile => caseFile.Id == story.Case),
                 new([new(first, null, null, StepProof.Waiting)], 0, null, null),
                 db.Now
             );
@@ -427,7 +427,7 @@ public sealed class PapersOfCaseOnSqlite(SqliteHost host) : PapersOfCaseTests(ho
                     JobTitle = "法规科科长",
                 }
             );
-            await db.Commit(new Act("test.seed", "test", "registry", "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", "registry", "测试数据"), default);
             return 0;
         });
         var chair = await Host.As(Role.LegalReviewer, "611000", name: "方正", personId: chairId);

@@ -80,9 +80,9 @@ public sealed partial class WeighingTests(SqliteHost host) : IClassFixture<Sqlit
             await host.InScope(all =>
                 all.GetRequiredService<MattersDb>()
                     .Set<Case>()
-                    .Where(file => file.Id == story.Case)
+                    .Where(caseFile => caseFile.Id == story.Case)
                     .ExecuteUpdateAsync(set =>
-                        set.SetProperty(file => file.EnterpriseId, again.EnterpriseId).SetProperty(file => file.FoundOn, DateOnly.Parse(found))
+                        set.SetProperty(caseFile => caseFile.EnterpriseId, again.EnterpriseId).SetProperty(caseFile => caseFile.FoundOn, DateOnly.Parse(found))
                     )
             );
             (await again.Ask("weighing"))["known"].With("fact", "repeats")["value"].Amount().ShouldBe(repeats, found);
@@ -100,7 +100,7 @@ public sealed partial class WeighingTests(SqliteHost host) : IClassFixture<Sqlit
         foreach (var (assessment, opening) in new[] { (byHand, "另查明，"), (await again.ByTable(Water, 200000), "；") })
         {
             await again.Act(again.Officer, "assess", assessment);
-            var stored = await host.InScope(all => all.GetRequiredService<MattersDb>().Set<Case>().SingleAsync(file => file.Id == again.Case));
+            var stored = await host.InScope(all => all.GetRequiredService<MattersDb>().Set<Case>().SingleAsync(caseFile => caseFile.Id == again.Case));
             CaseText.Weighed(stored.Assessment).ShouldContain($"{opening}2024年9月8日至2026年9月7日另有环境违法记录1次（{earlier}）");
         }
         await again.RefusedBy(
@@ -129,7 +129,7 @@ public sealed partial class WeighingTests(SqliteHost host) : IClassFixture<Sqlit
         var told = (await story.Officer.Get("/api/inbox?box=todo&kind=依据变化"))["items"].With("id", story.Case);
         told["step"].Word().ShouldContain("重新选定依据");
         told["arrivedAt"]!.GetValue<DateTimeOffset>().ShouldBeGreaterThanOrEqualTo(CaseStory.Beijing(2026, 8, 15, 0));
-        var open = await host.InScope(all => all.GetRequiredService<MattersDb>().Set<Case>().SingleAsync(file => file.Id == story.Case));
+        var open = await host.InScope(all => all.GetRequiredService<MattersDb>().Set<Case>().SingleAsync(caseFile => caseFile.Id == story.Case));
         var printed = await host.InScope(all => Task.FromResult(all.GetRequiredService<CaseLaw>().BasisOn(open, open.Violations()[0], new(2026, 9, 17))));
         printed!.Candidates.ShouldContain(each => !each.InForceOnActDay);
         var choices = await story.Ask("choices");

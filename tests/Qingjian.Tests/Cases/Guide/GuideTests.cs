@@ -31,7 +31,7 @@ public abstract class GuideTests(HostFixture host)
         {
             var db = all.GetRequiredService<PlatformDb>();
             db.Add(new OpeningMark { BegunAt = db.Now.AddDays(-7) });
-            await db.Commit(new Act("test.seed", "test", "opening", "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", "opening", "测试数据"), default);
             return 0;
         });
         (await keeper.Box("todo")).ShouldContain("opening");
@@ -120,7 +120,7 @@ public abstract class GuideTests(HostFixture host)
                 await book.Take(db, agency, kind, "b", 2026, default),
                 await book.Take(db, agency, kind, "c", 2027, default),
             ];
-            await db.Forget();
+            await db.DiscardChanges();
             return (numbers, others);
         });
         taken.ShouldBe(["吴环罚〔2026〕18号", "吴环罚〔2026〕19号", "吴环罚〔2027〕1号"]);

@@ -22,7 +22,7 @@ public abstract class RehearsalTests(HostFixture host)
         {
             var db = all.GetRequiredService<RegistryDb>();
             await change(db, await db.Organisations.SingleAsync());
-            await db.Commit(new Act("test.seed", "test", "registry", "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", "registry", "测试数据"), default);
             return 0;
         });
 

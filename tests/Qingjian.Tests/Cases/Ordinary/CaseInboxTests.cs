@@ -38,9 +38,9 @@ public abstract class CaseInboxTests(HostFixture host)
         await story.AssessAndReport();
         await host.InScope(async services =>
         {
-            var row = services.GetRequiredService<MattersDb>().Set<Qingjian.Cases.Ordinary.Case>().Where(file => file.Id == story.Case);
+            var row = services.GetRequiredService<MattersDb>().Set<Qingjian.Cases.Ordinary.Case>().Where(caseFile => caseFile.Id == story.Case);
             var weighed = (await row.AsNoTracking().SingleAsync()).Assessment! with { TableDigest = digest, ExampleOnly = false };
-            return await row.ExecuteUpdateAsync(set => set.SetProperty(file => file.Assessment, weighed));
+            return await row.ExecuteUpdateAsync(set => set.SetProperty(caseFile => caseFile.Assessment, weighed));
         });
         await story.Act(story.Reviewer, "review", Passed);
         $"{(await story.Read(story.Legal))["goal"]!["lacks"]![0]!["why"]}".ShouldContain($"{rule["title"]}");

@@ -47,9 +47,9 @@ public class CaseStateMachineTests
 
     private static CaseState After(CaseState state, string act)
     {
-        var file = In(state);
-        StateMachine.Actions.First(row => row.Name == act && row.IsAllowedFor(file)).Lead(file, state);
-        return file.State;
+        var caseFile = In(state);
+        StateMachine.Actions.First(row => row.Name == act && row.IsAllowedFor(caseFile)).Lead(caseFile, state);
+        return caseFile.State;
     }
 
     [Fact]
@@ -92,31 +92,31 @@ public class CaseStateMachineTests
     [Fact]
     public void A_head_is_asked_to_decide_only_when_the_officers_have_done_their_part()
     {
-        var file = In(CaseState.Notified);
+        var caseFile = In(CaseState.Notified);
         var penalty = new Penalty(false, new Money(300_000), []);
         var report = new Report("", "", penalty, false, false, "r", "", default);
-        file.Report = report;
-        file.Notice = new(Elsewhere.Id, penalty, true, "", default) { ReceivedOn = new DateOnly(2026, 10, 13) };
-        file.HeardUntil = new DateOnly(2026, 10, 20);
-        var discussing = CaseInboxEntries.Of(file).Single(each => each.Permission == Permission.DecideCases);
+        caseFile.Report = report;
+        caseFile.Notice = new(Elsewhere.Id, penalty, true, "", default) { ReceivedOn = new DateOnly(2026, 10, 13) };
+        caseFile.HeardUntil = new DateOnly(2026, 10, 20);
+        var discussing = CaseInboxEntries.Of(caseFile).Single(each => each.Permission == Permission.DecideCases);
         (discussing.Step, discussing.ShowsFrom).ShouldBe(("期满后集体讨论", BeijingTime.StartOf(new DateOnly(2026, 10, 21))));
 
-        file.State = CaseState.Collective;
-        file.Discussion = new(default, "", [new("p3", "", "", true, "")], "", "", file.EvidenceVersion, "d", default);
-        file.Report = report with { PaperId = Elsewhere.Id };
+        caseFile.State = CaseState.Collective;
+        caseFile.Discussion = new(default, "", [new("p3", "", "", true, "")], "", "", caseFile.EvidenceVersion, "d", default);
+        caseFile.Report = report with { PaperId = Elsewhere.Id };
         Only(Permission.ReadCases).Step.ShouldBe("登记原案卷的证据、依据和裁量");
-        file.Report = report with { Complex = true };
+        caseFile.Report = report with { Complex = true };
         Only(Permission.ReadCases).Step.ShouldBe("提请法制审核");
-        file.Report = report;
-        file.Defence = new() { HearingAskedAt = DateTimeOffset.UnixEpoch };
+        caseFile.Report = report;
+        caseFile.Defence = new() { HearingAskedAt = DateTimeOffset.UnixEpoch };
         Only(Permission.ReadCases).Step.ShouldBe("通知听证");
-        file.Defence = null;
+        caseFile.Defence = null;
         Only(Permission.DecideCases).Step.ShouldBe("作出决定");
         Only(Permission.DecideCases).ShowsFrom.ShouldBe(BeijingTime.StartOf(new DateOnly(2026, 10, 21)));
 
         InboxEntry Only(Permission permission)
         {
-            var entry = CaseInboxEntries.Of(file).Where(each => each.Permission != Permission.StateDefence).ShouldHaveSingleItem();
+            var entry = CaseInboxEntries.Of(caseFile).Where(each => each.Permission != Permission.StateDefence).ShouldHaveSingleItem();
             entry.Permission.ShouldBe(permission);
             return entry;
         }
@@ -153,9 +153,9 @@ public class CaseStateMachineTests
     public void Whatever_act_a_state_refuses_it_names_an_article()
     {
         var stateMachine = Qingjian.Cases.CasesModule.StateMachine;
-        foreach (var file in Enum.GetValues<CaseState>().Select(In))
-        foreach (var act in stateMachine.Actions.Where(act => !act.IsAllowedFor(file)))
-            stateMachine.StateRefusal(act, file, []).Message.ShouldMatch("(办法|处罚法)第[一二三四五六七八九十]+条", $"{act.Name} in {file.State}");
+        foreach (var caseFile in Enum.GetValues<CaseState>().Select(In))
+        foreach (var act in stateMachine.Actions.Where(act => !act.IsAllowedFor(caseFile)))
+            stateMachine.StateRefusal(act, caseFile, []).Message.ShouldMatch("(办法|处罚法)第[一二三四五六七八九十]+条", $"{act.Name} in {caseFile.State}");
     }
 
     [Fact]

@@ -130,14 +130,14 @@ internal sealed partial class CaseStory
                     CreatedAt = host.Clock.GetUtcNow(),
                 }
             );
-            await db.Commit(new Act("test.seed", "test", "registry", "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", "registry", "测试数据"), default);
 
             var matters = all.GetRequiredService<MattersDb>();
             var number = NewId.Make()[..6];
             var monitoring = all.GetRequiredService<MonitoringDb>();
             monitoring.Add(UpheldOrder(order, enterprise, number));
-            monitoring.Note(new Act("order.check", "order", order, "核实超标"), null, OrderState.Upheld, null, null, null, null, declared: true);
-            await monitoring.Commit(new Act("test.seed", "test", "monitoring", "测试数据"), default);
+            monitoring.Note(new AuditRecord("order.check", "order", order, "核实超标"), null, OrderState.Upheld, null, null, null, null, declared: true);
+            await monitoring.Commit(new AuditRecord("test.seed", "test", "monitoring", "测试数据"), default);
             var found = new Clue
             {
                 Id = clue,
@@ -204,7 +204,7 @@ internal sealed partial class CaseStory
             };
             matters.AddRange(found, record);
             var clues = all.GetRequiredService<Workflow<Clue>>();
-            await clues.Commit(found, clues.BeginCreate(found, "register", "测试数据", default).Begins(record, "begin", "测试数据"));
+            await clues.Commit(found, clues.BeginCreate(found, "register", "测试数据", default).Create(record, "begin", "测试数据"));
             return 0;
         });
         return new CaseStory

@@ -53,10 +53,10 @@ internal sealed partial class CaseStory
         Host.InScope(async all =>
         {
             var db = all.GetRequiredService<MattersDb>();
-            var file = await db.Set<Case>().SingleAsync(each => each.Id == Case);
-            change(file);
-            await db.Commit(new Act("test.seed", "test", "case", "测试数据"), default);
-            return Version = file.Version;
+            var caseFile = await db.Set<Case>().SingleAsync(each => each.Id == Case);
+            change(caseFile);
+            await db.Commit(new AuditRecord("test.seed", "test", "case", "测试数据"), default);
+            return Version = caseFile.Version;
         });
 
     /// <summary>A sampling without a fault, for a report among the evidence.</summary>

@@ -24,33 +24,33 @@ internal sealed partial class CaseStory
             var paper = await db.Set<Paper>().AsNoTracking().SingleAsync(each => each.Id == paperId);
             if (paper.Code is not ("DOC18" or "DOC18H" or "DOC25"))
                 return 0;
-            var file = await db.Set<PenaltyCase>().AsNoTracking().SingleAsync(each => each.Id == paper.OwnerId);
+            var caseFile = await db.Set<PenaltyCase>().AsNoTracking().SingleAsync(each => each.Id == paper.OwnerId);
             var text = PaperFileText.Read((await db.Set<PaperFile>().AsNoTracking().SingleAsync(each => each.PaperId == paperId)).Docx).Result();
             var reader = all.GetRequiredService<SecondReader>();
             reader.Read(text).Try(out var reading, out var why).ShouldBeTrue($"{why?.Message}\n{text}");
             var grave = reader
-                .Check(text, reading, file.Division, paper.PrintedOn)
+                .Check(text, reading, caseFile.Division, paper.PrintedOn)
                 .Findings.Where(finding => finding.Grade == FindingGrade.Grave && !FaultsOnPaper.Contains(finding.Code));
-            var wrong = Differences(reading, file, paper.Code == "DOC25").Concat(grave.Select(finding => $"{finding.Code}: {finding.Says}")).ToList();
+            var wrong = Differences(reading, caseFile, paper.Code == "DOC25").Concat(grave.Select(finding => $"{finding.Code}: {finding.Says}")).ToList();
             return wrong.Count == 0
                 ? 0
                 : throw new ShouldAssertException($"The second reader disagrees with {paper.Code}: {string.Join(" | ", wrong)}\n{text}");
         });
 
-    private static IEnumerable<string> Differences(PaperReading reading, PenaltyCase file, bool decided)
+    private static IEnumerable<string> Differences(PaperReading reading, PenaltyCase caseFile, bool decided)
     {
-        var penalty = decided ? file.Decision!.Penalty : file.Notice!.Penalty;
-        var punished = file.Punished(penalty).Where(one => one.Law is not null).ToList();
+        var penalty = decided ? caseFile.Decision!.Penalty : caseFile.Notice!.Penalty;
+        var punished = caseFile.Punished(penalty).Where(one => one.Law is not null).ToList();
         var further = Articles([penalty.OtherBasis]);
         (string What, object? Read, object? OnFile)[] pairs =
         [
             ("kind", reading.Kind, decided ? CheckedKind.Decision : CheckedKind.Notice),
-            ("party", UserInput.NameKey(reading.Party ?? ""), UserInput.NameKey(file.Party.Name)),
+            ("party", UserInput.NameKey(reading.Party ?? ""), UserInput.NameKey(caseFile.Party.Name)),
             ("fine", reading.Fine, penalty.Fine?.Yuan),
             (
                 "duty",
                 Joined(Articles(reading.Charges.Select(each => each.Duty))),
-                Joined(Articles(file.Violations().Select(one => one.Law?.Broken().ViolatedLaw)))
+                Joined(Articles(caseFile.Violations().Select(one => one.Law?.Broken().ViolatedLaw)))
             ),
             (
                 "basis",

@@ -132,9 +132,9 @@ internal sealed partial class CaseStory
         {
             var db = all.GetRequiredService<MattersDb>();
             db.Add(task);
-            db.Note(new Act("task.feedback", "task", task.Id, "反馈"), null, TaskState.Feedback, null, null, null, null, declared: true);
+            db.Note(new AuditRecord("task.feedback", "task", task.Id, "反馈"), null, TaskState.Feedback, null, null, null, null, declared: true);
             (await db.Clues.SingleAsync(clue => clue.Id == Clue)).TaskId = task.Id;
-            await db.Commit(new Act("test.seed", "test", task.Id, "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", task.Id, "测试数据"), default);
             return 0;
         });
         return task.Id;

@@ -147,8 +147,8 @@ public abstract class DiscussionTests(HostFixture host)
         Task<string?> Why(Penalty penalty) =>
             host.InScope(async all =>
             {
-                var file = await all.GetRequiredService<Qingjian.Matters.MattersDb>().Set<Qingjian.Cases.Ordinary.Case>().FindAsync(story.Case);
-                return all.GetRequiredService<DiscussionLaw>().Told(file!, penalty, story.Today()).Why;
+                var caseFile = await all.GetRequiredService<Qingjian.Matters.MattersDb>().Set<Qingjian.Cases.Ordinary.Case>().FindAsync(story.Case);
+                return all.GetRequiredService<DiscussionLaw>().Told(caseFile!, penalty, story.Today()).Why;
             });
     }
 

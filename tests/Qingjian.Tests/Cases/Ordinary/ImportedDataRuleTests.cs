@@ -50,7 +50,7 @@ public sealed class ImportedDataRuleTests(SqliteHost host) : IClassFixture<Sqlit
                     SupersededAt = host.Clock.GetUtcNow(),
                 }
             );
-            await monitoring.Commit(new Act("test.seed", "test", "monitoring", "测试数据"), default);
+            await monitoring.Commit(new AuditRecord("test.seed", "test", "monitoring", "测试数据"), default);
             return true;
         });
         await story.RefusedBy(story.Officer, "submit-report", ReportOf(), "imported-data-changed", "都不再成立");

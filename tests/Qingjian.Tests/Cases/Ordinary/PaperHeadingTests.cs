@@ -31,7 +31,7 @@ internal static class HeadingStory
             var bureau = await db.Organisations.FirstAsync(each => each.Kind == OrganisationKind.Bureau);
             (bureau.ReviewBody, bureau.Court, bureau.Bank) = (null, null, null);
             db.RemoveRange(db.Set<NumberStart>());
-            await db.Commit(new Act("test.seed", "test", "registry", "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", "registry", "测试数据"), default);
             return 0;
         });
         await story.ToInvestigation();
@@ -65,7 +65,7 @@ internal static class HeadingStory
                 if (!await NumberBook.IsChecked(db, division, default))
                     NumberBook.BeginAtOne(db, division);
             }
-            await db.Commit(new Act("test.seed", "test", "registry", "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", "registry", "测试数据"), default);
             return 0;
         });
 
@@ -183,7 +183,7 @@ public abstract class PaperHeadingTests(HostFixture host)
                 var agency = (await all.GetRequiredService<IOfficers>().Agencies(default)).Single(each => each.Id == bureau).AsAgency();
                 var kind = all.GetRequiredService<PaperIssuer>().KindOf("DOC25", db.Today);
                 var number = await all.GetRequiredService<NumberBook>().Take(db, agency, kind, "next", 2026, default);
-                await db.Forget();
+                await db.DiscardChanges();
                 return number;
             });
     }
@@ -220,7 +220,7 @@ public abstract class PaperHeadingTests(HostFixture host)
         {
             var db = all.GetRequiredService<RegistryDb>();
             (await db.Enterprises.SingleAsync(each => each.Id == story.EnterpriseId)).LegalName = "演示水务集团有限公司";
-            await db.Commit(new Act("test.seed", "test", "registry", "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", "registry", "测试数据"), default);
             return 0;
         });
         (await story.Try(story.Officer, "notice", new { }).Refused()).Problem.Text("title").ShouldContain("厂区的名称");
@@ -292,7 +292,7 @@ public abstract class PaperHeadingTests(HostFixture host)
         await story.ToInvestigation();
         await story.AssessAndReport(150_000);
         await story.ReviewAndNotify();
-        await story.Rewrite(file => file.Forgone = []);
+        await story.Rewrite(caseFile => caseFile.Forgone = []);
         var goal = (await story.Leader.Read($"/api/cases/{story.Case}")).GetProperty("goal");
         goal.Text("act").ShouldBe("decide");
         goal.Text("warning").ShouldStartWith("“违法主体”");

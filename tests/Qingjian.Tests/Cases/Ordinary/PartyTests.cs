@@ -45,7 +45,7 @@ public abstract class PartyTests(HostFixture host)
             var db = all.GetRequiredService<RegistryDb>();
             var source = await db.Enterprises.SingleAsync(each => each.Id == story.EnterpriseId);
             (source.Name, source.CreditCode) = ("丁大山养殖场", null);
-            await db.Commit(new Act("test.seed", "test", "registry", "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", "registry", "测试数据"), default);
             return 0;
         });
         await story.Rewrite(stored => stored.Party = stored.Party with { Name = "丁大山养殖场", CreditCode = null });

@@ -226,7 +226,7 @@ public abstract partial class ServiceAndInterviewTests
                         IssuedByName = "同事",
                     }
                 );
-            await db.Commit(new Act("test.seed", "test", "papers", "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", "papers", "测试数据"), default);
             return count;
         });
 }

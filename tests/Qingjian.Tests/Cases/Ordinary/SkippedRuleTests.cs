@@ -78,7 +78,7 @@ public sealed class SkippedRuleTests(SqliteHost host) : IClassFixture<SqliteHost
         await story.AssessAndReport(150_000);
         await story.ReviewAndNotify();
         story.Day(10, 23);
-        await story.Rewrite(file => (file.Filing, file.MonitorReview) = (file.Filing with { Unit = new(UnitStanding.Asked) }, null));
+        await story.Rewrite(caseFile => (caseFile.Filing, caseFile.MonitorReview) = (caseFile.Filing with { Unit = new(UnitStanding.Asked) }, null));
 
         var found = await Findings(story);
         foreach (var words in new[] { "还没有对立案签署意见", "自动监测数据未经审核" })

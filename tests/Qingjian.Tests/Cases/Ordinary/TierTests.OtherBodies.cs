@@ -187,18 +187,18 @@ public sealed partial class TierTests
         await story.Basis("V201/code/burn");
         await host.InScope(async all =>
         {
-            var (file, elements) = (
+            var (caseFile, elements) = (
                 await all.GetRequiredService<MattersDb>().Set<Case>().AsNoTracking().SingleAsync(each => each.Id == story.Case),
                 all.GetRequiredService<ElementLaw>()
             );
-            var ofCause = elements.OfCause(file.Violations()[0]).Select(each => each.Id).ToList();
+            var ofCause = elements.OfCause(caseFile.Violations()[0]).Select(each => each.Id).ToList();
             ofCause.ShouldNotBeEmpty();
-            file.Decision = new(new(false, new Money(1), []), false, "", "", "", new(2026, 10, 1), "", host.Clock.GetUtcNow());
-            ofCause.ShouldBeSubsetOf(elements.For(file).Select(each => each.Id));
-            file.Law = file.Law! with { Chosen = file.Law.Chosen with { Tier = null } };
-            elements.For(file).ShouldNotContain(each => ofCause.Contains(each.Id));
-            file.CauseCode = "V003";
-            elements.For(file).ShouldContain(each => each.Id == "exceeded");
+            caseFile.Decision = new(new(false, new Money(1), []), false, "", "", "", new(2026, 10, 1), "", host.Clock.GetUtcNow());
+            ofCause.ShouldBeSubsetOf(elements.For(caseFile).Select(each => each.Id));
+            caseFile.Law = caseFile.Law! with { Chosen = caseFile.Law.Chosen with { Tier = null } };
+            elements.For(caseFile).ShouldNotContain(each => ofCause.Contains(each.Id));
+            caseFile.CauseCode = "V003";
+            elements.For(caseFile).ShouldContain(each => each.Id == "exceeded");
             return 0;
         });
     }

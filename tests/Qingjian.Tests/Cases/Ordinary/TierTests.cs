@@ -105,7 +105,7 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
         await story.Act(story.Officer, "forgo-penalty", new { step = "没收违法所得", reason = "没有违法所得" });
         await story.Act(story.Officer, "submit-report", Report());
         await Decide(story);
-        await story.Rewrite(file => (file.Law, file.Forgone) = (file.Law! with { OldLawReason = null }, []));
+        await story.Rewrite(caseFile => (caseFile.Law, caseFile.Forgone) = (caseFile.Law! with { OldLawReason = null }, []));
 
         var defects = await Defects(story);
         defects.ShouldContain("适用了旧法，没有写明理由");
@@ -265,20 +265,20 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
     [InlineData("执法人员查看库房，见有收集的废矿物油。", "你（单位）存在下列情况：执法人员查看库房")]
     public async Task The_party_never_inspects_itself(string facts, string printed)
     {
-        var file = (await Scored.Whole(await Under("V042", "2026-09-08", facts))).Case;
-        CaseText.FactsAndEvidence(file, [], "你（单位）").OfType<Paragraph>().First().Text.ShouldStartWith(printed);
-        file.AllFacts().ShouldNotContain("是否");
+        var caseFile = (await Scored.Whole(await Under("V042", "2026-09-08", facts))).Case;
+        CaseText.FactsAndEvidence(caseFile, [], "你（单位）").OfType<Paragraph>().First().Text.ShouldStartWith(printed);
+        caseFile.AllFacts().ShouldNotContain("是否");
     }
 
     [Fact]
     public async Task The_list_of_evidence_never_carries_the_words_of_a_clue_with_its_attachment()
     {
-        var file = (await Scored.Whole(await Under("V042", "2026-09-08", "无许可证收集废矿物油。"))).Case;
+        var caseFile = (await Scored.Whole(await Under("V042", "2026-09-08", "无许可证收集废矿物油。"))).Case;
         var attached = new CaseEvidence
         {
             Id = "e",
-            CaseId = file.Id,
-            Division = file.Division,
+            CaseId = caseFile.Id,
+            Division = caseFile.Division,
             Name = "线索材料1",
             Origin = "file",
             OriginId = "f",
@@ -286,7 +286,7 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
             Proves = "我住在隔壁，夜里看见他们收油",
             AddedByName = "值班员",
         };
-        var said = string.Concat(CaseText.FactsAndEvidence(file, [attached], "").OfType<Paragraph>().Select(each => each.Text));
+        var said = string.Concat(CaseText.FactsAndEvidence(caseFile, [attached], "").OfType<Paragraph>().Select(each => each.Text));
         said.ShouldContain("证明案件的来源。");
         said.ShouldNotContain("隔壁");
     }

@@ -56,7 +56,7 @@ public sealed partial class WholeCaseTests
                     }
                 );
             }
-            await db.Commit(new Act("test.seed", "test", "clips", "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", "clips", "测试数据"), default);
             return files[0];
         });
         await story.ProposeFiling();
@@ -108,7 +108,7 @@ public sealed partial class WholeCaseTests
             // The scene answers the questions of a cement works.
             var db = all.GetRequiredService<RegistryDb>();
             (await db.Enterprises.SingleAsync(each => each.Id == story.EnterpriseId)).Industry = "3011";
-            await db.Commit(new Act("test.seed", "test", story.EnterpriseId, "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", story.EnterpriseId, "测试数据"), default);
             return 0;
         });
         var record = await scene.Arrived(story.Officer, task);
@@ -174,7 +174,7 @@ public sealed partial class WholeCaseTests
                 }
             );
             NumberBook.BeginAtOne(db, CaseStory.County);
-            await db.Commit(new Act("test.seed", "test", "branch", "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", "branch", "测试数据"), default);
             var powers = all.GetRequiredService<IssuingPowers>();
             (powers.BranchMayPunish(new(2026, 8, 14)), powers.BranchMayPunish(new(2026, 8, 15))).ShouldBe((false, true));
             return 0;

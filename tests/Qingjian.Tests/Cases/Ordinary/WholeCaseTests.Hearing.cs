@@ -291,7 +291,7 @@ public sealed partial class WholeCaseTests
                     JobTitle = "副局长",
                 }
             );
-            await db.Commit(new Act("test.head", "person", head, "登记分局负责人"), default);
+            await db.Commit(new AuditRecord("test.head", "person", head, "登记分局负责人"), default);
             return head;
         });
 }

@@ -111,7 +111,7 @@ public sealed partial class WholeCaseTests(SqliteHost host) : IClassFixture<Sqli
                     ValidTo = certifiedUntil,
                 }
             );
-            await db.Commit(new Act("test.seed", "test", id, "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", id, "测试数据"), default);
             return 0;
         });
         return id;

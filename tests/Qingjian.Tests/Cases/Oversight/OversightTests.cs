@@ -252,7 +252,7 @@ public abstract class OversightTests(HostFixture host)
                         JobTitle = "科员",
                     }
                 );
-            await db.Commit(new Act("test.seed", "test", branch, "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", branch, "测试数据"), default);
             await db
                 .People.Where(each => each.Id == story.OfficerId || each.Id == story.SecondId)
                 .ExecuteUpdateAsync(set => set.SetProperty(each => each.OrganisationId, branch));

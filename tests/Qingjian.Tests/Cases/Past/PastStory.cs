@@ -34,7 +34,7 @@ internal sealed record PastStory(CaseStory Case, HttpClient Lead, string Tag)
             (await db.Enterprises.SingleAsync(each => each.Id == story.EnterpriseId)).Name = past.Firm;
             (await db.People.SingleAsync(each => each.Id == story.OfficerId)).Name = $"秦{tag}";
             (await db.People.SingleAsync(each => each.Id == story.SecondId)).Name = $"顾{tag}";
-            await db.Commit(new Act("test.seed", "test", "registry", "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", "registry", "测试数据"), default);
             return 0;
         });
         return past;

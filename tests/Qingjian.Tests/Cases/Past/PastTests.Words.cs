@@ -79,7 +79,7 @@ public abstract partial class PastTests
             var db = all.GetRequiredService<MattersDb>();
             foreach (var row in await db.Set<BroughtIn>().Where(each => each.Name == past.Firm).ToListAsync())
                 row.Cells = new(row.Cells) { ["处罚内容"] = row.Cells.GetValueOrDefault("处罚内容", "罚款人民币陆拾万元整") };
-            await db.Commit(new Act("test.seed", "test", "past", "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", "past", "测试数据"), default);
             return 0;
         });
         var listed = await Doubtful(past.Lead);

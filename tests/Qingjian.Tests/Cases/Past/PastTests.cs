@@ -129,7 +129,7 @@ public abstract partial class PastTests(HostFixture host)
         {
             var db = all.GetRequiredService<Qingjian.Registry.RegistryDb>();
             (await db.Enterprises.SingleAsync(each => each.Id == past.Case.EnterpriseId)).LegalName = late;
-            await db.Commit(new Act("test.seed", "test", "registry", "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", "registry", "测试数据"), default);
             return 0;
         });
         await past.Lead.TakeIn(await past.Check("old-decisions", table));
@@ -165,7 +165,7 @@ public abstract partial class PastTests(HostFixture host)
             var source = await all.GetRequiredService<ISources>().Enterprise(past.Case.EnterpriseId, default);
             var task = await all.GetRequiredService<Qingjian.Matters.Inquiry.Tasks.MakeTask>().At(source!, "water", "日常检查", default);
             var refusal = await all.GetRequiredService<Qingjian.Matters.Inquiry.Tasks.VisitBudget>().Refuse(task, new(2026, 11, 20), default);
-            await all.GetRequiredService<MattersDb>().Forget();
+            await all.GetRequiredService<MattersDb>().DiscardChanges();
             return (task.Number, refusal?.Code);
         });
         next.ShouldBe(("演环任务〔2026〕901号", "visit-cap"));

@@ -31,7 +31,7 @@ internal static class QualityStory
         {
             var db = all.GetRequiredService<TDb>();
             await change(db);
-            await db.Commit(new Act("test.seed", "test", story.Clue, "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", story.Clue, "测试数据"), default);
             return 0;
         });
 
@@ -99,8 +99,8 @@ internal static class QualityStory
         {
             await story.Meanwhile<MattersDb>(async db =>
             {
-                var file = await db.Set<Case>().SingleAsync(each => each.Id == story.Case);
-                file.Assessment = file.Assessment! with { TableId = "of-the-province", Suggested = Money.Of(suggested) };
+                var caseFile = await db.Set<Case>().SingleAsync(each => each.Id == story.Case);
+                caseFile.Assessment = caseFile.Assessment! with { TableId = "of-the-province", Suggested = Money.Of(suggested) };
             });
             await story.Refresh();
         }

@@ -82,7 +82,7 @@ public abstract class QualityTests(HostFixture host)
                 "演示市人民政府",
                 "违反法定程序"
             );
-            await all.GetRequiredService<MattersDb>().Commit(new Act("test.seed", "test", story.Case, "测试数据").Tell(undone), default);
+            await all.GetRequiredService<MattersDb>().Commit(new AuditRecord("test.seed", "test", story.Case, "测试数据").Tell(undone), default);
             return 0;
         });
         await host.TellFacts();
@@ -228,7 +228,7 @@ public sealed class QualityOnSqlite(SqliteHost host) : QualityTests(host), IClas
         var story = await CaseStory.Begin(Host);
         using var head = await Host.As(Role.EnforcementLead);
         await story.ToInvestigation();
-        await story.Rewrite(file => file.Filing = file.Filing with { Unit = new(UnitStanding.Asked) });
+        await story.Rewrite(caseFile => caseFile.Filing = caseFile.Filing with { Unit = new(UnitStanding.Asked) });
         (await Findings()).ShouldBe([
             "“违法主体”“监测数据有效”没有证据",
             "缺调查询问笔录",

@@ -334,7 +334,7 @@ public sealed class SpecialCaseTests(SqliteHost host) : IClassFixture<SqliteHost
         {
             var db = scope.GetRequiredService<MattersDb>();
             (await db.Clues.SingleAsync(clue => clue.Id == other.Clue)).TaskId = task;
-            await db.Commit(new Act("test.seed", "test", other.Clue, "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", other.Clue, "测试数据"), default);
             return 0;
         });
 

@@ -165,7 +165,7 @@ public abstract class StakeTests(HostFixture host)
                     Readers = NameList.Of([story.LeaderId]),
                 }
             );
-            await db.Commit(new Act("test.seed", "test", "seal", "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", "seal", "测试数据"), default);
             return true;
         });
         (await story.Leader.Said(credit)).ShouldBe(await county.Said(credit));

@@ -44,7 +44,7 @@ public sealed partial class TransferTests
         {
             var db = scope.GetRequiredService<MattersDb>();
             db.Entry(await db.Clues.SingleAsync(clue => clue.Id == got.Clue)).Property(clue => clue.SourceCode).CurrentValue = "dept_transfer";
-            await db.Commit(new Act("test.seed", "test", got.Clue, "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", got.Clue, "测试数据"), default);
             return 0;
         });
         await got.MayNot(got.Officer, "propose-referral", away, "transferred-already", "《生态环境行政处罚办法》第十六条");

@@ -123,7 +123,7 @@ public abstract class EnteringTests(HostFixture host)
                     Readers = $"|{story.OfficerId}|",
                 }
             );
-            await db.Commit(new Act("test.seed", "test", story.Case, "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", story.Case, "测试数据"), default);
             return 0;
         });
         (await story.Officer.GetAsync($"{entry}/sheet").Code()).ShouldBe("entry-secret");

@@ -64,7 +64,7 @@ public abstract partial class UpwardTests
                     Readers = "|member-of-team|",
                 }
             );
-            await db.Commit(new Act("test.seed", "test", story.Case, "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", story.Case, "测试数据"), default);
             return 0;
         });
         (await member.NoBatch(cases), await member.GetAsync($"{batch}/file").Code()).ShouldBe(("nothing-to-report", "batch-secret"));

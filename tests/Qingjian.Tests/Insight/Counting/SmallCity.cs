@@ -54,7 +54,7 @@ internal static class SmallCity
                 foreach (var entry in rows.Select(db.Add))
                     if (entry.Entity is IStateful entity)
                         db.Note(
-                            new Act("test.begin", "scene", entity.Id, "开始"),
+                            new AuditRecord("test.begin", "scene", entity.Id, "开始"),
                             null,
                             (Enum)entry.CurrentValues["State"]!,
                             null,
@@ -63,7 +63,7 @@ internal static class SmallCity
                             null,
                             declared: true
                         );
-                return db.Commit(new Act("test.scene", "scene", Code, "布置场景"), default);
+                return db.Commit(new AuditRecord("test.scene", "scene", Code, "布置场景"), default);
             }
         });
 

@@ -331,7 +331,7 @@ public abstract partial class EvaluationTests(HostFixture host)
         {
             var db = all.GetRequiredService<MattersDb>();
             await change(db, all);
-            await db.Commit(new Act("test.seed", "test", "quarter", "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", "quarter", "测试数据"), default);
             return 0;
         });
 

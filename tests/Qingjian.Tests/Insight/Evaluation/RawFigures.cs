@@ -74,7 +74,7 @@ internal static class RawFigures
             ["problems.closed-rate"] = Share(problems.FindAll(one => one.MendBy <= Last), one => one.State == ProblemState.Closed),
             ["complaints.in-time-rate"] = Share(complaints.FindAll(one => one.DueAt < db.Now), one => one.RepliedAt <= one.DueAt),
             ["complaints.satisfaction"] = Share(complaints.FindAll(one => one.Satisfaction is not null), one => one.Satisfaction != Satisfaction.Discontent),
-            ["complaints.case-rate"] = Share(complaints, one => cases.Exists(file => file.ClueId == one.ClueId)),
+            ["complaints.case-rate"] = Share(complaints, one => cases.Exists(caseFile => caseFile.ClueId == one.ClueId)),
             ["orders.closed-rate"] = Share(
                 orders.FindAll(one => one.State is OrderState.Upheld or OrderState.Closed || (one.CheckDueAt ?? one.DueAt) < db.Now),
                 one => one.State is OrderState.Upheld or OrderState.Closed

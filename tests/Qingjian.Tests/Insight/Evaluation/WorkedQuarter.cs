@@ -51,7 +51,7 @@ internal sealed record WorkedQuarter(CaseStory City, CaseStory Branch, CaseStory
             await quarter.Copies(all);
             await quarter.Visits(all);
             quarter.Grievances(all);
-            await all.GetRequiredService<MattersDb>().Commit(new Act("test.seed", "test", "quarter", "测试数据"), default);
+            await all.GetRequiredService<MattersDb>().Commit(new AuditRecord("test.seed", "test", "quarter", "测试数据"), default);
             return 0;
         });
         await host.TellFacts();
@@ -148,17 +148,17 @@ internal sealed record WorkedQuarter(CaseStory City, CaseStory Branch, CaseStory
     private async Task Copies(IServiceProvider all)
     {
         var db = all.GetRequiredService<MattersDb>();
-        var file = await db.Set<Case>().SingleAsync(each => each.Id == Branch.Case);
+        var caseFile = await db.Set<Case>().SingleAsync(each => each.Id == Branch.Case);
         var names = await all.GetRequiredService<RegistryDb>().People.ToDictionaryAsync(person => person.Id, person => person.Name);
-        file.Roles = file.Roles.ConvertAll(role => role with { Name = names.GetValueOrDefault(role.PersonId, role.Name) });
+        caseFile.Roles = caseFile.Roles.ConvertAll(role => role with { Name = names.GetValueOrDefault(role.PersonId, role.Name) });
         var clocks = await db.Set<DeadlineInstance>()
-            .Where(each => each.OwnerId == file.Id && (each.Key == "decision" || each.Key == "case_filing"))
+            .Where(each => each.OwnerId == caseFile.Id && (each.Key == "decision" || each.Key == "case_filing"))
             .ToListAsync();
         foreach (var at in Enumerable.Range(0, 9))
         {
             var copy = Copy(
                 db,
-                file,
+                caseFile,
                 new
                 {
                     Id = NewId.Make(),
@@ -168,7 +168,7 @@ internal sealed record WorkedQuarter(CaseStory City, CaseStory Branch, CaseStory
                 }
             );
             (copy.FiledOn, copy.Undone, copy.Tracks, copy.Execution) = (at < 8 ? new(2026, 7, 1 + at) : new(2026, 9, 17), [], [], null);
-            copy.Decision = file.Decision! with { Penalty = file.Decision!.Penalty with { Fine = new Money(file.Law!.Range()!.Min) } };
+            copy.Decision = caseFile.Decision! with { Penalty = caseFile.Decision!.Penalty with { Fine = new Money(caseFile.Law!.Range()!.Min) } };
             all.GetRequiredService<Workflow<Case>>().AddNew(copy, "test", "测试数据");
             foreach (var clock in clocks.Where(_ => at == 8))
                 db.Add(
@@ -184,14 +184,14 @@ internal sealed record WorkedQuarter(CaseStory City, CaseStory Branch, CaseStory
                     )
                 );
         }
-        file.Execution = file.Execution! with { AppliedToCourtOn = new(2026, 11, 30) };
+        caseFile.Execution = caseFile.Execution! with { AppliedToCourtOn = new(2026, 11, 30) };
         var seizure = new Seizure
         {
             Reason = "拒不改正",
             Things = [],
             InEffectAt = Beijing(2026, 10, 9, 10),
         };
-        seizure.Join(file, db.Now);
+        seizure.Join(caseFile, db.Now);
         all.GetRequiredService<Workflow<Seizure>>().AddNew(seizure, "test", "测试数据");
     }
 

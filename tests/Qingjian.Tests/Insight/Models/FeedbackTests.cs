@@ -380,7 +380,7 @@ public abstract class FeedbackTests(HostFixture host)
     {
         await host.InScope(async services =>
         {
-            await services.GetRequiredService<MonitoringDb>().Commit(new Act("test.tell", "meter", "test", "测试事实").Tell(fact), default);
+            await services.GetRequiredService<MonitoringDb>().Commit(new AuditRecord("test.tell", "meter", "test", "测试事实").Tell(fact), default);
             return true;
         });
         await host.TellFacts();

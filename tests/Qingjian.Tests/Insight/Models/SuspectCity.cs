@@ -27,7 +27,7 @@ internal static class SuspectCity
             foreach (var entry in rows.Select(db.Add))
                 if (entry.Entity is IStateful entity)
                     db.Note(
-                        new Act("test.begin", "scene", entity.Id, "开始"),
+                        new AuditRecord("test.begin", "scene", entity.Id, "开始"),
                         null,
                         (Enum)entry.CurrentValues["State"]!,
                         null,
@@ -36,7 +36,7 @@ internal static class SuspectCity
                         null,
                         declared: true
                     );
-            await db.Commit(new Act("test.scene", "scene", "city", "布置场景"), default);
+            await db.Commit(new AuditRecord("test.scene", "scene", "city", "布置场景"), default);
             return true;
         });
 
@@ -61,7 +61,7 @@ internal static class SuspectCity
         {
             var db = services.GetRequiredService<RegistryDb>();
             (await db.Set<Enterprise>().SingleAsync(each => each.Id == firm)).State = EnterpriseState.Closed;
-            await db.Commit(new Act("test.close", "scene", firm, "关闭"), default);
+            await db.Commit(new AuditRecord("test.close", "scene", firm, "关闭"), default);
             return true;
         });
 
@@ -96,7 +96,7 @@ internal static class SuspectCity
                 LookedAt = now,
             };
             db.Add(finding);
-            await db.Commit(new Act("test.find", "outlet", firm, "发现"), default);
+            await db.Commit(new AuditRecord("test.find", "outlet", firm, "发现"), default);
             if (weighed)
                 await services.GetRequiredService<RaiseSuspicions>().Look(outlet, default);
             return finding.Id;

@@ -129,13 +129,13 @@ internal static class PublicityStory
     {
         story.Day(month, day);
         await story.Change(
-            (file, act) =>
-                act.Tell(
+            (caseFile, audit) =>
+                audit.Tell(
                     new CaseDecisionUndone(
-                        file.Id,
-                        file.Decision!.PaperId,
-                        file.Decision.Number,
-                        file.Division,
+                        caseFile.Id,
+                        caseFile.Decision!.PaperId,
+                        caseFile.Decision.Number,
+                        caseFile.Division,
                         new(2026, month, day),
                         how,
                         "演示市人民政府",
@@ -145,13 +145,13 @@ internal static class PublicityStory
         );
     }
 
-    public static async Task Change(this CaseStory story, Action<Case, Act> change)
+    public static async Task Change(this CaseStory story, Action<Case, AuditRecord> change)
     {
         await story.Host.InScope(async all =>
         {
-            var (db, act) = (all.GetRequiredService<MattersDb>(), new Act("test.seed", "test", story.Case, "测试数据"));
-            change(await db.Set<Case>().SingleAsync(file => file.Id == story.Case), act);
-            await db.Commit(act, default);
+            var (db, audit) = (all.GetRequiredService<MattersDb>(), new AuditRecord("test.seed", "test", story.Case, "测试数据"));
+            change(await db.Set<Case>().SingleAsync(caseFile => caseFile.Id == story.Case), audit);
+            await db.Commit(audit, default);
             return 0;
         });
         await story.Heard();

@@ -142,16 +142,16 @@ public sealed partial class PublicityOnSqlite
         var old = await story.ToPublished();
         await story.Falls(10, 27, "变更");
         await story.Change(
-            (file, act) =>
+            (caseFile, audit) =>
             {
-                file.Decision = file.Decision! with
+                caseFile.Decision = caseFile.Decision! with
                 {
                     PaperId = NewId.Make(),
                     Number = "演环罚变〔2026〕1号",
                     On = new(2026, 10, 27),
                     Penalty = new(false, new Money(200000), []),
                 };
-                act.Tell(new CaseDecided(file.Id, file.Decision.PaperId, file.Decision.Number, file.Division, file.EnterpriseId, file.Decision.On, false));
+                audit.Tell(new CaseDecided(caseFile.Id, caseFile.Decision.PaperId, caseFile.Decision.Number, caseFile.Division, caseFile.EnterpriseId, caseFile.Decision.On, false));
             }
         );
         // Nobody had sent it yet, so no platform hears of it.
@@ -190,19 +190,19 @@ public sealed partial class PublicityOnSqlite
             var db = all.GetRequiredService<InsightDb>();
             var stored = await db.Publications.SingleAsync(p => p.CaseId == story.Case);
             (stored.ShownUntil, stored.RepairFrom, stored.PartyId) = (null, null, null);
-            await db.Commit(new Act("test.seed", "test", story.Case, "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", story.Case, "测试数据"), default);
             return 0;
         });
         var later = await CaseStory.Begin(Host);
         await later.ToInvestigation();
         await later.Change(
-            (file, act) =>
+            (caseFile, audit) =>
             {
-                (file.CauseCode, file.Decision) = (
+                (caseFile.CauseCode, caseFile.Decision) = (
                     "V011",
                     new(new(false, new Money(100000), []), false, "", "演环罚〔2026〕900号", NewId.Make(), new(2026, 12, 1), "沈卫东", default)
                 );
-                act.Tell(new CaseDecided(file.Id, file.Decision.PaperId, file.Decision.Number, file.Division, file.EnterpriseId, file.Decision.On, false));
+                audit.Tell(new CaseDecided(caseFile.Id, caseFile.Decision.PaperId, caseFile.Decision.Number, caseFile.Division, caseFile.EnterpriseId, caseFile.Decision.On, false));
             }
         );
         await Host.InScope(async all =>
@@ -211,7 +211,7 @@ public sealed partial class PublicityOnSqlite
             var serious = await db.Publications.SingleAsync(p => p.CaseId == later.Case);
             (serious.Serious, serious.RepairFrom, serious.ShownUntil).ShouldBe((true, new DateOnly(2027, 12, 2), new DateOnly(2029, 12, 1)));
             serious.PartyId = story.EnterpriseId;
-            await db.Commit(new Act("test.seed", "test", later.Case, "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", later.Case, "测试数据"), default);
             return 0;
         });
 
@@ -222,10 +222,10 @@ public sealed partial class PublicityOnSqlite
         (await asked.Refusal("repair-unmet")).ShouldContain("2026年12月1日再次受到处罚");
         // A penalty that only its case knows of counts too, as an imported one does.
         await later.Change(
-            (file, _) =>
+            (caseFile, _) =>
             {
-                (file.EnterpriseId, file.ActedAt) = (story.EnterpriseId, Host.Clock.GetUtcNow());
-                file.Decision = file.Decision! with { On = new(2026, 11, 20) };
+                (caseFile.EnterpriseId, caseFile.ActedAt) = (story.EnterpriseId, Host.Clock.GetUtcNow());
+                caseFile.Decision = caseFile.Decision! with { On = new(2026, 11, 20) };
             }
         );
         asked = story.Party.PostAsJsonAsync($"/api/my/penalties/{publication.Last()}/repair", new { statement = "已改正", promised = true });

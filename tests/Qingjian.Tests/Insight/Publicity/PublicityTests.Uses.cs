@@ -23,7 +23,7 @@ public sealed partial class PublicityOnSqlite
         const string identity = "610102198503152219";
         var story = await CaseStory.Begin(Host);
         var publication = await story.ToPrepared();
-        await story.Change((file, _) => file.Party = file.Party with { Kind = PartyKind.Person, CreditCode = identity });
+        await story.Change((caseFile, _) => caseFile.Party = caseFile.Party with { Kind = PartyKind.Person, CreditCode = identity });
         await story.Take(story.Legal, publication, "edit", new { key = "facts", text = "=1+1 日均值超标，电话13800138000" });
         await story.Take(story.Legal, publication, "publish", new { compared = true });
         // The register of enterprises takes no natural person.
@@ -87,15 +87,15 @@ public sealed partial class PublicityOnSqlite
         var story = await CaseStory.Begin(Host);
         var publication = await story.ToPrepared();
         await story.Change(
-            (file, _) =>
-                file.Decision = file.Decision! with { Penalty = file.Decision.Penalty with { Other = ["吊销许可证件", "责令停产整治"], Licence = licence } }
+            (caseFile, _) =>
+                caseFile.Decision = caseFile.Decision! with { Penalty = caseFile.Decision.Penalty with { Other = ["吊销许可证件", "责令停产整治"], Licence = licence } }
         );
         // The public text was prepared before the scene changed the decision.
         await Host.InScope(async all =>
         {
             var (db, text) = (all.GetRequiredService<InsightDb>(), await all.GetRequiredService<IDecisions>().Find(story.Case, default));
             (await db.Publications.FindAsync(publication.Last()))!.Fields = PublicText.Of(text!);
-            await db.Commit(new Act("test.seed", "test", story.Case, "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", story.Case, "测试数据"), default);
             return 0;
         });
         await story.Sweep(2027, 1, 4);

@@ -148,7 +148,7 @@ public abstract class ReportTests(HostFixture host)
             {
                 var db = services.GetRequiredService<InsightDb>();
                 (await db.Reports.SingleAsync(report => report.Id == id)).MadeAt = at;
-                await db.Commit(new Act("test.seed", "test", id, "测试数据"), default);
+                await db.Commit(new AuditRecord("test.seed", "test", id, "测试数据"), default);
                 return 0;
             });
     }

@@ -123,7 +123,7 @@ public abstract class PublicSourceTests(HostFixture host)
         {
             var db = scope.GetRequiredService<InsightDb>();
             db.AddRange(Decision("此前", 17), Decision("此后", 30), Decision("撤回", 30, host.Clock.GetUtcNow()));
-            await db.Commit(new Act("test.decisions", "publication", "three", "公开"), default);
+            await db.Commit(new AuditRecord("test.decisions", "publication", "three", "公开"), default);
             return 0;
         });
         host.Clock.SetBeijing(2026, 12, 1, 10);

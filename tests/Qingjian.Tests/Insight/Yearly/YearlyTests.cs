@@ -151,7 +151,7 @@ public abstract class YearlyTests(HostFixture host)
             var stored = await db.Set<YearlyReport>().SingleAsync(one => one.Division == "611021");
             stored.Tables = [.. stored.Tables.Select(table => table with { Figures = [.. table.Figures.Select(figure => figure with { Typed = 0 })] })];
             stored.Agency = city;
-            await db.Commit(new Act("test.seed", "test", stored.Id, "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", stored.Id, "测试数据"), default);
             return 0;
         });
         await county.Take(early, "recount", new { }).Done();

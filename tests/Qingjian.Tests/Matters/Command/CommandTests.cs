@@ -321,7 +321,7 @@ public abstract class CommandTests(HostFixture host)
         {
             var db = services.GetRequiredService<TDb>();
             db.Add(row);
-            await db.Commit(new Act("test.scene", "scene", NewId.Make(), "布置场景"), default);
+            await db.Commit(new AuditRecord("test.scene", "scene", NewId.Make(), "布置场景"), default);
             return true;
         });
 }

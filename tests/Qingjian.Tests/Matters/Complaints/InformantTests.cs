@@ -81,9 +81,9 @@ public abstract class InformantTests(HostFixture host)
             var told = await db.Clues.SingleAsync(each => each.Id == one.ClueId);
             (one.Text, one.Place, one.FileIds, told.Content, db.Entry(told).Property(each => each.Place).CurrentValue) = (text, place, [file!.Id], text, place);
             (db.Entry(one).Property(each => each.Screened).CurrentValue, db.Entry(told).Property(each => each.Screened).CurrentValue) = (false, false);
-            var act = new Act("complaint.accept", "complaint", id, $"{one.Number} 气味：{place} 受理") { Reason = "已向孙满仓核实" };
-            db.Note(act, line: "受理");
-            await db.Commit(act, default);
+            var audit = new AuditRecord("complaint.accept", "complaint", id, $"{one.Number} 气味：{place} 受理") { Reason = "已向孙满仓核实" };
+            db.Note(audit, line: "受理");
+            await db.Commit(audit, default);
             return told.Id;
         });
 

@@ -31,7 +31,7 @@ internal sealed record SlipScene(MattersScene Scene, HttpClient Lead, HttpClient
                     CreatedAt = db.Now,
                 }
             );
-            await db.Commit(new Act("test.scene", "scene", right, "布置场景"), default);
+            await db.Commit(new AuditRecord("test.scene", "scene", right, "布置场景"), default);
             return true;
         });
         return new(scene, await scene.Lead(), await host.As(Role.BureauLeader, name: "局长"), await scene.Officer(scene.Wang, "王执法"), right);

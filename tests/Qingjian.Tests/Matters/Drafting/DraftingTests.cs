@@ -182,7 +182,7 @@ public sealed class DraftingTests(SqliteHost host) : IClassFixture<SqliteHost>
                 [new("做什么工作？", "夜班操作工。"), new("还有补充吗？", "我投诉过三次。")]
             );
             record.Content = record.Content with { Other = "根据该厂门卫提供的线索查到暗管。暗管已封堵。", Interviews = [talk] };
-            await db.Commit(new Act("test.seed", "test", record.Id, "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", record.Id, "测试数据"), default);
             return 0;
         });
         await using var mock = await host.UseModel();

@@ -291,7 +291,7 @@ internal sealed class DrawQuarter(HostFixture host)
         {
             var db = services.GetRequiredService<RegistryDb>();
             await change(db);
-            await db.Commit(new Act("test.scene", "scene", "draw", "布置场景"), default);
+            await db.Commit(new AuditRecord("test.scene", "scene", "draw", "布置场景"), default);
             return true;
         });
 }

@@ -145,7 +145,7 @@ public sealed class DrawQuarterTests(SqliteHost host) : IClassFixture<SqliteHost
             var db = services.GetRequiredService<MattersDb>();
             var stored = await db.Tasks.SingleAsync(each => each.Id == task.Id);
             (stored.StepDue, stored.Escalated) = (stored.StepSince.AddHours(48), 150);
-            await db.Commit(new Act("test.scene", "scene", "earlier", "布置场景"), default);
+            await db.Commit(new AuditRecord("test.scene", "scene", "earlier", "布置场景"), default);
             return true;
         });
         await host.Migrate(DataMigration.TaskDeadlines);

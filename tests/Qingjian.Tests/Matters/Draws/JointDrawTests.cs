@@ -130,7 +130,7 @@ public sealed class JointDrawTests(SqliteHost host) : IClassFixture<SqliteHost>
         {
             var db = services.GetRequiredService<MattersDb>();
             (await db.Tasks.FindAsync(task))!.Crew = [new(first, "甲", "", ""), new(second, "乙", "", "")];
-            await db.Commit(new Act("test.scene", "scene", "crew", "派人"), default);
+            await db.Commit(new AuditRecord("test.scene", "scene", "crew", "派人"), default);
             return true;
         });
 
@@ -139,7 +139,7 @@ public sealed class JointDrawTests(SqliteHost host) : IClassFixture<SqliteHost>
         {
             var db = services.GetRequiredService<RegistryDb>();
             await change(db);
-            await db.Commit(new Act("test.scene", "scene", "move", "迁址"), default);
+            await db.Commit(new AuditRecord("test.scene", "scene", "move", "迁址"), default);
             return true;
         });
 }

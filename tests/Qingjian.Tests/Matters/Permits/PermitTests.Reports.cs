@@ -218,7 +218,7 @@ public abstract partial class PermitTests
             {
                 var (db, outlet) = (all.GetRequiredService<RegistryDb>(), (await all.GetRequiredService<ISources>().OutletsOf(id, default))[nth].Id);
                 (await db.Factors.SingleAsync(row => row.OutletId == outlet && row.Code == "a21026")).YearlyTonnes = tonnes;
-                await db.Commit(new Act("test.permit", "outlet", outlet, "许可年排放量"), default);
+                await db.Commit(new AuditRecord("test.permit", "outlet", outlet, "许可年排放量"), default);
                 return true;
             });
             return await Rows(desk, $"gaps?state=open&enterpriseId={id}");
@@ -257,7 +257,7 @@ public abstract partial class PermitTests
                         Why = "日结",
                     })
             );
-            await db.Commit(new Act("test.amounts", "outlet", outlet.Id, "排放量"), default);
+            await db.Commit(new AuditRecord("test.amounts", "outlet", outlet.Id, "排放量"), default);
             return true;
         });
 }

@@ -355,7 +355,7 @@ public abstract class ChosenUnitTests(HostFixture host)
                     ShortName = shortName,
                 }
             );
-            await db.Commit(new Act("test.branch", "organisation", division, "设立分局"), default);
+            await db.Commit(new AuditRecord("test.branch", "organisation", division, "设立分局"), default);
             return true;
         });
 

@@ -163,7 +163,7 @@ public abstract partial class OutingTests(HostFixture host) : IAsyncLifetime
                     EditedBy = "",
                 }
             );
-            await db.Commit(new Act("test.scene", "scene", person, "布置场景"), default);
+            await db.Commit(new AuditRecord("test.scene", "scene", person, "布置场景"), default);
             return true;
         });
 
@@ -330,7 +330,7 @@ public abstract partial class OutingTests(HostFixture host) : IAsyncLifetime
         {
             var db = scope.GetRequiredService<RegistryDb>();
             await change(db);
-            await db.Commit(new Act("test.scene", "scene", id, "布置场景"), default);
+            await db.Commit(new AuditRecord("test.scene", "scene", id, "布置场景"), default);
             return true;
         });
 }

@@ -73,7 +73,7 @@ internal sealed class Office(HostFixture host)
             db.AddRange(people.Select(each => Employed(each.Id, each.Name)));
             db.AddRange(people.Skip(3).Select(each => Certified(each.Id)));
             db.AddRange(Firms.Select(firm => Registered(firm, db.Now)));
-            await db.Commit(new Act("test.scene", "scene", BranchId, "布置场景"), default);
+            await db.Commit(new AuditRecord("test.scene", "scene", BranchId, "布置场景"), default);
             return true;
         });
         (Leader, Lead) = (await Post(Role.BureauLeader, 0), await Post(Role.EnforcementLead, 1));

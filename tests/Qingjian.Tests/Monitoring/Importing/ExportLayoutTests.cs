@@ -239,8 +239,8 @@ public abstract class ExportLayoutTests(HostFixture host)
                     PersonId = "",
                 }
             );
-            await db.Commit(new Act("test.scene", "scene", "past", "布置场景"), default);
-            await registry.Commit(new Act("test.scene", "scene", "past", "布置场景"), default);
+            await db.Commit(new AuditRecord("test.scene", "scene", "past", "布置场景"), default);
+            await registry.Commit(new AuditRecord("test.scene", "scene", "past", "布置场景"), default);
             return true;
         });
         (await Suspects()).ShouldBe(["曾把“二氧化", "一个标记存给"], ignoreOrder: true);

@@ -173,7 +173,7 @@ public abstract partial class AssistantTests(HostFixture host)
                     Readers = "|team|",
                 }
             );
-            await db.Commit(new Act("test.scene", "scene", id, "布置场景"), default);
+            await db.Commit(new AuditRecord("test.scene", "scene", id, "布置场景"), default);
             return true;
         });
 

@@ -16,7 +16,7 @@ public sealed class AuditAreaTests(SqliteHost host) : IClassFixture<SqliteHost>
     public async Task What_the_house_did_by_itself_is_read_by_the_auditor_with_the_widest_area()
     {
         await using (var scope = host.Services.AsSystem())
-            await scope.ServiceProvider.GetRequiredService<PlatformDb>().Commit(new Act("order.issue", "list", "one", "督办邻县水泥厂"), default);
+            await scope.ServiceProvider.GetRequiredService<PlatformDb>().Commit(new AuditRecord("order.issue", "list", "one", "督办邻县水泥厂"), default);
         using var county = await host.As(Role.AuditAdministrator, "611002");
         (await Shown(county)).ShouldBe([true, true]);
 

@@ -124,7 +124,7 @@ public abstract class ClockHoldTests(HostFixture host) : IAsyncLifetime
         public Task Run(CancellationToken ct)
         {
             ((SettableClock)clock).Advance(TimeSpan.FromDays(365));
-            return db.Commit(new Act("test.job", "clock", "clock", "测试"), ct);
+            return db.Commit(new AuditRecord("test.job", "clock", "clock", "测试"), ct);
         }
     }
 
@@ -198,7 +198,7 @@ public abstract class ClockHoldTests(HostFixture host) : IAsyncLifetime
                 var (db, deadlines) = (all.GetRequiredService<MattersDb>(), all.GetRequiredService<Qingjian.Matters.Deadlines.Clocks>());
                 await deadlines.EndAll(owner.Id, db.Today, "作废", default);
                 await deadlines.Start(owner, "statement", db.Today, paper, null, default);
-                await db.Commit(new Act("test.seed", "test", owner.Id, "测试数据"), default);
+                await db.Commit(new AuditRecord("test.seed", "test", owner.Id, "测试数据"), default);
                 return await deadlines.Latest(owner.Id, "statement", default);
             });
             latest!.PaperId.ShouldBe(paper);

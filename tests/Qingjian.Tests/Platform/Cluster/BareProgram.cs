@@ -59,10 +59,10 @@ internal sealed class BareProgram : IAsyncDisposable
     public async Task Enter(int entries)
     {
         await using var scope = host.Services.AsSystem();
-        var act = new Act("test.act", "case", NewId.Make(), "测试");
+        var audit = new AuditRecord("test.act", "case", NewId.Make(), "测试");
         for (var step = 0; step < entries; step++)
-            act.Enter("case.step", new { step });
-        await scope.ServiceProvider.GetRequiredService<PlatformDb>().Commit(act, default);
+            audit.AddEvidence("case.step", new { step });
+        await scope.ServiceProvider.GetRequiredService<PlatformDb>().Commit(audit, default);
     }
 
     public async ValueTask DisposeAsync()

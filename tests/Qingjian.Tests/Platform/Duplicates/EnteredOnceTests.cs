@@ -133,11 +133,11 @@ public abstract class EnteredOnceTests(HostFixture host)
                 {
                     var early = inner.GetRequiredService<PlatformDb>();
                     await early.ClaimUnique(["test", "one"], default);
-                    await early.Commit(new Act("test.claim", "test", "early", "测试"), default);
+                    await early.Commit(new AuditRecord("test.claim", "test", "early", "测试"), default);
                     return true;
                 });
                 return await Should.ThrowAsync<Microsoft.EntityFrameworkCore.DbUpdateException>(
-                    late.Commit(new Act("test.claim", "test", "late", "测试"), default)
+                    late.Commit(new AuditRecord("test.claim", "test", "late", "测试"), default)
                 );
             });
     }

@@ -58,7 +58,7 @@ public abstract class ListFiltersTests(HostFixture host)
                 Message(list, "c%2", "611021", MessageState.Dead, 2, "无人应答 100%"),
                 Message(list, "d\\3", "611000", MessageState.Waiting, 3, "无人应答")
             );
-            await db.Commit(new Act("test.list", "list", list, "试列表"), default);
+            await db.Commit(new AuditRecord("test.list", "list", list, "试列表"), default);
             return await ask(db.Messages.AsNoTracking().Being(m => m.ChannelId, list));
         });
     }
@@ -94,7 +94,7 @@ public abstract class ListFiltersTests(HostFixture host)
         {
             var db = services.GetRequiredService<PlatformDb>();
             db.Messages.AddRange(numbers.Select(number => Message(list, number, "611002", MessageState.Sent, 0)));
-            await db.Commit(new Act("test.list", "list", list, "试列表"), default);
+            await db.Commit(new AuditRecord("test.list", "list", list, "试列表"), default);
             var orders = new Orders<OutsideMessage> { ["number"] = m => m.Number };
             return await db.Messages.Being(m => m.ChannelId, list).Sorted(new ListQuery(Sort: "number"), orders).Select(m => m.Number).ToListAsync();
         });
@@ -113,7 +113,7 @@ public abstract class ListFiltersTests(HostFixture host)
         {
             var db = services.GetRequiredService<PlatformDb>();
             db.Messages.AddRange(messages);
-            await db.Commit(new Act("test.list", "list", list, "试列表"), default);
+            await db.Commit(new AuditRecord("test.list", "list", list, "试列表"), default);
             return await db.Messages.Being(m => m.ChannelId, list).Sorted(new ListQuery(Sort: column), orders).Select(m => m.Number).ToListAsync();
         });
         stored.ShouldBe(names);
@@ -145,7 +145,7 @@ public abstract class ListFiltersTests(HostFixture host)
                         Statistic = statistic,
                     }
                 );
-            await db.Commit(new Act("test.list", "list", outlet, "试列表"), default);
+            await db.Commit(new AuditRecord("test.list", "list", outlet, "试列表"), default);
             var orders = new Orders<CheckFinding> { ["statistic"] = each => each.Statistic };
             return await db.Findings.Where(each => each.OutletId == outlet).Sorted(new ListQuery(), orders).Select(each => each.Statistic).ToListAsync();
         });

@@ -145,7 +145,7 @@ public sealed class ProxyTests(SqliteHost host) : IClassFixture<SqliteHost>
                     default
                 )
             ).Try(out _, out why).ShouldBeTrue(why?.Message);
-            await scope.GetRequiredService<SignInDb>().Commit(new Act("test.account", "account", account.Id, "测试"), default);
+            await scope.GetRequiredService<SignInDb>().Commit(new AuditRecord("test.account", "account", account.Id, "测试"), default);
             return account;
         });
         return name;

@@ -194,10 +194,10 @@ public abstract class EvidenceHttpTests(HostFixture host)
     private async Task Enter(int entries) =>
         await host.InScope(async all =>
         {
-            var act = new Act("test.act", "case", NewId.Make(), "测试");
+            var audit = new AuditRecord("test.act", "case", NewId.Make(), "测试");
             for (var i = 0; i < entries; i++)
-                act.Enter("case.step", new { Step = i });
-            await all.GetRequiredService<PlatformDb>().Commit(act.Enter("decision", new { Number = "1" }), default);
+                audit.AddEvidence("case.step", new { Step = i });
+            await all.GetRequiredService<PlatformDb>().Commit(audit.AddEvidence("decision", new { Number = "1" }), default);
             await MoveAll();
             return 0;
         });

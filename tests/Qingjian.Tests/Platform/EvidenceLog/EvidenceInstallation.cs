@@ -84,10 +84,10 @@ public sealed class EvidenceInstallation : IDisposable
     public Task Commit(int entries, string type = "case.step", string? objectId = null) =>
         InScope(async db =>
         {
-            var act = new Act("test.act", "case", objectId ?? NewId.Make(), "测试");
+            var audit = new AuditRecord("test.act", "case", objectId ?? NewId.Make(), "测试");
             for (var i = 0; i < entries; i++)
-                act.Enter(type, new { Step = i, Note = "现场检查" });
-            await db.Commit(act, default);
+                audit.AddEvidence(type, new { Step = i, Note = "现场检查" });
+            await db.Commit(audit, default);
             return 0;
         });
 

@@ -33,15 +33,15 @@ public abstract partial class ExportTests
     public async Task Exported_cases_have_the_cells_of_the_page_at_every_stage()
     {
         for (var stage = 0; stage < 5; stage++)
-            await host.Bear(CasesModule.StateMachine, stage == 4 ? CaseState.Revoked : CaseState.Investigating, file =>
+            await host.Bear(CasesModule.StateMachine, stage == 4 ? CaseState.Revoked : CaseState.Investigating, caseFile =>
             {
-                file.Further = [Some<Violation>() with { CauseCode = TypedBasis.Code, CauseName = "堆放废渣" }];
-                file.Roles = [Some<CaseRole>() with { Role = CaseRoleKind.Investigator }];
-                file.FiledOn = file.With("ImportedOn", file.FoundOn).FoundOn;
-                file.Report = stage >= 1 ? Some<Report>() with { Proposed = new(false, new Money(30_000), []) } : null;
-                file.Notice = stage >= 2 ? Some<Notice>() with { Penalty = new(false, new Money(20_000), []) } : null;
-                file.Decision = stage == 3 ? Some<Decision>() with { Penalty = new(false, new Money(10_000), []) } : null;
-                file.Undone = stage == 4 ? [Some<UndoneDecision>()] : [];
+                caseFile.Further = [Some<Violation>() with { CauseCode = TypedBasis.Code, CauseName = "堆放废渣" }];
+                caseFile.Roles = [Some<CaseRole>() with { Role = CaseRoleKind.Investigator }];
+                caseFile.FiledOn = caseFile.With("ImportedOn", caseFile.FoundOn).FoundOn;
+                caseFile.Report = stage >= 1 ? Some<Report>() with { Proposed = new(false, new Money(30_000), []) } : null;
+                caseFile.Notice = stage >= 2 ? Some<Notice>() with { Penalty = new(false, new Money(20_000), []) } : null;
+                caseFile.Decision = stage == 3 ? Some<Decision>() with { Penalty = new(false, new Money(10_000), []) } : null;
+                caseFile.Undone = stage == 4 ? [Some<UndoneDecision>()] : [];
             });
         var rows = await AsOnPage<Case, ListCases.Row>("/api/cases");
         rows.Select(row => row.Fine?.Yuan).Order().ShouldBe([null, null, 10_000, 20_000, 30_000]);
@@ -72,7 +72,7 @@ public abstract partial class ExportTests
             {
                 var db = all.GetRequiredService<MattersDb>();
                 db.Add(film.With("Longitude", longitude!).With("Latitude", 33.87));
-                await db.Commit(new Act("test.film", "inspection", record.Id, "测试"), default);
+                await db.Commit(new AuditRecord("test.film", "inspection", record.Id, "测试"), default);
                 return 0;
             });
         }

@@ -95,7 +95,7 @@ public abstract partial class ExportTests(HostFixture host)
                     Readers = $"|{member}|",
                 }
             );
-            await db.Commit(new Act("test.seal", "case", "secret", "测试"), default);
+            await db.Commit(new AuditRecord("test.seal", "case", "secret", "测试"), default);
             return 0;
         });
         (await other.GetAsync($"{Own}/{refused.Id()}/file").Code()).ShouldBe("export-no-file");

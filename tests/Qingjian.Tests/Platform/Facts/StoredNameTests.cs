@@ -67,7 +67,7 @@ public sealed class StoredNameTests(SqliteHost host) : IClassFixture<SqliteHost>
         {
             var db = services.GetRequiredService<PlatformDb>();
             db.Add(row);
-            await db.Commit(new Act("test.fact", "fact", "test", "测试事实"), default);
+            await db.Commit(new AuditRecord("test.fact", "fact", "test", "测试事实"), default);
             return true;
         });
         await host.TellFacts();

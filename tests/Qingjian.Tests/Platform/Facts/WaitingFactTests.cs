@@ -88,7 +88,7 @@ public abstract class WaitingFactTests(HostFixture host)
                 })
                 .ToList();
             db.AddRange(rows);
-            await db.Commit(new Act("test.fact", "fact", "test", "测试事实"), default);
+            await db.Commit(new AuditRecord("test.fact", "fact", "test", "测试事实"), default);
             return rows[^1].Position;
         });
 }

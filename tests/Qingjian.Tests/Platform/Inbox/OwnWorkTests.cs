@@ -84,7 +84,7 @@ public sealed class OwnWorkOnSqlite(SqliteHost host) : IClassFixture<SqliteHost>
                 ValidFrom = new(2020, 1, 1),
             };
             db.Add(row);
-            await db.Commit(new Act("test.qualify", "qualification", row.Id, "测试"), default);
+            await db.Commit(new AuditRecord("test.qualify", "qualification", row.Id, "测试"), default);
             return row.Id;
         });
 }

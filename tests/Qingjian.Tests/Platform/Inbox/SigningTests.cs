@@ -108,12 +108,12 @@ public sealed class SigningOnSqlite(SqliteHost host) : IClassFixture<SqliteHost>
         await Proposed(story);
         using var head = await host.InBrowser(await host.As(Role.BureauLeader), proven: true);
         var shown = await RowOf(head, story.Case);
-        await Change(file => file.Facts += "另查明排放口未设标志。");
+        await Change(caseFile => caseFile.Facts += "另查明排放口未设标志。");
         var refused = (await Sign(head, "case", "approveFiling", new { opinion = "同意立案" }, shown).Done()).GetProperty("refused")[0];
         refused.Text("why").ShouldNotBeEmpty();
         (await story.Read(head))["case"]!["state"]!.GetValue<string>().ShouldBe("filing");
 
-        await Change(file => file.DueOn = new(2026, 9, 1));
+        await Change(caseFile => caseFile.DueOn = new(2026, 9, 1));
         var late = await RowOf(head, story.Case);
         late.Brief.Text("warning").ShouldBe("已过立案期限");
         (await Sign(head, "case", "approveFiling", new { opinion = "同意立案" }, late).Done()).Each("refused", "code").ShouldBe(["taken-singly"]);
@@ -126,9 +126,9 @@ public sealed class SigningOnSqlite(SqliteHost host) : IClassFixture<SqliteHost>
             host.InScope(async services =>
             {
                 var (db, workflow) = (services.GetRequiredService<MattersDb>(), services.GetRequiredService<Qingjian.Platform.Lives.Workflow<Case>>());
-                var file = await db.Set<Case>().SingleAsync(each => each.Id == story.Case);
-                change(file);
-                await workflow.Commit(file, workflow.BeginChange(file, "test", "测试", default));
+                var caseFile = await db.Set<Case>().SingleAsync(each => each.Id == story.Case);
+                change(caseFile);
+                await workflow.Commit(caseFile, workflow.BeginChange(caseFile, "test", "测试", default));
                 return 0;
             });
     }

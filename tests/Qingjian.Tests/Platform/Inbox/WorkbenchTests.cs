@@ -88,11 +88,11 @@ public sealed class WorkbenchOnSqlite(SqliteHost host) : IClassFixture<SqliteHos
     [Fact]
     public async Task A_turn_stands_in_its_own_group_or_else_in_that_of_its_entity()
     {
-        var file = await host.Bear(CasesModule.StateMachine, CaseState.Filed, it => it.With("Filing", it.Filing with { Unit = new(UnitStanding.Asked) }));
+        var caseFile = await host.Bear(CasesModule.StateMachine, CaseState.Filed, it => it.With("Filing", it.Filing with { Unit = new(UnitStanding.Asked) }));
         using var lead = await host.As(Role.EnforcementLead, BareThings.Place);
-        var row = (await lead.Read("/api/workbench/box")).GetProperty("items").EnumerateArray().Single(each => each.Id() == file.Id);
+        var row = (await lead.Read("/api/workbench/box")).GetProperty("items").EnumerateArray().Single(each => each.Id() == caseFile.Id);
         (row.Text("step"), row.Text("group")).ShouldBe(("补签机构意见", "approve"));
-        TurnRow.Of(file, host.Clock.GetUtcNow()).Single(each => each.Step == "开始调查").WorkGroup.ShouldBe(WorkGroup.Cases);
+        TurnRow.Of(caseFile, host.Clock.GetUtcNow()).Single(each => each.Step == "开始调查").WorkGroup.ShouldBe(WorkGroup.Cases);
     }
 
     [Fact]

@@ -167,7 +167,7 @@ public sealed class AudienceTests(AudienceTests.Crowded host) : IClassFixture<Au
             var db = services.GetRequiredService<MattersDb>();
             var found = await db.Clues.FirstAsync(row => row.Id == clue || row.TaskId == clue);
             change(db, found);
-            await db.Commit(new Act("clue.test", "clue", found.Id, "测试"), default);
+            await db.Commit(new AuditRecord("clue.test", "clue", found.Id, "测试"), default);
             services.GetRequiredService<LiveSignals>().RaiseFor(db, topics ?? ["clues", "inbox"]);
             return true;
         });

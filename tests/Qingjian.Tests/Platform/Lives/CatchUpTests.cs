@@ -41,7 +41,7 @@ public abstract class CatchUpTests(HostFixture host)
             // As older builds wrote it: the entry names the step, the step not the entry.
             await services
                 .GetRequiredService<PlatformDb>()
-                .Commit(new Act("order.issue", "order", order, "下发").Enter("case.step", new { id = step, order }), default);
+                .Commit(new AuditRecord("order.issue", "order", order, "下发").AddEvidence("case.step", new { id = step, order }), default);
             return 0;
         });
 

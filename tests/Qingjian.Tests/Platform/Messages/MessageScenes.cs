@@ -46,7 +46,7 @@ public abstract class MessageScenes(HostFixture host)
                     LeastLevel = "",
                 }
             );
-            await db.Commit(new Act("test.channel", "message-channel", channel.Id, "测试"), default);
+            await db.Commit(new AuditRecord("test.channel", "message-channel", channel.Id, "测试"), default);
             return true;
         });
 
@@ -60,7 +60,7 @@ public abstract class MessageScenes(HostFixture host)
     {
         await Host.InScope(async services =>
         {
-            await services.GetRequiredService<PlatformDb>().Commit(new Act("test.notice", "order", notice.Number, "测试").Tell(notice), default);
+            await services.GetRequiredService<PlatformDb>().Commit(new AuditRecord("test.notice", "order", notice.Number, "测试").Tell(notice), default);
             return true;
         });
         await Host.TellFacts();

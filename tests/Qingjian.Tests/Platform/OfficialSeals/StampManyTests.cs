@@ -68,10 +68,10 @@ public sealed class StampManyTests(SqliteHost host) : IClassFixture<SqliteHost>
     private Task<Paper> Issue(CaseStory story) =>
         host.InScope(async all =>
         {
-            var (db, act) = (all.GetRequiredService<PlatformDb>(), new Act("test.issue", "case", story.Case, "制作"));
+            var (db, audit) = (all.GetRequiredService<PlatformDb>(), new AuditRecord("test.issue", "case", story.Case, "制作"));
             var draft = new PaperDraft("DOC15", "611000", head => [Passages.Body("责令停止超标排放。"), head.Sign]);
-            var paper = await all.GetRequiredService<PaperIssuer>().Issue(db, draft, act, default);
-            await db.Commit(act, default);
+            var paper = await all.GetRequiredService<PaperIssuer>().Issue(db, draft, audit, default);
+            await db.Commit(audit, default);
             return paper;
         });
 }

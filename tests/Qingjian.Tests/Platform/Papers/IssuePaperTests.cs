@@ -53,10 +53,10 @@ public sealed class IssuePaperTests(IssuePaperTests.LendingHost host) : IClassFi
             given.Add(
                 await host.InScope(async services =>
                 {
-                    var (db, act) = (services.GetRequiredService<MonitoringDb>(), new Act("test.lend", "list", county, "借出"));
+                    var (db, audit) = (services.GetRequiredService<MonitoringDb>(), new AuditRecord("test.lend", "list", county, "借出"));
                     var draft = new PaperDraft("SLIP", county, head => [head.Sign]) { Agency = new(county, "分局", "分局", county, "同环", "", "") };
-                    var paper = await services.GetRequiredService<PaperIssuer>().Issue(db, draft, act, default);
-                    await db.Commit(act, default);
+                    var paper = await services.GetRequiredService<PaperIssuer>().Issue(db, draft, audit, default);
+                    await db.Commit(audit, default);
                     return paper.Number!;
                 })
             );
@@ -90,7 +90,7 @@ public sealed class IssuePaperTests(IssuePaperTests.LendingHost host) : IClassFi
             var missing = await work.Issue("SLIP", [new("借用单位", "演示水泥厂"), new("归还日期", " ")]);
             (await work.Issue("SLIP", [new("借用单位", "演示水泥厂"), new("归还日期", "2026年12月1日"), new("备注", "")])).ShouldBeNull();
             await workflow.Commit(check, work);
-            return (missing, work.Born.OfType<Paper>().Single());
+            return (missing, work.Created.OfType<Paper>().Single());
         });
 
         missing!.Message.ShouldBe("《仪器借用单》须写明归还日期，现在还没有填写，请补充后再办理。");

@@ -44,7 +44,7 @@ public sealed class PaperOrderTests(SqliteHost host) : IClassFixture<SqliteHost>
                     IssuedByName = "",
                 }
             );
-            await db.Commit(new Act("test.issue", "paper", id, "测试"), default);
+            await db.Commit(new AuditRecord("test.issue", "paper", id, "测试"), default);
             return true;
         });
 }

@@ -177,7 +177,7 @@ public abstract class SystemAlarmTests(HostFixture host) : MessageScenes(host)
                     Result = new(0, 0, 0, faults, []),
                 }
             );
-            await db.Commit(new Act("test.check", "log", check.Entity.Id, "测试"), default);
+            await db.Commit(new AuditRecord("test.check", "log", check.Entity.Id, "测试"), default);
             return 0;
         });
 

@@ -191,7 +191,7 @@ public abstract class EncryptionTests(HostFixture host)
                         SealedPhone = box.Seal(""),
                     }
                 );
-            await db.Commit(new Act("test.seed", "test", "informants", "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", "informants", "测试数据"), default);
             return true;
         });
 

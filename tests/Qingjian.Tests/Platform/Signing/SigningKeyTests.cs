@@ -264,7 +264,7 @@ public sealed class SigningKeyTests(SigningKeyTests.SigningHost host) : IClassFi
             var db = all.GetRequiredService<PlatformDb>();
             (await db.Set<StampedPaper>().SingleAsync()).AnnulledReason = "marker";
             db.Add(new Withdrawal { Id = paper.OwnerId, At = Now });
-            await db.Commit(new Act("test.annul", "list", "1", "作废"), default);
+            await db.Commit(new AuditRecord("test.annul", "list", "1", "作废"), default);
             return true;
         });
         var after = await Check(ofd).Done();
@@ -300,9 +300,9 @@ public sealed class SigningKeyTests(SigningKeyTests.SigningHost host) : IClassFi
     private Task<Paper> Record(byte[] pdf, byte[] ofd) =>
         host.InScope(async all =>
         {
-            var (db, act) = (all.GetRequiredService<PlatformDb>(), new Act("test.issue", "list", "1", "制作"));
+            var (db, audit) = (all.GetRequiredService<PlatformDb>(), new AuditRecord("test.issue", "list", "1", "制作"));
             var draft = new PaperDraft("DOC48", "611000", head => [head.Sign]) { Agency = new("611000", Bureau, "市局", "611000", "演环", "", "") };
-            var paper = await all.GetRequiredService<PaperIssuer>().Issue(db, draft, act, default);
+            var paper = await all.GetRequiredService<PaperIssuer>().Issue(db, draft, audit, default);
             db.Add(
                 new StampedPaper
                 {
@@ -317,7 +317,7 @@ public sealed class SigningKeyTests(SigningKeyTests.SigningHost host) : IClassFi
                     OfdSha256 = Convert.ToHexStringLower(SHA256.HashData(ofd)),
                 }
             );
-            await db.Commit(act, default);
+            await db.Commit(audit, default);
             return paper;
         });
 

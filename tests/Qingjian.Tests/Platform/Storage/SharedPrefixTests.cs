@@ -88,7 +88,7 @@ public abstract class SharedPrefixTests(HostFixture host)
                 DocumentPrefix = prefix,
             };
             db.Add(bureau);
-            await db.Commit(new Act("test.unit", "organisation", bureau.Id, "测试"), default);
+            await db.Commit(new AuditRecord("test.unit", "organisation", bureau.Id, "测试"), default);
             return 0;
         });
         using var engineer = await host.Engineer();

@@ -50,7 +50,7 @@ public abstract class StoredTextTests(HostFixture host)
         var title = await host.InScope(async all =>
         {
             var db = all.GetRequiredService<PlatformDb>();
-            await db.Commit(new Act("test.text", "test", id, "a\0" + "𠮷𠮷"[..3]), default);
+            await db.Commit(new AuditRecord("test.text", "test", id, "a\0" + "𠮷𠮷"[..3]), default);
             return await db.Audit.Where(row => row.ObjectId == id).Select(row => row.Title).SingleAsync();
         });
         title.ShouldBe("a\uFFFD𠮷\uFFFD");

@@ -146,7 +146,7 @@ internal sealed class ImportSamples
                     }
                 );
             db.Add(new HomeChoice { Code = "611000" });
-            await db.Commit(new Act("test.seed", "test", "registry", "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", "registry", "测试数据"), default);
             foreach (var kind in law.Entries)
             {
                 var fields = kind.Fields.Where((field, at) => field.Required || at == 0).ToList();

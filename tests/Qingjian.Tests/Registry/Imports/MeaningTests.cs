@@ -252,7 +252,7 @@ public sealed class MeaningTests(SqliteHost host) : IClassFixture<SqliteHost>, I
     {
         var cells = new Cells([new TemplateColumn("列", "")], new(2, [cell]) { Settled = chosen is null ? null : [new(0, cell, chosen)] });
         read(cells);
-        return cells.Close(new Dictionary<string, string>(), () => Task.FromResult<Qingjian.Platform.Storage.Act?>(null));
+        return cells.Close(new Dictionary<string, string>(), () => Task.FromResult<Qingjian.Platform.Storage.AuditRecord?>(null));
     }
 
     private static string? Stored(string cell, Action<Cells> read) => Read(cell, read).Stored.SingleOrDefault()?.Value;

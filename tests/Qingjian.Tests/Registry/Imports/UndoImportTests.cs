@@ -205,7 +205,7 @@ public abstract class UndoImportTests(HostFixture host)
             {
                 var db = all.GetRequiredService<MonitoringDb>();
                 await change(db);
-                await db.Commit(new Act("test.seed", "test", "monitoring", "测试数据"), default);
+                await db.Commit(new AuditRecord("test.seed", "test", "monitoring", "测试数据"), default);
                 return true;
             });
     }
@@ -244,7 +244,7 @@ public abstract class UndoImportTests(HostFixture host)
             var db = all.GetRequiredService<RegistryDb>();
             (await db.Enterprises.SingleAsync(each => each.Id == story.EnterpriseId)).Name = "另一家";
             await db.People.Where(each => each.Id == story.OfficerId || each.Id == story.SecondId).ForEachAsync(each => each.Name += "乙");
-            await db.Commit(new Act("test.seed", "test", "registry", "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", "registry", "测试数据"), default);
             return true;
         });
         host.Clock.Advance(now - host.Clock.GetUtcNow() + TimeSpan.FromMinutes(1));
@@ -359,7 +359,7 @@ public abstract class UndoImportTests(HostFixture host)
             );
             host.Clock.Advance(TimeSpan.FromMinutes(5));
             reaches.Single(each => each.Code == "J3").Water = "手改";
-            await db.Commit(new Act("test.seed", "test", "registry", "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", "registry", "测试数据"), default);
             return true;
         });
         await host.Migrate(DataMigration.ImportTraces);

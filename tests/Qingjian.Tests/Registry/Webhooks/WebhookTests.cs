@@ -91,7 +91,7 @@ public abstract class WebhookTests(HostFixture host) : IAsyncLifetime
         near.Calls.Count.ShouldBe(told.Count);
 
         var now = host.Clock.GetUtcNow();
-        var facts = new Act("test.facts", "test", "facts", "测试")
+        var facts = new AuditRecord("test.facts", "test", "facts", "测试")
             .Tell(new AlarmConditionRaised("step", "condition", kiln.OutletId, "一级：炉温", "炉温低于850度", "red", now))
             .Tell(new LinkBack("silence", kiln.OutletId, now, now))
             .Tell(new ExceedanceEnded(kiln.OutletId, "a34013", now, "重新判定", "verdict"));
@@ -126,7 +126,7 @@ public abstract class WebhookTests(HostFixture host) : IAsyncLifetime
                     Readers = NameList.Of(["team"]),
                 }
             );
-            return db.Commit(new Act("test.seal", "case", "case", "测试"), default);
+            return db.Commit(new AuditRecord("test.seal", "case", "case", "测试"), default);
         });
         await Serve();
         web.Calls.ShouldBeEmpty();

@@ -147,7 +147,7 @@ public abstract class ModelUnitTests(HostFixture host)
                         ValidTo = new(2028, 2, 29),
                     })
             );
-            await db.Commit(new Act("test.seed", "test", branch, "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", branch, "测试数据"), default);
             return (branch, people);
         });
 }

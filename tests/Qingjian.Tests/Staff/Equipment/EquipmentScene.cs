@@ -28,7 +28,7 @@ internal static class EquipmentScene
                     ShortName = name,
                 }
             );
-            await db.Commit(new Act("test.unit", "organisation", id, "测试"), default);
+            await db.Commit(new AuditRecord("test.unit", "organisation", id, "测试"), default);
             db.AddRange(
                 Enumerable
                     .Range(0, people + 1)
@@ -41,7 +41,7 @@ internal static class EquipmentScene
                         LeftOn = at == people ? new DateOnly(2025, 12, 31) : null,
                     })
             );
-            await db.Commit(new Act("test.people", "organisation", id, "测试"), default);
+            await db.Commit(new AuditRecord("test.people", "organisation", id, "测试"), default);
             return id;
         });
 

@@ -85,7 +85,7 @@ public abstract class QualificationTests(HostFixture host)
         {
             var db = all.GetRequiredService<RegistryDb>();
             (await db.Certificates.SingleAsync(each => each.PersonId == scene.Expired)).ValidTo = new(2028, 1, 1);
-            await db.Commit(new Act("test.certificate", "person", scene.Expired, "换证"), default);
+            await db.Commit(new AuditRecord("test.certificate", "person", scene.Expired, "换证"), default);
             return 0;
         });
         (await Certified()).ShouldBe(before + 1);
@@ -225,7 +225,7 @@ public abstract class QualificationTests(HostFixture host)
         {
             var db = all.GetRequiredService<RegistryDb>();
             (await db.Certificates.SingleAsync(each => each.PersonId == personId)).ValidFrom = new(2016, 1, 1);
-            await db.Commit(new Act("test.certificate", "person", personId, "改证"), default);
+            await db.Commit(new AuditRecord("test.certificate", "person", personId, "改证"), default);
             return 0;
         });
 

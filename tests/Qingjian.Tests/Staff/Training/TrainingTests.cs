@@ -211,7 +211,7 @@ public abstract class TrainingTests(HostFixture host)
                     ShortName = "山阳分局",
                 }
             );
-            await db.Commit(new Act("test.organisation", "organisation", id, "机构"), default);
+            await db.Commit(new AuditRecord("test.organisation", "organisation", id, "机构"), default);
             db.Add(
                 new Person
                 {
@@ -221,7 +221,7 @@ public abstract class TrainingTests(HostFixture host)
                     Name = "讲师",
                 }
             );
-            await db.Commit(new Act("test.person", "person", id, "讲师"), default);
+            await db.Commit(new AuditRecord("test.person", "person", id, "讲师"), default);
             return id;
         });
 }

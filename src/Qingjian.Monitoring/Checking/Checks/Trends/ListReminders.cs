@@ -85,7 +85,7 @@ internal static class ListReminders
         if (reminder.SeenAt is { } seen)
             return Refusal.Of("reminder-seen", $"这条提醒已于{BeijingTime.ClockOf(seen):M月d日HH:mm}由{reminder.SeenBy}查看，不需要再次确认。").ToProblem();
         (reminder.SeenAt, reminder.SeenBy) = (db.Now, db.Caller.Name);
-        await db.Commit(new Act("trend.seen", "reminder", reminder.Id, $"查看苗头提醒 {reminder.EnterpriseName} {reminder.FactorName}"), ct);
+        await db.Commit(new AuditRecord("trend.seen", "reminder", reminder.Id, $"查看苗头提醒 {reminder.EnterpriseName} {reminder.FactorName}"), ct);
         live.RaiseFor(db, "reminders", "inbox");
         return TypedResults.NoContent();
     }

@@ -127,8 +127,8 @@ internal sealed class RemindTrends(
         db.Reminders.Add(reminder);
         var summary = $"{outlet.EnterpriseName}{outlet.Name}{name}{trend.Say}（{limit.Name}）。请及时检查，避免超标。";
         await db.Commit(
-            new Act("trend.remind", "reminder", reminder.Id, $"苗头提醒 {outlet.EnterpriseName} {outlet.Code} {name}")
-                .Enter(
+            new AuditRecord("trend.remind", "reminder", reminder.Id, $"苗头提醒 {outlet.EnterpriseName} {outlet.Code} {name}")
+                .AddEvidence(
                     "case.step",
                     new
                     {

@@ -90,7 +90,7 @@ internal sealed class AssessOrders(MonitoringDb db, MeterPower power, Rulebook b
         if (!changed)
             return;
         target.Result = AssessControl.Whole(known.Values.Select(day => day.Result));
-        var act = new Act("control.assess", "control", order.Id, $"核查{order.Number}：{target.EnterpriseName}{ControlWords.Of(target.Result)}");
+        var audit = new AuditRecord("control.assess", "control", order.Id, $"核查{order.Number}：{target.EnterpriseName}{ControlWords.Of(target.Result)}");
         if (
             target.ToldAt is null
             && known.Values.Where(day => day.Result is ControlResult.Partly or ControlResult.NotExecuted).MinBy(day => day.Day) is { } breach
@@ -100,7 +100,7 @@ internal sealed class AssessOrders(MonitoringDb db, MeterPower power, Rulebook b
             var summary =
                 $"{order.Number}（{ControlWords.Of(order.Kind)}，{ControlWords.Measure(order.Measure, order.LimitShare)}）：{breach.Day:yyyy-MM-dd}{breach.Say}。"
                 + $"{target.BaselineSay}";
-            act.Tell(
+            audit.Tell(
                 new ElectricityBreach(
                     "order_not_executed",
                     breach.Id,
@@ -113,7 +113,7 @@ internal sealed class AssessOrders(MonitoringDb db, MeterPower power, Rulebook b
                 )
             );
         }
-        await db.Commit(act, ct);
+        await db.Commit(audit, ct);
         live.Raise("controls");
     }
 

@@ -56,10 +56,10 @@ internal sealed class ControlOrder : IVersioned
     public long Version { get; set; }
 
     /// <summary>Ends it early, and says so for the trail.</summary>
-    public Act Lift(DateTimeOffset end, DateTimeOffset decided, string why)
+    public AuditRecord Lift(DateTimeOffset end, DateTimeOffset decided, string why)
     {
         (ToAt, LiftedAt, LiftedWhy) = (end > FromAt ? end : FromAt, decided, why);
-        return new Act("control.lift", "control", Id, $"解除停限产指令 {Number}") { Reason = why }.Enter(
+        return new AuditRecord("control.lift", "control", Id, $"解除停限产指令 {Number}") { Reason = why }.AddEvidence(
             "decision",
             new
             {

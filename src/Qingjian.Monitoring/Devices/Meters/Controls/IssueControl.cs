@@ -103,7 +103,7 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
         );
 
     /// <summary>Adds the order that a stage of a warning gives to those who cut by the same percent; the caller commits.</summary>
-    public Task<(ControlOrder Order, Act Act)> Add(
+    public Task<(ControlOrder Order, AuditRecord Act)> Add(
         PollutionWarningChanged warning,
         WarningStage stage,
         int percent,
@@ -136,14 +136,14 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
         CancellationToken ct
     )
     {
-        var (_, act) = await Add(request, (cardId, null), bound, by, ct);
-        await db.Commit(act, ct);
+        var (_, audit) = await Add(request, (cardId, null), bound, by, ct);
+        await db.Commit(audit, ct);
         live.Raise("controls");
         live.Raise("inbox");
-        return act.ObjectId;
+        return audit.ObjectId;
     }
 
-    private async Task<(ControlOrder Order, Act Act)> Add(
+    private async Task<(ControlOrder Order, AuditRecord Act)> Add(
         Request request,
         (string? CardId, string? StageId) source,
         Dictionary<string, (string Name, string Division)> bound,
@@ -182,12 +182,12 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
                     Division = division,
                 }
             );
-        var act = new Act(
+        var audit = new AuditRecord(
             "control.issue",
             "control",
             order.Id,
             $"下达{ControlWords.Of(order.Kind)}{ControlWords.Measure(order.Measure, order.LimitShare)}指令 {order.Number}，{bound.Count}家企业"
-        ).Enter(
+        ).AddEvidence(
             "decision",
             new
             {
@@ -203,7 +203,7 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
                 enterprises = bound.Keys,
             }
         );
-        return (order, act);
+        return (order, audit);
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Lift(string id, Lifting request, MonitoringDb db, LiveSignals live, CancellationToken ct)
@@ -212,7 +212,7 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
             return Problems.NotFound();
         if (!order.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.Of("control-foreign", "这道指令由上级下达，只能由下达机关解除。").ToProblem(StatusCodes.Status409Conflict);
-        db.Expect(order, request.Version);
+        db.ExpectVersion(order, request.Version);
         if (string.IsNullOrWhiteSpace(request.Reason))
             return Refusal.OfField("reason-missing", "reason", "请写明解除的依据，例如预警解除通知。").ToProblem();
         if (order.LiftedAt is not null || order.ToAt <= db.Now)
@@ -229,7 +229,7 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
         if (target.ReceivedAt is not null)
             return Refusal.Of("control-received", "本企业已经签收这道指令。").ToProblem(StatusCodes.Status409Conflict);
         (target.ReceivedAt, target.ReceivedBy) = (db.Now, db.Caller.Name);
-        await db.Commit(new Act("control.receive", "control", id, $"{target.EnterpriseName}签收停限产指令"), ct);
+        await db.Commit(new AuditRecord("control.receive", "control", id, $"{target.EnterpriseName}签收停限产指令"), ct);
         live.Raise("controls");
         live.Raise("inbox");
         return TypedResults.NoContent();

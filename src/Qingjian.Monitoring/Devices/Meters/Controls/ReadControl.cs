@@ -117,7 +117,7 @@ internal static class ReadControl
             scope: null,
             Columns,
             lines,
-            new Act("control.export", "control", id, $"导出停限产核查 {order.Number} {lines.Count} 行"),
+            new AuditRecord("control.export", "control", id, $"导出停限产核查 {order.Number} {lines.Count} 行"),
             ct
         );
     }

@@ -11,7 +11,7 @@ internal sealed class RestrictByWarning(MonitoringDb db, IssueControl issue, Liv
     {
         var ids = fact.Stages.Select(stage => stage.Id).ToList();
         var given = (await db.Set<ControlOrder>().Where(order => ids.Contains(order.StageId!)).ToListAsync(ct)).ToLookup(order => order.StageId);
-        var (acts, now) = (new List<Act>(), db.Now);
+        var (audits, now) = (new List<AuditRecord>(), db.Now);
         foreach (var stage in fact.Stages)
         {
             // Whoever signed for the old end has to learn the new one.
@@ -20,23 +20,23 @@ internal sealed class RestrictByWarning(MonitoringDb db, IssueControl issue, Liv
                 (target.ReceivedAt, target.ReceivedBy) = (null, null);
             // One that was lifted by hand stays lifted.
             foreach (var order in given[stage.Id].Where(order => stage.To < order.ToAt || (stage.To > order.ToAt && order.LiftedAt is null)))
-                acts.Add(stage.To < order.ToAt ? order.Lift(stage.To, db.Now, fact.Why) : Extend(order, stage.To, fact.Why));
+                audits.Add(stage.To < order.ToAt ? order.Lift(stage.To, db.Now, fact.Why) : Extend(order, stage.To, fact.Why));
             if (given.Contains(stage.Id) || stage.To <= stage.From)
                 continue;
             var earlier = fact.Recorded && stage == fact.Stages[0] ? await Earlier(stage, now, ct) : null;
             var parts = from cut in stage.Cuts from part in Unbound(stage, cut, earlier, now) group cut by (cut.Percent, part.From, part.To);
             foreach (var same in parts.OrderByDescending(same => same.Key.Percent).ThenBy(same => same.Key.From))
             {
-                var (order, act) = await issue.Add(fact, stage with { From = same.Key.From, To = same.Key.To }, same.Key.Percent, same, ct);
+                var (order, audit) = await issue.Add(fact, stage with { From = same.Key.From, To = same.Key.To }, same.Key.Percent, same, ct);
                 // It stays ended when the warning is extended.
                 if (order.ToAt < stage.To)
                     (order.LiftedAt, order.LiftedWhy) = (now, "此后的时段已有不低于它的停限产指令。");
-                acts.Add(act);
+                audits.Add(audit);
             }
         }
-        if (acts.Count == 0)
+        if (audits.Count == 0)
             return;
-        await db.CommitAll(acts, ct);
+        await db.CommitAll(audits, ct);
         live.Raise("controls");
         live.Raise("inbox");
     }
@@ -74,10 +74,10 @@ internal sealed class RestrictByWarning(MonitoringDb db, IssueControl issue, Liv
             yield return (from, stage.To);
     }
 
-    private static Act Extend(ControlOrder order, DateTimeOffset until, string why)
+    private static AuditRecord Extend(ControlOrder order, DateTimeOffset until, string why)
     {
         order.ToAt = until;
-        return new Act("control.extend", "control", order.Id, $"延长停限产指令 {order.Number}") { Reason = why }.Enter(
+        return new AuditRecord("control.extend", "control", order.Id, $"延长停限产指令 {order.Number}") { Reason = why }.AddEvidence(
             "decision",
             new { order.Number, order.ToAt }
         );

@@ -35,6 +35,6 @@ internal static class DraftStateMachine
         .UserAction<WithdrawDraft, ReasonRequest>("withdraw", "撤回", Permission.ReadDrafts, From(Draft).To(Withdrawn));
 
     /// <summary>Keeps who ended the draft, when and on what decision.</summary>
-    public static void End(this RuleDraft draft, Work work) =>
-        (draft.EndedBy, draft.EndedByName, draft.EndedAt, draft.EndReason) = (work.Caller.PersonId, work.Caller.Name, work.Now, work.Act.Reason);
+    public static void End(this RuleDraft draft, UnitOfWork work) =>
+        (draft.EndedBy, draft.EndedByName, draft.EndedAt, draft.EndReason) = (work.Caller.PersonId, work.Caller.Name, work.Now, work.Audit.Reason);
 }

@@ -34,8 +34,8 @@ internal sealed class EnactConfirmed(ILawInForce law, Workflow<RuleDraft> workfl
             EndedAt = fact.Confirmed.At,
             EndReason = fact.Confirmed.Reason,
         };
-        var work = workflow.BeginCreate(draft, "enact", $"经{fact.Confirmed.Name}确认，施行", ct).Because(draft.EndReason).Fixed(draft.Sha256);
-        await workflow.Commit(draft, work.Keep(new { draft.Path, draft.Text }));
+        var work = workflow.BeginCreate(draft, "enact", $"经{fact.Confirmed.Name}确认，施行", ct).WithReason(draft.EndReason).AttachDigest(draft.Sha256);
+        await workflow.Commit(draft, work.AddEvidenceDetail(new { draft.Path, draft.Text }));
         await enacted.Changed(CancellationToken.None);
         live.Raise("rules");
     }

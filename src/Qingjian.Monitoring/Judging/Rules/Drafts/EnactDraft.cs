@@ -10,7 +10,7 @@ internal sealed class EnactDraft(MonitoringDb db, ILawInForce law, RuleArea area
 {
     public static void Map(RouteGroupBuilder drafts) => drafts.MapPost("/{id}/enact", Handle).Requires(Permission.ReadDrafts).WithSummary("使规则草案生效");
 
-    public override async Task<Refusal?> Guard(RuleDraft entity, Work work)
+    public override async Task<Refusal?> Guard(RuleDraft entity, UnitOfWork work)
     {
         if (!RuleDraft.MayEnact(work.Caller))
             return Refusal.OfCaller("no-duty", "草案由法制审核人员或者局领导核对后施行。");
@@ -29,7 +29,7 @@ internal sealed class EnactDraft(MonitoringDb db, ILawInForce law, RuleArea area
             : Refusal.Of("day-passed", $"施行日期{entity.InForceFrom:yyyy-MM-dd}已到或已过，不能倒签。请撤回，改用以后的日期另起草案。");
     }
 
-    public override Task<Refusal?> Execute(RuleDraft entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(RuleDraft entity, ReasonRequest request, UnitOfWork work)
     {
         // Another draft of the same rule may have been put in force since.
         if (!law.With(entity.File).Try(out _, out var why))
@@ -37,8 +37,8 @@ internal sealed class EnactDraft(MonitoringDb db, ILawInForce law, RuleArea area
         entity.End(work);
         if (entity.Uploaded)
             db.Confirmations.Add(RuleConfirmation.Of(entity.Sha256, entity.Path, entity.Title, entity.Document, request.Reason, db));
-        work.Fixed(entity.Sha256)
-            .Act.Enter(
+        work.AttachDigest(entity.Sha256)
+            .Audit.AddEvidence(
                 "config",
                 new
                 {

@@ -64,8 +64,8 @@ internal sealed class RunTrials(
         await workflow.Commit(
             draft,
             workflow.BeginChange(draft, "tried", $"试算完成：{trial.Compared}项判定中{trial.Differing}项不同", ct)
-                .Fixed(draft.Sha256)
-                .Keep(
+                .AttachDigest(draft.Sha256)
+                .AddEvidenceDetail(
                     new
                     {
                         trial.From,

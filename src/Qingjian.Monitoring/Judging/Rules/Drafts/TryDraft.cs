@@ -26,13 +26,13 @@ internal sealed class TryDraft(MonitoringDb db) : EntityAction<RuleDraft, TryDra
             ? TypedResults.Ok(new Asked(db.Set<DraftTrial>().Local.Single().Id))
             : problem;
 
-    public override async Task<Refusal?> Guard(RuleDraft entity, Work work) =>
+    public override async Task<Refusal?> Guard(RuleDraft entity, UnitOfWork work) =>
         entity is { Uploaded: true, Kind: not "limits" } ? Refusal.OfCaller("nothing-to-try", "这种规则不影响超标判定，不需要试算。")
         : await db.Set<DraftTrial>().AnyAsync(trial => trial.DraftId == entity.Id && trial.DoneAt == null, work.Cancellation)
             ? Refusal.Of("trial-running", "该草案正在试算，请等它完成。")
         : null;
 
-    public override Task<Refusal?> Execute(RuleDraft entity, Request request, Work work)
+    public override Task<Refusal?> Execute(RuleDraft entity, Request request, UnitOfWork work)
     {
         if (Fault(request, work.Today) is { } fault)
             return Task.FromResult<Refusal?>(fault);
@@ -48,7 +48,7 @@ internal sealed class TryDraft(MonitoringDb db) : EntityAction<RuleDraft, TryDra
                 AskedAt = work.Now,
             }
         );
-        work.Say($"申请试算（{request.From:yyyy-MM-dd}至{request.To:yyyy-MM-dd}）");
+        work.AddHistory($"申请试算（{request.From:yyyy-MM-dd}至{request.To:yyyy-MM-dd}）");
         return Task.FromResult<Refusal?>(null);
     }
 

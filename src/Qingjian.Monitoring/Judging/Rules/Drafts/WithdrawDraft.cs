@@ -3,12 +3,12 @@ namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 /// <summary>撤回: the draft stays on the list, to be read only.</summary>
 internal sealed class WithdrawDraft(RuleArea area) : EntityAction<RuleDraft, ReasonRequest>
 {
-    public override async Task<Refusal?> Guard(RuleDraft entity, Work work) =>
+    public override async Task<Refusal?> Guard(RuleDraft entity, UnitOfWork work) =>
         work.Caller.Is(entity.DraftedBy) ? null
         : RuleDraft.MayEnact(work.Caller) ? await area.NotCovered(work.Cancellation)
         : Refusal.OfCaller("no-duty", "草案由起草人、法制审核人员或者局领导撤回。");
 
-    public override Task<Refusal?> Execute(RuleDraft entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(RuleDraft entity, ReasonRequest request, UnitOfWork work)
     {
         entity.End(work);
         return Task.FromResult<Refusal?>(null);

@@ -64,7 +64,7 @@ internal sealed class RuleImport(IRuleSheet sheet, MonitoringDb db, ILawInForce 
                 cells.Fault("", $"一份{Name}最多{MostRows}行，请核对是不是这种表。");
             else
                 (above = RuleOf(cells, row, above, waiting))?.Rows.Add(cells, row);
-            return ValueTask.FromResult(cells.Close(NoTitles, () => Task.FromResult<Act?>(null)));
+            return ValueTask.FromResult(cells.Close(NoTitles, () => Task.FromResult<AuditRecord?>(null)));
         };
     }
 
@@ -90,7 +90,7 @@ internal sealed class RuleImport(IRuleSheet sheet, MonitoringDb db, ILawInForce 
                 },
                 draft.Reason
             );
-        await db.Commit(new Act("draft.import", "rule-draft", drafts[0].Id, $"导入{Name}{drafts.Count}项，待另一人核对"), ct);
+        await db.Commit(new AuditRecord("draft.import", "rule-draft", drafts[0].Id, $"导入{Name}{drafts.Count}项，待另一人核对"), ct);
         live.Raise("rules");
         return drafts.Count == 1 ? $"/rule-drafts/{drafts[0].Id}" : "/rule-drafts?state=draft";
     }

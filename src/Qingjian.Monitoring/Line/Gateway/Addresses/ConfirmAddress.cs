@@ -48,7 +48,7 @@ internal static class ConfirmAddress
                 Note = request.Note.Trim(),
             }
         );
-        await db.Commit(new Act("monitor.address.confirm", "monitor", id, $"核实 {station.Mn} 的来源地址 {text}") { Reason = request.Note.Trim() }, ct);
+        await db.Commit(new AuditRecord("monitor.address.confirm", "monitor", id, $"核实 {station.Mn} 的来源地址 {text}") { Reason = request.Note.Trim() }, ct);
         await known.Changed(ct);
         live.Raise("links");
         return TypedResults.NoContent();
@@ -72,7 +72,7 @@ internal static class ConfirmAddress
         if (await db.ConfirmedAddresses.SingleOrDefaultAsync(row => row.MonitorId == id && row.Address == text, ct) is not { } row)
             return Problems.NotFound();
         db.ConfirmedAddresses.Remove(row);
-        await db.Commit(new Act("monitor.address.withdraw", "monitor", id, $"撤销 {station.Mn} 的来源地址 {text}") { Reason = request.Note.Trim() }, ct);
+        await db.Commit(new AuditRecord("monitor.address.withdraw", "monitor", id, $"撤销 {station.Mn} 的来源地址 {text}") { Reason = request.Note.Trim() }, ct);
         await known.Changed(ct);
         live.Raise("links");
         return TypedResults.NoContent();

@@ -113,7 +113,7 @@ internal sealed class Conversations(
             }
             var db = scope.ServiceProvider.GetRequiredService<GatewayDb>();
             db.Conversations.Add(record);
-            await db.Commit(new Act("command.send", "monitor", station.MonitorId, $"下发命令 {record.Title}"), ct);
+            await db.Commit(new AuditRecord("command.send", "monitor", station.MonitorId, $"下发命令 {record.Title}"), ct);
         }
         catch
         {
@@ -143,7 +143,7 @@ internal sealed class Conversations(
             var db = scope.ServiceProvider.GetRequiredService<GatewayDb>();
             db.Update(talk.Record);
             await db.Commit(
-                new Act("command.end", "monitor", talk.Record.MonitorId, $"命令 {talk.Record.Title}：{talk.Record.Outcome}"),
+                new AuditRecord("command.end", "monitor", talk.Record.MonitorId, $"命令 {talk.Record.Title}：{talk.Record.Outcome}"),
                 CancellationToken.None
             );
         }
@@ -258,7 +258,7 @@ internal sealed class Conversations(
             return;
         foreach (var row in open)
             (row.State, row.Outcome, row.EndedAt) = (ConversationState.Interrupted, outcome, db.Now);
-        await db.Commit(new Act("command.end", "gateway", "start", title), ct);
+        await db.Commit(new AuditRecord("command.end", "gateway", "start", title), ct);
         live.Raise("conversations");
     }
 

@@ -39,7 +39,7 @@ internal static class AfterRegistering
         var result = await replay.RunFor(station.Mn, ct);
         if (result.Released > 0)
         {
-            await db.Commit(new Act("quarantine.release", "monitor", monitor, TextOf(station.Mn, result)), ct);
+            await db.Commit(new AuditRecord("quarantine.release", "monitor", monitor, TextOf(station.Mn, result)), ct);
             live.Raise("quarantine");
         }
         // The fact of the registration may have let some in before us.

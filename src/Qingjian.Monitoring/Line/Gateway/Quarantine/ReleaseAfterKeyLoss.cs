@@ -10,7 +10,7 @@ internal sealed class ReleaseAfterKeyLoss(ReplayQuarantined replay, GatewayDb db
     {
         if (await replay.RunForFoundKeys(ct) is not (> 0 and var released))
             return;
-        await db.Commit(new Act("quarantine.release", "quarantine", RefusalReasons.KeyLost, $"密封密钥找回后重放隔离报文，入库 {released} 条"), ct);
+        await db.Commit(new AuditRecord("quarantine.release", "quarantine", RefusalReasons.KeyLost, $"密封密钥找回后重放隔离报文，入库 {released} 条"), ct);
         live.Raise("quarantine");
     }
 }

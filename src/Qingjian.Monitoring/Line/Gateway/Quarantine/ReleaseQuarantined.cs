@@ -44,7 +44,7 @@ internal static class ReleaseQuarantined
             return Problems.NotFound();
         var result = await replay.Run(held, request.AllowTime, ct, request.AllowPlain);
         await db.Commit(
-            new Act(
+            new AuditRecord(
                 "quarantine.release",
                 "quarantine",
                 held[0].Id.ToString(CultureInfo.InvariantCulture),
@@ -78,7 +78,7 @@ internal static class ReleaseQuarantined
             return Problems.NotFound();
         raw.SetQuarantineState([.. held.Select(entry => entry.Id)], QuarantineState.Dismissed);
         await db.Commit(
-            new Act(
+            new AuditRecord(
                 "quarantine.dismiss",
                 "quarantine",
                 held[0].Id.ToString(CultureInfo.InvariantCulture),
@@ -119,7 +119,7 @@ internal static class ReleaseQuarantined
                 Note = request.Note,
             }
         );
-        await db.Commit(new Act("suffix.allow", "suffix", suffix, $"放行厂商后缀 {suffix}") { Reason = request.Note }, ct);
+        await db.Commit(new AuditRecord("suffix.allow", "suffix", suffix, $"放行厂商后缀 {suffix}") { Reason = request.Note }, ct);
         await suffixes.Changed(ct);
         var result = await replay.Run(replay.Held(null, Findings.Of(Finding.SuffixUnknown).Code), allowTime: false, ct);
         live.Raise("quarantine");
@@ -163,7 +163,7 @@ internal sealed class ReleaseRegistered(ReplayQuarantined replay, IStations stat
         await stations.Refresh(ct);
         var result = await replay.RunFor(fact.Mn, ct);
         // The receipt of the fact is written with this record.
-        await db.Commit(new Act("quarantine.release", "monitor", fact.MonitorId, AfterRegistering.TextOf(fact.Mn, result)), ct);
+        await db.Commit(new AuditRecord("quarantine.release", "monitor", fact.MonitorId, AfterRegistering.TextOf(fact.Mn, result)), ct);
         live.Raise("quarantine");
     }
 }

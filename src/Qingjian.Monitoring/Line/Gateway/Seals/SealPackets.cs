@@ -41,20 +41,20 @@ internal sealed class SealPackets(IRawStore raw, GatewayDb db) : IRecurring
             Close(open, seals);
         if (seals.Count == 0)
             return false;
-        var act = new Act("packets.seal", "packets", seals[^1].Id, $"原始报文存证 {seals.Sum(seal => seal.Packets)} 条");
+        var audit = new AuditRecord("packets.seal", "packets", seals[^1].Id, $"原始报文存证 {seals.Sum(seal => seal.Packets)} 条");
         foreach (var seal in seals)
         {
             db.RawSeals.Add(seal);
-            act.Enter("reading.batch", seal.Root, seal.Packets);
+            audit.AddEvidence("reading.batch", seal.Root, seal.Packets);
         }
         try
         {
-            await db.Commit(act, ct);
+            await db.Commit(audit, ct);
         }
         catch (DbUpdateException)
         {
             // Another program sealed from the same packet on, as happens while the lead changes hands. This one goes on behind its seals.
-            await db.Forget();
+            await db.DiscardChanges();
             if (await LastSealed(ct) > after)
                 return true;
             throw;

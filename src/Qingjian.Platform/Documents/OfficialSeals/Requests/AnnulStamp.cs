@@ -7,7 +7,7 @@ namespace Qingjian.Platform.OfficialSeals;
 /// <summary>作废盖章, before the paper is served. The files are given out no more, the public check says so, and the seal can be asked for anew.</summary>
 internal sealed class AnnulStamp(PlatformDb db, StampRouting routing, IArchivedPapers archive) : EntityAction<StampRequest, ReasonRequest>
 {
-    public override async Task<Refusal?> Guard(StampRequest entity, Work work)
+    public override async Task<Refusal?> Guard(StampRequest entity, UnitOfWork work)
     {
         if (!entity.IsUnder(work.Caller) && await routing.NotApprover(entity, work) is { } other)
             return other;
@@ -19,7 +19,7 @@ internal sealed class AnnulStamp(PlatformDb db, StampRouting routing, IArchivedP
             : Refusal.Of("paper-served", "盖章的文书已经送达或者归档，不能作废盖章；文字有误的请制作补正书。");
     }
 
-    public override async Task<Refusal?> Execute(StampRequest entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(StampRequest entity, ReasonRequest request, UnitOfWork work)
     {
         (await db.Set<StampedPaper>().SingleAsync(each => each.Id == entity.Id, work.Cancellation)).AnnulledReason = entity.Reason = request.Reason.Trim();
         // The paper takes a new version, so that a service at the same moment fails or makes this fail.

@@ -9,7 +9,7 @@ internal sealed class ApplyStamp(PlatformDb db, StampRouting routing, Stamper st
 {
     public const int ConvertedTogether = 20;
 
-    public override async Task<Refusal?> Guard(StampRequest entity, Work work) =>
+    public override async Task<Refusal?> Guard(StampRequest entity, UnitOfWork work) =>
         await Barred(entity, work)
         ?? (
             (await stamper.KeysOf((await db.SealOf(entity, work.Cancellation))!, work.Cancellation))?.Both.Min(key => key.Certificate?.NotAfter) < work.Now
@@ -17,7 +17,7 @@ internal sealed class ApplyStamp(PlatformDb db, StampRouting routing, Stamper st
                 : null
         );
 
-    private async Task<Refusal?> Barred(StampRequest entity, Work work) =>
+    private async Task<Refusal?> Barred(StampRequest entity, UnitOfWork work) =>
         await routing.NotKeeper(entity, work)
         ?? await routing.NoLonger(entity, work.Cancellation)
         ?? (
@@ -26,7 +26,7 @@ internal sealed class ApplyStamp(PlatformDb db, StampRouting routing, Stamper st
                 : Refusal.Of("seal-suspended", "印章已停用。批准仍然有效，请在局领导重新启用后盖章。")
         );
 
-    public override async Task<Refusal?> Execute(StampRequest entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(StampRequest entity, EmptyRequest request, UnitOfWork work)
     {
         var (seal, paper) = ((await db.SealOf(entity, work.Cancellation))!, (await db.PaperOf(entity.PaperId, work.Cancellation))!);
         var docx = (await db.Set<PaperFile>().AsNoTracking().SingleAsync(each => each.PaperId == paper.Id, work.Cancellation)).Docx;
@@ -69,13 +69,13 @@ internal sealed class ApplyStamp(PlatformDb db, StampRouting routing, Stamper st
                 OfdSha256 = entity.OfdSha256,
             }
         );
-        work.Act.Adopt(
-            new Act(work.Act.Kind, paper.OwnerType, paper.OwnerId, work.Act.Title)
-                .Enter("evidence.add", entity.PdfSha256, made.Pdf.Length)
-                .Enter("evidence.add", entity.OfdSha256, made.Ofd.Length)
+        work.Audit.Merge(
+            new AuditRecord(work.Audit.Kind, paper.OwnerType, paper.OwnerId, work.Audit.Title)
+                .AddEvidence("evidence.add", entity.PdfSha256, made.Pdf.Length)
+                .AddEvidence("evidence.add", entity.OfdSha256, made.Ofd.Length)
         );
-        work.Fixed(entity.PdfSha256)
-            .Keep(
+        work.AttachDigest(entity.PdfSha256)
+            .AddEvidenceDetail(
                 new
                 {
                     entity.SealId,

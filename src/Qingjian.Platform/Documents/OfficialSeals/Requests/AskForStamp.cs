@@ -9,18 +9,18 @@ namespace Qingjian.Platform.OfficialSeals;
 /// <summary>A paper that must be served or stamped was issued by an agency that has a seal.</summary>
 /// <param name="InPerson">He did it himself, and nobody entered it for him.</param>
 [StoredName("StampDue")]
-internal sealed record StampDue(string PaperId, Doer By, bool InPerson);
+internal sealed record StampDue(string PaperId, OriginalActor By, bool InPerson);
 
 /// <summary>Has each new paper that must be served or stamped put before the approvers, and ends the requests of the papers that it replaces.</summary>
 internal sealed class StampNewPapers : IFollowsPapers
 {
-    public async Task Issued(ModuleDb db, Paper paper, PaperKind kind, string agency, Act act, CancellationToken ct)
+    public async Task Issued(ModuleDb db, Paper paper, PaperKind kind, string agency, AuditRecord audit, CancellationToken ct)
     {
         if (!await db.HasOfficialSeal(agency, paper.Division, ct))
             return;
         if (paper.ForParty || (kind.Stamped && AskForStamp.TakesSeal(paper)))
-            act.Tell(new StampDue(paper.Id, db.Doer ?? new(db.Caller.PersonId, db.Caller.Name, db.Caller.PostTitle), db.Doer is null));
-        act.Tell(new StampingChanged(paper.OwnerId));
+            audit.Tell(new StampDue(paper.Id, db.Doer ?? new(db.Caller.PersonId, db.Caller.Name, db.Caller.PostTitle), db.Doer is null));
+        audit.Tell(new StampingChanged(paper.OwnerId));
     }
 }
 
@@ -53,7 +53,7 @@ internal sealed class AskForStamp(PlatformDb db, Workflow<StampRequest> workflow
         return made.Try(out var asked, out var why) ? TypedResults.Ok(asked) : why.ToProblem();
     }
 
-    private async Task<Outcome<Asked>> Begin(Paper paper, Doer by, bool inPerson, bool automatic, CancellationToken ct)
+    private async Task<Outcome<Asked>> Begin(Paper paper, OriginalActor by, bool inPerson, bool automatic, CancellationToken ct)
     {
         if (!TakesSeal(paper))
             return Refusal.Of("paper-internal", $"《{paper.Title}》没有机关落款，不加盖印章。");
@@ -92,7 +92,7 @@ internal sealed class AskForStamp(PlatformDb db, Workflow<StampRequest> workflow
             )
         )
         {
-            await db.Forget();
+            await db.DiscardChanges();
             return Refusal.Of("stamp-asked", "这份文书已经申请过用印，请刷新页面查看进展。");
         }
         var line = (automatic, approves) switch
@@ -101,7 +101,7 @@ internal sealed class AskForStamp(PlatformDb db, Workflow<StampRequest> workflow
             (true, false) => "制作文书，同时申请用印",
             _ => "申请用印",
         };
-        await workflow.Commit(request, workflow.BeginCreate(request, "ask", line, ct).Fixed(paper.DocxSha256));
+        await workflow.Commit(request, workflow.BeginCreate(request, "ask", line, ct).AttachDigest(paper.DocxSha256));
         return new Asked(request.Id);
     }
 }

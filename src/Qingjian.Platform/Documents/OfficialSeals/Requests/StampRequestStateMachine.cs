@@ -24,10 +24,10 @@ internal static class StampRequestStateMachine
 /// <summary>批准用印.</summary>
 internal sealed class ApproveStamp(StampRouting routing) : EntityAction<StampRequest, EmptyRequest>
 {
-    public override async Task<Refusal?> Guard(StampRequest entity, Work work) =>
+    public override async Task<Refusal?> Guard(StampRequest entity, UnitOfWork work) =>
         await routing.NotApprover(entity, work) ?? await routing.NoLonger(entity, work.Cancellation);
 
-    public override async Task<Refusal?> Execute(StampRequest entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(StampRequest entity, EmptyRequest request, UnitOfWork work)
     {
         (entity.ApprovedById, entity.ApprovedBy, entity.ApprovedAt) = (work.Caller.PersonId, work.Caller.Name, work.Now);
         await routing.Route(entity, work.Cancellation);
@@ -38,10 +38,10 @@ internal sealed class ApproveStamp(StampRouting routing) : EntityAction<StampReq
 /// <summary>退回: by an approver, also after he has approved, or by the keeper.</summary>
 internal sealed class RefuseStamp(StampRouting routing) : EntityAction<StampRequest, ReasonRequest>
 {
-    public override async Task<Refusal?> Guard(StampRequest entity, Work work) =>
+    public override async Task<Refusal?> Guard(StampRequest entity, UnitOfWork work) =>
         entity.State == Approved && await routing.NotKeeper(entity, work) is null ? null : await routing.NotApprover(entity, work);
 
-    public override Task<Refusal?> Execute(StampRequest entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(StampRequest entity, ReasonRequest request, UnitOfWork work)
     {
         (entity.ApprovedById, entity.ApprovedBy, entity.ApprovedAt, entity.StandInId, entity.Reason) = (null, null, null, null, request.Reason.Trim());
         return Task.FromResult<Refusal?>(null);
@@ -51,10 +51,10 @@ internal sealed class RefuseStamp(StampRouting routing) : EntityAction<StampRequ
 /// <summary>重新申请, by whoever could have asked in the first place.</summary>
 internal sealed class AskStampAgain(StampRouting routing) : EntityAction<StampRequest, ReasonRequest>
 {
-    public override async Task<Refusal?> Guard(StampRequest entity, Work work) =>
+    public override async Task<Refusal?> Guard(StampRequest entity, UnitOfWork work) =>
         work.Caller.Role == Role.SuperiorReader ? AskForStamp.OnlyReads : await routing.NoLonger(entity, work.Cancellation);
 
-    public override async Task<Refusal?> Execute(StampRequest entity, ReasonRequest request, Work work)
+    public override async Task<Refusal?> Execute(StampRequest entity, ReasonRequest request, UnitOfWork work)
     {
         (entity.AskedById, entity.AskedBy, entity.AskedAt, entity.Reason) = (work.Caller.PersonId, work.Caller.Name, work.Now, null);
         await routing.Route(entity, work.Cancellation);
@@ -65,12 +65,12 @@ internal sealed class AskStampAgain(StampRouting routing) : EntityAction<StampRe
 /// <summary>撤回申请. The program does the same where the paper needs no stamp any more.</summary>
 internal sealed class DropStamp : EntityAction<StampRequest, ReasonRequest>
 {
-    public override Task<Refusal?> Guard(StampRequest entity, Work work) =>
+    public override Task<Refusal?> Guard(StampRequest entity, UnitOfWork work) =>
         Task.FromResult(
             work.Caller.Is(entity.AskedById) || work.Caller.May(Permission.ManageSeals) ? null : Refusal.OfCaller("not-asker", "用印申请由申请人或者局领导撤回。")
         );
 
-    public override Task<Refusal?> Execute(StampRequest entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(StampRequest entity, ReasonRequest request, UnitOfWork work)
     {
         entity.Reason = request.Reason.Trim();
         return Task.FromResult<Refusal?>(null);

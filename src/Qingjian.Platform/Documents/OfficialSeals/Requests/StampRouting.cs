@@ -7,12 +7,12 @@ namespace Qingjian.Platform.OfficialSeals;
 /// <summary>Who may act on a request, for whom it waits, and whether it is still wanted.</summary>
 internal sealed class StampRouting(PlatformDb db, PaperReaders readers, IArchivedPapers archive)
 {
-    public async Task<Refusal?> NotApprover(StampRequest request, Work work) =>
+    public async Task<Refusal?> NotApprover(StampRequest request, UnitOfWork work) =>
         (await db.SealOf(request, work.Cancellation))?.IsApprovedBy(work.Caller.PersonId) == true || (request.WaitsFor.Count == 0 && request.IsUnder(work.Caller))
             ? null
             : Refusal.OfCaller("not-seal-approver", "您不是这枚印章的用印审批人。");
 
-    public async Task<Refusal?> NotKeeper(StampRequest request, Work work) =>
+    public async Task<Refusal?> NotKeeper(StampRequest request, UnitOfWork work) =>
         await db.SealOf(request, work.Cancellation) is { } seal && Stamps(seal, request, work.Caller.PersonId)
             ? null
             : Refusal.OfCaller("not-keeper", "盖章由印章保管人办理，批准人不能自己盖章。");

@@ -24,15 +24,15 @@ internal static class OfficialSealStateMachine
 /// <summary>试盖样张: shows that picture, key and certificate work together.</summary>
 internal sealed class TryOfficialSeal(Stamper stamper) : EntityAction<OfficialSeal, EmptyRequest>
 {
-    public override Task<Refusal?> Guard(OfficialSeal entity, Work work) => Task.FromResult(OfficialSealStateMachine.NotInCharge(entity, work.Caller));
+    public override Task<Refusal?> Guard(OfficialSeal entity, UnitOfWork work) => Task.FromResult(OfficialSealStateMachine.NotInCharge(entity, work.Caller));
 
-    public override Task<Refusal?> Execute(OfficialSeal entity, EmptyRequest request, Work work) => stamper.Sample(entity, work);
+    public override Task<Refusal?> Execute(OfficialSeal entity, EmptyRequest request, UnitOfWork work) => stamper.Sample(entity, work);
 }
 
 /// <summary>启用: only a seal that has just stamped a sample comes into use.</summary>
 internal sealed class EnableOfficialSeal(Stamper stamper, SealableTemplates templates) : EntityAction<OfficialSeal, EmptyRequest>
 {
-    public override async Task<Refusal?> Execute(OfficialSeal entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(OfficialSeal entity, EmptyRequest request, UnitOfWork work)
     {
         entity.EnabledAt ??= work.Now;
         return await templates.Refuse(entity, work.Cancellation) ?? await stamper.Sample(entity, work);
@@ -42,7 +42,7 @@ internal sealed class EnableOfficialSeal(Stamper stamper, SealableTemplates temp
 /// <summary>注销: what it has stamped stays valid, and its open requests lapse.</summary>
 internal sealed class RetireOfficialSeal : EntityAction<OfficialSeal, ReasonRequest>
 {
-    public override Task<Refusal?> Execute(OfficialSeal entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(OfficialSeal entity, ReasonRequest request, UnitOfWork work)
     {
         work.Tell(new StampingChanged(entity.Id));
         return Task.FromResult<Refusal?>(null);

@@ -52,10 +52,10 @@ internal sealed class RegisterOfficialSeal(PlatformDb db, IOfficials officials, 
             await workflow.All.AnyAsync(each => each.AgencyName == agency.Name && each.Division == agency.Division && each.State != OfficialSealState.Retired, ct)
         )
         {
-            await db.Forget();
+            await db.DiscardChanges();
             return Refusal.OfField("seal-exists", "agencyId", $"{agency.Name}已有一枚电子印章。请修改那一枚，或者注销后再登记。").ToProblem();
         }
-        await workflow.Commit(seal, workflow.BeginCreate(seal, "register", $"登记：{OfficialSealForm.People(seal)}", ct).Keep(OfficialSealForm.Detail(seal)));
+        await workflow.Commit(seal, workflow.BeginCreate(seal, "register", $"登记：{OfficialSealForm.People(seal)}", ct).AddEvidenceDetail(OfficialSealForm.Detail(seal)));
         return TypedResults.Ok(new Registered(seal.Id));
     }
 }

@@ -57,7 +57,7 @@ internal sealed class Stamper(PlatformDb db, PdfConverter converter, IServiceSco
     }
 
     /// <summary>Stamps a page of fixed words, which is kept under the id of the seal in place of the last one.</summary>
-    public async Task<Refusal?> Sample(OfficialSeal seal, Work work)
+    public async Task<Refusal?> Sample(OfficialSeal seal, UnitOfWork work)
     {
         var page = new PaperContent(
             "SAMPLE",
@@ -77,7 +77,7 @@ internal sealed class Stamper(PlatformDb db, PdfConverter converter, IServiceSco
         await db.OneAtATime(seal.Division, work.Cancellation);
         db.Entry(files).State = await db.Set<StampedFiles>().AnyAsync(each => each.Id == seal.Id, work.Cancellation) ? EntityState.Modified : EntityState.Added;
         seal.TriedAt = made.At;
-        work.Fixed(Digest(made.Pdf));
+        work.AttachDigest(Digest(made.Pdf));
         return null;
     }
 }

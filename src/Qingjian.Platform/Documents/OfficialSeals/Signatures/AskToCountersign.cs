@@ -52,7 +52,7 @@ internal sealed class AskToCountersign(PlatformDb db, Workflow<Countersignature>
         var his = workflow.All.Where(each => each.PaperId == paper.Id && each.SignerId == due.SignerId && each.Capacity == due.Capacity);
         if (await his.AnyAsync(each => each.State != CountersignatureState.Dropped, ct))
         {
-            await db.Forget();
+            await db.DiscardChanges();
             return Refusal.OfField("signature-asked", "personId", $"已经请{signer}签名了。");
         }
         var asked = new Countersignature
@@ -77,8 +77,8 @@ internal sealed class AskToCountersign(PlatformDb db, Workflow<Countersignature>
         var work = workflow.BeginCreate(asked, "ask", due.Own ? $"{signer}制作文书，同时签名" : $"请{signer}作为{due.Capacity}签名", ct);
         await workflow.Commit(
             asked,
-            work.Fixed(paper.DocxSha256)
-                .Keep(
+            work.AttachDigest(paper.DocxSha256)
+                .AddEvidenceDetail(
                     new
                     {
                         asked.SignerId,

@@ -21,18 +21,18 @@ internal static class CountersignatureStateMachine
 /// <summary>What only the signer does, and only while the file is open.</summary>
 internal abstract class SignerAction<TRequest>(IArchivedPapers archive) : EntityAction<Countersignature, TRequest>
 {
-    public override async Task<Refusal?> Guard(Countersignature entity, Work work) =>
+    public override async Task<Refusal?> Guard(Countersignature entity, UnitOfWork work) =>
         entity.NotSigner(work.Caller) ?? await AskToCountersign.TooLate(work.Db, archive, await work.Db.PaperOf(entity.PaperId, work.Cancellation), work.Cancellation);
 }
 
 /// <summary>签名确认: the evidence entry ties account, time and handwriting to the digest of the paper.</summary>
 internal sealed class Countersign(IArchivedPapers archive) : SignerAction<EmptyRequest>(archive)
 {
-    public override async Task<Refusal?> Execute(Countersignature entity, EmptyRequest request, Work work)
+    public override async Task<Refusal?> Execute(Countersignature entity, EmptyRequest request, UnitOfWork work)
     {
         (entity.SignerId, entity.Signer, entity.AnsweredAt, entity.Reason) = (work.Caller.PersonId, work.Caller.Name, work.Now, null);
         entity.Picture = await HandSignature.Of(work.Db, work.Caller.PersonId, work.Cancellation) ?? [];
-        work.Fixed((await work.Db.PaperOf(entity.PaperId, work.Cancellation))!.DocxSha256).Keep(new { entity.Capacity, Picture = Stamper.Digest(entity.Picture) });
+        work.AttachDigest((await work.Db.PaperOf(entity.PaperId, work.Cancellation))!.DocxSha256).AddEvidenceDetail(new { entity.Capacity, Picture = Stamper.Digest(entity.Picture) });
         return null;
     }
 }
@@ -40,7 +40,7 @@ internal sealed class Countersign(IArchivedPapers archive) : SignerAction<EmptyR
 /// <summary>不同意签名, also after signing by mistake. The reason stands on the page of signatures.</summary>
 internal sealed class DeclineCountersignature(IArchivedPapers archive) : SignerAction<ReasonRequest>(archive)
 {
-    public override Task<Refusal?> Execute(Countersignature entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(Countersignature entity, ReasonRequest request, UnitOfWork work)
     {
         (entity.SignerId, entity.Signer, entity.AnsweredAt) = (work.Caller.PersonId, work.Caller.Name, work.Now);
         (entity.Reason, entity.Picture) = (request.Reason.Trim(), []);
@@ -51,10 +51,10 @@ internal sealed class DeclineCountersignature(IArchivedPapers archive) : SignerA
 /// <summary>取消网上签名: he signs on paper, or was asked by mistake.</summary>
 internal sealed class DropCountersignature : EntityAction<Countersignature, ReasonRequest>
 {
-    public override Task<Refusal?> Guard(Countersignature entity, Work work) =>
+    public override Task<Refusal?> Guard(Countersignature entity, UnitOfWork work) =>
         Task.FromResult(work.Caller.Is(entity.AskedById) || work.Caller.May(Permission.ApproveFiling) ? null : entity.NotSigner(work.Caller));
 
-    public override Task<Refusal?> Execute(Countersignature entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(Countersignature entity, ReasonRequest request, UnitOfWork work)
     {
         entity.Reason = request.Reason.Trim();
         return Task.FromResult<Refusal?>(null);

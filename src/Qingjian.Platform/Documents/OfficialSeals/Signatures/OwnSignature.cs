@@ -32,7 +32,7 @@ internal static class OwnSignature
             return why.ToProblem();
         var own = await Find(db, ct) ?? db.Add(new HandSignature { Id = db.Caller.PersonId }).Entity;
         (own.Picture, own.SavedAt) = (picture, db.Now);
-        await db.Commit(new Act("signature.save", "person", own.Id, "保存本人的手写签名"), ct);
+        await db.Commit(new AuditRecord("signature.save", "person", own.Id, "保存本人的手写签名"), ct);
         return TypedResults.NoContent();
     }
 
@@ -41,7 +41,7 @@ internal static class OwnSignature
         if (await Find(db, ct) is not { } own)
             return Problems.NotFound();
         db.Remove(own);
-        await db.Commit(new Act("signature.remove", "person", own.Id, "删除本人的手写签名"), ct);
+        await db.Commit(new AuditRecord("signature.remove", "person", own.Id, "删除本人的手写签名"), ct);
         return TypedResults.NoContent();
     }
 

@@ -12,7 +12,7 @@ public static class SignaturePages
     /// <param name="paper">What it issued.</param>
     /// <param name="capacity">As what they sign, e.g. 参加人.</param>
     /// <param name="people">Their ids; null for any one head of the agency.</param>
-    public static async Task AskToSign(this Work work, Paper paper, string capacity, IEnumerable<string>? people)
+    public static async Task AskToSign(this UnitOfWork work, Paper paper, string capacity, IEnumerable<string>? people)
     {
         if (await work.Db.SealOf(paper, work.Cancellation) is null)
             return;
@@ -21,7 +21,7 @@ public static class SignaturePages
     }
 
     /// <summary>Puts a paper of this act before the heads of the agency, whether or not it has an official seal. Officers need it by an instant.</summary>
-    public static void AskHeadToApprove(this Work work, Paper paper, DateTimeOffset neededBy) =>
+    public static void AskHeadToApprove(this UnitOfWork work, Paper paper, DateTimeOffset neededBy) =>
         work.Tell(new SignatureDue(paper.Id, "机关负责人", null, Own: false, neededBy));
 
     /// <summary>Whether the agency of a paper has an official seal here. One that has none may sign its papers with a pen.</summary>

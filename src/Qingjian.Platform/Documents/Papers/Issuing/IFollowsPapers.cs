@@ -5,5 +5,5 @@ namespace Qingjian.Platform.Papers;
 /// <summary>Adds to the act that issues a paper what follows from that paper.</summary>
 internal interface IFollowsPapers
 {
-    Task Issued(ModuleDb db, Paper paper, PaperKind kind, string agency, Act act, CancellationToken ct);
+    Task Issued(ModuleDb db, Paper paper, PaperKind kind, string agency, AuditRecord audit, CancellationToken ct);
 }

@@ -52,7 +52,7 @@ internal sealed class PaperIssuer(IPaperCatalogue catalogue, IAgencies agencies,
         ?? throw new InvalidOperationException($"law/documents has no row for the paper “{code}”.");
 
     /// <summary>Adds the paper to the pending change. Its number is taken in the same transaction; a failed act takes none.</summary>
-    public async Task<Paper> Issue(ModuleDb db, PaperDraft draft, Act act, CancellationToken ct)
+    public async Task<Paper> Issue(ModuleDb db, PaperDraft draft, AuditRecord audit, CancellationToken ct)
     {
         var now = db.Now;
         var today = BeijingTime.DayOf(now);
@@ -66,7 +66,7 @@ internal sealed class PaperIssuer(IPaperCatalogue catalogue, IAgencies agencies,
         var registered = draft.MadeOn is null ? number : await db.RegisteredNumber(number!, draft.Id, ct);
 
         var (head, title) = (new PaperHead(agency, number, today), draft.Title?.Invoke(kind.Name) ?? kind.Name);
-        var written = new PaperContent(draft.Code, agency.Name, title, number, await forms.Sign(draft.Words(head), act.ObjectId, db, ct));
+        var written = new PaperContent(draft.Code, agency.Name, title, number, await forms.Sign(draft.Words(head), audit.ObjectId, db, ct));
         var template = draft.MadeOn is not null ? null : await PaperTemplate.For(db, agency.Division, draft.Code, ct);
         var (content, docx) = template is null
             ? (written, PaperWriter.Write(written, PaperLook.Official, now, Check(written)))
@@ -76,8 +76,8 @@ internal sealed class PaperIssuer(IPaperCatalogue catalogue, IAgencies agencies,
         var paper = new Paper
         {
             Id = id,
-            OwnerType = act.ObjectType,
-            OwnerId = act.ObjectId,
+            OwnerType = audit.ObjectType,
+            OwnerId = audit.ObjectId,
             Division = draft.Division,
             Code = draft.Code,
             Title = title,
@@ -96,9 +96,9 @@ internal sealed class PaperIssuer(IPaperCatalogue catalogue, IAgencies agencies,
         };
         db.Add(paper);
         db.Add(new PaperFile { PaperId = id, Docx = docx });
-        act.Enter(draft.Code is "DOC25" or "DOC26" or "DOC28" ? "decision" : "evidence.add", paper.DocxSha256, docx.Length);
+        audit.AddEvidence(draft.Code is "DOC25" or "DOC26" or "DOC28" ? "decision" : "evidence.add", paper.DocxSha256, docx.Length);
         if (draft.MadeOn is null)
-            await follower.Issued(db, paper, kind, agency.Name, act, ct);
+            await follower.Issued(db, paper, kind, agency.Name, audit, ct);
         return paper;
 
         string? Check(PaperContent words) => site.CheckAddress(registered, Digest(Encoding.UTF8.GetBytes(words.ToJson())));

@@ -71,7 +71,7 @@ internal static class NumberSeries
             lead,
             request.Padded,
         };
-        await db.Commit(new Act("template.number", "template", division, $"“{kind}”字文号的代字改为{lead}").Enter("config", form), ct);
+        await db.Commit(new AuditRecord("template.number", "template", division, $"“{kind}”字文号的代字改为{lead}").AddEvidence("config", form), ct);
         return TypedResults.NoContent();
     }
 }

@@ -57,7 +57,7 @@ internal static class ChangeTemplates
             UploadedAt = db.Now,
         };
         db.Add(template);
-        await db.Commit(new Act("template.upload", "template", template.Id, $"上传文书模板：{kind.Name} 第{template.Edition}版"), ct);
+        await db.Commit(new AuditRecord("template.upload", "template", template.Id, $"上传文书模板：{kind.Name} 第{template.Edition}版"), ct);
         return TypedResults.Ok(new Taken(template.Id, template.Edition));
     }
 
@@ -90,14 +90,14 @@ internal static class ChangeTemplates
             each.InForce = false;
         if (inForce)
             (template.InForce, template.PutAt, template.PutByName) = (true, db.Now, db.Caller.Name);
-        var act = new Act(
+        var audit = new AuditRecord(
             inForce ? "template.enact" : "template.retire",
             "template",
             id,
             $"{(inForce ? "启用" : "停用")}文书模板：{kind.Name} 第{template.Edition}版"
         );
         await db.Commit(
-            act.Enter(
+            audit.AddEvidence(
                 "config",
                 new
                 {

@@ -28,7 +28,7 @@ internal static class ChangeSigningKey
     {
         if (await Find(id, db, ct) is not { } row)
             return Problems.NotFound();
-        db.Expect(row, request.Version);
+        db.ExpectVersion(row, request.Version);
         if (!CertificateFiles.Read(request.Files, request.Password).Try(out var files, out var why))
             return why.ToProblem();
         var (known, offered) = (row.Certificate(), files.Certificates);
@@ -48,7 +48,7 @@ internal static class ChangeSigningKey
             return Problems.NotFound();
         if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
-        db.Expect(row, request.Version);
+        db.ExpectVersion(row, request.Version);
         var title =
             request.Retired == row.Retired ? "修改签名密钥的名称"
             : request.Retired ? "停用签名密钥"
@@ -63,7 +63,7 @@ internal static class ChangeSigningKey
             return Problems.NotFound();
         if (!(await keys.Open(id, ct)).Try(out var key, out var why) || !(await key.Sign(CertificateChoice.Challenge(), ct)).Try(out _, out why))
             return why.ToProblem();
-        await db.Commit(new Act("signing-key.test", "signing-key", id, $"测试签名密钥：{row.Name}"), ct);
+        await db.Commit(new AuditRecord("signing-key.test", "signing-key", id, $"测试签名密钥：{row.Name}"), ct);
         return TypedResults.NoContent();
     }
 

@@ -59,10 +59,10 @@ internal static class ConnectSigningKey
     {
         if (await db.Set<SigningKeyRow>().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } row)
             return Problems.NotFound();
-        db.Expect(row, request.Version);
+        db.ExpectVersion(row, request.Version);
         if (await Connect(row, request, signers, devices, db.Now, ct) is not { } why)
             return TypedResults.Ok(await row.Commit(db, "connect", "重新连接签名密钥", ct));
-        await db.Forget();
+        await db.DiscardChanges();
         return why.ToProblem();
     }
 

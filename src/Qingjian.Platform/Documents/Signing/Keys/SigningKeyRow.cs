@@ -90,7 +90,7 @@ internal sealed class SigningKeyRow : IVersioned, IScoped
             Certificate = Certificate()?.View.Sha256,
             Retired,
         };
-        await db.Commit(new Act($"signing-key.{act}", "signing-key", Id, $"{title}：{Name}").Enter("config", state), ct);
+        await db.Commit(new AuditRecord($"signing-key.{act}", "signing-key", Id, $"{title}：{Name}").AddEvidence("config", state), ct);
         return View(db.Now);
     }
 }

@@ -31,7 +31,7 @@ internal sealed class EarlierRows(PlatformDb db, MainDatabase store, IServicePro
         await foreach (var rows in table.Rows(store, ct).Chunk(AtOnce).WithCancellation(ct))
             await Enter(table, rows, ct);
         var done = new Done(tables.ConvertAll(table => table.Name));
-        await db.Commit(new Act("evidence.catch-up", Log, Rows, "证据的数据行自此逐列存证").Enter(EntryTypes.Config, done), ct);
+        await db.Commit(new AuditRecord("evidence.catch-up", Log, Rows, "证据的数据行自此逐列存证").AddEvidence(EntryTypes.Config, done), ct);
         return true;
     }
 
@@ -48,10 +48,10 @@ internal sealed class EarlierRows(PlatformDb db, MainDatabase store, IServicePro
         var late = rows.Where(row => !entered.Contains(row.Record.Row)).ToList();
         if (late.Count == 0)
             return;
-        var act = new Act("evidence.catch-up", Log, Rows, $"补录{late.Count}条数据行的存证");
-        act.Evidence.AddRange(
+        var audit = new AuditRecord("evidence.catch-up", Log, Rows, $"补录{late.Count}条数据行的存证");
+        audit.Evidence.AddRange(
             late.Select(row => (row.Record with { Late = true }).AsItem(row.Owner) with { Area = areas.TryGetValue(row.Owner, out var area) ? area : null })
         );
-        await db.Commit(act, ct);
+        await db.Commit(audit, ct);
     }
 }

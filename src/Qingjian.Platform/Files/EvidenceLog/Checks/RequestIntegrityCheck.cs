@@ -54,7 +54,7 @@ internal static class RequestIntegrityCheck
             AskedBy = db.Caller.Name,
         };
         db.Add(asked);
-        await db.Commit(new Act("evidence.check", "log", asked.Id, "发起全面核验"), ct);
+        await db.Commit(new AuditRecord("evidence.check", "log", asked.Id, "发起全面核验"), ct);
         return TypedResults.Ok(Newest.Of(asked));
     }
 }
@@ -77,7 +77,7 @@ internal sealed class RunHouseChecks(PlatformDb db, CheckIntegrity installation,
             report.FaultCount == 0
                 ? (report.Acknowledged.Count == 0 ? "全部相符" : "除已确认的损坏外相符")
                 : FormattableString.Invariant($"发现 {report.FaultCount} 处不符");
-        await db.Commit(new Act("evidence.checked", "log", first.Id, $"全面核验结束：{outcome}"), ct);
+        await db.Commit(new AuditRecord("evidence.checked", "log", first.Id, $"全面核验结束：{outcome}"), ct);
         live.Raise("evidence");
     }
 }

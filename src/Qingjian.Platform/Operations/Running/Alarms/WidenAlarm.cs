@@ -5,10 +5,10 @@ namespace Qingjian.Platform.Running.Alarms;
 /// <summary>It shows in a further program, or has become grave: it lies in the inbox again. Only the second is worth another message.</summary>
 internal sealed class WidenAlarm(TellAlarm tell) : EntityAction<SystemAlarm, Trouble>
 {
-    public override async Task<Refusal?> Execute(SystemAlarm entity, Trouble request, Work work)
+    public override async Task<Refusal?> Execute(SystemAlarm entity, Trouble request, UnitOfWork work)
     {
         var graver = request.Part.Grave && !entity.Grave;
-        work.Say(graver ? "升为最高级别" : $"也出现在 {string.Join("、", request.Programs.Except(entity.Programs))}");
+        work.AddHistory(graver ? "升为最高级别" : $"也出现在 {string.Join("、", request.Programs.Except(entity.Programs))}");
         entity.Learn(request);
         if (graver)
             await tell.Add(entity, work.Cancellation);

@@ -34,7 +34,7 @@ internal static class ConfirmIdentity
         if (turn is null)
             return Problems.Make429();
         var account = await sessions.Owner(ct);
-        var act = new Act("session.confirm", "account", account.Id, "再次验证身份");
+        var auditRecord = new AuditRecord("session.confirm", "account", account.Id, "再次验证身份");
         // No password is as short as a code.
         if (account.TwoFactorEnabled && UserInput.Narrow(request.Secret).Length <= OneTimeCodes.Digits + 1)
         {
@@ -45,12 +45,12 @@ internal static class ConfirmIdentity
             return Refusal.Of("password-locked", "口令连续输错，已暂时锁定，请稍后再试；忘记口令请联系安全管理员。").ToProblem();
         else if (!right)
         {
-            await audit.Refused(act, "口令不对", CancellationToken.None);
+            await audit.RecordRefusal(auditRecord, "口令不对", CancellationToken.None);
             return Refusal.Of("password-current", "口令不对，请重新输入；连续输错会暂时锁定。").ToProblem();
         }
         var hash = sessions.InUse.Hash;
         (await db.Sessions.SingleAsync(session => session.Hash == hash, ct)).ProvenAt = db.Now;
-        await db.Commit(act, ct);
+        await db.Commit(auditRecord, ct);
         return TypedResults.NoContent();
     }
 }

@@ -93,7 +93,7 @@ internal static class KeepOwnFactor
         var mine = sessions.InUse.Hash;
         db.Sessions.RemoveRange(await db.Sessions.Where(s => s.AccountId == account.Id && s.Kind == Sessions.Browser && s.Hash != mine).ToListAsync(ct));
         var codes = await factors.Renew(account, ct);
-        await db.Commit(new Act("factor.set-up", "account", account.Id, "设置动态码"), ct);
+        await db.Commit(new AuditRecord("factor.set-up", "account", account.Id, "设置动态码"), ct);
         return TypedResults.Ok(new Recovery(codes));
     }
 
@@ -101,7 +101,7 @@ internal static class KeepOwnFactor
     {
         var account = await sessions.Owner(ct);
         await factors.Remove(account, ct);
-        await db.Commit(new Act("factor.remove", "account", account.Id, "解除本人的动态码"), ct);
+        await db.Commit(new AuditRecord("factor.remove", "account", account.Id, "解除本人的动态码"), ct);
         return TypedResults.NoContent();
     }
 
@@ -111,7 +111,7 @@ internal static class KeepOwnFactor
         if (!account.TwoFactorEnabled)
             return Refusal.Of("factor-missing", "这个账号还没有设置动态码，请先设置。").ToProblem();
         var codes = await factors.Renew(account, ct);
-        await db.Commit(new Act("factor.recovery-codes", "account", account.Id, "重新生成恢复码"), ct);
+        await db.Commit(new AuditRecord("factor.recovery-codes", "account", account.Id, "重新生成恢复码"), ct);
         return TypedResults.Ok(new Recovery(codes));
     }
 

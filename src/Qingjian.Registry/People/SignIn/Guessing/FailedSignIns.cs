@@ -32,7 +32,7 @@ internal sealed class FailedSignIns(SignInDb db, Policies policies, Tallies tall
         if (await tallies.Add(new(TallyKind.Told, ""), db.Now + Window) > OneByOne)
             await Untold(account);
         else
-            await audit.Refused(new Act("session.open", "account", account?.Id ?? name, $"登录失败：{account?.UserName ?? name}"), why, CancellationToken.None);
+            await audit.RecordRefusal(new AuditRecord("session.open", "account", account?.Id ?? name, $"登录失败：{account?.UserName ?? name}"), why, CancellationToken.None);
     }
 
     /// <summary>Counts a failure for the next sum.</summary>
@@ -47,7 +47,7 @@ internal sealed class FailedSignIns(SignInDb db, Policies policies, Tallies tall
     /// <summary>An account has reached a limit: a record whatever else goes on, and a line in the inbox of the security administrator.</summary>
     public async Task Alarm(Account account, string why)
     {
-        await audit.Refused(new Act("account.lock", "account", account.Id, $"锁定账号 {account.UserName}"), why, CancellationToken.None);
+        await audit.RecordRefusal(new AuditRecord("account.lock", "account", account.Id, $"锁定账号 {account.UserName}"), why, CancellationToken.None);
         await tallies.Add(new(TallyKind.Alarm, Tallies.SubjectOf(account.UserName!)), db.Now + AlarmLasts);
         live.Raise("inbox");
     }

@@ -11,8 +11,8 @@ internal sealed class SumFailedSignIns(SignInDb db, Tallies tallies, AuditTrail 
         foreach (var untold in await db.Tallies.AsNoTracking().Where(tally => tally.Kind == TallyKind.Untold && tally.Count > 0).ToListAsync(ct))
         {
             var name = await db.Accounts.Where(account => account.Id == untold.Subject).Select(account => account.UserName).FirstOrDefaultAsync(ct);
-            await audit.Refused(
-                new Act("session.failures", "account", untold.Subject, $"登录失败{untold.Count}次：{name ?? "不存在的账号或已被拒绝的地址"}"),
+            await audit.RecordRefusal(
+                new AuditRecord("session.failures", "account", untold.Subject, $"登录失败{untold.Count}次：{name ?? "不存在的账号或已被拒绝的地址"}"),
                 "失败太多，没有逐条记录",
                 ct
             );

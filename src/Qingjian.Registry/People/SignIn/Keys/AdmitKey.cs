@@ -61,7 +61,7 @@ internal sealed class AdmitKey(RegistryDb db, CallerContext context, KeyQuotas q
     {
         use.Count(key, db.Now, served: false);
         if (await tallies.Add(new(TallyKind.Told, key.Id), db.Now + FailedSignIns.Window) <= ToldOneByOne)
-            await audit.Refused(new Act("access.denied", "api-key", key.Id, $"拒绝调用 {call[..Math.Min(call.Length, 200)]}"), why, CancellationToken.None);
+            await audit.RecordRefusal(new AuditRecord("access.denied", "api-key", key.Id, $"拒绝调用 {call[..Math.Min(call.Length, 200)]}"), why, CancellationToken.None);
         return answer;
     }
 }

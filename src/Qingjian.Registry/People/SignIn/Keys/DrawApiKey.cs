@@ -8,13 +8,13 @@ internal sealed class DrawApiKey : EntityAction<ApiKey, DrawApiKey.Request>
     /// <param name="Secret">Shown this once.</param>
     internal sealed record Drawn(string Id, string Secret);
 
-    public override Task<Refusal?> Guard(ApiKey entity, Work work) =>
+    public override Task<Refusal?> Guard(ApiKey entity, UnitOfWork work) =>
         Task.FromResult(entity.AwaitsDrawing ? null : Refusal.Of("key-drawn", "密钥已经领取。需要新的，请安全管理员先轮换。"));
 
-    public override Task<Refusal?> Execute(ApiKey entity, Request request, Work work)
+    public override Task<Refusal?> Execute(ApiKey entity, Request request, UnitOfWork work)
     {
         entity.MakeSecret();
-        work.Say($"领取密钥，尾号{entity.Ending}").Because($"交给{UserInput.Line(request.Receiver)}");
+        work.AddHistory($"领取密钥，尾号{entity.Ending}").WithReason($"交给{UserInput.Line(request.Receiver)}");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -48,7 +48,7 @@ internal static class IssueApiKey
             return why.ToProblem();
         key.AwaitDrawing();
         var work = workflow.BeginCreate(key, "issue", "签发，待系统管理员领取", ct);
-        await workflow.Commit(key, work.Because($"{divisions.NameOf(key.Division)}：{string.Join('；', key.Duties.Select(KeyRights.WordsOf))}"));
+        await workflow.Commit(key, work.WithReason($"{divisions.NameOf(key.Division)}：{string.Join('；', key.Duties.Select(KeyRights.WordsOf))}"));
         return TypedResults.Ok(new Issued(key.Id));
     }
 }

@@ -14,10 +14,10 @@ internal sealed class LimitApiKey : EntityAction<ApiKey, LimitApiKey.Request>
             string? Networks
     ) : IRequest;
 
-    public override Task<Refusal?> Execute(ApiKey entity, Request request, Work work)
+    public override Task<Refusal?> Execute(ApiKey entity, Request request, UnitOfWork work)
     {
         var why = Set(entity, request.Networks, request.PerMinute, request.PerDay);
-        work.Say($"限额调整为每分钟{request.PerMinute}次、每天{request.PerDay}次").Because($"来源地址：{(entity.Networks.Length > 0 ? entity.Networks : "不限")}");
+        work.AddHistory($"限额调整为每分钟{request.PerMinute}次、每天{request.PerDay}次").WithReason($"来源地址：{(entity.Networks.Length > 0 ? entity.Networks : "不限")}");
         return Task.FromResult(why);
     }
 

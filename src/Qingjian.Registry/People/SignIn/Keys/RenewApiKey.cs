@@ -7,9 +7,9 @@ internal sealed class RenewApiKey : EntityAction<ApiKey, RenewApiKey.Request>
 
     internal sealed record Request(long Version, [FormField("有效期至", Hint = "最长两年")] DateOnly LastDay) : IRequest;
 
-    public override Task<Refusal?> Execute(ApiKey entity, Request request, Work work)
+    public override Task<Refusal?> Execute(ApiKey entity, Request request, UnitOfWork work)
     {
-        work.Say($"有效期改至{BeijingTime.InChinese(request.LastDay)}");
+        work.AddHistory($"有效期改至{BeijingTime.InChinese(request.LastDay)}");
         return Task.FromResult(Set(entity, request.LastDay, work.Today));
     }
 

@@ -6,7 +6,7 @@ internal sealed record ApiKeyRevoked(string KeyId);
 /// <summary>吊销.</summary>
 internal sealed class RevokeApiKey : EntityAction<ApiKey, ReasonRequest>
 {
-    public override Task<Refusal?> Execute(ApiKey entity, ReasonRequest request, Work work)
+    public override Task<Refusal?> Execute(ApiKey entity, ReasonRequest request, UnitOfWork work)
     {
         work.Tell(new ApiKeyRevoked(entity.Id));
         return Task.FromResult<Refusal?>(null);

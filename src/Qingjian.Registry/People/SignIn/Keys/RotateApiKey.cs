@@ -10,7 +10,7 @@ internal sealed class RotateApiKey : EntityAction<ApiKey, RotateApiKey.Request>
         [FormField("旧密钥再用几小时", Hint = "从现在算起，留给系统管理员领取、对方更换，最多168；已经泄露的填0")] int Hours
     ) : IRequest;
 
-    public override Task<Refusal?> Execute(ApiKey entity, Request request, Work work)
+    public override Task<Refusal?> Execute(ApiKey entity, Request request, UnitOfWork work)
     {
         if (request.Hours is < 0 or > MostHours)
             return Task.FromResult<Refusal?>(Refusal.OfField("key-hours", "hours", $"小时数应在0到{MostHours}之间，请改正。"));
@@ -19,7 +19,7 @@ internal sealed class RotateApiKey : EntityAction<ApiKey, RotateApiKey.Request>
             return Task.FromResult<Refusal?>(Refusal.Of("key-undrawn", "现在没有在用的密钥可以轮换，请系统管理员先领取。"));
         (entity.FormerHash, entity.FormerUntil) = (entity.AwaitsDrawing ? entity.FormerHash : entity.Hash, work.Now.AddHours(request.Hours));
         entity.AwaitDrawing();
-        work.Say($"轮换，新密钥待系统管理员领取，旧密钥{(request.Hours == 0 ? "立即" : $"{request.Hours}小时后")}失效");
+        work.AddHistory($"轮换，新密钥待系统管理员领取，旧密钥{(request.Hours == 0 ? "立即" : $"{request.Hours}小时后")}失效");
         return Task.FromResult<Refusal?>(null);
     }
 }

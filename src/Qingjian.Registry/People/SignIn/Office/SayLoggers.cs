@@ -19,7 +19,7 @@ internal static class SayLoggers
             return Refusal.Of("outlets-exist", "已经登记了排放口。不用在线监控的，请系统管理员在“系统设置”里停用这项功能。").ToProblem();
         (await db.OfficeToChange(ct)).NoLoggers = request.None;
         await db.Commit(
-            new Act("office.loggers", "account", OfficeChoice.OnlyId, request.None ? "登记本局不接收自动监测数据" : "登记本局接收自动监测数据"),
+            new AuditRecord("office.loggers", "account", OfficeChoice.OnlyId, request.None ? "登记本局不接收自动监测数据" : "登记本局接收自动监测数据"),
             ct
         );
         return TypedResults.NoContent();

@@ -143,7 +143,7 @@ internal static class SmallOffice
         if (!request.Small && posts.GroupBy(post => post.PersonId).Any(his => Accounts.AreJoined(his.Select(post => post.Role))))
             return Refusal.Of("posts-joined", "还有管理员兼任或者申请兼任其他岗位。请安全管理员先把这些岗位交给别人并结束，再办理。").ToProblem();
         (await db.OfficeToChange(ct)).Small = request.Small;
-        await db.Commit(new Act("office.small", "account", OfficeChoice.OnlyId, request.Small ? "允许管理员经批准兼任其他岗位" : "不再允许管理员兼任"), ct);
+        await db.Commit(new AuditRecord("office.small", "account", OfficeChoice.OnlyId, request.Small ? "允许管理员经批准兼任其他岗位" : "不再允许管理员兼任"), ct);
         live.Raise("people");
         return TypedResults.NoContent();
     }
@@ -181,7 +181,7 @@ internal static class SmallOffice
         else
             post.Until = db.Today.AddDays(-1);
         var title = $"{(approved ? "批准" : "不批准")}{account.DisplayName}（{account.UserName}）担任 {post.Title}";
-        await db.Commit(new Act(approved ? "post.approve" : "post.refuse", "account", account.Id, title), ct);
+        await db.Commit(new AuditRecord(approved ? "post.approve" : "post.refuse", "account", account.Id, title), ct);
         live.Raise("people");
         live.Raise("inbox");
         return TypedResults.NoContent();
@@ -206,7 +206,7 @@ internal static class SmallOffice
             return why.ToProblem();
         await RestoreAccess.ForgetFactor(account, db, factors, ct);
         var slip = await passwords.Draw(account, [.. held[account.PersonId]], ct);
-        await db.Commit(new Act("factor.reset", "account", id, $"重设管理员的口令和动态码 {account.UserName}") { Reason = request.Reason }, ct);
+        await db.Commit(new AuditRecord("factor.reset", "account", id, $"重设管理员的口令和动态码 {account.UserName}") { Reason = request.Reason }, ct);
         await door.Unlock(account);
         return TypedResults.Ok(slip);
     }

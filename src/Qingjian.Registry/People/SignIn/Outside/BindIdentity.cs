@@ -75,8 +75,8 @@ internal static class BindIdentity
                     UserId = account.Id,
                 }
             );
-        var act = new Act("account.outside", "account", account.Id, $"{(subject.Length > 0 ? "绑定" : "解除")}统一身份 {account.UserName}");
-        await db.Commit(act with { Reason = subject.Length > 0 ? $"{provider} {subject}" : null }, ct);
+        var audit = new AuditRecord("account.outside", "account", account.Id, $"{(subject.Length > 0 ? "绑定" : "解除")}统一身份 {account.UserName}");
+        await db.Commit(audit with { Reason = subject.Length > 0 ? $"{provider} {subject}" : null }, ct);
         return TypedResults.NoContent();
     }
 }

@@ -35,7 +35,7 @@ internal static class ChangePolicy
             changes.Add($"角色代码：{string.Join(' ', policy.FactorRoles.Select(role => $"{role}").DefaultIfEmpty("无"))}");
         row.Rules = policy;
         await db.Commit(
-            new Act("policy.change", "sign-in-policy", row.Id, "修改登录策略") { Reason = string.Join('；', changes.DefaultIfEmpty("没有变化")) },
+            new AuditRecord("policy.change", "sign-in-policy", row.Id, "修改登录策略") { Reason = string.Join('；', changes.DefaultIfEmpty("没有变化")) },
             ct
         );
         await policies.Read(ct);

@@ -76,19 +76,19 @@ internal static class AccessReview
             if (LastAdministrator.Refuse(lasting, Ends) is { } last)
                 return last;
             lasting.RemoveAll(Ends);
-            var act = row.Remedy switch
+            var audit = row.Remedy switch
             {
                 AccessRemedy.Disable => await AccountEndpoints.SetDisabled(account, true, db, ct),
                 AccessRemedy.EndPost => await AccountEndpoints.End(await db.Posts.SingleAsync(post => post.Id == row.Id, ct), account.Id, db, ct),
                 _ => await EndToken(row, db, ct),
             };
-            await db.Commit(act with { Reason = $"{row.Doubt.InChinese()}：{reason}" }, ct);
+            await db.Commit(audit with { Reason = $"{row.Doubt.InChinese()}：{reason}" }, ct);
             db.ChangeTracker.Clear();
             return null;
         }
     }
 
-    private static async Task<Act> EndToken(AccessFinding row, SignInDb db, CancellationToken ct)
+    private static async Task<AuditRecord> EndToken(AccessFinding row, SignInDb db, CancellationToken ct)
     {
         db.Sessions.RemoveRange(await db.Sessions.Where(session => session.Hash == row.Id).ToListAsync(ct));
         return new("session.end", "account", row.AccountId!, $"收回{row.What}");

@@ -60,7 +60,7 @@ public abstract class LoadCalendarYearTests(HostFixture host)
             .With(nameof(DeadlineInstance.StartOn), new DateOnly(2026, 3, 2));
         (other.DueOn, other.DoneOn, other.Provisional) = (new(2026, 3, 3), null, false);
         db.Add(other);
-        await db.Commit(new Act("test", "case", other.OwnerId, "测试"), default);
+        await db.Commit(new AuditRecord("test", "case", other.OwnerId, "测试"), default);
 
         await host.Services.RecountWaitingDeadlines(default);
 

@@ -271,7 +271,7 @@ public abstract class CluePoolTests(HostFixture host)
                     DocumentPrefix = "演环镇",
                 }
             );
-            await db.Commit(new Act("test.branch", "organisation", "611025", "设立分局"), default);
+            await db.Commit(new AuditRecord("test.branch", "organisation", "611025", "设立分局"), default);
             return true;
         });
         using var county = await host.As(Role.EnforcementLead, "611002");
@@ -349,7 +349,7 @@ public abstract class CluePoolTests(HostFixture host)
                     DocumentPrefix = "演环丹",
                 }
             );
-            await db.Commit(new Act("test.scene", "scene", "branch", "布置场景"), default);
+            await db.Commit(new AuditRecord("test.scene", "scene", "branch", "布置场景"), default);
             return true;
         });
         using var asker = await host.As(Role.EnforcementOfficer, "611002");

@@ -181,7 +181,7 @@ public abstract class TeamworkTests(HostFixture host)
         {
             var db = services.GetRequiredService<RegistryDb>();
             (await db.Enterprises.FindAsync(scene.EnterpriseId))!.Division = "611021";
-            await db.Commit(new Act("test.scene", "scene", "move", "迁址"), default);
+            await db.Commit(new AuditRecord("test.scene", "scene", "move", "迁址"), default);
             return true;
         });
         var crew = new { lead = scene.Wang, second = scene.Li };

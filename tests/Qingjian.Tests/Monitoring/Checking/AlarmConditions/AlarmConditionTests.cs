@@ -136,16 +136,16 @@ public abstract class AlarmConditionTests(HostFixture host)
     public async Task Alarms_that_are_told_together_count_once_each_even_beside_one_that_fails(bool oneFails)
     {
         string[] outlets = [(await SupervisionScene.Kiln(host)).OutletId, (await SupervisionScene.Kiln(host)).OutletId];
-        var (act, condition) = (new Act("test.fact", "fact", "test", "测试事实"), NewId.Make());
+        var (audit, condition) = (new AuditRecord("test.fact", "fact", "test", "测试事实"), NewId.Make());
         foreach (var (outlet, colour) in new[] { (0, "blue"), (0, "orange"), (1, "yellow"), (0, "yellow") })
-            act.Tell(new AlarmConditionRaised(NewId.Make(), condition, outlets[outlet], colour, colour, colour, host.Clock.GetUtcNow()));
+            audit.Tell(new AlarmConditionRaised(NewId.Make(), condition, outlets[outlet], colour, colour, colour, host.Clock.GetUtcNow()));
         if (oneFails)
-            act.Tell(new AlarmConditionRaised(NewId.Make(), condition, outlets[1], null!, "", "red", host.Clock.GetUtcNow()));
+            audit.Tell(new AlarmConditionRaised(NewId.Make(), condition, outlets[1], null!, "", "red", host.Clock.GetUtcNow()));
 
         await using var scope = host.Services.GetRequiredService<IServiceScopeFactory>().AsSystem();
         var db = scope.ServiceProvider.GetRequiredService<PlatformDb>();
         var facts = db.Outbox.Where(row => row.Content.Contains(condition));
-        await db.Commit(act, default);
+        await db.Commit(audit, default);
         await host.TellFacts();
         (await facts.Where(row => row.ToldAt == null).ExecuteDeleteAsync()).ShouldBe(oneFails ? 1 : 0);
         // As after a crash between the listener's commit and the note that it has heard.

@@ -157,7 +157,7 @@ public abstract class BesideTests(HostFixture host)
                         EndedAt = new(2026, 11, day, 12, 0, 0, TimeSpan.FromHours(8)),
                     }
                 );
-            await db.Commit(new Act("test.silence", "outlet", scene.OutletId, "断线"), default);
+            await db.Commit(new AuditRecord("test.silence", "outlet", scene.OutletId, "断线"), default);
             return true;
         });
         await Look(scene);
@@ -219,7 +219,7 @@ public abstract class BesideTests(HostFixture host)
                     "retained",
                     "布置水样"
                 );
-            await db.Commit(new Act("test.sample", "outlet", scene.OutletId, "水样"), default);
+            await db.Commit(new AuditRecord("test.sample", "outlet", scene.OutletId, "水样"), default);
             return true;
         });
         await Look(scene);

@@ -291,7 +291,7 @@ public abstract class LedgerTests(HostFixture host)
                     SystemType = "32",
                 }
             );
-            await db.Commit(new Act("test.inlet", "monitor", mn, "进水口"), default);
+            await db.Commit(new AuditRecord("test.inlet", "monitor", mn, "进水口"), default);
             await services.GetRequiredService<IStations>().Reload(default);
             return true;
         });

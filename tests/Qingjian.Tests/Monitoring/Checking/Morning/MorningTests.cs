@@ -288,7 +288,7 @@ public abstract class MorningTests(HostFixture host)
         {
             var db = services.GetRequiredService<MattersDb>();
             (await db.Clues.SingleAsync(clue => clue.EnterpriseId == firm)).FindingsAt = db.Now;
-            await db.Commit(new Act("test.scene", "scene", firm, "检查反馈"), default);
+            await db.Commit(new AuditRecord("test.scene", "scene", firm, "检查反馈"), default);
             return true;
         });
         (await Matters(engineer, "clue")).ShouldHaveSingleItem();

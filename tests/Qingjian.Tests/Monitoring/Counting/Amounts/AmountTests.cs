@@ -22,7 +22,7 @@ public abstract class AmountTests(HostFixture host)
         {
             var db = services.GetRequiredService<RegistryDb>();
             (await db.Factors.SingleAsync(row => row.OutletId == scene.OutletId && row.Code == factor)).YearlyTonnes = tonnes;
-            await db.Commit(new Act("test.permit", "outlet", scene.OutletId, "许可年排放量"), default);
+            await db.Commit(new AuditRecord("test.permit", "outlet", scene.OutletId, "许可年排放量"), default);
             return true;
         });
 

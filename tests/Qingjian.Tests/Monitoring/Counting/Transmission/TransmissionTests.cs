@@ -51,7 +51,7 @@ public abstract class TransmissionTests(HostFixture host)
         {
             var registry = all.GetRequiredService<RegistryDb>();
             (await registry.Enterprises.FindAsync(scene.EnterpriseId))!.State = EnterpriseState.Stopped;
-            await registry.Commit(new Act("source.edit", "source", scene.EnterpriseId, "停产"), default);
+            await registry.Commit(new AuditRecord("source.edit", "source", scene.EnterpriseId, "停产"), default);
             return true;
         });
         (await Due(new(2026, 11, 18)), await Due(new(2026, 11, 19))).ShouldBe((72L, 0L));
@@ -207,7 +207,7 @@ public abstract class TransmissionTests(HostFixture host)
                         CreatedAt = db.Now,
                     }
                 );
-            await db.Commit(new Act("test.scene", "scene", NewId.Make(), "布置场景"), default);
+            await db.Commit(new AuditRecord("test.scene", "scene", NewId.Make(), "布置场景"), default);
             return true;
         });
         using var lead = await host.As(Role.EnforcementLead, "611000");

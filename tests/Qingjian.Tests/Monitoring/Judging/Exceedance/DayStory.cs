@@ -139,7 +139,7 @@ internal sealed partial class DayStory
                 await services
                     .GetRequiredService<MonitoringDb>()
                     .Commit(
-                        new Act("test.mark", "mark", id, "标记生效").Tell(
+                        new AuditRecord("test.mark", "mark", id, "标记生效").Tell(
                             new MarkAccepted(id, scene.OutletId, midnight.AddHours(mark.From), midnight.AddHours(mark.To))
                         ),
                         default

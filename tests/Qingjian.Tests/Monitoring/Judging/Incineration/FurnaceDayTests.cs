@@ -244,7 +244,7 @@ public abstract class FurnaceDayTests(HostFixture host)
                     Medium = Medium.Water,
                 }
             );
-            await registry.Commit(new Act("test.outlet", "outlet", other, "布置排放口"), default);
+            await registry.Commit(new AuditRecord("test.outlet", "outlet", other, "布置排放口"), default);
             var db = services.GetRequiredService<MonitoringDb>();
             void Exceeded(string outlet, string factor, int day) =>
                 db.Verdicts.Add(
@@ -273,7 +273,7 @@ public abstract class FurnaceDayTests(HostFixture host)
             Exceeded(scene.OutletId, "a21005", 9);
             Exceeded(scene.OutletId, "a21002", 9);
             Exceeded(scene.OutletId, "a21001", 10);
-            await db.Commit(new Act("test.verdicts", "outlet", scene.OutletId, "布置判定"), default);
+            await db.Commit(new AuditRecord("test.verdicts", "outlet", scene.OutletId, "布置判定"), default);
             return true;
         });
         using var officer = await scene.Officer();

@@ -285,7 +285,7 @@ public abstract class RuleSheetTests(HostFixture host)
         {
             var db = services.GetRequiredService<RegistryDb>();
             (await db.Set<HomeChoice>().FindAsync(HomeChoice.OnlyId) ?? db.Add(new HomeChoice { Code = code }).Entity).Code = code;
-            await db.Commit(new Act("test.home", "home", HomeChoice.OnlyId, "测试"), default);
+            await db.Commit(new AuditRecord("test.home", "home", HomeChoice.OnlyId, "测试"), default);
             return true;
         });
 

@@ -149,7 +149,7 @@ public abstract class JudgeSpansTests(HostFixture host)
         {
             var db = services.GetRequiredService<RegistryDb>();
             (await db.Factors.SingleAsync(row => row.OutletId == scene.OutletId && row.Code == "a34013")).YearlyTonnes = 1m;
-            await db.Commit(new Act("test.permit", "outlet", scene.OutletId, "许可年排放量"), default);
+            await db.Commit(new AuditRecord("test.permit", "outlet", scene.OutletId, "许可年排放量"), default);
             return true;
         });
         // 24 hours of 15, 20 and 10 kg: 360, 840, 1080 kg.

@@ -328,7 +328,7 @@ public abstract class GatewayHttpTests(HostFixture host)
             {
                 var db = services.GetRequiredService<RegistryDb>();
                 (await db.Bindings.SingleAsync(each => each.OutletId == outlet)).Until = db.Today.AddDays(-daysAgo);
-                await db.Commit(new Act("test.scene", "scene", outlet, "布置场景"), default);
+                await db.Commit(new AuditRecord("test.scene", "scene", outlet, "布置场景"), default);
                 await services.GetRequiredService<IStations>().Reload(default);
                 return true;
             });

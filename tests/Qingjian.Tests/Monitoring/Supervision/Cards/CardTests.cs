@@ -30,7 +30,7 @@ public abstract class CardTests(HostFixture host)
             var db = services.GetRequiredService<RegistryDb>();
             (await db.Enterprises.SingleAsync(each => each.Id == scene.EnterpriseId)).Tags = ["重点排污单位"];
             (await db.Factors.SingleAsync(each => each.OutletId == scene.OutletId && each.Code == Cod)).YearlyTonnes = 10m;
-            await db.Commit(new Act("test.scene", "scene", scene.OutletId, "列为重点排污单位"), default);
+            await db.Commit(new AuditRecord("test.scene", "scene", scene.OutletId, "列为重点排污单位"), default);
             return true;
         });
         for (var hour = 0; hour < 24; hour++)
@@ -147,7 +147,7 @@ public abstract class CardTests(HostFixture host)
                     Why = "日结",
                 }
             );
-            await db.Commit(new Act("test.scene", "scene", scene.OutletId, "日排放量"), default);
+            await db.Commit(new AuditRecord("test.scene", "scene", scene.OutletId, "日排放量"), default);
             return true;
         });
 

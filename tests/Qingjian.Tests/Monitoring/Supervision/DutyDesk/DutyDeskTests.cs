@@ -213,7 +213,7 @@ public abstract class DutyDeskTests(HostFixture host)
                     Name = "乙",
                 }
             );
-            await db.Commit(new Act("test.desk", "organisation", organisation.Id, "布置值班室"), default);
+            await db.Commit(new AuditRecord("test.desk", "organisation", organisation.Id, "布置值班室"), default);
             return (organisation.Id, first, second);
         });
 }

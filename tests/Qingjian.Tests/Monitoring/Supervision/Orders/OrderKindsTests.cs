@@ -238,7 +238,7 @@ public abstract class OrderKindsTests(HostFixture host)
     {
         await host.InScope(async services =>
         {
-            await services.GetRequiredService<MonitoringDb>().Commit(new Act("test.event", "outlet", "1", "测试事项").Tell(fact), default);
+            await services.GetRequiredService<MonitoringDb>().Commit(new AuditRecord("test.event", "outlet", "1", "测试事项").Tell(fact), default);
             return true;
         });
         await host.TellFacts();

@@ -163,7 +163,7 @@ public sealed class SupervisionScene
                     From = new(2018, 1, 1),
                 }
             );
-            await db.Commit(new Act("test.scene", "scene", scene.OutletId, "布置场景"), default);
+            await db.Commit(new AuditRecord("test.scene", "scene", scene.OutletId, "布置场景"), default);
             await services.GetRequiredService<IStations>().Reload(default);
             if (factors.Contains(MeasureAmounts.GasFlow))
                 await SetFlowBasis.Record(

@@ -205,7 +205,7 @@ internal static class TellerScenes
                 await services
                     .GetRequiredService<MonitoringDb>()
                     .Commit(
-                        new Act("test.event", "meter", "1", "测试").Tell(
+                        new AuditRecord("test.event", "meter", "1", "测试").Tell(
                             new ElectricityBreach(
                                 "treatment_off",
                                 NewId.Make(),

@@ -158,7 +158,7 @@ public abstract class LastDayTests(HostFixture host)
             var channel = await db.Channels.SingleAsync(each => each.Id == his.ChannelId);
             var waiting = PlaceMessages.New(channel, his.Contact, his.Address, new("test.leaver", "", "2", "611002", null, ["city"]), "文", db.Now, his.Id);
             db.Add(waiting);
-            await db.Commit(new Act("test.seed", "test", waiting.Id, "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", waiting.Id, "测试数据"), default);
             return waiting.Id;
         });
         await host.Services.GetRequiredService<SendMessages>().Step(default);
@@ -213,7 +213,7 @@ public abstract class LastDayTests(HostFixture host)
                         Answers = new Dictionary<string, string> { ["name"] = name, ["service"] = "自动监控运维" },
                     }
                 );
-            await db.Commit(new Act("test.seed", "test", "review", "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", "review", "测试数据"), default);
             return true;
         });
         var key = new
@@ -297,7 +297,7 @@ public abstract class LastDayTests(HostFixture host)
                     OrganisationId = branch.Id,
                 }
             );
-            await db.Commit(new Act("test.seed", "person", id, "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "person", id, "测试数据"), default);
             return true;
         });
 
@@ -330,7 +330,7 @@ public abstract class LastDayTests(HostFixture host)
                     LeastLevel = "",
                 }
             );
-            await db.Commit(new Act("test.seed", "test", channel, "测试数据"), default);
+            await db.Commit(new AuditRecord("test.seed", "test", channel, "测试数据"), default);
             return true;
         });
 

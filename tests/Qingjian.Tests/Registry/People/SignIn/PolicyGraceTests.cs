@@ -25,7 +25,7 @@ public abstract class PolicyGraceTests(HostFixture host)
         {
             var db = scope.GetRequiredService<SignInDb>();
             db.Grace.Add(new());
-            await db.Commit(new Act("test.upgrade", "sign-in-policy", "test", "测试"), default);
+            await db.Commit(new AuditRecord("test.upgrade", "sign-in-policy", "test", "测试"), default);
             return true;
         });
         using var before = await host.SignedIn(officer);

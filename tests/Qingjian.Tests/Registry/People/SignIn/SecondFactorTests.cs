@@ -89,7 +89,7 @@ public abstract class SecondFactorTests(HostFixture host)
         {
             var db = scope.GetRequiredService<SignInDb>();
             db.Posts.Add(leading);
-            await db.Commit(new Act("test.post", "post", leading.Id, "测试"), default);
+            await db.Commit(new AuditRecord("test.post", "post", leading.Id, "测试"), default);
             return leading;
         });
         (await script.PostAsJsonAsync("/api/session/post", new { postId = leading.Id }).Outcome()).ShouldBe("factor-due");

@@ -47,7 +47,7 @@ internal static class Visitors
                     Since = new DateOnly(2020, 1, 1),
                 }
             );
-            await db.Commit(new Act("test.account", "account", account.Id, "测试"), default);
+            await db.Commit(new AuditRecord("test.account", "account", account.Id, "测试"), default);
             return account;
         });
 
@@ -93,7 +93,7 @@ internal static class Visitors
         {
             var db = scope.GetRequiredService<SignInDb>();
             (await db.Policies.SingleOrDefaultAsync() ?? db.Policies.Add(new()).Entity).Rules = policy;
-            await db.Commit(new Act("test.policy", "sign-in-policy", "test", "测试"), default);
+            await db.Commit(new AuditRecord("test.policy", "sign-in-policy", "test", "测试"), default);
             return await scope.GetRequiredService<Policies>().Read(default);
         });
 

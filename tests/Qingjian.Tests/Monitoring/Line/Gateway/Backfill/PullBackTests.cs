@@ -110,7 +110,7 @@ public abstract class PullBackTests(HostFixture host)
                     From = new(2018, 1, 1),
                 }
             );
-            await db.Commit(new Act("test.scene", "monitor", monitorId, "布置场景"), default);
+            await db.Commit(new AuditRecord("test.scene", "monitor", monitorId, "布置场景"), default);
             return true;
         });
         await host.Services.GetRequiredService<IStations>().Reload(default);

@@ -8,7 +8,7 @@ namespace Qingjian.Platform.Storage;
 /// <param name="ObjectType">Kind of the object, e.g. <c>case</c>.</param>
 /// <param name="ObjectId">Id of the object.</param>
 /// <param name="Title">Chinese line for the trail; no personal data beyond the object's own name.</param>
-public sealed record Act(string Kind, string ObjectType, string ObjectId, string Title)
+public sealed record AuditRecord(string Kind, string ObjectType, string ObjectId, string Title)
 {
     /// <summary>Reason given by the person, where one is asked for.</summary>
     public string? Reason { get; init; }
@@ -26,17 +26,17 @@ public sealed record Act(string Kind, string ObjectType, string ObjectId, string
     internal List<(string To, string Id)> Files { get; } = [];
 
     /// <summary>Tells a fact to whoever listens, after the commit. See <see cref="Qingjian.Platform.Facts"/>.</summary>
-    public Act Tell(object fact)
+    public AuditRecord Tell(object fact)
     {
         Facts.Add(fact);
         return this;
     }
 
     /// <summary>Tells a fact no sooner than at an instant; it is stored with the commit all the same.</summary>
-    public Act Tell(object fact, DateTimeOffset notBefore) => Tell(new Platform.Facts.HeldFact(fact, notBefore));
+    public AuditRecord Tell(object fact, DateTimeOffset notBefore) => Tell(new Platform.Facts.HeldFact(fact, notBefore));
 
     /// <summary>Takes over what another act brings to the commit; its entries keep their own object.</summary>
-    internal void Adopt(Act other)
+    internal void Merge(AuditRecord other)
     {
         Facts.AddRange(other.Facts);
         Files.AddRange(other.Files);
@@ -51,7 +51,7 @@ public sealed record Act(string Kind, string ObjectType, string ObjectId, string
     /// <param name="sha256">Lower-case hexadecimal SHA-256 of the content; for a batch the root of its row hashes.</param>
     /// <param name="size">Size of the content in bytes; for a batch the number of its rows.</param>
     /// <exception cref="ArgumentException">No such type, or no such digest.</exception>
-    public Act Enter(string type, string sha256, long size)
+    public AuditRecord AddEvidence(string type, string sha256, long size)
     {
         if (!EntryTypes.All.Contains(type))
             throw new ArgumentException($"\"{type}\" is not a type of entry.", nameof(type));
@@ -62,21 +62,21 @@ public sealed record Act(string Kind, string ObjectType, string ObjectId, string
     }
 
     /// <summary>Enters a stored file that is handed in to the object. Where that is under a <see cref="CaseSeal"/>, the file comes under it too.</summary>
-    public Act TakeIn(string fileId, string sha256, long size)
+    public AuditRecord AttachFile(string fileId, string sha256, long size)
     {
         Files.Add((ObjectId, fileId));
-        Enter(EntryTypes.EvidenceAdded, sha256, size);
+        AddEvidence(EntryTypes.EvidenceAdded, sha256, size);
         Evidence[^1] = Evidence[^1] with { FileId = fileId };
         return this;
     }
 
     /// <summary>Enters a stored file with both its digests; <paramref name="sm3"/> is lower-case hexadecimal, or null where the file has none.</summary>
     /// <exception cref="ArgumentException">No such type, or no such digest.</exception>
-    public Act Enter(string type, string sha256, long size, string? sm3)
+    public AuditRecord AddEvidence(string type, string sha256, long size, string? sm3)
     {
         if (sm3 is not null && !TreeDigest.TryParseHex(sm3, out _))
             throw new ArgumentException("A digest has 64 hexadecimal digits.", nameof(sm3));
-        Enter(type, sha256, size);
+        AddEvidence(type, sha256, size);
         Evidence[^1] = Evidence[^1] with { Sm3 = sm3 };
         return this;
     }
@@ -84,7 +84,7 @@ public sealed record Act(string Kind, string ObjectType, string ObjectId, string
     /// <summary>Enters a step whose content is a record: kept as JSON beside the entry, digested with a salt, so that equal records do
     /// not show as equal and the log tells nothing of an erased one.</summary>
     /// <exception cref="ArgumentException">No such type.</exception>
-    public Act Enter(string type, object content)
+    public AuditRecord AddEvidence(string type, object content)
     {
         if (!EntryTypes.All.Contains(type))
             throw new ArgumentException($"\"{type}\" is not a type of entry.", nameof(type));
