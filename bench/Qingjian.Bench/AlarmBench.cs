@@ -109,7 +109,7 @@ internal static class AlarmBench
     private static async Task CatchUp(CrowdInstallation installation)
     {
         while (await installation.Services.GetRequiredService<JudgeArrivals>().Step(default)) { }
-        while (await installation.Services.GetRequiredService<Dispatcher>().TellPending(default) > 0) { }
+        while (await installation.Services.GetRequiredService<Dispatcher>().DeliverPending(default) > 0) { }
     }
 
     // Each logger goes on with its real-time packets; now and then one sends an hour far over its limit, and an open page waits for it.

@@ -247,7 +247,7 @@ internal sealed class BenchStations : IStations
     public Task Reload(CancellationToken ct) => Task.CompletedTask;
 }
 
-internal sealed class NobodyHears : IHearStations
+internal sealed class NobodyHears : IPacketListener
 {
     public void Heard(Station station, in Hj212.Packet packet) { }
 }

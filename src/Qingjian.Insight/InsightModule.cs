@@ -107,19 +107,19 @@ public static class InsightModule
         services.AddSetting<ReportOptions>(ReportSettings.Group).FollowSettings<PublicOptions>();
         services.AddScoped<AreaOffices>().AddScoped<DraftReport>().AddRecurring<DraftDueReports>(TimeSpan.FromMinutes(10));
         return services
-            .Hears<CaseDecided, PreparePublication>()
-            .Hears<PublicationMoved, NoteInCaseFile>()
-            .Hears<PublicationMoved, NoteUnpublished>()
-            .Hears<PublicationMoved, KeepPublicityClocks>()
-            .Hears<CaseDecisionUndone, HearFall>()
-            .Hears<CaseDecisionRestored, HearFall>()
-            .Hears<CaseDecisionRestored, HearRestoration>()
-            .Hears<PublicationMoved, FillBatches>()
-            .Hears<RowMended, FillBatches>()
-            .Hears<PublicationMoved, WatchLetters>()
-            .Hears<PublicationMoved, WatchTypical>()
-            .Hears<CardListed, ShowCards>()
-            .Hears<CardLifted, ShowCards>();
+            .AddHandler<CaseDecided, PreparePublication>()
+            .AddHandler<PublicationMoved, NoteInCaseFile>()
+            .AddHandler<PublicationMoved, NoteUnpublished>()
+            .AddHandler<PublicationMoved, KeepPublicityClocks>()
+            .AddHandler<CaseDecisionUndone, HearFall>()
+            .AddHandler<CaseDecisionRestored, HearFall>()
+            .AddHandler<CaseDecisionRestored, HearRestoration>()
+            .AddHandler<PublicationMoved, FillBatches>()
+            .AddHandler<RowMended, FillBatches>()
+            .AddHandler<PublicationMoved, WatchLetters>()
+            .AddHandler<PublicationMoved, WatchTypical>()
+            .AddHandler<CardListed, ShowCards>()
+            .AddHandler<CardLifted, ShowCards>();
     }
 
     /// <summary>Maps the module's endpoints.</summary>

@@ -173,7 +173,7 @@ public static class PlatformModule
         AuditDesk.AuditEndpoints.Map(app);
         Overview.OverviewEndpoint.Map(app);
         Overview.StagesEndpoint.Map(app);
-        WaitingFacts.Map(app);
+        PendingEvents.Map(app);
         app.MapEvidenceLog();
         app.MapMessages();
         app.MapSettingsPage();

@@ -139,7 +139,7 @@ public static class RegistryModule
             .AddScoped<UndoRule, UndoFactors>();
         if (Background.Wanted)
             services.AddHostedService(all => all.GetRequiredService<TakeImports>());
-        services.AddScoped<ISources, SourceQuestions>().Hears<SourceFound, RegisterFound>();
+        services.AddScoped<ISources, SourceQuestions>().AddHandler<SourceFound, RegisterFound>();
         services.AddScoped<IOverviewSource, SourcesOverview>();
         services.AddScoped<PaperLacks>().AddScoped<IOpeningSource, SourcesOpening>().AddScoped<IOutletFactors, OutletFactors>();
         services.AddScoped<IPatrols, PatrolQuestions>();

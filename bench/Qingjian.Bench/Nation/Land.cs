@@ -91,7 +91,7 @@ internal sealed class Land(CrowdInstallation front, IReadOnlyList<CrowdInstallat
             })
         );
         // In a cluster the worker that holds the lease tells the facts, while the next steps are taken.
-        while (Worker == front && await front.Services.GetRequiredService<Dispatcher>().TellPending(default) > 0) { }
+        while (Worker == front && await front.Services.GetRequiredService<Dispatcher>().DeliverPending(default) > 0) { }
     }
 
     /// <summary>How far the work behind the answers has come.</summary>

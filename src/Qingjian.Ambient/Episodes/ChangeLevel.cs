@@ -15,7 +15,7 @@ internal abstract class ChangeLevel(Staging staging, int direction, string word)
         var (at, until) = (entity.Within(work.Now), entity.UntilAt);
         entity.HoldUntil(at);
         var bound = await staging.Begin(entity, request.Level, at, until, work.Cancellation);
-        work.AddHistory($"{word}为{request.Level.InChinese()}预警，{bound}").Tell(entity.Changed(work));
+        work.AddHistory($"{word}为{request.Level.InChinese()}预警，{bound}").Publish(entity.Changed(work));
         entity.TellBound(work);
         return null;
     }

@@ -6,7 +6,7 @@ internal sealed class EndEpisode : EntityAction<Episode, ReasonRequest>
     public override Task<Refusal?> Execute(Episode entity, ReasonRequest request, UnitOfWork work)
     {
         entity.HoldUntil(entity.Within(work.Now));
-        work.AddHistory("解除预警").Tell(entity.Changed(work, over: true));
+        work.AddHistory("解除预警").Publish(entity.Changed(work, over: true));
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -95,7 +95,7 @@ internal sealed class Episode : IStateful<EpisodeState>, INumbered, IShared
     public void TellBound(UnitOfWork work)
     {
         foreach (var order in Stages[^1].Cuts.Select(cut => cut.Order))
-            work.Tell(
+            work.Publish(
                 new OutsideNotice(Ordered, Level.ToString().ToLowerInvariant(), Number, order.Division, order.EnterpriseId, ["enterprise"])
                 {
                     Path = "/control-orders",

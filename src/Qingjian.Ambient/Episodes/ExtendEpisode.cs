@@ -15,7 +15,7 @@ internal sealed class ExtendEpisode(Staging staging) : EntityAction<Episode, Ext
         entity.HoldUntil(request.UntilAt);
         if (await staging.TakeOver(entity, work) is { } why)
             return why;
-        work.AddHistory($"预警延长至{BeijingTime.ClockOf(request.UntilAt):yyyy-MM-dd HH:mm}").Tell(entity.Changed(work));
+        work.AddHistory($"预警延长至{BeijingTime.ClockOf(request.UntilAt):yyyy-MM-dd HH:mm}").Publish(entity.Changed(work));
         entity.TellBound(work);
         return null;
     }

@@ -22,7 +22,7 @@ internal sealed class StartEpisode(Staging staging) : EntityAction<Episode, Empt
             entity.State = EpisodeState.Ended;
         else if (await staging.TakeOver(entity, work) is { } why)
             return why;
-        work.AddHistory($"批准启动{entity.Level.InChinese()}预警，{bound}").Tell(entity.Changed(work, over));
+        work.AddHistory($"批准启动{entity.Level.InChinese()}预警，{bound}").Publish(entity.Changed(work, over));
         if (!over)
             entity.TellBound(work);
         return null;

@@ -12,7 +12,7 @@ internal sealed class YieldEpisode : EntityAction<Episode, YieldEpisode.Above>
         if (over)
             entity.State = EpisodeState.Ended;
         work.AddHistory($"自{BeijingTime.ClockOf(entity.UntilAt):yyyy-MM-dd HH:mm}起并入{request.Number}").WithReason("此后按上级预警的指令执行。");
-        work.Tell(entity.Changed(work, over));
+        work.Publish(entity.Changed(work, over));
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -19,7 +19,7 @@ internal sealed class IssueBulletin : EntityAction<QualityBulletin, EmptyRequest
         var paper = await work.Issue("QUALITY-BULLETIN", head => BulletinPaper.Write(entity, head), title: _ => entity.Title);
         (entity.PaperId, entity.Number, entity.Agency, entity.IssuedAt) = (paper.Id, paper.Number, PaperContent.FromJson(paper.Content).Agency, work.Now);
         foreach (var division in entity.Figures.Warnings.Select(warning => warning.Division).Distinct())
-            work.Tell(new OutsideNotice(Warned, "", paper.Number!, division, null, [division == entity.Division ? "city" : "county"]) { Path = entity.Path });
+            work.Publish(new OutsideNotice(Warned, "", paper.Number!, division, null, [division == entity.Division ? "city" : "county"]) { Path = entity.Path });
         return null;
     }
 }

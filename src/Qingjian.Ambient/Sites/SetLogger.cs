@@ -42,7 +42,7 @@ internal static class SetLogger
             if (stations.Find(mn) is { } other && other.MonitorId != id)
                 return Refusal.OfField("site-mn-known", "mn", $"MN {mn}已登记在企业或者其他点位，同一MN不能重复登记，请核对设备。").ToProblem();
             if (mn != site.Mn)
-                audit.Tell(new MonitorRegistered(id, mn));
+                audit.Publish(new MonitorRegistered(id, mn));
             (site.Mn, site.LabelsEnd, site.SentIn) = (mn, request.LabelsEnd, request.Units ?? new Dictionary<string, string>());
             site.SealedPassword = password is null ? site.SealedPassword : secrets.Seal(password);
         }

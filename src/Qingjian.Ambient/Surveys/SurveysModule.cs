@@ -30,8 +30,8 @@ internal static class SurveysModule
             .AddEnteredFiles(SurveyStateMachine.Table.Type, Permission.ReadReports)
             .AddEnteredFiles(OffsiteStateMachine.Table.Type, Permission.ReadReports)
             .AddAttachments<AmbientDb, OffsiteFinding>(nameof(OffsiteFinding.FileIds), Permission.ReadReports)
-            .Hears<ResponseAnswered, HearFindingResult>()
-            .Hears<ResponseCalledOff, HearFindingResult>();
+            .AddHandler<ResponseAnswered, HearFindingResult>()
+            .AddHandler<ResponseCalledOff, HearFindingResult>();
 
     public static void MapSurveys(this ModelBuilder model)
     {

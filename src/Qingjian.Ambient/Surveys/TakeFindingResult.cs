@@ -15,18 +15,18 @@ internal sealed class TakeFindingResult : EntityAction<OffsiteFinding, ResponseA
 
 /// <summary>Brings what came of a task to the finding that it came from.</summary>
 [StoredName("ambient.offsite-finding-answered", Title = "把核查结果带回非现场发现")]
-internal sealed class HearFindingResult(AmbientDb db, Workflow<OffsiteFinding> workflow) : IHear<ResponseAnswered>, IHear<ResponseCalledOff>
+internal sealed class HearFindingResult(AmbientDb db, Workflow<OffsiteFinding> workflow) : IHandle<ResponseAnswered>, IHandle<ResponseCalledOff>
 {
-    public async Task Hear(ResponseAnswered fact, CancellationToken ct)
+    public async Task HandleEvent(ResponseAnswered message, CancellationToken ct)
     {
-        if (await FindingOf(fact.Origin, ct) is { } finding)
-            await workflow.Run<TakeFindingResult, ResponseAnswered>(finding, fact, ct);
+        if (await FindingOf(message.Origin, ct) is { } finding)
+            await workflow.Run<TakeFindingResult, ResponseAnswered>(finding, message, ct);
     }
 
-    public async Task Hear(ResponseCalledOff fact, CancellationToken ct)
+    public async Task HandleEvent(ResponseCalledOff message, CancellationToken ct)
     {
-        if (await FindingOf(fact.Origin, ct) is { } finding)
-            await workflow.Run<StateChange<OffsiteFinding, ResponseCalledOff>, ResponseCalledOff>(finding, fact, ct);
+        if (await FindingOf(message.Origin, ct) is { } finding)
+            await workflow.Run<StateChange<OffsiteFinding, ResponseCalledOff>, ResponseCalledOff>(finding, message, ct);
     }
 
     private async Task<OffsiteFinding?> FindingOf(string origin, CancellationToken ct)

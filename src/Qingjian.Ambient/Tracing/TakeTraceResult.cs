@@ -26,18 +26,18 @@ internal sealed class TakeTraceBack : EntityAction<SourceTrace, ResponseCalledOf
 
 /// <summary>Brings what came of a task to the tracing that it came from, unless that is closed.</summary>
 [StoredName("ambient.tracing-answered", Title = "把核查结果带回溯源")]
-internal sealed class HearTraceResult(AmbientDb db, Workflow<SourceTrace> workflow) : IHear<ResponseAnswered>, IHear<ResponseCalledOff>
+internal sealed class HearTraceResult(AmbientDb db, Workflow<SourceTrace> workflow) : IHandle<ResponseAnswered>, IHandle<ResponseCalledOff>
 {
-    public async Task Hear(ResponseAnswered fact, CancellationToken ct)
+    public async Task HandleEvent(ResponseAnswered message, CancellationToken ct)
     {
-        if (await TraceOf(fact.Origin, ct) is { } trace)
-            await workflow.Run<TakeTraceResult, ResponseAnswered>(trace, fact, ct);
+        if (await TraceOf(message.Origin, ct) is { } trace)
+            await workflow.Run<TakeTraceResult, ResponseAnswered>(trace, message, ct);
     }
 
-    public async Task Hear(ResponseCalledOff fact, CancellationToken ct)
+    public async Task HandleEvent(ResponseCalledOff message, CancellationToken ct)
     {
-        if (await TraceOf(fact.Origin, ct) is { } trace)
-            await workflow.Run<TakeTraceBack, ResponseCalledOff>(trace, fact, ct);
+        if (await TraceOf(message.Origin, ct) is { } trace)
+            await workflow.Run<TakeTraceBack, ResponseCalledOff>(trace, message, ct);
     }
 
     private async Task<SourceTrace?> TraceOf(string origin, CancellationToken ct)

@@ -17,8 +17,8 @@ internal static class TracingModule
             .AddScoped<IDataset, TraceSet>()
             .AddWorkflow<AmbientDb, SourceTrace>(TraceStateMachine.Table)
             .Corrects<SourceTrace>(it => it.RequiresAny(Permission.CheckOrders, Permission.TriageClues).LaterField(x => x.Conclusion).CorrectedBy("retrace").WithdrawnBy("conclude"))
-            .Hears<ResponseAnswered, HearTraceResult>()
-            .Hears<ResponseCalledOff, HearTraceResult>()
+            .AddHandler<ResponseAnswered, HearTraceResult>()
+            .AddHandler<ResponseCalledOff, HearTraceResult>()
             .AddRecurring<WatchSites>(WatchSites.Every);
 
     public static void MapTracing(this ModelBuilder model)

@@ -72,7 +72,7 @@ internal static class ArchivingModule
                     .WithdrawnBy("cancel")
             );
         services.AddSingleton<ArchiveLaw>().AddScoped<Volumes>().AddScoped<Packer>().AddScoped<PieceReader>();
-        services.Hears<VolumeQueued, StartPacking>();
+        services.AddHandler<VolumeQueued, StartPacking>();
         return services
             .AddRecurring<OpenVolumes>(TimeSpan.FromMinutes(1))
             .AddRecurring<PackVolumes>(TimeSpan.FromMinutes(1))

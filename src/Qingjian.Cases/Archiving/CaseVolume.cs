@@ -95,7 +95,7 @@ internal sealed class CaseVolume : IStateful<VolumeState>
     public VolumeState Queue(UnitOfWork work)
     {
         (AskerId, ActedAt, Obstacle, Progress, Tries, TransferId) = (work.Caller.PersonId, work.Now, null, 0, 0, null);
-        work.Tell(new VolumeQueued(Id));
+        work.Publish(new VolumeQueued(Id));
         return VolumeState.Packing;
     }
 

@@ -53,9 +53,9 @@ internal sealed class PackVolumes(MattersDb db, Workflow<CaseVolume> workflow, I
 }
 
 [StoredName("StartPacking")]
-internal sealed class StartPacking(Jobs jobs) : IHear<VolumeQueued>
+internal sealed class StartPacking(Jobs jobs) : IHandle<VolumeQueued>
 {
-    public Task Hear(VolumeQueued fact, CancellationToken ct)
+    public Task HandleEvent(VolumeQueued message, CancellationToken ct)
     {
         jobs.AskInstallation(typeof(PackVolumes));
         return Task.CompletedTask;

@@ -67,7 +67,7 @@ internal sealed class ConfirmCause(IInstallationArea area, CauseReader reader, I
         var text = CauseVersions.LawFile(entity, await home.BureauName(work.Cancellation) ?? "本局", work.Caller.Name, work.Today);
         work.AddHistory($"确认启用本局第{entity.Number}版{(request.DespiteText ? "（已知与导入的原文不一致）" : "")}")
             .AddEvidenceDetail(new { entity.Code, text })
-            .Tell(
+            .Publish(
                 new LawFileConfirmed(
                     CauseDraft.PathOf(entity.Code, entity.Number),
                     text,

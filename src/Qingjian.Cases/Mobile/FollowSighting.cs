@@ -10,18 +10,18 @@ namespace Qingjian.Cases.Mobile;
 /// <summary>Moves the orders, cases and penalties of a sighting into the file that it got later. A firm's accounts read the cases in its file, so a case
 /// moves only when the source is its party.</summary>
 [StoredName("FollowSighting", Title = "现场发现的责令改正和案件归入污染源档案")]
-internal sealed class FollowSighting(MattersDb db, ISources sources, SideTracks tracks, LiveSignals live) : IHear<SightingLinked>, ICasesOfClue
+internal sealed class FollowSighting(MattersDb db, ISources sources, SideTracks tracks, LiveSignals live) : IHandle<SightingLinked>, ICasesOfClue
 {
     public async Task<bool> AnyInFile(string clueId, CancellationToken ct) =>
         await db.Set<Case>().IgnoreQueryFilters().AnyAsync(each => each.ClueId == clueId && each.EnterpriseId != null, ct)
         || await db.Set<SpotPenalty>().IgnoreQueryFilters().AnyAsync(each => each.ClueId == clueId && each.EnterpriseId != null, ct);
 
-    public async Task Hear(SightingLinked fact, CancellationToken ct)
+    public async Task HandleEvent(SightingLinked message, CancellationToken ct)
     {
-        var seen = await db.Set<Sighting>().IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == fact.SightingId, ct);
+        var seen = await db.Set<Sighting>().IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == message.SightingId, ct);
         var visits = db.Inspections.Where(record => record.ClueId != null && record.ClueId == seen.ClueId).Select(record => record.NotebookId);
         var orders = await db.Set<SiteOrder>().Where(each => each.NotebookId == seen.NotebookId || visits.Contains(each.NotebookId)).ToListAsync(ct);
-        List<object> rows = [.. orders.Where(each => each.EnterpriseId != seen.EnterpriseId), .. await Penalties(seen, fact.Registered, ct)];
+        List<object> rows = [.. orders.Where(each => each.EnterpriseId != seen.EnterpriseId), .. await Penalties(seen, message.Registered, ct)];
         if (rows.Count == 0)
             return;
         foreach (var row in rows)

@@ -87,7 +87,7 @@ internal sealed class OfferSourceFile(MattersDb db, ISources sources, CaseOrigin
         else if ((await sources.AllEnterprises(work.Cancellation)).Any(each => UserInput.NameKey(each.Name) == UserInput.NameKey(name)))
             return Refusal.OfField("source-known", "name", $"“{name}”已经有档案；确是另一处的，请在名称里写明位置。");
         else
-            work.AddHistory($"建立{name}的档案").Tell(await Found(it, sourceId, name, request, work.Cancellation));
+            work.AddHistory($"建立{name}的档案").Publish(await Found(it, sourceId, name, request, work.Cancellation));
 
         var visits = db.Inspections.Where(record => record.TaskId == clue.TaskId || record.ClueId == clue.Id).Select(record => record.NotebookId);
         var orders = await db.Set<SiteOrder>().Where(each => each.EnterpriseId == null && visits.Contains(each.NotebookId)).ToListAsync(work.Cancellation);

@@ -68,7 +68,7 @@ internal static class PhoneServicesModule
             .AddScoped<ReceiveExported>()
             .AddScoped<OfferSourceFile>()
             .AddScoped<ICasesOfClue, FollowSighting>()
-            .Hears<SightingLinked, FollowSighting>();
+            .AddHandler<SightingLinked, FollowSighting>();
 
     public static void MapPhoneServices(this IEndpointRouteBuilder app)
     {

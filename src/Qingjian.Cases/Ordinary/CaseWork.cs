@@ -72,7 +72,7 @@ internal sealed class CaseWork(CaseServices services, Case caseFile, UnitOfWork 
             ? !decision.NoPenalty || (await CaseGround.Pardoned(Db, caseFile.Id, Cancellation)).Count > 0
             : caseFile.Closing?.Ground == ClosingGrounds.Transferred;
         foreach (var order in orders.Prepend(caseFile.OrderId).OfType<string>().Distinct())
-            work.Tell(new MatterEnded(order, result, $"/cases/{caseFile.Id}", established));
+            work.Publish(new MatterEnded(order, result, $"/cases/{caseFile.Id}", established));
     }
 
     /// <summary>A task begins with this act.</summary>

@@ -65,8 +65,8 @@ internal static class OrdinaryModule
         services.AddScoped<Quotation>().AddScoped<ReadPlainPage>().AddScoped<ReadBlankReceipt>().AddScoped<LooseSheet>().AddInterviews().AddSiteOrders();
         foreach (var outline in CaseOutlines.All)
             services.AddSingleton(outline);
-        services.AddRecurring<PutCaseLabels>(TimeSpan.FromHours(1)).Hears<LabelRenamed, FollowSourceLabel>();
-        services.Hears<PersonRenamed, FollowPersonName>();
+        services.AddRecurring<PutCaseLabels>(TimeSpan.FromHours(1)).AddHandler<LabelRenamed, FollowSourceLabel>();
+        services.AddHandler<PersonRenamed, FollowPersonName>();
         services.AddScoped<Matters.Complaints.ICaseCourse, CourseOfCase>();
         services.AddScoped<IRunningDeadlines, RecountClocks>().AddScoped<IDecisions, Decisions>().AddScoped<ICasePublicity, CasePublicity>();
         services.AddKeyedScoped<IDataMigration, RewriteCaseDeadlines>(DataMigration.CaseDeadlines);

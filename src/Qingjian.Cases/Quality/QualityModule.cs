@@ -28,10 +28,10 @@ internal static class QualityModule
         services.AddKeyedScoped<IDataMigration, ClearFilingDays>(DataMigration.FilingDays);
         services.AddRecurring<SettleScores>(TimeSpan.FromHours(1)).AddRecurring<KeepTallies>(TimeSpan.FromMinutes(5));
         return services
-            .Hears<CaseDecided, KeepTallies>()
-            .Hears<CaseClosed, KeepTallies>()
-            .Hears<CaseDecisionUndone, CountUndone>()
-            .Hears<CaseDecisionRestored, CountUndone>();
+            .AddHandler<CaseDecided, KeepTallies>()
+            .AddHandler<CaseClosed, KeepTallies>()
+            .AddHandler<CaseDecisionUndone, CountUndone>()
+            .AddHandler<CaseDecisionRestored, CountUndone>();
     }
 
     public static void MapQuality(this IEndpointRouteBuilder app)

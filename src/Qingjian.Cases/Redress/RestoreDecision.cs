@@ -48,7 +48,7 @@ internal sealed class RestoreDecision(CaseServices services, Debts debts) : Case
         if (caseFile.Undone.Append(undone).Any(each => each.ClosedOn is not null))
             await work.Ends($"案件{caseFile.Number}的{decision.Number}恢复原状：{Slip}");
         var unlawful = caseFile.Undone.Exists(each => each.Decision.PaperId == decision.PaperId);
-        work.Audit.Tell(new CaseDecisionRestored(caseFile.Id, decision.PaperId, decision.Number, undone.On, how, undone.PaperId, unlawful));
+        work.Audit.Publish(new CaseDecisionRestored(caseFile.Id, decision.PaperId, decision.Number, undone.On, how, undone.PaperId, unlawful));
         work.AddHistory($"撤回登记错的“{how}”，{decision.Number}恢复原状", Slip);
         return null;
     }

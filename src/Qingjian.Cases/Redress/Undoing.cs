@@ -100,7 +100,7 @@ internal sealed class Undoing(Debts debts)
     {
         var (caseFile, decision) = (work.Case, undone.Decision);
         caseFile.Undone = [.. caseFile.Undone, undone with { Facts = caseFile.AllFacts(), Pieces = (await work.Evidence()).Count, BasisKey = caseFile.BasisKey() }];
-        work.Audit.Tell(
+        work.Audit.Publish(
             new CaseDecisionUndone(
                 caseFile.Id,
                 decision.PaperId,

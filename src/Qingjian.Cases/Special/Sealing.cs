@@ -23,7 +23,7 @@ internal static class Sealing
         // Whoever adds to the case at the same moment is told to look again, so that nothing slips past the seal.
         work.Db.Entry(caseFile).Property(each => each.ActedAt).IsModified = true;
         if (await work.Db.HasOfficialSeal(caseFile.Agency.Name, caseFile.Division, work.Cancellation))
-            work.Audit.Tell(new StampingChanged(caseFile.Id));
+            work.Audit.Publish(new StampingChanged(caseFile.Id));
         if (!special.IsSealed)
         {
             work.Db.RemoveRange(laid);

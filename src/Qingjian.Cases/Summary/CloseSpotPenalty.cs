@@ -31,7 +31,7 @@ internal sealed class CloseSpotPenalty(Clocks clocks, MattersDb db, Approvals ap
         var clue = await db.Clues.IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == spot.ClueId, work.Cancellation);
         var settled = db.Clues.IgnoreQueryFilters().Where(each => each.ThreadId == clue.ThreadId && each.SpotPenaltyId == spot.Id);
         foreach (var order in (await settled.Select(each => each.OrderId).ToListAsync(work.Cancellation)).Prepend(clue.OrderId).OfType<string>().Distinct())
-            work.Tell(new MatterEnded(order, $"当场处罚{spot.Number}{result}", $"/spot-penalties/{spot.Id}", stands));
+            work.Publish(new MatterEnded(order, $"当场处罚{spot.Number}{result}", $"/spot-penalties/{spot.Id}", stands));
         var tasks = db.Tasks.Where(task => task.Id == clue.TaskId && (task.State == TaskState.Feedback || task.State == TaskState.Verified));
         return await tasks.SingleOrDefaultAsync(work.Cancellation) is { } visit
             ? await work.RunAction<FieldTask, EndTaskWithCase, EndTaskWithCase.CaseClosed>(visit, new(spot.Number))

@@ -5,11 +5,11 @@ namespace Qingjian.Exchange.Changes;
 /// <summary>What other systems can have pushed to them: the steps that the feed of things tells, and what monitoring finds.</summary>
 [StoredName("exchange.tell-webhooks", Title = "生成事件推送")]
 internal sealed class TellWebhooks(IWebhooks webhooks, ISources sources, TimeProvider clock)
-    : IHear<VerdictReached>,
-        IHear<ExceedanceEnded>,
-        IHearMany<AlarmConditionRaised>,
-        IHear<LinkSilent>,
-        IHear<LinkBack>
+    : IHandle<VerdictReached>,
+        IHandle<ExceedanceEnded>,
+        IHandleMany<AlarmConditionRaised>,
+        IHandle<LinkSilent>,
+        IHandle<LinkBack>
 {
     private const string Verdict = "verdict",
         Alarm = "alarm",
@@ -23,30 +23,30 @@ internal sealed class TellWebhooks(IWebhooks webhooks, ISources sources, TimePro
             .AddSingleton(new WebhookKind(Silence, "传输中断和恢复", Permission.ReadReadings));
         foreach (var (kind, permission) in ListEntityChanges.Told)
             services.AddSingleton(all => new WebhookKind(kind, all.GetRequiredService<ObjectWords>().All[kind], permission));
-        services.Hears<VerdictReached, TellWebhooks>().Hears<ExceedanceEnded, TellWebhooks>().Hears<AlarmConditionRaised, TellWebhooks>();
-        services.Hears<LinkSilent, TellWebhooks>().Hears<LinkBack, TellWebhooks>();
+        services.AddHandler<VerdictReached, TellWebhooks>().AddHandler<ExceedanceEnded, TellWebhooks>().AddHandler<AlarmConditionRaised, TellWebhooks>();
+        services.AddHandler<LinkSilent, TellWebhooks>().AddHandler<LinkBack, TellWebhooks>();
     }
 
-    public Task Hear(VerdictReached fact, CancellationToken ct) =>
+    public Task HandleEvent(VerdictReached message, CancellationToken ct) =>
         webhooks.Tell(
-            new($"{fact.VerdictId} {fact.Trigger}", Verdict, "reached", fact.VerdictId, fact.Division, clock.GetUtcNow(), $"/verdicts/{fact.VerdictId}")
+            new($"{message.VerdictId} {message.Trigger}", Verdict, "reached", message.VerdictId, message.Division, clock.GetUtcNow(), $"/verdicts/{message.VerdictId}")
             {
-                State = fact.Trigger,
-                OutletId = fact.OutletId,
+                State = message.Trigger,
+                OutletId = message.OutletId,
             },
             ct
         );
 
-    public Task Hear(ExceedanceEnded fact, CancellationToken ct) =>
-        fact.Withdrawn is { } id
-            ? AtOutlet(fact.OutletId, new(id, Verdict, "withdrawn", id, "", clock.GetUtcNow(), $"/verdicts/{id}"), ct)
+    public Task HandleEvent(ExceedanceEnded message, CancellationToken ct) =>
+        message.Withdrawn is { } id
+            ? AtOutlet(message.OutletId, new(id, Verdict, "withdrawn", id, "", clock.GetUtcNow(), $"/verdicts/{id}"), ct)
             : Task.CompletedTask;
 
-    public async Task Hear(IReadOnlyList<AlarmConditionRaised> facts, CancellationToken ct)
+    public async Task HandleEvents(IReadOnlyList<AlarmConditionRaised> messages, CancellationToken ct)
     {
-        var outlets = await sources.Outlets([.. facts.Select(fact => fact.OutletId).Distinct()], ct);
+        var outlets = await sources.Outlets([.. messages.Select(fact => fact.OutletId).Distinct()], ct);
         var events =
-            from fact in facts
+            from fact in messages
             join outlet in outlets.Values on fact.OutletId equals outlet.Id
             select new WebhookEvent(fact.StepId, Alarm, "raised", fact.ConditionId, outlet.Division, fact.At, $"/alarm-conditions/{fact.ConditionId}")
             {
@@ -56,11 +56,11 @@ internal sealed class TellWebhooks(IWebhooks webhooks, ISources sources, TimePro
         await webhooks.TellAll([.. events], ct);
     }
 
-    public Task Hear(LinkSilent fact, CancellationToken ct) =>
-        AtOutlet(fact.OutletId, new($"{fact.SilenceId} {fact.OutletId}", Silence, "began", fact.SilenceId, "", fact.Since, "/links/silences"), ct);
+    public Task HandleEvent(LinkSilent message, CancellationToken ct) =>
+        AtOutlet(message.OutletId, new($"{message.SilenceId} {message.OutletId}", Silence, "began", message.SilenceId, "", message.Since, "/links/silences"), ct);
 
-    public Task Hear(LinkBack fact, CancellationToken ct) =>
-        AtOutlet(fact.OutletId, new($"{fact.SilenceId} {fact.OutletId}", Silence, "ended", fact.SilenceId, "", fact.At, "/links/silences"), ct);
+    public Task HandleEvent(LinkBack message, CancellationToken ct) =>
+        AtOutlet(message.OutletId, new($"{message.SilenceId} {message.OutletId}", Silence, "ended", message.SilenceId, "", message.At, "/links/silences"), ct);
 
     private async Task AtOutlet(string outletId, WebhookEvent happened, CancellationToken ct)
     {

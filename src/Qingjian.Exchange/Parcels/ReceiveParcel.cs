@@ -31,7 +31,7 @@ internal static class ReceiveParcel
             return why.ToProblem();
         }
         var (parcel, work) = (came.Parcel, workflow.BeginCreate(came.Parcel, "receive", $"核验通过，收到{came.Parcel.Count}条", ct).AttachDigest(file.Sha256));
-        rows.ForEach(row => work.Tell(row));
+        rows.ForEach(row => work.Publish(row));
         await workflow.Commit(parcel, work);
         return TypedResults.Ok(new Received(parcel.Id));
     }

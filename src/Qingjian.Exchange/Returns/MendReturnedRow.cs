@@ -12,7 +12,7 @@ internal sealed class MendReturnedRow : EntityAction<ReturnedRow, EmptyRequest>
         if (entity.BatchId is null)
         {
             entity.State = ReturnedRowState.Resent;
-            work.Tell(new RowMended(entity.RowId));
+            work.Publish(new RowMended(entity.RowId));
         }
         work.AddHistory(entity.BatchId is null ? "再报：内容未变的按原内容，已更正公开信息的随新的一批报送" : "已更正，列入下一批");
         return Task.FromResult<Refusal?>(null);

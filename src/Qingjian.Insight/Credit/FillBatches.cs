@@ -8,12 +8,12 @@ namespace Qingjian.Insight.Credit;
 /// to the same; so each of its commits tells the fact anew, and what a crash left undone is done then.</summary>
 [StoredName("Qingjian.Insight.Credit.FillBatches", Title = "把公开的决定列入信用报送")]
 internal sealed class FillBatches(InsightDb db, Workflow<CreditBatch> workflow, IDecisions decisions, CreditFormats formats, Rulebook book)
-    : IHear<PublicationMoved>,
-        IHear<RowMended>
+    : IHandle<PublicationMoved>,
+        IHandle<RowMended>
 {
-    public async Task Hear(PublicationMoved fact, CancellationToken ct)
+    public async Task HandleEvent(PublicationMoved message, CancellationToken ct)
     {
-        var publication = await db.Publications.AsNoTracking().SingleAsync(p => p.Id == fact.PublicationId, ct);
+        var publication = await db.Publications.AsNoTracking().SingleAsync(p => p.Id == message.PublicationId, ct);
         if (publication.NoPenalty)
             return;
         foreach (var format in formats.On(db.Today))
@@ -29,9 +29,9 @@ internal sealed class FillBatches(InsightDb db, Workflow<CreditBatch> workflow, 
     }
 
     /// <summary>What a platform refused enters its next batch, unless something later was told of the decision.</summary>
-    public async Task Hear(RowMended fact, CancellationToken ct)
+    public async Task HandleEvent(RowMended message, CancellationToken ct)
     {
-        if (await db.Set<CreditEntry>().SingleOrDefaultAsync(e => e.Id == fact.RowId, ct) is not { } refused)
+        if (await db.Set<CreditEntry>().SingleOrDefaultAsync(e => e.Id == message.RowId, ct) is not { } refused)
             return;
         var (today, told) = (db.Today, await db.Set<CreditBatch>().SingleAsync(b => b.Id == refused.BatchId, ct));
         var (publication, format) = (await db.Publications.AsNoTracking().SingleAsync(p => p.Id == refused.PublicationId, ct), formats.Of(told, today));
@@ -134,7 +134,7 @@ internal sealed class FillBatches(InsightDb db, Workflow<CreditBatch> workflow, 
         (batch.Count, batch.DueOn) = (batch.Count + 1, batch.DueOn < due ? batch.DueOn : due);
         var line = $"列入{facts.Number}";
         var work = batch.Count == 1 ? workflow.BeginCreate(batch, "open", line, ct) : workflow.BeginChange(batch, "enter", line, ct);
-        await workflow.Commit(batch, work.Tell(new PublicationMoved(publication.Id)));
+        await workflow.Commit(batch, work.Publish(new PublicationMoved(publication.Id)));
         return entry;
     }
 

@@ -12,7 +12,7 @@ internal sealed class TakeOutOfBatch(InsightDb db) : EntityAction<CreditBatch, C
         (entity.Count, entity.DueOn) = (others.Count, others.Min());
         if (entity.Count == 0)
             entity.State = CreditBatchState.Emptied;
-        work.AddHistory($"撤出{request.Facts.Number}").Tell(new PublicationMoved(request.PublicationId));
+        work.AddHistory($"撤出{request.Facts.Number}").Publish(new PublicationMoved(request.PublicationId));
         return null;
     }
 }

@@ -74,7 +74,7 @@ internal sealed class AskCounties(InsightDb db, Counter counter, IDivisions divi
         };
         var work = workflow.BeginCreate(canvass, "ask", $"下发给{areas.Count}个地区", ct);
         foreach (var reply in areas.Select(area => ReplyOf(canvass, area, offices[area.Code])))
-            work.Create(reply, "ask", "收到调度表").Tell(reply.Notice(CanvassStateMachine.Asked));
+            work.Create(reply, "ask", "收到调度表").Publish(reply.Notice(CanvassStateMachine.Asked));
         await workflow.Commit(canvass, work);
         return new Asked(canvass.Id);
     }

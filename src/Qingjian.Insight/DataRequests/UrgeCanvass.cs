@@ -26,7 +26,7 @@ internal sealed class UrgeReply : EntityAction<CanvassReply, EmptyRequest>
     public override Task<Refusal?> Execute(CanvassReply entity, EmptyRequest request, UnitOfWork work)
     {
         entity.UrgedAt = work.Now;
-        work.Tell(entity.Notice(CanvassStateMachine.Urged));
+        work.Publish(entity.Notice(CanvassStateMachine.Urged));
         return Task.FromResult<Refusal?>(null);
     }
 }

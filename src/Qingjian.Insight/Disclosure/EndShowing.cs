@@ -12,7 +12,7 @@ internal sealed class EndShowing(InsightDb db) : EntityAction<Publication, EndSh
         (shown.EndedAt, shown.EndNote) = (work.Now, request.Repaired ? "当事人已履行处罚决定，经申请完成信用修复，提前停止公示。" : "公示期已满，停止公示。");
         if (request.Repaired)
             entity.State = PublicationState.Repaired;
-        work.AddHistory(request.Repaired ? "信用修复，提前停止公示" : "公示期满，停止公示").Tell(new PublicationMoved(entity.Id));
+        work.AddHistory(request.Repaired ? "信用修复，提前停止公示" : "公示期满，停止公示").Publish(new PublicationMoved(entity.Id));
         work.Audit.AddEvidence(
             "publish",
             new

@@ -12,7 +12,7 @@ internal sealed class EndWithholding : EntityAction<Publication, ReasonRequest>
         (entity.WithheldFor, entity.WithheldReason, entity.WithheldAskedBy) = (null, null, null);
         if (entity.WithdrawnAt is not null)
             entity.State = PublicationState.Withdrawn;
-        work.Tell(new PublicationMoved(entity.Id));
+        work.Publish(new PublicationMoved(entity.Id));
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -4,11 +4,11 @@ namespace Qingjian.Insight.Disclosure;
 
 /// <summary>Lets the clocks of the case say what is still to be published or withdrawn, by how the publication stands now.</summary>
 [StoredName("Qingjian.Insight.Disclosure.KeepPublicityClocks", Title = "起算和结束公开、撤回的期限")]
-internal sealed class KeepPublicityClocks(InsightDb db, ICasePublicity cases, LiveSignals live) : IHear<PublicationMoved>
+internal sealed class KeepPublicityClocks(InsightDb db, ICasePublicity cases, LiveSignals live) : IHandle<PublicationMoved>
 {
-    public async Task Hear(PublicationMoved fact, CancellationToken ct)
+    public async Task HandleEvent(PublicationMoved message, CancellationToken ct)
     {
-        var publication = await db.Publications.AsNoTracking().SingleAsync(p => p.Id == fact.PublicationId, ct);
+        var publication = await db.Publications.AsNoTracking().SingleAsync(p => p.Id == message.PublicationId, ct);
         var since = publication.State switch
         {
             PublicationState.Published or PublicationState.Fallen => publication.PublishedAt,

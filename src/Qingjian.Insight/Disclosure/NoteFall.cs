@@ -18,7 +18,7 @@ internal sealed class NoteFall(Rulebook book) : EntityAction<Publication, CaseDe
             PublicationState.Prepared or PublicationState.Withholding => PublicationState.NotPublished,
             var stays => stays,
         };
-        work.AddHistory($"决定被{request.How}").WithReason(entity.FallReason).Tell(new PublicationMoved(entity.Id));
+        work.AddHistory($"决定被{request.How}").WithReason(entity.FallReason).Publish(new PublicationMoved(entity.Id));
         return Task.FromResult<Refusal?>(null);
     }
 
@@ -34,18 +34,18 @@ internal sealed class NoteFall(Rulebook book) : EntityAction<Publication, CaseDe
 
 /// <summary>Hears that a decision fell and tells its publication.</summary>
 [StoredName("Qingjian.Insight.Disclosure.HearFall", Title = "决定被变更、撤销后撤回公开")]
-internal sealed class HearFall(InsightDb db, Workflow<Publication> workflow) : IHear<CaseDecisionUndone>, IHear<CaseDecisionRestored>
+internal sealed class HearFall(InsightDb db, Workflow<Publication> workflow) : IHandle<CaseDecisionUndone>, IHandle<CaseDecisionRestored>
 {
     /// <summary>A change that was entered wrongly falls when the first decision is restored.</summary>
-    public async Task Hear(CaseDecisionRestored fact, CancellationToken ct)
+    public async Task HandleEvent(CaseDecisionRestored message, CancellationToken ct)
     {
-        if (await db.Publications.SingleOrDefaultAsync(p => p.PaperId == fact.VoidedPaperId, ct) is { } change)
-            await Hear(new CaseDecisionUndone(fact.CaseId, change.PaperId, change.Number, change.Division, db.Today, "撤销", "本机关", "登记有误"), ct);
+        if (await db.Publications.SingleOrDefaultAsync(p => p.PaperId == message.VoidedPaperId, ct) is { } change)
+            await HandleEvent(new CaseDecisionUndone(message.CaseId, change.PaperId, change.Number, change.Division, db.Today, "撤销", "本机关", "登记有误"), ct);
     }
 
-    public async Task Hear(CaseDecisionUndone fact, CancellationToken ct)
+    public async Task HandleEvent(CaseDecisionUndone message, CancellationToken ct)
     {
-        if (await db.Publications.SingleOrDefaultAsync(p => p.PaperId == fact.PaperId && p.FellOn == null, ct) is { } publication)
-            await workflow.Run<NoteFall, CaseDecisionUndone>(publication, fact, ct);
+        if (await db.Publications.SingleOrDefaultAsync(p => p.PaperId == message.PaperId && p.FellOn == null, ct) is { } publication)
+            await workflow.Run<NoteFall, CaseDecisionUndone>(publication, message, ct);
     }
 }

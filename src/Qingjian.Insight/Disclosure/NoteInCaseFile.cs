@@ -10,11 +10,11 @@ internal sealed record PublicationMoved(string PublicationId);
 /// <summary>Notes in the case file how its publication stands now, not how it stood when the fact was written: told late or out of order it comes to the
 /// same.</summary>
 [StoredName("Qingjian.Insight.Disclosure.NoteInCaseFile", Title = "把公开情况记入案卷")]
-internal sealed class NoteInCaseFile(InsightDb db, IDecisions decisions, LiveSignals live) : IHear<PublicationMoved>
+internal sealed class NoteInCaseFile(InsightDb db, IDecisions decisions, LiveSignals live) : IHandle<PublicationMoved>
 {
-    public async Task Hear(PublicationMoved fact, CancellationToken ct)
+    public async Task HandleEvent(PublicationMoved message, CancellationToken ct)
     {
-        var publication = await db.Publications.AsNoTracking().SingleAsync(p => p.Id == fact.PublicationId, ct);
+        var publication = await db.Publications.AsNoTracking().SingleAsync(p => p.Id == message.PublicationId, ct);
         if (publication.State == PublicationState.Fallen)
             return;
         // Where the case was decided anew, the publication of the new decision speaks.
@@ -29,11 +29,11 @@ internal sealed class NoteInCaseFile(InsightDb db, IDecisions decisions, LiveSig
 
 /// <summary>Notes in the case file why its decision is lawfully not public, so that the case can be closed.</summary>
 [StoredName("Qingjian.Insight.Disclosure.NoteUnpublished", Title = "把不予公开的情形记入案卷")]
-internal sealed class NoteUnpublished(InsightDb db, IDecisions decisions, ICasePublicity cases) : IHear<PublicationMoved>
+internal sealed class NoteUnpublished(InsightDb db, IDecisions decisions, ICasePublicity cases) : IHandle<PublicationMoved>
 {
-    public async Task Hear(PublicationMoved fact, CancellationToken ct)
+    public async Task HandleEvent(PublicationMoved message, CancellationToken ct)
     {
-        var publication = await db.Publications.AsNoTracking().SingleAsync(p => p.Id == fact.PublicationId, ct);
+        var publication = await db.Publications.AsNoTracking().SingleAsync(p => p.Id == message.PublicationId, ct);
         if ((await decisions.Find(publication.CaseId, ct))?.PaperId != publication.PaperId)
             return;
         var why = publication switch

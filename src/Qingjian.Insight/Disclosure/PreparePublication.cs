@@ -5,28 +5,28 @@ namespace Qingjian.Insight.Disclosure;
 /// <summary>Hears a decision and prepares its public text: an explicit list of fields, each masked. A no-penalty decision is not
 /// published unless ruling U19 is set to <c>published</c>.</summary>
 [StoredName("Qingjian.Insight.Disclosure.PreparePublication", Title = "准备处罚决定公开")]
-internal sealed class PreparePublication(InsightDb db, IDecisions decisions, Rulebook book, ShowingTerms terms, Workflow<Publication> workflow) : IHear<CaseDecided>
+internal sealed class PreparePublication(InsightDb db, IDecisions decisions, Rulebook book, ShowingTerms terms, Workflow<Publication> workflow) : IHandle<CaseDecided>
 {
-    public async Task Hear(CaseDecided fact, CancellationToken ct)
+    public async Task HandleEvent(CaseDecided message, CancellationToken ct)
     {
-        if (await db.Publications.AnyAsync(p => p.PaperId == fact.PaperId, ct))
+        if (await db.Publications.AnyAsync(p => p.PaperId == message.PaperId, ct))
             return;
         // A decision that fell or was replaced before this was heard has nothing to publish.
-        if (await decisions.Find(fact.CaseId, ct) is not { } text || text.PaperId != fact.PaperId)
+        if (await decisions.Find(message.CaseId, ct) is not { } text || text.PaperId != message.PaperId)
             return;
-        var shown = IsShown(fact, book);
+        var shown = IsShown(message, book);
         var publication = new Publication
         {
             Id = NewId.Make(),
-            CaseId = fact.CaseId,
-            PaperId = fact.PaperId,
-            Number = fact.Number,
+            CaseId = message.CaseId,
+            PaperId = message.PaperId,
+            Number = message.Number,
             Title = text.Title,
-            Division = fact.Division,
-            DecidedOn = fact.DecidedOn,
+            Division = message.Division,
+            DecidedOn = message.DecidedOn,
             Fields = PublicText.Of(text),
             PreparedAt = db.Now,
-            NoPenalty = fact.NoPenalty,
+            NoPenalty = message.NoPenalty,
             OnTheSpot = text.OnTheSpot,
             FirstDecidedOn = text.Changes?.DecidedOn,
             State = shown ? PublicationState.Prepared : PublicationState.NotPublished,
@@ -36,7 +36,7 @@ internal sealed class PreparePublication(InsightDb db, IDecisions decisions, Rul
         db.Add(publication);
         await workflow.Commit(
             publication,
-            workflow.BeginCreate(publication, "prepare", shown ? "准备公开" : "不予处罚，不公开", ct).Tell(new PublicationMoved(publication.Id))
+            workflow.BeginCreate(publication, "prepare", shown ? "准备公开" : "不予处罚，不公开", ct).Publish(new PublicationMoved(publication.Id))
         );
     }
 

@@ -18,34 +18,34 @@ internal sealed class PublicCard
 
 /// <summary>Keeps the public list in step with the cards.</summary>
 [StoredName("Qingjian.Insight.Disclosure.ShowCards", Title = "公示黄红牌")]
-internal sealed class ShowCards(InsightDb db) : IHear<CardListed>, IHear<CardLifted>
+internal sealed class ShowCards(InsightDb db) : IHandle<CardListed>, IHandle<CardLifted>
 {
-    public async Task Hear(CardListed fact, CancellationToken ct)
+    public async Task HandleEvent(CardListed message, CancellationToken ct)
     {
-        if (await db.Set<PublicCard>().AnyAsync(card => card.Id == fact.CardId, ct))
+        if (await db.Set<PublicCard>().AnyAsync(card => card.Id == message.CardId, ct))
             return;
         db.Add(
             new PublicCard
             {
-                Id = fact.CardId,
-                Period = fact.Period,
-                Colour = fact.Colour,
-                EnterpriseName = fact.EnterpriseName,
-                AreaCode = fact.Division,
-                Basis = fact.Basis,
-                Measure = fact.Measure,
-                ListedAt = fact.At,
+                Id = message.CardId,
+                Period = message.Period,
+                Colour = message.Colour,
+                EnterpriseName = message.EnterpriseName,
+                AreaCode = message.Division,
+                Basis = message.Basis,
+                Measure = message.Measure,
+                ListedAt = message.At,
             }
         );
-        await db.Commit(new AuditRecord("card.shown", "card", fact.CardId, $"公布{fact.Period}{fact.Colour}：{fact.EnterpriseName}"), ct);
+        await db.Commit(new AuditRecord("card.shown", "card", message.CardId, $"公布{message.Period}{message.Colour}：{message.EnterpriseName}"), ct);
     }
 
-    public async Task Hear(CardLifted fact, CancellationToken ct)
+    public async Task HandleEvent(CardLifted message, CancellationToken ct)
     {
-        if (await db.Set<PublicCard>().FirstOrDefaultAsync(each => each.Id == fact.CardId, ct) is not { } card)
+        if (await db.Set<PublicCard>().FirstOrDefaultAsync(each => each.Id == message.CardId, ct) is not { } card)
             return;
-        card.LiftedAt = fact.At;
-        await db.Commit(new AuditRecord("card.lifted", "card", fact.CardId, $"解除{card.Period}{card.Colour}：{card.EnterpriseName}"), ct);
+        card.LiftedAt = message.At;
+        await db.Commit(new AuditRecord("card.lifted", "card", message.CardId, $"解除{card.Period}{card.Colour}：{card.EnterpriseName}"), ct);
     }
 }
 

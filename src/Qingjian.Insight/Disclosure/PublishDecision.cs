@@ -47,7 +47,7 @@ internal sealed class PublishDecision(InsightDb db, IDecisions decisions) : Enti
             db.Entry(withdrawn).CurrentValues.SetValues(shown);
         else
             db.Add(shown);
-        work.Tell(new PublicationMoved(entity.Id));
+        work.Publish(new PublicationMoved(entity.Id));
         return null;
     }
 

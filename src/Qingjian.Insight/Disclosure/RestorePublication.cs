@@ -15,21 +15,21 @@ internal sealed class RestorePublication : EntityAction<Publication, EmptyReques
             PublicationState.NotPublished when !entity.NoPenalty => PublicationState.Prepared,
             var stays => stays,
         };
-        work.WithReason("复议、诉讼的结果登记有误，已经撤回").Tell(new PublicationMoved(entity.Id));
+        work.WithReason("复议、诉讼的结果登记有误，已经撤回").Publish(new PublicationMoved(entity.Id));
         return Task.FromResult<Refusal?>(null);
     }
 }
 
 /// <summary>Hears that a decision stands again and tells its publication.</summary>
 [StoredName("Qingjian.Insight.Disclosure.HearRestoration", Title = "决定恢复后恢复公开")]
-internal sealed class HearRestoration(InsightDb db, IDecisions decisions, Workflow<Publication> workflow) : IHear<CaseDecisionRestored>
+internal sealed class HearRestoration(InsightDb db, IDecisions decisions, Workflow<Publication> workflow) : IHandle<CaseDecisionRestored>
 {
-    public async Task Hear(CaseDecisionRestored fact, CancellationToken ct)
+    public async Task HandleEvent(CaseDecisionRestored message, CancellationToken ct)
     {
         // The right result may have undone it again before this is heard.
-        if (fact.StillUnlawful || (await decisions.Find(fact.CaseId, ct))?.PaperId != fact.PaperId)
+        if (message.StillUnlawful || (await decisions.Find(message.CaseId, ct))?.PaperId != message.PaperId)
             return;
-        if (await db.Publications.SingleOrDefaultAsync(p => p.PaperId == fact.PaperId, ct) is not { } publication)
+        if (await db.Publications.SingleOrDefaultAsync(p => p.PaperId == message.PaperId, ct) is not { } publication)
             return;
         if (publication.FellOn is null)
             throw new InvalidOperationException("“决定被变更、撤销后撤回公开”还没有处理，等它完成后再恢复。");

@@ -18,7 +18,7 @@ internal sealed class WithdrawDecision(InsightDb db, IDecisions decisions) : Ent
         if (entity.FallReason is { } fall)
             rules = rules with { Keep = [.. rules.Keep, fall] };
         (shown.WithdrawnAt, shown.WithdrawnReason) = (work.Now, Mask.Text(reason, rules).After);
-        work.Tell(new PublicationMoved(entity.Id))
+        work.Publish(new PublicationMoved(entity.Id))
             .Audit.AddEvidence(
                 "publish",
                 new

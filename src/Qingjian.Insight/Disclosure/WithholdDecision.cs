@@ -8,7 +8,7 @@ internal sealed class WithholdDecision : EntityAction<Publication, EmptyRequest>
 
     public override Task<Refusal?> Execute(Publication entity, EmptyRequest request, UnitOfWork work)
     {
-        work.AddHistory($"批准不予公开：{entity.WithheldFor?.InChinese()}").Tell(new PublicationMoved(entity.Id));
+        work.AddHistory($"批准不予公开：{entity.WithheldFor?.InChinese()}").Publish(new PublicationMoved(entity.Id));
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -32,7 +32,7 @@ internal sealed class CloseDrill(InsightDb db, RankDrill rank) : EntityAction<Dr
         };
         db.Add(new KeptRanks { Id = entity.Id, Ranks = ranks });
         foreach (var one in ranks.Officers.Where(one => one.Honour is not null))
-            work.Tell(new OfficerHonoured(one.Person.Id, one.Honour!, $"{entity.Title}第{one.Rank}名", work.Today));
+            work.Publish(new OfficerHonoured(one.Person.Id, one.Honour!, $"{entity.Title}第{one.Rank}名", work.Today));
         work.AddHistory($"公布名次，表彰个人{ranks.Officers.Count(one => one.Honour is not null)}名、集体{ranks.Units.Count(one => one.Honour is not null)}个")
             .AttachDigest(Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(ranks, StoredJson.Options))));
         return null;

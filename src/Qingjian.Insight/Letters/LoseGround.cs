@@ -16,18 +16,18 @@ internal sealed class LoseGround : EntityAction<JointLetter, LoseGround.Why>
         else
             (entity.RecallReason, entity.RecallBy) = (request.Reason, request.By);
         // One letter is one commit: should the program die here, the others are told then.
-        work.Tell(new PublicationMoved(entity.PublicationId));
+        work.Publish(new PublicationMoved(entity.PublicationId));
         return Task.FromResult<Refusal?>(null);
     }
 }
 
 /// <summary>Hears how a publication stands and tells its letters.</summary>
 [StoredName("Qingjian.Insight.Letters.WatchLetters", Title = "决定不再公示时停止联合惩戒")]
-internal sealed class WatchLetters(InsightDb db, Workflow<JointLetter> workflow, Rulebook book) : IHear<PublicationMoved>
+internal sealed class WatchLetters(InsightDb db, Workflow<JointLetter> workflow, Rulebook book) : IHandle<PublicationMoved>
 {
-    public async Task Hear(PublicationMoved fact, CancellationToken ct)
+    public async Task HandleEvent(PublicationMoved message, CancellationToken ct)
     {
-        var publication = await db.Publications.AsNoTracking().SingleAsync(p => p.Id == fact.PublicationId, ct);
+        var publication = await db.Publications.AsNoTracking().SingleAsync(p => p.Id == message.PublicationId, ct);
         var reason = publication switch
         {
             { FallReason: { } fall } => fall,

@@ -16,11 +16,11 @@ internal sealed class WithdrawTypical(InsightDb db) : EntityAction<TypicalCase, 
 
 /// <summary>Takes a typical case down at once when its decision falls or is held back.</summary>
 [StoredName("Qingjian.Insight.Typical.WatchTypical", Title = "决定被撤销时撤下典型案例")]
-internal sealed class WatchTypical(InsightDb db, Workflow<TypicalCase> workflow) : IHear<PublicationMoved>
+internal sealed class WatchTypical(InsightDb db, Workflow<TypicalCase> workflow) : IHandle<PublicationMoved>
 {
-    public async Task Hear(PublicationMoved fact, CancellationToken ct)
+    public async Task HandleEvent(PublicationMoved message, CancellationToken ct)
     {
-        var publication = await db.Publications.AsNoTracking().SingleAsync(p => p.Id == fact.PublicationId, ct);
+        var publication = await db.Publications.AsNoTracking().SingleAsync(p => p.Id == message.PublicationId, ct);
         if (
             (publication.FallReason ?? (publication.State == PublicationState.Withheld ? "该决定不予公开。" : null)) is { } reason
             && await db.Set<TypicalCase>().SingleOrDefaultAsync(t => t.PublicationId == publication.Id && t.State != TypicalCaseState.Withdrawn, ct)

@@ -13,7 +13,7 @@ internal static class CampaignsModule
             .AddScoped<ExamRings>()
             .AddScoped<IInboxSource, ExamInbox>()
             .AddScoped<IAfterVisit, AfterVisit>()
-            .Hears<SourcesMerged, DropDoubledPoints>()
+            .AddHandler<SourcesMerged, DropDoubledPoints>()
             .AddWorkflow<MattersDb, Campaign>(CampaignStateMachine.Table)
             .Corrects<Campaign>(it =>
                 it.RequiresAny(Permission.DispatchTasks)

@@ -73,7 +73,7 @@ internal sealed class DiscoverSource(MattersDb db, ISources sources, IDivisions 
         var kind = CodeOf(request.Kind);
         work.AddHistory($"发现{name}")
             .Create(point, "discover", $"在{entity.Name}排查发现，{owner}")
-            .Tell(new SourceFound(point.EnterpriseId, kind, name, division, request.Longitude, request.Latitude, $"{work.Caller.Name}在{entity.Name}排查发现。{owner}"));
+            .Publish(new SourceFound(point.EnterpriseId, kind, name, division, request.Longitude, request.Latitude, $"{work.Caller.Name}在{entity.Name}排查发现。{owner}"));
         return null;
     }
 

@@ -2,13 +2,13 @@ namespace Qingjian.Matters.Campaigns;
 
 /// <summary>An enterprise whose two files stood in one campaign is visited once: a point that was worked on stays, else the first.</summary>
 [StoredName("DropDoubledPoints", Title = "移除档案合并后重复的点位")]
-internal sealed class DropDoubledPoints(MattersDb db, Workflow<CampaignPoint> workflow) : IHear<SourcesMerged>
+internal sealed class DropDoubledPoints(MattersDb db, Workflow<CampaignPoint> workflow) : IHandle<SourcesMerged>
 {
-    public async Task Hear(SourcesMerged fact, CancellationToken ct)
+    public async Task HandleEvent(SourcesMerged message, CancellationToken ct)
     {
         var points = await db.Set<CampaignPoint>()
             .AsNoTracking()
-            .Where(each => each.EnterpriseId == fact.EnterpriseId && each.State != PointState.Removed && each.State != PointState.Missed)
+            .Where(each => each.EnterpriseId == message.EnterpriseId && each.State != PointState.Removed && each.State != PointState.Missed)
             .OrderBy(each => each.Id)
             .ToListAsync(ct);
         var doubled = points

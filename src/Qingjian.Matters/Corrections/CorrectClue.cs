@@ -95,7 +95,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
         if (await SightingOf(clue, ct) is { } sighting)
         {
             if (sighting.EnterpriseId != clue.EnterpriseId)
-                correction.Work.Tell(new SightingLinked(sighting.Id, Registered: false));
+                correction.Work.Publish(new SightingLinked(sighting.Id, Registered: false));
             correction.With(sighting)
                 .Set(each => each.EnterpriseId, clue.EnterpriseId)
                 .Set(each => each.Target, clue.Target)

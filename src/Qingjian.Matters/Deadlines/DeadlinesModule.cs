@@ -14,10 +14,10 @@ internal static class DeadlinesModule
             .AddRows(DeadlineTables.Map)
             .AddScoped<IWorkingDays, WorkingDays>()
             .AddSingleton<LoadedYears>()
-            .BeforeHearing<CalendarYearLoaded>((all, ct) => all.GetRequiredService<LoadedYears>().Take(ct));
+            .BeforeHandling<CalendarYearLoaded>((all, ct) => all.GetRequiredService<LoadedYears>().Take(ct));
         if (Background.Wanted)
             services.AddHostedService(all => all.GetRequiredService<LoadedYears>());
-        return services.AddScoped<Clocks>().Hears<CalendarYearLoaded, RecountDues>().AddRecurring<RecountDues>(TimeSpan.FromHours(6));
+        return services.AddScoped<Clocks>().AddHandler<CalendarYearLoaded, RecountDues>().AddRecurring<RecountDues>(TimeSpan.FromHours(6));
     }
 
     public static void MapDeadlines(this IEndpointRouteBuilder app)

@@ -64,11 +64,11 @@ internal static class InquiryModule
             .AddScoped<FreestOfficers>()
             .AddScoped<Platform.OfficialSeals.IPaperBriefs, VisitBriefs>()
             .AddScoped<ClueRegister>();
-        services.Hears<ExceedanceUpheld, RaiseClueFromExceedance>().Hears<OrderUnanswered, RaiseClueFromUnanswered>();
-        services.AddScoped<ImportedEvidence>().Hears<ExceedanceEnded, FollowWithdrawnVerdict>();
-        services.Hears<AnomalySuspected, RaiseClueFromAnomaly>().Hears<ElectricityBreach, RaiseClueFromElectricity>().Hears<MatterEnded, CloseOrderOfMatter>();
-        services.Hears<PartnerRow, CluesFromPartner>().AddScoped<IPartnerRows, CluesFromPartner>();
-        services.Hears<TransferAnswered, AnswerTransfer>().AddScoped<IQuickResponse, QuickResponse>();
+        services.AddHandler<ExceedanceUpheld, RaiseClueFromExceedance>().AddHandler<OrderUnanswered, RaiseClueFromUnanswered>();
+        services.AddScoped<ImportedEvidence>().AddHandler<ExceedanceEnded, FollowWithdrawnVerdict>();
+        services.AddHandler<AnomalySuspected, RaiseClueFromAnomaly>().AddHandler<ElectricityBreach, RaiseClueFromElectricity>().AddHandler<MatterEnded, CloseOrderOfMatter>();
+        services.AddHandler<PartnerRow, CluesFromPartner>().AddScoped<IPartnerRows, CluesFromPartner>();
+        services.AddHandler<TransferAnswered, AnswerTransfer>().AddScoped<IQuickResponse, QuickResponse>();
         services
             .AddWorkflow<MattersDb, RemoteCheck>(RemoteStateMachine.Table)
             .Corrects<RemoteCheck>(it =>
@@ -92,9 +92,9 @@ internal static class InquiryModule
             .AddScoped<AlertsInForce>()
             .AddScoped<BeginAlert>()
             .AddScoped<AlertClock>()
-            .Hears<AlertChanged, FollowAlert>()
-            .Hears<PollutionWarningChanged, FollowWarning>()
-            .Hears<LabelRenamed, FollowLabel>()
+            .AddHandler<AlertChanged, FollowAlert>()
+            .AddHandler<PollutionWarningChanged, FollowWarning>()
+            .AddHandler<LabelRenamed, FollowLabel>()
             .AddScoped<WhatCanBeSeen>()
             .AddScoped<ReadLinkage>();
         services.AddScoped<IPatrolFindings, CountPatrolFindings>().AddScoped<IAdvisable, AdvisedTasks>();

@@ -36,7 +36,7 @@ internal static class MobileModule
             .AddScoped<TakeSighting>()
             .AddScoped<SightedClue>()
             .AddScoped<SettleSighting>();
-        services.Hears<SightingDecided, SettleSighting>();
+        services.AddHandler<SightingDecided, SettleSighting>();
         services.AddScoped<IDataset, NotebookSet>().AddScoped<IDataset, PhoneUseSet>();
         return services.AddScoped<PreparePack>().AddScoped<LookHere>().AddScoped<SiteData>();
     }

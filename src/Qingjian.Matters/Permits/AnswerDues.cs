@@ -87,7 +87,7 @@ internal sealed class AnswerDues(MattersDb db, PermitCalendar calendar, LiveSign
             foreach (var due in same)
                 notes.Add(due, kind, remark);
             var audit = new AuditRecord("permit.due", "permit", same.Key, $"{same.First().Firm.Name}：{RemindOfPermits.Named([.. same])}，{title}") { Reason = remark };
-            audits.Add(kind is PermitNoteKind.Reminded or PermitNoteKind.Missed ? audit.Tell(RemindOfPermits.Notice([.. same])) : audit);
+            audits.Add(kind is PermitNoteKind.Reminded or PermitNoteKind.Missed ? audit.Publish(RemindOfPermits.Notice([.. same])) : audit);
         }
         await db.CommitAll(audits, ct);
         live.Raise("permits");

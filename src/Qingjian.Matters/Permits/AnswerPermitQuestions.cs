@@ -79,7 +79,7 @@ internal sealed class AnswerPermitQuestions(
                     Path = $"/material-requests/{made.Id}",
                     InPerson = true,
                 };
-                return requests.Commit(made, requests.BeginCreate(made, "ask", "要求企业说明", ct).Tell(notice));
+                return requests.Commit(made, requests.BeginCreate(made, "ask", "要求企业说明", ct).Publish(notice));
             },
             ct
         );

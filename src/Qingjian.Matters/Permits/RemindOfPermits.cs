@@ -57,7 +57,7 @@ internal sealed class RemindOfPermits(MattersDb db, PermitCalendar calendar) : Q
                 })
                 .ToList();
             db.AddRange(told);
-            audits.Add(new AuditRecord("permit.remind", "permit", same.Key, $"提醒{same.First().Firm.Name}：{Named([.. same])}") { Rows = told }.Tell(Notice([.. same])));
+            audits.Add(new AuditRecord("permit.remind", "permit", same.Key, $"提醒{same.First().Firm.Name}：{Named([.. same])}") { Rows = told }.Publish(Notice([.. same])));
         }
         await db.CommitAll(audits, ct);
     }

@@ -20,7 +20,7 @@ public static class AlarmConditionsModule
             .AddScoped<KeepCondition>()
             .AddScoped<ConditionTrials>()
             .AddScoped<SeedConditions>();
-        services.Hears<AlarmConditionRaised, RaiseAlarm>();
+        services.AddHandler<AlarmConditionRaised, RaiseAlarm>();
         services.AddMessageKind("alarm.condition", "报警条件触发");
         services.AddRecurring<TickConditions>(TickConditions.Every);
         services.AddRecurring<RunConditionTrials>(RunConditionTrials.Every);

@@ -23,7 +23,7 @@ public static class DevicesModule
         services.AddRecurring<WatchMeters>(WatchMeters.Every);
         services.AddScoped<IssueControl>().AddScoped<IInboxSource, ControlInbox>();
         services.AddRecurring<AssessOrders>(AssessOrders.Every);
-        services.AddScoped<IControlResults, ControlResults>().Hears<PollutionWarningChanged, RestrictByWarning>();
+        services.AddScoped<IControlResults, ControlResults>().AddHandler<PollutionWarningChanged, RestrictByWarning>();
         services
             .AddWorkflow<MonitoringDb, Sample>(SampleStateMachine.Table)
             .Corrects<Sample>(it =>
@@ -41,7 +41,7 @@ public static class DevicesModule
             .AddScoped<SamplingGuard>()
             .AddScoped<RegisterSampler>()
             .AddScoped<IInboxSource, SampleInbox>();
-        services.Hears<VerdictReached, RetainSample>().Hears<CardRestricted, RestrictByCard>().Hears<CardLifted, RestrictByCard>();
+        services.AddHandler<VerdictReached, RetainSample>().AddHandler<CardRestricted, RestrictByCard>().AddHandler<CardLifted, RestrictByCard>();
         services.AddScoped<IImportKind, ImportResults>().AddScoped<IOwnSamples, OwnSamples>();
         services.AddSingleton<BottleUploads>().AddScoped<RecordBottle>().AddRecurring<FollowSampling>(FollowSampling.Every);
         return services;

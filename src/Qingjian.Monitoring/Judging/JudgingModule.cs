@@ -46,10 +46,10 @@ public static class JudgingModule
         services.AddScoped<UndoRule, UndoLimits>();
         services.AddRecurring<RunTrials>(TimeSpan.FromSeconds(3));
         services
-            .Hears<MarkAccepted, RejudgeDecided>()
-            .Hears<MarkEnded, RejudgeDecided>()
-            .Hears<HoursReviewed, RejudgeDecided>()
-            .Hears<OutOfControlChanged, RejudgeDecided>();
+            .AddHandler<MarkAccepted, RejudgeDecided>()
+            .AddHandler<MarkEnded, RejudgeDecided>()
+            .AddHandler<HoursReviewed, RejudgeDecided>()
+            .AddHandler<OutOfControlChanged, RejudgeDecided>();
         services.AddRecurring<RejudgeOutages>(TimeSpan.FromMinutes(5));
         services.AddScoped<NoteUnjudged>().AddScoped<FindUnjudged>().AddScoped<TakeFactors>().AddRecurring<JudgeWaiting>(JudgeWaiting.Every);
         services.AddScoped<IInboxSource, UnjudgedInbox>().AddScoped<IOpeningSource, OutletsOpening>();
@@ -97,7 +97,7 @@ public static class JudgingModule
         services.AddScoped<ExceedanceDays>().AddScoped<IPrintedVerdicts, PrintedVerdicts>();
         services.AddRecurring<CheckMarks>(TimeSpan.FromMinutes(10));
         services.AddRecurring<CloseMarking>(TimeSpan.FromMinutes(5));
-        services.Hears<GapFound, ConfirmGap>().Hears<LawFileConfirmed, EnactConfirmed>();
+        services.AddHandler<GapFound, ConfirmGap>().AddHandler<LawFileConfirmed, EnactConfirmed>();
         return services;
     }
 

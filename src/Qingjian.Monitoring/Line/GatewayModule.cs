@@ -63,7 +63,7 @@ public static class GatewayModule
         services.AddModuleDb<GatewayDb>("monitoring");
         services
             .AddSingleton<Conversations>()
-            .AddSingleton<IHearStations>(all => all.GetRequiredService<Conversations>())
+            .AddSingleton<IPacketListener>(all => all.GetRequiredService<Conversations>())
             .AddSingleton<IStationCommands, RouteCommands>();
         services.AddSingleton<KnowSuffixes>().AddSingleton<LoadAddresses>();
         services.AddSingleton<Colleagues>().AddSingleton<OwnLanes>().AddSingleton<EndOrphans>().AddScoped<IHealthSource, SharingPart>();
@@ -77,7 +77,7 @@ public static class GatewayModule
         services.AddScoped<ImportedReadings>().AddScoped<IImportedReadings>(all => all.GetRequiredService<ImportedReadings>());
         services.AddScoped<UndoRule, UndoOutletOfReadings>();
         services.AddScoped<IOverviewSource, LinksOverview>();
-        services.Hears<MonitorRegistered, ReleaseRegistered>();
+        services.AddHandler<MonitorRegistered, ReleaseRegistered>();
         services.AddRecurring<ReleaseAfterKeyLoss>(ReleaseAfterKeyLoss.Every);
         services.AddHealthChecks().AddCheck<GatewayCheck>("gateway");
         services.AddScoped<IHealthSource, GatewayPart>();

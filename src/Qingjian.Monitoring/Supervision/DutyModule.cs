@@ -11,8 +11,8 @@ public static class DutyModule
     public static IServiceCollection AddDuty(this IServiceCollection services)
     {
         services.AddOptions<DutyOptions>().BindChecked("Duty").ValidateOnStart();
-        services.Hears<VerdictReached, RaiseAlarm>().Hears<LinkSilent, RaiseAlarm>().Hears<SupervisionEvent, RaiseAlarm>().Hears<OrderUnanswered, RaiseAlarm>();
-        services.Hears<OrderDecided, EndAlarms>();
+        services.AddHandler<VerdictReached, RaiseAlarm>().AddHandler<LinkSilent, RaiseAlarm>().AddHandler<SupervisionEvent, RaiseAlarm>().AddHandler<OrderUnanswered, RaiseAlarm>();
+        services.AddHandler<OrderDecided, EndAlarms>();
         services.AddMessageKind("duty.unattended", "警情无人处置");
         services.AddScoped<DemoRoster>().AddScoped<IOpenAlarms, OpenAlarms>().AddScoped<IShifts, Shifts>();
         return services.AddRecurring<TellUnattended>(TimeSpan.FromMinutes(1)).AddRecurring<ClipEvents>(TimeSpan.FromMinutes(1));

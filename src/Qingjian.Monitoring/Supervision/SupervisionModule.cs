@@ -43,14 +43,14 @@ public static class SupervisionModule
             .AddScoped<IConduct, SupervisionConduct>()
             .AddScoped<IOverviewSource, SupervisionOverview>();
         services
-            .Hears<VerdictReached, IssueOrder>()
-            .Hears<LinkSilent, IssueOrder>()
-            .Hears<SupervisionEvent, IssueOrder>()
-            .Hears<SupervisionEventEnded, EndEvent>()
-            .Hears<ElectricityBreach, OrderFromElectricity>()
+            .AddHandler<VerdictReached, IssueOrder>()
+            .AddHandler<LinkSilent, IssueOrder>()
+            .AddHandler<SupervisionEvent, IssueOrder>()
+            .AddHandler<SupervisionEventEnded, EndEvent>()
+            .AddHandler<ElectricityBreach, OrderFromElectricity>()
             .AddScoped<IExceedances, ExceedanceCards>()
-            .Hears<ExceedanceEnded, EndEvent>()
-            .Hears<LinkBack, EndEvent>();
+            .AddHandler<ExceedanceEnded, EndEvent>()
+            .AddHandler<LinkBack, EndEvent>();
         services
             .AddScoped<GatherLatest>()
             .AddScoped<ScreenCurves>()
@@ -78,7 +78,7 @@ public static class SupervisionModule
         services.AddRecurring<WatchMissing>(TimeSpan.FromMinutes(10));
         services.AddRecurring<WatchChecksDue>(WatchChecksDue.Every);
         services.AddRecurring<WatchFurnaces>(TimeSpan.FromMinutes(1));
-        services.Hears<VerdictReached, TellExceedanceDays>();
+        services.AddHandler<VerdictReached, TellExceedanceDays>();
         if (Background.Wanted)
             services.AddHostedService(all => all.GetRequiredService<ListeningSince>());
         services

@@ -113,7 +113,7 @@ internal sealed class WatchCameras(RegistryDb db, FindCameras find, InspectCamer
         }
         // A platform that fails takes all its cameras along; that is one message for each county.
         foreach (var (county, count) in counties.CountBy(county => county))
-            audit.Tell(new OutsideNotice(Faulty, "", $"{count}台", county, null, ["county", "city"]) { Path = CameraInbox.Page });
+            audit.Publish(new OutsideNotice(Faulty, "", $"{count}台", county, null, ["county", "city"]) { Path = CameraInbox.Page });
     }
 
     private void Update(CameraHealth health, Camera camera, CameraFinding found, double? longitude)

@@ -11,7 +11,7 @@ internal sealed class OwnPlaces(
     MainDatabase database,
     Divisions divisions,
     Borders borders,
-    NodeNews news,
+    ClusterNotifications news,
     LiveSignals live,
     IOptions<RegistryOptions> options,
     TimeProvider clock,
@@ -24,7 +24,7 @@ internal sealed class OwnPlaces(
     /// <summary>After a commit that changed a zone or a border. It does not end with the request, whose sender may have left.</summary>
     public Task Changed()
     {
-        news.Tell(HomeModule.Topic);
+        news.Notify(HomeModule.Topic);
         return Look(CancellationToken.None);
     }
 

@@ -308,14 +308,14 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
     {
         var made = EnterpriseActions.Make(form, db.Now);
         db.Enterprises.Add(made);
-        return Task.FromResult<AuditRecord?>(new AuditRecord("source.import", "source", made.Id, $"导入登记企业{made.Name}").Tell(new SourceChanged(made.Id, null, null)));
+        return Task.FromResult<AuditRecord?>(new AuditRecord("source.import", "source", made.Id, $"导入登记企业{made.Name}").Publish(new SourceChanged(made.Id, null, null)));
     }
 
     private async Task<AuditRecord?> Change(string id, EnterpriseForm form, CancellationToken ct)
     {
         var row = await db.Enterprises.SingleAsync(e => e.Id == id, ct);
         await EnterpriseActions.Change(row, form, db, move, ct);
-        return new AuditRecord("source.edit", "source", id, $"按导入的清单更改企业{row.Name}").Tell(new SourceChanged(id, null, null));
+        return new AuditRecord("source.edit", "source", id, $"按导入的清单更改企业{row.Name}").Publish(new SourceChanged(id, null, null));
     }
 
     // What the list leaves empty stays as it is registered: a blank cell takes nothing away.

@@ -155,7 +155,7 @@ internal sealed class LimitImport(RegistryDb db, ISources sources, IStations sta
         }
         return new AuditRecord("outlet.limit-import", "outlet", outlet.Id, $"导入{outlet.Code}的限值：{rules.Factor(limit.Code)?.Name ?? limit.Code}")
             .AddEvidence("config", limit)
-            .Tell(new SourceChanged(outlet.EnterpriseId, outlet.Id, null));
+            .Publish(new SourceChanged(outlet.EnterpriseId, outlet.Id, null));
     }
 
     public Task Taken(CancellationToken ct) => stations.Refresh(ct);

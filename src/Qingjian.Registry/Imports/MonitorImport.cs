@@ -133,8 +133,8 @@ internal sealed class MonitorImport(RegistryDb db, ISources sources, IStations s
                     db.Bindings.Add(binding);
                 return Task.FromResult<AuditRecord?>(
                     new AuditRecord("monitor.import", "monitor", made!.Id, $"导入登记数采仪{made.Mn}")
-                        .Tell(new MonitorRegistered(made.Id, made.Mn))
-                        .Tell(new SourceChanged(made.EnterpriseId!, binding?.OutletId, made.Id))
+                        .Publish(new MonitorRegistered(made.Id, made.Mn))
+                        .Publish(new SourceChanged(made.EnterpriseId!, binding?.OutletId, made.Id))
                 );
             });
         }

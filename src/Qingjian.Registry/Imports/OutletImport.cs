@@ -120,7 +120,7 @@ internal sealed class OutletImport(RegistryDb db, ISources sources, OutletCheck 
                     db.Standards.Add(OutletActions.Make(standard, made.Id));
                 db.Factors.AddRange(factors.Select((factor, at) => OutletActions.Make(factor, made.Id, at)));
                 return Task.FromResult<AuditRecord?>(
-                    new AuditRecord("outlet.import", "outlet", made.Id, $"导入登记排放口{made.Code} {made.Name}").Tell(new SourceChanged(owner.Id, made.Id, null))
+                    new AuditRecord("outlet.import", "outlet", made.Id, $"导入登记排放口{made.Code} {made.Name}").Publish(new SourceChanged(owner.Id, made.Id, null))
                 );
             });
         }

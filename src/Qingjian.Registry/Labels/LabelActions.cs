@@ -93,7 +93,7 @@ internal static class LabelActions
             foreach (var other in await db.Labels.Where(l => l.Id != id).ToListAsync(ct))
                 if (other.Rule.Tag?.Split(',', StringSplitOptions.TrimEntries) is { } tags && tags.Contains(before))
                     other.Rule = other.Rule with { Tag = string.Join(',', tags.Select(tag => tag == before ? label.Name : tag)) };
-            audit = audit.Tell(new LabelRenamed(before, label.Name));
+            audit = audit.Publish(new LabelRenamed(before, label.Name));
         }
         await put.Put(label, audit, ct);
         live.Raise("labels");

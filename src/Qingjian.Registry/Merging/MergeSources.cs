@@ -61,7 +61,7 @@ internal static class MergeSources
             await db.Enterprises.Where(e => e.Id == id).ExecuteUpdateAsync(set => set.SetProperty(e => e.CreditCode, (string?)null), ct);
         (kept.CreditCode, kept.CreditCodeUnknown) = (creditCode, creditCode is null && kept.CreditCodeUnknown);
         var audit = new AuditRecord("source.merge", "source", kept.Id, $"并入“{doubled.Name}”的档案") { Reason = request.Reason.Trim() };
-        await db.Commit(audit.Tell(new SourceChanged(kept.Id, null, null)).Tell(new SourcesMerged(kept.Id)), ct);
+        await db.Commit(audit.Publish(new SourceChanged(kept.Id, null, null)).Publish(new SourcesMerged(kept.Id)), ct);
         await lists.Look(db.Listings.Where(l => l.EnterpriseId == kept.Id), ct);
         await stations.RefreshOf(kept.Id, ct);
         live.Raise("sources");

@@ -92,7 +92,7 @@ internal static class PersonActions
             .Where(pair => pair.First != pair.Second)
             .Select(pair => $"，{pair.First.Name}由{pair.First.Value}改为{pair.Second.Value}");
         var audit = new AuditRecord("person.edit", "person", id, $"修改人员{person.Name}{string.Concat(changes)}");
-        await db.Commit(name == person.Name ? audit : audit.Tell(new PersonRenamed(id, name, person.Name)), ct);
+        await db.Commit(name == person.Name ? audit : audit.Publish(new PersonRenamed(id, name, person.Name)), ct);
         await RenameAccounts(person, signIn, ct);
         live.Raise("people");
         return TypedResults.Ok(new Saved(id, person.Version, notes));

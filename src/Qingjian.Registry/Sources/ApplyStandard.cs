@@ -65,7 +65,7 @@ internal static class ApplyStandard
                     $"{outlet.Code}自{BeijingTime.InChinese(standard.From)}起执行{standard.StandardNo} {standard.Category}"
                 )
                     .AddEvidence("config", standard)
-                    .Tell(new SourceChanged(outlet.EnterpriseId!, outlet.Id, null))
+                    .Publish(new SourceChanged(outlet.EnterpriseId!, outlet.Id, null))
             );
         }
         if (audits.Count == 0)

@@ -72,7 +72,7 @@ internal static class CompleteFromRecords
             var offer = offers[source.Id];
             (source.Address, source.LegalRepresentative) = (offer.Address ?? source.Address, offer.LegalRepresentative ?? source.LegalRepresentative);
             var audit = new AuditRecord("source.edit", "source", source.Id, $"按笔录{offer.Record}补全企业{source.Name}");
-            await db.Commit(audit.Tell(new SourceChanged(source.Id, null, null)), ct);
+            await db.Commit(audit.Publish(new SourceChanged(source.Id, null, null)), ct);
         }
         live.Raise("sources");
         return TypedResults.Ok(new Answer(offers.Count));

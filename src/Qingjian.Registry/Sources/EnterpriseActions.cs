@@ -33,7 +33,7 @@ internal static class EnterpriseActions
             return refusal.ToProblem();
         var made = Make(form, db.Now);
         db.Enterprises.Add(made);
-        await db.Commit(new AuditRecord("source.register", "source", made.Id, $"登记企业{made.Name}").Tell(new SourceChanged(made.Id, null, null)), ct);
+        await db.Commit(new AuditRecord("source.register", "source", made.Id, $"登记企业{made.Name}").Publish(new SourceChanged(made.Id, null, null)), ct);
         live.Raise("sources");
         return TypedResults.Ok(new Saved(made.Id, made.Version, notes));
     }
@@ -62,7 +62,7 @@ internal static class EnterpriseActions
         db.Entry(row).Property(e => e.Version).OriginalValue = request.Version;
         var title = TitleOf(row, form);
         await Change(row, form, db, move, ct);
-        await db.Commit(new AuditRecord("source.edit", "source", id, title).Tell(new SourceChanged(id, null, null)), ct);
+        await db.Commit(new AuditRecord("source.edit", "source", id, title).Publish(new SourceChanged(id, null, null)), ct);
         await stations.RefreshOf(id, ct);
         live.Raise("sources");
         return TypedResults.Ok(new Saved(id, row.Version, notes));

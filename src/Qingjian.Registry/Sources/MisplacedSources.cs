@@ -100,7 +100,7 @@ internal sealed class MisplacedSources(RegistryDb db, Divisions divisions)
                 source.Division = row.Found;
             await move.Corrected(row.Division, source, ct);
             var said = request.Keep ? $"核实企业{row.Name}仍属{row.DivisionName}" : $"按坐标把企业{row.Name}由{row.DivisionName}改到{row.FoundName}";
-            await db.Commit(new AuditRecord("source.edit", "source", row.Id, said).Tell(new SourceChanged(row.Id, null, null)), ct);
+            await db.Commit(new AuditRecord("source.edit", "source", row.Id, said).Publish(new SourceChanged(row.Id, null, null)), ct);
             await stations.RefreshOf(row.Id, ct);
         }
         live.Raise("sources");

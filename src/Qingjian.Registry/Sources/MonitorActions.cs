@@ -63,8 +63,8 @@ internal static class MonitorActions
             db.Bindings.Add(binding);
         await db.Commit(
             new AuditRecord("monitor.register", "monitor", made.Id, $"登记数采仪{made.Mn}")
-                .Tell(new MonitorRegistered(made.Id, made.Mn))
-                .Tell(new SourceChanged(id, binding?.OutletId, made.Id)),
+                .Publish(new MonitorRegistered(made.Id, made.Mn))
+                .Publish(new SourceChanged(id, binding?.OutletId, made.Id)),
             ct
         );
         await stations.RefreshOf(id, ct);
@@ -113,9 +113,9 @@ internal static class MonitorActions
         keys.Enter(row, form.Key);
         db.Entry(row).State = EntityState.Modified;
         var ended = lastDay is null ? "" : $"，绑定至{lastDay:yyyy-MM-dd}";
-        var audit = new AuditRecord("monitor.edit", "monitor", id, $"修改数采仪{row.Mn}{ended}").Tell(new SourceChanged(row.EnterpriseId!, null, id));
+        var audit = new AuditRecord("monitor.edit", "monitor", id, $"修改数采仪{row.Mn}{ended}").Publish(new SourceChanged(row.EnterpriseId!, null, id));
         if (registered)
-            audit.Tell(new MonitorRegistered(id, row.Mn));
+            audit.Publish(new MonitorRegistered(id, row.Mn));
         await db.Commit(audit, ct);
         await stations.RefreshOf(row.EnterpriseId!, ct);
         live.Raise("sources");
@@ -151,7 +151,7 @@ internal static class MonitorActions
         db.Entry(monitor).State = EntityState.Modified;
         db.Bindings.Add(binding);
         await db.Commit(
-            new AuditRecord("monitor.bind", "monitor", id, $"数采仪{monitor.Mn}自{binding.From:yyyy-MM-dd}起绑定排放口").Tell(
+            new AuditRecord("monitor.bind", "monitor", id, $"数采仪{monitor.Mn}自{binding.From:yyyy-MM-dd}起绑定排放口").Publish(
                 new SourceChanged(monitor.EnterpriseId!, binding.OutletId, id)
             ),
             ct
@@ -184,7 +184,7 @@ internal static class MonitorActions
         db.Entry(monitor).Property(m => m.Version).OriginalValue = request.Version;
         db.Entry(monitor).State = EntityState.Modified;
         await db.Commit(
-            new AuditRecord("monitor.unbind", "monitor", id, $"数采仪{monitor.Mn}于{request.Until:yyyy-MM-dd}终止绑定").Tell(
+            new AuditRecord("monitor.unbind", "monitor", id, $"数采仪{monitor.Mn}于{request.Until:yyyy-MM-dd}终止绑定").Publish(
                 new SourceChanged(monitor.EnterpriseId!, binding.OutletId, id)
             ),
             ct

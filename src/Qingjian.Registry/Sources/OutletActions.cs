@@ -36,7 +36,7 @@ internal static class OutletActions
             return refusal.ToProblem();
         var made = Make(form, owner.Id, owner.Division);
         db.Outlets.Add(made);
-        await db.Commit(new AuditRecord("outlet.register", "outlet", made.Id, $"登记排放口{made.Code} {made.Name}").Tell(new SourceChanged(id, made.Id, null)), ct);
+        await db.Commit(new AuditRecord("outlet.register", "outlet", made.Id, $"登记排放口{made.Code} {made.Name}").Publish(new SourceChanged(id, made.Id, null)), ct);
         live.Raise("sources");
         return TypedResults.Ok(new Saved(made.Id, made.Version, notes));
     }
@@ -64,7 +64,7 @@ internal static class OutletActions
         db.Entry(row).Property(o => o.Version).OriginalValue = request.Version;
         Put(form, row);
         db.Entry(row).State = EntityState.Modified;
-        await db.Commit(new AuditRecord("outlet.edit", "outlet", id, $"修改排放口{row.Code} {row.Name}").Tell(new SourceChanged(row.EnterpriseId!, id, null)), ct);
+        await db.Commit(new AuditRecord("outlet.edit", "outlet", id, $"修改排放口{row.Code} {row.Name}").Publish(new SourceChanged(row.EnterpriseId!, id, null)), ct);
         await stations.RefreshOf(row.EnterpriseId!, ct);
         live.Raise("sources");
         return TypedResults.Ok(new Saved(id, row.Version, notes));
@@ -115,7 +115,7 @@ internal static class OutletActions
         await db.Commit(
             new AuditRecord("outlet.duties", "outlet", id, $"登记{row.Code}的因子{form.Factors.Count}项、标准{form.Standards.Count}项、限值{form.Limits.Count}条")
                 .AddEvidence("config", form)
-                .Tell(new SourceChanged(row.EnterpriseId!, id, null)),
+                .Publish(new SourceChanged(row.EnterpriseId!, id, null)),
             ct
         );
         await stations.RefreshOf(row.EnterpriseId!, ct);

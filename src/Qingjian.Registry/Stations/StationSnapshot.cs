@@ -5,7 +5,7 @@ using Qingjian.Registry.Contract;
 namespace Qingjian.Registry.Stations;
 
 /// <summary>The registry's stations as one immutable table, replaced as a whole. Readers take no lock.</summary>
-internal sealed class StationSnapshot(IServiceScopeFactory scopes, MainDatabase database, SecretBox secrets, NodeNews news, ILogger<StationSnapshot> log)
+internal sealed class StationSnapshot(IServiceScopeFactory scopes, MainDatabase database, SecretBox secrets, ClusterNotifications news, ILogger<StationSnapshot> log)
     : IStations,
         IDisposable
 {
@@ -47,13 +47,13 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, MainDatabase 
 
     public Task Reload(CancellationToken ct)
     {
-        news.Tell(Topic);
+        news.Notify(Topic);
         return Load(always: true, ct);
     }
 
     public Task Refresh(CancellationToken ct)
     {
-        news.Tell(Topic);
+        news.Notify(Topic);
         return ReloadIfChanged(ct);
     }
 
@@ -73,7 +73,7 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, MainDatabase 
         {
             mutex.Release();
         }
-        news.Tell(Topic);
+        news.Notify(Topic);
     }
 
     /// <summary>Reads again only where some monitor, binding, outlet, enterprise or other logger was written since, by any node.</summary>

@@ -8,7 +8,7 @@ namespace Qingjian.Registry.Stations;
 internal sealed class StationWatch(
     StationSnapshot stations,
     Node node,
-    NodeNews news,
+    ClusterNotifications news,
     IOptions<RegistryOptions> options,
     TimeProvider clock,
     ILogger<StationWatch> log

@@ -6,12 +6,12 @@ namespace Qingjian.Registry.Webhooks;
 /// What still waits for a subscription that lives is kept.</summary>
 [Job("清理事件推送")]
 [StoredName("TidyWebhooks", Title = "终止已吊销密钥的事件推送")]
-internal sealed class TidyWebhooks(RegistryDb db, Workflow<Webhook> workflow) : IRecurring, IHear<ApiKeyRevoked>
+internal sealed class TidyWebhooks(RegistryDb db, Workflow<Webhook> workflow) : IRecurring, IHandle<ApiKeyRevoked>
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan Kept = TimeSpan.FromDays(30);
 
-    public Task Hear(ApiKeyRevoked fact, CancellationToken ct) => Run(ct);
+    public Task HandleEvent(ApiKeyRevoked message, CancellationToken ct) => Run(ct);
 
     public async Task Run(CancellationToken ct)
     {

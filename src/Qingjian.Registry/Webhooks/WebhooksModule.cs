@@ -20,7 +20,7 @@ internal static class WebhooksModule
             .AddWorkflow<RegistryDb, Webhook>(WebhookStateMachine.Table)
             .Corrects<Webhook>(it => it.CorrectedBy("change").WithdrawnBy("end"))
             .AddRecurring<TidyWebhooks>(TidyWebhooks.Every)
-            .Hears<ApiKeyRevoked, TidyWebhooks>();
+            .AddHandler<ApiKeyRevoked, TidyWebhooks>();
         services.AddScoped<QueueEvents>().AddScoped<IWebhooks, QueueEvents>().AddScoped<SendNext>().AddSingleton<ServeWebhooks>();
         if (Background.Wanted)
             services.AddHostedService(all => all.GetRequiredService<ServeWebhooks>());

@@ -16,7 +16,7 @@ internal static class CareersModule
             .Corrects<Mentoring>(it => it.CorrectedBy("prolong", "sum-up").NotCorrected("师傅或徒弟选错的，请解除后重新结对。").WithdrawnBy("dissolve"))
             .AddWorkflow<StaffDb, Exemption>(ExemptionStateMachine.Table)
             .Corrects<Exemption>(it => it.NotCorrected("申请是本人的陈述，核查和认定以它为准。写错的请撤回后重新申请。").WithdrawnBy("withdraw"));
-        services.Hears<OfficerHonoured, NoteHonour>();
+        services.AddHandler<OfficerHonoured, NoteHonour>();
     }
 
     public static void MapCareers(this IEndpointRouteBuilder app)

@@ -67,7 +67,7 @@ public sealed partial class ExchangeOnPostgres
         await story.Discuss();
         story.Day(10, 23);
         await story.Act(story.Leader, "decide", new { });
-        await Host.TellFacts();
+        await Host.DeliverEvents();
         var decided = $"SELECT fine, no_penalty, decided_on - filed_on FROM decided_cases WHERE id = '{story.Case}'";
         (await Rows(analyst, decided)).ShouldBe(["390000.00 False 37"]);
 

@@ -235,9 +235,9 @@ public abstract class HostFixture(StorageKind kind) : IAsyncLifetime
     public Task Migrate(DataMigration migration) => Services.GetRequiredService<DataMigrations>().Run(migration, default);
 
     /// <summary>Tells all pending facts now, until none is left.</summary>
-    public async Task TellFacts()
+    public async Task DeliverEvents()
     {
-        while (await app.Services.GetRequiredService<Dispatcher>().TellPending(default) > 0) { }
+        while (await app.Services.GetRequiredService<Dispatcher>().DeliverPending(default) > 0) { }
     }
 }
 

@@ -262,7 +262,7 @@ public sealed class DeskStoryTests(SqliteHost host) : IClassFixture<SqliteHost>
         await Dismiss(await Held(stranger));
 
         var monitor = (await engineer.PostAsJsonAsync($"/api/sources/{firm}/monitors", new { monitor = RegistryHosts.Monitor(known) }).Done()).Id();
-        await host.TellFacts();
+        await host.DeliverEvents();
         // What was held of an unknown logger is let in by its registration; a wrong password waits for a person.
         await Send(known, "654321");
         await engineer

@@ -156,15 +156,15 @@ public sealed class MattersScene
     }
 
     /// <summary>Puts a fact into the outbox, as Monitoring's commit would, and delivers it.</summary>
-    public async Task Tell(object fact)
+    public async Task Tell(object message)
     {
         await Host.InScope(async services =>
         {
             var db = services.GetRequiredService<MattersDb>();
-            await db.Commit(new AuditRecord("test.tell", "order", "test", "测试事实").Tell(fact), default);
+            await db.Commit(new AuditRecord("test.tell", "order", "test", "测试事实").Publish(message), default);
             return true;
         });
-        await Host.TellFacts();
+        await Host.DeliverEvents();
         var fault = await Host.InScope(services =>
             services.GetRequiredService<PlatformDb>().Outbox.Where(row => row.Fault != null).Select(row => row.Fault).FirstOrDefaultAsync()
         );

@@ -42,7 +42,7 @@ internal sealed class CloseCase(CaseServices services, Debts debts, ICrimeHints 
         if ((await EndTasks(work) ?? await CaseProblems.Submit(work)) is { } open)
             return open;
         await work.Clocks.Close(caseFile.Id, work.Today, "已结案", work.Cancellation);
-        work.Audit.Tell(new CaseClosed(caseFile.Id, caseFile.Number, caseFile.Division, work.Today));
+        work.Audit.Publish(new CaseClosed(caseFile.Id, caseFile.Number, caseFile.Division, work.Today));
         var outcome =
             caseFile.Decision is { } decision ? $"{decision.Number}，{CaseText.PenaltyLine(decision.Penalty)}"
             : caseFile.Undone.Count > 0 ? "处罚决定已撤销"

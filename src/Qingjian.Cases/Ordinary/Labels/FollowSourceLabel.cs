@@ -2,14 +2,14 @@ namespace Qingjian.Cases.Ordinary.Labels;
 
 /// <summary>A label of cases goes on choosing the same sources when their label gets another name.</summary>
 [StoredName("CaseLabelsFollowLabel", Title = "案件标签的条件随之改名")]
-internal sealed class FollowSourceLabel(MattersDb db, PutCaseLabels put) : IHear<LabelRenamed>
+internal sealed class FollowSourceLabel(MattersDb db, PutCaseLabels put) : IHandle<LabelRenamed>
 {
-    public async Task Hear(LabelRenamed fact, CancellationToken ct)
+    public async Task HandleEvent(LabelRenamed message, CancellationToken ct)
     {
-        foreach (var label in (await db.Set<CaseLabel>().ToListAsync(ct)).Where(each => each.Rule.Segment == fact.From))
+        foreach (var label in (await db.Set<CaseLabel>().ToListAsync(ct)).Where(each => each.Rule.Segment == message.From))
         {
-            label.Rule = label.Rule with { Segment = fact.To };
-            await put.Put(label, new AuditRecord("case.label.put", "case-label", label.Id, $"案件标签“{label.Name}”的条件：“{fact.From}”改名为“{fact.To}”"), ct);
+            label.Rule = label.Rule with { Segment = message.To };
+            await put.Put(label, new AuditRecord("case.label.put", "case-label", label.Id, $"案件标签“{label.Name}”的条件：“{message.From}”改名为“{message.To}”"), ct);
         }
     }
 }

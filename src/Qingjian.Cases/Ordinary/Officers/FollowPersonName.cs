@@ -4,15 +4,15 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>Open tasks and cases take a corrected name, and say so in their time lines. Records, papers, evidence and ended matters keep the old one.</summary>
 [StoredName("FollowPersonName", Title = "在办任务和案件的人员姓名随之更正")]
-internal sealed class FollowPersonName(MattersDb db, Workflow<FieldTask> tasks, Workflow<Case> cases) : IHear<PersonRenamed>
+internal sealed class FollowPersonName(MattersDb db, Workflow<FieldTask> tasks, Workflow<Case> cases) : IHandle<PersonRenamed>
 {
-    public async Task Hear(PersonRenamed fact, CancellationToken ct)
+    public async Task HandleEvent(PersonRenamed message, CancellationToken ct)
     {
-        var (person, line) = (fact.PersonId, $"人员姓名随档案由{fact.From}改为{fact.To}");
+        var (person, line) = (message.PersonId, $"人员姓名随档案由{message.From}改为{message.To}");
         var sent = db.Tasks.Where(each => !TaskStateMachine.Ended.Contains(each.State) && (each.LeadPersonId == person || each.SecondPersonId == person));
         foreach (var task in await sent.ToListAsync(ct))
         {
-            task.Crew = task.Crew.ConvertAll(member => member.PersonId == person ? member with { Name = fact.To } : member);
+            task.Crew = task.Crew.ConvertAll(member => member.PersonId == person ? member with { Name = message.To } : member);
             await tasks.Commit(task, tasks.BeginChange(task, "rename-person", line, ct));
         }
         // The roles are one JSON text, which a query of rows cannot look into.
@@ -24,7 +24,7 @@ internal sealed class FollowPersonName(MattersDb db, Workflow<FieldTask> tasks, 
         foreach (var id in open.Where(each => each.Roles.Exists(role => role.PersonId == person)).Select(each => each.Id))
         {
             var caseFile = await db.Set<Case>().SingleAsync(each => each.Id == id, ct);
-            caseFile.Roles = caseFile.Roles.ConvertAll(role => role.PersonId == person ? role with { Name = fact.To } : role);
+            caseFile.Roles = caseFile.Roles.ConvertAll(role => role.PersonId == person ? role with { Name = message.To } : role);
             await cases.Commit(caseFile, cases.BeginChange(caseFile, "rename-person", line, ct));
         }
     }

@@ -62,6 +62,6 @@ internal static class PortalService
     public static async Task TellStamping(this CaseWork work, Paper paper)
     {
         if (await work.Db.HasOfficialSeal(work.Case.Agency.Name, work.Case.Division, work.Cancellation))
-            work.Audit.Tell(new StampingChanged(paper.OwnerId));
+            work.Audit.Publish(new StampingChanged(paper.OwnerId));
     }
 }

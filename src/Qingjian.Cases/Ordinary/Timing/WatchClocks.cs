@@ -42,7 +42,7 @@ internal sealed class WatchClocks(MattersDb db, Clocks clocks) : IRecurring
         due.ForEach(clock => clock.WarnedOn = today);
         var audit = new AuditRecord("deadline.warn", "deadline", "list", $"提醒办案期限 {due.Count} 项");
         foreach (var group in due.GroupBy(clock => (clock.Division, Late: clock.DueOn < today)))
-            audit.Tell(
+            audit.Publish(
                 new OutsideNotice(
                     group.Key.Late ? Missed : Near,
                     group.Key.Late ? "red" : "yellow",

@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Quality.Tallies;
 /// <summary>Makes the tally of every case that has none or an older one: every few minutes, and at once when a case is decided or closed.</summary>
 [StoredName("Qingjian.Cases.Quality.KeepTallies", Title = "更新案件统计")]
 [Job("更新案件统计")]
-internal sealed class KeepTallies(MattersDb db, LiveSignals live) : QueuedJob("tally"), IHear<CaseDecided>, IHear<CaseClosed>
+internal sealed class KeepTallies(MattersDb db, LiveSignals live) : QueuedJob("tally"), IHandle<CaseDecided>, IHandle<CaseClosed>
 {
     protected override ModuleDb Db => db;
 
@@ -21,9 +21,9 @@ internal sealed class KeepTallies(MattersDb db, LiveSignals live) : QueuedJob("t
             ct
         );
 
-    public Task Hear(CaseDecided fact, CancellationToken ct) => WorkOn([fact.CaseId], ct);
+    public Task HandleEvent(CaseDecided message, CancellationToken ct) => WorkOn([message.CaseId], ct);
 
-    public Task Hear(CaseClosed fact, CancellationToken ct) => WorkOn([fact.CaseId], ct);
+    public Task HandleEvent(CaseClosed message, CancellationToken ct) => WorkOn([message.CaseId], ct);
 
     protected override async Task WorkOn(List<string> ids, CancellationToken ct)
     {

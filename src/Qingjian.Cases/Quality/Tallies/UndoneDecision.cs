@@ -23,36 +23,36 @@ internal sealed class UndoneDecision : IScoped
 
 /// <summary>Hears that a decision no longer stands, or stands again.</summary>
 [StoredName("Qingjian.Cases.Quality.CountUndone", Title = "统计被纠正的决定")]
-internal sealed class CountUndone(MattersDb db, LiveSignals live) : IHear<CaseDecisionUndone>, IHear<CaseDecisionRestored>
+internal sealed class CountUndone(MattersDb db, LiveSignals live) : IHandle<CaseDecisionUndone>, IHandle<CaseDecisionRestored>
 {
-    public async Task Hear(CaseDecisionRestored fact, CancellationToken ct)
+    public async Task HandleEvent(CaseDecisionRestored message, CancellationToken ct)
     {
         // This fails while the undoing has not been counted yet, and is then told again.
-        var counted = db.Set<UndoneDecision>().IgnoreQueryFilters().Where(row => row.CaseId == fact.CaseId && row.Number == fact.Number);
-        db.Remove(await counted.OrderBy(row => row.Id).FirstAsync(row => row.UndoneOn == fact.UndoneOn && row.How == fact.How, ct));
-        await db.Commit(new AuditRecord("case.tally", "case", "tallies", $"{fact.Number}不再统计为被纠正的决定"), ct);
+        var counted = db.Set<UndoneDecision>().IgnoreQueryFilters().Where(row => row.CaseId == message.CaseId && row.Number == message.Number);
+        db.Remove(await counted.OrderBy(row => row.Id).FirstAsync(row => row.UndoneOn == message.UndoneOn && row.How == message.How, ct));
+        await db.Commit(new AuditRecord("case.tally", "case", "tallies", $"{message.Number}不再统计为被纠正的决定"), ct);
         live.Raise("case-tallies");
     }
 
-    public async Task Hear(CaseDecisionUndone fact, CancellationToken ct)
+    public async Task HandleEvent(CaseDecisionUndone message, CancellationToken ct)
     {
         // A penalty on the spot has no case, and is in none of these figures.
-        if (await db.Set<Case>().IgnoreQueryFilters().AsNoTracking().SingleOrDefaultAsync(each => each.Id == fact.CaseId, ct) is not { } caseFile)
+        if (await db.Set<Case>().IgnoreQueryFilters().AsNoTracking().SingleOrDefaultAsync(each => each.Id == message.CaseId, ct) is not { } caseFile)
             return;
         var row = new UndoneDecision
         {
             Id = NewId.Make(),
-            Division = fact.Division,
-            CaseId = fact.CaseId,
+            Division = message.Division,
+            CaseId = message.CaseId,
             EnterpriseId = caseFile.EnterpriseId,
-            Number = fact.Number,
-            UndoneOn = fact.On,
-            How = fact.How,
-            Body = fact.By,
-            Ground = fact.Ground,
+            Number = message.Number,
+            UndoneOn = message.On,
+            How = message.How,
+            Body = message.By,
+            Ground = message.Ground,
         };
         db.Add(row);
-        await db.Commit(new AuditRecord("case.tally", "case", "tallies", $"统计被纠正的决定 {fact.Number}"), ct);
+        await db.Commit(new AuditRecord("case.tally", "case", "tallies", $"统计被纠正的决定 {message.Number}"), ct);
         live.Raise("case-tallies");
     }
 }

@@ -43,7 +43,7 @@ internal static class LoadCalendarYear
         ILawInForce law,
         IEnumerable<IRunningDeadlines> running,
         LiveSignals live,
-        NodeNews news,
+        ClusterNotifications news,
         CancellationToken ct
     )
     {
@@ -116,11 +116,11 @@ internal static class LoadCalendarYear
                         at = db.Now,
                     }
                 )
-                .Tell(new CalendarYearLoaded(year));
+                .Publish(new CalendarYearLoaded(year));
             await db.Commit(audit, ct);
             // Scopes that begin from here on count with the new year; what was open has been counted above.
             law.Take(file);
-            news.Tell(LoadedYears.Topic);
+            news.Notify(LoadedYears.Topic);
             foreach (var topic in new[] { "rules", "calendar", "cases", "clues", "inbox" })
                 live.Raise(topic);
             return TypedResults.Ok(new Loaded(year, request.Provisional, moved));

@@ -4,7 +4,7 @@ using Qingjian.Platform.Cluster;
 namespace Qingjian.Matters.Deadlines.Calendar;
 
 /// <summary>Gives the years that administrators loaded to the law of this program: at its start, and when another program loaded one.</summary>
-internal sealed class LoadedYears(MainDatabase database, ILawInForce law, NodeNews news) : BackgroundService
+internal sealed class LoadedYears(MainDatabase database, ILawInForce law, ClusterNotifications news) : BackgroundService
 {
     public const string Topic = "calendar";
     private readonly SemaphoreSlim mutex = new(1);

@@ -4,11 +4,11 @@ namespace Qingjian.Matters.Deadlines.Calendar;
 /// what a crash or somebody's act cut short.</summary>
 [Job(Title)]
 [StoredName("matters.recount-dues", Title = Title)]
-internal sealed class RecountDues(IServiceProvider scope) : IHear<CalendarYearLoaded>, IRecurring
+internal sealed class RecountDues(IServiceProvider scope) : IHandle<CalendarYearLoaded>, IRecurring
 {
     private const string Title = "按工作日历重算办理期限";
 
-    public Task Hear(CalendarYearLoaded fact, CancellationToken ct) => Run(ct);
+    public Task HandleEvent(CalendarYearLoaded message, CancellationToken ct) => Run(ct);
 
     public Task Run(CancellationToken ct) => CountedDues.Recount(scope, ct);
 }

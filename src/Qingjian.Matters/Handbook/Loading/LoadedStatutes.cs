@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Handbook.Loading;
 
 /// <summary>Gives the confirmed texts to the <see cref="Statutes"/> of this program: at its start, and when any program has changed them. They are kept
 /// apart from the bureau's law files, which are checked at each start, are never taken back, and make every open matter be worked out again.</summary>
-internal sealed class LoadedStatutes(MainDatabase database, Statutes statutes, NodeNews news) : BackgroundService
+internal sealed class LoadedStatutes(MainDatabase database, Statutes statutes, ClusterNotifications news) : BackgroundService
 {
     private const string Topic = "statutes";
     private readonly SemaphoreSlim mutex = new(1);
@@ -14,7 +14,7 @@ internal sealed class LoadedStatutes(MainDatabase database, Statutes statutes, N
     /// <summary>After an act was committed: it holds here at once, and in the other programs in a moment.</summary>
     public Task Changed()
     {
-        news.Tell(Topic);
+        news.Notify(Topic);
         return Take(CancellationToken.None);
     }
 

@@ -74,7 +74,7 @@ internal static class PublishLesson
         foreach (var lesson in lessons.Skip(1))
             work.Create(lesson, "publish", "发布培训");
         foreach (var lesson in lessons)
-            work.Tell(
+            work.Publish(
                 new OutsideNotice("lesson.published", "", "", lesson.Division, lesson.EnterpriseId, ["enterprise"])
                 {
                     Path = $"/lessons/{lesson.Id}",

@@ -10,7 +10,7 @@ internal sealed class AnswerHelp : EntityAction<HelpRequest, AnswerHelp.Request>
     public override Task<Refusal?> Execute(HelpRequest entity, Request request, UnitOfWork work)
     {
         entity.Advice = request.Advice.Trim();
-        work.Tell(
+        work.Publish(
             new OutsideNotice("help.answered", "", "", entity.Division, entity.EnterpriseId, ["enterprise"])
             {
                 Path = $"/help-requests/{entity.Id}",

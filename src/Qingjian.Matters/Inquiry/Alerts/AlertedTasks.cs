@@ -11,27 +11,27 @@ internal sealed class LiftAlert : EntityAction<AlertMode, ReasonRequest>
 {
     public override Task<Refusal?> Execute(AlertMode entity, ReasonRequest request, UnitOfWork work)
     {
-        work.Tell(new AlertChanged(entity.Title, entity.Division, entity.Element, entity.Label));
+        work.Publish(new AlertChanged(entity.Title, entity.Division, entity.Element, entity.Label));
         return Task.FromResult<Refusal?>(null);
     }
 }
 
 /// <summary>Gives tasks their own priority and limits back, unless another alert is about them, and hurries those that a corrected alert now names.</summary>
 [StoredName("TasksFollowAlert", Title = "战时解除或者更正后调整任务")]
-internal sealed class FollowAlert(MattersDb db, AlertsInForce alerts, BeginAlert begin, AlertClock clock, Workflow<FieldTask> workflow) : IHear<AlertChanged>
+internal sealed class FollowAlert(MattersDb db, AlertsInForce alerts, BeginAlert begin, AlertClock clock, Workflow<FieldTask> workflow) : IHandle<AlertChanged>
 {
-    public async Task Hear(AlertChanged fact, CancellationToken ct)
+    public async Task HandleEvent(AlertChanged message, CancellationToken ct)
     {
         var calm = new List<FieldTask>();
-        foreach (var task in await AlertedTasks.Among(db.Tasks.EvenWithheld(), db, fact).ToListAsync(ct))
+        foreach (var task in await AlertedTasks.Among(db.Tasks.EvenWithheld(), db, message).ToListAsync(ct))
             if (!await alerts.Holds(task.Division, task.EnterpriseId, task.Element, ct))
                 calm.Add(task);
         foreach (var task in calm)
         {
             clock.Turn(task, alert: false, db.Now);
-            await workflow.Commit(task, workflow.BeginChange(task, "calm", $"战时解除（{fact.Title}）：优先级恢复为{task.Priority.InChinese()}，恢复平时时限", ct));
+            await workflow.Commit(task, workflow.BeginChange(task, "calm", $"战时解除（{message.Title}）：优先级恢复为{task.Priority.InChinese()}，恢复平时时限", ct));
         }
-        await begin.Hurry(fact.Title, ct);
+        await begin.Hurry(message.Title, ct);
     }
 }
 
@@ -88,7 +88,7 @@ internal static class AlertedTasks
                     return null;
                 if (label is not null && !await correction.Get<MattersDb>().Segments.AnyAsync(each => each.Name == label, correction.Work.Cancellation))
                     return Refusal.OfField("alert-label", "label", "没有企业带这个标签，请核对名称。");
-                correction.Work.Tell(new AlertChanged(alert.Title, alert.Division, correction.Was(each => each.Element), correction.Was(each => each.Label)));
+                correction.Work.Publish(new AlertChanged(alert.Title, alert.Division, correction.Was(each => each.Element), correction.Was(each => each.Label)));
                 correction.NoteConsequence("在办任务", "不再涉及的恢复平时的优先级和时限，新涉及的转入战时");
                 return null;
             });

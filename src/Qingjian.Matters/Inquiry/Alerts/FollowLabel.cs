@@ -2,14 +2,14 @@ namespace Qingjian.Matters.Inquiry.Alerts;
 
 /// <summary>An alert in force stays about the same sources when their label gets another name.</summary>
 [StoredName("AlertsFollowLabel", Title = "战时的标签随之改名")]
-internal sealed class FollowLabel(MattersDb db, Workflow<AlertMode> workflow) : IHear<LabelRenamed>
+internal sealed class FollowLabel(MattersDb db, Workflow<AlertMode> workflow) : IHandle<LabelRenamed>
 {
-    public async Task Hear(LabelRenamed fact, CancellationToken ct)
+    public async Task HandleEvent(LabelRenamed message, CancellationToken ct)
     {
-        foreach (var alert in await db.Set<AlertMode>().Where(each => each.State == AlertState.On && each.Label == fact.From).ToListAsync(ct))
+        foreach (var alert in await db.Set<AlertMode>().Where(each => each.State == AlertState.On && each.Label == message.From).ToListAsync(ct))
         {
-            alert.Label = fact.To;
-            await workflow.Commit(alert, workflow.BeginChange(alert, "rename-label", $"标签“{fact.From}”改名为“{fact.To}”", ct));
+            alert.Label = message.To;
+            await workflow.Commit(alert, workflow.BeginChange(alert, "rename-label", $"标签“{message.From}”改名为“{message.To}”", ct));
         }
     }
 }

@@ -2,26 +2,26 @@ namespace Qingjian.Matters.Inquiry.Alerts;
 
 /// <summary>A warning of heavy pollution puts the tasks about air of its area on alert, until it ends.</summary>
 [StoredName("AlertsFollowWarning", Title = "随重污染天气预警进入、解除战时")]
-internal sealed class FollowWarning(MattersDb db, BeginAlert begin, Workflow<AlertMode> workflow) : IHear<PollutionWarningChanged>
+internal sealed class FollowWarning(MattersDb db, BeginAlert begin, Workflow<AlertMode> workflow) : IHandle<PollutionWarningChanged>
 {
-    public async Task Hear(PollutionWarningChanged fact, CancellationToken ct)
+    public async Task HandleEvent(PollutionWarningChanged message, CancellationToken ct)
     {
-        var alert = await db.Set<AlertMode>().FirstOrDefaultAsync(each => each.EpisodeId == fact.EpisodeId, ct);
-        if (alert is null && !fact.Over)
+        var alert = await db.Set<AlertMode>().FirstOrDefaultAsync(each => each.EpisodeId == message.EpisodeId, ct);
+        if (alert is null && !message.Over)
             await begin.Enter(
                 new()
                 {
                     Id = NewId.Make(),
-                    Division = fact.Division,
-                    Title = $"重污染天气应急（{fact.Number}）",
+                    Division = message.Division,
+                    Title = $"重污染天气应急（{message.Number}）",
                     Element = "air",
-                    EpisodeId = fact.EpisodeId,
-                    BegunBy = fact.ByName,
+                    EpisodeId = message.EpisodeId,
+                    BegunBy = message.ByName,
                     BegunAt = db.Now,
                 },
                 ct
             );
-        else if (alert is { State: AlertState.On } && fact.Over)
-            await workflow.Run<LiftAlert, ReasonRequest>(alert, new(alert.Version, fact.Why), ct);
+        else if (alert is { State: AlertState.On } && message.Over)
+            await workflow.Run<LiftAlert, ReasonRequest>(alert, new(alert.Version, message.Why), ct);
     }
 }

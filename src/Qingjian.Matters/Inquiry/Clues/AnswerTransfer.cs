@@ -8,15 +8,15 @@ internal sealed record TransferAnswered(string ClueId, string Outcome);
 
 /// <summary>Enters the result where the clue came from, unless somebody has done so by hand.</summary>
 [StoredName("AnswerTransfer", Title = "向移送单位反馈办理结果")]
-internal sealed class AnswerTransfer(Workflow<Clue> workflow) : IHear<TransferAnswered>
+internal sealed class AnswerTransfer(Workflow<Clue> workflow) : IHandle<TransferAnswered>
 {
-    public Task Hear(TransferAnswered fact, CancellationToken ct) =>
-        workflow.RunOnEach<OutcomeOfClue, OutcomeOfClue.Request>([fact.ClueId], clue => new(clue.Version, fact.Outcome), ct);
+    public Task HandleEvent(TransferAnswered message, CancellationToken ct) =>
+        workflow.RunOnEach<OutcomeOfClue, OutcomeOfClue.Request>([message.ClueId], clue => new(clue.Version, message.Outcome), ct);
 }
 
 /// <summary>How an act that decides on a clue tells whoever handed it over.</summary>
 internal static class TransferAnswers
 {
     public static UnitOfWork Answers(this UnitOfWork work, Clue clue, string result) =>
-        clue.CameFrom is { } sender ? work.Tell(new TransferAnswered(sender, $"线索{clue.Number}{result}")) : work;
+        clue.CameFrom is { } sender ? work.Publish(new TransferAnswered(sender, $"线索{clue.Number}{result}")) : work;
 }

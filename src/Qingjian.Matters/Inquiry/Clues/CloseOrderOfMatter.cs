@@ -4,10 +4,10 @@ namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>反馈督办结果: tells Monitoring what came of the order that a clue or case began with, so that the order is closed.</summary>
 [StoredName("Qingjian.Matters.Clues.CloseOrderOfMatter", Title = "办结来源督办单")]
-internal sealed class CloseOrderOfMatter(IOrders orders) : IHear<MatterEnded>
+internal sealed class CloseOrderOfMatter(IOrders orders) : IHandle<MatterEnded>
 {
     // A refusal is no fault: an order that was never upheld (or is closed already) stands where Monitoring put it.
-    public Task Hear(MatterEnded fact, CancellationToken ct) => orders.CloseOrder(fact.OrderId, fact.Result, fact.Path, fact.Established, ct);
+    public Task HandleEvent(MatterEnded message, CancellationToken ct) => orders.CloseOrder(message.OrderId, message.Result, message.Path, message.Established, ct);
 }
 
 /// <summary>The sentence with which the order of a clue is closed.</summary>
@@ -16,6 +16,6 @@ internal static class MatterEndings
     /// <summary>Tells that a clue ended without a case; nothing for a clue that no order raised.</summary>
     public static UnitOfWork Ends(this UnitOfWork work, Clue clue, string result, bool established = false) =>
         clue.OrderId is { } order
-            ? work.Tell(new MatterEnded(order, $"线索{clue.Number}{result}", $"/clues/{clue.Id}", established))
+            ? work.Publish(new MatterEnded(order, $"线索{clue.Number}{result}", $"/clues/{clue.Id}", established))
             : work.Answers(clue, result);
 }

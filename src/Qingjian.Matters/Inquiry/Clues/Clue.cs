@@ -201,7 +201,7 @@ internal sealed class Clue : IStateful<ClueState>, INumbered, IHoldsFiles, IWith
     public void CallOff(UnitOfWork work)
     {
         if (Origin is not null)
-            work.Tell(new ResponseCalledOff(Origin));
+            work.Publish(new ResponseCalledOff(Origin));
     }
 
     /// <summary>Tells its origin of a decision that came before the officers' record, which then no longer reaches the clue.</summary>
@@ -211,7 +211,7 @@ internal sealed class Clue : IStateful<ClueState>, INumbered, IHoldsFiles, IWith
         if (Origin is null || FindingsAt is not null)
             return;
         if (found)
-            work.Tell(new ResponseAnswered(Origin, true));
+            work.Publish(new ResponseAnswered(Origin, true));
         else
             CallOff(work);
     }

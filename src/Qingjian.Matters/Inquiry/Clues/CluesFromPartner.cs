@@ -16,7 +16,7 @@ internal sealed class CluesFromPartner(
     FileStore files,
     EnterClue entry,
     Workflow<Clue> workflow
-) : IPartnerRows, IHear<PartnerRow>
+) : IPartnerRows, IHandle<PartnerRow>
 {
     public IReportable For(Partner partner) => new CluesForPartner(partner, db, sources, units, law, informantFiles, informants);
 
@@ -25,22 +25,22 @@ internal sealed class CluesFromPartner(
         : Cell(row, Kind) == Handed ? new(null, null)
         : new(null, $"没有找到移送给{row.From.Name}的线索{Cell(row, Theirs)}，它可能已经改送别的单位。");
 
-    public async Task Hear(PartnerRow fact, CancellationToken ct)
+    public async Task HandleEvent(PartnerRow message, CancellationToken ct)
     {
-        var clue = await Meant(fact, ct);
-        if (Cell(fact, Kind) == Handed)
+        var clue = await Meant(message, ct);
+        if (Cell(message, Kind) == Handed)
         {
             var work = clue is null
-                ? workflow.BeginCreate(clue = await Make(fact, ct), "register", $"收到{fact.From.Name}用交换包移送的线索{Cell(fact, Number)}", ct)
-                : workflow.BeginChange(clue, "sent-again", $"{fact.From.Name}重新发来这条线索，请核对有没有更正", ct);
-            foreach (var file in await files.FindNamed(fact.FileIds, ct))
+                ? workflow.BeginCreate(clue = await Make(message, ct), "register", $"收到{message.From.Name}用交换包移送的线索{Cell(message, Number)}", ct)
+                : workflow.BeginChange(clue, "sent-again", $"{message.From.Name}重新发来这条线索，请核对有没有更正", ct);
+            foreach (var file in await files.FindNamed(message.FileIds, ct))
                 work.Audit.AttachFile(file.Id, file.Sha256, file.Size);
             string[] told =
                 db.Entry(clue).State == EntityState.Added ? [Found, Reason, CluesForPartner.Findings, Attached] : [Target, Place, Content, Reason, Attached];
-            var said = told.Where(heading => Cell(fact, heading).Length > 0).Select(heading => $"{heading}：{Cell(fact, heading)}");
+            var said = told.Where(heading => Cell(message, heading).Length > 0).Select(heading => $"{heading}：{Cell(message, heading)}");
             await workflow.Commit(clue, work.WithReason(string.Join('\n', said)));
         }
-        else if (clue is not null && new HearFromPartner.Told(DayOf(fact, Received) ?? db.Today, Cell(fact, Outcome)) is var told && told.IsNewTo(clue))
+        else if (clue is not null && new HearFromPartner.Told(DayOf(message, Received) ?? db.Today, Cell(message, Outcome)) is var told && told.IsNewTo(clue))
             await workflow.Run<HearFromPartner, HearFromPartner.Told>(clue, told, ct);
     }
 

@@ -11,7 +11,7 @@ internal sealed record Findings(string Text, IReadOnlyList<string> By)
     {
         (clue.Findings, clue.FindingsAt, clue.FoundBy) = (Text, work.Now, By);
         if (clue.Origin is { } origin)
-            work.Tell(new ResponseAnswered(origin, found));
+            work.Publish(new ResponseAnswered(origin, found));
     }
 }
 

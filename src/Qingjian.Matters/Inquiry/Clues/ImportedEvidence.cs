@@ -25,14 +25,14 @@ internal sealed class ImportedEvidence(IExceedances exceedances, IImportedReadin
 /// <summary>When imported values no longer show an exceedance, a clue that rests on them alone and that nobody has acted on is dismissed. Any other says so
 /// in its history.</summary>
 [StoredName("Qingjian.Matters.Clues.FollowWithdrawnVerdict", Title = "导入的数据变更后处理线索")]
-internal sealed class FollowWithdrawnVerdict(MattersDb db, IExceedances exceedances, Workflow<Clue> workflow) : IHear<ExceedanceEnded>
+internal sealed class FollowWithdrawnVerdict(MattersDb db, IExceedances exceedances, Workflow<Clue> workflow) : IHandle<ExceedanceEnded>
 {
-    public async Task Hear(ExceedanceEnded fact, CancellationToken ct)
+    public async Task HandleEvent(ExceedanceEnded message, CancellationToken ct)
     {
-        if (fact.Withdrawn is not { } id)
+        if (message.Withdrawn is not { } id)
             return;
         var clues = await db
-            .Clues.Where(clue => clue.OutletId == fact.OutletId && clue.FactorCode == fact.Factor && clue.State != ClueState.Dismissed)
+            .Clues.Where(clue => clue.OutletId == message.OutletId && clue.FactorCode == message.Factor && clue.State != ClueState.Dismissed)
             .ToListAsync(ct);
         foreach (var clue in clues.Where(clue => clue.VerdictIds.Contains(id)))
         {

@@ -2,29 +2,29 @@ namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>Raises a clue when an exceedance was upheld. One order raises one clue of a kind, however often the fact is told.</summary>
 [StoredName("Qingjian.Matters.Clues.RaiseClueFromExceedance", Title = "由超标督办生成线索")]
-internal sealed class RaiseClueFromExceedance(MattersDb db, ISources sources, ImportedEvidence imported, EnterClue entry) : IHear<ExceedanceUpheld>
+internal sealed class RaiseClueFromExceedance(MattersDb db, ISources sources, ImportedEvidence imported, EnterClue entry) : IHandle<ExceedanceUpheld>
 {
-    public async Task Hear(ExceedanceUpheld fact, CancellationToken ct)
+    public async Task HandleEvent(ExceedanceUpheld message, CancellationToken ct)
     {
         const string kind = "order_upheld";
-        if (await db.Clues.AnyAsync(c => c.OrderId == fact.OrderId && c.SourceSubcode == kind, ct))
+        if (await db.Clues.AnyAsync(c => c.OrderId == message.OrderId && c.SourceSubcode == kind, ct))
             return;
-        var what = await Raised.From(sources, fact.EnterpriseId, fact.OutletId, fact.Division, ct);
+        var what = await Raised.From(sources, message.EnterpriseId, message.OutletId, message.Division, ct);
         await entry.Enter(
             await imported.With(
                 what with
                 {
                     SourceSubcode = kind,
                     FoundAt = db.Now,
-                    OrderId = fact.OrderId,
-                    OrderNumber = fact.OrderNumber,
-                    VerdictIds = fact.VerdictIds,
-                    Content = fact.Summary,
-                    FactorCode = fact.FactorCode,
-                    FactFrom = fact.From,
-                    FactTo = fact.To,
-                    FactValue = fact.Value,
-                    FactLimit = fact.Limit,
+                    OrderId = message.OrderId,
+                    OrderNumber = message.OrderNumber,
+                    VerdictIds = message.VerdictIds,
+                    Content = message.Summary,
+                    FactorCode = message.FactorCode,
+                    FactFrom = message.From,
+                    FactTo = message.To,
+                    FactValue = message.Value,
+                    FactLimit = message.Limit,
                 },
                 ct
             ),
@@ -35,24 +35,24 @@ internal sealed class RaiseClueFromExceedance(MattersDb db, ISources sources, Im
 
 /// <summary>Raises a clue when an order stayed unanswered beyond its last level.</summary>
 [StoredName("Qingjian.Matters.Clues.RaiseClueFromUnanswered", Title = "由逾期未反馈生成线索")]
-internal sealed class RaiseClueFromUnanswered(MattersDb db, ISources sources, ImportedEvidence imported, EnterClue entry) : IHear<OrderUnanswered>
+internal sealed class RaiseClueFromUnanswered(MattersDb db, ISources sources, ImportedEvidence imported, EnterClue entry) : IHandle<OrderUnanswered>
 {
-    public async Task Hear(OrderUnanswered fact, CancellationToken ct)
+    public async Task HandleEvent(OrderUnanswered message, CancellationToken ct)
     {
         const string kind = "order_unanswered";
-        if (await db.Clues.AnyAsync(c => c.OrderId == fact.OrderId && c.SourceSubcode == kind, ct))
+        if (await db.Clues.AnyAsync(c => c.OrderId == message.OrderId && c.SourceSubcode == kind, ct))
             return;
-        var what = await Raised.From(sources, fact.EnterpriseId, fact.OutletId, fact.Division, ct);
+        var what = await Raised.From(sources, message.EnterpriseId, message.OutletId, message.Division, ct);
         await entry.Enter(
             await imported.With(
                 what with
                 {
                     SourceSubcode = kind,
                     FoundAt = db.Now,
-                    OrderId = fact.OrderId,
-                    OrderNumber = fact.OrderNumber,
-                    VerdictIds = fact.VerdictIds,
-                    Content = fact.Summary,
+                    OrderId = message.OrderId,
+                    OrderNumber = message.OrderNumber,
+                    VerdictIds = message.VerdictIds,
+                    Content = message.Summary,
                 },
                 ct
             ),
@@ -63,24 +63,24 @@ internal sealed class RaiseClueFromUnanswered(MattersDb db, ISources sources, Im
 
 /// <summary>Raises a clue when the checks of data found enough at an outlet; the table of evidence goes with it.</summary>
 [StoredName("Qingjian.Matters.Clues.RaiseClueFromAnomaly", Title = "由数据异常生成线索")]
-internal sealed class RaiseClueFromAnomaly(MattersDb db, ISources sources, ImportedEvidence imported, EnterClue entry) : IHear<AnomalySuspected>
+internal sealed class RaiseClueFromAnomaly(MattersDb db, ISources sources, ImportedEvidence imported, EnterClue entry) : IHandle<AnomalySuspected>
 {
-    public async Task Hear(AnomalySuspected fact, CancellationToken ct)
+    public async Task HandleEvent(AnomalySuspected message, CancellationToken ct)
     {
         const string kind = "model";
-        if (await db.Clues.AnyAsync(c => c.OutletId == fact.OutletId && c.SourceSubcode == kind && c.FactFrom == fact.From && c.FactTo == fact.To, ct))
+        if (await db.Clues.AnyAsync(c => c.OutletId == message.OutletId && c.SourceSubcode == kind && c.FactFrom == message.From && c.FactTo == message.To, ct))
             return;
-        var what = await Raised.From(sources, fact.EnterpriseId, fact.OutletId, fact.Division, ct);
+        var what = await Raised.From(sources, message.EnterpriseId, message.OutletId, message.Division, ct);
         await entry.Enter(
             await imported.With(
                 what with
                 {
                     SourceSubcode = kind,
                     FoundAt = db.Now,
-                    Content = fact.Summary,
-                    FactFrom = fact.From,
-                    FactTo = fact.To,
-                    FileIds = fact.FileId is { } file ? [file] : [],
+                    Content = message.Summary,
+                    FactFrom = message.From,
+                    FactTo = message.To,
+                    FileIds = message.FileId is { } file ? [file] : [],
                 },
                 ct
             ),
@@ -91,21 +91,21 @@ internal sealed class RaiseClueFromAnomaly(MattersDb db, ISources sources, Impor
 
 /// <summary>Raises a clue when electricity shows treatment off while production ran, or production against an ordered stop (用电监控).</summary>
 [StoredName("Qingjian.Matters.Clues.RaiseClueFromElectricity", Title = "由用电异常生成线索")]
-internal sealed class RaiseClueFromElectricity(MattersDb db, ISources sources, EnterClue entry) : IHear<ElectricityBreach>
+internal sealed class RaiseClueFromElectricity(MattersDb db, ISources sources, EnterClue entry) : IHandle<ElectricityBreach>
 {
-    public async Task Hear(ElectricityBreach fact, CancellationToken ct)
+    public async Task HandleEvent(ElectricityBreach message, CancellationToken ct)
     {
-        var what = await Raised.From(sources, fact.EnterpriseId, "", fact.Division, ct);
+        var what = await Raised.From(sources, message.EnterpriseId, "", message.Division, ct);
         await entry.Enter(
             what with
             {
                 SourceSubcode = "model",
                 FoundAt = db.Now,
                 OutletId = null,
-                BreachKind = fact.Kind,
-                Content = fact.Summary,
-                FactFrom = fact.From,
-                FactTo = fact.To,
+                BreachKind = message.Kind,
+                Content = message.Summary,
+                FactFrom = message.From,
+                FactTo = message.To,
             },
             ct
         );

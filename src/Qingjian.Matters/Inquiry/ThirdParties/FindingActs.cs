@@ -54,7 +54,7 @@ internal static class ReportThirdPartyFinding
             ReportedBy = db.Caller.Name,
             ReportedAt = db.Now,
         };
-        await workflow.Commit(finding, workflow.BeginCreate(finding, "report", "上报问题", ct).Tell(new ThirdPartyReported(finding.Id, null, null)));
+        await workflow.Commit(finding, workflow.BeginCreate(finding, "report", "上报问题", ct).Publish(new ThirdPartyReported(finding.Id, null, null)));
         return TypedResults.Ok(new Reported(finding.Id));
     }
 }
@@ -82,7 +82,7 @@ internal sealed class AmendThirdPartyFinding : EntityAction<ThirdPartyFinding, A
         if (changes.Length == 0)
             return Task.FromResult<Refusal?>(Refusal.Of("finding-same", "内容没有改动。"));
         (entity.Target, entity.Place, entity.Content) = (fields[0].Now, fields[1].Now, fields[2].Now);
-        work.AddHistory($"更正：{changes}").Tell(new ThirdPartyReported(entity.Id, $"更正：{changes}", request.Reason.Trim()));
+        work.AddHistory($"更正：{changes}").Publish(new ThirdPartyReported(entity.Id, $"更正：{changes}", request.Reason.Trim()));
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -92,7 +92,7 @@ internal sealed class WithdrawThirdPartyFinding : EntityAction<ThirdPartyFinding
 {
     public override Task<Refusal?> Execute(ThirdPartyFinding entity, ReasonRequest request, UnitOfWork work)
     {
-        work.Tell(new ThirdPartyReported(entity.Id, "撤回了这项上报，是否继续核实由本局决定", request.Reason.Trim()));
+        work.Publish(new ThirdPartyReported(entity.Id, "撤回了这项上报，是否继续核实由本局决定", request.Reason.Trim()));
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -10,19 +10,19 @@ internal sealed record ThirdPartyReported(string FindingId, string? Further, str
 /// <summary>Enters the clue in the name of the house, so that the third party has no hand in it and no sight of it.</summary>
 [StoredName("RaiseClueFromThirdParty", Title = "第三方上报的问题登记为线索")]
 internal sealed class RaiseClueFromThirdParty(MattersDb db, ISources sources, EnterClue entry, Workflow<ThirdPartyFinding> findings, Workflow<Clue> clues)
-    : IHear<ThirdPartyReported>
+    : IHandle<ThirdPartyReported>
 {
-    public async Task Hear(ThirdPartyReported fact, CancellationToken ct)
+    public async Task HandleEvent(ThirdPartyReported message, CancellationToken ct)
     {
-        var finding = await db.Set<ThirdPartyFinding>().SingleAsync(each => each.Id == fact.FindingId, ct);
+        var finding = await db.Set<ThirdPartyFinding>().SingleAsync(each => each.Id == message.FindingId, ct);
         if (finding.ClueId is null)
             await Raise(finding, ct);
-        if (fact.Further is not { } said || await db.Clues.FirstOrDefaultAsync(each => each.Id == finding.ClueId, ct) is not { } clue)
+        if (message.Further is not { } said || await db.Clues.FirstOrDefaultAsync(each => each.Id == finding.ClueId, ct) is not { } clue)
             return;
         // Whoever has yet to review the clue reads it with the matter.
         if (clue.State is ClueState.Registered or ClueState.Verified)
             clue.Content += $"\n{finding.BodyName}{said}。";
-        await clues.Commit(clue, clues.BeginChange(clue, "third-party", finding.BodyName + said, ct).WithReason(fact.Reason));
+        await clues.Commit(clue, clues.BeginChange(clue, "third-party", finding.BodyName + said, ct).WithReason(message.Reason));
     }
 
     private async Task Raise(ThirdPartyFinding finding, CancellationToken ct)

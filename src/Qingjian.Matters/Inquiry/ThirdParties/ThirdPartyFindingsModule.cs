@@ -88,7 +88,7 @@ internal static class ThirdPartyFindingsModule
         return services
             .AddWorkflow<MattersDb, ThirdPartyFinding>(ThirdPartyFindingStateMachine.Table)
             .AddAttachments<MattersDb, ThirdPartyFinding>(nameof(ThirdPartyFinding.FileIds), Permission.ReadClues)
-            .Hears<ThirdPartyReported, RaiseClueFromThirdParty>();
+            .AddHandler<ThirdPartyReported, RaiseClueFromThirdParty>();
     }
 
     public static void MapThirdPartyFindings(this IEndpointRouteBuilder app)

@@ -59,7 +59,7 @@ internal static class SubmitNotebook
         {
             // A head may have decided while this call ran.
             db.ChangeTracker.Clear();
-            await settling.Hear(new(id), ct);
+            await settling.HandleEvent(new(id), ct);
             book = (await intake.Find(id, ct))!;
         }
 

@@ -36,7 +36,7 @@ internal sealed class ApproveSighting(MattersDb db, TakeSighting sightings, Sigh
         if (known is null)
             work.Create(clue, "register", SightedClue.FirstLine);
         work.Create(task, "initiate", $"当场检查补办审批，来自线索 {clue.Number}");
-        work.AddHistory($"补办审批，列为任务 {task.Number}").Tell(new SightingDecided(book.Id));
+        work.AddHistory($"补办审批，列为任务 {task.Number}").Publish(new SightingDecided(book.Id));
         return await work.RunAction<Clue, InspectedAtOnce, InspectedAtOnce.By>(clue, new(task))
             ?? await work.RunAction<FieldTask, ApproveAfterwards, ApproveAfterwards.Form>(task, new(Facts(entity, clue, task, work)));
     }

@@ -24,7 +24,7 @@ internal sealed class LinkSighted(MattersDb db, ISources sources, ICasesOfClue c
         var firm = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.Enterprise(request.EnterpriseId, work.Cancellation);
         if (firm is null && (entity.EnterpriseId is null || !string.IsNullOrEmpty(request.EnterpriseId)))
             return Refusal.OfField("source-unknown", "enterpriseId", "请选择您辖区内的一家企业。");
-        work.AddHistory(firm is null ? $"取消与{entity.Target}档案的关联" : $"关联{firm.Name}的档案").Tell(new SightingLinked(entity.Id, Registered: false));
+        work.AddHistory(firm is null ? $"取消与{entity.Target}档案的关联" : $"关联{firm.Name}的档案").Publish(new SightingLinked(entity.Id, Registered: false));
         await Move(entity, firm?.Id, firm?.Name ?? (entity.PartyName.Length > 0 ? entity.PartyName : entity.Place), work.Cancellation);
         return null;
     }

@@ -8,7 +8,7 @@ internal sealed class RefuseSighting(KeepAsClue keeping) : EntityAction<Sighting
     public override Task<Refusal?> Execute(Sighting entity, ReasonRequest request, UnitOfWork work)
     {
         (entity.DecidedAt, entity.RefusedFor) = (work.Now, request.Reason.Trim());
-        work.AddHistory("不予批准：笔录留存不入卷，所见登记为线索").Tell(new SightingDecided(entity.NotebookId));
+        work.AddHistory("不予批准：笔录留存不入卷，所见登记为线索").Publish(new SightingDecided(entity.NotebookId));
         return keeping.Execute(entity, request, work);
     }
 }

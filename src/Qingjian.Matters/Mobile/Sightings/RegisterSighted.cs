@@ -53,7 +53,7 @@ internal sealed class RegisterSighted(MattersDb db, ISources sources, LinkSighte
 
         var note = $"{entity.PersonName}于{BeijingTime.InChinese(BeijingTime.DayOf(entity.FoundAt))}现场发现。";
         work.AddHistory($"建立{name}的档案")
-            .Tell(
+            .Publish(
                 // The firm's own accounts read the note, and a grid worker is its neighbour.
                 new SourceFound(
                     id,
@@ -72,7 +72,7 @@ internal sealed class RegisterSighted(MattersDb db, ISources sources, LinkSighte
                     LegalRepresentative = UserInput.Line(request.Representative ?? ""),
                 }
             );
-        work.Tell(new SightingLinked(entity.Id, Registered: true));
+        work.Publish(new SightingLinked(entity.Id, Registered: true));
         await linking.Move(entity, id, name, work.Cancellation);
         return null;
     }

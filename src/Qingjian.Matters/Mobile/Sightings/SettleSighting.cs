@@ -8,9 +8,9 @@ internal sealed record SightingDecided(string NotebookId);
 
 /// <summary>Carries the decision over to the notebook. Either may come first, so a submission asks this too.</summary>
 [StoredName("SettleSighting", Title = "当场检查的笔录在审批后入卷")]
-internal sealed class SettleSighting(MattersDb db, Intake intake, TakeSighting sightings, Workflow<Notebook> workflow) : IHear<SightingDecided>
+internal sealed class SettleSighting(MattersDb db, Intake intake, TakeSighting sightings, Workflow<Notebook> workflow) : IHandle<SightingDecided>
 {
-    public async Task Hear(SightingDecided fact, CancellationToken ct)
+    public async Task HandleEvent(SightingDecided message, CancellationToken ct)
     {
         var book = await Read();
         if (book.CompleteAt is null)
@@ -27,6 +27,6 @@ internal sealed class SettleSighting(MattersDb db, Intake intake, TakeSighting s
         await intake.Arrive(await Read(), ct);
         await workflow.Run<ParkNotebook, ParkNotebook.Unfit>(await Read(), new(why.Message), ct);
 
-        Task<Notebook> Read() => db.Set<Notebook>().SingleAsync(each => each.Id == fact.NotebookId, ct);
+        Task<Notebook> Read() => db.Set<Notebook>().SingleAsync(each => each.Id == message.NotebookId, ct);
     }
 }

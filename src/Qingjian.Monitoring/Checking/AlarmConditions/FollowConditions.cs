@@ -237,13 +237,13 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
         if (level is null || each.Kind is not (AlarmEventKind.Raised or AlarmEventKind.Again))
             return step;
         var factor = level.When.Leaves().FirstOrDefault(term => term.Factor.Length > 0)?.Factor;
-        audit.Tell(
+        audit.Publish(
                 new AlarmConditionRaised(step.Id, condition.Id, row.OutletId, $"{level.Name}：{condition.Name}", each.Say, level.Colour, step.At)
                 {
                     Factor = factor,
                 }
             )
-            .Tell(new OutsideNotice("alarm.condition", level.Colour, $"报警条件{condition.Number}", row.Division, null, ["county", "city"]));
+            .Publish(new OutsideNotice("alarm.condition", level.Colour, $"报警条件{condition.Number}", row.Division, null, ["county", "city"]));
         return step;
     }
 

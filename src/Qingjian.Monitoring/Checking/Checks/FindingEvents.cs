@@ -15,7 +15,7 @@ internal static class FindingEvents
     public static AuditRecord Found(this AuditRecord audit, CheckFinding finding, PatternRule rule, TriggerRule? triggers) =>
         triggers?.OfFinding(finding.Code) is not { } pull
             ? audit
-            : audit.Tell(
+            : audit.Publish(
                 new SupervisionEvent(
                     finding.Id,
                     pull.Trigger,

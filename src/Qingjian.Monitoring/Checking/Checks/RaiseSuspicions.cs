@@ -103,7 +103,7 @@ internal sealed class RaiseSuspicions(MonitoringDb db, GatherMorning gather, Rul
                         rule = rule.Rule.Digest,
                     }
                 )
-                .Tell(
+                .Publish(
                     new AnomalySuspected(
                         suspicion.Id,
                         outlet.Id,

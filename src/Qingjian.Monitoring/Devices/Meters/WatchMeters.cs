@@ -131,7 +131,7 @@ internal sealed class WatchMeters(MonitoringDb db, MeterPower power, CountMeterD
             if (finding.Fault == LinkageFault.During && await ClueDue(linkage, now, rule, ct))
             {
                 row.ToldAt = now;
-                audit.Tell(
+                audit.Publish(
                     new ElectricityBreach("treatment_off", row.Id, linkage.EnterpriseId!, linkage.Division, say, finding.From, finding.To, rule.Rule.Digest)
                 );
             }

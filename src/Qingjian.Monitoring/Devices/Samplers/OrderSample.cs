@@ -64,18 +64,18 @@ internal static class OrderSample
 
 /// <summary>超标自动留样: a verdict of the triggers of the rule fills a bottle of the outlet's sampler. When a guard says no, that is kept too.</summary>
 [StoredName("Qingjian.Monitoring.Samplers.RetainSample", Title = "超标留样")]
-internal sealed class RetainSample(MonitoringDb db, SamplingGuard guard, Rulebook book, LiveSignals live) : IHear<VerdictReached>
+internal sealed class RetainSample(MonitoringDb db, SamplingGuard guard, Rulebook book, LiveSignals live) : IHandle<VerdictReached>
 {
-    public async Task Hear(VerdictReached fact, CancellationToken ct)
+    public async Task HandleEvent(VerdictReached message, CancellationToken ct)
     {
-        if (book.SamplingOn(db.Today) is not { } rule || !rule.Triggers.Contains(fact.Trigger))
+        if (book.SamplingOn(db.Today) is not { } rule || !rule.Triggers.Contains(message.Trigger))
             return;
-        if (await db.Set<Sampler>().AsNoTracking().FirstOrDefaultAsync(each => each.OutletId == fact.OutletId && each.Automatic, ct) is not { } sampler)
+        if (await db.Set<Sampler>().AsNoTracking().FirstOrDefaultAsync(each => each.OutletId == message.OutletId && each.Automatic, ct) is not { } sampler)
             return;
         // The water of a day long gone is not there any more.
-        if (db.Now - fact.Start > TimeSpan.FromHours(fact.Period == "day" ? 48 : 3))
+        if (db.Now - message.Start > TimeSpan.FromHours(message.Period == "day" ? 48 : 3))
             return;
-        if (await db.Set<SampleTask>().AnyAsync(each => each.VerdictId == fact.VerdictId, ct))
+        if (await db.Set<SampleTask>().AnyAsync(each => each.VerdictId == message.VerdictId, ct))
             return;
         var refused = await guard.Against(sampler, ct);
         db.Add(
@@ -89,12 +89,12 @@ internal sealed class RetainSample(MonitoringDb db, SamplingGuard guard, Ruleboo
                 State = refused is null ? SampleTaskState.Queued : SampleTaskState.Refused,
                 RequestedBy = "系统",
                 RequestedAt = db.Now,
-                Why = fact.Sentence,
-                VerdictId = fact.VerdictId,
-                Factor = fact.Factor,
-                FactorName = fact.FactorName,
-                Value = fact.Value,
-                Unit = fact.Unit,
+                Why = message.Sentence,
+                VerdictId = message.VerdictId,
+                Factor = message.Factor,
+                FactorName = message.FactorName,
+                Value = message.Value,
+                Unit = message.Unit,
                 EndedAt = refused is null ? null : db.Now,
                 Outcome = refused?.Message ?? "",
             }
@@ -104,7 +104,7 @@ internal sealed class RetainSample(MonitoringDb db, SamplingGuard guard, Ruleboo
                 "sample.order",
                 "sampler",
                 sampler.Id,
-                $"超标自动留样：{sampler.EnterpriseName} {fact.FactorName}{(refused is null ? "" : $"未下发（{refused.Message}）")}"
+                $"超标自动留样：{sampler.EnterpriseName} {message.FactorName}{(refused is null ? "" : $"未下发（{refused.Message}）")}"
             ),
             ct
         );

@@ -10,20 +10,20 @@ internal sealed record GapFound(VerdictReached Reached, string? Before);
 
 /// <summary>A logger that sends its past fills a day packet by packet, and each state of it is judged. Only a gap that stays is supervised.</summary>
 [StoredName("Qingjian.Monitoring.ConfirmGap", Title = "核对数据缺失是否仍然存在")]
-internal sealed class ConfirmGap(MonitoringDb db) : IHear<GapFound>
+internal sealed class ConfirmGap(MonitoringDb db) : IHandle<GapFound>
 {
     /// <summary>How long a gap stands unchanged before anybody is told.</summary>
     public static readonly TimeSpan Wait = TimeSpan.FromMinutes(10);
 
-    public async Task Hear(GapFound fact, CancellationToken ct)
+    public async Task HandleEvent(GapFound message, CancellationToken ct)
     {
-        ArgumentNullException.ThrowIfNull(fact);
-        var gap = fact.Reached;
+        ArgumentNullException.ThrowIfNull(message);
+        var gap = message.Reached;
         var audit = new AuditRecord("verdict.judge", "verdict", gap.VerdictId, $"核对{gap.FactorName}");
         if (await db.Verdicts.AnyAsync(each => each.Id == gap.VerdictId && each.SupersededAt == null, ct))
-            await db.Commit(audit.Tell(gap), ct);
+            await db.Commit(audit.Publish(gap), ct);
         // An order may name the earlier verdict, and would never hear of this one.
-        else if (fact.Before is { } before)
-            await db.Commit(audit.Tell(new ExceedanceEnded(gap.OutletId, gap.Factor, gap.Start, "数据补传后已重新判定。", before)), ct);
+        else if (message.Before is { } before)
+            await db.Commit(audit.Publish(new ExceedanceEnded(gap.OutletId, gap.Factor, gap.Start, "数据补传后已重新判定。", before)), ct);
     }
 }

@@ -7,33 +7,33 @@ namespace Qingjian.Monitoring.Judging.Exceedance;
 /// closed; of a furnace also the later hours that its accounts let come out differently.</summary>
 [StoredName("Qingjian.Monitoring.Exceedance.RejudgeDecided", Title = "重新判定受影响的数据")]
 internal sealed class RejudgeDecided(MonitoringDb db, JudgeDays judge, WriteVerdicts write, FurnaceSpread spread, JudgingLock judgingLock)
-    : IHear<MarkAccepted>,
-        IHear<MarkEnded>,
-        IHear<HoursReviewed>,
-        IHear<OutOfControlChanged>
+    : IHandle<MarkAccepted>,
+        IHandle<MarkEnded>,
+        IHandle<HoursReviewed>,
+        IHandle<OutOfControlChanged>
 {
-    public Task Hear(MarkAccepted fact, CancellationToken ct)
+    public Task HandleEvent(MarkAccepted message, CancellationToken ct)
     {
-        ArgumentNullException.ThrowIfNull(fact);
-        return Again(fact.MarkId, fact.OutletId, fact.From, fact.To, "标记采纳后重新判定", ct);
+        ArgumentNullException.ThrowIfNull(message);
+        return Again(message.MarkId, message.OutletId, message.From, message.To, "标记采纳后重新判定", ct);
     }
 
-    public Task Hear(MarkEnded fact, CancellationToken ct)
+    public Task HandleEvent(MarkEnded message, CancellationToken ct)
     {
-        ArgumentNullException.ThrowIfNull(fact);
-        return Again(fact.MarkId, fact.OutletId, fact.From, fact.To, "标记失效后重新判定", ct);
+        ArgumentNullException.ThrowIfNull(message);
+        return Again(message.MarkId, message.OutletId, message.From, message.To, "标记失效后重新判定", ct);
     }
 
-    public Task Hear(HoursReviewed fact, CancellationToken ct)
+    public Task HandleEvent(HoursReviewed message, CancellationToken ct)
     {
-        ArgumentNullException.ThrowIfNull(fact);
-        return Again(null, fact.OutletId, fact.From, fact.To, "人工审核后重新判定", ct);
+        ArgumentNullException.ThrowIfNull(message);
+        return Again(null, message.OutletId, message.From, message.To, "人工审核后重新判定", ct);
     }
 
-    public Task Hear(OutOfControlChanged fact, CancellationToken ct)
+    public Task HandleEvent(OutOfControlChanged message, CancellationToken ct)
     {
-        ArgumentNullException.ThrowIfNull(fact);
-        return Again(null, fact.OutletId, fact.From, fact.To, "质控记录变更后重新判定", ct);
+        ArgumentNullException.ThrowIfNull(message);
+        return Again(null, message.OutletId, message.From, message.To, "质控记录变更后重新判定", ct);
     }
 
     private async Task Again(string? markId, string outletId, DateTimeOffset fromAt, DateTimeOffset toAt, string why, CancellationToken ct)

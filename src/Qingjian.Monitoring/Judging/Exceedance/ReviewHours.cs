@@ -183,7 +183,7 @@ internal static class ReviewHours
             );
         }
         var start = BeijingTime.StartOf(request.Day);
-        audit.Tell(new HoursReviewed(request.OutletId, start.AddHours(clocks[0]), start.AddHours(clocks[^1] + 1)));
+        audit.Publish(new HoursReviewed(request.OutletId, start.AddHours(clocks[0]), start.AddHours(clocks[^1] + 1)));
         await db.Commit(audit, ct);
         live.Raise("inbox");
         return await Show(request.OutletId, request.Factor, request.Day, db, replay, days, files, ct);

@@ -66,7 +66,7 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
         {
             (known.SupersededAt, known.SupersededWhy) = (db.Now, why);
             if (known.Outcome is VerdictOutcome.Exceeded or VerdictOutcome.Warning)
-                audit.Tell(new ExceedanceEnded(known.OutletId, known.Factor, known.StartAt, $"{why}，这个时段不再有数据。", known.Id));
+                audit.Publish(new ExceedanceEnded(known.OutletId, known.Factor, known.StartAt, $"{why}，这个时段不再有数据。", known.Id));
         }
         await using var transaction = await db.Database.BeginTransactionAsync(ct);
         await db.ProveTurn(ct);
@@ -138,7 +138,7 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
                 }
                 Tell(audit, verdict, record, known, at, wasOver: current.ContainsKey((verdict.Subject, verdict.Pollutant, LimitPeriod.Hour, at.AddHours(-1))));
                 if (record is not null && verdict.Period == LimitPeriod.Hour && after.Contains((verdict.Subject, verdict.Pollutant, each.Row.Slot + 1)))
-                    audit.Tell(new ExceedanceEnded(verdict.Subject, verdict.Pollutant, at.AddHours(1), "后一小时此前已判定达标。", null));
+                    audit.Publish(new ExceedanceEnded(verdict.Subject, verdict.Pollutant, at.AddHours(1), "后一小时此前已判定达标。", null));
             }
         }
     }
@@ -179,7 +179,7 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
             (known.SupersededAt, known.SupersededWhy) = (now, why);
             current.Remove((known.OutletId, known.Factor, known.Period, known.StartAt));
             if (known.Outcome is VerdictOutcome.Exceeded or VerdictOutcome.Warning)
-                audit.Tell(new ExceedanceEnded(known.OutletId, known.Factor, known.StartAt, $"重新判定后不再有“{known.FactorName}”的情形。", known.Id));
+                audit.Publish(new ExceedanceEnded(known.OutletId, known.Factor, known.StartAt, $"重新判定后不再有“{known.FactorName}”的情形。", known.Id));
         }
     }
 
@@ -190,17 +190,17 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
         {
             // A warning goes into another order than the exceedance that it replaces.
             if (known is { Outcome: VerdictOutcome.Exceeded } && record.Outcome != VerdictOutcome.Exceeded)
-                audit.Tell(new ExceedanceEnded(verdict.Subject, verdict.Pollutant, at, verdict.Sentence, known.Id));
+                audit.Publish(new ExceedanceEnded(verdict.Subject, verdict.Pollutant, at, verdict.Sentence, known.Id));
             var reached = record.Reached(trigger);
             if (record.Factor == MarkVerdict.Unmarked)
-                audit.Tell(new GapFound(reached, known?.Id), db.Now + ConfirmGap.Wait);
+                audit.Publish(new GapFound(reached, known?.Id), db.Now + ConfirmGap.Wait);
             else
-                audit.Tell(reached);
+                audit.Publish(reached);
         }
         else if (known is not null && known.Outcome is VerdictOutcome.Exceeded or VerdictOutcome.Warning)
-            audit.Tell(new ExceedanceEnded(verdict.Subject, verdict.Pollutant, at, verdict.Sentence, known.Id));
+            audit.Publish(new ExceedanceEnded(verdict.Subject, verdict.Pollutant, at, verdict.Sentence, known.Id));
         else if (wasOver && verdict is { Period: LimitPeriod.Hour, Outcome: VerdictOutcome.Compliant })
-            audit.Tell(new ExceedanceEnded(verdict.Subject, verdict.Pollutant, at, verdict.Sentence, null));
+            audit.Publish(new ExceedanceEnded(verdict.Subject, verdict.Pollutant, at, verdict.Sentence, null));
     }
 
     private VerdictRecord Record(Verdict verdict, string digest, OutletLaw law, DateTimeOffset at, int hoursInWindow, DateTimeOffset now)

@@ -91,7 +91,7 @@ internal sealed class MarkReportedStates(MonitoringDb db, ReportedStates reporte
     private Task Keep(Mark mark, DateTimeOffset newFrom, UnitOfWork work, MarkedOutlet outlet)
     {
         if (mark.State == MarkState.Standing)
-            work.Tell(new MarkAccepted(mark.Id, mark.OutletId, newFrom, mark.ToAt));
+            work.Publish(new MarkAccepted(mark.Id, mark.OutletId, newFrom, mark.ToAt));
         // The protocol has no flag for some conditions, such as 烘炉, so a note on their order alone warns nobody.
         if (mark.WantsReview && db.Now - mark.ToAt <= options.Value.OrderWithin)
             outlets.Events(work.Audit, mark, outlet);

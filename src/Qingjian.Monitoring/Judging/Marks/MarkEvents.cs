@@ -15,7 +15,7 @@ internal static class MarkEvents
     {
         foreach (var doubt in doubts)
             if (triggers?.OfDoubt(doubt.Key, mark.Effect) is { } pull)
-                audit.Tell(
+                audit.Publish(
                     Event(
                         $"mark-{mark.Id}-{doubt.Code}",
                         pull.Trigger,
@@ -46,7 +46,7 @@ internal static class MarkEvents
             $"{mark.Span}标记“{mark.Name}”，已持续{hours:0.#}小时，单次不应超过{most:0.#}小时。请尽快排除，恢复正常运行；不能恢复的请按规定停运。"
         );
         var lasting = Event($"mark-{mark.Id}-long", "fault_duration", mark, now, trust, hours > most ? "yellow" : "blue", sentence);
-        return audit.Tell(lasting with { Value = hours, Limit = most.ToString("0.#", CultureInfo.InvariantCulture), Unit = "小时" });
+        return audit.Publish(lasting with { Value = hours, Limit = most.ToString("0.#", CultureInfo.InvariantCulture), Unit = "小时" });
     }
 
     // The day of the mark; until now, for it is now that it was found.

@@ -57,12 +57,12 @@ internal static class MarkStateMachine
         };
 
     /// <summary>From now on it takes effect.</summary>
-    public static UnitOfWork Stands(this UnitOfWork work, Mark mark) => work.Tell(new MarkAccepted(mark.Id, mark.OutletId, mark.FromAt, mark.ToAt));
+    public static UnitOfWork Stands(this UnitOfWork work, Mark mark) => work.Publish(new MarkAccepted(mark.Id, mark.OutletId, mark.FromAt, mark.ToAt));
 
     /// <summary>It ends now; where it took effect, its hours are judged anew.</summary>
     public static UnitOfWork Ends(this UnitOfWork work, Mark mark)
     {
         mark.EndedAt = work.Now;
-        return mark.State == MarkState.Standing ? work.Tell(new MarkEnded(mark.Id, mark.OutletId, mark.FromAt, mark.ToAt)) : work;
+        return mark.State == MarkState.Standing ? work.Publish(new MarkEnded(mark.Id, mark.OutletId, mark.FromAt, mark.ToAt)) : work;
     }
 }

@@ -23,7 +23,7 @@ internal sealed class QualityEffect(MonitoringDb db, LayOutOfControl lay)
         if (Changed(lay.PeriodsOf(others, now), lay.PeriodsOf([.. others, check], now), now) is not var (from, to))
             return;
         (check.TouchedFrom, check.TouchedTo) = (BeijingTime.InstantOf(from), BeijingTime.InstantOf(to));
-        audit.Tell(new OutOfControlChanged(check.Id, check.OutletId, check.TouchedFrom.Value, check.TouchedTo.Value));
+        audit.Publish(new OutOfControlChanged(check.Id, check.OutletId, check.TouchedFrom.Value, check.TouchedTo.Value));
     }
 
     /// <summary>From the first to the last moment at which two sets of periods differ; null when they agree.</summary>

@@ -97,12 +97,12 @@ internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue d
             db.Verdicts.Add(record);
             digests.Add(record.Digest);
             if (supervision?.TriggerOf(each.Verdict) is { } trigger)
-                audit.Tell(record.Reached(trigger));
+                audit.Publish(record.Reached(trigger));
         }
         foreach (var before in known.Values)
         {
             (before.SupersededAt, before.SupersededWhy) = (db.Now, "数据、标记或者判定有变化，重新统计后不再达到");
-            audit.Tell(new ExceedanceEnded(before.OutletId, before.Factor, before.StartAt, "重新统计后不再达到", before.Id));
+            audit.Publish(new ExceedanceEnded(before.OutletId, before.Factor, before.StartAt, "重新统计后不再达到", before.Id));
             gone++;
         }
         if (digests.Count + gone == 0)

@@ -22,7 +22,7 @@ internal sealed class GatewayService(
     KnownAddresses addresses,
     ArrivedReadings arrivals,
     DamagedHours damaged,
-    IHearStations hears,
+    IPacketListener hears,
     LiveSignals live,
     Node node,
     TimeProvider clock,

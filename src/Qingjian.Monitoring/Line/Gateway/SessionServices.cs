@@ -16,7 +16,7 @@ internal sealed class SessionServices(
     GatewayHealth health,
     KnownAddresses addresses,
     CommitPackets commits,
-    IHearStations hears,
+    IPacketListener hears,
     TimeProvider clock,
     ClockHold? hold,
     ILogger log
@@ -32,7 +32,7 @@ internal sealed class SessionServices(
     public GatewayHealth Health => health;
     public KnownAddresses Addresses => addresses;
     public CommitPackets Commits => commits;
-    public IHearStations Hears => hears;
+    public IPacketListener Hears => hears;
     public ILogger Log => log;
 
     /// <summary>Set at the end: nothing more is read, what was read is committed and answered.</summary>
@@ -93,7 +93,7 @@ internal sealed class SessionServices(
 }
 
 /// <summary>Listens to packets as they come in, before they are stored: conversations that wait for an answer.</summary>
-internal interface IHearStations
+internal interface IPacketListener
 {
     void Heard(Station station, in Packet packet);
 }

@@ -5,7 +5,7 @@ using Qingjian.Platform.Cluster;
 namespace Qingjian.Monitoring.Line.Readings;
 
 /// <summary>Loads the meanings that engineers have registered: before anything is judged, and when one changes.</summary>
-internal sealed class KnowDeviceFlags(MainDatabase database, FlagMeanings meanings, Node node, NodeNews news, ILogger<KnowDeviceFlags> log)
+internal sealed class KnowDeviceFlags(MainDatabase database, FlagMeanings meanings, Node node, ClusterNotifications news, ILogger<KnowDeviceFlags> log)
     : KeptInStep("line.flags", node, news, log),
         IStartsEarly
 {

@@ -12,7 +12,7 @@ namespace Qingjian.Monitoring.Line.Sharing;
 /// when he hears of packets, and each second anyway.</summary>
 internal sealed class FillLanes(
     Node node,
-    NodeNews news,
+    ClusterNotifications news,
     OwnLanes own,
     GatewayService gateway,
     IRawStore raw,
@@ -52,10 +52,10 @@ internal sealed class FillLanes(
             return Task.CompletedTask;
         gateway.Stored += () =>
         {
-            news.Tell(Packets);
+            news.Notify(Packets);
             Wake();
         };
-        arrivals.PeriodsArrived += () => news.Tell(Periods);
+        arrivals.PeriodsArrived += () => news.Notify(Periods);
         news.On(Packets, _ => Wake());
         news.On(Periods, _ => arrivals.Wake());
         filling = Wanted ? new FillReadings(raw, readings, stations, rules, links, arrivals, damaged, clock, log, this) : null;

@@ -23,7 +23,7 @@ internal sealed record Errand(string Mn, int Command, IReadOnlyDictionary<string
 }
 
 /// <summary>Has a command sent by the program that holds the connection of its logger, and waits until that has begun or refused it.</summary>
-internal sealed class RouteCommands(Conversations here, LinkBoard links, MainDatabase database, NodeNews news, SecretBox box) : IStationCommands
+internal sealed class RouteCommands(Conversations here, LinkBoard links, MainDatabase database, ClusterNotifications news, SecretBox box) : IStationCommands
 {
     private static readonly TimeSpan TakenWithin = TimeSpan.FromSeconds(15),
         LookEvery = TimeSpan.FromMilliseconds(50);
@@ -39,7 +39,7 @@ internal sealed class RouteCommands(Conversations here, LinkBoard links, MainDat
             [id, gateway, box.Seal(JsonSerializer.Serialize(errand)), (long)TakenWithin.TotalMilliseconds],
             ct
         );
-        news.Tell(Errand.Topic);
+        news.Notify(Errand.Topic);
         for (var since = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(since) < TakenWithin * 2; await Task.Delay(LookEvery, ct))
             switch (
                 await Ask(

@@ -7,7 +7,7 @@ using Qingjian.Platform.Secrets;
 namespace Qingjian.Monitoring.Line.Sharing;
 
 /// <summary>On a gateway: sends the commands that other programs left for it, each at most once, and none that has waited too long.</summary>
-internal sealed class RunErrands(MainDatabase database, Node node, NodeNews news, Conversations conversations, SecretBox box, ILogger<RunErrands> log)
+internal sealed class RunErrands(MainDatabase database, Node node, ClusterNotifications news, Conversations conversations, SecretBox box, ILogger<RunErrands> log)
     : ClusterLoop(node.Clustered && node.Plays(NodeRoles.Gateway), TimeSpan.FromSeconds(2), log)
 {
     private readonly KeptSession session = new(database, $"qingjian {node.Name} errands");

@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Line.Storage;
 
 /// <summary>What each program holds in memory and any may change: read again when another tells of a change, and once a minute, for he may have ended
 /// between his commit and the telling.</summary>
-internal abstract class KeptInStep(string topic, Node node, NodeNews news, ILogger log) : ClusterLoop(node.Clustered, TimeSpan.FromMinutes(1), log)
+internal abstract class KeptInStep(string topic, Node node, ClusterNotifications news, ILogger log) : ClusterLoop(node.Clustered, TimeSpan.FromMinutes(1), log)
 {
     private readonly SemaphoreSlim reading = new(1);
     private readonly bool clustered = node.Clustered;
@@ -29,7 +29,7 @@ internal abstract class KeptInStep(string topic, Node node, NodeNews news, ILogg
     /// <summary>After a change was committed: it holds here at once, and in the other programs in a moment.</summary>
     public Task Changed(CancellationToken ct)
     {
-        news.Tell(topic);
+        news.Notify(topic);
         return Renew(ct);
     }
 

@@ -38,7 +38,7 @@ internal sealed class OrderCorrection(Rulebook book) : EntityAction<Card, CardSt
         if (book.ElectricityOn(work.Today)?.LongestOrderDays is { } most && due >= work.Today.AddDays(most))
             return Refusal.OfField("due-passed", "due", $"停限产最长{most}天，请缩短整改期限。");
         card.Restricted = true;
-        work.Tell(
+        work.Publish(
             new CardRestricted(
                 card.Id,
                 card.EnterpriseId!,

@@ -8,7 +8,7 @@ internal sealed class PublishCard : EntityAction<Card, CardStateMachine.Request>
     public override Task<Refusal?> Execute(Card entity, CardStateMachine.Request request, UnitOfWork work)
     {
         entity.PublishedAt = work.Now;
-        work.Tell(
+        work.Publish(
             new CardListed(
                 entity.Id,
                 entity.Period,

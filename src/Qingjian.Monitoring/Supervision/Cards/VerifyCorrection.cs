@@ -11,7 +11,7 @@ internal sealed class VerifyCorrection : EntityAction<Card, CardStateMachine.Req
     public override Task<Refusal?> Execute(Card entity, CardStateMachine.Request request, UnitOfWork work)
     {
         entity.CorrectedOn = work.Today;
-        work.Tell(new CardLifted(entity.Id, work.Now));
+        work.Publish(new CardLifted(entity.Id, work.Now));
         return Task.FromResult<Refusal?>(null);
     }
 }

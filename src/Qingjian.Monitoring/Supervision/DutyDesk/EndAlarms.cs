@@ -4,25 +4,25 @@ namespace Qingjian.Monitoring.Supervision.DutyDesk;
 
 /// <summary>Ends an alarm when the last of its orders is decided, so that nobody closes one thing twice.</summary>
 [StoredName("Qingjian.Monitoring.DutyDesk.EndAlarms", Title = "随督办单结束警情")]
-internal sealed class EndAlarms(MonitoringDb db, LiveSignals live) : IHear<OrderDecided>
+internal sealed class EndAlarms(MonitoringDb db, LiveSignals live) : IHandle<OrderDecided>
 {
-    public async Task Hear(OrderDecided fact, CancellationToken ct)
+    public async Task HandleEvent(OrderDecided message, CancellationToken ct)
     {
-        ArgumentNullException.ThrowIfNull(fact);
+        ArgumentNullException.ThrowIfNull(message);
         var open = await db
-            .Alarms.Where(a => a.OutletId == fact.OutletId && a.AcknowledgedAt == null && a.AwaitedOrders != null)
+            .Alarms.Where(a => a.OutletId == message.OutletId && a.AcknowledgedAt == null && a.AwaitedOrders != null)
             .OrderBy(a => a.Position)
             .ToListAsync(ct);
-        var key = DutyAlarm.OrderKey(fact.Trigger, fact.Factor, fact.Day);
+        var key = DutyAlarm.OrderKey(message.Trigger, message.Factor, message.Day);
         var audits = new List<AuditRecord>();
         foreach (var alarm in open)
         {
             var awaited = alarm.AwaitedOrders!.Split('\n', StringSplitOptions.RemoveEmptyEntries).ToList();
-            if (awaited.RemoveAll(each => each == key || each == fact.OrderId) == 0)
+            if (awaited.RemoveAll(each => each == key || each == message.OrderId) == 0)
                 continue;
             alarm.AwaitedOrders = string.Join('\n', awaited);
             if (awaited.Count == 0)
-                (alarm.AcknowledgedAt, alarm.AcknowledgedBy, alarm.Note) = (db.Now, "系统", $"{fact.Sentence}，警情随之结束。");
+                (alarm.AcknowledgedAt, alarm.AcknowledgedBy, alarm.Note) = (db.Now, "系统", $"{message.Sentence}，警情随之结束。");
             var said = awaited.Count == 0 ? "警情随督办单结束" : "警情的部分督办单已处理";
             audits.Add(new("duty.alarm.decided", "duty-alarm", alarm.Id, $"{said}：{alarm.EnterpriseName} {alarm.Title}") { Rows = [alarm] });
         }

@@ -17,7 +17,7 @@ internal sealed class RaiseAlarm(
     IOptions<JudgementOptions> options,
     LiveSignals live,
     ILogger<RaiseAlarm> log
-) : IHear<VerdictReached>, IHear<LinkSilent>, IHear<SupervisionEvent>, IHear<OrderUnanswered>, IHearMany<AlarmConditionRaised>
+) : IHandle<VerdictReached>, IHandle<LinkSilent>, IHandle<SupervisionEvent>, IHandle<OrderUnanswered>, IHandleMany<AlarmConditionRaised>
 {
     private const int MostSentences = 5;
     private static readonly string[] OfValues = ["verdict", "condition"];
@@ -32,73 +32,73 @@ internal sealed class RaiseAlarm(
         public bool JudgedAgain { get; init; }
     }
 
-    public Task Hear(VerdictReached fact, CancellationToken ct)
+    public Task HandleEvent(VerdictReached message, CancellationToken ct)
     {
-        ArgumentNullException.ThrowIfNull(fact);
-        var end = fact.Period == "day" ? fact.Start.AddDays(1) : fact.Start.AddHours(1);
+        ArgumentNullException.ThrowIfNull(message);
+        var end = message.Period == "day" ? message.Start.AddDays(1) : message.Start.AddHours(1);
         return Raise(
             "verdict",
-            fact.VerdictId,
-            fact.Trigger,
-            fact.OutletId,
-            fact.Colour,
-            (fact.Factor, fact.FactorName),
-            fact.Sentence,
-            $"/verdicts/{fact.VerdictId}",
-            fact.Start,
+            message.VerdictId,
+            message.Trigger,
+            message.OutletId,
+            message.Colour,
+            (message.Factor, message.FactorName),
+            message.Sentence,
+            $"/verdicts/{message.VerdictId}",
+            message.Start,
             end,
             ct
         );
     }
 
-    public Task Hear(LinkSilent fact, CancellationToken ct)
+    public Task HandleEvent(LinkSilent message, CancellationToken ct)
     {
-        ArgumentNullException.ThrowIfNull(fact);
+        ArgumentNullException.ThrowIfNull(message);
         return Raise(
             "silence",
-            fact.SilenceId,
+            message.SilenceId,
             "silence",
-            fact.OutletId,
+            message.OutletId,
             "blue",
             ("", ""),
-            $"数采仪{fact.Mn}自{BeijingTime.ClockOf(fact.Since):yyyy年M月d日HH:mm}起没有任何数据上传。",
-            $"/links/{fact.MonitorId}",
-            fact.Since,
+            $"数采仪{message.Mn}自{BeijingTime.ClockOf(message.Since):yyyy年M月d日HH:mm}起没有任何数据上传。",
+            $"/links/{message.MonitorId}",
+            message.Since,
             db.Now,
             ct
         );
     }
 
-    public Task Hear(SupervisionEvent fact, CancellationToken ct)
+    public Task HandleEvent(SupervisionEvent message, CancellationToken ct)
     {
-        ArgumentNullException.ThrowIfNull(fact);
+        ArgumentNullException.ThrowIfNull(message);
         return Raise(
             "event",
-            fact.EventId,
-            fact.Trigger,
-            fact.OutletId,
-            fact.Colour,
-            (fact.Factor, fact.FactorName),
-            fact.Sentence,
-            $"/outlets/{fact.OutletId}/verdicts",
-            fact.From,
-            fact.To,
+            message.EventId,
+            message.Trigger,
+            message.OutletId,
+            message.Colour,
+            (message.Factor, message.FactorName),
+            message.Sentence,
+            $"/outlets/{message.OutletId}/verdicts",
+            message.From,
+            message.To,
             ct
         );
     }
 
-    public async Task Hear(OrderUnanswered fact, CancellationToken ct)
+    public async Task HandleEvent(OrderUnanswered message, CancellationToken ct)
     {
-        ArgumentNullException.ThrowIfNull(fact);
-        var cause = new Cause(fact.OrderId, "督办逐级升级后仍未反馈", null, fact.OutletId, "red", fact.Summary, $"/orders/{fact.OrderId}");
-        await Add("unanswered", [cause with { Order = fact.OrderId }], ct);
+        ArgumentNullException.ThrowIfNull(message);
+        var cause = new Cause(message.OrderId, "督办逐级升级后仍未反馈", null, message.OutletId, "red", message.Summary, $"/orders/{message.OrderId}");
+        await Add("unanswered", [cause with { Order = message.OrderId }], ct);
     }
 
-    public Task Hear(IReadOnlyList<AlarmConditionRaised> facts, CancellationToken ct) =>
+    public Task HandleEvents(IReadOnlyList<AlarmConditionRaised> messages, CancellationToken ct) =>
         Add(
             "condition",
             [
-                .. facts.Select(fact => new Cause(
+                .. messages.Select(fact => new Cause(
                     fact.StepId,
                     fact.Title,
                     fact.Factor,
@@ -239,7 +239,7 @@ internal sealed class TellUnattended(MonitoringDb db, IOptions<DutyOptions> opti
                     "duty-alarm",
                     alarm.Id,
                     $"警情{options.Value.UnattendedMinutes}分钟无人处置：{alarm.EnterpriseName} {alarm.Title}"
-                ).Tell(new OutsideNotice("duty.unattended", alarm.Colour, $"警情{alarm.Position}", alarm.Division, alarm.EnterpriseId, ["county", "city"])),
+                ).Publish(new OutsideNotice("duty.unattended", alarm.Colour, $"警情{alarm.Position}", alarm.Division, alarm.EnterpriseId, ["county", "city"])),
                 ct
             );
         }

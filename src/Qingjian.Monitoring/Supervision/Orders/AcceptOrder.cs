@@ -19,7 +19,7 @@ internal sealed class AcceptOrder(MonitoringDb db, Rulebook book) : EntityAction
             var mark = MarkOf(entity, answer!, stated, kinds.FirstOrDefault(kind => kind.Code == stated.Kind)?.Effect, work);
             work.Create(mark, "make", $"随督办反馈标记“{mark.Name}” {mark.Span}", mark.Kept());
             if (mark.Effect is not null)
-                work.Tell(new MarkAccepted(mark.Id, mark.OutletId, mark.FromAt, mark.ToAt));
+                work.Publish(new MarkAccepted(mark.Id, mark.OutletId, mark.FromAt, mark.ToAt));
         }
         return null;
     }

@@ -16,7 +16,7 @@ internal static class CheckOrder
     {
         (order.CheckedAt, order.CheckedBy) = (work.Now, work.Caller.Name);
         if (outcome != "sentBack")
-            work.Tell(new OrderDecided(order.Id, order.OutletId, order.Trigger, order.Factor, order.Day, $"{order.Number}已由{work.Caller.Name}处理"));
+            work.Publish(new OrderDecided(order.Id, order.OutletId, order.Trigger, order.Factor, order.Day, $"{order.Number}已由{work.Caller.Name}处理"));
         var answer = await db
             .Answers.Where(a => a.OrderId == order.Id && a.Outcome == null)
             .OrderByDescending(a => a.Position)

@@ -8,24 +8,24 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 /// values which no longer say so is withdrawn, with that reason.</summary>
 [StoredName("Qingjian.Monitoring.Supervision.EndEvent", Title = "结束督办事项")]
 internal sealed class EndEvent(MonitoringDb db, Rulebook book, Workflow<SupervisionOrder> workflow)
-    : IHear<ExceedanceEnded>,
-        IHear<LinkBack>,
-        IHear<SupervisionEventEnded>
+    : IHandle<ExceedanceEnded>,
+        IHandle<LinkBack>,
+        IHandle<SupervisionEventEnded>
 {
-    public async Task Hear(ExceedanceEnded fact, CancellationToken ct)
+    public async Task HandleEvent(ExceedanceEnded message, CancellationToken ct)
     {
-        ArgumentNullException.ThrowIfNull(fact);
-        var (today, before) = (BeijingTime.DayOf(fact.At), BeijingTime.DayOf(fact.At).AddDays(-1));
+        ArgumentNullException.ThrowIfNull(message);
+        var (today, before) = (BeijingTime.DayOf(message.At), BeijingTime.DayOf(message.At).AddDays(-1));
         var orders = await db
-            .Orders.Where(o => o.OutletId == fact.OutletId && o.Factor == fact.Factor && (o.Day == today || o.Day == before))
+            .Orders.Where(o => o.OutletId == message.OutletId && o.Factor == message.Factor && (o.Day == today || o.Day == before))
             .ToListAsync(ct);
         foreach (var order in orders)
         {
-            if (fact.Withdrawn is { } verdict)
+            if (message.Withdrawn is { } verdict)
             {
                 if (order.Occurrences.All(each => each.VerdictId != verdict || each.Withdrawn is not null))
                     continue;
-                order.Occurrences = [.. order.Occurrences.Select(each => each.VerdictId == verdict ? each with { Withdrawn = fact.Sentence } : each)];
+                order.Occurrences = [.. order.Occurrences.Select(each => each.VerdictId == verdict ? each with { Withdrawn = message.Sentence } : each)];
                 await db.Restate(order, ct);
                 if (book.SupervisionOn(BeijingTime.DayOf(order.IssuedAt))?.Answer(order.Trigger) is var (trigger, _))
                     order.Title = IssueOrder.TitleOf(order.FactorName, trigger, order.Standing.Count);
@@ -33,31 +33,31 @@ internal sealed class EndEvent(MonitoringDb db, Rulebook book, Workflow<Supervis
                     order.Ongoing = false;
                 var groundless = order.Standing.Count == 0 && !OrderStateMachine.Done.Contains(order.State) && await WasImported(verdict, ct);
                 var rest = order.Standing.Count == 0 && !groundless ? "；原判定均已变更，请核查人员撤销或者办结本单" : "";
-                await workflow.Commit(order, workflow.BeginChange(order, "rejudged", $"数据或者标记变更后重新判定：{fact.Sentence}{rest}", ct));
+                await workflow.Commit(order, workflow.BeginChange(order, "rejudged", $"数据或者标记变更后重新判定：{message.Sentence}{rest}", ct));
                 if (groundless)
                     await workflow.Run<WithdrawOrder, CheckOrder.Request>(order, new(order.Version, ReissueOrder.Groundless), ct);
             }
             else
             {
                 // An hour of the night that came late does not end what goes on now.
-                if (!order.Ongoing || order.Trigger == "day_exceeded" || (order.OfVerdicts && order.ToAt > fact.At))
+                if (!order.Ongoing || order.Trigger == "day_exceeded" || (order.OfVerdicts && order.ToAt > message.At))
                     continue;
                 order.Ongoing = false;
-                await Ended(order, $"数值已恢复：{fact.Sentence}", ct);
+                await Ended(order, $"数值已恢复：{message.Sentence}", ct);
             }
         }
     }
 
-    public async Task Hear(SupervisionEventEnded fact, CancellationToken ct)
+    public async Task HandleEvent(SupervisionEventEnded message, CancellationToken ct)
     {
-        ArgumentNullException.ThrowIfNull(fact);
+        ArgumentNullException.ThrowIfNull(message);
         var orders = await db
-            .Orders.Where(o => o.OutletId == fact.OutletId && o.Factor == fact.Factor && o.Trigger == fact.Trigger && o.Ongoing)
+            .Orders.Where(o => o.OutletId == message.OutletId && o.Factor == message.Factor && o.Trigger == message.Trigger && o.Ongoing)
             .ToListAsync(ct);
         foreach (var order in orders)
         {
             order.Ongoing = false;
-            await Ended(order, fact.Sentence, ct);
+            await Ended(order, message.Sentence, ct);
         }
     }
 
@@ -70,15 +70,15 @@ internal sealed class EndEvent(MonitoringDb db, Rulebook book, Workflow<Supervis
             ? workflow.Run<CloseOrder, CloseOrder.Result>(order, new(title, $"预警事项结束，自动办结：{title}"), ct)
             : workflow.Commit(order, workflow.BeginChange(order, "ended", title, ct));
 
-    public async Task Hear(LinkBack fact, CancellationToken ct)
+    public async Task HandleEvent(LinkBack message, CancellationToken ct)
     {
-        ArgumentNullException.ThrowIfNull(fact);
-        var day = BeijingTime.DayOf(fact.Since);
-        if (await db.Orders.FirstOrDefaultAsync(o => o.OutletId == fact.OutletId && o.Trigger == "silence" && o.Day == day && o.Ongoing, ct) is not { } order)
+        ArgumentNullException.ThrowIfNull(message);
+        var day = BeijingTime.DayOf(message.Since);
+        if (await db.Orders.FirstOrDefaultAsync(o => o.OutletId == message.OutletId && o.Trigger == "silence" && o.Day == day && o.Ongoing, ct) is not { } order)
             return;
         order.Ongoing = false;
-        order.ToAt = fact.At;
-        order.Occurrences = [.. order.Occurrences.Select(each => each.VerdictId == fact.SilenceId ? each with { To = fact.At } : each)];
-        await workflow.Commit(order, workflow.BeginChange(order, "ended", $"数据传输已于{BeijingTime.ClockOf(fact.At):M月d日HH:mm}恢复", ct));
+        order.ToAt = message.At;
+        order.Occurrences = [.. order.Occurrences.Select(each => each.VerdictId == message.SilenceId ? each with { To = message.At } : each)];
+        await workflow.Commit(order, workflow.BeginChange(order, "ended", $"数据传输已于{BeijingTime.ClockOf(message.At):M月d日HH:mm}恢复", ct));
     }
 }

@@ -25,7 +25,7 @@ internal sealed class EscalateOrder(MonitoringDb db, DeliverOrder deliver) : Ent
             ? $"应于{BeijingTime.ClockOf(entity.DueAt):yyyy年M月d日HH:mm}前反馈，逐级升级后仍未反馈"
             : "至今没有反馈。该企业没有账号，督办单未能在系统中送达";
         if (request.Last && entity.Standing.Count > 0)
-            work.Tell(
+            work.Publish(
                 new OrderUnanswered(
                     entity.Id,
                     entity.Number,

@@ -20,7 +20,7 @@ internal sealed class IssueOrder(
     HoldOrders hold,
     IOptions<JudgementOptions> options,
     Workflow<SupervisionOrder> workflow
-) : IHear<VerdictReached>, IHear<LinkSilent>, IHear<SupervisionEvent>
+) : IHandle<VerdictReached>, IHandle<LinkSilent>, IHandle<SupervisionEvent>
 {
     /// <summary>What an order is made of.</summary>
     /// <param name="Trigger">Word of the supervision rules.</param>
@@ -53,10 +53,10 @@ internal sealed class IssueOrder(
         public bool IsPast { get; init; }
     }
 
-    public Task Hear(VerdictReached fact, CancellationToken ct)
+    public Task HandleEvent(VerdictReached message, CancellationToken ct)
     {
-        ArgumentNullException.ThrowIfNull(fact);
-        return Issue(CauseOf(fact), ct);
+        ArgumentNullException.ThrowIfNull(message);
+        return Issue(CauseOf(message), ct);
     }
 
     /// <summary>Issues the order that waited for the confirmation of its standard.</summary>
@@ -83,18 +83,18 @@ internal sealed class IssueOrder(
         );
     }
 
-    public Task Hear(LinkSilent fact, CancellationToken ct)
+    public Task HandleEvent(LinkSilent message, CancellationToken ct)
     {
-        ArgumentNullException.ThrowIfNull(fact);
+        ArgumentNullException.ThrowIfNull(message);
         var sentence =
-            $"数采仪{fact.Mn}自{BeijingTime.ClockOf(fact.Since):yyyy年M月d日HH:mm}起没有任何数据上传，请立即检查供电、通讯和数采仪，并补传缺失的数据。";
+            $"数采仪{message.Mn}自{BeijingTime.ClockOf(message.Since):yyyy年M月d日HH:mm}起没有任何数据上传，请立即检查供电、通讯和数采仪，并补传缺失的数据。";
         return Issue(
             new(
                 "silence",
-                fact.OutletId,
+                message.OutletId,
                 "",
                 "数据传输",
-                new Occurrence(fact.SilenceId, fact.Since, db.Now, null, null, sentence),
+                new Occurrence(message.SilenceId, message.Since, db.Now, null, null, sentence),
                 null,
                 null,
                 null,
@@ -105,21 +105,21 @@ internal sealed class IssueOrder(
         );
     }
 
-    public Task Hear(SupervisionEvent fact, CancellationToken ct)
+    public Task HandleEvent(SupervisionEvent message, CancellationToken ct)
     {
-        ArgumentNullException.ThrowIfNull(fact);
+        ArgumentNullException.ThrowIfNull(message);
         return Issue(
             new(
-                fact.Trigger,
-                fact.OutletId,
-                fact.Factor,
-                fact.FactorName,
-                new Occurrence(fact.EventId, fact.From, fact.To, fact.Value, null, fact.Sentence),
-                fact.Limit,
-                fact.LimitName,
-                fact.Unit,
-                fact.Colour,
-                TrustWords.Read(fact.Trust)
+                message.Trigger,
+                message.OutletId,
+                message.Factor,
+                message.FactorName,
+                new Occurrence(message.EventId, message.From, message.To, message.Value, null, message.Sentence),
+                message.Limit,
+                message.LimitName,
+                message.Unit,
+                message.Colour,
+                TrustWords.Read(message.Trust)
             ),
             ct
         );

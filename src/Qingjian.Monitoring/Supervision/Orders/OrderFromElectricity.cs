@@ -5,20 +5,20 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 
 /// <summary>What electricity shows is answered by the supervision rules too: treatment off while production runs, at once.</summary>
 [StoredName("Qingjian.Monitoring.Supervision.OrderFromElectricity", Title = "由用电异常生成督办单")]
-internal sealed class OrderFromElectricity(ISources sources, IssueOrder issue) : IHear<ElectricityBreach>
+internal sealed class OrderFromElectricity(ISources sources, IssueOrder issue) : IHandle<ElectricityBreach>
 {
-    public async Task Hear(ElectricityBreach fact, CancellationToken ct)
+    public async Task HandleEvent(ElectricityBreach message, CancellationToken ct)
     {
-        ArgumentNullException.ThrowIfNull(fact);
+        ArgumentNullException.ThrowIfNull(message);
         // Work during an ordered stop is a verdict, which raises its own order.
-        if (fact.Kind == "order_not_executed")
+        if (message.Kind == "order_not_executed")
             return;
         // Meters belong to the enterprise, orders to an outlet: the stack stands for it where there is one.
-        var outlets = await sources.OutletsOf(fact.EnterpriseId, ct);
+        var outlets = await sources.OutletsOf(message.EnterpriseId, ct);
         if ((outlets.FirstOrDefault(each => each is { Closed: false, Medium: Medium.Air }) ?? outlets.FirstOrDefault(each => !each.Closed)) is not { } outlet)
             return;
-        await issue.Hear(
-            new SupervisionEvent(fact.FindingId, "power_abnormal", outlet.Id, "", "用电", fact.From, fact.To, fact.Summary, "yellow", "memory"),
+        await issue.HandleEvent(
+            new SupervisionEvent(message.FindingId, "power_abnormal", outlet.Id, "", "用电", message.From, message.To, message.Summary, "yellow", "memory"),
             ct
         );
     }

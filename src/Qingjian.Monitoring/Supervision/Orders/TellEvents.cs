@@ -17,7 +17,7 @@ internal sealed class TellEvents(MonitoringDb db, Rulebook book, IOptions<Judgem
         foreach (var some in new[] { told.Take(1), told })
             if ((await some.ToListAsync(ct)).Exists(occurrences => occurrences.Any(each => each.VerdictId == found.EventId)))
                 return;
-        await db.Commit(new AuditRecord("supervision.event", "outlet", found.OutletId, $"{trigger.Name}：{found.Sentence}").Tell(found), ct);
+        await db.Commit(new AuditRecord("supervision.event", "outlet", found.OutletId, $"{trigger.Name}：{found.Sentence}").Publish(found), ct);
     }
 
     /// <summary>What was told of is over, where an order still says that it goes on.</summary>
@@ -26,7 +26,7 @@ internal sealed class TellEvents(MonitoringDb db, Rulebook book, IOptions<Judgem
         if (!await Orders(trigger, outletId, factor).AnyAsync(order => order.Ongoing, ct))
             return;
         await db.Commit(
-            new AuditRecord("supervision.event.end", "outlet", outletId, sentence).Tell(new SupervisionEventEnded(trigger, outletId, factor, db.Now, sentence)),
+            new AuditRecord("supervision.event.end", "outlet", outletId, sentence).Publish(new SupervisionEventEnded(trigger, outletId, factor, db.Now, sentence)),
             ct
         );
     }

@@ -8,17 +8,17 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 /// <summary>With each further day of exceedance in a month a plant is warned while it draws near the number from which its production is restricted (article
 /// 10).</summary>
 [StoredName("Qingjian.Monitoring.Incineration.ExceedanceDays", Title = "统计焚烧超标天数")]
-internal sealed class TellExceedanceDays(ExceedanceDays days, ISources sources, JudgeFurnace furnaces, TellEvents tell) : IHear<VerdictReached>
+internal sealed class TellExceedanceDays(ExceedanceDays days, ISources sources, JudgeFurnace furnaces, TellEvents tell) : IHandle<VerdictReached>
 {
-    public async Task Hear(VerdictReached fact, CancellationToken ct)
+    public async Task HandleEvent(VerdictReached message, CancellationToken ct)
     {
-        ArgumentNullException.ThrowIfNull(fact);
-        if (fact.Trigger != "day_exceeded")
+        ArgumentNullException.ThrowIfNull(message);
+        if (message.Trigger != "day_exceeded")
             return;
-        var day = BeijingTime.DayOf(fact.Start);
-        if (await sources.DutiesOf(fact.OutletId, day, ct) is not { } duties || furnaces.RuleOf(duties) is not ({ }, { ExceedanceDaysAMonth: { } most } rule))
+        var day = BeijingTime.DayOf(message.Start);
+        if (await sources.DutiesOf(message.OutletId, day, ct) is not { } duties || furnaces.RuleOf(duties) is not ({ }, { ExceedanceDaysAMonth: { } most } rule))
             return;
-        var all = await days.In(fact.EnterpriseId, new(day.Year, day.Month, DateTime.DaysInMonth(day.Year, day.Month)), ct);
+        var all = await days.In(message.EnterpriseId, new(day.Year, day.Month, DateTime.DaysInMonth(day.Year, day.Month)), ct);
         var count = all.Count;
         // Several days judged at once say the same number: it is said of the last of them, once.
         if (count > most || !rule.QuotaWarn.Any(share => count >= share * most))
@@ -28,9 +28,9 @@ internal sealed class TellExceedanceDays(ExceedanceDays days, ISources sources, 
             + (count < most ? "请查明原因，立即整改。" : "");
         await tell.Tell(
             new SupervisionEvent(
-                $"days-{fact.EnterpriseId}-{day:yyyyMM}-{count}",
+                $"days-{message.EnterpriseId}-{day:yyyyMM}-{count}",
                 "violation_time",
-                fact.OutletId,
+                message.OutletId,
                 "",
                 "超标天数",
                 BeijingTime.StartOf(all[^1]),

@@ -22,7 +22,7 @@ internal sealed class UpholdOrder(MonitoringDb db) : EntityAction<SupervisionOrd
         await db.Settle(entity, "upheld", work);
         var standing = entity.Standing;
         work.AddHistory("核实为超标，转为线索")
-            .Tell(
+            .Publish(
                 new ExceedanceUpheld(
                     entity.Id,
                     entity.Number,

@@ -59,7 +59,7 @@ internal sealed class WatchLinks(
                     continue;
                 db.Attach(silence).Entity.EndedAt = back;
                 await db.Commit(
-                    new AuditRecord("link.back", "monitor", station.MonitorId, $"{station.Name} 恢复通讯").Tell(
+                    new AuditRecord("link.back", "monitor", station.MonitorId, $"{station.Name} 恢复通讯").Publish(
                         new LinkBack(silence.Id, silence.OutletId, silence.Since, back.Value)
                     ),
                     ct
@@ -87,7 +87,7 @@ internal sealed class WatchLinks(
                 };
                 db.Silences.Add(found);
                 await db.Commit(
-                    new AuditRecord("link.silent", "monitor", station.MonitorId, $"{station.Name} 断线超过{rule.SilenceOrderAfter.TotalMinutes:0}分钟").Tell(
+                    new AuditRecord("link.silent", "monitor", station.MonitorId, $"{station.Name} 断线超过{rule.SilenceOrderAfter.TotalMinutes:0}分钟").Publish(
                         new LinkSilent(found.Id, found.MonitorId, found.Mn, found.OutletId, station.EnterpriseId, found.Division, found.Since)
                     ),
                     ct

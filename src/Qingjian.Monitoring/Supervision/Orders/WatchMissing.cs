@@ -79,6 +79,6 @@ internal sealed class WatchMissing(MonitoringDb db, Rulebook book, IStations sta
         }
     }
 
-    private Task Tell(string mn, object fact, CancellationToken ct) =>
-        db.Commit(new AuditRecord("supervision.missing", "monitor", mn, fact is SupervisionEvent ? "小时数据缺失" : "小时数据补齐").Tell(fact), ct);
+    private Task Tell(string mn, object message, CancellationToken ct) =>
+        db.Commit(new AuditRecord("supervision.missing", "monitor", mn, message is SupervisionEvent ? "小时数据缺失" : "小时数据补齐").Publish(message), ct);
 }

@@ -29,7 +29,7 @@ internal sealed class Dispatcher(
 
     // Two tellers at once would both hear a fact; the slower one's transaction then fails on the receipt.
     private readonly SemaphoreSlim oneTeller = new(1, 1);
-    private readonly ILookup<string, Subscription> subscribed = subscriptions.ToLookup(s => StoredNameAttribute.Of(s.Fact));
+    private readonly ILookup<string, Subscription> subscribed = subscriptions.ToLookup(s => StoredNameAttribute.Of(s.EventType));
 
     // Facts of this program that nobody needs to hear. A name that is neither here nor heard was written by another program.
     private readonly Lazy<HashSet<string>> declared = new(() =>
@@ -46,7 +46,7 @@ internal sealed class Dispatcher(
         {
             try
             {
-                if (hold.IsHeld || await TellPending(ct) == 0)
+                if (hold.IsHeld || await DeliverPending(ct) == 0)
                     await database.Committed.Facts.Wait(LookAgain, ct);
             }
             catch (OperationCanceledException) when (ct.IsCancellationRequested)
@@ -62,12 +62,12 @@ internal sealed class Dispatcher(
     }
 
     /// <summary>Tells what is pending now; returns how many facts were tried.</summary>
-    public async Task<int> TellPending(CancellationToken ct)
+    public async Task<int> DeliverPending(CancellationToken ct)
     {
         await oneTeller.WaitAsync(ct);
         try
         {
-            return await TellNow(ct);
+            return await DeliverNow(ct);
         }
         finally
         {
@@ -82,7 +82,7 @@ internal sealed class Dispatcher(
         base.Dispose();
     }
 
-    private async Task<int> TellNow(CancellationToken ct)
+    private async Task<int> DeliverNow(CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
         var db = scope.ServiceProvider.GetRequiredService<PlatformDb>();
@@ -104,11 +104,11 @@ internal sealed class Dispatcher(
         {
             var run = heard.Skip(at).TakeWhile(GoesWithOthers).DefaultIfEmpty(heard[at]).ToList();
             foreach (var alike in run.GroupBy(row => row.Type, (_, rows) => rows.ToList()))
-                if (alike.Count > 1 && await TellTogether(db, alike, ct))
+                if (alike.Count > 1 && await DeliverTogether(db, alike, ct))
                     await MarkTold(db, alike, ct);
                 else
                     foreach (var row in alike)
-                        await Tell(db, row, ct);
+                        await Deliver(db, row, ct);
             at += run.Count;
         }
         return pending.Count;
@@ -125,12 +125,12 @@ internal sealed class Dispatcher(
     }
 
     // False after a fault: told singly, only the fact that caused it stays behind.
-    private async Task<bool> TellTogether(PlatformDb db, List<OutboxRow> rows, CancellationToken ct)
+    private async Task<bool> DeliverTogether(PlatformDb db, List<OutboxRow> rows, CancellationToken ct)
     {
         try
         {
             foreach (var (listener, open) in await NotHeard(db, rows, ct))
-                await Tell(open, listener, ct);
+                await Deliver(open, listener, ct);
             return true;
         }
         catch (Exception fault) when (!ct.IsCancellationRequested)
@@ -140,7 +140,7 @@ internal sealed class Dispatcher(
         }
     }
 
-    private async Task Tell(PlatformDb db, OutboxRow row, CancellationToken ct)
+    private async Task Deliver(PlatformDb db, OutboxRow row, CancellationToken ct)
     {
         var known = subscribed.Contains(row.Type) || declared.Value.Contains(row.Type);
         List<string> failed = [],
@@ -149,7 +149,7 @@ internal sealed class Dispatcher(
         {
             try
             {
-                await Tell(open, listener, ct);
+                await Deliver(open, listener, ct);
             }
             catch (OperationCanceledException) when (ct.IsCancellationRequested)
             {
@@ -157,8 +157,8 @@ internal sealed class Dispatcher(
             }
             catch (Exception e)
             {
-                log.LogWarning(e, "{Listener} failed to hear fact {Position} ({Type}).", listener.Listener.Name, row.Position, row.Type);
-                failed.Add(StoredNameAttribute.Of(listener.Listener));
+                log.LogWarning(e, "{Listener} failed to hear fact {Position} ({Type}).", listener.HandlerType.Name, row.Position, row.Type);
+                failed.Add(StoredNameAttribute.Of(listener.HandlerType));
                 faults.Add($"{e.GetType().Name}: {e.Message}");
             }
         }
@@ -185,22 +185,22 @@ internal sealed class Dispatcher(
     private async Task<List<(Subscription Listener, List<OutboxRow> Open)>> NotHeard(PlatformDb db, List<OutboxRow> rows, CancellationToken ct)
     {
         var listeners = subscribed[rows[0].Type].ToList();
-        var (names, positions) = (listeners.ConvertAll(each => StoredNameAttribute.Of(each.Listener)), rows.ConvertAll(row => row.Position));
+        var (names, positions) = (listeners.ConvertAll(each => StoredNameAttribute.Of(each.HandlerType)), rows.ConvertAll(row => row.Position));
         var receipts = await db.Inbox.AsNoTracking().Where(r => names.Contains(r.Listener) && positions.Contains(r.FactId)).ToListAsync(ct);
         var done = receipts.Select(r => (r.Listener, r.FactId)).ToHashSet();
         var all = listeners.Zip(names, (listener, name) => (listener, Open: rows.FindAll(row => !done.Contains((name, row.Position)))));
         return [.. all.Where(each => each.Open.Count > 0)];
     }
 
-    private async Task Tell(List<OutboxRow> open, Subscription listener, CancellationToken ct)
+    private async Task Deliver(List<OutboxRow> open, Subscription listener, CancellationToken ct)
     {
         await using var scope = scopes.CreateAsyncScope();
         var caller = scope.ServiceProvider.GetRequiredService<CallerContext>();
         caller.Current = Caller.System;
-        foreach (var preparation in preparations.Where(each => each.Fact == listener.Fact))
+        foreach (var preparation in preparations.Where(each => each.Fact == listener.EventType))
             await preparation.Run(scope.ServiceProvider, ct);
-        caller.Receipt = new Receipt(StoredNameAttribute.Of(listener.Listener), open.ConvertAll(row => row.Position));
-        await listener.Tell(scope.ServiceProvider, open.ConvertAll(row => JsonSerializer.Deserialize(row.Content, listener.Fact, StoredJson.Options)!), ct);
+        caller.Receipt = new Receipt(StoredNameAttribute.Of(listener.HandlerType), open.ConvertAll(row => row.Position));
+        await listener.Deliver(scope.ServiceProvider, open.ConvertAll(row => JsonSerializer.Deserialize(row.Content, listener.EventType, StoredJson.Options)!), ct);
         caller.Receipt = null;
     }
 }

@@ -21,10 +21,10 @@ internal sealed class OutboxRow
     /// <summary>What went wrong the last time, a line for each listener; null once all have heard it.</summary>
     public string? Fault { get; set; }
 
-    public static OutboxRow Of(object fact, DateTimeOffset now)
+    public static OutboxRow Of(object message, DateTimeOffset now)
     {
-        var held = fact as HeldFact;
-        var told = held?.Fact ?? fact;
+        var held = message as HeldFact;
+        var told = held?.Fact ?? message;
         return new()
         {
             Type = StoredNameAttribute.Of(told.GetType()),

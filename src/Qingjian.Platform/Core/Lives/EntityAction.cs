@@ -131,9 +131,9 @@ public sealed class UnitOfWork
     }
 
     /// <summary>Tells a fact to whoever listens, after the commit.</summary>
-    public UnitOfWork Tell(object fact)
+    public UnitOfWork Publish(object message)
     {
-        Audit.Tell(fact);
+        Audit.Publish(message);
         return this;
     }
 

@@ -42,13 +42,13 @@ public static class SettingsModule
             scope.GetRequiredService<MainDatabase>(),
             scope.GetRequiredService<StoredSettings>(),
             scope.GetRequiredService<Secrets.SecretBox>(),
-            scope.GetRequiredService<Cluster.NodeNews>(),
+            scope.GetRequiredService<Cluster.ClusterNotifications>(),
             scope.GetRequiredService<Live.LiveSignals>()
         ));
         return Background.Wanted ? services.AddHostedService<FollowOtherPrograms>() : services;
     }
 
-    private sealed class FollowOtherPrograms(Cluster.NodeNews news, IServiceProvider services) : BackgroundService
+    private sealed class FollowOtherPrograms(Cluster.ClusterNotifications news, IServiceProvider services) : BackgroundService
     {
         protected override Task ExecuteAsync(CancellationToken stoppingToken) => news.Follow(StoredSettings.Topic, services.RecallSettings, stoppingToken);
     }

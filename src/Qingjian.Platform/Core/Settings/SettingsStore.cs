@@ -25,10 +25,10 @@ public sealed class SettingsStore
     private readonly MainDatabase database;
     private readonly StoredSettings stored;
     private readonly SecretBox box;
-    private readonly NodeNews news;
+    private readonly ClusterNotifications news;
     private readonly LiveSignals live;
 
-    internal SettingsStore(PlatformDb db, MainDatabase database, StoredSettings stored, SecretBox box, NodeNews news, LiveSignals live) =>
+    internal SettingsStore(PlatformDb db, MainDatabase database, StoredSettings stored, SecretBox box, ClusterNotifications news, LiveSignals live) =>
         (this.db, this.database, this.stored, this.box, this.news, this.live) = (db, database, stored, box, news, live);
 
     /// <summary>Asks the database, so that a form never starts from what another program has just replaced. Read the options after it.</summary>
@@ -66,7 +66,7 @@ public sealed class SettingsStore
         (row.ChangedBy, row.ChangedAt) = (db.Caller.Name, db.Now);
         await db.Commit(new AuditRecord("setting.change", "setting", group.Id, $"修改系统设置“{group.Title}”：{change.Said}"), ct);
         stored.Take([Open(row, box)]);
-        news.Tell(StoredSettings.Topic);
+        news.Notify(StoredSettings.Topic);
         live.Raise(StoredSettings.Topic);
         return TypedResults.NoContent();
     }

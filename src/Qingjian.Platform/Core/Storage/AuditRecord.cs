@@ -19,26 +19,26 @@ public sealed record AuditRecord(string Kind, string ObjectType, string ObjectId
     /// <summary>Among several acts of one commit: the rows that this one changes, where they are not its object and what hangs on it.</summary>
     public IReadOnlyList<object>? Rows { get; init; }
 
-    internal List<object> Facts { get; } = [];
+    internal List<object> Events { get; } = [];
     internal List<EvidenceItem> Evidence { get; } = [];
 
     /// <summary>Stored files that are handed in, each with the id of the thing that takes it.</summary>
     internal List<(string To, string Id)> Files { get; } = [];
 
     /// <summary>Tells a fact to whoever listens, after the commit. See <see cref="Qingjian.Platform.Facts"/>.</summary>
-    public AuditRecord Tell(object fact)
+    public AuditRecord Publish(object message)
     {
-        Facts.Add(fact);
+        Events.Add(message);
         return this;
     }
 
     /// <summary>Tells a fact no sooner than at an instant; it is stored with the commit all the same.</summary>
-    public AuditRecord Tell(object fact, DateTimeOffset notBefore) => Tell(new Platform.Facts.HeldFact(fact, notBefore));
+    public AuditRecord Publish(object message, DateTimeOffset notBefore) => Publish(new Platform.Facts.HeldFact(message, notBefore));
 
     /// <summary>Takes over what another act brings to the commit; its entries keep their own object.</summary>
     internal void Merge(AuditRecord other)
     {
-        Facts.AddRange(other.Facts);
+        Events.AddRange(other.Events);
         Files.AddRange(other.Files);
         Evidence.AddRange(
             other.Evidence.Select(item => item with { ObjectType = item.ObjectType ?? other.ObjectType, ObjectId = item.ObjectId ?? other.ObjectId })

@@ -113,7 +113,7 @@ public abstract partial class ModuleDb
                     )
                 );
         }
-        lines.AddRange(audits.SelectMany(audit => audit.Facts).Select(fact => OutboxRow.Of(fact, now)));
+        lines.AddRange(audits.SelectMany(audit => audit.Events).Select(message => OutboxRow.Of(message, now)));
         if (caller.Receipt is { } receipt)
         {
             lines.AddRange(

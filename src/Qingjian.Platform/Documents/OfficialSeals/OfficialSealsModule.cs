@@ -43,9 +43,9 @@ internal static class OfficialSealsModule
             .AddScoped<IInboxSource, SealWarnings>()
             .AddSingleton<IFollowsPapers, StampNewPapers>()
             .AddSingleton<ISignsForms, SignForms>()
-            .Hears<StampDue, AskForStamp>()
-            .Hears<StampingChanged, WatchStampRequests>()
-            .Hears<SignatureDue, AskToCountersign>()
+            .AddHandler<StampDue, AskForStamp>()
+            .AddHandler<StampingChanged, WatchStampRequests>()
+            .AddHandler<SignatureDue, AskToCountersign>()
             .AddRecurring<WatchStampRequests>(WatchStampRequests.Every);
 
     public static void MapOfficialSeals(this IEndpointRouteBuilder app)

@@ -15,9 +15,9 @@ internal sealed class MediaSessions
 
     private readonly ConcurrentDictionary<string, int> sweepsSinceRenewal = new(StringComparer.Ordinal);
     private readonly MediaConnection connection;
-    private readonly NodeNews news;
+    private readonly ClusterNotifications news;
 
-    public MediaSessions(MediaConnection connection, NodeNews news)
+    public MediaSessions(MediaConnection connection, ClusterNotifications news)
     {
         (this.connection, this.news) = (connection, news);
         news.On(Topic, Renewed);
@@ -34,7 +34,7 @@ internal sealed class MediaSessions
         if (!(await All(ct)).Contains(session))
             return false;
         Renewed(session.Id);
-        news.Tell(Topic + session.Id);
+        news.Notify(Topic + session.Id);
         return true;
     }
 

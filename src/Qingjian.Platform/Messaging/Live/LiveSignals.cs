@@ -9,10 +9,10 @@ public sealed class LiveSignals
     private const string TopicNews = "live.";
     private const string ChangeNews = "live-change.";
 
-    private readonly NodeNews? news;
+    private readonly ClusterNotifications? news;
 
     /// <param name="news">Carries the signals to the pages of other programs; null where there are none.</param>
-    public LiveSignals(NodeNews? news = null)
+    public LiveSignals(ClusterNotifications? news = null)
     {
         this.news = news;
         news?.On(TopicNews, topic => Raised?.Invoke(new([topic ?? LiveTopics.Everything], null)));
@@ -30,7 +30,7 @@ public sealed class LiveSignals
     public void Raise(string topic)
     {
         Raised?.Invoke(new([topic], null));
-        news?.Tell(TopicNews + topic);
+        news?.Notify(TopicNews + topic);
     }
 
     /// <summary>Tells only those who are concerned by what a context has committed since the last such call. Rows written by plain SQL are not seen.</summary>
@@ -39,11 +39,11 @@ public sealed class LiveSignals
         ArgumentNullException.ThrowIfNull(db);
         var signal = new Signal([.. topics], db.TakeChange());
         Raised?.Invoke(signal);
-        if (JsonSerializer.Serialize(signal) is { Length: < NodeNews.Longest } text)
-            news?.Tell(ChangeNews + text);
+        if (JsonSerializer.Serialize(signal) is { Length: < ClusterNotifications.Longest } text)
+            news?.Notify(ChangeNews + text);
         else
             foreach (var topic in signal.Topics)
-                news?.Tell(TopicNews + topic);
+                news?.Notify(TopicNews + topic);
     }
 
     /// <param name="Change">Null where nothing is known but the topics.</param>

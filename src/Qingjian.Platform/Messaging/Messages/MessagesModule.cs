@@ -18,7 +18,7 @@ internal static class MessagesModule
         services.AddSingleton<Certificates>().AddSingleton<MailServer>().AddSingleton<Courier>().AddSingleton<SendMessages>();
         services.AddRecurring<WatchReceivers>(WatchReceivers.Every).AddScoped<IInboxSource, ReceiverInbox>();
         services.AddScoped(scope => new PublicMail(scope.GetRequiredService<PlatformDb>(), scope.GetRequiredService<Courier>()));
-        services.Hears<OutsideNotice, PlaceMessages>();
+        services.AddHandler<OutsideNotice, PlaceMessages>();
         if (Background.Wanted)
             services.AddHostedService(all => all.GetRequiredService<SendMessages>());
         return services;

@@ -16,17 +16,17 @@ internal sealed class PlaceMessages(
     IEndedPosts posts,
     IConfiguration settings,
     LiveSignals live
-) : IHearMany<OutsideNotice>
+) : IHandleMany<OutsideNotice>
 {
-    public async Task Hear(IReadOnlyList<OutsideNotice> facts, CancellationToken ct)
+    public async Task HandleEvents(IReadOnlyList<OutsideNotice> messages, CancellationToken ct)
     {
-        ArgumentNullException.ThrowIfNull(facts);
+        ArgumentNullException.ThrowIfNull(messages);
         var channels = await db.Channels.AsNoTracking().Where(channel => channel.Enabled).ToDictionaryAsync(channel => channel.Id, ct);
         if (channels.Count == 0)
             return;
         var subscriptions = (await db.Subscriptions.AsNoTracking().ToListAsync(ct)).FindAll(each => channels.ContainsKey(each.ChannelId));
         List<AuditRecord> audits = [];
-        foreach (var fact in facts)
+        foreach (var fact in messages)
             if (await Place(fact, channels, subscriptions.FindAll(each => each.Wants(fact)), ct) is { } audit)
                 audits.Add(audit);
         if (audits.Count == 0)

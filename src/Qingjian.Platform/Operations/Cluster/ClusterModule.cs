@@ -19,7 +19,7 @@ internal static class ClusterModule
                 "Cluster:Roles 请从 gateway、worker、web、public 中选，用逗号隔开"
             )
             .ValidateOnStart();
-        services.AddSingleton<Node>().AddSingleton<Leases>().AddSingleton<NodeNews>().AddSingleton<MasterKey>().AddSingleton<SharedKeys>();
-        return Background.Wanted ? services.AddHostedService<KeepName>().AddHostedService(all => all.GetRequiredService<NodeNews>()) : services;
+        services.AddSingleton<Node>().AddSingleton<Leases>().AddSingleton<ClusterNotifications>().AddSingleton<MasterKey>().AddSingleton<SharedKeys>();
+        return Background.Wanted ? services.AddHostedService<KeepName>().AddHostedService(all => all.GetRequiredService<ClusterNotifications>()) : services;
     }
 }

@@ -99,7 +99,7 @@ public sealed class Jobs : BackgroundService
         else
         {
             Hear(job.Key);
-            services.GetRequiredService<NodeNews>().Tell(News + job.Key);
+            services.GetRequiredService<ClusterNotifications>().Notify(News + job.Key);
         }
     }
 
@@ -214,7 +214,7 @@ public sealed class Jobs : BackgroundService
 
     private async Task TakePart(Node own, CancellationToken ct)
     {
-        services.GetRequiredService<NodeNews>().On(News, Hear);
+        services.GetRequiredService<ClusterNotifications>().On(News, Hear);
         if (!own.Plays(NodeRoles.Worker) || !services.GetRequiredService<IConfiguration>().GetValue("Schedule:Enabled", true))
             return;
         // Jobs rely on all that the start reads.

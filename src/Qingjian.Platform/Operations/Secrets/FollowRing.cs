@@ -5,7 +5,7 @@ using Qingjian.Platform.Cluster;
 namespace Qingjian.Platform.Secrets;
 
 /// <summary>Reads the key ring again when another program added to it. By itself Data Protection looks once a day.</summary>
-internal sealed class FollowRing(NodeNews news, SharedRing ring, IKeyManager keys, SecretBox box) : BackgroundService
+internal sealed class FollowRing(ClusterNotifications news, SharedRing ring, IKeyManager keys, SecretBox box) : BackgroundService
 {
     protected override Task ExecuteAsync(CancellationToken stoppingToken) => news.Follow(SharedRing.Topic, Look, stoppingToken);
 

@@ -6,7 +6,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Secrets;
 
 /// <summary>The key ring of a cluster: in the database, and each change is told to the other programs.</summary>
-internal sealed class SharedRing(SharedKeys keys, NodeNews news) : IXmlRepository
+internal sealed class SharedRing(SharedKeys keys, ClusterNotifications news) : IXmlRepository
 {
     public const string Prefix = "sealing/";
     public const string Topic = "sealing-keys";
@@ -31,6 +31,6 @@ internal sealed class SharedRing(SharedKeys keys, NodeNews news) : IXmlRepositor
         if (element.Element("key")?.Attribute("id")?.Value == $"{NoKey}")
             return;
         keys.Add($"{Prefix}{NewId.Make()}.xml", element.ToString());
-        news.Tell(Topic);
+        news.Notify(Topic);
     }
 }

@@ -79,7 +79,7 @@ public abstract partial class ForecastTests(HostFixture host)
             await services.GetRequiredService<TJob>().Run(default);
             return true;
         });
-        await host.TellFacts();
+        await host.DeliverEvents();
     }
 
     private static List<JsonElement> All(JsonElement answer, string list) => [.. answer.GetProperty(list).EnumerateArray()];
@@ -271,7 +271,7 @@ public abstract partial class ForecastTests(HostFixture host)
         city = await Proposed(engineer, "yellow");
         (await leader.Take(city, "approve").Code()).ShouldBe("episode-later-below");
         await leader.Take(city, "decline", new { reason = "改期" }).Done();
-        await host.TellFacts();
+        await host.DeliverEvents();
 
         // A 补录 of the city around the county's days binds the kiln before and after them, and an extension lengthens only the last.
         host.Clock.SetBeijing(2026, 11, 28, 12);
@@ -304,7 +304,7 @@ public abstract partial class ForecastTests(HostFixture host)
         async Task Take(string act, object body)
         {
             await leader.Take(episode, act, body).Done();
-            await host.TellFacts();
+            await host.DeliverEvents();
         }
     }
 }

@@ -136,7 +136,7 @@ public abstract class SurveyTests(HostFixture host)
         var dropped = (await lead.GetAsync($"{finding}/beside").Done()).GetProperty("response");
         await lead.Take($"/api/tasks/{dropped.Text("taskId")}", "dismiss", new { reason = "误发" }).Done();
         await lead.Take($"/api/clues/{dropped.Text("clueId")}", "dismiss", new { reason = "误发" }).Done();
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await lead.Box("todo")).ShouldContain(finding.Split('/')[^1]);
         await lead.Take(finding, "respond").Done();
         await scene.Visit(bureau, (await lead.GetAsync($"{finding}/beside").Done()).GetProperty("response").Text("taskId"), found: false);
@@ -166,7 +166,7 @@ public abstract class SurveyTests(HostFixture host)
             var clue = await services.GetRequiredService<MattersDb>().Clues.SingleAsync(each => each.Id == clueId);
             return await services.GetRequiredService<Workflow<Clue>>().Run<FileClue, FilingDecision>(clue, new("同意立案"), default);
         });
-        await host.TellFacts();
+        await host.DeliverEvents();
         (unfiled, (await lead.GetAsync(hasty).Done()).GetProperty("thing").Text("state")).ShouldBe((null, "confirmed"));
 
         // The bureau sees it in the file of the enterprise; the enterprise does not.

@@ -194,7 +194,7 @@ internal sealed class TracingScene
         var record = await bureau.Arrived(wang, task);
         await bureau.Filled(wang, record, found);
         await bureau.Seal(wang, record).Done();
-        await Host.TellFacts();
+        await Host.DeliverEvents();
         return job.GetProperty("cause");
     }
 

@@ -88,7 +88,7 @@ public abstract class TracingTests(HostFixture host)
         var first = await Response();
         (await lead.Box("todo")).ShouldNotContain(row.Id());
         await lead.Take($"/api/tasks/{first.Text("taskId")}", "dismiss", new { reason = "人手不足" }).Done();
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await lead.Box("todo")).ShouldContain(row.Id());
         (await Response()).GetProperty("calledOff").GetBoolean().ShouldBeTrue();
         (await Response()).Text("state").ShouldBe("任务已撤销");

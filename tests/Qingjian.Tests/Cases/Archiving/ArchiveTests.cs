@@ -294,7 +294,7 @@ public abstract class ArchiveTests(HostFixture host)
 
     private static async Task SignAll(CaseStory story)
     {
-        await story.Host.TellFacts();
+        await story.Host.DeliverEvents();
         using var deputy = await story.Host.As(Role.BureauLeader, personId: story.DeputyId);
         var waiting = (await deputy.Read("/api/countersignatures?state=waiting")).Each("items", "id").ToList();
         foreach (var who in new[] { deputy, story.Leader, story.Officer, story.Second, story.Reviewer })

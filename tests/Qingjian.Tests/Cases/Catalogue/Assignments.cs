@@ -35,7 +35,7 @@ internal static class Assignments
                 }
             )
             .Done();
-        await story.Host.TellFacts();
+        await story.Host.DeliverEvents();
 
         async Task<JsonNode> Page() => (await story.Legal.GetFromJsonAsync<JsonNode>($"/api/causes/{code}"))!;
         async Task<long> Version() => (long)(await Page())["versions"]!.AsArray()[^1]!["version"]!;

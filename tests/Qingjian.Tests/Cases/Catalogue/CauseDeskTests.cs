@@ -46,7 +46,7 @@ public abstract class CauseDeskTests(HostFixture host)
         (await story.Legal.PostAsJsonAsync(check, new { entry = page["entry"] }).Done()).GetProperty("faults").GetArrayLength().ShouldBe(0);
         await Step(story.Legal, code, "submit").Done();
         await Step(story.Leader, code, "confirm", despiteText: true).Done();
-        await host.TellFacts();
+        await host.DeliverEvents();
     }
 
     private static async Task<JsonElement> Listed(HttpClient who, string words) =>
@@ -113,7 +113,7 @@ public abstract class CauseDeskTests(HostFixture host)
         var changes = (await Page(second, code))["reading"]!["changes"]!.AsArray();
         changes.Where(each => (bool)each!["fresh"]!).Select(each => $"{each!["where"]}").Distinct().ShouldBe(["演示省河道保护条例第二档"]);
         await Step(second, code, "confirm").Done();
-        await host.TellFacts();
+        await host.DeliverEvents();
 
         (await Listed(story.Officer, "洗罐车")).Text("fines").ShouldBe("2万元以上10万元以下；10万元以上50万元以下");
         (await story.Officer.GetStringAsync("/api/causes/export?format=csv&state=own")).ShouldContain("演示省河道保护条例第40条");
@@ -160,7 +160,7 @@ public abstract class CauseDeskTests(HostFixture host)
         await Step(story.Legal, "V003", "submit").Done();
         (await Step(story.Leader, "V003", "confirm").Code()).ShouldBe("cause-differs");
         await Step(story.Leader, "V003", "confirm", despiteText: true).Done();
-        await host.TellFacts();
+        await host.DeliverEvents();
         var found = await story.Officer.PostAsJsonAsync("/api/cause-search", new { actDay = "2026-09-08", words = "酱油汤" }).Done();
         found.Each("found", "code")[0].ShouldBe("V003");
         (await Listed(story.Officer, "酱油汤")).Text("edition").ShouldBe("本局第1版");

@@ -72,7 +72,7 @@ internal static class MoneyStory
 
     public static async Task Published(this CaseStory story)
     {
-        await story.Host.TellFacts();
+        await story.Host.DeliverEvents();
         await story.Host.InScope(async all =>
         {
             await all.GetRequiredService<IDecisions>().NotePublished(story.Case, story.Today(), "罗法", default);

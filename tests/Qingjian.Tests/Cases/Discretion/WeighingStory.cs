@@ -126,10 +126,10 @@ internal static class WeighingStory
         story.Day(10, 23);
         var decision = await story.Act(story.Leader, "decide", lowered ?? new { });
         await story.Serve(story.Officer, decision["paperId"].Word(), new(2026, 10, 23));
-        await story.Host.TellFacts();
+        await story.Host.DeliverEvents();
         var at = $"/api/publications/{(await story.Legal.Get("/api/publications?state=prepared"))["items"].With("caseId", story.Case)["id"].Word()}";
         await MattersScene.Post(story.Legal, $"{at}/publish", new { compared = true, version = (await story.Legal.Get(at))["version"].Amount() });
-        await story.Host.TellFacts();
+        await story.Host.DeliverEvents();
         await story.Refresh();
         await story.Act(
             story.Officer,

@@ -226,7 +226,7 @@ public sealed partial class WeighingTests(SqliteHost host) : IClassFixture<Sqlit
             await Counted("milder-means"),
             await Counted("first-offence", "?from=2026-10-13&to=2026-10-22")
         ).ShouldBe((1m, 1m, 0m));
-        await host.TellFacts();
+        await host.DeliverEvents();
         var articles = await story.Leader.Get("/api/datasets/decisions/table?measures=count&by=article&from=2026-10-12&to=2026-10-12");
         articles["groups"]!.ToJsonString(Readable).ShouldContain("不予处罚");
         using var elsewhere = await host.As(Role.EnforcementOfficer, "611021");

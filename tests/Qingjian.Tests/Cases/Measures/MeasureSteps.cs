@@ -234,12 +234,12 @@ internal static class MeasureSteps
                 channel = "银行",
             }
         );
-        await story.Host.TellFacts();
+        await story.Host.DeliverEvents();
         var waiting = (await story.Legal.GetFromJsonAsync<JsonNode>("/api/publications?state=prepared&size=200"))!["items"]!.AsArray();
         var path = $"/api/publications/{waiting.Single(one => one.Text("caseId") == story.Case).Text("id")}";
         var version = (await story.Legal.GetFromJsonAsync<JsonNode>(path))!["version"]!.GetValue<long>();
         await MattersScene.Post(story.Legal, $"{path}/publish", new { compared = true, version });
-        await story.Host.TellFacts();
+        await story.Host.DeliverEvents();
         await story.Refresh();
     }
 

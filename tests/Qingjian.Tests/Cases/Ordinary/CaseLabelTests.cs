@@ -84,7 +84,7 @@ public abstract class CaseLabelTests(HostFixture host)
                 }
             )
             .Done();
-        await host.TellFacts();
+        await host.DeliverEvents();
         var followed = (await lead.GetAsync("/api/case-labels").Done()).GetProperty("items").EnumerateArray().Single(row => row.Id() == along);
         followed.GetProperty("rule").Text("segment").ShouldBe("丹江沿岸");
         followed.GetProperty("cases").GetInt32().ShouldBeGreaterThan(0);

@@ -88,7 +88,7 @@ public sealed class ComplaintToFilingTests(SqliteHost host) : IClassFixture<Sqli
         ).ShouldBe("source-other");
         (await wang.Read(offer)).GetProperty("offer").Text("name").ShouldBe(shop);
         var source = (await wang.PostAsJsonAsync(offer, asked).Done()).Text("enterpriseId");
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await wang.PostAsJsonAsync(offer, asked).Code()).ShouldBe("source-filed");
         (await lead.Read($"/api/sources/{source}")).Text("name").ShouldBe(shop);
         (await lead.Read(complaint)).GetProperty("thing").Text("enterpriseName").ShouldBe(shop);
@@ -146,7 +146,7 @@ public sealed class ComplaintToFilingTests(SqliteHost host) : IClassFixture<Sqli
                 }
             )
             .Done();
-        await host.TellFacts();
+        await host.DeliverEvents();
         return (at, (await lead.Read($"{at}/progress")).GetProperty("task").Id());
     }
 

@@ -61,7 +61,7 @@ internal static class StoryEnding
     /// <summary>Publishes the served decision, and waits until the case has heard of it: a fact told later would change the case under the next act.</summary>
     public static async Task Publish(this CaseStory story)
     {
-        await story.Host.TellFacts();
+        await story.Host.DeliverEvents();
         var waiting = (await story.Legal.GetFromJsonAsync<JsonNode>("/api/publications?size=200"))!["items"]!.AsArray();
         var at = $"/api/publications/{waiting.First(each => each!["caseId"]!.GetValue<string>() == story.Case)!["id"]}";
         await MattersScene.Post(
@@ -69,7 +69,7 @@ internal static class StoryEnding
             $"{at}/publish",
             new { compared = true, version = (await story.Legal.GetFromJsonAsync<JsonNode>(at))!["version"]!.GetValue<long>() }
         );
-        await story.Host.TellFacts();
+        await story.Host.DeliverEvents();
         await story.Refresh();
     }
 

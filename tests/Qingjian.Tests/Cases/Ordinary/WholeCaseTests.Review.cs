@@ -68,7 +68,7 @@ public sealed partial class WholeCaseTests
 
         // A corrected name reaches the open case, and no paper that is issued.
         (await Register(null, null, "辛法制")).ShouldBe(HttpStatusCode.OK);
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await story.Officer.GetStringAsync($"/api/cases/{story.Case}")).ShouldContain("\"name\":\"辛法制\"");
         (await story.Words("DOC23")).ShouldNotContain("辛法制");
 

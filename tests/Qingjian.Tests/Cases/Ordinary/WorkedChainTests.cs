@@ -77,7 +77,7 @@ public abstract class WorkedChainTests(HostFixture host)
         pay["unshiftedOn"]!.GetValue<string>().ShouldBe("2026-11-07");
         pay["working"]!.AsArray().Select(l => l!.GetValue<string>()).ShouldContain(l => l.Contains("顺延", StringComparison.Ordinal));
 
-        await host.TellFacts();
+        await host.DeliverEvents();
         var waiting = (await story.Legal.GetFromJsonAsync<JsonNode>("/api/publications?state=prepared"))!["items"]!
             .AsArray()
             .Single(p => p!["caseId"]!.GetValue<string>() == story.Case)!;
@@ -123,7 +123,7 @@ public abstract class WorkedChainTests(HostFixture host)
         var published = await story.Legal.PostAsJsonAsync($"/api/publications/{publication}/publish", new { compared = true, version = Version(text) });
         published.IsSuccessStatusCode.ShouldBeTrue(await published.Content.ReadAsStringAsync());
         (await PublishedOn(story)).ShouldBeNull();
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await PublishedOn(story)).ShouldBe("2026-11-03");
 
         story.Day(11, 9);
@@ -163,7 +163,7 @@ public abstract class WorkedChainTests(HostFixture host)
         (await story.Read(story.Leader))["case"]!["state"]!.GetValue<string>().ShouldBe("closed");
 
         // The supervision order it all began with is closed, and says what came of it.
-        await host.TellFacts();
+        await host.DeliverEvents();
         var supervision = (await story.Leader.GetFromJsonAsync<JsonNode>($"/api/orders/{story.OrderId}"))!;
         supervision["state"]!.GetValue<string>().ShouldBe("closed");
         supervision["closeNote"]!.GetValue<string>().ShouldContain("罚款390000元");
@@ -200,7 +200,7 @@ public abstract class WorkedChainTests(HostFixture host)
             .AsArray()
             .Select(step => step!["kind"]!.GetValue<string>())
             .ShouldBe(["publication.withdraw", "publication.publish", "publication.decide", "publication.decide", "publication.edit", "publication.prepare"]);
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await PublishedOn(story)).ShouldBeNull();
         var noted = (await story.Read(story.Leader))["steps"]!
             .AsArray()
@@ -225,7 +225,7 @@ public abstract class WorkedChainTests(HostFixture host)
         var again = (await anybody.GetFromJsonAsync<JsonNode>($"/api/public/decisions/{publication}"))!;
         (again["party"]!.GetValue<string>(), again["withdrawnAt"], again["withdrawnReason"]).ShouldBe(("演示丹江水质净化有限责任公司", null, null));
         (await Publication())["withdrawnReason"].ShouldBeNull();
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await PublishedOn(story)).ShouldBe("2026-11-09");
 
         async Task<string> Facts() =>

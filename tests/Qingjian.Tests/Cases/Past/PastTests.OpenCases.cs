@@ -120,7 +120,7 @@ public abstract partial class PastTests
         );
         await story.Act(story.Officer, "propose-closing", new { ground = "行政处罚决定由当事人履行完毕", result = "罚款缴清" });
         (await story.Act(story.Leader, "close", new { }))["state"].Word().ShouldBe("closed");
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await story.Legal.GetStringAsync("/api/publications?size=200")).ShouldNotContain(number);
     }
 

@@ -37,7 +37,7 @@ public abstract partial class PastTests(HostFixture host)
             """
         );
         await Run<CatchUpLedger>();
-        await host.TellFacts();
+        await host.DeliverEvents();
 
         var history = await past.Lead.GetStringAsync($"/api/sources/{past.Case.EnterpriseId}/history");
         history.ShouldContain($"演{past.Tag}环罚〔2026〕2号：{past.Firm}环境违法案，罚款200", customMessage: history);

@@ -108,7 +108,7 @@ internal static class QualityStory
         await story.Discuss();
         story.Day(10, day);
         await story.Serve(story.Officer, (await story.Act(story.Leader, "decide", new { })).Text("paperId"), new(2026, 10, day));
-        await story.Host.TellFacts();
+        await story.Host.DeliverEvents();
     }
 
     /// <summary>Published, paid and closed on a day of November.</summary>
@@ -116,7 +116,7 @@ internal static class QualityStory
     {
         story.Day(11, day);
         await story.PublishPayAndClose(390000);
-        await story.Host.TellFacts();
+        await story.Host.DeliverEvents();
     }
 
     public static object Round(int closedOn, int valueOn, int perCounty = 5) =>

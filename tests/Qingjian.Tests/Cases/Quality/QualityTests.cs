@@ -82,10 +82,10 @@ public abstract class QualityTests(HostFixture host)
                 "演示市人民政府",
                 "违反法定程序"
             );
-            await all.GetRequiredService<MattersDb>().Commit(new AuditRecord("test.seed", "test", story.Case, "测试数据").Tell(undone), default);
+            await all.GetRequiredService<MattersDb>().Commit(new AuditRecord("test.seed", "test", story.Case, "测试数据").Publish(undone), default);
             return 0;
         });
-        await host.TellFacts();
+        await host.DeliverEvents();
         var figures = await scorer.Json("/api/case-quality?from=2026-10-26&to=2026-10-26");
         figures["steps"]!.AsArray().Select(each => each!["median"]!.GetValue<decimal>()).ShouldBe([8, 0, 26, 1, 13, 0, 8, 40]);
         figures["articles"]!.AsArray().Single()!["decisions"].Text("title").ShouldBe("生态环境法典第1107条");

@@ -56,7 +56,7 @@ internal static class RemedyStory
     public static async Task Step(this CaseStory story, string remedy, string act, object body)
     {
         await story.Legal.Ask(remedy, act, body).Taken();
-        await story.Host.TellFacts();
+        await story.Host.DeliverEvents();
         await story.Refresh();
     }
 

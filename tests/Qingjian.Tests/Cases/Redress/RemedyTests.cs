@@ -228,12 +228,12 @@ public sealed class RemedyTests(SqliteHost host) : IClassFixture<SqliteHost>
     public async Task Complete_case_whose_agency_changes_its_decision_and_then_revokes_it()
     {
         var story = await MoneyStory.Served(host);
-        await host.TellFacts();
+        await host.DeliverEvents();
         await story.Pay(100000);
         story.On("2026-11-11");
         await story.RefusedUnder("第四十四条", story.Leader, "change-decision", Change(400000), "heavier-than-decision");
         var change = await story.Act(story.Leader, "change-decision", Change(300000));
-        await host.TellFacts();
+        await host.DeliverEvents();
         await story.Refresh();
         await story.Serve(story.Officer, change["paperId"]!.GetValue<string>(), story.Today());
         (await story.Clock("pay_fine"))["dueOn"]!.GetValue<string>().ShouldBe("2026-11-26");
@@ -345,7 +345,7 @@ public sealed class RemedyTests(SqliteHost host) : IClassFixture<SqliteHost>
     public async Task What_was_held_unlawful_is_still_owed_and_what_was_revoked_is_not_decided_the_same_again()
     {
         var story = await MoneyStory.Served(host, 150000);
-        await host.TellFacts();
+        await host.DeliverEvents();
         var review = await story.Contest("begin-review");
         await story.Step(review, "conclude", await story.Outcome("heldUnlawful", "procedure"));
         await story.Stands("2026-10-23", 150000);

@@ -97,7 +97,7 @@ public sealed class ServedSlipTests(SqliteHost host) : IClassFixture<SqliteHost>
     // What a result changes: state, money, running clocks, valid papers, publication and the count of undone decisions.
     private async Task<string> Standing(CaseStory story)
     {
-        await host.TellFacts();
+        await host.DeliverEvents();
         var money = (await story.Leader.Read($"/api/cases/{story.Case}/account")).GetProperty("balance");
         return await host.InScope(async all =>
         {

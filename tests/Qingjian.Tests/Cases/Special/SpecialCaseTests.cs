@@ -227,7 +227,7 @@ public sealed class SpecialCaseTests(SqliteHost host) : IClassFixture<SqliteHost
         story.Day(10, 12);
         await story.Refresh();
         await story.DecideAndServe();
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await story.Legal.Said("/api/publications?size=200")).ShouldNotContain(story.Case);
         (await story.Legal.Said("/api/fines?size=200")).ShouldNotContain(story.Case);
         (await story.Leader.Said("/api/fines?size=200")).ShouldContain(story.Case);

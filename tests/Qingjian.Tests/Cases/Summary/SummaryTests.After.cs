@@ -23,7 +23,7 @@ public sealed partial class SummaryTests
         var decided = (await Decide(story, new { }).Taken())!;
         var spot = $"/api/spot-penalties/{decided["id"]}";
         await story.Officer.Ask(spot, "file", new { }).Taken();
-        await host.TellFacts();
+        await host.DeliverEvents();
         return (story, spot, decided);
     }
 
@@ -71,7 +71,7 @@ public sealed partial class SummaryTests
         var publication = await Publication(story, decided);
         var shown = publication.Replace("publications", "public/decisions", StringComparison.Ordinal);
         await story.Legal.Ask(publication, "publish", new { compared = true }).Taken();
-        await host.TellFacts();
+        await host.DeliverEvents();
         var page = MoneyStory.Said((await story.Legal.GetFromJsonAsync<JsonNode>(shown))!);
         foreach (var said in new[] { $"{decided["number"]}", "罚款2000元", "未依照规定填报排污登记信息", "《生态环境法典》" })
             page.ShouldContain(said);
@@ -90,7 +90,7 @@ public sealed partial class SummaryTests
         var steps = (await story.Officer.GetFromJsonAsync<JsonNode>(spot))!["steps"]!.AsArray().Select(step => $"{step!["title"]}").ToList();
         steps.ShouldContain(step => step.StartsWith("演示市人民政府变更（", StringComparison.Ordinal));
         steps.Count(step => step.Contains("申请行政复议", StringComparison.Ordinal)).ShouldBe(1);
-        await host.TellFacts();
+        await host.DeliverEvents();
         await story.Leader.Ask(spot, "close", new { }).Barred("not-served", "送达");
         (await Serve(story, spot, "AMEND-PAY")).ShouldContain("罚款800元");
         var running = await Running(story, spot);

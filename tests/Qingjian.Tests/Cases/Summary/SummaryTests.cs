@@ -224,7 +224,7 @@ public sealed partial class SummaryTests(SqliteHost host) : IClassFixture<Sqlite
         await story.Officer.Ask(spot, "file", new { }).Taken();
         await story.Leader.Ask(spot, "close", new { }).Taken();
         (await story.Lines($"q={decided["number"]}")).ShouldBeEmpty();
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await story.Leader.GetFromJsonAsync<JsonNode>($"/api/orders/{story.OrderId}"))!["state"]!.GetValue<string>().ShouldBe("closed");
     }
 }

@@ -89,7 +89,7 @@ public abstract class PartnerTests(HostFixture host)
         (await Receive(theirs, (opened.Zip with { Attached = [MattersScene.Png] }).ToBytes()).Code()).ShouldBe("parcel-altered");
         var came = (await Receive(theirs, parcel).Done()).Id();
         (await Receive(theirs, parcel).Code()).ShouldBe("parcel-twice");
-        await other.TellFacts();
+        await other.DeliverEvents();
 
         var clues = (await theirs.Look($"/api/parcels/{came}/rows")).GetProperty("rows").Each("items", "path").ConvertAll(path => $"/api{path}");
         var entered = await theirs.Look(clues[0]);
@@ -106,7 +106,7 @@ public abstract class PartnerTests(HostFixture host)
         await ours.Take(seen, "redirect", new { to = Third, reason = "送错了" }).Done();
         await ours.Take(seen, "redirect", new { to = There, reason = "没有送错" }).Done();
         await Receive(theirs, await Pack(ours, There)).Done();
-        await other.TellFacts();
+        await other.DeliverEvents();
         (await theirs.Look("/api/clues")).GetProperty("total").GetInt32().ShouldBe(2);
         (await theirs.GetStringAsync(clues[0])).ShouldContain("重新发来");
 
@@ -124,7 +124,7 @@ public abstract class PartnerTests(HostFixture host)
         async Task Back()
         {
             await Receive(ours, await Pack(theirs, Here)).Done();
-            await host.TellFacts();
+            await host.DeliverEvents();
         }
 
         async Task<string> Standing(string clue) => (await ours.Look(clue)).GetProperty("transfer").Text("awaits");

@@ -118,7 +118,7 @@ public sealed class HostileBodyTests(ReleasedSqliteHost host, ITestOutputHelper 
     public async Task While_the_audit_trail_takes_nothing_no_endpoint_changes_anything()
     {
         var (holdings, bodies, doors) = await Doors();
-        await host.TellFacts();
+        await host.DeliverEvents();
         await Holdings.Query(host, "CREATE TRIGGER no_audit BEFORE INSERT ON platform_audit BEGIN SELECT RAISE(ABORT, 'no audit'); END");
         try
         {

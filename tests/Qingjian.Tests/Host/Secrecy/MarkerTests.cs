@@ -277,7 +277,7 @@ public sealed class MarkerTests(SqliteHost host) : IClassFixture<SqliteHost>
         await stranger.PostAsync($"/api/public/complaints/{code}/files", form).Done();
         var id = (await lead.Read("/api/complaints")).Each("items", "id").ShouldHaveSingleItem();
         await lead.Take($"/api/complaints/{id}", "accept", new { matter = Matter, enterpriseId = scene.EnterpriseId }).Done();
-        await host.TellFacts();
+        await host.DeliverEvents();
         var beside = await lead.Read($"/api/complaints/{id}/beside");
         ids.AddRange([("complaints", id), ("clues", beside.GetProperty("clue").Id()), ("files", beside.Each("files", "id")[0])]);
 

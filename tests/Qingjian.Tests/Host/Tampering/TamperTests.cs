@@ -264,7 +264,7 @@ public abstract class TamperTests(HostFixture host)
         (await scene.Seal(wang, record)).StatusCode.ShouldBe(HttpStatusCode.OK);
         host.Clock.Advance(TimeSpan.FromMinutes(5));
         await MattersScene.Post(marked, $"/api/inspections/{record}/amendments", new { reason = "笔误", text = "“三小时”更正为“两小时四十分”" });
-        await host.TellFacts();
+        await host.DeliverEvents();
         await lead.GetByteArrayAsync($"/api/evidence/inspection/{record}/bundle");
         return new Scene(record, await wang.GetByteArrayAsync($"/api/evidence/inspection/{record}/bundle"));
     }

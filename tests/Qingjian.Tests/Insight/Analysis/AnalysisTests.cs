@@ -185,7 +185,7 @@ public abstract class AnalysisTests(HostFixture host) : MessageScenes(host)
         Paper(await county.GetByteArrayAsync($"/api{path}/file?format=docx")).ShouldContain("二、本年累计");
         Sheets(await county.GetByteArrayAsync($"/api{path}/file?format=xlsx"), charts: 2).ShouldContain("举报件数3件");
         (await city.GetAsync($"/api{path}/file").Refused()).Status.ShouldBe(404);
-        await Host.TellFacts();
+        await Host.DeliverEvents();
         await Send();
         await Send();
         mail.Mails.Count.ShouldBe(2);

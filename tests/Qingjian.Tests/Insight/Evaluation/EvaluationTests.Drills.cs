@@ -76,7 +76,7 @@ public abstract partial class EvaluationTests
         var closed = await Read<DrillRanks>(lead, $"{drill}/ranks");
         closed.Units.Select(unit => (unit.Name, unit.Points, unit.Honour)).ShouldBe([("商州分局", 15, "先进集体"), ("市局", 11.75m, null)]);
         Number(await county.GetAsync($"/api{closed.Officers[0].Marks[1].Path}").Done(), "total").ShouldBe(10);
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await lead.GetStringAsync($"/api/staff-files/{quarter.City.OfficerId}")).ShouldContain("秋季大练兵第2名");
         (await lead.GetStringAsync($"/api/staff-files/{quarter.City.SecondId}")).ShouldNotContain("标兵");
         await quarter.City.Meanwhile<InsightDb>(db => db.Set<DrillScore>().ForEachAsync(score => score.Score = 0));

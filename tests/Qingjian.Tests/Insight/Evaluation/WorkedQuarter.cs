@@ -54,7 +54,7 @@ internal sealed record WorkedQuarter(CaseStory City, CaseStory Branch, CaseStory
             await all.GetRequiredService<MattersDb>().Commit(new AuditRecord("test.seed", "test", "quarter", "测试数据"), default);
             return 0;
         });
-        await host.TellFacts();
+        await host.DeliverEvents();
         await quarter.Run<KeepTallies>();
         await quarter.Run<KeepPresence>();
         return quarter;

@@ -376,14 +376,14 @@ public abstract class FeedbackTests(HostFixture host)
             FeedbackAt = Qingjian.Vocabulary.BeijingTime.StartOf(day),
         };
 
-    private async Task Tell(object fact)
+    private async Task Tell(object message)
     {
         await host.InScope(async services =>
         {
-            await services.GetRequiredService<MonitoringDb>().Commit(new AuditRecord("test.tell", "meter", "test", "测试事实").Tell(fact), default);
+            await services.GetRequiredService<MonitoringDb>().Commit(new AuditRecord("test.tell", "meter", "test", "测试事实").Publish(message), default);
             return true;
         });
-        await host.TellFacts();
+        await host.DeliverEvents();
     }
 
     // The visit itself is walked in the story of the list.

@@ -101,7 +101,7 @@ internal static class SuspectCity
                 await services.GetRequiredService<RaiseSuspicions>().Look(outlet, default);
             return finding.Id;
         });
-        await host.TellFacts();
+        await host.DeliverEvents();
         return id;
     }
 

@@ -74,7 +74,7 @@ internal static class PublicityStory
 
     public static async Task Heard(this CaseStory story)
     {
-        await story.Host.TellFacts();
+        await story.Host.DeliverEvents();
         var fault = await story.Host.InScope(all =>
             all.GetRequiredService<PlatformDb>().Outbox.Where(row => row.Fault != null).Select(row => row.Fault).FirstOrDefaultAsync()
         );
@@ -130,7 +130,7 @@ internal static class PublicityStory
         story.Day(month, day);
         await story.Change(
             (caseFile, audit) =>
-                audit.Tell(
+                audit.Publish(
                     new CaseDecisionUndone(
                         caseFile.Id,
                         caseFile.Decision!.PaperId,

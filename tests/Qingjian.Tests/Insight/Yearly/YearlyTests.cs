@@ -59,7 +59,7 @@ public abstract class YearlyTests(HostFixture host)
             "旧环罚〔2026〕3号,丙厂,商州区,噪声扰民,2026-06-01,,警告",
             "旧环罚〔2025〕4号,丁厂,商州区,未批先建,2025-12-31,7000,罚款7000元"
         );
-        await host.TellFacts();
+        await host.DeliverEvents();
         await host.InScope(async all =>
         {
             await all.GetRequiredService<KeepTallies>().Run(default);

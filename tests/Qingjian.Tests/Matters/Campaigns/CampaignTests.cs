@@ -206,7 +206,7 @@ public abstract class CampaignTests(HostFixture host)
         await county.Take(point, "discover", found).Done();
         (await county.Take(point, "discover", found).Code()).ShouldBe("survey-known");
         await county.Take(point, "record", new { result = "clean" }).Done();
-        await host.TellFacts();
+        await host.DeliverEvents();
 
         var source = (await county.GetAsync("/api/sources?q=龙驹寨").Done()).GetProperty("items")[0];
         (source.Text("kind"), source.Text("division")).ShouldBe(("river-outfall", "611022"));

@@ -53,7 +53,7 @@ public abstract class AroundVisitsTests(HostFixture host)
         async Task Lift(string alert)
         {
             await lead.Take(alert, "lift", new { reason = "预警解除" }).Done();
-            await host.TellFacts();
+            await host.DeliverEvents();
         }
 
         async Task<(string Priority, DateTimeOffset Due)> Stands()
@@ -184,7 +184,7 @@ public abstract class AroundVisitsTests(HostFixture host)
         var finding = $"/api/third-party-findings/{id}";
         (await third.PostAsJsonAsync("/api/third-party-findings", seen).Code()).ShouldBe("finding-double");
         (await rival.PostAsJsonAsync("/api/third-party-findings", seen).Code()).ShouldBe("third-party-barred");
-        await host.TellFacts();
+        await host.DeliverEvents();
         await third
             .Take(
                 finding,
@@ -198,7 +198,7 @@ public abstract class AroundVisitsTests(HostFixture host)
                 }
             )
             .Done();
-        await host.TellFacts();
+        await host.DeliverEvents();
 
         var clue = $"/api/clues/{(await Row(lead)).Text("clueId")}";
         var read = await lead.Read(clue);
@@ -216,7 +216,7 @@ public abstract class AroundVisitsTests(HostFixture host)
         var told = await Row(third);
         (told.Text("fate"), told.Text("reply"), told.GetProperty("clueId").ValueKind).ShouldBe(("dismissed", "经核实已整改", JsonValueKind.Null));
         await third.Take(finding, "withdraw", new { reason = "看错了" }).Done();
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await lead.Read(clue)).ToString().ShouldContain("撤回了这项上报");
 
         async Task<JsonElement> Row(HttpClient who) => (await who.Read($"/api/third-party-findings?findingId={id}")).GetProperty("items")[0];

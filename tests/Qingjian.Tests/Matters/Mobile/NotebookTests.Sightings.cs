@@ -69,7 +69,7 @@ public abstract partial class NotebookTests
     private async Task<JsonElement> Decided(Outing it, TestNotebook book, string act, object? body = null)
     {
         await it.Lead.Take(SightingOf(await book.SendNotes()), act, body).Done();
-        await host.TellFacts();
+        await host.DeliverEvents();
         return await book.SendNotes();
     }
 
@@ -136,7 +136,7 @@ public abstract partial class NotebookTests
                 }
             )
             .Done();
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await wang.Box("todo")).ShouldNotContain(path[^32..]);
         var source = (await it.Get($"/api/sources/{(await it.Get(record)).Text("enterpriseId")}")).ToString();
         source.ShouldContain("109.941");
@@ -213,7 +213,7 @@ public abstract partial class NotebookTests
 
         async Task<string> InFile(string part)
         {
-            await host.TellFacts();
+            await host.DeliverEvents();
             return (await it.Get($"/api/sources/{(await it.Get(ClueOf(filed))).Text("enterpriseId")}/{part}")).ToString();
         }
     }

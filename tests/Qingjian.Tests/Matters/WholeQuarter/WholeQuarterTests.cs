@@ -104,7 +104,7 @@ public abstract class WholeQuarterTests(HostFixture host, ITestOutputHelper outp
         await office.Run<CheckDrawnVisits>();
         await office.Run<WatchDraws>();
         await office.Run<RecountDues>();
-        await host.TellFacts();
+        await host.DeliverEvents();
     }
 
     private void Tell(Office office, TimeSpan took)

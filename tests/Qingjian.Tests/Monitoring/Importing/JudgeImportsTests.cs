@@ -50,7 +50,7 @@ public abstract class JudgeImportsTests(HostFixture host)
 
         (await exports.Scene.Answer(enterprise)).EnsureSuccessStatusCode();
         (await exports.Scene.Check(officer, "uphold")).EnsureSuccessStatusCode();
-        await host.TellFacts();
+        await host.DeliverEvents();
         var clue = (await Clues(exports)).Single();
         clue.FileIds.ShouldBe([fileId]);
         clue.Content.ShouldContain("省平台日报.csv");

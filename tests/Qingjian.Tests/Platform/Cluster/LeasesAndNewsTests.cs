@@ -48,22 +48,22 @@ public sealed class LeasesAndNewsTests : IDisposable
     [Fact]
     public async Task News_reaches_the_others_and_a_broken_line_makes_them_look_at_everything()
     {
-        using NodeNews one = new(database, Named("one"), NullLogger<NodeNews>.Instance),
-            two = new(database, Named("two"), NullLogger<NodeNews>.Instance);
+        using ClusterNotifications one = new(database, Named("one"), NullLogger<ClusterNotifications>.Instance),
+            two = new(database, Named("two"), NullLogger<ClusterNotifications>.Instance);
         var heard = Channel.CreateUnbounded<string?>();
         two.On("live.", topic => heard.Writer.TryWrite(topic));
         Task<string?> Next() => heard.Reader.ReadAsync().AsTask().WaitAsync(Patience);
         await Task.WhenAll(one.StartAsync(default), two.StartAsync(default));
         (await Next()).ShouldBeNull();
 
-        two.Tell("live.own");
-        one.Tell("law");
-        one.Tell("live.orders");
+        two.Notify("live.own");
+        one.Notify("law");
+        one.Notify("live.orders");
         (await Next()).ShouldBe("orders");
 
         await Cut("qingjian % news");
         (await Next()).ShouldBeNull();
-        one.Tell("live.clues");
+        one.Notify("live.clues");
         (await Next()).ShouldBe("clues");
         await Task.WhenAll(one.StopAsync(default), two.StopAsync(default));
     }

@@ -97,7 +97,7 @@ public abstract class SharedAnswerTests(HostFixture host)
         // Who knows more asks first, so that the next one would be given his answer.
         async Task Compare()
         {
-            await host.TellFacts();
+            await host.DeliverEvents();
             foreach (var path in Asked)
             foreach (var who in new[] { lead, story.Leader, stranger, wang, colleague, guest, neighbour })
             {
@@ -132,7 +132,7 @@ public abstract class SharedAnswerTests(HostFixture host)
         {
             var id = await Register(lead, scene);
             await lead.Take($"/api/clues/{id}", "dismiss", new { reason = "误发" }).Done();
-            await host.TellFacts();
+            await host.DeliverEvents();
             return id;
         }
     }
@@ -144,7 +144,7 @@ public abstract class SharedAnswerTests(HostFixture host)
         using var lead = await scene.Lead();
         var open = ActivatorUtilities.CreateInstance<OpenInboxEntries>(host.Services);
         var first = await Register(lead, scene);
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await open.CatchUp(default)).ShouldBeTrue();
         await Plainly($"UPDATE platform_turn SET tag = '外部修改' WHERE object_id = '{first}' AND ordinal = 1");
         (await IsSeen()).ShouldBeFalse();

@@ -35,7 +35,7 @@ public sealed class StoredNameTests(SqliteHost host) : IClassFixture<SqliteHost>
     public async Task Every_fact_and_listener_of_the_house_declares_its_name_and_shares_it_with_no_other()
     {
         var heard = await host.InScope(services => Task.FromResult(services.GetServices<Subscription>().ToList()));
-        foreach (var types in new[] { heard.Select(s => s.Fact).Distinct().ToList(), heard.Select(s => s.Listener).Distinct().ToList() })
+        foreach (var types in new[] { heard.Select(s => s.EventType).Distinct().ToList(), heard.Select(s => s.HandlerType).Distinct().ToList() })
         {
             types.Where(type => !type.IsDefined(typeof(StoredNameAttribute), false)).ShouldBeEmpty();
             types.Select(StoredNameAttribute.Of).ShouldBeUnique();
@@ -70,7 +70,7 @@ public sealed class StoredNameTests(SqliteHost host) : IClassFixture<SqliteHost>
             await db.Commit(new AuditRecord("test.fact", "fact", "test", "测试事实"), default);
             return true;
         });
-        await host.TellFacts();
+        await host.DeliverEvents();
         return await host.InScope(services => services.GetRequiredService<PlatformDb>().Outbox.AsNoTracking().SingleAsync(r => r.Position == row.Position));
     }
 }

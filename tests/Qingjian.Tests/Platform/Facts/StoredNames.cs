@@ -18,8 +18,8 @@ internal static class StoredNames
     {
         var types = Types(services).ToList();
         var heard = services.GetServices<Subscription>().ToList();
-        var listeners = heard.Select(s => s.Listener).ToHashSet();
-        var facts = types.Where(t => t.IsDefined(typeof(StoredNameAttribute), false) && !listeners.Contains(t)).Union(heard.Select(s => s.Fact));
+        var listeners = heard.Select(s => s.HandlerType).ToHashSet();
+        var facts = types.Where(t => t.IsDefined(typeof(StoredNameAttribute), false) && !listeners.Contains(t)).Union(heard.Select(s => s.EventType));
         return facts
             .Select(fact => $"fact {StoredNameAttribute.Of(fact)}: {Shape(fact)}")
             .Concat(listeners.Select(listener => $"listener {StoredNameAttribute.Of(listener)}"))

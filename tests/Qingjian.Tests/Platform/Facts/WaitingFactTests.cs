@@ -12,7 +12,7 @@ using Xunit;
 namespace Qingjian.Tests.Platform.Facts;
 
 /// <summary>A fact that fails is told again until it is heard, holds up no other, and the operator sees it.</summary>
-[Drives(typeof(WaitingFacts))]
+[Drives(typeof(PendingEvents))]
 public abstract class WaitingFactTests(HostFixture host)
 {
     private const string Notice = "Qingjian.Platform.Messages.OutsideNotice";
@@ -22,7 +22,7 @@ public abstract class WaitingFactTests(HostFixture host)
     public async Task A_fact_that_an_older_version_gave_up_is_taken_up_again()
     {
         var position = await Write(1, "Qingjian.Registry.Contract.SourceChanged", """{"enterpriseId":"e","outletId":null,"monitorId":null}""", attempts: 20);
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await Fact(position)).ToldAt.ShouldNotBeNull();
     }
 
@@ -31,7 +31,7 @@ public abstract class WaitingFactTests(HostFixture host)
     {
         await Write(150, Notice, Unreadable, attempts: 3);
         var position = await Write(1, "Qingjian.Registry.Contract.SourceChanged", """{"enterpriseId":"e","outletId":null,"monitorId":null}""");
-        await host.Services.GetRequiredService<Dispatcher>().TellPending(default);
+        await host.Services.GetRequiredService<Dispatcher>().DeliverPending(default);
         (await Fact(position)).ToldAt.ShouldNotBeNull();
     }
 
@@ -39,7 +39,7 @@ public abstract class WaitingFactTests(HostFixture host)
     public async Task The_operator_sees_what_failed_and_has_it_done_at_once()
     {
         var position = await Write(1, Notice, Unreadable);
-        await host.TellFacts();
+        await host.DeliverEvents();
         using var administrator = await host.As(Role.SystemAdministrator);
         var row = (await Listed(administrator)).Single(each => each.GetProperty("id").GetInt64() == position);
         row.GetProperty("undone").GetString().ShouldBe("生成外发消息");
@@ -48,7 +48,7 @@ public abstract class WaitingFactTests(HostFixture host)
 
         await Mend(position, """{"kind":"order.issued","level":"red","number":"督-1","division":"611002","enterpriseId":null,"to":[]}""");
         (await administrator.PostAsync($"/api/facts/{position}/retry", null)).StatusCode.ShouldBe(HttpStatusCode.NoContent);
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await Fact(position)).ToldAt.ShouldNotBeNull();
         (await Listed(administrator)).ShouldNotContain(each => each.GetProperty("id").GetInt64() == position);
         var again = await administrator.PostAsync($"/api/facts/{position}/retry", null);

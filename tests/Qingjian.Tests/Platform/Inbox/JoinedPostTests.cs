@@ -131,7 +131,7 @@ public sealed class JoinedPostsOnSqlite(SqliteHost host) : IClassFixture<SqliteH
         var scene = await MattersScene.Set(host);
         var (lead, wang) = (await scene.Lead(), await scene.Officer(scene.Wang, "王明"));
         await scene.Accepted(lead, wang, await scene.TaskFor(lead, (await scene.ClueFromExceedance(lead)).Id()));
-        await host.TellFacts();
+        await host.DeliverEvents();
 
         // A reviewer may not know of a planned visit, and every post has the duty of the route.
         using var head = await host.InBrowser(await Holding(NewId.Make(), (Role.CaseReviewer, City), (Role.BureauLeader, City)));

@@ -59,7 +59,7 @@ public sealed class SigningOnSqlite(SqliteHost host) : IClassFixture<SqliteHost>
         var (lead, wang) = (await scene.Lead(), await scene.Officer(scene.Wang, "王明"));
         var task = await scene.TaskFor(lead, (await scene.ClueFromExceedance(lead)).Id());
         await scene.Accepted(lead, wang, task);
-        await host.TellFacts();
+        await host.DeliverEvents();
         return (scene, lead, wang, task);
     }
 

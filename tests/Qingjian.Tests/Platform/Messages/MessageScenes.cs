@@ -60,10 +60,10 @@ public abstract class MessageScenes(HostFixture host)
     {
         await Host.InScope(async services =>
         {
-            await services.GetRequiredService<PlatformDb>().Commit(new AuditRecord("test.notice", "order", notice.Number, "测试").Tell(notice), default);
+            await services.GetRequiredService<PlatformDb>().Commit(new AuditRecord("test.notice", "order", notice.Number, "测试").Publish(notice), default);
             return true;
         });
-        await Host.TellFacts();
+        await Host.DeliverEvents();
     }
 
     private protected Task Send()

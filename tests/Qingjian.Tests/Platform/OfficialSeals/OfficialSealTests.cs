@@ -96,7 +96,7 @@ public abstract partial class OfficialSealTests(HostFixture host)
         (await story.Party.Box("todo")).ShouldNotContain(notice);
 
         await story.Discuss();
-        await host.TellFacts();
+        await host.DeliverEvents();
         var minutes = await story.Paper("DOC24");
         var signature = (await deputy.Read("/api/countersignatures?state=waiting"))
             .GetProperty("items")
@@ -346,7 +346,7 @@ public abstract partial class OfficialSealTests(HostFixture host)
         (await seal.Keeper.Box("todo")).ShouldContain(IdOf(request));
         await scene.Filled(wang, record);
         await scene.Seal(wang, record).Done();
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await seal.Keeper.Take(request, "stamp").Refused()).Problem.Text("title").ShouldContain("检查已经结束");
     }
 

@@ -56,20 +56,20 @@ internal sealed record SealScene(CaseStory Story, HttpClient Keeper, string Keep
     /// <summary>The address of the request that is open for a paper, or has stamped it.</summary>
     public async Task<string> RequestOf(string paper)
     {
-        await Story.Host.TellFacts();
+        await Story.Host.DeliverEvents();
         return $"/api/stamp-requests/{(await Story.Leader.Read($"/api/stamp-requests/of-papers?ids={paper}"))[0].GetProperty("request").Id()}";
     }
 
     public async Task<JsonElement> Row(string request)
     {
-        await Story.Host.TellFacts();
+        await Story.Host.DeliverEvents();
         return (await Story.Leader.Read(request)).GetProperty("thing");
     }
 
     /// <summary>Approves and stamps a paper, which is asked for first if it has no request.</summary>
     public async Task Stamp(string paper)
     {
-        await Story.Host.TellFacts();
+        await Story.Host.DeliverEvents();
         if ((await Story.Leader.Read($"/api/stamp-requests/of-papers?ids={paper}"))[0].GetProperty("mayAsk").GetBoolean())
             await Story.Officer.PostAsJsonAsync("/api/stamp-requests", new { paperId = paper }).Done();
         var request = await RequestOf(paper);
@@ -81,7 +81,7 @@ internal sealed record SealScene(CaseStory Story, HttpClient Keeper, string Keep
     /// <summary>Stamps what still waits in the case, and has the second officer sign, so that it can be archived.</summary>
     public async Task Finish()
     {
-        await Story.Host.TellFacts();
+        await Story.Host.DeliverEvents();
         foreach (var paper in (await Story.Leader.Read("/api/stamp-requests?state=asked")).Each("items", "paperId"))
             await Stamp(paper);
         foreach (var id in (await Story.Second.Read("/api/countersignatures?state=waiting")).Each("items", "id").Intersect(await Story.Second.Box("todo")))
@@ -91,6 +91,6 @@ internal sealed record SealScene(CaseStory Story, HttpClient Keeper, string Keep
     public async ValueTask DisposeAsync()
     {
         await Story.Leader.Take(Path, "retire", new { reason = "换新章" }).Done();
-        await Story.Host.TellFacts();
+        await Story.Host.DeliverEvents();
     }
 }

@@ -25,7 +25,7 @@ public sealed class StampManyTests(SqliteHost host) : IClassFixture<SqliteHost>
         var papers = new List<Paper>();
         while (papers.Count < Papers)
             papers.Add(await Issue(story));
-        await host.TellFacts();
+        await host.DeliverEvents();
 
         await Take(story.Leader, "approve", await Requests(StampRequestState.Asked));
         var approved = await Requests(StampRequestState.Approved);

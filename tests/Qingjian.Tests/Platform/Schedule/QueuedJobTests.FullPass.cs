@@ -114,7 +114,7 @@ public abstract partial class QueuedJobTests
     private async Task<string> Followed(string start)
     {
         // An event that is handled between the two runs would change what they find.
-        await host.TellFacts();
+        await host.DeliverEvents();
         var followed = await RunAll();
         await Sql($"DELETE FROM platform_job_pass");
         await Sql($"INSERT INTO platform_job_item (queue, subject_id) SELECT 'volume', case_id FROM matters_case_volume");

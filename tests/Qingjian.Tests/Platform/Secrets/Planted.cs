@@ -52,7 +52,7 @@ internal sealed class Planted(HostFixture host)
         await Complain();
         await Connect();
         await SignIn();
-        await host.TellFacts();
+        await host.DeliverEvents();
         return this;
     }
 

@@ -392,7 +392,7 @@ public abstract class UndoImportTests(HostFixture host)
     // Every row of the rooms and of the inbox in clear, without what counts or dates its writes. Rows that wait for their import are none of them.
     private async Task<HashSet<string>> Stored()
     {
-        await host.TellFacts();
+        await host.DeliverEvents();
         var tables = (await Tables()).Except([.. Logs, "registry_import_part"]);
         await using var store = await host.Services.GetRequiredService<MainDatabase>().Open(default);
         HashSet<string> rows = [];

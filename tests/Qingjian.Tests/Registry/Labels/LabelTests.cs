@@ -84,7 +84,7 @@ public abstract class LabelTests(HostFixture host)
                 }
             )
             .Done();
-        await host.TellFacts();
+        await host.DeliverEvents();
         await Run<PutLabels>();
 
         (await Bearing(engineer, "白河重点")).ShouldBe([mill]);

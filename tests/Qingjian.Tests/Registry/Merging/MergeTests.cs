@@ -200,7 +200,7 @@ public abstract class MergeTests(HostFixture host)
         await lead.PostAsJsonAsync($"/api/campaigns/{campaign}/points", new { label = "青岭" }).Done();
 
         await engineer.PostAsJsonAsync($"/api/sources/{doubled}/merge", new { intoId = kept, reason = "同一家" }).Done();
-        await host.TellFacts();
+        await host.DeliverEvents();
 
         var file = await engineer.GetAsync($"/api/sources/{kept}").Done();
         (file.Text("address"), file.Text("legalRepresentative"), file.Text("contactName"), file.Text("contactPhone")).ShouldBe(

@@ -92,9 +92,9 @@ public abstract class WebhookTests(HostFixture host) : IAsyncLifetime
 
         var now = host.Clock.GetUtcNow();
         var facts = new AuditRecord("test.facts", "test", "facts", "测试")
-            .Tell(new AlarmConditionRaised("step", "condition", kiln.OutletId, "一级：炉温", "炉温低于850度", "red", now))
-            .Tell(new LinkBack("silence", kiln.OutletId, now, now))
-            .Tell(new ExceedanceEnded(kiln.OutletId, "a34013", now, "重新判定", "verdict"));
+            .Publish(new AlarmConditionRaised("step", "condition", kiln.OutletId, "一级：炉温", "炉温低于850度", "red", now))
+            .Publish(new LinkBack("silence", kiln.OutletId, now, now))
+            .Publish(new ExceedanceEnded(kiln.OutletId, "a34013", now, "重新判定", "verdict"));
         await Change(db => db.Commit(facts, default));
         await Serve();
         Told(near).Skip(told.Count).Select(each => each.Text("type")).Take(3).ShouldBe(["alarm.raised", "silence.ended", "verdict.withdrawn"]);
@@ -426,7 +426,7 @@ public abstract class WebhookTests(HostFixture host) : IAsyncLifetime
 
     private async Task Serve()
     {
-        await host.TellFacts();
+        await host.DeliverEvents();
         await host.Services.GetRequiredService<Sequencer>().CatchUp(default);
         await host.Services.GetRequiredService<ServeWebhooks>().Step(default);
     }

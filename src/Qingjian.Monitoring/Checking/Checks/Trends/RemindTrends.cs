@@ -144,11 +144,11 @@ internal sealed class RemindTrends(
                         rule = reminder.RuleDigest,
                     }
                 )
-                .Tell(
+                .Publish(
                     new OutsideNotice("trend.reminder", "", "", outlet.Division, outlet.EnterpriseId, ["enterprise"]) { Path = "/reminders", InPerson = true }
                 )
-                .Tell(new TrendReminded(reminder.Id, outlet.Id, outlet.EnterpriseId, outlet.Division, factor, name, summary, reminder.At))
-                .Tell(Warning(reminder, limit, now, summary, rule)),
+                .Publish(new TrendReminded(reminder.Id, outlet.Id, outlet.EnterpriseId, outlet.Division, factor, name, summary, reminder.At))
+                .Publish(Warning(reminder, limit, now, summary, rule)),
             ct
         );
         db.ChangeTracker.Clear();

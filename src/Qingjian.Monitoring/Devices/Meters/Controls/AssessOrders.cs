@@ -100,7 +100,7 @@ internal sealed class AssessOrders(MonitoringDb db, MeterPower power, Rulebook b
             var summary =
                 $"{order.Number}（{ControlWords.Of(order.Kind)}，{ControlWords.Measure(order.Measure, order.LimitShare)}）：{breach.Day:yyyy-MM-dd}{breach.Say}。"
                 + $"{target.BaselineSay}";
-            audit.Tell(
+            audit.Publish(
                 new ElectricityBreach(
                     "order_not_executed",
                     breach.Id,

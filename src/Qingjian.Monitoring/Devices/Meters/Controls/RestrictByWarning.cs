@@ -5,14 +5,14 @@ namespace Qingjian.Monitoring.Devices.Meters.Controls;
 /// <summary>What a warning of heavy pollution does to production: each of its levels has one order for each measure, which lasts as long as the
 /// level.</summary>
 [StoredName("RestrictByWarning", Title = "按重污染天气预警下达停限产指令")]
-internal sealed class RestrictByWarning(MonitoringDb db, IssueControl issue, LiveSignals live) : IHear<PollutionWarningChanged>
+internal sealed class RestrictByWarning(MonitoringDb db, IssueControl issue, LiveSignals live) : IHandle<PollutionWarningChanged>
 {
-    public async Task Hear(PollutionWarningChanged fact, CancellationToken ct)
+    public async Task HandleEvent(PollutionWarningChanged message, CancellationToken ct)
     {
-        var ids = fact.Stages.Select(stage => stage.Id).ToList();
+        var ids = message.Stages.Select(stage => stage.Id).ToList();
         var given = (await db.Set<ControlOrder>().Where(order => ids.Contains(order.StageId!)).ToListAsync(ct)).ToLookup(order => order.StageId);
         var (audits, now) = (new List<AuditRecord>(), db.Now);
-        foreach (var stage in fact.Stages)
+        foreach (var stage in message.Stages)
         {
             // Whoever signed for the old end has to learn the new one.
             var longer = given[stage.Id].Where(order => stage.To > order.ToAt && order.LiftedAt is null).Select(order => order.Id).ToList();
@@ -20,14 +20,14 @@ internal sealed class RestrictByWarning(MonitoringDb db, IssueControl issue, Liv
                 (target.ReceivedAt, target.ReceivedBy) = (null, null);
             // One that was lifted by hand stays lifted.
             foreach (var order in given[stage.Id].Where(order => stage.To < order.ToAt || (stage.To > order.ToAt && order.LiftedAt is null)))
-                audits.Add(stage.To < order.ToAt ? order.Lift(stage.To, db.Now, fact.Why) : Extend(order, stage.To, fact.Why));
+                audits.Add(stage.To < order.ToAt ? order.Lift(stage.To, db.Now, message.Why) : Extend(order, stage.To, message.Why));
             if (given.Contains(stage.Id) || stage.To <= stage.From)
                 continue;
-            var earlier = fact.Recorded && stage == fact.Stages[0] ? await Earlier(stage, now, ct) : null;
+            var earlier = message.Recorded && stage == message.Stages[0] ? await Earlier(stage, now, ct) : null;
             var parts = from cut in stage.Cuts from part in Unbound(stage, cut, earlier, now) group cut by (cut.Percent, part.From, part.To);
             foreach (var same in parts.OrderByDescending(same => same.Key.Percent).ThenBy(same => same.Key.From))
             {
-                var (order, audit) = await issue.Add(fact, stage with { From = same.Key.From, To = same.Key.To }, same.Key.Percent, same, ct);
+                var (order, audit) = await issue.Add(message, stage with { From = same.Key.From, To = same.Key.To }, same.Key.Percent, same, ct);
                 // It stays ended when the warning is extended.
                 if (order.ToAt < stage.To)
                     (order.LiftedAt, order.LiftedWhy) = (now, "此后的时段已有不低于它的停限产指令。");

@@ -5,15 +5,15 @@ namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 
 /// <summary>Keeps a law file that two people answer for as a draft that is in force, from where every program takes it.</summary>
 [StoredName("EnactConfirmed", Title = "启用已确认的规则文件")]
-internal sealed class EnactConfirmed(ILawInForce law, Workflow<RuleDraft> workflow, EnactedDrafts enacted, LiveSignals live) : IHear<LawFileConfirmed>
+internal sealed class EnactConfirmed(ILawInForce law, Workflow<RuleDraft> workflow, EnactedDrafts enacted, LiveSignals live) : IHandle<LawFileConfirmed>
 {
-    public async Task Hear(LawFileConfirmed fact, CancellationToken ct)
+    public async Task HandleEvent(LawFileConfirmed message, CancellationToken ct)
     {
         await enacted.Renew(ct);
         // A faulty file among those in force would keep every program from starting.
-        if (!law.With(new LawFile(fact.Path, Encoding.UTF8.GetBytes(fact.Text))).Try(out var book, out var why))
+        if (!law.With(new LawFile(message.Path, Encoding.UTF8.GetBytes(message.Text))).Try(out var book, out var why))
             throw new InvalidDataException(why.Message);
-        var rule = book.Rules.Single(each => each.Path == fact.Path);
+        var rule = book.Rules.Single(each => each.Path == message.Path);
         var draft = new RuleDraft
         {
             Id = NewId.Make(),
@@ -22,19 +22,19 @@ internal sealed class EnactConfirmed(ILawInForce law, Workflow<RuleDraft> workfl
             Document = rule.Document,
             InForceFrom = rule.InForceFrom,
             Path = rule.Path,
-            Text = fact.Text,
+            Text = message.Text,
             Sha256 = rule.Digest,
-            Reason = fact.Drafted.Reason,
+            Reason = message.Drafted.Reason,
             State = DraftState.Enacted,
-            DraftedBy = fact.Drafted.PersonId,
-            DraftedByName = fact.Drafted.Name,
-            DraftedAt = fact.Drafted.At,
-            EndedBy = fact.Confirmed.PersonId,
-            EndedByName = fact.Confirmed.Name,
-            EndedAt = fact.Confirmed.At,
-            EndReason = fact.Confirmed.Reason,
+            DraftedBy = message.Drafted.PersonId,
+            DraftedByName = message.Drafted.Name,
+            DraftedAt = message.Drafted.At,
+            EndedBy = message.Confirmed.PersonId,
+            EndedByName = message.Confirmed.Name,
+            EndedAt = message.Confirmed.At,
+            EndReason = message.Confirmed.Reason,
         };
-        var work = workflow.BeginCreate(draft, "enact", $"经{fact.Confirmed.Name}确认，施行", ct).WithReason(draft.EndReason).AttachDigest(draft.Sha256);
+        var work = workflow.BeginCreate(draft, "enact", $"经{message.Confirmed.Name}确认，施行", ct).WithReason(draft.EndReason).AttachDigest(draft.Sha256);
         await workflow.Commit(draft, work.AddEvidenceDetail(new { draft.Path, draft.Text }));
         await enacted.Changed(CancellationToken.None);
         live.Raise("rules");

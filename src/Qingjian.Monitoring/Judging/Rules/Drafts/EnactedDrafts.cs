@@ -6,7 +6,7 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 
 /// <summary>Gives the drafts that were put in force to the law of this program, at whichever program that was done.</summary>
-internal sealed class EnactedDrafts(MainDatabase database, LawInForce law, OwnLaw own, Node node, NodeNews news, ILogger<EnactedDrafts> log)
+internal sealed class EnactedDrafts(MainDatabase database, LawInForce law, OwnLaw own, Node node, ClusterNotifications news, ILogger<EnactedDrafts> log)
     : KeptInStep("drafts", node, news, log)
 {
     protected override async Task Read(CancellationToken ct)

@@ -41,7 +41,7 @@ internal sealed class KnownAddresses(IOptions<GatewayOptions> options)
 }
 
 /// <summary>The addresses engineers have confirmed: read before the port opens, and when they change.</summary>
-internal sealed class LoadAddresses(MainDatabase database, KnownAddresses addresses, Node node, NodeNews news, ILogger<LoadAddresses> log)
+internal sealed class LoadAddresses(MainDatabase database, KnownAddresses addresses, Node node, ClusterNotifications news, ILogger<LoadAddresses> log)
     : KeptInStep("line.addresses", node, news, log),
         IStartsEarly
 {

@@ -20,7 +20,7 @@ internal sealed class Conversations(
     IOptions<GatewayOptions> options,
     TimeProvider clock,
     ILogger<Conversations> log
-) : IHearStations, IHostedService, IDisposable
+) : IPacketListener, IHostedService, IDisposable
 {
     private static readonly TimeSpan ShowEvery = TimeSpan.FromMilliseconds(300);
 
@@ -218,7 +218,7 @@ internal sealed class Conversations(
         };
 
     // On the hot path: nothing is under way for most packets.
-    void IHearStations.Heard(Station station, in Packet packet)
+    void IPacketListener.Heard(Station station, in Packet packet)
     {
         if (underWay.IsEmpty || !underWay.TryGetValue(station.Mn, out var talk))
             return;

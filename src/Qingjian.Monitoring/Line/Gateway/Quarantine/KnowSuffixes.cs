@@ -5,7 +5,7 @@ using Qingjian.Platform.Cluster;
 namespace Qingjian.Monitoring.Line.Gateway.Quarantine;
 
 /// <summary>The makers' suffixes engineers have let in: read before the port opens, and when one is added.</summary>
-internal sealed class KnowSuffixes(MainDatabase database, ProtocolRules rules, Node node, NodeNews news, ILogger<KnowSuffixes> log)
+internal sealed class KnowSuffixes(MainDatabase database, ProtocolRules rules, Node node, ClusterNotifications news, ILogger<KnowSuffixes> log)
     : KeptInStep("line.suffixes", node, news, log),
         IStartsEarly
 {

@@ -156,14 +156,14 @@ internal static class ReleaseQuarantined
 
 /// <summary>登记即释放: what was held of an unknown MN is stored once it is registered.</summary>
 [StoredName("Qingjian.Monitoring.Gateway.Quarantine.ReleaseRegistered", Title = "放行已登记数采仪的报文")]
-internal sealed class ReleaseRegistered(ReplayQuarantined replay, IStations stations, GatewayDb db, LiveSignals live) : IHear<MonitorRegistered>
+internal sealed class ReleaseRegistered(ReplayQuarantined replay, IStations stations, GatewayDb db, LiveSignals live) : IHandle<MonitorRegistered>
 {
-    public async Task Hear(MonitorRegistered fact, CancellationToken ct)
+    public async Task HandleEvent(MonitorRegistered message, CancellationToken ct)
     {
         await stations.Refresh(ct);
-        var result = await replay.RunFor(fact.Mn, ct);
+        var result = await replay.RunFor(message.Mn, ct);
         // The receipt of the fact is written with this record.
-        await db.Commit(new AuditRecord("quarantine.release", "monitor", fact.MonitorId, AfterRegistering.TextOf(fact.Mn, result)), ct);
+        await db.Commit(new AuditRecord("quarantine.release", "monitor", message.MonitorId, AfterRegistering.TextOf(message.Mn, result)), ct);
         live.Raise("quarantine");
     }
 }

@@ -19,14 +19,14 @@ internal sealed class StampNewPapers : IFollowsPapers
         if (!await db.HasOfficialSeal(agency, paper.Division, ct))
             return;
         if (paper.ForParty || (kind.Stamped && AskForStamp.TakesSeal(paper)))
-            audit.Tell(new StampDue(paper.Id, db.Doer ?? new(db.Caller.PersonId, db.Caller.Name, db.Caller.PostTitle), db.Doer is null));
-        audit.Tell(new StampingChanged(paper.OwnerId));
+            audit.Publish(new StampDue(paper.Id, db.Doer ?? new(db.Caller.PersonId, db.Caller.Name, db.Caller.PostTitle), db.Doer is null));
+        audit.Publish(new StampingChanged(paper.OwnerId));
     }
 }
 
 /// <summary>申请用印. Where an approver issues the paper himself, that is his approval. Asking by hand approves nothing.</summary>
 [StoredName("AskForStamp")]
-internal sealed class AskForStamp(PlatformDb db, Workflow<StampRequest> workflow, StampRouting routing) : IHear<StampDue>
+internal sealed class AskForStamp(PlatformDb db, Workflow<StampRequest> workflow, StampRouting routing) : IHandle<StampDue>
 {
     public static readonly Refusal OnlyReads = Refusal.OfCaller("only-reads", "您对这份文书只能查看，请由承办单位办理。");
 
@@ -37,10 +37,10 @@ internal sealed class AskForStamp(PlatformDb db, Workflow<StampRequest> workflow
     /// <summary>Internal forms are signed, not stamped.</summary>
     public static bool TakesSeal(Paper paper) => paper.ForParty || PaperContent.FromJson(paper.Content).Blocks.Any(block => block is SignOff);
 
-    public async Task Hear(StampDue fact, CancellationToken ct)
+    public async Task HandleEvent(StampDue message, CancellationToken ct)
     {
-        if (await db.PaperOf(fact.PaperId, ct) is { } paper)
-            await db.DoneBy(fact.By, () => Begin(paper, fact.By, fact.InPerson, automatic: true, ct));
+        if (await db.PaperOf(message.PaperId, ct) is { } paper)
+            await db.DoneBy(message.By, () => Begin(paper, message.By, message.InPerson, automatic: true, ct));
     }
 
     public async Task<Results<Ok<Asked>, ProblemHttpResult>> Handle(Request request, CancellationToken ct)

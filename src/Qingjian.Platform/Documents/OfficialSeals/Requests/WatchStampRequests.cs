@@ -20,12 +20,12 @@ internal sealed class WatchStampRequests(
     Workflow<Countersignature> signatures,
     StampRouting routing,
     PdfConverter converter
-) : IRecurring, IHear<StampingChanged>
+) : IRecurring, IHandle<StampingChanged>
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(2);
     private const int ConvertedAhead = 20;
 
-    public Task Hear(StampingChanged fact, CancellationToken ct) => Tidy(fact.Id, ct);
+    public Task HandleEvent(StampingChanged message, CancellationToken ct) => Tidy(message.Id, ct);
 
     public async Task Run(CancellationToken ct)
     {

@@ -44,7 +44,7 @@ internal sealed class RetireOfficialSeal : EntityAction<OfficialSeal, ReasonRequ
 {
     public override Task<Refusal?> Execute(OfficialSeal entity, ReasonRequest request, UnitOfWork work)
     {
-        work.Tell(new StampingChanged(entity.Id));
+        work.Publish(new StampingChanged(entity.Id));
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -14,7 +14,7 @@ internal sealed record SignatureDue(string PaperId, string Capacity, string? Sig
 
 /// <summary>请同事签名.</summary>
 [StoredName("AskToCountersign")]
-internal sealed class AskToCountersign(PlatformDb db, Workflow<Countersignature> workflow, PaperReaders readers, IArchivedPapers archive) : IHear<SignatureDue>
+internal sealed class AskToCountersign(PlatformDb db, Workflow<Countersignature> workflow, PaperReaders readers, IArchivedPapers archive) : IHandle<SignatureDue>
 {
     internal sealed record Request(string PaperId, string PersonId, [FormField("签名身份", MaxLength = 20)] string Capacity);
 
@@ -26,10 +26,10 @@ internal sealed class AskToCountersign(PlatformDb db, Workflow<Countersignature>
             : null;
 
     // Somebody without an account that opens the paper is not asked: the paper has a line for his pen.
-    public async Task Hear(SignatureDue fact, CancellationToken ct)
+    public async Task HandleEvent(SignatureDue message, CancellationToken ct)
     {
-        if (await db.PaperOf(fact.PaperId, ct) is { } paper)
-            await Begin(paper, fact, new(paper.IssuedBy, paper.IssuedByName), ct);
+        if (await db.PaperOf(message.PaperId, ct) is { } paper)
+            await Begin(paper, message, new(paper.IssuedBy, paper.IssuedByName), ct);
     }
 
     public async Task<Results<Ok<Asked>, ProblemHttpResult>> Handle(Request request, CancellationToken ct)

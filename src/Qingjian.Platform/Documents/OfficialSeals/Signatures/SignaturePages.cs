@@ -17,12 +17,12 @@ public static class SignaturePages
         if (await work.Db.SealOf(paper, work.Cancellation) is null)
             return;
         foreach (var person in people?.Distinct() ?? new string?[] { null }.AsEnumerable())
-            work.Tell(new SignatureDue(paper.Id, capacity, person, work.Caller.Is(person) && work.Db.Doer is null));
+            work.Publish(new SignatureDue(paper.Id, capacity, person, work.Caller.Is(person) && work.Db.Doer is null));
     }
 
     /// <summary>Puts a paper of this act before the heads of the agency, whether or not it has an official seal. Officers need it by an instant.</summary>
     public static void AskHeadToApprove(this UnitOfWork work, Paper paper, DateTimeOffset neededBy) =>
-        work.Tell(new SignatureDue(paper.Id, "机关负责人", null, Own: false, neededBy));
+        work.Publish(new SignatureDue(paper.Id, "机关负责人", null, Own: false, neededBy));
 
     /// <summary>Whether the agency of a paper has an official seal here. One that has none may sign its papers with a pen.</summary>
     public static async Task<bool> IsSignedHere(this ModuleDb db, Paper paper, CancellationToken ct) => await db.SealOf(paper, ct) is not null;

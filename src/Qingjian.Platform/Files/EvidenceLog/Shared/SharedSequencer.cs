@@ -17,7 +17,7 @@ internal sealed class SharedSequencer(
     MainDatabase database,
     Node node,
     Leases leases,
-    NodeNews news,
+    ClusterNotifications news,
     LiveSignals live,
     IOptions<LogOptions> options,
     IServiceScopeFactory scopes,
@@ -128,7 +128,7 @@ internal sealed class SharedSequencer(
     // Never the answer yet. News does not come back to its teller, who may be the sequencer himself.
     private bool Ask()
     {
-        news.Tell(SignNow);
+        news.Notify(SignNow);
         Want();
         return false;
     }

@@ -8,7 +8,7 @@ internal sealed class RevokeApiKey : EntityAction<ApiKey, ReasonRequest>
 {
     public override Task<Refusal?> Execute(ApiKey entity, ReasonRequest request, UnitOfWork work)
     {
-        work.Tell(new ApiKeyRevoked(entity.Id));
+        work.Publish(new ApiKeyRevoked(entity.Id));
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -101,7 +101,7 @@ public abstract class LoadCalendarYearTests(HostFixture host)
         var provisional = await story.Clock("decision");
         provisional["dueOn"]!.GetValue<string>().ShouldBe("2027-01-14");
         provisional["provisional"]!.GetValue<bool>().ShouldBeTrue();
-        await host.TellFacts();
+        await host.DeliverEvents();
 
         // The notice comes with a new build: the estimate gives way, and what waited is worked out again at the start.
         host.Services.GetRequiredService<ILawInForce>().Take(new LawFile("calendar/2027.json", await File.ReadAllBytesAsync(Shipped)));
@@ -135,7 +135,7 @@ public abstract class LoadCalendarYearTests(HostFixture host)
         shown["year"]!["provisional"]!.GetValue<bool>().ShouldBeFalse();
         shown["year"]!["loadings"]!.AsArray().Count.ShouldBe(2);
         shown["days"]!.AsArray().Single(d => d!["date"]!.GetValue<string>() == "2027-01-14")!["workday"]!.GetValue<bool>().ShouldBeFalse();
-        await host.TellFacts();
+        await host.DeliverEvents();
 
         // Inbox items that an earlier build counted differently follow without an act on the case.
         await using (var scope = host.Services.AsSystem())

@@ -52,7 +52,7 @@ public abstract class RecountDuesTests(HostFixture host)
         using var admin = await host.As(Role.SystemAdministrator);
         var text = "date,kind,name\n" + string.Concat(DaysOff.Select(day => $"2026-{day},holiday,节日\n"));
         await admin.PostAsJsonAsync("/api/calendar/", new LoadCalendarYear.Request(text, false, "调整放假安排的通知")).Done();
-        await host.TellFacts();
+        await host.DeliverEvents();
         // A bare clue shows its earlier day for filing.
         foreach (var (entity, _, _, now) in open.Where(each => each.Thing is not Clue))
             (await DaysInInbox(entity)).ShouldContain($"2026年{now}");

@@ -289,7 +289,7 @@ public abstract class CluePoolTests(HostFixture host)
         using var later = await host.As(Role.EnforcementLead, "611025");
         (await later.Box("overdue")).ShouldBe([theirs.Id()]);
         await later.Take($"/api/clues/{theirs.Id()}", "dismiss", new { reason = "是树叶" }).Done();
-        await host.TellFacts();
+        await host.DeliverEvents();
         using var sender = await host.As(Role.EnforcementLead, "611002");
         (await sender.GetStringAsync(ours)).ShouldContain("镇安分局反馈办理结果");
     }

@@ -62,7 +62,7 @@ public abstract class VisitTests(HostFixture host)
         alert.GetProperty("tasks").GetInt32().ShouldBe(1);
         Due(await lead.GetAsync($"/api/tasks/{task}").Done()).ShouldBeLessThan(due);
         await lead.PostAsJsonAsync($"/api/alert-modes/{alert.Id()}/lift", new { version = 1, reason = "预警解除" }).Done();
-        await host.TellFacts();
+        await host.DeliverEvents();
         Due(await lead.GetAsync($"/api/tasks/{task}").Done()).ShouldBe(due);
 
         await Act(

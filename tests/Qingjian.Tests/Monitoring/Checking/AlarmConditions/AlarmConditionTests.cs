@@ -138,21 +138,21 @@ public abstract class AlarmConditionTests(HostFixture host)
         string[] outlets = [(await SupervisionScene.Kiln(host)).OutletId, (await SupervisionScene.Kiln(host)).OutletId];
         var (audit, condition) = (new AuditRecord("test.fact", "fact", "test", "测试事实"), NewId.Make());
         foreach (var (outlet, colour) in new[] { (0, "blue"), (0, "orange"), (1, "yellow"), (0, "yellow") })
-            audit.Tell(new AlarmConditionRaised(NewId.Make(), condition, outlets[outlet], colour, colour, colour, host.Clock.GetUtcNow()));
+            audit.Publish(new AlarmConditionRaised(NewId.Make(), condition, outlets[outlet], colour, colour, colour, host.Clock.GetUtcNow()));
         if (oneFails)
-            audit.Tell(new AlarmConditionRaised(NewId.Make(), condition, outlets[1], null!, "", "red", host.Clock.GetUtcNow()));
+            audit.Publish(new AlarmConditionRaised(NewId.Make(), condition, outlets[1], null!, "", "red", host.Clock.GetUtcNow()));
 
         await using var scope = host.Services.GetRequiredService<IServiceScopeFactory>().AsSystem();
         var db = scope.ServiceProvider.GetRequiredService<PlatformDb>();
         var facts = db.Outbox.Where(row => row.Content.Contains(condition));
         await db.Commit(audit, default);
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await facts.Where(row => row.ToldAt == null).ExecuteDeleteAsync()).ShouldBe(oneFails ? 1 : 0);
         // As after a crash between the listener's commit and the note that it has heard.
         await facts.ExecuteUpdateAsync(set =>
             set.SetProperty(row => row.ToldAt, (DateTimeOffset?)null).SetProperty(row => row.NextAt, (DateTimeOffset?)null).SetProperty(row => row.Attempts, 0)
         );
-        await host.TellFacts();
+        await host.DeliverEvents();
 
         var alarms = await scope
             .ServiceProvider.GetRequiredService<MonitoringDb>()
@@ -193,7 +193,7 @@ public abstract class AlarmConditionTests(HostFixture host)
         await Follow(scene, Hours.Take(4));
         await host.Restart();
         await Follow(scene, Hours.Skip(4));
-        await host.TellFacts();
+        await host.DeliverEvents();
 
         engineer = await host.As(Role.MonitoringEngineer, "611000", name: "监控中心工程师");
         var steps = (await engineer.GetFromJsonAsync<JsonElement>($"/api/alarm-conditions/steps?conditionId={id}&sort=at&size=50")).GetProperty("items");

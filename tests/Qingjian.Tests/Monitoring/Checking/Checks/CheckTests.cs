@@ -25,7 +25,7 @@ public abstract class CheckTests(HostFixture host)
             await services.GetRequiredService<CheckHours>().Check(new Dictionary<string, DateOnly> { [scene.OutletId] = Day }, Day, default);
             return true;
         });
-        await host.TellFacts();
+        await host.DeliverEvents();
     }
 
     private static Task<JsonElement> Findings(HttpClient client, SupervisionScene scene, string more = "") =>

@@ -24,7 +24,7 @@ public abstract class ReminderTests(HostFixture host)
             await services.GetRequiredService<RemindTrends>().Look(new DateTime(2026, 11, 18, hour, 0, 0), [scene.OutletId], default);
             return true;
         });
-        await host.TellFacts();
+        await host.DeliverEvents();
     }
 
     [Fact]

@@ -42,7 +42,7 @@ public abstract class InterventionTests(HostFixture host)
                     }
                 )
             ).StatusCode.ShouldBe(HttpStatusCode.OK);
-        await host.TellFacts();
+        await host.DeliverEvents();
 
         var traces = (await Traces(officer, scene, "&kind=review&sort=at")).ToList();
         traces.Count.ShouldBe(2);
@@ -102,7 +102,7 @@ public abstract class InterventionTests(HostFixture host)
         );
         using var officer = await scene.Officer();
         (await scene.Check(officer, "accept", acceptMarks: true)).StatusCode.ShouldBe(HttpStatusCode.OK);
-        await host.TellFacts();
+        await host.DeliverEvents();
         var page = await officer.GetFromJsonAsync<JsonElement>($"/api/interventions?enterpriseId={scene.EnterpriseId}&size=50");
         var traces = page.GetProperty("items").EnumerateArray().ToList();
         traces.Select(trace => Text(trace, "kind")).ShouldContain("mark");

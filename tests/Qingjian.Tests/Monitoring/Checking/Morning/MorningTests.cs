@@ -52,7 +52,7 @@ public abstract class MorningTests(HostFixture host)
         (await Only(engineer)).Each("checks", "found").ShouldBe(["有2个时段没有数据标记", "没有再出现"]);
 
         await engineer.PostAsJsonAsync("/api/morning/clue", new { which.keys, advice = "建议夜间到场" }).Done();
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await Stage(engineer)).ShouldBe("clue");
         (await engineer.PostAsJsonAsync("/api/morning/clue", which).Code()).ShouldBe("morning-clue");
         var clue = (await Clues(engineer, firm)).Single();
@@ -64,7 +64,7 @@ public abstract class MorningTests(HostFixture host)
         (await Stage(engineer)).ShouldBe("contradicted");
         host.Clock.Advance(TimeSpan.FromMinutes(1));
         await engineer.PostAsJsonAsync("/api/morning/clue", which).Done();
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await Stage(engineer), (await Clues(engineer, firm)).Count).ShouldBe(("clue", 1));
     }
 
@@ -170,7 +170,7 @@ public abstract class MorningTests(HostFixture host)
                 await services.GetRequiredService<RaiseSuspicions>().Look(outlet, default);
                 return true;
             });
-            await host.TellFacts();
+            await host.DeliverEvents();
         }
     }
 
@@ -374,7 +374,7 @@ public abstract class MorningTests(HostFixture host)
                 await services.GetRequiredService<RaiseSuspicions>().Look(outlet, default);
             return true;
         });
-        await host.TellFacts();
+        await host.DeliverEvents();
     }
 
     private static async Task<List<JsonElement>> Matters(HttpClient who, string part = "today") =>

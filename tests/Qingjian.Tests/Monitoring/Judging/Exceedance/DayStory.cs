@@ -139,7 +139,7 @@ internal sealed partial class DayStory
                 await services
                     .GetRequiredService<MonitoringDb>()
                     .Commit(
-                        new AuditRecord("test.mark", "mark", id, "标记生效").Tell(
+                        new AuditRecord("test.mark", "mark", id, "标记生效").Publish(
                             new MarkAccepted(id, scene.OutletId, midnight.AddHours(mark.From), midnight.AddHours(mark.To))
                         ),
                         default
@@ -147,7 +147,7 @@ internal sealed partial class DayStory
                 return true;
             });
         }
-        await scene.Host.TellFacts();
+        await scene.Host.DeliverEvents();
     }
 
     /// <summary>Everything the house says of the day: packed rows, verdicts as judged from the store with all their bytes, records that stand. Names of outlet

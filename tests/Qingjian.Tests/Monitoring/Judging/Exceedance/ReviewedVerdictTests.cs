@@ -54,7 +54,7 @@ public abstract partial class VerdictTests
         (await Sheet(engineer, scene)).GetProperty("hours")[0].GetProperty("doubt").GetString()!.ShouldContain("超出可能的范围");
 
         (await Review(engineer, scene, [8], valid: false)).StatusCode.ShouldBe(HttpStatusCode.OK);
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await List(engineer, scene, "&state=review")).GetProperty("total").GetInt32().ShouldBe(0);
         var old = await engineer.GetFromJsonAsync<JsonElement>($"/api/verdicts/{waiting.GetProperty("id").GetString()}");
         old.GetProperty("supersededWhy").GetString().ShouldBe("人工审核后重新判定");
@@ -66,7 +66,7 @@ public abstract partial class VerdictTests
 
         // A later decision takes the place of the earlier one: now the value counts, and it is over the limit.
         (await Review(engineer, scene, [8], valid: true, "复核后确认仪器正常，数值属实")).StatusCode.ShouldBe(HttpStatusCode.OK);
-        await host.TellFacts();
+        await host.DeliverEvents();
         var order = await scene.Order(engineer);
         order.GetProperty("trigger").GetString().ShouldBe("hour_exceeded");
         var sheet = await Sheet(engineer, scene);
@@ -115,7 +115,7 @@ public abstract partial class VerdictTests
 
         // "At least this high" below the limit stays without a verdict even when the value counts, but nobody has to look at it any more.
         (await Review(engineer, scene, [8], valid: true)).StatusCode.ShouldBe(HttpStatusCode.OK);
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await List(engineer, scene, "&state=review&factor=a34013")).GetProperty("total").GetInt32().ShouldBe(0);
         (await Rejudge(engineer, scene)).StatusCode.ShouldBe(HttpStatusCode.OK);
 
@@ -178,7 +178,7 @@ public abstract partial class VerdictTests
                 }
             )
         ).StatusCode.ShouldBe(HttpStatusCode.OK);
-        await host.TellFacts();
+        await host.DeliverEvents();
 
         // Twenty valid hours are left, all at 30 mg/L: the day complies. The verdict of before stands as it was, with what took its place.
         (await Compact()).ShouldNotBe(before);
@@ -211,7 +211,7 @@ public abstract partial class VerdictTests
         await scene.Judge();
         using var engineer = await host.As(Role.MonitoringEngineer, "611002");
         (await Review(engineer, scene, [8], valid: false, factor: "w01018")).StatusCode.ShouldBe(HttpStatusCode.OK);
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await engineer.GetFromJsonAsync<JsonElement>($"/api/verdicts/table?outletId={scene.OutletId}&period=day&from=2026-11-18&to=2026-11-18"))
             .GetArrayLength()
             .ShouldBe(0);

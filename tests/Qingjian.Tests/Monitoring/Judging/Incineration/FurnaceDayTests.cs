@@ -101,7 +101,7 @@ public abstract class FurnaceDayTests(HostFixture host)
             }
         );
         made.StatusCode.ShouldBe(HttpStatusCode.OK, await made.Content.ReadAsStringAsync());
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await Verdicts(officer, scene, "exceeded")).ShouldBeEmpty();
     }
 
@@ -128,7 +128,7 @@ public abstract class FurnaceDayTests(HostFixture host)
                 }
             )
         ).StatusCode.ShouldBe(HttpStatusCode.OK);
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await Verdicts(officer, scene, "exceeded")).ShouldBeEmpty();
         var plant = await officer.GetFromJsonAsync<JsonElement>($"/api/incineration/plants/{scene.EnterpriseId}?day=2026-11-17");
         var account = plant

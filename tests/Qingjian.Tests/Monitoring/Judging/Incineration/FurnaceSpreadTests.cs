@@ -80,7 +80,7 @@ public abstract class FurnaceSpreadTests(HostFixture host)
             ).Content.ReadFromJsonAsync<JsonElement>()
         ).GetProperty("marks")[0];
         made.GetProperty("state").GetString().ShouldBe("waiting");
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await Exceeded(officer, scene)).ShouldBeEmpty();
         var id = made.GetProperty("id").GetString();
         (await officer.PostAsJsonAsync($"/api/marks/{id}/accept", new { version = 1, reason = "运行记录与燃料台账一致" })).EnsureSuccessStatusCode();

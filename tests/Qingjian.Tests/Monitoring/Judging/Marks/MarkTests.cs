@@ -53,7 +53,7 @@ public abstract class MarkTests(HostFixture host)
 
     private async Task<int> Exceeded(HttpClient client, SupervisionScene scene)
     {
-        await host.TellFacts();
+        await host.DeliverEvents();
         return (await client.GetFromJsonAsync<JsonElement>($"/api/verdicts?outletId={scene.OutletId}&state=exceeded")).GetProperty("total").GetInt32();
     }
 

@@ -96,7 +96,7 @@ public abstract class MarkingDayTests(HostFixture host)
 
         async Task<List<JsonElement>> Gaps(SupervisionScene scene)
         {
-            await host.TellFacts();
+            await host.DeliverEvents();
             using var officer = await scene.Officer();
             return
             [

@@ -51,10 +51,10 @@ public abstract class QualityCheckTests(HostFixture host)
         var failed = await engineer.PostAsJsonAsync("/api/quality-checks", Check(scene, 5, 9m));
         failed.StatusCode.ShouldBe(HttpStatusCode.OK, await failed.Content.ReadAsStringAsync());
         (await failed.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("sentence").GetString()!.ShouldContain("颗粒物零点漂移9%，超过失控指标±8%");
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await Exceeding(engineer, scene)).ShouldBe(5);
         (await engineer.PostAsJsonAsync("/api/quality-checks", Check(scene, 8, 1m))).StatusCode.ShouldBe(HttpStatusCode.OK);
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await Exceeding(engineer, scene)).ShouldBe(20);
 
         var control = await engineer.GetFromJsonAsync<JsonElement>($"/api/quality-checks/outlets/{scene.OutletId}");
@@ -106,7 +106,7 @@ public abstract class QualityCheckTests(HostFixture host)
         (await enterprise.PostAsJsonAsync("/api/quality-checks/own", Check(scene, 22, 9m)).Code()).ShouldBe("check-future");
         (await enterprise.PostAsJsonAsync("/api/quality-checks/own", Check(scene, 5, 9m))).StatusCode.ShouldBe(HttpStatusCode.OK);
         (await enterprise.PostAsJsonAsync("/api/quality-checks/own", Check(scene, 5, 9m)).Code()).ShouldBe("check-twice");
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await Exceeding(officer, scene)).ShouldBe(11);
 
         var row = await Row(officer, scene);
@@ -124,7 +124,7 @@ public abstract class QualityCheckTests(HostFixture host)
                 new { version = row.GetProperty("version").GetInt64(), reason = "核对校准记录和标准物质证书" }
             )
         ).StatusCode.ShouldBe(HttpStatusCode.NoContent);
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await Exceeding(officer, scene)).ShouldBe(5);
 
         row = await Row(officer, scene);
@@ -134,7 +134,7 @@ public abstract class QualityCheckTests(HostFixture host)
                 new { version = row.GetProperty("version").GetInt64(), reason = "现场核查未做过校准" }
             )
         ).StatusCode.ShouldBe(HttpStatusCode.NoContent);
-        await host.TellFacts();
+        await host.DeliverEvents();
         (await Exceeding(officer, scene)).ShouldBe(11);
         using var stranger = await host.As(Role.MonitoringEngineer, "420000");
         (await stranger.GetAsync($"/api/quality-checks/outlets/{scene.OutletId}")).StatusCode.ShouldBe(HttpStatusCode.NotFound);

@@ -225,7 +225,7 @@ internal sealed class TestLogger : IDisposable
     public void Dispose() => socket.Dispose();
 }
 
-internal sealed class NobodyHears : IHearStations
+internal sealed class NobodyHears : IPacketListener
 {
     public void Heard(Station station, in Packet packet) { }
 }

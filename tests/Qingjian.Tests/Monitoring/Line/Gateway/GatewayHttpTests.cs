@@ -76,7 +76,7 @@ public abstract class GatewayHttpTests(HostFixture host)
         (await engineer.GetAsync("/api/quarantine/strangers").Done()).EnumerateArray().ShouldContain(one => one.Text("mn") == mn);
 
         var (_, _, monitor, _) = await host.NewMonitor(engineer, mn: mn);
-        await host.TellFacts();
+        await host.DeliverEvents();
         var packets = await engineer.GetAsync($"/api/packets?monitor={monitor}").Done();
         packets.GetProperty("items").GetArrayLength().ShouldBe(3);
         packets.GetProperty("items")[0].GetProperty("marks").EnumerateArray().Select(mark => mark.GetString()).ShouldContain("隔离区释放");
@@ -118,7 +118,7 @@ public abstract class GatewayHttpTests(HostFixture host)
             (came.GetProperty("released").GetInt32(), came.GetProperty("dropped").GetInt64(), came.GetProperty("stillHeld").GetArrayLength()).ShouldBe(
                 (4, 4L, 0)
             );
-            await host.TellFacts();
+            await host.DeliverEvents();
             (await engineer.PostAsync($"/api/quarantine/registered/{monitor}", null).Done()).GetProperty("released").GetInt32().ShouldBe(4);
             (await engineer.GetAsync($"/api/packets?monitor={monitor}").Done()).GetProperty("items").GetArrayLength().ShouldBe(4);
 

@@ -81,7 +81,7 @@ public abstract class CardTests(HostFixture host)
         // 200 days from 8 January end with 26 July.
         (await Act(officer, await Card(officer, scene), "order-correction", new { restrict = "stop", due = "2027-07-27" }).Code()).ShouldBe("due-passed");
         await Done(officer, scene, "order-correction", also: new { restrict = "limit", limitShare = 0.5 });
-        await host.TellFacts();
+        await host.DeliverEvents();
         var control = (await officer.GetFromJsonAsync<JsonElement>($"/api/cards/{id}")).GetProperty("control");
         control.GetProperty("say").GetString().ShouldBe("限产至50%");
         var order = (await officer.GetFromJsonAsync<JsonElement>($"/api/control-orders/{control.GetProperty("id").GetString()}"));
@@ -91,7 +91,7 @@ public abstract class CardTests(HostFixture host)
         );
         (await Act(officer, await Card(officer, scene), "order-correction", new { restrict = "stop" }).Code()).ShouldBe("card-restricted");
         await Done(desk, scene, "publish");
-        await host.TellFacts();
+        await host.DeliverEvents();
         var shown = (await anybody.GetFromJsonAsync<JsonElement>("/api/public/cards"))
             .GetProperty("items")
             .EnumerateArray()
@@ -109,9 +109,9 @@ public abstract class CardTests(HostFixture host)
         await Done(desk, scene, "publish", 2027);
         (await Act(officer, await Card(officer, scene, 2027), "verify").Code()).ShouldBe("not-ordered");
         await Done(officer, scene, "order-correction", 2027, new { restrict = "stop" });
-        await host.TellFacts();
+        await host.DeliverEvents();
         await Done(officer, scene, "verify", 2027);
-        await host.TellFacts();
+        await host.DeliverEvents();
         // What the card did to production ends with it.
         var red = await officer.GetFromJsonAsync<JsonElement>($"/api/cards/{(await Card(officer, scene, 2027)).GetProperty("id").GetString()}");
         (red.GetProperty("control").GetProperty("say").GetString(), red.GetProperty("control").GetProperty("liftedAt").ValueKind).ShouldBe(

@@ -144,7 +144,7 @@ public abstract class DutyDeskTests(HostFixture host)
             (await Open()).ShouldContain(scene.OutletId);
             var version = (await officer.GetFromJsonAsync<JsonElement>(path)).GetProperty("version").GetInt64();
             (await officer.PostAsJsonAsync($"{path}/withdraw", new { version, reason = "核对后属于误发" })).StatusCode.ShouldBe(HttpStatusCode.OK);
-            await host.TellFacts();
+            await host.DeliverEvents();
         }
         (await Open()).ShouldNotContain(scene.OutletId);
 

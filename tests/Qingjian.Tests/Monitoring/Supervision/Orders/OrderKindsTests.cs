@@ -234,14 +234,14 @@ public abstract class OrderKindsTests(HostFixture host)
         );
     }
 
-    private async Task Commit(object fact)
+    private async Task Commit(object message)
     {
         await host.InScope(async services =>
         {
-            await services.GetRequiredService<MonitoringDb>().Commit(new AuditRecord("test.event", "outlet", "1", "测试事项").Tell(fact), default);
+            await services.GetRequiredService<MonitoringDb>().Commit(new AuditRecord("test.event", "outlet", "1", "测试事项").Publish(message), default);
             return true;
         });
-        await host.TellFacts();
+        await host.DeliverEvents();
     }
 }
 

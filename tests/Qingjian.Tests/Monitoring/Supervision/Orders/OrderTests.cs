@@ -128,7 +128,7 @@ public abstract class OrderTests(HostFixture host)
         {
             await services
                 .GetRequiredService<IssueOrder>()
-                .Hear(
+                .HandleEvent(
                     new VerdictReached(
                         verdict.GetProperty("id").GetString()!,
                         scene.OutletId,
@@ -175,7 +175,7 @@ public abstract class OrderTests(HostFixture host)
         (await scene.Answer(enterprise, marks)).StatusCode.ShouldBe(HttpStatusCode.OK);
         using var officer = await scene.Officer();
         (await scene.Check(officer, "accept", acceptMarks: true)).StatusCode.ShouldBe(HttpStatusCode.OK);
-        await host.TellFacts();
+        await host.DeliverEvents();
 
         var order = await scene.Order(officer);
         order.GetProperty("state").GetString().ShouldBe("accepted");
@@ -244,7 +244,7 @@ public abstract class OrderTests(HostFixture host)
         (await scene.Order(enterprise)).GetProperty("acts").EnumerateArray().Select(act => act.GetString()).ShouldBe(["answer"]);
         await scene.Answer(enterprise, cause: "real-exceedance");
         (await scene.Check(officer, "uphold", "企业承认超标")).StatusCode.ShouldBe(HttpStatusCode.OK);
-        await host.TellFacts();
+        await host.DeliverEvents();
 
         var order = await scene.Order(officer);
         order.GetProperty("state").GetString().ShouldBe("upheld");
@@ -277,7 +277,7 @@ public abstract class OrderTests(HostFixture host)
                 new { version = page.GetProperty("version").GetInt64(), reason = "同一事实已在另案处理" }
             )
         ).IsSuccessStatusCode.ShouldBeTrue();
-        await host.TellFacts();
+        await host.DeliverEvents();
         order = await scene.Order(officer);
         order.GetProperty("state").GetString().ShouldBe("closed");
         order.GetProperty("closeNote").GetString()!.ShouldContain("同一事实已在另案处理");

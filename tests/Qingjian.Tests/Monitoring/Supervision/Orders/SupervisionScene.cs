@@ -257,7 +257,7 @@ public sealed class SupervisionScene
     {
         var judge = Host.Services.GetRequiredService<JudgeArrivals>();
         while (await judge.Step(default)) { }
-        await Host.TellFacts();
+        await Host.DeliverEvents();
         (
             await Host.InScope(services =>
                 services.GetRequiredService<PlatformDb>().Outbox.Where(row => row.Fault != null).Select(row => row.Fault).FirstOrDefaultAsync()
@@ -273,7 +273,7 @@ public sealed class SupervisionScene
             await services.GetRequiredService<TJob>().Run(default);
             return true;
         });
-        await Host.TellFacts();
+        await Host.DeliverEvents();
     }
 
     public async Task<JsonElement> Orders(HttpClient client) => await client.GetFromJsonAsync<JsonElement>($"/api/orders?outletId={OutletId}&size=50");

@@ -92,7 +92,7 @@ internal static class TellerScenes
                 await services.GetRequiredService<RemindTrends>().Look(new DateTime(2026, 11, 18, 9, 0, 0), [scene.OutletId], default);
                 return true;
             });
-            await host.TellFacts();
+            await host.DeliverEvents();
             return scene;
         },
         ["low_temperature"] = host => Furnace(host, 3),
@@ -118,7 +118,7 @@ internal static class TellerScenes
             host.Clock.SetBeijing(2026, 11, 18, 12, 1);
             await scene.Run<CloseMarking>();
             host.Clock.SetBeijing(2026, 11, 18, 12, 11);
-            await host.TellFacts();
+            await host.DeliverEvents();
             return scene;
         },
         ["fault_duration"] = async host =>
@@ -172,7 +172,7 @@ internal static class TellerScenes
             ).IsSuccessStatusCode.ShouldBeTrue();
             // Seven days for gas (HJ 75-2017, memory); the word is known since the 23rd.
             host.Clock.SetBeijing(2026, 11, 24, 10);
-            await host.TellFacts();
+            await host.DeliverEvents();
             await scene.Run<WatchChecksDue>();
             return scene;
         },
@@ -194,7 +194,7 @@ internal static class TellerScenes
                 await services.GetRequiredService<CheckHours>().Check(new Dictionary<string, DateOnly> { [scene.OutletId] = day }, day, default);
                 return true;
             });
-            await host.TellFacts();
+            await host.DeliverEvents();
             return scene;
         },
         ["power_abnormal"] = async host =>
@@ -205,7 +205,7 @@ internal static class TellerScenes
                 await services
                     .GetRequiredService<MonitoringDb>()
                     .Commit(
-                        new AuditRecord("test.event", "meter", "1", "测试").Tell(
+                        new AuditRecord("test.event", "meter", "1", "测试").Publish(
                             new ElectricityBreach(
                                 "treatment_off",
                                 NewId.Make(),
@@ -221,7 +221,7 @@ internal static class TellerScenes
                     );
                 return true;
             });
-            await host.TellFacts();
+            await host.DeliverEvents();
             return scene;
         },
     };
@@ -348,6 +348,6 @@ internal static class TellerScenes
             }
         );
         made.IsSuccessStatusCode.ShouldBeTrue(await made.Content.ReadAsStringAsync());
-        await scene.Host.TellFacts();
+        await scene.Host.DeliverEvents();
     }
 }

@@ -173,7 +173,7 @@ public abstract class TellerTests(HostFixture host)
             }
         );
         entered.IsSuccessStatusCode.ShouldBeTrue(await entered.Content.ReadAsStringAsync());
-        await host.TellFacts();
+        await host.DeliverEvents();
         await scene.Run<WatchChecksDue>();
         (await scene.Order(officer)).GetProperty("ongoing").GetBoolean().ShouldBeFalse();
     }

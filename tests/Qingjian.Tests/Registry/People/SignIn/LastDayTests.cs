@@ -337,7 +337,7 @@ public abstract class LastDayTests(HostFixture host)
     private Task<int> MessagesAfterNotice() =>
         host.InScope(async all =>
         {
-            await ActivatorUtilities.CreateInstance<PlaceMessages>(all).Hear([new("test.leaver", "", "1", "611002", null, ["city"])], default);
+            await ActivatorUtilities.CreateInstance<PlaceMessages>(all).HandleEvents([new("test.leaver", "", "1", "611002", null, ["city"])], default);
             return await all.GetRequiredService<PlatformDb>().Messages.CountAsync();
         });
 }

@@ -7,7 +7,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Facts;
 
 /// <summary>未完成的后台处理: facts that a listener failed to hear. They are told again by themselves; the operator may have one told at once.</summary>
-internal static class WaitingFacts
+internal static class PendingEvents
 {
     /// <param name="Id">Number of the fact.</param>
     /// <param name="Undone">What does not happen until the fact is heard.</param>
@@ -42,9 +42,9 @@ internal static class WaitingFacts
 
     public static void Map(IEndpointRouteBuilder app)
     {
-        var facts = app.MapGroup("/api/facts").WithTags("facts");
-        Register.Map(facts);
-        facts.MapPost("/{id:long}/retry", Retry).Requires(Permission.ManageSettings).WithSummary("立即重试一项后台处理");
+        var messages = app.MapGroup("/api/facts").WithTags("facts");
+        Register.Map(messages);
+        messages.MapPost("/{id:long}/retry", Retry).Requires(Permission.ManageSettings).WithSummary("立即重试一项后台处理");
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Retry(
@@ -55,12 +55,12 @@ internal static class WaitingFacts
         CancellationToken ct
     )
     {
-        if (await db.Outbox.SingleOrDefaultAsync(row => row.Position == id, ct) is not { } fact)
+        if (await db.Outbox.SingleOrDefaultAsync(row => row.Position == id, ct) is not { } message)
             return Problems.NotFound();
-        if (fact.ToldAt is not null)
+        if (message.ToldAt is not null)
             return Refusal.Of("fact-done", "这项处理已经完成，不需要再试。").ToProblem();
-        fact.NextAt = db.Now;
-        await db.Commit(new AuditRecord("fact.retry", "fact", $"{id}", $"立即重试：{Show(fact, Titles(subscriptions)).Undone}"), ct);
+        message.NextAt = db.Now;
+        await db.Commit(new AuditRecord("fact.retry", "fact", $"{id}", $"立即重试：{Show(message, Titles(subscriptions)).Undone}"), ct);
         live.Raise("facts");
         return TypedResults.NoContent();
     }
@@ -74,7 +74,7 @@ internal static class WaitingFacts
     }
 
     private static Dictionary<string, string> Titles(IEnumerable<Subscription> subscriptions) =>
-        subscriptions.Select(each => each.Listener).Distinct().ToDictionary(StoredNameAttribute.Of, StoredNameAttribute.TitleOf);
+        subscriptions.Select(each => each.HandlerType).Distinct().ToDictionary(StoredNameAttribute.Of, StoredNameAttribute.TitleOf);
 
     private static Row Show(OutboxRow row, Dictionary<string, string> titles) =>
         new(

@@ -8,7 +8,7 @@ namespace Qingjian.Platform.Cluster;
 /// <summary>"Look again" between the programs of a house, by <c>LISTEN</c> and <c>NOTIFY</c>. News carries a topic and at most ids. Told many times
 /// within 50 ms it may be heard once; what is told while a line is broken is lost, so after a break every listener is called. A program that serves
 /// alone tells and hears nothing.</summary>
-public sealed class NodeNews(MainDatabase database, Node node, ILogger<NodeNews> log) : BackgroundService
+public sealed class ClusterNotifications(MainDatabase database, Node node, ILogger<ClusterNotifications> log) : BackgroundService
 {
     /// <summary>So many bytes fit into one piece of news behind a short prefix. PostgreSQL refuses 8,000.</summary>
     public const int Longest = 7800;
@@ -25,7 +25,7 @@ public sealed class NodeNews(MainDatabase database, Node node, ILogger<NodeNews>
 
     /// <summary>Tells the other programs, soon and without waiting. Call it after the commit that it is about.</summary>
     /// <param name="topic">Within <see cref="Longest"/>, such as <c>law</c> or <c>live.orders</c>.</param>
-    public void Tell(string topic)
+    public void Notify(string topic)
     {
         if (node.Clustered && untold.TryAdd(topic, true))
             bell.Ring();
@@ -62,8 +62,8 @@ public sealed class NodeNews(MainDatabase database, Node node, ILogger<NodeNews>
     {
         if (!node.Clustered)
             return Task.CompletedTask;
-        database.Committed.Own += () => Tell(Commit);
-        database.Writes.Own += write => Tell(Written + write);
+        database.Committed.Own += () => Notify(Commit);
+        database.Writes.Own += write => Notify(Written + write);
         On(Written, database.Writes.Note);
         On(Commit, _ => database.Committed.Ring());
         return Task.WhenAll(Keep(Listen, stoppingToken), Keep(Speak, stoppingToken));
@@ -131,7 +131,7 @@ public sealed class NodeNews(MainDatabase database, Node node, ILogger<NodeNews>
             }
             catch
             {
-                Array.ForEach(topics, Tell);
+                Array.ForEach(topics, Notify);
                 throw;
             }
             await Task.Delay(Gather, ct);
