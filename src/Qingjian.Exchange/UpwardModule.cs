@@ -61,7 +61,7 @@ internal static class UpwardModule
 
         var batches = app.MapGroup("/api/upward-batches").WithTags(Tag);
         batches.MapPost("/", MakeUpwardBatch.Handle).Requires(Permission.ReportUpward).WithSummary("生成上报批次");
-        batches.MapWorkflow(UpwardBatchStateMachine.Table, ReadUpwardBatches.Register);
+        batches.MapWorkflow(UpwardBatchStateMachine.Table, ReadUpwardBatches.Definition);
         batches.MapGet("/{id}/file", ReadUpwardBatches.Download).Requires(Permission.ReportUpward).WithSummary("下载批次的上报文件");
         batches.MapGet("/{id}/parcel", HandOutParcel.Handle).Requires(Permission.ReportUpward).WithSummary("下载批次的交换包");
         batches.MapGet("/{id}/rows", ReadUpwardRows.OfBatch).Requires(Permission.ReadCases).WithSummary("列出批次的各行");
@@ -71,7 +71,7 @@ internal static class UpwardModule
         rows.MapPost("/{id}/supply", SupplyUpwardRow.Handle).Requires(Permission.MendReturns).WithSummary("补填本系统没有的列");
 
         var returned = app.MapGroup("/api/returned-rows").WithTags(Tag);
-        returned.MapWorkflow(ReturnedRowStateMachine.Table, ListReturnedRows.Register);
+        returned.MapWorkflow(ReturnedRowStateMachine.Table, ListReturnedRows.Definition);
         returned.MapGet("/of/{matterId}", ListReturnedRows.OfMatter).Requires(Permission.ReadReports).WithSummary("列出一个事项被退回的记录");
 
         var systems = app.MapGroup("/api/outside-systems").WithTags(Tag);
@@ -87,7 +87,7 @@ internal static class UpwardModule
 
         var parcels = app.MapGroup("/api/parcels").WithTags(Tag);
         parcels.MapPost("/", ReceiveParcel.Handle).Requires(Permission.ReportUpward).WithSummary("接收交换包");
-        parcels.MapWorkflow(Parcel.StateMachine, ReadParcels.Register);
+        parcels.MapWorkflow(Parcel.StateMachine, ReadParcels.Definition);
         parcels.MapGet("/{id}/rows", ReadParcels.Rows).Requires(Permission.ReportUpward).WithSummary("查看交换包的各行");
         parcels.MapGet("/{id}/table", ReadParcels.Table).Requires(Permission.ReportUpward).WithSummary("下载交换包中待导入的表格");
         parcels.MapGet("/{id}/receipt", ReadParcels.Receipt).Requires(Permission.ReportUpward).WithSummary("下载交换包的回执");

@@ -133,11 +133,11 @@ public static class InsightModule
         publications.MapPost("/{id}/letters", DraftLetter.Handle).Requires(Permission.Publish).WithSummary("起草联合惩戒函");
         publications.MapPost("/{id}/typical", PromoteCase.Handle).Requires(Permission.Publish).WithSummary("把公开的决定编为典型案例");
         PartyPenalties.Map(app.MapGroup("/api/my/penalties").WithTags("my-cases"), publications);
-        app.MapGroup("/api/credit-repairs").WithTags("publications").MapWorkflow(RepairStateMachine.Table, ReadRepairs.Register);
+        app.MapGroup("/api/credit-repairs").WithTags("publications").MapWorkflow(RepairStateMachine.Table, ReadRepairs.Definition);
         ReadBatches.Map(app.MapGroup("/api/credit-batches").WithTags("publications"));
-        app.MapGroup("/api/joint-letters").WithTags("publications").MapWorkflow(LetterStateMachine.Table, ListLetters.Register);
+        app.MapGroup("/api/joint-letters").WithTags("publications").MapWorkflow(LetterStateMachine.Table, ListLetters.Definition);
         ListTypical.Map(app.MapGroup("/api/typical-cases").WithTags("publications"));
-        app.MapGroup("/api/announcements").WithTags("publications").MapWorkflow(AnnouncementStateMachine.Table, ReadAnnouncements.Register);
+        app.MapGroup("/api/announcements").WithTags("publications").MapWorkflow(AnnouncementStateMachine.Table, ReadAnnouncements.Definition);
         var ofCase = app.MapGroup("/api/case-publicity").WithTags("publications");
         ofCase.MapGet("/{id}", PublicityOfCase.Read).Requires(Permission.ReadCases).WithSummary("一个案件已公开的内容和可发的公告");
         PostAnnouncement.Map(ofCase);
@@ -164,7 +164,7 @@ public static class InsightModule
         PublicSources.Map(app.MapGroup("/api/public/sources").WithTags("public"));
         ExceedingMonths.Map(app.MapGroup("/api/public/exceedances").WithTags("public"));
         RaiseDoubt.Map(app.MapGroup("/api/public/doubts").WithTags("public"));
-        app.MapGroup("/api/doubts").WithTags("public").MapWorkflow(DoubtStateMachine.Table, ListDoubts.Register);
+        app.MapGroup("/api/doubts").WithTags("public").MapWorkflow(DoubtStateMachine.Table, ListDoubts.Definition);
         FollowActions.Map(app.MapGroup("/api/public/follows").WithTags("public"));
         PublicDecisions.Map(app.MapGroup("/api/public/decisions").WithTags("public"));
     }

@@ -12,7 +12,7 @@ internal sealed class MatterStages(MattersDb db) : IStageSource
         var (since, from) = (BeijingTime.StartOf(span.Before), BeijingTime.StartOf(span.From));
         var clues = await db
             .Clues.AsNoTracking()
-            .In(division)
+            .InDivision(division)
             .Where(c => c.RegisteredAt >= since)
             .Select(c => new
             {
@@ -23,14 +23,14 @@ internal sealed class MatterStages(MattersDb db) : IStageSource
             .Shared(ct);
         var visits = await db
             .Inspections.AsNoTracking()
-            .In(division)
+            .InDivision(division)
             .Where(i => i.StartedAt >= since)
             .Select(i => new { i.ThreadId, i.StartedAt })
             .Shared(ct);
 
         var registered = clues.GroupBy(clue => clue.ThreadId).ToDictionary(group => group.Key, group => group.Min(clue => clue.RegisteredAt));
-        var waiting = await db.Clues.AsNoTracking().In(division).CountAsync(c => c.State == ClueState.Registered, ct);
-        var drafts = await db.Inspections.AsNoTracking().In(division).Where(i => i.State == InspectionState.Draft).SharedCount(ct);
+        var waiting = await db.Clues.AsNoTracking().InDivision(division).CountAsync(c => c.State == ClueState.Registered, ct);
+        var drafts = await db.Inspections.AsNoTracking().InDivision(division).Where(i => i.State == InspectionState.Draft).SharedCount(ct);
 
         return
         [

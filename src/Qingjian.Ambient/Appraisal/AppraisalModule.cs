@@ -56,19 +56,19 @@ internal static class AppraisalModule
         var plans = app.MapGroup("/api/monitoring-plans").WithTags("appraisal");
         plans.MapPost("/", BeginMonitoringPlan.Handle).Requires(Permission.WriteReports).WithSummary("编制监测方案");
         plans.MapGet("/{id}/completion", ReadPlanCompletion.Handle).Requires(Permission.ReadReports).WithSummary("监测方案的完成情况");
-        plans.MapWorkflow(MonitoringPlanStateMachine.Table, ListMonitoringPlans.Register);
+        plans.MapWorkflow(MonitoringPlanStateMachine.Table, ListMonitoringPlans.Definition);
 
         var rounds = app.MapGroup("/api/blind-rounds").WithTags("appraisal");
         rounds.MapPost("/", SendBlindSamples.Handle).Requires(Permission.WriteReports).WithSummary("发放盲样");
-        rounds.MapWorkflow(BlindRoundStateMachine.Table, ListBlindRounds.Register);
+        rounds.MapWorkflow(BlindRoundStateMachine.Table, ListBlindRounds.Definition);
 
         var audits = app.MapGroup("/api/station-audits").WithTags("appraisal");
         audits.MapPost("/", BeginStationAudit.Handle).Requires(Permission.WriteReports).WithSummary("发起监测站质量核查");
-        audits.MapWorkflow(StationAuditStateMachine.Table, ListStationAudits.Register);
+        audits.MapWorkflow(StationAuditStateMachine.Table, ListStationAudits.Definition);
 
         var appraisals = app.MapGroup("/api/monitoring-appraisals").WithTags("appraisal");
         ReadCountyScores.Map(appraisals);
         appraisals.MapPost("/", SubmitAppraisal.Handle).Requires(Permission.WriteReports).WithSummary("提交监测绩效评估");
-        appraisals.MapWorkflow(YearAppraisalStateMachine.Table, ListYearAppraisals.Register);
+        appraisals.MapWorkflow(YearAppraisalStateMachine.Table, ListYearAppraisals.Definition);
     }
 }

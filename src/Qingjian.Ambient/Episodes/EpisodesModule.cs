@@ -41,7 +41,7 @@ internal static class EpisodesModule
         var episodes = app.MapGroup("/api/episodes").WithTags("episodes");
         episodes.MapPost("/", ProposeEpisode.Handle).Requires(Permission.WriteReports).WithSummary("提请启动重污染天气应急");
         episodes.MapGet("/{id}/effect", ShowEffect.Handle).Requires(Permission.ReadReports).WithSummary("重污染天气应急的成效");
-        episodes.MapWorkflow(EpisodeStateMachine.Table, ListEpisodes.Register);
+        episodes.MapWorkflow(EpisodeStateMachine.Table, ListEpisodes.Definition);
 
         app.MapGet("/api/public/forecast", PublicForecast.Handle).Open().WithTags("public").WithSummary("公开的环境质量预报");
     }

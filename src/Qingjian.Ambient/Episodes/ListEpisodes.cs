@@ -17,7 +17,7 @@ internal static class ListEpisodes
         EpisodeState State
     );
 
-    public static readonly Register<Episode, Row> Register = new("重污染天气应急", Permission.ReadReports, e => e.FromAt)
+    public static readonly ListDefinition<Episode, Row> Definition = new("重污染天气应急", Permission.ReadReports, e => e.FromAt)
     {
         Numbers = [each => each.Number],
         ["number"] = new("编号", 24),

@@ -7,7 +7,7 @@ internal sealed class Staging(AmbientDb db, ISources sources)
     /// <returns>Whom it binds, in words.</returns>
     public async Task<string> Begin(Episode episode, ControlLevel level, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
     {
-        var plan = (await db.EmissionCuts.AsNoTracking().In(episode.Division).ToListAsync(ct)).FindAll(cut => cut.At(level) > 0);
+        var plan = (await db.EmissionCuts.AsNoTracking().InDivision(episode.Division).ToListAsync(ct)).FindAll(cut => cut.At(level) > 0);
         var enterprises = await sources.Enterprises(plan.ConvertAll(cut => cut.Id), ct);
         var cuts = (
             from cut in plan
@@ -52,7 +52,7 @@ internal sealed class Staging(AmbientDb db, ISources sources)
     {
         var (from, until) = (episode.FromAt > work.Now ? episode.FromAt : work.Now, episode.UntilAt);
         var below = await db
-            .Episodes.In(episode.Division)
+            .Episodes.InDivision(episode.Division)
             .Where(other => other.Division != episode.Division && other.State == EpisodeState.Running && other.FromAt < until && other.UntilAt > from)
             .ToListAsync(work.Cancellation);
         foreach (var other in below)

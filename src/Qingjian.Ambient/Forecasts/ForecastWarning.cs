@@ -80,7 +80,7 @@ internal static class ForecastWarningStateMachine
         .UserAction<ReasonRequest>("weigh", "研判", Permission.ReviewData, Transition.From(ForecastWarningState.Open).To(ForecastWarningState.Weighed))
         .SystemAction<LapseWarning, EmptyRequest>("lapse", "失效", Transition.From(ForecastWarningState.Open).To(ForecastWarningState.Lapsed));
 
-    public static readonly Register<ForecastWarning, Row> Register = new("预报提醒", Permission.ReadReports, w => w.RaisedAt)
+    public static readonly ListDefinition<ForecastWarning, Row> Definition = new("预报提醒", Permission.ReadReports, w => w.RaisedAt)
     {
         ["title"] = new("提醒", 40),
         ["state"] = new("状态"),

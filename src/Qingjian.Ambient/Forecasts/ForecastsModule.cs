@@ -46,10 +46,10 @@ internal static class ForecastsModule
         forecasts.MapGet("/comparison", CompareForecasts.Handle).Requires(Permission.ReadReports).WithSummary("正式预报与实况对照");
         forecasts.MapGet("/outlook", Outlook).Requires(Permission.ReadReports).WithSummary("现行的正式预报");
         forecasts.MapGet("/{id}", ReadForecast.Handle).Requires(Permission.ReadReports).WithSummary("预报详情");
-        app.MapGroup("/api/forecast-warnings").WithTags("forecasts").MapWorkflow(ForecastWarningStateMachine.Table, ForecastWarningStateMachine.Register);
+        app.MapGroup("/api/forecast-warnings").WithTags("forecasts").MapWorkflow(ForecastWarningStateMachine.Table, ForecastWarningStateMachine.Definition);
         var official = app.MapGroup("/api/official-forecasts").WithTags("forecasts");
         official.MapPost("/", EnterOfficialForecast.Handle).Requires(Permission.WriteReports).WithSummary("录入正式预报");
-        official.MapWorkflow(OfficialForecastStateMachine.Table, OfficialForecastStateMachine.Register);
+        official.MapWorkflow(OfficialForecastStateMachine.Table, OfficialForecastStateMachine.Definition);
         app.MapGet("/api/screen/forecast", Outlook).Requires(Permission.ReadDuty).WithTags("screen").WithSummary("驾驶舱：空气质量预报");
     }
 

@@ -46,7 +46,7 @@ internal static class ListForecasts
         f.Checks
     );
 
-    private static readonly Register<Forecast, Row> Register = new("预报记录", Permission.ReadReports, ("forecast.export", Forecast.Type, "list"), Rows, View)
+    private static readonly ListDefinition<Forecast, Row> Definition = new("预报记录", Permission.ReadReports, ("forecast.export", Forecast.Type, "list"), Rows, View)
     {
         Texts = [f => f.Name],
         County = f => f.Division,
@@ -70,18 +70,18 @@ internal static class ListForecasts
         ["method"] = new("方法版本"),
     };
 
-    public static void Map(RouteGroupBuilder forecasts) => Register.Map<Filter>(forecasts);
+    public static void Map(RouteGroupBuilder forecasts) => Definition.Map<Filter>(forecasts);
 
-    public static IQueryable<Forecast> Found(AmbientDb db, ListQuery query, Filter filter) => Register.Narrowed(Rows(db, query, filter), query);
+    public static IQueryable<Forecast> Found(AmbientDb db, ListQuery query, Filter filter) => Definition.Narrowed(Rows(db, query, filter), query);
 
     private static IQueryable<Forecast> Rows(AmbientDb db, ListQuery query, Filter filter) =>
         db
             .Forecasts.AsNoTracking()
             .Where(f => f.Given && (filter.Reforecast == null || f.Reforecast == filter.Reforecast))
             .Between(query, f => (DateOnly?)f.Day)
-            .Being(f => f.Kind, filter.Kind)
-            .Being(f => f.Scale, filter.Scale)
-            .Being(f => f.SubjectId, filter.Subject);
+            .WhereEquals(f => f.Kind, filter.Kind)
+            .WhereEquals(f => f.Scale, filter.Scale)
+            .WhereEquals(f => f.SubjectId, filter.Subject);
 
     private static string InWords(Row row, int lead) =>
         $"预报{InWords(row.Days[lead - 1].Likely)}，实况{(row.Checks.Count < lead ? "未检验" : InWords(row.Checks[lead - 1].Came))}";

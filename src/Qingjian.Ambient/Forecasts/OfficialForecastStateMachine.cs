@@ -26,14 +26,14 @@ internal static class OfficialForecastStateMachine
             Transition.From(OfficialForecastState.Published).To(OfficialForecastState.Withdrawn)
         );
 
-    public static readonly Register<OfficialForecast, Row> Register = new("正式预报", Permission.ReadReports, each => each.IssuedAt)
+    public static readonly ListDefinition<OfficialForecast, Row> Definition = new("正式预报", Permission.ReadReports, each => each.IssuedAt)
     {
         Sort = "-day",
         ["areaName"] = new("地区", 14),
         ["day"] = new("预报日期"),
-        ["range"] = new("AQI范围", row => row.Wordings[^1].Range(), 13) { None = "未报" },
+        ["range"] = new("AQI范围", row => row.Wordings[^1].Range(), 13) { EmptyText = "未报" },
         ["grade"] = new("级别", row => row.Wordings[^1].Grades(), 19),
-        ["primary"] = new("首要污染物", row => row.Wordings[^1].Pollutants(), 17) { None = "未报" },
+        ["primary"] = new("首要污染物", row => row.Wordings[^1].Pollutants(), 17) { EmptyText = "未报" },
         ["state"] = new("状态"),
         ["issuer"] = new("发布单位", 24),
         ["issuedAt"] = new("发布时间"),

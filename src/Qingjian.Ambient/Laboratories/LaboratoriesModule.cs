@@ -48,6 +48,6 @@ internal static class LaboratoriesModule
         samples.MapGet("/bottles", ReceiveLabSample.Bottles).Requires(Permission.ReviewData).WithSummary("实验室可接收的执法样品");
         samples.MapPost("/", ReceiveLabSample.OfSite).Requires(Permission.ReviewData).WithSummary("实验室接收点位的样品");
         samples.MapPost("/of-bottle", ReceiveLabSample.OfBottle).Requires(Permission.ReviewData).WithSummary("实验室接收执法样品");
-        samples.MapWorkflow(LabSampleStateMachine.Table, ListLabSamples.Register);
+        samples.MapWorkflow(LabSampleStateMachine.Table, ListLabSamples.Definition);
     }
 }

@@ -52,7 +52,7 @@ internal static class DustPeriodStateMachine
         Transition.From(DustPeriodState.Deducted).To(DustPeriodState.Cancelled)
     );
 
-    public static readonly Register<DustPeriod, Row> Register = new("沙尘天气", Permission.ReadReports, period => period.EnteredAt)
+    public static readonly ListDefinition<DustPeriod, Row> Definition = new("沙尘天气", Permission.ReadReports, period => period.EnteredAt)
     {
         ["area"] = new("影响范围", 16),
         ["firstDay"] = new("开始日期"),

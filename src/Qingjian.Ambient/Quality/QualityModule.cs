@@ -33,13 +33,13 @@ internal static class QualityModule
         ShowAir.Map(app.MapGroup("/api/air").WithTags("ambient-quality"));
         ShowWater.Map(app.MapGroup("/api/water").WithTags("ambient-quality"));
         var suspects = app.MapGroup("/api/site-suspects").WithTags("ambient-quality");
-        ShowSuspects.Register.Map<ShowSuspects.Filter>(suspects);
+        ShowSuspects.Definition.Map<ShowSuspects.Filter>(suspects);
         suspects.MapGet("/{id}", ShowSuspects.One).Requires(Permission.ReadReports).WithSummary("一个站点一种疑点的可疑数据");
         suspects.MapPost("/{id}/decide", DecideSuspects.Handle).Requires(Permission.ReviewData).WithSummary("确认可疑数据有效或者判为无效");
         suspects.MapPost("/{id}/undo", DecideSuspects.Undo).Requires(Permission.ReviewData).WithSummary("撤销对可疑数据的核实");
         var dust = app.MapGroup("/api/dust-periods").WithTags("ambient-quality");
         dust.MapPost("/", DeductDust.Handle).Requires(Permission.ReviewData).WithSummary("登记沙尘天气并扣除");
-        dust.MapWorkflow(DustPeriodStateMachine.Table, DustPeriodStateMachine.Register);
+        dust.MapWorkflow(DustPeriodStateMachine.Table, DustPeriodStateMachine.Definition);
         PublicQuality.Map(app.MapGroup("/api/public/quality").WithTags("public"));
         app.MapGet("/api/screen/quality", ScreenQuality.Handle).Requires(Permission.ReadDuty).WithTags("screen").WithSummary("驾驶舱：环境质量");
     }

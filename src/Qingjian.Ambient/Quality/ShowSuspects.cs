@@ -57,7 +57,7 @@ internal static class ShowSuspects
             new(row.Id, row.Valid, row.FirstDay, row.LastDay, row.Hours, row.Factors, row.Reason, row.ByName, row.At, row.Undone);
     }
 
-    public static readonly Register<Row, Row> Register = new("站点可疑数据", Permission.ReadReports, ("site-suspects.export", "list", "site-suspects"), Rows)
+    public static readonly ListDefinition<Row, Row> Definition = new("站点可疑数据", Permission.ReadReports, ("site-suspects.export", "list", "site-suspects"), Rows)
     {
         Topic = Site.Topic,
         Texts = [row => row.Name],
@@ -76,7 +76,7 @@ internal static class ShowSuspects
         ["hours"] = new("待核实小时", 14),
         ["firstDay"] = new("开始日期"),
         ["lastDay"] = new("结束日期"),
-        ["decidedAt"] = new("上次核实") { None = "暂无" },
+        ["decidedAt"] = new("上次核实") { EmptyText = "暂无" },
     };
 
     public static async Task<Results<Ok<View>, ProblemHttpResult>> One(

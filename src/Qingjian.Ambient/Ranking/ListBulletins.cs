@@ -30,20 +30,20 @@ internal static class ListBulletins
         RankSheet Figures
     );
 
-    private static readonly Register<QualityBulletin, Row> Register = new("环境质量通报", Permission.ReadReports, b => b.DraftedAt)
+    private static readonly ListDefinition<QualityBulletin, Row> Definition = new("环境质量通报", Permission.ReadReports, b => b.DraftedAt)
     {
         Numbers = [each => each.Number],
         ["title"] = new("通报", 40),
-        ["number"] = new("文号", 27) { None = "未签发" },
+        ["number"] = new("文号", 27) { EmptyText = "未签发" },
         ["state"] = new("状态"),
         ["draftedByName"] = new("起草人", 16),
         ["draftedAt"] = new("起草"),
-        ["issuedAt"] = new("发布") { None = "未发布" },
+        ["issuedAt"] = new("发布") { EmptyText = "未发布" },
     };
 
     public static void Map(RouteGroupBuilder bulletins)
     {
-        bulletins.MapRegister(BulletinStateMachine.Table, Register);
+        bulletins.MapList(BulletinStateMachine.Table, Definition);
         bulletins.MapDetails(Permission.ReadReports, (QualityBulletin b) =>
             new Whole(b.Id, b.Division, b.Title, b.Period, b.Number, b.State, b.DraftedByName, b.CountedAt, b.IssuedAt, b.WithdrawnReason, b.Remarks, b.Figures)
         );

@@ -15,14 +15,14 @@ internal static class ListReleases
         DateTimeOffset? ReleasedAt
     );
 
-    public static readonly Register<DataRelease, Row> Register = new("统一发布", Permission.ReadReports, each => each.DraftedAt)
+    public static readonly ListDefinition<DataRelease, Row> Definition = new("统一发布", Permission.ReadReports, each => each.DraftedAt)
     {
         ["title"] = new("名称", 40) { SortsBy = "month" },
         ["state"] = new("状态"),
         ["draftedBy"] = new("核对人"),
         ["draftedAt"] = new("开始核对"),
-        ["releasedBy"] = new("批准人") { None = "未批准" },
-        ["releasedAt"] = new("发布时间") { None = "未发布" },
+        ["releasedBy"] = new("批准人") { EmptyText = "未批准" },
+        ["releasedAt"] = new("发布时间") { EmptyText = "未发布" },
     };
 
     private static readonly SheetColumns<ReleaseLine> Columns = new()

@@ -26,6 +26,6 @@ internal static class ReleaseModule
         releases.MapPost("/", DraftRelease.Handle).Requires(Permission.WriteReports).WithSummary("起草一个月的统一发布");
         releases.MapGet("/{id}/lines", ListReleases.Lines).Requires(Permission.ReadReports).WithSummary("统一发布的各项数据");
         releases.MapGet("/{id}/lines/export", ListReleases.Export).Requires(Permission.ReadReports);
-        releases.MapWorkflow(ReleaseStateMachine.Table, ListReleases.Register);
+        releases.MapWorkflow(ReleaseStateMachine.Table, ListReleases.Definition);
     }
 }

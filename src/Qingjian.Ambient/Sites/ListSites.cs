@@ -39,9 +39,9 @@ internal static class ListSites
 
     internal sealed record Filter([Offered("要素")] Word<SiteKind>? Kind = null, [Offered("事权")] Word<SiteLevel>? Level = null, string? Department = null);
 
-    private static readonly Register<Site, Row> Register = new("监测点位", Permission.ReadReports, ("site.export", "site", "list"), Found)
+    private static readonly ListDefinition<Site, Row> Definition = new("监测点位", Permission.ReadReports, ("site.export", "site", "list"), Found)
     {
-        Show = Shown,
+        ToRows = Shown,
         Topic = Site.Topic,
         Numbers = [site => site.Code, site => site.Mn],
         Texts = [site => site.Name, site => site.Keeper, site => site.Department],
@@ -53,20 +53,20 @@ internal static class ListSites
         ["level"] = new("事权", 13),
         ["division"] = new("所在区县", row => row.DivisionName, 16),
         ["department"] = new("监测部门", 16),
-        ["keeper"] = new("责任单位", 23) { None = "未登记" },
+        ["keeper"] = new("责任单位", 23) { EmptyText = "未登记" },
         ["longitude"] = new("经度", row => FormattableString.Invariant($"{row.Longitude:0.0#####}")) { Hidden = true },
         ["latitude"] = new("纬度", row => FormattableString.Invariant($"{row.Latitude:0.0#####}")) { Hidden = true },
-        ["method"] = new("监测方法", 31) { None = "未登记", Hidden = true },
+        ["method"] = new("监测方法", 31) { EmptyText = "未登记", Hidden = true },
         ["zone"] = new("功能区或用地类型") { Hidden = true },
         ["lake"] = new("湖库") { Hidden = true },
         ["mn"] = new("数采仪MN", 31) { Hidden = true },
-        ["latestAt"] = new("最近数据") { None = "无数据" },
+        ["latestAt"] = new("最近数据") { EmptyText = "无数据" },
         ["closed"] = new("状态", row => row.Closed ? "已停用" : "在用", 11),
-        ["purpose"] = new("评价用途", 18) { None = "不适用" },
-        ["purposeFrom"] = new("用途起始日期") { None = "不限", Hidden = true },
+        ["purpose"] = new("评价用途", 18) { EmptyText = "不适用" },
+        ["purposeFrom"] = new("用途起始日期") { EmptyText = "不限", Hidden = true },
     };
 
-    public static void Map(RouteGroupBuilder sites) => Register.Map<Filter>(sites);
+    public static void Map(RouteGroupBuilder sites) => Definition.Map<Filter>(sites);
 
     public static Expression<Func<Site, Row>> View(AmbientDb db) =>
         site => new Row(
@@ -101,5 +101,5 @@ internal static class ListSites
     }
 
     private static IQueryable<Site> Found(AmbientDb db, Filter filter) =>
-        db.Sites.AsNoTracking().Being(site => site.Kind, filter.Kind).Being(site => site.Level, filter.Level).Being(site => site.Department, filter.Department);
+        db.Sites.AsNoTracking().WhereEquals(site => site.Kind, filter.Kind).WhereEquals(site => site.Level, filter.Level).WhereEquals(site => site.Department, filter.Department);
 }

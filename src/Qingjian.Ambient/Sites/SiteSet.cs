@@ -26,5 +26,5 @@ internal sealed class SiteSet(AmbientDb db) : IDataset
     public DatasetModel Model => Described;
 
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct) =>
-        [.. (await db.Sites.AsNoTracking().In(slice.Division).Where(site => !site.Closed).ToListAsync(ct)).Select(site => new Row(site))];
+        [.. (await db.Sites.AsNoTracking().InDivision(slice.Division).Where(site => !site.Closed).ToListAsync(ct)).Select(site => new Row(site))];
 }

@@ -20,7 +20,7 @@ internal static class ListOffsiteFindings
         string Path
     );
 
-    private static readonly Register<Row, Row> Register = new("非现场发现", Permission.ReadReports, ("offsite-finding.export", "offsite-finding", "list"), All)
+    private static readonly ListDefinition<Row, Row> Definition = new("非现场发现", Permission.ReadReports, ("offsite-finding.export", "offsite-finding", "list"), All)
     {
         RowsOf = typeof(OffsiteFinding),
         County = row => row.Division,
@@ -36,14 +36,14 @@ internal static class ListOffsiteFindings
         ["byName"] = new("登记"),
     };
 
-    public static void Map(RouteGroupBuilder findings) => Register.Map(findings);
+    public static void Map(RouteGroupBuilder findings) => Definition.Map(findings);
 
     private static async Task<List<Row>> All(ListQuery query, AmbientDb db, IElectricity electricity, CancellationToken ct)
     {
         var entered = await db
-            .OffsiteFindings.In(query.Division)
+            .OffsiteFindings.InDivision(query.Division)
             .Between(query, f => f.FoundAt)
-            .Saying(query, f => f.EnterpriseName, f => f.Text)
+            .WhereContains(query, f => f.EnterpriseName, f => f.Text)
             .Select(f => new Row(f.Id, f.Kind, f.EnterpriseId, f.EnterpriseName, f.Division, f.FoundAt, f.Text, f.ByName, f.State, OffsiteFinding.Pages + f.Id))
             .ToListAsync(ct);
         var metered = (await electricity.Breaches(query, ct)).Select(b => new Row(

@@ -30,7 +30,7 @@ internal sealed class OffsiteSet(AmbientDb db) : IDataset
     public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct) =>
         db
             .OffsiteFindings.AsNoTracking()
-            .In(slice.Division)
+            .InDivision(slice.Division)
             .Between(slice, one => one.FoundAt)
             .ToCounted(
                 one => new Row(one.DescribeForInbox().Title, OffsiteFinding.Pages + one.Id, one.Division, BeijingTime.DayOf(one.FoundAt), one.Kind, one.State)

@@ -27,7 +27,7 @@ internal static class SurveyStateMachine
         SurveyState State
     );
 
-    public static readonly Register<Survey, Row> Register = new("走航", Permission.ReadReports, s => s.FromAt)
+    public static readonly ListDefinition<Survey, Row> Definition = new("走航", Permission.ReadReports, s => s.FromAt)
     {
         ["name"] = new("名称", 31),
         ["craft"] = new("方式", 13),

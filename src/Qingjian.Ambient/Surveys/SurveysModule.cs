@@ -50,7 +50,7 @@ internal static class SurveysModule
         surveys.MapPost("/preview", PreviewSurvey.Handle).Requires(Permission.CheckOrders).WithSummary("登记走航之前，查看各列读作什么和轨迹");
         surveys.MapGet("/{id}/track", ReadSurvey.Handle).Requires(Permission.ReadReports).WithSummary("走航的轨迹和高值点");
         surveys.MapPost("/{id}/findings", FindAtSpot.Handle).Requires(Permission.CheckOrders).WithSummary("把走航的高值点登记为发现");
-        surveys.MapWorkflow(SurveyStateMachine.Table, SurveyStateMachine.Register);
+        surveys.MapWorkflow(SurveyStateMachine.Table, SurveyStateMachine.Definition);
 
         var findings = app.MapGroup("/api/offsite-findings").WithTags("surveys");
         ListOffsiteFindings.Map(findings);

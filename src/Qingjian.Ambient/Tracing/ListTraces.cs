@@ -22,7 +22,7 @@ internal static class ListTraces
         TraceState State
     );
 
-    public static readonly Register<SourceTrace, Row> Register = new("溯源", Permission.ReadReports, t => t.FromAt)
+    public static readonly ListDefinition<SourceTrace, Row> Definition = new("溯源", Permission.ReadReports, t => t.FromAt)
     {
         Numbers = [each => each.Number],
         ["siteName"] = new("站点", 20),
@@ -31,7 +31,7 @@ internal static class ListTraces
         ["untilAt"] = new("结束") { Hidden = true },
         ["peak"] = new("最高值", row => $"{Curves.Said(row.Peak)} {row.Unit}", 17),
         ["extent"] = new("范围") { As = CellKind.State },
-        ["foremost"] = new("首要嫌疑", 34) { None = "没有突出的" },
+        ["foremost"] = new("首要嫌疑", 34) { EmptyText = "没有突出的" },
         ["state"] = new("状态"),
         ["number"] = new("编号", 21),
         ["byName"] = new("发起") { Hidden = true },

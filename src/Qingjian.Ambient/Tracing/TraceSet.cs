@@ -23,7 +23,7 @@ internal sealed class TraceSet(AmbientDb db) : IDataset
 
     public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct) =>
         db
-            .Traces.In(slice.Division)
+            .Traces.InDivision(slice.Division)
             .Between(slice, one => one.FromAt)
             .Select(one => new
             {

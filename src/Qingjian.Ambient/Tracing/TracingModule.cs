@@ -37,6 +37,6 @@ internal static class TracingModule
         tracings.MapGet("/sites", OfferSites.Handle).Requires(Permission.ReadReports).WithSummary("可以溯源的点位");
         tracings.MapGet("/sites/{id}/{factor}", OfferSites.Lately).Requires(Permission.ReadReports).WithSummary("点位一种因子的小时数据，供选择溯源时段");
         tracings.MapGet("/{id}/report", ReadTrace.Handle).Requires(Permission.ReadReports).WithSummary("溯源报告");
-        tracings.MapWorkflow(TraceStateMachine.Table, ListTraces.Register);
+        tracings.MapWorkflow(TraceStateMachine.Table, ListTraces.Definition);
     }
 }

@@ -85,11 +85,11 @@ internal static class ArchivingModule
         fonds.MapGet("/", SetFonds.Read).Requires(Permission.ReadCases).WithSummary("本单位的全宗号");
         fonds.MapPost("/", SetFonds.Handle).Requires(Permission.DispatchTasks).WithSummary("设置全宗号");
         var volumes = app.MapGroup("/api/case-volumes").WithTags("cases");
-        volumes.MapWorkflow(VolumeStateMachine, ListVolumes.Register);
+        volumes.MapWorkflow(VolumeStateMachine, ListVolumes.Definition);
         ReadVolume.Map(app, volumes);
         var transfers = app.MapGroup("/api/archive-transfers").WithTags("cases");
         transfers.MapPost("/", BeginArchiveTransfer.Handle).Requires(Permission.CloseCases).WithSummary("编制档案移交清单");
-        transfers.MapWorkflow(TransferStateMachine, ListArchiveTransfers.Register);
+        transfers.MapWorkflow(TransferStateMachine, ListArchiveTransfers.Definition);
         ReadArchiveTransfer.Map(transfers);
     }
 

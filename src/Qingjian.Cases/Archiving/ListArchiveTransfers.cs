@@ -18,7 +18,7 @@ internal static class ListArchiveTransfers
         IReadOnlyList<string> FileIds
     );
 
-    public static readonly Register<ArchiveTransfer, Row> Register = new("档案移交", Permission.ReadCases, transfer => transfer.MadeAt)
+    public static readonly ListDefinition<ArchiveTransfer, Row> Definition = new("档案移交", Permission.ReadCases, transfer => transfer.MadeAt)
     {
         Numbers = [transfer => transfer.Number, transfer => transfer.ReceiptNumber],
         ["number"] = new("移交清单", 20),
@@ -27,7 +27,7 @@ internal static class ListArchiveTransfers
         ["volumes"] = new("卷数", 8),
         ["byName"] = new("移交人", 12),
         ["madeAt"] = new("编制时间"),
-        ["receivedOn"] = new("接收日期") { None = "未签收" },
-        ["receiptNumber"] = new("回执编号", 18) { None = "无" },
+        ["receivedOn"] = new("接收日期") { EmptyText = "未签收" },
+        ["receiptNumber"] = new("回执编号", 18) { EmptyText = "无" },
     };
 }

@@ -25,7 +25,7 @@ internal static class ListVolumes
         int Progress
     );
 
-    public static readonly Register<CaseVolume, Row> Register = new("案卷归档", Permission.ReadCases, volume => volume.ClosedAt)
+    public static readonly ListDefinition<CaseVolume, Row> Definition = new("案卷归档", Permission.ReadCases, volume => volume.ClosedAt)
     {
         Numbers = [volume => volume.Number, volume => volume.CaseNumber],
         Texts = [volume => volume.Title],
@@ -43,11 +43,11 @@ internal static class ListVolumes
         Sort = "waiting",
         ["title"] = new("案件", 36),
         ["state"] = new("状态", 14),
-        ["number"] = new("档号", 20) { None = "未编号" },
+        ["number"] = new("档号", 20) { EmptyText = "未编号" },
         ["caseNumber"] = new("案号", 22),
         ["term"] = new("保管期限", row => row.State == VolumeState.Waiting ? "未定" : row.Term.InChinese(), 10),
         ["closedAt"] = new("办结时间"),
-        ["obstacle"] = new("待处理的问题", 24) { None = "无" },
-        ["archivedOn"] = new("归档日期") { None = "未归档", Hidden = true },
+        ["obstacle"] = new("待处理的问题", 24) { EmptyText = "无" },
+        ["archivedOn"] = new("归档日期") { EmptyText = "未归档", Hidden = true },
     };
 }

@@ -49,7 +49,7 @@ internal static class ReadVolume
         if (await volumes.CaseOf(id, ct) is not { } caseFile)
             return Problems.NotFound();
         var term = await volumes.Proposed(caseFile, ct);
-        if (await db.Set<CaseVolume>().Where(each => each.CaseId == id).Select(ListVolumes.Register.View).SingleOrDefaultAsync(ct) is not { } volume)
+        if (await db.Set<CaseVolume>().Where(each => each.CaseId == id).Select(ListVolumes.Definition.View).SingleOrDefaultAsync(ct) is not { } volume)
             return TypedResults.Ok(new View(null, term, false, []));
         var editions = await db.Set<VolumeEdition>()
             .AsNoTracking()

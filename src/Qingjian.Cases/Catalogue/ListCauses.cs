@@ -40,7 +40,7 @@ internal static class ListCauses
         CauseDraftState? Draft
     );
 
-    private static readonly Register<Listed, Row> Register = new("案由库", Permission.ReadCases, ("cause.export", "list", "causes"), Rows)
+    private static readonly ListDefinition<Listed, Row> Definition = new("案由库", Permission.ReadCases, ("cause.export", "list", "causes"), Rows)
     {
         Topic = "rules",
         Numbers = [cause => cause.Id],
@@ -58,13 +58,13 @@ internal static class ListCauses
         ["id"] = new("编号", 8),
         ["element"] = new("类别", 10),
         ["state"] = new("状态", row => StateOf(row)) { As = CellKind.State },
-        ["penalties"] = new("处罚依据", 36) { None = "未填写" },
-        ["fines"] = new("罚款", 30) { None = "不罚款" },
+        ["penalties"] = new("处罚依据", 36) { EmptyText = "未填写" },
+        ["fines"] = new("罚款", 30) { EmptyText = "不罚款" },
         ["edition"] = new("版本", 14),
-        ["words"] = new("俗称", 40) { None = "没有", Hidden = true },
+        ["words"] = new("俗称", 40) { EmptyText = "没有", Hidden = true },
     };
 
-    public static void Map(RouteGroupBuilder causes) => Register.Map(causes);
+    public static void Map(RouteGroupBuilder causes) => Definition.Map(causes);
 
     /// <summary>What lists and pages call the version in force.</summary>
     public static string EditionOf(CauseDraft? last, CauseEntry? inForce, CauseEntry? shipped) =>

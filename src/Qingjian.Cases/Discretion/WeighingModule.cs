@@ -35,7 +35,7 @@ internal static class WeighingModule
         var own = app.MapGroup("/api/discretion-tables").WithTags("discretion");
         own.MapPost("/", ImportTable.Handle).Requires(Permission.DispatchTasks).WithSummary("导入裁量表");
         own.MapPost("/sheets", ImportSheets.Handle).Requires(Permission.ReadDrafts).WithSummary("预览或者导入省里原样的裁量表和不予处罚目录");
-        own.MapWorkflow(OwnTableStateMachine.Table, ShowTables.Register);
+        own.MapWorkflow(OwnTableStateMachine.Table, ShowTables.Definition);
         ShowTables.Map(own, app.MapGroup("/api/shipped-discretion-tables").WithTags("discretion"));
         var grounds = app.MapGroup("/api/case-grounds").WithTags("discretion");
         ListGrounds.Map(grounds);

@@ -25,6 +25,6 @@ internal static class GuideModule
 
         var rehearsals = app.MapGroup("/api/rehearsals").WithTags("开通向导");
         rehearsals.MapPost("/", BeginRehearsal.Handle).Requires(Permission.ManagePeople).WithSummary("开始演练一个案件");
-        rehearsals.MapWorkflow(RehearsalStateMachine.Table, ListRehearsals.Register);
+        rehearsals.MapWorkflow(RehearsalStateMachine.Table, ListRehearsals.Definition);
     }
 }

@@ -4,7 +4,7 @@ internal static class ListRehearsals
 {
     internal sealed record Row(string Id, string Division, string Title, RehearsalState State, string BegunBy, DateTimeOffset BegunAt);
 
-    public static readonly Register<Rehearsal, Row> Register = new("演练", Permission.ReadSettings, each => each.BegunAt)
+    public static readonly ListDefinition<Rehearsal, Row> Definition = new("演练", Permission.ReadSettings, each => each.BegunAt)
     {
         ["title"] = new("演练", 40),
         ["state"] = new("走到"),

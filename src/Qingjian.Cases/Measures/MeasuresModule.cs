@@ -78,9 +78,9 @@ internal static class MeasuresModule
 
     public static void MapMeasures(this IEndpointRouteBuilder app)
     {
-        Group("preservations").MapWorkflow(PreservationStateMachine.Table, ListPreservations.Register);
-        Group("seizures").MapWorkflow(SeizureStateMachine.Table, ListSeizures.Register);
-        Group("curbs").MapWorkflow(CurbStateMachine.Table, ListCurbs.Register);
+        Group("preservations").MapWorkflow(PreservationStateMachine.Table, ListPreservations.Definition);
+        Group("seizures").MapWorkflow(SeizureStateMachine.Table, ListSeizures.Definition);
+        Group("curbs").MapWorkflow(CurbStateMachine.Table, ListCurbs.Definition);
         ListDailyFines.Map(Group("daily-fines"));
         Group("cases").MapGet("/{id}/rounds", ReadRounds.Handle).Requires(Permission.ReadCases).WithSummary("历次责令改正及按日连续处罚");
 

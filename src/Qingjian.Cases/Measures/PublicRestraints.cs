@@ -36,8 +36,8 @@ internal static class PublicRestraints
             .IgnoreQueryFilters()
             .AsNoTracking()
             .Where(one => one.InEffectAt != null)
-            .Saying(query, one => one.PartyName, one => one.Number)
-            .In(query.Division)
+            .WhereContains(query, one => one.PartyName, one => one.Number)
+            .InDivision(query.Division)
             .Between(query, one => one.InEffectAt)
             .ToPage(query, new Orders<T>("-from") { ["from"] = one => one.InEffectAt }, ct);
         return TypedResults.Ok(page.As(View));

@@ -34,7 +34,7 @@ internal static class PhoneServicesModule
         .UserAction<ReasonRequest>("set-aside", "留存不采用", Permission.TriageClues, Transition.From(Waiting).To(SetAside))
         .SystemAction<PreferReceipt, EmptyRequest>("prefer", "以手机回证为准", Transition.From(Waiting, SetAside).To(Filed));
 
-    private static readonly Register<PhoneService, Row> Register = new("手机送达", Permission.ReadCases, each => each.ArrivedAt)
+    private static readonly ListDefinition<PhoneService, Row> Definition = new("手机送达", Permission.ReadCases, each => each.ArrivedAt)
     {
         Numbers = [each => each.Number],
         ["number"] = new("文号", 26),
@@ -87,7 +87,7 @@ internal static class PhoneServicesModule
             .MapPost("/exported", (ReceiveExported.Request request, ReceiveExported receive, CancellationToken ct) => receive.Handle(request, ct))
             .Requires(Permission.ServeDocuments)
             .WithSummary("收入手机导出文件里的送达回证或者责令改正决定书");
-        services.MapWorkflow(Table, Register);
+        services.MapWorkflow(Table, Definition);
         OfferSourceFile.Map(app);
     }
 }

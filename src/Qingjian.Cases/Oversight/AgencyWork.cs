@@ -21,7 +21,7 @@ internal sealed class AgencyWork(MattersDb db, IOfficers officers)
         if (word is not null)
         {
             cases = cases.Where(caseFile => caseFile.Title.Contains(word) || caseFile.CauseName.Contains(word));
-            var tasks = db.Tasks.Saying(new ListQuery(word), task => task.Title, task => task.Facts);
+            var tasks = db.Tasks.WhereContains(new ListQuery(word), task => task.Title, task => task.Facts);
             records = records.Where(record => tasks.Any(task => task.Id == record.TaskId));
         }
         List<DrawObject> listed = [];

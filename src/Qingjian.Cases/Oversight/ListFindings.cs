@@ -62,7 +62,7 @@ internal static class ListFindings
 
     private const string Newest = "-foundAt";
 
-    private static readonly Register<OversightFinding, Row> Register = new(
+    private static readonly ListDefinition<OversightFinding, Row> Definition = new(
         "稽查问题",
         Permission.ReadCases,
         ("oversight-finding.export", "oversight-finding", "list"),
@@ -73,7 +73,7 @@ internal static class ListFindings
         Texts = [f => f.Facts, f => f.OrganisationName, f => f.About, f => f.OwnerName],
         County = f => f.Division,
         Topic = "oversight-findings",
-        Show = Row.Of,
+        ToRows = Row.Of,
         Sort = Newest,
         OnlyOwnOrders = true,
         Orders =
@@ -86,8 +86,8 @@ internal static class ListFindings
         ["state"] = new("状态"),
         ["organisationName"] = new("被稽查单位", 19),
         ["sort"] = new("类别", 18),
-        ["ownerName"] = new("责任人", 13) { None = "未定" },
-        ["dueAt"] = new("应完成") { Runs = row => row.State is OversightFindingState.Open or OversightFindingState.Mending, None = "未交办" },
+        ["ownerName"] = new("责任人", 13) { EmptyText = "未定" },
+        ["dueAt"] = new("应完成") { IsRunning = row => row.State is OversightFindingState.Open or OversightFindingState.Mending, EmptyText = "未交办" },
         ["number"] = new("编号", 23),
         ["about"] = new("所在案卷", 26) { Hidden = true },
         ["foundAt"] = new("记录时间") { Hidden = true },
@@ -95,7 +95,7 @@ internal static class ListFindings
 
     public static void Map(RouteGroupBuilder findings)
     {
-        Register.Map<Filter>(findings);
+        Definition.Map<Filter>(findings);
         findings.MapGet("/spread", Count).Requires(Permission.ReadCases).WithSummary("稽查问题的分布");
     }
 
@@ -111,20 +111,20 @@ internal static class ListFindings
 
     private static Tabs<OversightFinding, OversightFindingState> TabsOf(MattersDb db) => new(f => f.State) { ["late"] = Late(db.Now), ["upheld"] = Upheld };
 
-    public static bool? Runs(OversightFinding finding) => Register.Runs(Row.Of(finding));
+    public static bool? Runs(OversightFinding finding) => Definition.Runs(Row.Of(finding));
 
     private static IQueryable<OversightFinding> Found(MattersDb db, ListQuery query, Filter filter) =>
         db.Set<OversightFinding>()
             .AsNoTracking()
             .Between(query, f => f.FoundAt)
-            .Being(f => f.OrganisationId, filter.Organisation)
-            .Being(f => f.Sort, filter.Fault);
+            .WhereEquals(f => f.OrganisationId, filter.Organisation)
+            .WhereEquals(f => f.Sort, filter.Fault);
 
     private static Tabbed<OversightFinding> WithTabs(MattersDb db, ListQuery query, Filter filter) => new(Found(db, query, filter), TabsOf(db));
 
     private static async Task<Ok<Spread>> Count(string? division, MattersDb db, CancellationToken ct)
     {
-        var (rows, isLate) = (await db.Set<OversightFinding>().AsNoTracking().In(division).Where(Upheld).ToListAsync(ct), Late(db.Now).Compile());
+        var (rows, isLate) = (await db.Set<OversightFinding>().AsNoTracking().InDivision(division).Where(Upheld).ToListAsync(ct), Late(db.Now).Compile());
         var area = string.IsNullOrEmpty(division) ? "" : $"&division={Uri.EscapeDataString(division)}";
         return TypedResults.Ok(
             new Spread(

@@ -24,7 +24,7 @@ internal static class ListOversights
         DateTimeOffset PlannedAt
     );
 
-    public static readonly Register<OversightRound, Row> Register = new("执法稽查", Permission.ReadCases, r => r.PlannedAt)
+    public static readonly ListDefinition<OversightRound, Row> Definition = new("执法稽查", Permission.ReadCases, r => r.PlannedAt)
     {
         Numbers = [each => each.Number],
         ["number"] = new("编号", 21),

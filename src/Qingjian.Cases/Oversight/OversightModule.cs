@@ -31,7 +31,7 @@ internal static class OversightModule
     {
         var rounds = app.MapGroup("/api/oversights").WithTags("oversight");
         rounds.MapPost("/", PlanOversight.Handle).Requires(Permission.ScoreFiles).WithSummary("计划执法稽查");
-        rounds.MapWorkflow(OversightStateMachines.OfRound, ListOversights.Register);
+        rounds.MapWorkflow(OversightStateMachines.OfRound, ListOversights.Definition);
         ReadOversight.Map(rounds);
 
         var findings = app.MapGroup("/api/oversight-findings").WithTags("oversight");

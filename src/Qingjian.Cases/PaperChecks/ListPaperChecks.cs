@@ -25,7 +25,7 @@ internal static class ListPaperChecks
         DateTimeOffset UploadedAt
     );
 
-    private static readonly Register<PaperCheck, Row> Register = new("文书核查", Permission.CheckPapers, ("paper-check.export", "list", PaperCheck.Topic), Rows)
+    private static readonly ListDefinition<PaperCheck, Row> Definition = new("文书核查", Permission.CheckPapers, ("paper-check.export", "list", PaperCheck.Topic), Rows)
     {
         Topic = PaperCheck.Topic,
         Numbers = [check => check.Number],
@@ -41,24 +41,24 @@ internal static class ListPaperChecks
         },
         ["name"] = new("文件", 28),
         ["result"] = new("结果", Result, 21) { As = CellKind.State },
-        ["summary"] = new("问题", row => row.Unread ?? row.Summary, 36) { None = "未见" },
-        ["party"] = new("当事人", 26) { None = "未读到" },
-        ["number"] = new("文号", 24) { None = "未读到" },
-        ["signedOn"] = new("落款日期") { None = "未读到" },
-        ["fine"] = new("罚款（元）", 14) { None = "未读到" },
+        ["summary"] = new("问题", row => row.Unread ?? row.Summary, 36) { EmptyText = "未见" },
+        ["party"] = new("当事人", 26) { EmptyText = "未读到" },
+        ["number"] = new("文号", 24) { EmptyText = "未读到" },
+        ["signedOn"] = new("落款日期") { EmptyText = "未读到" },
+        ["fine"] = new("罚款（元）", 14) { EmptyText = "未读到" },
         ["grave"] = new("可能撤销（处）", 15) { Hidden = true },
         ["defects"] = new("应当补正（处）", 15) { Hidden = true },
         ["doubts"] = new("须查案卷（处）", 15) { Hidden = true },
         ["unreviewed"] = new("待确认（处）", 13),
         ["notChecked"] = new("没能核对", 44),
-        ["batch"] = new("批次", 24) { None = "单份" },
+        ["batch"] = new("批次", 24) { EmptyText = "单份" },
         ["uploaderName"] = new("上传人", 10),
         ["uploadedAt"] = new("上传时间"),
     };
 
-    public static void Map(RouteGroupBuilder checks) => Register.Map<Filter>(checks);
+    public static void Map(RouteGroupBuilder checks) => Definition.Map<Filter>(checks);
 
-    private static IQueryable<PaperCheck> Rows(MattersDb db, Filter filter) => PaperCheck.Open(db).AsNoTracking().Being(check => check.Batch, filter.Batch);
+    private static IQueryable<PaperCheck> Rows(MattersDb db, Filter filter) => PaperCheck.Open(db).AsNoTracking().WhereEquals(check => check.Batch, filter.Batch);
 
     private static Toned Result(Row row) =>
         row switch

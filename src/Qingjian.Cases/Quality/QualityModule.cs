@@ -43,7 +43,7 @@ internal static class QualityModule
 
         var rounds = Group("/api/review-rounds");
         rounds.MapPost("/", SealRound.Handle).Requires(Permission.ScoreFiles).WithSummary("建立案卷评查批次");
-        rounds.MapWorkflow(ScoringStateMachines.Round, ListRounds.Register);
+        rounds.MapWorkflow(ScoringStateMachines.Round, ListRounds.Definition);
         ListRounds.Map(rounds);
 
         var reviews = Group("/api/file-reviews");

@@ -34,15 +34,15 @@ internal static class ListRemedies
         bool OnTheSpot
     );
 
-    public static readonly Register<Remedy, Row> Register = new("行政复议和行政诉讼", Permission.ReadCases, r => r.BegunAt)
+    public static readonly ListDefinition<Remedy, Row> Definition = new("行政复议和行政诉讼", Permission.ReadCases, r => r.BegunAt)
     {
         Numbers = [each => each.Number, each => each.CaseNumber, each => each.DecisionNumber, each => each.OutcomeNumber],
         ["decisionNumber"] = new("决定书文号", 24),
         ["partyName"] = new("当事人", 29),
         ["kind"] = new("种类", 14),
         ["state"] = new("状态"),
-        ["dueAt"] = new("答复期限") { Runs = row => row.DueAt is not null },
-        ["outcome"] = new("结果", 20) { None = "未审结" },
+        ["dueAt"] = new("答复期限") { IsRunning = row => row.DueAt is not null },
+        ["outcome"] = new("结果", 20) { EmptyText = "未审结" },
         ["ground"] = new("纠错原因", 24),
         ["body"] = new("复议机关、法院", 24),
         ["appliedOn"] = new("申请日期"),

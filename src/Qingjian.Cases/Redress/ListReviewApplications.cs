@@ -20,13 +20,13 @@ internal static class ListReviewApplications
         bool OnTheSpot
     );
 
-    public static readonly Register<ReviewApplication, Row> Register = new("经本机关提交的复议申请", Permission.ReadCases, each => each.BegunAt)
+    public static readonly ListDefinition<ReviewApplication, Row> Definition = new("经本机关提交的复议申请", Permission.ReadCases, each => each.BegunAt)
     {
         Numbers = [each => each.CaseNumber, each => each.DecisionNumber],
         ["decisionNumber"] = new("决定书文号", 24),
         ["partyName"] = new("当事人", 29),
         ["state"] = new("状态"),
         ["receivedOn"] = new("收到日期"),
-        ["dueAt"] = new("处理期限") { Runs = row => row.DueAt is not null },
+        ["dueAt"] = new("处理期限") { IsRunning = row => row.DueAt is not null },
     };
 }

@@ -78,7 +78,7 @@ internal static class RedressModule
 
     public static void MapRedress(this IEndpointRouteBuilder app)
     {
-        app.MapGroup("/api/remedies").WithTags("cases").MapWorkflow(StateMachine, ListRemedies.Register);
-        app.MapGroup("/api/review-applications").WithTags("cases").MapWorkflow(Applications, ListReviewApplications.Register);
+        app.MapGroup("/api/remedies").WithTags("cases").MapWorkflow(StateMachine, ListRemedies.Definition);
+        app.MapGroup("/api/review-applications").WithTags("cases").MapWorkflow(Applications, ListReviewApplications.Definition);
     }
 }

@@ -19,7 +19,7 @@ internal static class ListSpecialCases
         IReadOnlyList<SpecialTask> Tasks
     );
 
-    public static readonly Register<SpecialCase, Row> Register = new("专案", Permission.ReadCases, s => s.BegunAt)
+    public static readonly ListDefinition<SpecialCase, Row> Definition = new("专案", Permission.ReadCases, s => s.BegunAt)
     {
         Numbers = [each => each.CaseNumber],
         ["name"] = new("专案", 29),

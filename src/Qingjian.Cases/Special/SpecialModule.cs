@@ -35,7 +35,7 @@ internal static class SpecialModule
     public static void MapSpecial(this IEndpointRouteBuilder app)
     {
         var specials = app.MapGroup("/api/special-cases").WithTags("transfers");
-        specials.MapWorkflow(StateMachine, ListSpecialCases.Register);
+        specials.MapWorkflow(StateMachine, ListSpecialCases.Definition);
         AddSpecialMember.Map(specials);
         TakeOverSpecialCase.Map(app);
     }

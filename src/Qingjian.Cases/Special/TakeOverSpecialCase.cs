@@ -12,7 +12,7 @@ internal static class TakeOverSpecialCase
 
     internal sealed record Request([FormField("理由", Example = "例如：原负责人已调离，案件期限在即")] string Reason);
 
-    private static readonly Register<Row, Row> Register = new("待接任的保密专案", Permission.DecideCases, ("special-case.export", "list", "leaderless"), Rows)
+    private static readonly ListDefinition<Row, Row> Definition = new("待接任的保密专案", Permission.DecideCases, ("special-case.export", "list", "leaderless"), Rows)
     {
         Topic = "special-cases",
         ["formedBy"] = new("成立专案组的人", 24),
@@ -23,7 +23,7 @@ internal static class TakeOverSpecialCase
     public static void Map(IEndpointRouteBuilder app)
     {
         var leaderless = app.MapGroup("/api/leaderless-cases").WithTags("transfers");
-        Register.Map(leaderless).WithSummary("列出没有在任负责人的保密专案");
+        Definition.Map(leaderless).WithSummary("列出没有在任负责人的保密专案");
         leaderless.MapPost("/{id}/take-over", Handle).Requires(Permission.DecideCases).WithSummary("接任保密专案的负责人");
     }
 

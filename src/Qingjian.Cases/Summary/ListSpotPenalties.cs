@@ -30,14 +30,14 @@ internal static class ListSpotPenalties
         DateTimeOffset? DueAt
     );
 
-    public static readonly Register<SpotPenalty, Row> Register = new("当场处罚", Permission.ReadCases, s => s.DecidedAt)
+    public static readonly ListDefinition<SpotPenalty, Row> Definition = new("当场处罚", Permission.ReadCases, s => s.DecidedAt)
     {
         Numbers = [each => each.Number, each => each.ClueNumber],
         ["number"] = new("决定书文号", 26),
         ["partyName"] = new("当事人", 29),
         ["penalty"] = new("处罚", row => CaseText.PenaltyLine(new(row.Warning, row.Fine, [])), 21),
         ["state"] = new("状态"),
-        ["dueAt"] = new("当前期限") { Runs = row => row.DueAt is not null },
+        ["dueAt"] = new("当前期限") { IsRunning = row => row.DueAt is not null },
         ["officers"] = new("执法人员", row => string.Join('、', row.Officers.Select(each => each.Name)), 20),
         ["decidedAt"] = new("决定时间"),
     };

@@ -73,7 +73,7 @@ internal static class SummaryModule
     {
         DecideOnSpot.Map(app.MapGroup("/api/clues").WithTags("cases"));
         var penalties = app.MapGroup("/api/spot-penalties").WithTags("cases");
-        penalties.MapWorkflow(StateMachine, ListSpotPenalties.Register);
+        penalties.MapWorkflow(StateMachine, ListSpotPenalties.Definition);
         SpotPenaltyParts.Map(penalties);
     }
 

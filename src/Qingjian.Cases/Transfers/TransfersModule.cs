@@ -135,26 +135,26 @@ internal static class TransfersModule
         ProposeDetention.Map(cases);
 
         var crimes = app.MapGroup("/api/crime-transfers").WithTags("transfers");
-        crimes.MapWorkflow(CrimeStateMachine.Table, ListCrimeTransfers.Register);
+        crimes.MapWorkflow(CrimeStateMachine.Table, ListCrimeTransfers.Definition);
         ReadTransfer.Map<CrimeTransfer>(crimes, Permission.ReadTransfers);
         ReadTransfer.MapAddressees<CrimeTransfer>(crimes);
 
         var demands = app.MapGroup("/api/transfer-demands").WithTags("transfers");
-        demands.MapWorkflow(DemandStateMachine.Table, ListDemands.Register);
+        demands.MapWorkflow(DemandStateMachine.Table, ListDemands.Definition);
         SendDemand.Map(demands);
         ReadTransfer.MapEnclosures<TransferDemand>(demands, Permission.ReadTransfers);
 
         var detentions = app.MapGroup("/api/detention-transfers").WithTags("transfers");
-        detentions.MapWorkflow(DetentionStateMachine.Table, ListDetentions.Register);
+        detentions.MapWorkflow(DetentionStateMachine.Table, ListDetentions.Definition);
         ReadTransfer.Map<DetentionTransfer>(detentions, Permission.ReadTransfers);
         ReadTransfer.MapAddressees<DetentionTransfer>(detentions);
 
         var referrals = app.MapGroup("/api/referrals").WithTags("transfers");
-        referrals.MapWorkflow(ReferralStateMachine.Table, ListReferrals.Register);
+        referrals.MapWorkflow(ReferralStateMachine.Table, ListReferrals.Definition);
         ReadTransfer.Map<Referral>(referrals, Permission.ReadCases);
 
         var claims = app.MapGroup("/api/damage-claims").WithTags("transfers");
-        claims.MapWorkflow(DamageStateMachine.Table, ListDamageClaims.Register);
+        claims.MapWorkflow(DamageStateMachine.Table, ListDamageClaims.Definition);
         claims.MapGet("/{id}/files/{file}", ListDamageClaims.Open).Requires(Permission.ReadCases).WithSummary("下载损害赔偿的材料");
     }
 

@@ -56,7 +56,7 @@ internal sealed class CaseActSet(MattersDb db) : IDataset
     private Task<IReadOnlyList<CountedRow>> Seized(ListQuery slice, CancellationToken ct) =>
         db.Set<Seizure>()
             .Where(one => one.InEffectAt != null)
-            .In(slice.Division)
+            .InDivision(slice.Division)
             .Between(slice, one => one.InEffectAt)
             .Select(one => new
             {
@@ -79,12 +79,12 @@ internal sealed class CaseActSet(MattersDb db) : IDataset
 
     private async Task<IEnumerable<Row>> Executed(ListQuery slice, CancellationToken ct)
     {
-        var cases = db.Set<Case>().In(slice.Division).Where(one => one.Execution != null);
+        var cases = db.Set<Case>().InDivision(slice.Division).Where(one => one.Execution != null);
         List<Account> accounts =
         [
             .. await cases.Select(one => new Account(one.Id, one.Number, one.Title, one.Division, one.Execution, null)).ToListAsync(ct),
             .. await db.Set<SpotPenalty>()
-                .In(slice.Division)
+                .InDivision(slice.Division)
                 .Select(one => new Account(one.Id, one.Number, one.PartyName, one.Division, one.Execution, one.Payments))
                 .ToListAsync(ct),
         ];
@@ -98,7 +98,7 @@ internal sealed class CaseActSet(MattersDb db) : IDataset
     private async Task<IEnumerable<Row>> Reviewed(ListQuery slice, CancellationToken ct)
     {
         var reviews = await (
-            from file in db.Set<Case>().In(slice.Division)
+            from file in db.Set<Case>().InDivision(slice.Division)
             join step in db.Steps.Between(slice, step => step.At) on file.Id equals step.ObjectId
             where step.FromState == nameof(CaseState.LegalReview) && (step.Kind == "case.pass-legal-review" || step.Kind == "case.return-to-investigation")
             select new
@@ -119,7 +119,7 @@ internal sealed class CaseActSet(MattersDb db) : IDataset
     private Task<IReadOnlyList<CountedRow>> Transferred(ListQuery slice, CancellationToken ct) =>
         db.Set<CrimeTransfer>()
             .Where(one => one.DeliveredAt != null)
-            .In(slice.Division)
+            .InDivision(slice.Division)
             .Between(slice, one => one.DeliveredAt)
             .Select(one => new
             {

@@ -60,7 +60,7 @@ internal sealed class PenaltySet(MattersDb db) : IDataset, IPenalisedCases
         );
         var cases = await db.Set<Case>()
             .AsNoTracking()
-            .In(slice.Division)
+            .InDivision(slice.Division)
             .Where(caseFile => decided.Contains(caseFile.Id) || undone.Contains(caseFile.Id))
             .Select(caseFile => new
             {
@@ -89,7 +89,7 @@ internal sealed class PenaltySet(MattersDb db) : IDataset, IPenalisedCases
                 EnterpriseId = file.EnterpriseId,
             };
         var onTheSpot = await db.Set<SpotPenalty>()
-            .In(slice.Division)
+            .InDivision(slice.Division)
             .Between(slice, one => one.DecidedAt)
             .Select(one => new
             {

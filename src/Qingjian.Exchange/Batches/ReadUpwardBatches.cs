@@ -29,7 +29,7 @@ internal static class ReadUpwardBatches
         string? Partner
     );
 
-    public static readonly Register<UpwardBatch, Row> Register = new("上报批次", Permission.ReadReports, batch => batch.MadeAt, batch => Of(batch))
+    public static readonly ListDefinition<UpwardBatch, Row> Definition = new("上报批次", Permission.ReadReports, batch => batch.MadeAt, batch => Of(batch))
     {
         Numbers = [each => each.Number],
         ["number"] = new("批次", 23),
@@ -38,7 +38,7 @@ internal static class ReadUpwardBatches
         ["count"] = new("上报（条）"),
         ["held"] = new("有缺项（条）"),
         ["refused"] = new("被退回（条）"),
-        ["sentOn"] = new("上报日期") { None = "未上报" },
+        ["sentOn"] = new("上报日期") { EmptyText = "未上报" },
         ["maker"] = new("经办人"),
     };
 

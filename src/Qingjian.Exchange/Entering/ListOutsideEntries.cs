@@ -24,14 +24,14 @@ internal static class ListOutsideEntries
         IReadOnlyList<string> FileIds
     );
 
-    private static readonly Register<OutsideEntry, Row> Register = new(
+    private static readonly ListDefinition<OutsideEntry, Row> Definition = new(
         "外部系统录入",
         Permission.ReadCases,
         ("outside-entry.export", OutsideEntry.Type, "list"),
         Rows
     )
     {
-        Show = Of,
+        ToRows = Of,
         Topic = OutsideEntry.StateMachine.Topic,
         Numbers = [one => one.OutsideNumber],
         Texts = [one => one.Title, one => one.FormName, one => one.Persons],
@@ -50,27 +50,27 @@ internal static class ListOutsideEntries
             { "open", "还要录", one => one.State == OutsideEntryState.Waiting || one.State == OutsideEntryState.Changed },
         },
         ["title"] = new("事项", 24),
-        ["party"] = new("对象", 28) { None = "无" },
+        ["party"] = new("对象", 28) { EmptyText = "无" },
         ["formName"] = new("系统", 30),
-        ["dueAt"] = new("期限") { Runs = row => row.State is OutsideEntryState.Waiting or OutsideEntryState.Changed },
+        ["dueAt"] = new("期限") { IsRunning = row => row.State is OutsideEntryState.Waiting or OutsideEntryState.Changed },
         ["state"] = new("状态"),
-        ["persons"] = new("谁来录", 14) { None = "负责上报的人员" },
-        ["changes"] = new("有改动的栏目", 24) { None = "无" },
-        ["outsideNumber"] = new("对方编号", 22) { None = "未登记" },
-        ["enteredBy"] = new("录入人", 10) { None = "未录入", Hidden = true },
-        ["enteredAt"] = new("登记时间") { None = "未录入", Hidden = true },
+        ["persons"] = new("谁来录", 14) { EmptyText = "负责上报的人员" },
+        ["changes"] = new("有改动的栏目", 24) { EmptyText = "无" },
+        ["outsideNumber"] = new("对方编号", 22) { EmptyText = "未登记" },
+        ["enteredBy"] = new("录入人", 10) { EmptyText = "未录入", Hidden = true },
+        ["enteredAt"] = new("登记时间") { EmptyText = "未录入", Hidden = true },
     };
 
     public static void Map(RouteGroupBuilder entries)
     {
-        Register.Map<Filter>(entries).WithSummary("列出要录入外部系统的事项");
+        Definition.Map<Filter>(entries).WithSummary("列出要录入外部系统的事项");
         entries.MapDetails<OutsideEntry, Row>(Permission.ReadCases, Of, one => one.State is OutsideEntryState.Waiting or OutsideEntryState.Changed);
     }
 
     private static IQueryable<OutsideEntry> Rows(ExchangeDb db, Filter filter)
     {
         var (me, reports) = (NameList.Of([db.Caller.PersonId]), db.Caller.May(Permission.ReportUpward));
-        var rows = db.Entries.AsNoTracking().Being(one => one.MatterId, filter.MatterId);
+        var rows = db.Entries.AsNoTracking().WhereEquals(one => one.MatterId, filter.MatterId);
         return filter.Mine ? rows.Where(one => one.People.Contains(me) || (reports && one.People == "")) : rows;
     }
 

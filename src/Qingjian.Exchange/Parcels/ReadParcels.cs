@@ -24,7 +24,7 @@ internal static class ReadParcels
     /// <param name="OfPartner">Its rows are clues and results, which have entered the register by themselves.</param>
     internal sealed record Contents(IReadOnlyList<string> Headings, bool Imports, Page<ParcelRow> Rows, bool OfPartner);
 
-    public static readonly Register<Parcel, Row> Register = new("交换包", Permission.ReadReports, one => one.ReceivedAt)
+    public static readonly ListDefinition<Parcel, Row> Definition = new("交换包", Permission.ReadReports, one => one.ReceivedAt)
     {
         ["sender"] = new("发送方", 29),
         ["formName"] = new("报表", 31),

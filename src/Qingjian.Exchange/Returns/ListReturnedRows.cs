@@ -17,7 +17,7 @@ internal static class ListReturnedRows
         ReturnedRowState State
     );
 
-    public static readonly Register<ReturnedRow, Row> Register = new("上报退回", Permission.ReadReports, one => one.ReturnedAt, one => Of(one))
+    public static readonly ListDefinition<ReturnedRow, Row> Definition = new("上报退回", Permission.ReadReports, one => one.ReturnedAt, one => Of(one))
     {
         ["title"] = new("事项", 29),
         ["reasons"] = new("退回原因", row => string.Join('；', row.Reasons), 34),

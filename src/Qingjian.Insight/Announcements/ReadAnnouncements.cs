@@ -26,7 +26,7 @@ internal static class ReadAnnouncements
         string Sha256
     );
 
-    public static readonly Register<Announcement, Row> Register = new("公告", Permission.ReadCases, a => a.PostedAt)
+    public static readonly ListDefinition<Announcement, Row> Definition = new("公告", Permission.ReadCases, a => a.PostedAt)
     {
         ["title"] = new("标题", 60),
         ["kind"] = new("种类", 16),
@@ -50,8 +50,8 @@ internal static class ReadAnnouncements
                 .IgnoreQueryFilters()
                 .AsNoTracking()
                 .Where(a => a.State == AnnouncementState.Shown && a.LastDay >= today)
-                .Saying(query, a => a.Title)
-                .In(query.Division)
+                .WhereContains(query, a => a.Title)
+                .InDivision(query.Division)
                 .Between(query, a => a.PostedAt)
                 .ToPage(query, Order, a => new Shown(a.Id, a.Kind, a.Title, a.Text, a.Agency, a.PostedAt, a.LastDay, a.Sha256), ct)
         );

@@ -16,7 +16,7 @@ internal static class ReadIssues
         IReadOnlyList<BoardIssueSection> Sections
     );
 
-    private static readonly Register<BoardIssue, Row> Register = new("定时报告", Permission.ReadReports, ("board.export", "list", "board-issues"), Own)
+    private static readonly ListDefinition<BoardIssue, Row> Definition = new("定时报告", Permission.ReadReports, ("board.export", "list", "board-issues"), Own)
     {
         Topic = "board-issues",
         Texts = [issue => issue.Title],
@@ -33,13 +33,13 @@ internal static class ReadIssues
 
     public static void Map(RouteGroupBuilder issues)
     {
-        Register.Map(issues);
+        Definition.Map(issues);
         issues.MapGet("/{id}", Read).Requires(Permission.ReadReports).WithSummary("一期定时报告");
         issues.MapGet("/{id}/file", File).Requires(Permission.ReadReports).WithSummary("下载一期定时报告");
     }
 
     private static async Task<Results<Ok<Row>, ProblemHttpResult>> Read(string id, InsightDb db, CancellationToken ct) =>
-        await Own(db).Where(issue => issue.Id == id).Select(Register.View).FirstOrDefaultAsync(ct) is { } row ? TypedResults.Ok(row) : Problems.NotFound();
+        await Own(db).Where(issue => issue.Id == id).Select(Definition.View).FirstOrDefaultAsync(ct) is { } row ? TypedResults.Ok(row) : Problems.NotFound();
 
     private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> File(
         string id,

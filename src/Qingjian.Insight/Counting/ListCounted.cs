@@ -63,7 +63,7 @@ internal static class ListCounted
         counter.List(key, new(behind.Measure, null, behind.Where, query.Division, query.From, query.To), ct);
 
     private static List<CountedRow> Found(Selection selection, ListQuery query) =>
-        [.. selection.Rows.Where(row => selection.Measures[0].Of(row) is not null && query.Says([row.Title, .. row.Officers.Select(one => one.Name)]))];
+        [.. selection.Rows.Where(row => selection.Measures[0].Of(row) is not null && query.Matches([row.Title, .. row.Officers.Select(one => one.Name)]))];
 
     private static string Tab(Measure measure, CountedRow row) => measure.Of(row) > 0 ? "yes" : "no";
 

@@ -22,7 +22,7 @@ internal static class PartyPenalties
     /// <param name="Applications">Newest first.</param>
     internal sealed record Outlook(Row Decision, IReadOnlyList<RepairCondition> Conditions, string? Blocked, IReadOnlyList<ReadRepairs.Row> Applications);
 
-    private static readonly Register<Publication, Row> Register = new("处罚公示", Permission.StateDefence, ("publication.export", "publication", "list"), Found, p =>
+    private static readonly ListDefinition<Publication, Row> Definition = new("处罚公示", Permission.StateDefence, ("publication.export", "publication", "list"), Found, p =>
         RowOf(p)
     )
     {
@@ -51,7 +51,7 @@ internal static class PartyPenalties
 
     public static void Map(RouteGroupBuilder mine, RouteGroupBuilder publications)
     {
-        Register.Map(mine);
+        Definition.Map(mine);
         mine.MapGet("/{id}", Read).Requires(Permission.StateDefence).WithSummary("本企业一项处罚的公示期和修复条件");
         mine.MapPost("/{id}/repair", ApplyForRepair.Handle).Requires(Permission.StateDefence).WithSummary("企业申请信用修复");
         publications.MapGet("/{id}/repair", Read).Requires(Permission.ReadPublicity).WithSummary("一项处罚的公示期和修复条件");

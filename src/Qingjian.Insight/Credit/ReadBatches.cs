@@ -25,21 +25,21 @@ internal static class ReadBatches
 
     private sealed record Filled(CreditEntry Entry, string? AgencyCode, string? Identity);
 
-    public static readonly Register<CreditBatch, Row> Register = new("信用报送", Permission.ReadPublicity, b => b.OpenedAt)
+    public static readonly ListDefinition<CreditBatch, Row> Definition = new("信用报送", Permission.ReadPublicity, b => b.OpenedAt)
     {
         ["formatName"] = new("报送到", 29),
         ["purpose"] = new("事项", 11),
         ["count"] = new("件数", 11),
         ["state"] = new("状态"),
-        ["dueOn"] = new("报送期限") { Runs = row => row.State is CreditBatchState.Collecting or CreditBatchState.Sealed },
-        ["sentOn"] = new("报送日期") { None = "未报送" },
+        ["dueOn"] = new("报送期限") { IsRunning = row => row.State is CreditBatchState.Collecting or CreditBatchState.Sealed },
+        ["sentOn"] = new("报送日期") { EmptyText = "未报送" },
         ["agency"] = new("报送机关", 23),
         ["receipt"] = new("平台回执", 23),
     };
 
     public static void Map(RouteGroupBuilder batches)
     {
-        batches.MapWorkflow(BatchStateMachine.Table, Register);
+        batches.MapWorkflow(BatchStateMachine.Table, Definition);
         batches.MapGet("/{id}/entries", Entries).Requires(Permission.ReadPublicity).WithSummary("信用报送批次的条目");
         batches.MapGet("/{id}/file", Download).Requires(Permission.Publish).WithSummary("下载信用报送文件");
     }

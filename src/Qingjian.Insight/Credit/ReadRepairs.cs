@@ -17,15 +17,15 @@ internal static class ReadRepairs
         CreditRepairState State
     );
 
-    public static readonly Register<CreditRepair, Row> Register = new("信用修复", Permission.ReadPublicity, r => r.AskedAt, r => RowOf(r))
+    public static readonly ListDefinition<CreditRepair, Row> Definition = new("信用修复", Permission.ReadPublicity, r => r.AskedAt, r => RowOf(r))
     {
         Numbers = [each => each.Number],
         ["party"] = new("申请人", 34),
         ["number"] = new("决定书文号", 27),
         ["state"] = new("状态"),
         ["askedAt"] = new("申请时间"),
-        ["dueAt"] = new("答复期限") { Runs = row => row.State == CreditRepairState.Asked },
-        ["answer"] = new("答复", 34) { None = "未答复" },
+        ["dueAt"] = new("答复期限") { IsRunning = row => row.State == CreditRepairState.Asked },
+        ["answer"] = new("答复", 34) { EmptyText = "未答复" },
     };
 
     public static Row RowOf(CreditRepair r) =>

@@ -36,7 +36,7 @@ internal static class CanvassingModule
         canvasses.MapGet("/areas", AskCounties.Areas).Requires(Permission.DispatchTasks).WithSummary("可以下发调度表的地区");
         canvasses.MapGet("/{id}/table", MergeReplies.Read).Requires(Permission.ReadReports).WithSummary("调度表的汇总表");
         canvasses.MapGet("/{id}/table/export", MergeReplies.Export).Requires(Permission.ReadReports);
-        canvasses.MapWorkflow(CanvassStateMachine.Table, ListCanvasses.Register);
+        canvasses.MapWorkflow(CanvassStateMachine.Table, ListCanvasses.Definition);
         var replies = app.MapGroup("/api/canvass-replies").WithTags("canvasses");
         replies.MapDetails<CanvassReply, ListCanvasses.Reply>(Permission.ReadReports, ListCanvasses.Show);
         replies.MapWorkflow<CanvassReply>(CanvassStateMachine.Replies);

@@ -27,7 +27,7 @@ internal static class ListCanvasses
         DateTimeOffset DueAt
     );
 
-    public static readonly Register<Canvass, Row> Register = new("调度表", Permission.ReadReports, one => one.AskedAt)
+    public static readonly ListDefinition<Canvass, Row> Definition = new("调度表", Permission.ReadReports, one => one.AskedAt)
     {
         Numbers = [each => each.Number],
         ["title"] = new("调度表", 40),
@@ -37,7 +37,7 @@ internal static class ListCanvasses
         ["toDay"] = new("统计止"),
         ["askerName"] = new("下发人", 13),
         ["askedAt"] = new("下发时间"),
-        ["dueAt"] = new("填报期限") { Runs = row => row.State == CanvassState.Open },
+        ["dueAt"] = new("填报期限") { IsRunning = row => row.State == CanvassState.Open },
     };
 
     public static Reply Show(CanvassReply one) => new(one.Id, one.CanvassId, one.Number, one.Title, one.Area, one.State, one.AskerName, one.DueAt);

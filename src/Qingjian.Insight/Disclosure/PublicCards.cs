@@ -71,7 +71,7 @@ internal static class PublicCards
         TypedResults.Ok(
             await db.Set<PublicCard>()
                 .AsNoTracking()
-                .Saying(query, c => c.EnterpriseName, c => c.Period)
+                .WhereContains(query, c => c.EnterpriseName, c => c.Period)
                 .ToPage(query, Orders, c => new Row(c.Id, c.Period, c.Colour, c.EnterpriseName, c.Basis, c.Measure, c.ListedAt, c.LiftedAt), ct)
         );
 }

@@ -64,8 +64,8 @@ internal static class PublicDecisions
         var found = db
             .Decisions.AsNoTracking()
             .Where(d => d.WithdrawnAt == null && d.EndedAt == null)
-            .Saying(query, [d => d.Party, d => d.Number, d => d.Cause], exactly: d => d.CreditCode)
-            .In(query.Division, d => d.AreaCode)
+            .WhereContains(query, [d => d.Party, d => d.Number, d => d.Cause], exactly: d => d.CreditCode)
+            .InDivision(query.Division, d => d.AreaCode)
             .Between(query, d => d.DecidedOn);
         return TypedResults.Ok(
             await found.ToPage(query, Order, d => new PublicRow(d.Id, d.Number, d.Party, d.Cause, d.Result, d.Agency, d.DecidedOn, d.PublishedAt, false), ct)
@@ -78,8 +78,8 @@ internal static class PublicDecisions
             await db
                 .Decisions.AsNoTracking()
                 .Where(d => d.WithdrawnAt != null)
-                .Saying(query, d => d.Number)
-                .In(query.Division, d => d.AreaCode)
+                .WhereContains(query, d => d.Number)
+                .InDivision(query.Division, d => d.AreaCode)
                 .Between(query, d => d.WithdrawnAt)
                 .ToPage(query, LastWithdrawn, d => new Withdrawal(d.Id, d.Number, d.Agency, d.DecidedOn, d.WithdrawnAt, d.WithdrawnReason), ct)
         );

@@ -26,7 +26,7 @@ internal sealed class PublicationSet(InsightDb db) : IStoredDataset
         var today = db.Today;
         return db
             .Publications.Where(one => one.PublishedAt != null || one.State == PublicationState.Prepared || one.State == PublicationState.Withholding)
-            .In(slice.Division)
+            .InDivision(slice.Division)
             .Between(slice, one => (DateOnly?)one.DecidedOn)
             .Select(one => new
             {

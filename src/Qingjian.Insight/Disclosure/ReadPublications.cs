@@ -47,7 +47,7 @@ internal static class ReadPublications
         public string? FallReason { get; init; }
     }
 
-    private static readonly Register<Publication, PublicationRow> Register = new("决定公开", Permission.ReadPublicity, p => p.PreparedAt, p => Row(p))
+    private static readonly ListDefinition<Publication, PublicationRow> Definition = new("决定公开", Permission.ReadPublicity, p => p.PreparedAt, p => Row(p))
     {
         Numbers = [each => each.Number],
         Orders =
@@ -60,15 +60,15 @@ internal static class ReadPublications
         ["title"] = new("案由", 34),
         ["state"] = new("状态"),
         ["decidedOn"] = new("决定日期") { SortsBy = "decided" },
-        ["dueOn"] = new("公开期限") { Runs = row => row.State is PublicationState.Prepared or PublicationState.Withholding, SortsBy = "due" },
-        ["publishedAt"] = new("公开时间") { None = "未公开" },
-        ["shownUntil"] = new("公示至") { None = "未公开" },
-        ["confirmedByName"] = new("确认人", 13) { None = "未确认" },
+        ["dueOn"] = new("公开期限") { IsRunning = row => row.State is PublicationState.Prepared or PublicationState.Withholding, SortsBy = "due" },
+        ["publishedAt"] = new("公开时间") { EmptyText = "未公开" },
+        ["shownUntil"] = new("公示至") { EmptyText = "未公开" },
+        ["confirmedByName"] = new("确认人", 13) { EmptyText = "未确认" },
     };
 
     public static void Map(RouteGroupBuilder publications)
     {
-        publications.MapRegister(PublicationStateMachine.Table, Register);
+        publications.MapList(PublicationStateMachine.Table, Definition);
         publications.MapGet("/{id}", Read).Requires(Permission.ReadPublicity).WithSummary("决定公开的详情");
     }
 

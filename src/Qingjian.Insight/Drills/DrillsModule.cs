@@ -27,7 +27,7 @@ internal static class DrillsModule
     {
         var drills = app.MapGroup("/api/drills").WithTags("drills");
         drills.MapPost("/", BeginDrill.Handle).Requires(Permission.RunTraining).WithSummary("发起练兵比武");
-        drills.MapWorkflow(StateMachine, ReadDrills.Register);
+        drills.MapWorkflow(StateMachine, ReadDrills.Definition);
         ReadDrills.Map(drills);
     }
 

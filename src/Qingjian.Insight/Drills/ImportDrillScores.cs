@@ -81,7 +81,7 @@ internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImpor
     private Task<List<Drill>> Running(CancellationToken ct) =>
         db.Set<Drill>()
             .AsNoTracking()
-            .In(db.Caller.DivisionCode)
+            .InDivision(db.Caller.DivisionCode)
             .Where(each => each.State == DrillState.Running)
             .OrderBy(each => each.BegunAt)
             .ToListAsync(ct);

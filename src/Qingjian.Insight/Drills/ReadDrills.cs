@@ -11,7 +11,7 @@ internal static class ReadDrills
 
     internal sealed record Candidate(string Id, string Name, string Organisation);
 
-    public static readonly Register<Drill, Row> Register = new("练兵比武", Permission.ReadReports, d => d.BegunAt, d => RowOf(d))
+    public static readonly ListDefinition<Drill, Row> Definition = new("练兵比武", Permission.ReadReports, d => d.BegunAt, d => RowOf(d))
     {
         ["title"] = new("活动", 34),
         ["fromDay"] = new("开始日期"),

@@ -31,11 +31,11 @@ internal static class EvaluationModule
 
         var concluded = Group("/api/evaluations");
         concluded.MapPost("/", ConcludeEvaluation.Handle).Requires(Permission.ApproveReports).WithSummary("作出评估结论");
-        concluded.MapWorkflow(EvaluationStateMachine.Table, ReadConcluded.Register);
+        concluded.MapWorkflow(EvaluationStateMachine.Table, ReadConcluded.Definition);
         ReadConcluded.Map(concluded);
 
         var improvements = Group("/api/improvements");
-        improvements.MapWorkflow(ImprovementStateMachine.Table, ReadImprovements.Register);
+        improvements.MapWorkflow(ImprovementStateMachine.Table, ReadImprovements.Definition);
         ReadImprovements.Map(improvements);
 
         RouteGroupBuilder Group(string path) => app.MapGroup(path).WithTags("evaluation");

@@ -22,15 +22,15 @@ internal static class ListLetters
         JointLetterState State
     );
 
-    public static readonly Register<JointLetter, Row> Register = new("联合惩戒函", Permission.ReadPublicity, l => l.DraftedAt)
+    public static readonly ListDefinition<JointLetter, Row> Definition = new("联合惩戒函", Permission.ReadPublicity, l => l.DraftedAt)
     {
         Numbers = [each => each.Number],
         ["party"] = new("当事人", 31),
         ["recipient"] = new("致送机关", 26),
-        ["number"] = new("文号", 24) { None = "未签发" },
+        ["number"] = new("文号", 24) { EmptyText = "未签发" },
         ["decision"] = new("处罚决定", 24) { Hidden = true },
         ["state"] = new("状态"),
-        ["replyBy"] = new("回复期限") { Runs = row => row.State == JointLetterState.Sent },
-        ["reply"] = new("对方采取的措施", 29) { None = "未回复" },
+        ["replyBy"] = new("回复期限") { IsRunning = row => row.State == JointLetterState.Sent },
+        ["reply"] = new("对方采取的措施", 29) { EmptyText = "未回复" },
     };
 }

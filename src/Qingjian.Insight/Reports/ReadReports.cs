@@ -39,10 +39,10 @@ internal static class ReadReports
         IReadOnlyList<NextAction> Next
     );
 
-    private static readonly Register<Report, Row> Register = new("分析报告", Permission.ReadReports, ("report.export", "list", "reports"), Rows)
+    private static readonly ListDefinition<Report, Row> Definition = new("分析报告", Permission.ReadReports, ("report.export", "list", "reports"), Rows)
     {
         Topic = "reports",
-        Show = Show,
+        ToRows = Show,
         Numbers = [r => r.Number],
         Texts = [r => r.Title],
         County = r => r.Division,
@@ -56,14 +56,14 @@ internal static class ReadReports
         ["toDay"] = new("止"),
         ["madeByName"] = new("编制人", 14),
         ["madeAt"] = new("编制时间"),
-        ["approvedByName"] = new("审批人", 14) { None = "未审批" },
+        ["approvedByName"] = new("审批人", 14) { EmptyText = "未审批" },
         ["approvedAt"] = new("审批时间") { Hidden = true },
-        ["sentAt"] = new("发送时间") { None = "未发送" },
+        ["sentAt"] = new("发送时间") { EmptyText = "未发送" },
     };
 
     public static void Map(RouteGroupBuilder reports)
     {
-        Register.Map<Filter>(reports);
+        Definition.Map<Filter>(reports);
         reports.MapGet("/{id}", Read).Requires(Permission.ReadReports).WithSummary("监控报告详情");
         reports.MapGet("/{id}/docx", Docx).Requires(Permission.ReadReports).WithSummary("下载监控报告（Word）");
     }
@@ -117,7 +117,7 @@ internal static class ReadReports
 
     private static IQueryable<Report> Rows(InsightDb db, ListQuery query, Filter filter)
     {
-        var rows = db.Reports.AsNoTracking().Being(r => r.Kind, filter.Kind);
+        var rows = db.Reports.AsNoTracking().WhereEquals(r => r.Kind, filter.Kind);
         if (query.From is { } from)
             rows = rows.Where(r => r.ToDay >= from);
         return query.To is { } to ? rows.Where(r => r.FromDay <= to) : rows;

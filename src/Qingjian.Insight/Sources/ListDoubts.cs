@@ -17,7 +17,7 @@ internal static class ListDoubts
         string Shown
     );
 
-    public static readonly Register<FigureDoubt, Row> Register = new("公众质疑", Permission.ReadClues, d => d.RaisedAt)
+    public static readonly ListDefinition<FigureDoubt, Row> Definition = new("公众质疑", Permission.ReadClues, d => d.RaisedAt)
     {
         ["enterpriseName"] = new("企业", 29),
         ["figure"] = new("数据", 29),
@@ -25,7 +25,7 @@ internal static class ListDoubts
         ["text"] = new("质疑", 34),
         ["state"] = new("状态"),
         ["raisedAt"] = new("提出时间") { Hidden = true },
-        ["dueAt"] = new("答复期限") { Runs = row => row.State == DoubtState.Raised },
+        ["dueAt"] = new("答复期限") { IsRunning = row => row.State == DoubtState.Raised },
         ["answer"] = new("答复", 40) { Hidden = true },
     };
 }

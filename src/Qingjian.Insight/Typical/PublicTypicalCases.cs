@@ -32,8 +32,8 @@ internal static class PublicTypicalCases
             await db.Set<PublicTypicalCase>()
                 .AsNoTracking()
                 .Where(t => t.WithdrawnReason == null)
-                .Saying(query, t => t.Title, t => t.Cause, t => t.Facts, t => t.Handling, t => t.Lesson)
-                .In(query.Division, t => t.AreaCode)
+                .WhereContains(query, t => t.Title, t => t.Cause, t => t.Facts, t => t.Handling, t => t.Lesson)
+                .InDivision(query.Division, t => t.AreaCode)
                 .Between(query, t => t.PublishedAt)
                 .ToPage(query, Order, t => new Row(t.Id, t.Title, t.Cause, t.Lesson, t.Agency, t.PublishedAt), ct)
         );

@@ -36,14 +36,14 @@ internal static class ReadYearly
 
     internal sealed record Shown(string Id, string Title, DateOnly PublishedOn, IReadOnlyList<ShownSheet> Sheets, string Words, string Remarks);
 
-    public static readonly Register<YearlyReport, Row> Register = new(YearlyReport.Word, Permission.ReadReports, one => one.CountedAt)
+    public static readonly ListDefinition<YearlyReport, Row> Definition = new(YearlyReport.Word, Permission.ReadReports, one => one.CountedAt)
     {
         ["agency"] = new("机关", 34),
         ["year"] = new("年度", row => $"{row.Year}年", 10),
         ["state"] = new("状态"),
-        ["dueOn"] = new("期限") { Runs = row => row.State != YearlyState.Published },
-        ["publishedOn"] = new("公开日期") { None = "未公开" },
-        ["sentOn"] = new("报送日期") { None = "未报送" },
+        ["dueOn"] = new("期限") { IsRunning = row => row.State != YearlyState.Published },
+        ["publishedOn"] = new("公开日期") { EmptyText = "未公开" },
+        ["sentOn"] = new("报送日期") { EmptyText = "未报送" },
     };
 
     private static readonly Orders<YearlyReport> Order = new("-year") { ["year"] = one => one.Year };
@@ -75,7 +75,7 @@ internal static class ReadYearly
     }
 
     public static async Task<Ok<Page<Shown>>> Public([AsParameters] ListQuery query, InsightDb db, CancellationToken ct) =>
-        TypedResults.Ok(await Published(db).Saying(query, one => one.Agency).In(query.Division).ToPage(query, Order, one => ShownOf(one), ct));
+        TypedResults.Ok(await Published(db).WhereContains(query, one => one.Agency).InDivision(query.Division).ToPage(query, Order, one => ShownOf(one), ct));
 
     public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> PublicPaper(string id, InsightDb db, CancellationToken ct) =>
         await Published(db).SingleOrDefaultAsync(one => one.Id == id, ct) is { } report ? await YearlyPaper.File(report, db, ct) : Problems.NotFound();

@@ -18,7 +18,7 @@ internal static class YearlyModule
     {
         var reports = app.MapGroup("/api/yearly-reports").WithTags("reports");
         reports.MapPost("/", MakeYearly.Handle).Requires(Permission.Publish).WithSummary("编制行政执法统计年报");
-        reports.MapWorkflow(YearlyStateMachine.Table, ReadYearly.Register);
+        reports.MapWorkflow(YearlyStateMachine.Table, ReadYearly.Definition);
         reports.MapGet("/{id}/sheets", ReadYearly.Sheets).Requires(Permission.ReadReports).WithSummary("年报的各表，每个数字带着它的明细");
         reports.MapGet("/{id}/paper", ReadYearly.Paper).Requires(Permission.ReadReports).WithSummary("下载年报");
         var open = app.MapGroup("/api/public/yearly-reports").WithTags("public");

@@ -21,7 +21,7 @@ internal static class AssistanceModule
         AssistState State
     );
 
-    private static readonly Register<AssistRequest, Row> Register = new(
+    private static readonly ListDefinition<AssistRequest, Row> Definition = new(
         "协助调查",
         Permission.ReadCases,
         r => r.AskedAt,
@@ -50,7 +50,7 @@ internal static class AssistanceModule
         ["asker"] = new("请求单位", 27),
         ["helper"] = new("协助单位", 27),
         ["matter"] = new("协助事项", 50),
-        ["dueOn"] = new("期限") { Runs = row => row.State is AssistState.Asked or AssistState.Taken },
+        ["dueOn"] = new("期限") { IsRunning = row => row.State is AssistState.Asked or AssistState.Taken },
     };
 
     public static IServiceCollection AddAssistance(this IServiceCollection services) =>
@@ -72,7 +72,7 @@ internal static class AssistanceModule
         var requests = app.MapGroup("/api/assist-requests").WithTags("clues");
         AskForAssist.Map(requests);
         requests.MapGet("/{id}/exhibits/{file}", Open).Requires(Permission.ReadCases).WithSummary("下载协助调查的证据材料");
-        requests.MapWorkflow(AssistStateMachine.Table, Register);
+        requests.MapWorkflow(AssistStateMachine.Table, Definition);
     }
 
     private static void Map(ModelBuilder model) => model.Entity<AssistRequest>().Property(request => request.Custodies).AsJson();

@@ -67,7 +67,7 @@ internal static class CampaignsModule
         app.MapGroup("/api/public/campaigns").WithTags("public").MapGet("/", ReadCampaignPlan.Public).Open().WithSummary("列出公布的专项检查");
         GuestPoints.Map(app);
         campaigns.MapPost("/{id}/rechecks", RecheckProblem.Handle).Requires(Permission.DispatchTasks).WithSummary("派人复查专项行动发现的问题");
-        campaigns.MapWorkflow(CampaignStateMachine.Table, ListCampaigns.Register);
+        campaigns.MapWorkflow(CampaignStateMachine.Table, ListCampaigns.Definition);
         var points = app.MapGroup("/api/campaign-points").WithTags("campaigns");
         ListCampaigns.Map(points);
         points.MapWorkflow(CampaignStateMachine.Points);

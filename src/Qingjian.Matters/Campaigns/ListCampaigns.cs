@@ -19,7 +19,7 @@ internal static class ListCampaigns
         CampaignState State
     );
 
-    public static readonly Register<Campaign, Row> Register = new("专项行动", Permission.ReadCases, c => c.BegunAt)
+    public static readonly ListDefinition<Campaign, Row> Definition = new("专项行动", Permission.ReadCases, c => c.BegunAt)
     {
         ["title"] = new("名称", 40),
         ["state"] = new("状态"),
@@ -66,14 +66,14 @@ internal static class ListCampaigns
         ExamSiteState State
     );
 
-    public static readonly Register<ExamSite, Site> Sites = new("考点和值守表", Permission.ReadCases, site => site.BeginsAt)
+    public static readonly ListDefinition<ExamSite, Site> Sites = new("考点和值守表", Permission.ReadCases, site => site.BeginsAt)
     {
         ["name"] = new("考点", 28),
         ["beginsAt"] = new("开考时间"),
         ["endsAt"] = new("考试结束时间"),
         ["quietHours"] = new("禁噪时段", 34),
         ["radius"] = new("禁噪半径（米）", 14),
-        ["keeper"] = new("值守", 20) { None = "未安排" },
+        ["keeper"] = new("值守", 20) { EmptyText = "未安排" },
         ["state"] = new("状态"),
         ["longitude"] = new("经度", 12) { Hidden = true },
         ["latitude"] = new("纬度", 12) { Hidden = true },
@@ -81,9 +81,9 @@ internal static class ListCampaigns
 
     internal sealed record Filter(string? CampaignId = null);
 
-    private static readonly Register<CampaignPoint, Point> Points = new("点位", Permission.ReadCases, ("campaign-point.export", "campaign-point", "list"), Rows)
+    private static readonly ListDefinition<CampaignPoint, Point> Points = new("点位", Permission.ReadCases, ("campaign-point.export", "campaign-point", "list"), Rows)
     {
-        Show = View,
+        ToRows = View,
         Topic = "campaigns",
         Texts = [point => point.Name, point => point.Group, point => point.Note],
         At = point => point.VisitedAt,
@@ -118,7 +118,7 @@ internal static class ListCampaigns
             : Problems.NotFound();
 
     private static IQueryable<CampaignPoint> Rows(MattersDb db, Filter filter) =>
-        db.Set<CampaignPoint>().AsNoTracking().Being(point => point.CampaignId, filter.CampaignId);
+        db.Set<CampaignPoint>().AsNoTracking().WhereEquals(point => point.CampaignId, filter.CampaignId);
 
     public static Point View(CampaignPoint p) =>
         new(

@@ -53,8 +53,8 @@ internal static class ReadCampaignPlan
         TypedResults.Ok(
             await db.OnRecord<Campaign>()
                 .Where(each => each.Notice != null)
-                .Saying(query, each => each.Title)
-                .In(query.Division)
+                .WhereContains(query, each => each.Title)
+                .InDivision(query.Division)
                 .ToPage(query, Order, each => new Shown(each.Id, each.Title, divisions.NameOf(each.Division), each.Approval!, each.Notice!), ct)
         );
 }

@@ -47,8 +47,8 @@ internal static class CommandModule
         var sessions = app.MapGroup("/api/joint-sessions").WithTags("joint-sessions");
         ConveneSession.Map(sessions);
         ListJointSessions.Map(sessions);
-        sessions.MapWorkflow(JointSessionStateMachine.Table, ListJointSessions.Register);
-        app.MapGroup("/api/resolutions").WithTags("joint-sessions").MapWorkflow(ResolutionStateMachine.Table, ListResolutions.Register);
+        sessions.MapWorkflow(JointSessionStateMachine.Table, ListJointSessions.Definition);
+        app.MapGroup("/api/resolutions").WithTags("joint-sessions").MapWorkflow(ResolutionStateMachine.Table, ListResolutions.Definition);
     }
 
     private static void Map(ModelBuilder model)

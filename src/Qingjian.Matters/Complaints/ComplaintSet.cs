@@ -42,7 +42,7 @@ internal sealed class ComplaintSet(MattersDb db) : IStoredDataset
         var now = db.Now;
         return db.Set<Complaint>()
             .AsNoTracking()
-            .In(slice.Division)
+            .InDivision(slice.Division)
             .Between(slice, one => one.ReceivedAt)
             .Select(one => new
             {

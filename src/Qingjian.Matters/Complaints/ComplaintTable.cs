@@ -118,7 +118,7 @@ internal static class ComplaintTable
     private static DateOnly FirstOf(DateOnly day) => new(day.Year, day.Month, 1);
 
     private static IQueryable<Complaint> Rows(MattersDb db, ListQuery query) =>
-        db.Set<Complaint>().AsNoTracking().In(query.Division).Between(query, one => one.ReceivedAt);
+        db.Set<Complaint>().AsNoTracking().InDivision(query.Division).Between(query, one => one.ReceivedAt);
 
     private static async Task<List<Line>> Lines(ListQuery query, MattersDb db, IDivisions divisions, CancellationToken ct)
     {

@@ -55,7 +55,7 @@ internal static class ComplaintsModule
         ComplaintProgress.Map(complaints);
         ComplaintTable.Map(complaints);
         complaints.MapWorkflow(ComplaintStateMachine.Table);
-        app.MapGroup("/api/rewards").WithTags("complaints").MapWorkflow(RewardStateMachine.Table, ListRewards.Register);
+        app.MapGroup("/api/rewards").WithTags("complaints").MapWorkflow(RewardStateMachine.Table, ListRewards.Definition);
         var open = app.MapGroup("/api/public/complaints").WithTags("public");
         SendComplaint.Map(open);
         FollowComplaint.Map(open);

@@ -98,9 +98,9 @@ internal static class ListComplaints
     /// <param name="Count">Complaints about the same enterprise or place.</param>
     internal sealed record Spot(string Name, int Count, string? EnterpriseId);
 
-    public static readonly Register<Complaint, Row> Register = new("信访举报", Permission.ReadCases, ("complaint.export", "complaint", "list"), Rows)
+    public static readonly ListDefinition<Complaint, Row> Definition = new("信访举报", Permission.ReadCases, ("complaint.export", "complaint", "list"), Rows)
     {
-        Show = Listed,
+        ToRows = Listed,
         Topic = "complaints",
         // Those of the search index, which lacks ProvedAs.
         Texts =
@@ -132,21 +132,21 @@ internal static class ListComplaints
         ["kind"] = new("类型", 11),
         ["place"] = new("地点", 28),
         ["text"] = new("经过", 50),
-        ["enterpriseName"] = new("被反映的企业", 27) { None = "未认定" },
+        ["enterpriseName"] = new("被反映的企业", 27) { EmptyText = "未认定" },
         ["channel"] = new("渠道", 16),
         ["outerNumber"] = new("来源编号", 20),
         ["receivedAt"] = new("收到时间"),
-        ["dueAt"] = new("本环节期限") { Runs = row => row.State is ComplaintState.Received or ComplaintState.Accepted },
+        ["dueAt"] = new("本环节期限") { IsRunning = row => row.State is ComplaintState.Received or ComplaintState.Accepted },
         ["reply"] = new("答复", 50),
         ["repliedAt"] = new("答复时间"),
-        ["satisfaction"] = new("评价") { As = CellKind.State, None = "未评价" },
+        ["satisfaction"] = new("评价") { As = CellKind.State, EmptyText = "未评价" },
         ["importedOn"] = new("历史导入"),
         ["division"] = new("区划代码", 10) { Hidden = true },
         ["county"] = new("区县", 12),
         ["outerDueAt"] = new("来源平台的期限") { Hidden = true },
     };
 
-    private static readonly Lazy<Func<Complaint, Row>> Plain = new(() => Register.View.Compile());
+    private static readonly Lazy<Func<Complaint, Row>> Plain = new(() => Definition.View.Compile());
 
     public static string CountyOf(string division) => division.Length > 6 ? division[..6] : division;
 
@@ -165,8 +165,8 @@ internal static class ListComplaints
 
     public static void Map(RouteGroupBuilder complaints)
     {
-        Register.Map<Filter>(complaints).WithSummary("列出信访举报");
-        complaints.MapDetails(Permission.ReadCases, (Complaint one) => Plain.Value(one), one => Register.Runs(Plain.Value(one)));
+        Definition.Map<Filter>(complaints).WithSummary("列出信访举报");
+        complaints.MapDetails(Permission.ReadCases, (Complaint one) => Plain.Value(one), one => Definition.Runs(Plain.Value(one)));
         complaints.MapGet("/{id}/beside", Around).Requires(Permission.ReadCases).WithSummary("举报件的附件、相似举报、线索和奖励");
         complaints.MapGet("/rates", Sum).Requires(Permission.ReadCases).WithSummary("信访举报的办理比率");
     }
@@ -175,10 +175,10 @@ internal static class ListComplaints
     {
         var rows = db.Set<Complaint>()
             .AsNoTracking()
-            .Being(each => each.Kind, filter.Kind)
-            .Being(each => each.Channel, filter.Channel)
-            .Being(each => each.EnterpriseId, filter.EnterpriseId)
-            .Being(each => each.ClueId, filter.ClueId)
+            .WhereEquals(each => each.Kind, filter.Kind)
+            .WhereEquals(each => each.Channel, filter.Channel)
+            .WhereEquals(each => each.EnterpriseId, filter.EnterpriseId)
+            .WhereEquals(each => each.ClueId, filter.ClueId)
             .Having(filter.Figure?.Value, db);
         if (filter.TaskId is { Length: > 0 } task)
             rows = rows.Where(each => db.Clues.Any(clue => clue.Id == each.ClueId && clue.TaskId == task));
@@ -241,7 +241,7 @@ internal static class ListComplaints
 
     private static async Task<Ok<Rates>> Sum([AsParameters] ListQuery query, MattersDb db, CancellationToken ct)
     {
-        var (rows, now) = (db.Set<Complaint>().In(query.Division).Between(query, each => each.ReceivedAt), db.Now);
+        var (rows, now) = (db.Set<Complaint>().InDivision(query.Division).Between(query, each => each.ReceivedAt), db.Now);
         var sums = await rows.GroupBy(each => 1)
             .Select(all => new Rates(
                 all.Count(),

@@ -43,7 +43,7 @@ internal static class DrawsModule
         SendDrawn.Map(draws);
         ListDraws.Map(draws);
         ReadDrawProgress.Map(draws);
-        draws.MapWorkflow(DrawStateMachine.Table, ListDraws.Register);
+        draws.MapWorkflow(DrawStateMachine.Table, ListDraws.Definition);
         PublicDraws.Map(app.MapGroup("/api/public/draws").WithTags("public"));
     }
 

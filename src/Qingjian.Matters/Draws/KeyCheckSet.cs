@@ -26,7 +26,7 @@ internal sealed class KeyCheckSet(MattersDb db, ISources sources) : IStoredDatas
         var visits = await db
             .Tasks.EvenWithheld()
             .Where(task => task.DrawId != null && task.FeedbackAt != null && task.EnterpriseId != null)
-            .In(slice.Division)
+            .InDivision(slice.Division)
             .Between(slice, task => task.FeedbackAt)
             .Select(task => new { task.EnterpriseId, task.DrawId })
             .ToListAsync(ct);

@@ -34,7 +34,7 @@ internal static class ListDraws
         DateTimeOffset? PartlyAt
     );
 
-    public static readonly Register<Draw, Row> Register = new("双随机抽查", Permission.ReadClues, d => d.PreparedAt)
+    public static readonly ListDefinition<Draw, Row> Definition = new("双随机抽查", Permission.ReadClues, d => d.PreparedAt)
     {
         Numbers = [each => each.Number],
         ["number"] = new("编号", 29),
@@ -46,7 +46,7 @@ internal static class ListDraws
         ["valueName"] = new("公开数", 29),
         ["valueOn"] = new("公布日期"),
         ["preparedAt"] = new("封存时间"),
-        ["publishBy"] = new("公开期限") { Runs = row => row.State is not (DrawState.Published or DrawState.Voided) && row.PartlyAt is null },
+        ["publishBy"] = new("公开期限") { IsRunning = row => row.State is not (DrawState.Published or DrawState.Voided) && row.PartlyAt is null },
     };
 
     /// <param name="TaskId">The visit.</param>

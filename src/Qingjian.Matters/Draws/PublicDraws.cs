@@ -55,7 +55,7 @@ internal static class PublicDraws
     private static IQueryable<Draw> All(MattersDb db) => db.Set<Draw>().IgnoreQueryFilters().AsNoTracking();
 
     private static async Task<Ok<Page<Row>>> List([AsParameters] ListQuery query, MattersDb db, CancellationToken ct) =>
-        TypedResults.Ok((await All(db).Saying(query, draw => draw.Number, draw => draw.Agency).ToPage(query, Orders, ct)).As(ViewOf));
+        TypedResults.Ok((await All(db).WhereContains(query, draw => draw.Number, draw => draw.Agency).ToPage(query, Orders, ct)).As(ViewOf));
 
     private static async Task<Results<Ok<File>, ProblemHttpResult>> Show(string id, MattersDb db, CancellationToken ct)
     {

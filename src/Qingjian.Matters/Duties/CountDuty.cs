@@ -30,8 +30,8 @@ internal sealed class CountDuty(MattersDb db)
             return null;
         var (area, year) = (item.Division, item.DueOn.Year);
         var (days, now) = (new ListQuery(From: new(year, 1, 1), To: new(year, 12, 31)), db.Now);
-        var problems = db.Set<Problem>().In(area).Between(days, each => each.ListedAt).Where(each => each.State != ProblemState.Withdrawn);
-        var complaints = db.Set<Complaint>().In(area).Between(days, each => each.ReceivedAt).Where(each => each.RepliedAt != null || each.DueAt < now);
+        var problems = db.Set<Problem>().InDivision(area).Between(days, each => each.ListedAt).Where(each => each.State != ProblemState.Withdrawn);
+        var complaints = db.Set<Complaint>().InDivision(area).Between(days, each => each.ReceivedAt).Where(each => each.RepliedAt != null || each.DueAt < now);
         var (done, of) = measure switch
         {
             DutyMeasure.Plan => await Planned(area, year, ct),
@@ -45,7 +45,7 @@ internal sealed class CountDuty(MattersDb db)
             ),
             DutyMeasure.Drill => (
                 await db.Set<Emergency>()
-                    .In(area)
+                    .InDivision(area)
                     .Between(days, each => each.ReportedAt)
                     .CountAsync(each => each.Drill && each.State == EmergencyState.Reviewed, ct),
                 1

@@ -26,7 +26,7 @@ internal static class DutiesModule
     {
         var duties = app.MapGroup("/api/duties").WithTags("duties");
         BeginDuties.Map(duties);
-        duties.MapWorkflow(DutyStateMachine.Table, ListDuties.Register);
+        duties.MapWorkflow(DutyStateMachine.Table, ListDuties.Definition);
     }
 
     private static void Map(ModelBuilder model) =>

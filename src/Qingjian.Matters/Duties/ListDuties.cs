@@ -22,7 +22,7 @@ internal static class ListDuties
         IReadOnlyList<Milestone> Milestones
     );
 
-    public static readonly Register<DutyItem, Row> Register = new("责任清单", Permission.ReadCases, d => d.ChangedAt)
+    public static readonly ListDefinition<DutyItem, Row> Definition = new("责任清单", Permission.ReadCases, d => d.ChangedAt)
     {
         ["list"] = new("清单", 29),
         ["goal"] = new("目标", 26),
@@ -30,7 +30,7 @@ internal static class ListDuties
         ["summary"] = new("内容", 50),
         ["lead"] = new("牵头单位", 20),
         ["support"] = new("配合单位", 26),
-        ["dueOn"] = new("期限") { Runs = row => row.State is DutyState.Running },
+        ["dueOn"] = new("期限") { IsRunning = row => row.State is DutyState.Running },
         ["percent"] = new("完成（%）"),
         ["progress"] = new("进展", 50),
         ["state"] = new("状态"),

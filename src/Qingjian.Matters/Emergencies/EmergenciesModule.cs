@@ -33,7 +33,7 @@ internal static class EmergenciesModule
         var emergencies = app.MapGroup("/api/emergencies").WithTags("emergencies");
         BeginEmergency.Map(emergencies);
         ListEmergencies.Map(emergencies);
-        emergencies.MapWorkflow(EmergencyStateMachine.Table, ListEmergencies.Register);
+        emergencies.MapWorkflow(EmergencyStateMachine.Table, ListEmergencies.Definition);
     }
 
     private static void Map(ModelBuilder model) =>

@@ -26,7 +26,7 @@ internal sealed class EmergencySet(MattersDb db) : IDataset
         db.Set<Emergency>()
             .AsNoTracking()
             .Where(one => !one.Drill)
-            .In(slice.Division)
+            .InDivision(slice.Division)
             .Between(slice, one => one.HappenedAt)
             .ToCounted(one => new Row(one) { EnterpriseId = one.EnterpriseId }, ct);
 }

@@ -39,7 +39,7 @@ internal static class ListEmergencies
 
     internal sealed record Neighbour(string Id, string Name, double Kilometres);
 
-    public static readonly Register<Emergency, Row> Register = new("突发环境事件", Permission.ReadDuty, e => e.ReportedAt)
+    public static readonly ListDefinition<Emergency, Row> Definition = new("突发环境事件", Permission.ReadDuty, e => e.ReportedAt)
     {
         ["title"] = new("名称", 37),
         ["state"] = new("状态"),

@@ -23,7 +23,7 @@ internal static class FormsModule
         var own = app.MapGroup("/api/checklists").WithTags("checklists");
         own.MapPost("/", ImportChecklist.Handle).Requires(Permission.DispatchTasks).WithSummary("导入检查清单");
         own.MapPost("/drafts", BeginChecklist.Handle).Requires(Permission.DispatchTasks).WithSummary("新建或者复制检查清单的草稿");
-        own.MapWorkflow(ChecklistStateMachine.Table, ShowChecklists.Register);
+        own.MapWorkflow(ChecklistStateMachine.Table, ShowChecklists.Definition);
         ShowChecklists.Map(own, app.MapGroup("/api/shipped-checklists").WithTags("checklists"));
     }
 

@@ -46,7 +46,7 @@ internal static class ShowChecklists
         public IReadOnlyList<string> Words { get; init; } = [];
     }
 
-    public static readonly Register<OwnChecklist, Row> Register = new("检查清单", Permission.ReadClues, c => c.ImportedAt)
+    public static readonly ListDefinition<OwnChecklist, Row> Definition = new("检查清单", Permission.ReadClues, c => c.ImportedAt)
     {
         Numbers = [each => each.Code],
         ["title"] = new("名称", 34),
@@ -55,7 +55,7 @@ internal static class ShowChecklists
         ["industries"] = new("适用行业", 31),
         ["area"] = new("适用区域", 19),
         ["questions"] = new("检查项"),
-        ["firstDay"] = new("生效日期") { None = "未定" },
+        ["firstDay"] = new("生效日期") { EmptyText = "未定" },
         ["importedByName"] = new("导入人", 14),
     };
 

@@ -101,7 +101,7 @@ internal static class HandbookModule
             .WithMetadata(new FileSizeLimit(StatuteFile.Largest, Margin: StatuteFile.Largest))
             .WithSummary("导入一部法规（Word 文档、网页或者文本文件）");
         texts.MapGet("/{id}/articles", ShowStatuteTexts.Read).Requires(Permission.ReadDrafts).WithSummary("法规文本的条文、缺漏和与现用版本的差别");
-        texts.MapRegister(StatuteTextStateMachine.Table, ShowStatuteTexts.Register);
+        texts.MapList(StatuteTextStateMachine.Table, ShowStatuteTexts.Definition);
         texts.MapDetails(Permission.ReadDrafts, (StatuteText text) => ShowStatuteTexts.RowOf(text));
         texts
             .MapGroup("")

@@ -43,14 +43,14 @@ internal static class HelpModule
     {
         var requests = app.MapGroup("/api/help-requests").WithTags("help");
         AskForHelp.Map(requests);
-        requests.MapWorkflow(HelpStateMachine.Table, ListHelp.Register);
+        requests.MapWorkflow(HelpStateMachine.Table, ListHelp.Definition);
         app.MapGet("/api/positive-list", ListedFigures.Handle).Requires(Permission.ReadCases).WithTags("help").WithSummary("正面清单今年的执行情况");
         var audits = app.MapGroup("/api/self-audits").WithTags("help");
         MakeAudit.Map(audits);
-        audits.MapWorkflow(AuditStateMachine.Table, ListAudits.Register);
+        audits.MapWorkflow(AuditStateMachine.Table, ListAudits.Definition);
         var lessons = app.MapGroup("/api/lessons").WithTags("help");
         PublishLesson.Map(lessons);
-        lessons.MapWorkflow(LessonStateMachine.Table, ListLessons.Register);
+        lessons.MapWorkflow(LessonStateMachine.Table, ListLessons.Definition);
     }
 
     private static void Map(ModelBuilder model)

@@ -143,14 +143,14 @@ internal static class InquiryModule
         tasks.MapWorkflow(TaskStateMachine.Table);
         VisitCode.Map(tasks, app.MapGroup("/api/public/visits").WithTags("public"));
         ReadLinkage.Map(app.MapGroup("/api/linkage").WithTags("tasks"));
-        app.MapGroup("/api/remote-checks").WithTags("tasks").MapWorkflow(RemoteStateMachine.Table, ListRemote.Register);
+        app.MapGroup("/api/remote-checks").WithTags("tasks").MapWorkflow(RemoteStateMachine.Table, ListRemote.Definition);
         var materials = app.MapGroup("/api/material-requests").WithTags("tasks");
         AskForMaterial.Map(materials);
         materials.MapWorkflow(RemoteStateMachine.Materials, ListRemote.Materials);
         var alerts = app.MapGroup("/api/alert-modes").WithTags("tasks");
         BeginAlert.Map(alerts);
         AlertedTasks.Map(alerts);
-        alerts.MapWorkflow(AlertStateMachine.Table, ListAlerts.Register);
+        alerts.MapWorkflow(AlertStateMachine.Table, ListAlerts.Definition);
         app.MapOutreach();
         app.MapThirdPartyFindings();
         ListVisits.Map(app.MapGroup("/api/visits").WithTags("tasks"));

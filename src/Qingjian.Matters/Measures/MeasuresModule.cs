@@ -19,15 +19,15 @@ internal static class MeasuresModule
         MeasureState State
     );
 
-    private static readonly Register<LinkedMeasure, Row> Register = new("联动措施", Permission.ReadCases, m => m.AskedAt)
+    private static readonly ListDefinition<LinkedMeasure, Row> Definition = new("联动措施", Permission.ReadCases, m => m.AskedAt)
     {
         ["enterpriseName"] = new("企业", 34),
         ["kind"] = new("措施", 14),
         ["state"] = new("状态"),
         ["by"] = new("执行单位", 26),
         ["basis"] = new("依据", 40) { Hidden = true },
-        ["from"] = new("开始") { None = "未执行" },
-        ["until"] = new("结束") { None = "无时限", Runs = row => row.State is MeasureState.InForce },
+        ["from"] = new("开始") { EmptyText = "未执行" },
+        ["until"] = new("结束") { EmptyText = "无时限", IsRunning = row => row.State is MeasureState.InForce },
     };
 
     public static IServiceCollection AddMeasures(this IServiceCollection services) =>
@@ -54,7 +54,7 @@ internal static class MeasuresModule
     {
         var measures = app.MapGroup("/api/linked-measures").WithTags("measures");
         AskForMeasure.Map(measures);
-        measures.MapWorkflow(MeasureStateMachine.Table, Register);
+        measures.MapWorkflow(MeasureStateMachine.Table, Definition);
     }
 
     private static void Map(ModelBuilder model) => model.Entity<LinkedMeasure>().Property(measure => measure.FileIds).AsJson();

@@ -46,7 +46,7 @@ internal static class MobileModule
         var phones = app.MapGroup("/api/phones").WithTags("field");
         EnrolPhone.Map(phones);
         OpenStranded.Map(phones);
-        phones.MapWorkflow(Phone.Table, ListPhones.Register);
+        phones.MapWorkflow(Phone.Table, ListPhones.Definition);
 
         var field = app.MapGroup("/api/field").WithTags("field");
         PreparePack.Map(field);
@@ -65,7 +65,7 @@ internal static class MobileModule
         TakeRemnant.Map(books);
         SubmitNotebook.Map(books);
         ListNotebooks.Map(books);
-        books.MapWorkflow(NotebookStateMachine.Table, ListNotebooks.Register);
+        books.MapWorkflow(NotebookStateMachine.Table, ListNotebooks.Definition);
     }
 
     private static void Map(ModelBuilder model)

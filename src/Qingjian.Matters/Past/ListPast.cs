@@ -20,9 +20,9 @@ internal static class ListPast
         string Path
     );
 
-    private static readonly Register<BroughtIn, Row> Register = new("历史数据", Permission.ReadCases, ("past.export", "list", "past"), Found)
+    private static readonly ListDefinition<BroughtIn, Row> Definition = new("历史数据", Permission.ReadCases, ("past.export", "list", "past"), Found)
     {
-        Show = View,
+        ToRows = View,
         Topic = "past",
         Numbers = [each => each.Number, each => each.PaperNumbers],
         HasOtherNumbers = true,
@@ -46,7 +46,7 @@ internal static class ListPast
         ["at"] = new("导入时间") { Hidden = true },
     };
 
-    public static void Map(RouteGroupBuilder past) => Register.Map(past).WithSummary("列出导入的历史数据");
+    public static void Map(RouteGroupBuilder past) => Definition.Map(past).WithSummary("列出导入的历史数据");
 
     public static Row View(BroughtIn one, IEnumerable<IPastImport> kinds) =>
         new(one.Id, one.Kind, one.Number, one.Name, one.Day, one.Division, one.EnterpriseId, one.ByName, one.At, $"{kinds.Of(one).Path}/{one.Id}");

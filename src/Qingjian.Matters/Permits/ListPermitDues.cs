@@ -27,10 +27,10 @@ internal static class ListPermitDues
 
     private static readonly (string, string, string) Exported = ("permit.dues-export", "list", "permit-dues");
 
-    public static readonly Register<PermitDueRow, Row> Register = new("许可事项", Permission.ReadOrders, Exported, Read)
+    public static readonly ListDefinition<PermitDueRow, Row> Definition = new("许可事项", Permission.ReadOrders, Exported, Read)
     {
         Topic = "permits",
-        Ticks = true,
+        IsSelectable = true,
         Texts = [row => row.EnterpriseName, row => row.Title],
         Tabs = new()
         {
@@ -51,7 +51,7 @@ internal static class ListPermitDues
         ["divisionName"] = new("区县", 16) { Hidden = true },
     };
 
-    private static readonly Lazy<Func<PermitDueRow, Row>> View = new(() => Register.View.Compile());
+    private static readonly Lazy<Func<PermitDueRow, Row>> View = new(() => Definition.View.Compile());
 
     public static Row RowOf(PermitDue due, DateOnly today) => View.Value(Stored(due, today));
 

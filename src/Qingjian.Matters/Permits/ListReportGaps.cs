@@ -27,10 +27,10 @@ internal static class ListReportGaps
 
     internal sealed record Filter(string? EnterpriseId = null);
 
-    public static readonly Register<Row, Row> Register = new("执行报告低于实测", Permission.ReadClues, ("permit.gaps-export", "list", "permit-gaps"), Read)
+    public static readonly ListDefinition<Row, Row> Definition = new("执行报告低于实测", Permission.ReadClues, ("permit.gaps-export", "list", "permit-gaps"), Read)
     {
         Topic = "permits",
-        Ticks = true,
+        IsSelectable = true,
         Texts = [row => row.EnterpriseName, row => row.Facts],
         Tabs = new()
         {

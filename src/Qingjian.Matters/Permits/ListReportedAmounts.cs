@@ -17,29 +17,29 @@ internal static class ListReportedAmounts
         DateTimeOffset EnteredAt
     );
 
-    public static readonly Register<ReportedAmount, Row> Register = new("执行报告", Permission.ReadClues, ("permit.reports-export", "list", "permit-reports"), Read)
+    public static readonly ListDefinition<ReportedAmount, Row> Definition = new("执行报告", Permission.ReadClues, ("permit.reports-export", "list", "permit-reports"), Read)
     {
         Topic = "permits",
         County = line => line.Division,
         FiltersItself = true,
         At = line => line.EnteredAt,
-        Show = Rows,
+        ToRows = Rows,
         ["enterpriseName"] = new("企业名称", 34),
         ["period"] = new(ImportPermitReports.Period, 18),
         ["place"] = new("排放口编号", 18),
         ["factorName"] = new(ImportPermitReports.Pollutant, 18),
         ["amount"] = new(ImportPermitReports.Amount, 20),
-        ["submittedOn"] = new(ImportPermitReports.Submitted) { None = "不详" },
+        ["submittedOn"] = new(ImportPermitReports.Submitted) { EmptyText = "不详" },
         ["enteredBy"] = new("录入人", 12),
         ["enteredAt"] = new("录入时间") { Hidden = true },
     };
 
     private static async Task<IQueryable<ReportedAmount>> Read(ListQuery query, MattersDb db, ISources sources, CancellationToken ct)
     {
-        var lines = db.Set<ReportedAmount>().AsNoTracking().In(query.Division);
+        var lines = db.Set<ReportedAmount>().AsNoTracking().InDivision(query.Division);
         if (query.Text is not { } text)
             return lines;
-        var firms = (await sources.AllEnterprises(ct)).Where(firm => query.Says([firm.Name, firm.PermitNo])).Select(firm => firm.Id).ToList();
+        var firms = (await sources.AllEnterprises(ct)).Where(firm => query.Matches([firm.Name, firm.PermitNo])).Select(firm => firm.Id).ToList();
         var period = PermitPeriod.Read(text)?.Name ?? "";
         return lines.Where(line => firms.Contains(line.EnterpriseId) || line.Period == period || line.FactorName == text);
     }

@@ -26,10 +26,10 @@ internal static class ListUnpermitted
 
     internal sealed record Filter(string? EnterpriseId = null);
 
-    public static readonly Register<Row, Row> Register = new("是否应当持证", Permission.ReadClues, ("permit.missing-export", "list", "permit-missing"), Read)
+    public static readonly ListDefinition<Row, Row> Definition = new("是否应当持证", Permission.ReadClues, ("permit.missing-export", "list", "permit-missing"), Read)
     {
         Topic = "permits",
-        Ticks = true,
+        IsSelectable = true,
         Texts = [row => row.EnterpriseName, row => row.IndustryName],
         Tabs = new()
         {

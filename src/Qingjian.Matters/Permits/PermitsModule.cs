@@ -40,11 +40,11 @@ internal static class PermitsModule
     public static void MapPermits(this IEndpointRouteBuilder app)
     {
         var dues = Group("/api/permit-dues");
-        ListPermitDues.Register.Map<ListPermitDues.Filter>(dues).WithSummary("列出许可事项和期限");
+        ListPermitDues.Definition.Map<ListPermitDues.Filter>(dues).WithSummary("列出许可事项和期限");
         AnswerDues.Map(dues);
-        ListReportedAmounts.Register.Map(Group("/api/permit-reports")).WithSummary("列出执行报告的排放量");
-        ListReportGaps.Register.Map<ListReportGaps.Filter>(Group("/api/permit-gaps")).WithSummary("列出低于实测的执行报告");
-        ListUnpermitted.Register.Map<ListUnpermitted.Filter>(Group("/api/permit-missing")).WithSummary("列出可能应当持证而档案中无证的单位");
+        ListReportedAmounts.Definition.Map(Group("/api/permit-reports")).WithSummary("列出执行报告的排放量");
+        ListReportGaps.Definition.Map<ListReportGaps.Filter>(Group("/api/permit-gaps")).WithSummary("列出低于实测的执行报告");
+        ListUnpermitted.Definition.Map<ListUnpermitted.Filter>(Group("/api/permit-missing")).WithSummary("列出可能应当持证而档案中无证的单位");
         var answers = Group("/api/permit-answers");
         AnswerPermitQuestions.Map(answers);
         answers.MapPost("/take-back", TakeBackPermitNotes.Handle).Requires(Permission.CheckOrders).WithSummary("撤回排污许可的核对结论");

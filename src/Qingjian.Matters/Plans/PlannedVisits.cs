@@ -15,7 +15,7 @@ internal sealed record PlannedVisits(YearPlan Plan, IReadOnlyList<PlannedVisits.
     {
         if (await db.Set<YearPlan>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } plan)
             return null;
-        var tasks = db.Tasks.EvenWithheld().In(plan.Division).Where(task => task.ClueId == null && task.ProblemId == null);
+        var tasks = db.Tasks.EvenWithheld().InDivision(plan.Division).Where(task => task.ClueId == null && task.ProblemId == null);
         var done = await VisitBudget
             .Done(tasks, plan.Year)
             .Select(task => new Made(task.Division, BeijingTime.DayOf(task.FeedbackAt!.Value), task.Matters, task.EnterpriseId))

@@ -17,7 +17,7 @@ internal static class PlansModule
         IReadOnlyList<PlannedMatter> Industries
     );
 
-    private static readonly Register<YearPlan, Row> Register = new("检查计划", Permission.ReadCases, p => p.MadeAt)
+    private static readonly ListDefinition<YearPlan, Row> Definition = new("检查计划", Permission.ReadCases, p => p.MadeAt)
     {
         ["year"] = new("年度", 17),
         ["state"] = new("状态"),
@@ -37,7 +37,7 @@ internal static class PlansModule
     {
         var plans = app.MapGroup("/api/year-plans").WithTags("plans");
         DraftPlan.Map(plans);
-        plans.MapWorkflow(PlanStateMachine.Table, Register);
+        plans.MapWorkflow(PlanStateMachine.Table, Definition);
     }
 
     private static void Map(ModelBuilder model) =>

@@ -22,7 +22,7 @@ internal static class FilmedShare
     )
     {
         var query = new ListQuery(Division: division, From: from, To: to, Segment: segment);
-        var records = db.Sealed().In(division).Between(query, record => record.StartedAt);
+        var records = db.Sealed().InDivision(division).Between(query, record => record.StartedAt);
         var counts = new List<Count>();
         foreach (var state in Enum.GetValues<FilmingState>())
             counts.AddRange(await Counted(records.Where(db.Being(state)), state, ct));

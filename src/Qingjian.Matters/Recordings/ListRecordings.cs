@@ -22,12 +22,12 @@ internal static class ListRecordings
         string? Reason
     );
 
-    private static readonly Register<Inspection, Row> Register = new("音像记录", Permission.ReadClues, ("inspection.export", "inspection", "list"), WithTabs)
+    private static readonly ListDefinition<Inspection, Row> Definition = new("音像记录", Permission.ReadClues, ("inspection.export", "inspection", "list"), WithTabs)
     {
         Numbers = [record => record.Number],
         Texts = [record => record.Target],
         County = record => record.Division,
-        Show = Rows,
+        ToRows = Rows,
         ExportReads = record => new
         {
             record.Id,
@@ -51,12 +51,12 @@ internal static class ListRecordings
         ["startedAt"] = new("检查开始", 18),
         ["state"] = new("音像记录"),
         ["files"] = new("文件数", 8),
-        ["percent"] = new("覆盖检查时间（%）", 18) { None = "未比对" },
+        ["percent"] = new("覆盖检查时间（%）", 18) { EmptyText = "未比对" },
         ["mismatches"] = new("与笔录不符", row => string.Join("、", row.Mismatches.Select(kind => kind.InChinese())), 24),
         ["reason"] = new("说明", 23),
     };
 
-    public static void Map(RouteGroupBuilder recordings) => Register.Map(recordings);
+    public static void Map(RouteGroupBuilder recordings) => Definition.Map(recordings);
 
     private static Tabbed<Inspection> WithTabs(MattersDb db, ListQuery query) => new(Records(db, query), db.FilmingTabs());
 

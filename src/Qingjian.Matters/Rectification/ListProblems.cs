@@ -56,9 +56,9 @@ internal static class ListProblems
         public bool Unmatched { get; init; }
     }
 
-    public static readonly Register<Problem, Row> Register = new("问题清单", Permission.ReadOrders, p => p.ListedAt)
+    public static readonly ListDefinition<Problem, Row> Definition = new("问题清单", Permission.ReadOrders, p => p.ListedAt)
     {
-        Show = Listed,
+        ToRows = Listed,
         Numbers = [each => each.Number],
         ["number"] = new("编号", 27),
         ["state"] = new("状态"),
@@ -66,9 +66,9 @@ internal static class ListProblems
         ["matter"] = new("问题", 37),
         ["source"] = new("来源", 14),
         ["place"] = new("地点", 30),
-        ["owner"] = new("责任单位", 21) { None = "未交办" },
+        ["owner"] = new("责任单位", 21) { EmptyText = "未交办" },
         ["demand"] = new("整改要求", 40),
-        ["mendBy"] = new("整改期限") { None = "待办理", Runs = row => ProblemStateMachine.Open.Contains(row.State) },
+        ["mendBy"] = new("整改期限") { EmptyText = "待办理", IsRunning = row => ProblemStateMachine.Open.Contains(row.State) },
         ["mending"] = new("整改情况", 40),
         ["closedBy"] = new("验收人", 10),
         ["closedAt"] = new("销号时间"),
@@ -79,7 +79,7 @@ internal static class ListProblems
         ["county"] = new("区县", 12),
     };
 
-    private static readonly Lazy<Func<Problem, Row>> Fields = new(Register.View.Compile);
+    private static readonly Lazy<Func<Problem, Row>> Fields = new(Definition.View.Compile);
 
     private static readonly SheetColumns<Standing> Dispatch = new()
     {
@@ -127,7 +127,7 @@ internal static class ListProblems
         var (today, book) = (db.Today, await units.Book(ct));
         var rows = await db.Set<Problem>()
             .AsNoTracking()
-            .In(query.Division)
+            .InDivision(query.Division)
             .Between(query, each => each.ListedAt)
             .Where(each => each.Owner != null && each.State != ProblemState.Withdrawn)
             .Select(each => new

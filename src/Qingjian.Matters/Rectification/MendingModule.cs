@@ -31,7 +31,7 @@ internal static class MendingModule
         ListProblems.Map(problems);
         ProblemPhotos.Map(problems);
         OwnPapers.Map(problems);
-        problems.MapRegister(ProblemStateMachine.Table, ListProblems.Register);
+        problems.MapList(ProblemStateMachine.Table, ListProblems.Definition);
         problems.MapDetails<Problem, ListProblems.Row>(Permission.ReadOrders, ListProblems.Shown, problem => ProblemStateMachine.Open.Contains(problem.State));
         problems.MapWorkflow(ProblemStateMachine.Table);
     }

@@ -35,7 +35,7 @@ internal sealed class ProblemSet(MattersDb db) : IStoredDataset
         return db.Set<Problem>()
             .AsNoTracking()
             .Where(one => one.State != ProblemState.Withdrawn)
-            .In(slice.Division)
+            .InDivision(slice.Division)
             .Between(slice, one => one.ListedAt)
             .Select(one => new
             {

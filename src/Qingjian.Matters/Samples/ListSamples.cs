@@ -27,7 +27,7 @@ internal static class ListSamples
         FieldSampleState State
     );
 
-    public static readonly Register<FieldSample, Row> Register = new("样品", Permission.ReadClues, s => s.TakenAt)
+    public static readonly ListDefinition<FieldSample, Row> Definition = new("样品", Permission.ReadClues, s => s.TakenAt)
     {
         Numbers = [each => each.InspectionNumber],
         ["bottle"] = new("瓶号", 20),
@@ -56,7 +56,7 @@ internal static class ListSamples
     {
         var bottle = BottleCode.Of(code);
         var bearers = db.Set<FieldSample>().AsNoTracking().Where(sample => sample.Bottle == bottle).OrderByDescending(sample => sample.TakenAt);
-        return TypedResults.Ok(await bearers.Take(MostOfOneBottle).Select(Register.View).ToListAsync(ct));
+        return TypedResults.Ok(await bearers.Take(MostOfOneBottle).Select(Definition.View).ToListAsync(ct));
     }
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Show(

@@ -25,7 +25,7 @@ internal static class SamplesModule
         RecordSheets.Map(app.MapGroup("/api/inspections").WithTags("inspections"));
         ListSamples.Map(samples);
         HandOverFromPhone.Map(samples);
-        samples.MapWorkflow(FieldSampleStateMachine.Table, ListSamples.Register);
+        samples.MapWorkflow(FieldSampleStateMachine.Table, ListSamples.Definition);
     }
 
     private static void Map(ModelBuilder model)

@@ -17,9 +17,9 @@ internal static class ListRanks
         TargetHold? Hold
     );
 
-    private static readonly Register<RankedTarget, Row> Register = new("检查排序", Permission.ReadReports, ("target-rank.export", "list", "target-ranks"), Found)
+    private static readonly ListDefinition<RankedTarget, Row> Definition = new("检查排序", Permission.ReadReports, ("target-rank.export", "list", "target-ranks"), Found)
     {
-        Show = View,
+        ToRows = View,
         OnlyOwnOrders = true,
         Tabs = new() { { "free", "可以列入名单", target => target.Hold == null }, { "held", "暂不列入", target => target.Hold != null } },
         ["name"] = new("企业", 38),
@@ -32,10 +32,10 @@ internal static class ListRanks
         ["industry"] = new("行业", 22) { Hidden = true },
     };
 
-    public static void Map(RouteGroupBuilder ranks) => Register.Map(ranks);
+    public static void Map(RouteGroupBuilder ranks) => Definition.Map(ranks);
 
     private static async Task<List<RankedTarget>> Found(ListQuery query, RankTargets rank, IDivisions divisions, CancellationToken ct) =>
-        (await rank.In(query.Division, ct)).FindAll(target => query.Says(target.Firm.Name, divisions.IndustryName(target.Firm.Industry)));
+        (await rank.In(query.Division, ct)).FindAll(target => query.Matches(target.Firm.Name, divisions.IndustryName(target.Firm.Industry)));
 
     private static Row View(RankedTarget target, IDivisions divisions) =>
         new(

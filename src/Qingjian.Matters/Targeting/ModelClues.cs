@@ -17,7 +17,7 @@ internal sealed class ModelClues(MattersDb db, IModelHits hits, TargetingLaw law
     public TargetingRule Rule => law.On(db.Today);
 
     public async Task<IReadOnlyList<ModelClue>> Of(ListQuery slice, CancellationToken ct) =>
-        await Among(db.Clues.In(slice.Division).Between(slice, clue => clue.RegisteredAt), ct);
+        await Among(db.Clues.InDivision(slice.Division).Between(slice, clue => clue.RegisteredAt), ct);
 
     /// <summary>Those of some clues that models gave, the latest first.</summary>
     public async Task<List<ModelClue>> Among(IQueryable<Clue> clues, CancellationToken ct)

@@ -37,7 +37,7 @@ internal static class ReadTargetLists
     /// <param name="Withheld">How many of its enterprises the caller learns only after their visits.</param>
     internal sealed record Picked(IReadOnlyList<Pick> Picks, int Pool, bool DrawnAlike, int Withheld);
 
-    public static readonly Register<TargetList, Row> Register = new("检查名单", Permission.ReadReports, list => list.MadeAt)
+    public static readonly ListDefinition<TargetList, Row> Definition = new("检查名单", Permission.ReadReports, list => list.MadeAt)
     {
         Numbers = [each => each.Number],
         ["number"] = new("名单", 34),

@@ -36,7 +36,7 @@ internal static class TargetingModule
         var lists = app.MapGroup("/api/target-lists").WithTags("targeting");
         lists.MapPost("/", MakeTargetList.Handle).Requires(Permission.DispatchTasks).WithSummary("生成检查名单");
         ReadTargetLists.Map(lists);
-        lists.MapWorkflow(StateMachine, ReadTargetLists.Register);
+        lists.MapWorkflow(StateMachine, ReadTargetLists.Definition);
     }
 
     private static void Map(ModelBuilder model)

@@ -24,7 +24,7 @@ internal sealed class PresenceSet(MattersDb db) : IStoredDataset
         db.Set<Presence>()
             .AsNoTracking()
             .Where(seen => seen.There != null)
-            .In(slice.Division)
+            .InDivision(slice.Division)
             .Between(slice, seen => (DateOnly?)seen.VisitedOn)
             .ToCounted(
                 fields,

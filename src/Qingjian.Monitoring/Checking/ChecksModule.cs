@@ -64,7 +64,7 @@ public static class ChecksModule
         ListInterventions.Map(app.MapGroup("/api/interventions").WithTags("checks"));
         ListReminders.Map(app.MapGroup("/api/reminders").WithTags("checks"));
         DecideMorning.Map(app.MapGroup("/api/morning").WithTags("checks"));
-        app.MapGroup("/api/data-questions").WithTags("checks").MapWorkflow(DataQuestionStateMachine.Table, ListDataQuestions.Register);
+        app.MapGroup("/api/data-questions").WithTags("checks").MapWorkflow(DataQuestionStateMachine.Table, ListDataQuestions.Definition);
         app.MapFeedback();
     }
 }

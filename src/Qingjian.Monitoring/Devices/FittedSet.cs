@@ -25,11 +25,11 @@ internal sealed class FittedSet(MonitoringDb db) : IDataset
         List<Fitted> all =
         [
             .. await db.Set<MeterPoint>()
-                .In(slice.Division)
+                .InDivision(slice.Division)
                 .Select(one => new Fitted(one.EnterpriseId, one.EnterpriseName, one.Division, one.CreatedAt, "用电监控"))
                 .ToListAsync(ct),
             .. await db.Set<Sampler>()
-                .In(slice.Division)
+                .InDivision(slice.Division)
                 .Select(one => new Fitted(one.EnterpriseId, one.EnterpriseName, one.Division, one.CreatedAt, "自动留样"))
                 .ToListAsync(ct),
         ];

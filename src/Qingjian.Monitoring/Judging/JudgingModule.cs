@@ -135,7 +135,7 @@ public static class JudgingModule
 
         var flags = app.MapGroup("/api/device-flags").WithTags("monitors");
         flags.MapPost("/", AddDeviceFlag.Handle).Requires(Permission.ManageMonitors).WithSummary("添加设备自定标记");
-        flags.MapWorkflow(DeviceFlagStateMachine.Table, ListDeviceFlags.Register);
+        flags.MapWorkflow(DeviceFlagStateMachine.Table, ListDeviceFlags.Definition);
 
         RuleEndpoints.Map(app);
         ListDictionaries.Map(app);

@@ -150,13 +150,13 @@ public static class GatewayModule
         var keys = app.MapGroup("/api/logger-keys").WithTags("commands");
         ListLoggerKeys.Map(keys);
         AskKeyChange.Map(keys);
-        app.MapGroup("/api/logger-enrolments").WithTags("monitors").MapWorkflow(LoggerEnrolmentStateMachine.Table, ListLoggerEnrolments.Register);
+        app.MapGroup("/api/logger-enrolments").WithTags("monitors").MapWorkflow(LoggerEnrolmentStateMachine.Table, ListLoggerEnrolments.Definition);
         ListAsks.Map(app);
         GatewayStatus.Map(app);
         var outages = app.MapGroup("/api/outages").WithTags("monitors");
         outages.MapPost("/", EnterOutage.Handle).Requires(Permission.ManageMonitors).WithSummary("登记平台中断");
-        outages.MapWorkflow(OutageStateMachine.Table, ListOutages.Register);
-        app.MapGroup("/api/damaged-blocks").WithTags("running").MapWorkflow(DamagedBlockStateMachine.Table, ListDamagedBlocks.Register);
+        outages.MapWorkflow(OutageStateMachine.Table, ListOutages.Definition);
+        app.MapGroup("/api/damaged-blocks").WithTags("running").MapWorkflow(DamagedBlockStateMachine.Table, ListDamagedBlocks.Definition);
         QueryReadings.Map(app);
     }
 }

@@ -99,7 +99,7 @@ public static class SupervisionModule
     {
         var changes = app.MapGroup("/api/verdict-changes").WithTags("verdicts");
         changes.MapGet("/progress", RereadProgress.Show).Requires(Permission.CheckOrders).WithSummary("查看重读数据标记的进度");
-        changes.MapWorkflow(VerdictChangeStateMachine.Table, ListVerdictChanges.Register);
+        changes.MapWorkflow(VerdictChangeStateMachine.Table, ListVerdictChanges.Definition);
 
         var cards = app.MapGroup("/api/cards").WithTags("cards");
         ListCards.Map(cards);

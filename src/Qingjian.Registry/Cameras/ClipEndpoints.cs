@@ -29,7 +29,7 @@ internal static class ClipEndpoints
     /// <param name="From">Beginning; the end may still lie ahead.</param>
     internal sealed record Request(DateTimeOffset From, [FormField("时长（分钟）", Min = 1, Max = 10)] int Minutes, [FormField("留存理由", MaxLength = 200)] string Reason);
 
-    private static readonly Register<Listed, Row> Register = new("留存录像", Permission.ReadDuty, ("camera.export", "list", "camera-clips"), Rows, each => new Row(
+    private static readonly ListDefinition<Listed, Row> Definition = new("留存录像", Permission.ReadDuty, ("camera.export", "list", "camera-clips"), Rows, each => new Row(
         each.Id,
         each.Clip.Division,
         each.EnterpriseName,
@@ -63,13 +63,13 @@ internal static class ClipEndpoints
 
     public static void Map(RouteGroupBuilder cameras)
     {
-        Register.Map<Filter>(cameras.MapGroup("/clips"));
+        Definition.Map<Filter>(cameras.MapGroup("/clips"));
         cameras.MapPost("/{id}/clips", Keep).Requires(Permission.StandDuty).WithSummary("人工留存一段录像");
     }
 
     private static IQueryable<Listed> Rows(RegistryDb db, Filter filter)
     {
-        var clips = db.CameraClips.AsNoTracking().Being(c => c.OutletId, filter.OutletId).Being(c => c.CameraId, filter.CameraId);
+        var clips = db.CameraClips.AsNoTracking().WhereEquals(c => c.OutletId, filter.OutletId).WhereEquals(c => c.CameraId, filter.CameraId);
         if (filter.Since is { } since)
             clips = clips.Where(c => c.At >= since);
         if (filter.Until is { } until)

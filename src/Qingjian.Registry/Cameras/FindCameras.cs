@@ -12,7 +12,7 @@ internal sealed class FindCameras(RegistryDb db, IEntries entries, SecretBox box
         var found = await entries.Of("camera", null, enterpriseId, db.Today, ct);
         if (found.Count == 0)
             return [];
-        var setups = await db.CameraSetups.AsNoTracking().Being(s => s.EnterpriseId, enterpriseId).ToDictionaryAsync(s => s.Id, ct);
+        var setups = await db.CameraSetups.AsNoTracking().WhereEquals(s => s.EnterpriseId, enterpriseId).ToDictionaryAsync(s => s.Id, ct);
         var ids = found.Select(entry => entry.Id).ToList();
         var trusted = (await db.CameraCertificates.AsNoTracking().Where(c => ids.Contains(c.CameraId)).ToListAsync(ct)).ToLookup(c => c.CameraId);
         return [.. found.Select(entry => new Camera(entry, setups.GetValueOrDefault(entry.Id), [.. trusted[entry.Id]]))];

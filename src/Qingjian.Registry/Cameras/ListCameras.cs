@@ -37,10 +37,10 @@ internal static class ListCameras
         bool CertificateTrusted
     );
 
-    private static readonly Register<Row, Row> Register = new("视频监控", Permission.ReadDuty, ("camera.export", "list", "cameras"), Rows)
+    private static readonly ListDefinition<Row, Row> Definition = new("视频监控", Permission.ReadDuty, ("camera.export", "list", "cameras"), Rows)
     {
         Topic = "sources",
-        Ticks = true,
+        IsSelectable = true,
         Texts = [row => row.Name, row => row.EnterpriseName, row => row.Outlet, row => row.Address],
         Tabs = new()
         {
@@ -56,14 +56,14 @@ internal static class ListCameras
         ["condition"] = new("状态", 14) { As = CellKind.State },
         ["detail"] = new("说明", 40),
         ["since"] = new("异常开始"),
-        ["outlet"] = new("排放口", 12) { None = "未关联" },
+        ["outlet"] = new("排放口", 12) { EmptyText = "未关联" },
         ["recording"] = new("录像", 12),
         ["note"] = new("处理情况", 24),
-        ["codec"] = new("编码", 10) { Hidden = true, None = "未知" },
+        ["codec"] = new("编码", 10) { Hidden = true, EmptyText = "未知" },
         ["address"] = new("播放地址", 40) { Hidden = true },
     };
 
-    public static void Map(RouteGroupBuilder cameras) => Register.Map<Filter>(cameras);
+    public static void Map(RouteGroupBuilder cameras) => Definition.Map<Filter>(cameras);
 
     private static async Task<List<Row>> Rows(
         Filter filter,

@@ -30,7 +30,7 @@ internal static class ListRatings
         internal bool NotBegun => WithoutAccount && ToldOn is null;
     }
 
-    public static readonly Register<CreditRating, Row> Register = new("企业环境信用评价", Permission.ReadSources, r => r.RatedAt)
+    public static readonly ListDefinition<CreditRating, Row> Definition = new("企业环境信用评价", Permission.ReadSources, r => r.RatedAt)
     {
         ["enterpriseName"] = new("企业", 31),
         ["year"] = new("年度", 11) { As = CellKind.Text },
@@ -44,7 +44,7 @@ internal static class ListRatings
         ),
         // A day stays a date in the export.
         ["objectUntil"] = new("异议截止", r => r.NotBegun ? r.ObjectionEnd : (object)r.ObjectUntil, 18),
-        ["publishedOn"] = new("公布日期") { None = "未公布" },
+        ["publishedOn"] = new("公布日期") { EmptyText = "未公布" },
         ["notice"] = new("书面告知", r => r.ToldOn is { } day ? $"{day:yyyy-MM-dd}" : (r.WithoutAccount ? "未登记" : ""), 14),
     };
 }

@@ -29,15 +29,15 @@ internal static class DepartmentsModule
         [FormField("指的是", Picker = Picker.Unit, Hint = "原来的写法记为它的别名，这样写的事项都算在它的名下")] string Unit
     );
 
-    private static readonly Register<Department, Row> Register = new("部门名录", Permission.ReadCases, each => each.RegisteredAt)
+    private static readonly ListDefinition<Department, Row> Definition = new("部门名录", Permission.ReadCases, each => each.RegisteredAt)
     {
         ["name"] = new("部门全称", 34),
-        ["otherNames"] = new("别名", 40) { None = "没有" },
+        ["otherNames"] = new("别名", 40) { EmptyText = "没有" },
         ["kind"] = new("类别", 14),
         ["areaName"] = new("所在区县", 14),
         ["state"] = new("状态"),
-        ["address"] = new("地址", 30) { None = "未登记" },
-        ["phone"] = new("办公电话", 16) { None = "未登记" },
+        ["address"] = new("地址", 30) { EmptyText = "未登记" },
+        ["phone"] = new("办公电话", 16) { EmptyText = "未登记" },
         ["mergedInto"] = new("合并到", 30) { Hidden = true },
     };
 
@@ -56,7 +56,7 @@ internal static class DepartmentsModule
         departments.MapGet("/offers", Offer).Requires(Permission.ReadCases).WithSummary("可以选择的单位，和还没有登记的常见部门");
         departments.MapGet("/colleagues", Colleagues).Requires(Permission.ReadCases).WithSummary("可以选择的本市同事");
         departments.MapPost("/spellings", Spell).Requires(Permission.CheckOrders).WithSummary("把一种写法记为某个单位的别名");
-        departments.MapWorkflow(DepartmentStateMachine.Table, Register);
+        departments.MapWorkflow(DepartmentStateMachine.Table, Definition);
     }
 
     private static async Task<Ok<Offers>> Offer(RegistryDb db, IUnits units, IDivisions divisions, CancellationToken ct)

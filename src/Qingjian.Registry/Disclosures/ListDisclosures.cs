@@ -33,7 +33,7 @@ internal static class ListDisclosures
     /// <param name="Year">Year of the report; last year when null.</param>
     internal sealed record Filter(int? Year = null);
 
-    private static readonly Register<Enterprise, Row> Register = new(
+    private static readonly ListDefinition<Enterprise, Row> Definition = new(
         "环境信息依法披露",
         Permission.ReadSources,
         ("disclosure.export", "list", "disclosures"),
@@ -43,7 +43,7 @@ internal static class ListDisclosures
         Texts = [e => e.Name],
         County = e => e.Division,
         Topic = "disclosures",
-        Show = Dress,
+        ToRows = Dress,
         Head = (ListQuery query, Filter filter, RegistryDb db) => new ExportHead($"{YearOf(filter, db)}年度环境信息依法披露", query.Scope),
         Sort = "name",
         OnlyOwnOrders = true,
@@ -53,14 +53,14 @@ internal static class ListDisclosures
         ["done"] = new("已披露（项）", 16),
         ["items"] = new("应披露（项）", 12) { Hidden = true },
         ["missing"] = new("未披露的内容", 40),
-        ["lastOn"] = new("最近披露") { None = "没有" },
+        ["lastOn"] = new("最近披露") { EmptyText = "没有" },
         ["address"] = new("网址", 40) { Hidden = true },
-        ["dueOn"] = new("截止日期") { Runs = row => row.Done < row.Items },
+        ["dueOn"] = new("截止日期") { IsRunning = row => row.Done < row.Items },
     };
 
     public static void Map(RouteGroupBuilder disclosures)
     {
-        Register.Map<Filter>(disclosures);
+        Definition.Map<Filter>(disclosures);
         disclosures.MapGet("/rates", Rates).Requires(Permission.ReadSources).WithSummary("各地区的披露率");
         disclosures.MapGet("/items", (int year, DisclosureLaw law) => TypedResults.Ok(law.Of(year))).Requires(Permission.ReadSources).WithSummary("应当披露的事项");
         disclosures.MapPost("/", KeepDisclosures.Handle).Requires(Permission.EditSources).WithSummary("登记企业的信息披露");

@@ -39,7 +39,7 @@ internal sealed class EntryQuestions(RegistryDb db, EntryLaw law) : IEntries
 
     /// <summary>The entries of an area that hold on a day, of whatever origin.</summary>
     public static IQueryable<Entry> HeldOn(RegistryDb db, string? division, DateOnly day) =>
-        db.Entries.In(division).Where(e => (e.From == null || e.From <= day) && (e.Until == null || day <= e.Until));
+        db.Entries.InDivision(division).Where(e => (e.From == null || e.From <= day) && (e.Until == null || day <= e.Until));
 
     private static Dictionary<string, string> Parsed(string answers) => JsonSerializer.Deserialize<Dictionary<string, string>>(answers, StoredJson.Options)!;
 }

@@ -118,9 +118,9 @@ internal static class ListEntries
     {
         var rows = db
             .Entries.AsNoTracking()
-            .In(query.Division)
-            .Being(e => e.Kind, filter.Kind)
-            .Being(e => e.EnterpriseId, filter.EnterpriseId)
+            .InDivision(query.Division)
+            .WhereEquals(e => e.Kind, filter.Kind)
+            .WhereEquals(e => e.EnterpriseId, filter.EnterpriseId)
             .Between(query, e => e.RenewBy);
         if (query.Text is not { } text)
             return rows;

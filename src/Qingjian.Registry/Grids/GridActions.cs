@@ -48,7 +48,7 @@ internal static class GridActions
 
     public static void Map(RouteGroupBuilder grids)
     {
-        Register.Map(grids);
+        Definition.Map(grids);
         GridTree.Map(grids);
         grids.MapPost("/{id}/contact", Unmask).Requires(Permission.ReadOwnReports).WithSummary("查看网格员的完整联系方式");
         grids.MapPost("/", Make).Requires(Permission.EditSources).WithSummary("新建网格");
@@ -61,11 +61,11 @@ internal static class GridActions
     /// <summary>Most days between two rounds.</summary>
     private const int LongestRound = 365;
 
-    private static readonly Register<Grid, Row> Register = new("网格巡查", Permission.ReadOwnReports, ("grid.export", "list", "grids"), (RegistryDb db) =>
+    private static readonly ListDefinition<Grid, Row> Definition = new("网格巡查", Permission.ReadOwnReports, ("grid.export", "list", "grids"), (RegistryDb db) =>
         db.Grids.AsNoTracking()
     )
     {
-        Show = Dress,
+        ToRows = Dress,
         Topic = "grids",
         Texts = [g => g.Name, g => g.Keeper, g => g.Workers],
         County = g => g.Division,
@@ -76,12 +76,12 @@ internal static class GridActions
         ["divisionName"] = new("区划", 20),
         ["parent"] = new("上级网格", 17),
         ["keeper"] = new("网格长", 14),
-        ["workers"] = new("网格员", 23) { None = "未登记" },
+        ["workers"] = new("网格员", 23) { EmptyText = "未登记" },
         ["walks"] = new($"近{Recent}天巡查（次）"),
         ["coverage"] = new("巡查覆盖率（%）"),
         ["minutes"] = new($"近{Recent}天用时（分钟）"),
         ["problems"] = new("发现问题（个）"),
-        ["lastAt"] = new("最近巡查") { None = "没有" },
+        ["lastAt"] = new("最近巡查") { EmptyText = "没有" },
         ["late"] = new("是否按时", r => r.Late ? new Toned("逾期", Tone.Bad) : new Toned("按时", Tone.Good)) { As = CellKind.State },
     };
 

@@ -16,15 +16,15 @@ internal static class LabelActions
 
     public static void Map(RouteGroupBuilder labels)
     {
-        Register.Map(labels);
+        Definition.Map(labels);
         labels.MapPost("/", Make).Requires(Permission.EditSources).WithSummary("新建污染源标签");
         labels.MapPut("/{id}", Change).Requires(Permission.EditSources).WithSummary("修改污染源标签");
         labels.MapDelete("/{id}", Remove).Requires(Permission.EditSources).WithSummary("删除污染源标签");
     }
 
-    private static readonly Register<Label, Row> Register = new("智慧标签", Permission.ReadSources, ("label.export", "list", "labels"), Rows)
+    private static readonly ListDefinition<Label, Row> Definition = new("智慧标签", Permission.ReadSources, ("label.export", "list", "labels"), Rows)
     {
-        Show = Dress,
+        ToRows = Dress,
         Topic = "labels",
         Texts = [l => l.Name, l => l.Note],
         Sort = "name",

@@ -31,7 +31,7 @@ internal record SourceFilter(
     /// <summary>The sources that the caller may see and that pass.</summary>
     public IQueryable<Enterprise> Of(ListQuery query, RegistryDb db, Divisions divisions)
     {
-        var rows = db.Enterprises.AsNoTracking().Where(e => e.MergedInto == null).In(query.Division).Being(e => e.Kind, Kind);
+        var rows = db.Enterprises.AsNoTracking().Where(e => e.MergedInto == null).InDivision(query.Division).WhereEquals(e => e.Kind, Kind);
         if (query.Text is { } text)
         {
             var (pattern, typed) = (Listing.Contains(text.ToLowerInvariant()), Listing.ContainsAsTyped(text.ToLowerInvariant()));

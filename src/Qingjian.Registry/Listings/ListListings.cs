@@ -22,14 +22,14 @@ internal static class ListListings
         ListingState State
     );
 
-    public static readonly Register<Listing, Row> Register = new("污染源名单", Permission.ReadSources, l => l.ProposedAt)
+    public static readonly ListDefinition<Listing, Row> Definition = new("污染源名单", Permission.ReadSources, l => l.ProposedAt)
     {
         ["enterpriseName"] = new("企业", 31),
         ["listName"] = new("名单", 27),
-        ["year"] = new("年度", 11) { As = CellKind.Text, None = "不分年度" },
+        ["year"] = new("年度", 11) { As = CellKind.Text, EmptyText = "不分年度" },
         ["state"] = new("状态"),
-        ["from"] = new("列入日期") { None = "未列入" },
-        ["until"] = new("截止日期") { None = "未列入" },
+        ["from"] = new("列入日期") { EmptyText = "未列入" },
+        ["until"] = new("截止日期") { EmptyText = "未列入" },
         ["reason"] = new("列入理由", 34),
         ["removedFor"] = new("移出理由", 29),
     };

@@ -16,7 +16,7 @@ internal static class FindDoubles
     public static async Task<Ok<List<One>>> Alike(string name, string? division, RegistryDb db, Divisions divisions, CancellationToken ct)
     {
         var core = FirmName.Core(name);
-        var alike = (await db.Enterprises.AsNoTracking().Where(e => e.MergedInto == null).In(division).Select(e => new { e.Id, e.Name }).ToListAsync(ct))
+        var alike = (await db.Enterprises.AsNoTracking().Where(e => e.MergedInto == null).InDivision(division).Select(e => new { e.Id, e.Name }).ToListAsync(ct))
             .Where(e => core.Length > 1 && FirmName.Core(e.Name) == core)
             .Select(e => e.Id)
             .Take(5)
@@ -34,7 +34,7 @@ internal static class FindDoubles
         var all = await db
             .Enterprises.AsNoTracking()
             .Where(e => e.MergedInto == null)
-            .In(query.Division)
+            .InDivision(query.Division)
             .Select(e => new
             {
                 e.Id,

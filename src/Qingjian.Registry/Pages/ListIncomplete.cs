@@ -30,28 +30,28 @@ internal static class ListIncomplete
         public CompleteFromRecords.Offer? Recorded { get; init; }
     }
 
-    private static readonly Register<Lacking, Row> Register = new("信息待补全的企业", Permission.ReadSources, ("source.incomplete-export", "list", "sources"), Found)
+    private static readonly ListDefinition<Lacking, Row> Definition = new("信息待补全的企业", Permission.ReadSources, ("source.incomplete-export", "list", "sources"), Found)
     {
         Numbers = [l => l.Source.CreditCode, l => l.Source.PermitNo],
         County = l => l.Source.Division,
         FiltersItself = true,
-        Show = Dress,
+        ToRows = Dress,
         Topic = "sources",
         Sort = "name",
         OnlyOwnOrders = true,
         Orders = { ["name"] = l => l.Source.Name, ["divisionName"] = l => l.Source.Division },
         ["name"] = new("企业名称", 40),
         ["lacks"] = new("缺少", 52),
-        ["creditCode"] = new("统一社会信用代码", r => r.CreditCode ?? (r.CodeUnknown ? "" : "无代码"), 25) { None = "未登记" },
-        ["legalName"] = new("营业执照名称", 36) { None = "未登记", Hidden = true },
-        ["address"] = new("地址", 40) { None = "未登记", Hidden = true },
-        ["legalRepresentative"] = new("法定代表人") { None = "未登记", Hidden = true },
+        ["creditCode"] = new("统一社会信用代码", r => r.CreditCode ?? (r.CodeUnknown ? "" : "无代码"), 25) { EmptyText = "未登记" },
+        ["legalName"] = new("营业执照名称", 36) { EmptyText = "未登记", Hidden = true },
+        ["address"] = new("地址", 40) { EmptyText = "未登记", Hidden = true },
+        ["legalRepresentative"] = new("法定代表人") { EmptyText = "未登记", Hidden = true },
         ["permitNo"] = new("排污许可证编号", 26) { Hidden = true },
         ["divisionName"] = new("区划代码", r => $"{r.Division} {r.DivisionName}", 19),
         ["industryName"] = new("行业代码", r => $"{r.Industry} {r.IndustryName}", 28) { Hidden = true },
     };
 
-    public static void Map(RouteGroupBuilder sources) => Register.Map(sources, "/incomplete");
+    public static void Map(RouteGroupBuilder sources) => Definition.Map(sources, "/incomplete");
 
     private static async Task<List<Row>> Dress(
         List<Lacking> found,

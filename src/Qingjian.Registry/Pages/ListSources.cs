@@ -44,13 +44,13 @@ internal static class ListSources
         public DateOnly? On { get; init; }
     }
 
-    private static readonly Register<Enterprise, Row> Register = new("污染源清单", Permission.FindSources, ("source.export", "list", "sources"), Found)
+    private static readonly ListDefinition<Enterprise, Row> Definition = new("污染源清单", Permission.FindSources, ("source.export", "list", "sources"), Found)
     {
         Numbers = [e => e.CreditCode, e => e.PermitNo],
         County = e => e.Division,
         FiltersItself = true,
         Topic = "sources",
-        Show = Rows,
+        ToRows = Rows,
         Head = (ListQuery query, Filter filter, Divisions divisions) =>
             new ExportHead(filter.On is { } day ? $"{day:yyyy年M月d日}污染源清单" : "污染源清单", query.Division is { } area ? divisions.NameOf(area) : null),
         Tabs = SourceFilter.Tabs,
@@ -66,22 +66,22 @@ internal static class ListSources
         },
         ["name"] = new("企业名称", 33),
         ["kindName"] = new("种类", 16),
-        ["creditCode"] = new("统一社会信用代码", r => r.CreditCode ?? (r.CreditCodeUnknown ? "" : "无代码"), 26) { None = "未登记" },
+        ["creditCode"] = new("统一社会信用代码", r => r.CreditCode ?? (r.CreditCodeUnknown ? "" : "无代码"), 26) { EmptyText = "未登记" },
         ["permitNo"] = new("排污许可证编号", r => r.PermitNo ?? "无", 30),
         ["divisionName"] = new("区划", 18),
         ["industryName"] = new("行业", r => $"{r.Industry} {r.IndustryName}", 22),
-        ["address"] = new("地址", 34) { None = "未登记" },
+        ["address"] = new("地址", 34) { EmptyText = "未登记" },
         ["airOutlets"] = new("废气排放口（个）"),
         ["waterOutlets"] = new("废水排放口（个）"),
         ["monitors"] = new("监测设备（台）"),
         ["condition"] = new("状况", 12),
         ["tags"] = new("标签", 21),
         ["labels"] = new("规则标签", 21),
-        ["risk"] = new("风险等级", 20) { As = CellKind.State, None = "未计算" },
-        ["credit"] = new("信用等级", 22) { As = CellKind.State, None = "未评价" },
+        ["risk"] = new("风险等级", 20) { As = CellKind.State, EmptyText = "未计算" },
+        ["credit"] = new("信用等级", 22) { As = CellKind.State, EmptyText = "未评价" },
     };
 
-    public static void Map(RouteGroupBuilder sources) => Register.Map<Filter>(sources);
+    public static void Map(RouteGroupBuilder sources) => Definition.Map<Filter>(sources);
 
     // Today's sources stay a query; those of a past day are in memory.
     private static async Task<IEnumerable<Enterprise>> Found(

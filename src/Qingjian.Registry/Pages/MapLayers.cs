@@ -26,7 +26,7 @@ internal static class MapLayers
         var ids = marks.Select(mark => mark.EnterpriseId).OfType<string>().Distinct().ToList();
         var sources = await db
             .Enterprises.AsNoTracking()
-            .In(division)
+            .InDivision(division)
             .Where(e => ids.Contains(e.Id))
             .Select(e => new
             {

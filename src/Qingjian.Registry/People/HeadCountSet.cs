@@ -33,7 +33,7 @@ internal sealed class HeadCountSet(RegistryDb db, IWorkplaces workplaces, IAssig
         var oldest = await db.Certificates.IgnoreQueryFilters().MinAsync(c => (DateOnly?)c.ValidFrom, ct);
         first = new[] { first, await db.FirstDay(ct) ?? today, oldest ?? first }.Max();
         var units = await workplaces.OfPeople(ct);
-        var people = db.People.AsNoTracking().In(slice.Division).Where(person => person.LeftOn == null || person.LeftOn >= first);
+        var people = db.People.AsNoTracking().InDivision(slice.Division).Where(person => person.LeftOn == null || person.LeftOn >= first);
         var held = (await db.Certificates.AsNoTracking().Where(c => people.Any(p => p.Id == c.PersonId)).ToListAsync(ct)).ToLookup(c => c.PersonId);
         var lapses = await bars.Lapses(last, [.. held.Select(his => his.Key)], ct);
         var lent = await bars.Lent(last, [.. held.Select(his => his.Key)], ct);

@@ -28,7 +28,7 @@ internal static class ListPeople
     /// <param name="On">A past Beijing day: the list as it stood when that day ended.</param>
     internal sealed record Filter(string? Organisation = null, DateOnly? On = null);
 
-    private static readonly Register<Row, Row> Register = new("执法人员名录", Permission.ReadPeople, ("people.export", "list", "people"), Found)
+    private static readonly ListDefinition<Row, Row> Definition = new("执法人员名录", Permission.ReadPeople, ("people.export", "list", "people"), Found)
     {
         Topic = "people",
         Head = (ListQuery query, Filter filter, Divisions divisions) =>
@@ -47,13 +47,13 @@ internal static class ListPeople
         },
         ["name"] = new("姓名", 17),
         ["organisation"] = new("单位", 21),
-        ["jobTitle"] = new("职务", 18) { None = "未登记" },
+        ["jobTitle"] = new("职务", 18) { EmptyText = "未登记" },
         ["divisionName"] = new("区划", 20),
-        ["certificate"] = new("执法证号", r => r.Certificate ?? "无", 21) { None = "无证件" },
-        ["validFrom"] = new("有效期起") { None = "无证件" },
-        ["validTo"] = new("有效期止") { None = "无证件" },
+        ["certificate"] = new("执法证号", r => r.Certificate ?? "无", 21) { EmptyText = "无证件" },
+        ["validFrom"] = new("有效期起") { EmptyText = "无证件" },
+        ["validTo"] = new("有效期止") { EmptyText = "无证件" },
         ["state"] = new("证件状态", r => CertificateWords.Of(r.State)) { As = CellKind.State },
-        ["daysLeft"] = new("剩余（天）") { None = "无证件" },
+        ["daysLeft"] = new("剩余（天）") { EmptyText = "无证件" },
         ["post"] = new(
             "在岗",
             r =>
@@ -65,7 +65,7 @@ internal static class ListPeople
         ["leftOn"] = new("离岗日期") { Hidden = true },
     };
 
-    public static void Map(RouteGroupBuilder people) => Register.Map<Filter>(people);
+    public static void Map(RouteGroupBuilder people) => Definition.Map<Filter>(people);
 
     private static async Task<Page<Row>> Found(
         ListQuery query,
@@ -102,7 +102,7 @@ internal static class ListPeople
             .Where(p =>
                 p.Division.StartsWith(area, StringComparison.Ordinal)
                 && (string.IsNullOrEmpty(filter.Organisation) || p.OrganisationId == filter.Organisation)
-                && query.Says([p.Name, p.Initials, .. certificates[p.Id].Select(c => c.Number)])
+                && query.Matches([p.Name, p.Initials, .. certificates[p.Id].Select(c => c.Number)])
             )
             .ToList();
         var untrained = await bars.Untrained(day, found.ConvertAll(p => p.Id), ct);

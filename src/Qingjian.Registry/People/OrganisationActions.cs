@@ -60,12 +60,12 @@ internal static class OrganisationActions
         public string? Bank { get; init; }
     }
 
-    private static readonly Register<Organisation, Row> Listed = new("机构", Permission.ReadPeople, ("organisation.export", "list", "organisations"), Found)
+    private static readonly ListDefinition<Organisation, Row> Listed = new("机构", Permission.ReadPeople, ("organisation.export", "list", "organisations"), Found)
     {
         Texts = [o => o.Name, o => o.ShortName],
         County = o => o.Division,
         Topic = "people",
-        Show = Rows,
+        ToRows = Rows,
         Head = (ListQuery query, Divisions divisions) => new ExportHead("机构", query.Division is { } area ? divisions.NameOf(area) : null),
         Tabs = new Tabs<Organisation, OrganisationKind>(o => o.Kind),
         Sort = "divisionName",
@@ -94,7 +94,7 @@ internal static class OrganisationActions
         ["documentPrefix"] = new("文书字头", 16),
         ["people"] = new("在岗（人）"),
         ["parent"] = new("上级", 16),
-        ["phone"] = new("电话", 18) { None = "未登记" },
+        ["phone"] = new("电话", 18) { EmptyText = "未登记" },
     };
 
     public static void Map(IEndpointRouteBuilder app)

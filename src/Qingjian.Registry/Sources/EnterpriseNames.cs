@@ -17,6 +17,6 @@ internal sealed class EnterpriseNames(RegistryDb db) : IEnterpriseNames
             return known;
         var pattern = Listing.Contains(text.ToLowerInvariant());
         var found = db.Enterprises.Where(e => e.AlsoFoundBy != "" && !EF.Functions.Like(e.AlsoFoundBy, pattern, "\\"));
-        return renamed[text] = await found.Saying(new ListQuery(text), e => e.Name).Select(e => e.Id).ToListAsync(ct);
+        return renamed[text] = await found.WhereContains(new ListQuery(text), e => e.Name).Select(e => e.Id).ToListAsync(ct);
     }
 }

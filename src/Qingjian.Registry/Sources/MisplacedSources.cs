@@ -18,7 +18,7 @@ internal sealed class MisplacedSources(RegistryDb db, Divisions divisions)
     /// <param name="Keep">They stay where they are registered, and leave the list.</param>
     internal sealed record Request(IReadOnlyList<string> Ids, bool Keep);
 
-    private static readonly Register<Row, Row> Register = new(
+    private static readonly ListDefinition<Row, Row> Definition = new(
         "区划待核对的企业",
         Permission.ReadSources,
         ("source.misplaced-export", "list", "sources"),
@@ -36,7 +36,7 @@ internal sealed class MisplacedSources(RegistryDb db, Divisions divisions)
 
     public static void Map(RouteGroupBuilder sources)
     {
-        Register.Map(sources, "/misplaced").WithSummary("列出坐标不在所登记县区的企业");
+        Definition.Map(sources, "/misplaced").WithSummary("列出坐标不在所登记县区的企业");
         sources.MapPost("/misplaced/settle", Settle).Requires(Permission.KeepSources).WithSummary("把企业改到坐标所在的县区，或者保持不变");
     }
 
@@ -44,8 +44,8 @@ internal sealed class MisplacedSources(RegistryDb db, Divisions divisions)
     public async Task<List<Row>> All(ListQuery query, CancellationToken ct)
     {
         var placed = await db
-            .Enterprises.In(query.Division)
-            .Saying(query, each => each.Name)
+            .Enterprises.InDivision(query.Division)
+            .WhereContains(query, each => each.Name)
             .Where(each => each.MergedInto == null && each.Longitude != null && each.Latitude != null && !each.Note.Contains(Confirmed))
             .OrderBy(each => each.Name)
             .ThenBy(each => each.Id)

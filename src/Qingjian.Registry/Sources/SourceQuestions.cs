@@ -122,7 +122,7 @@ internal sealed class SourceQuestions(RegistryDb db, IDivisions divisions, Paper
         Operating(all, division).Select(e => new WorkingSource(e.Id, e.Name, e.Division, e.Industry)).ToListAsync(ct);
 
     private static IQueryable<Enterprise> Operating(IQueryable<Enterprise> all, string? division) =>
-        all.Where(e => e.State == EnterpriseState.Operating).In(division);
+        all.Where(e => e.State == EnterpriseState.Operating).InDivision(division);
 
     public Task<bool> IsKeyUnit(string enterpriseId, CancellationToken ct) => Listings.KeyUnits.Of(db).AnyAsync(e => e.Id == enterpriseId, ct);
 

@@ -27,22 +27,22 @@ internal static class InviteEnterprises
 
     private sealed record Signer(string EnterpriseId, string AccountId, string UserName, bool MustChange);
 
-    private static readonly Register<Enterprise, Row> Register = new("企业账号", Permission.ManagePeople, ("account.export", "list", "enterprise-accounts"), Found)
+    private static readonly ListDefinition<Enterprise, Row> Definition = new("企业账号", Permission.ManagePeople, ("account.export", "list", "enterprise-accounts"), Found)
     {
         Texts = [e => e.Name],
         County = e => e.Division,
-        Show = Dress,
+        ToRows = Dress,
         Sort = "name",
         OnlyOwnOrders = true,
         Orders = { ["name"] = e => e.Name, ["divisionName"] = e => e.Division },
-        Ticks = true,
+        IsSelectable = true,
         ["name"] = new("企业", 43),
         ["divisionName"] = new("区划", 23),
         ["state"] = new("账号"),
         ["userName"] = new("登录名", 29),
     };
 
-    public static void Map(RouteGroupBuilder enterprises) => Register.Map(enterprises).WithSummary("列出企业及其有没有账号");
+    public static void Map(RouteGroupBuilder enterprises) => Definition.Map(enterprises).WithSummary("列出企业及其有没有账号");
 
     public static async Task<Results<Ok<List<PasswordSlip>>, ProblemHttpResult>> Handle(
         Request request,

@@ -58,7 +58,7 @@ internal static class PublicBars
             await db
                 .ThirdParties.AsNoTracking()
                 .Where(p => p.State == ThirdPartyState.Barred)
-                .Saying(query, p => p.Name)
+                .WhereContains(query, p => p.Name)
                 .ToPage(query, Orders, p => new Row(p.Id, p.Name, p.BarredOn, p.BarredUntil, p.BarredFor), ct)
         );
 }

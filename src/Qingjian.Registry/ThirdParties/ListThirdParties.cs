@@ -19,7 +19,7 @@ internal static class ListThirdParties
         ThirdPartyState State
     );
 
-    public static readonly Register<ThirdParty, Row> Register = new(
+    public static readonly ListDefinition<ThirdParty, Row> Definition = new(
         "第三方环保服务机构",
         Permission.ReadPeople,
         p => p.RegisteredAt,
@@ -45,10 +45,10 @@ internal static class ListThirdParties
         ["services"] = new("服务内容", 26),
         ["state"] = new("状态"),
         ["qualification"] = new("资质证书编号", 20) { Hidden = true },
-        ["qualifiedUntil"] = new("资质有效期至") { None = "未登记" },
+        ["qualifiedUntil"] = new("资质有效期至") { EmptyText = "未登记" },
         ["barredUntil"] = new("禁入至"),
         ["barredFor"] = new("禁入事由", 40) { Hidden = true },
-        ["creditCode"] = new("统一社会信用代码", 26) { None = "未登记", Hidden = true },
-        ["person"] = new("负责人", 14) { None = "未登记" },
+        ["creditCode"] = new("统一社会信用代码", 26) { EmptyText = "未登记", Hidden = true },
+        ["person"] = new("负责人", 14) { EmptyText = "未登记" },
     };
 }

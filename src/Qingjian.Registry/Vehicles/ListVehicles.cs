@@ -77,7 +77,7 @@ internal static class ListVehicles
 
     internal static IQueryable<Vehicle> Asked(ListQuery query, RegistryDb db, bool every = false)
     {
-        var rows = db.Vehicles.AsNoTracking().In(query.Division).OrderBy(v => v.Plate);
+        var rows = db.Vehicles.AsNoTracking().InDivision(query.Division).OrderBy(v => v.Plate);
         if (PlateText.Normalise(query.Text ?? "") is not { Length: > 0 } begin)
             return every ? rows : rows.Where(v => v.Passed == false);
         // A range uses the key where a pattern would read everything.

@@ -41,7 +41,7 @@ internal static class WebhookEndpoints
         string? Outcome
     );
 
-    private static readonly Register<Webhook, Row> Register = new("事件推送", Permission.ManagePeople, h => h.MadeAt)
+    private static readonly ListDefinition<Webhook, Row> Definition = new("事件推送", Permission.ManagePeople, h => h.MadeAt)
     {
         ["name"] = new("对方系统", 26),
         ["state"] = new("状态"),
@@ -58,7 +58,7 @@ internal static class WebhookEndpoints
         hooks.MapGet("/choices", Choose).Requires(Permission.ManagePeople).WithSummary("可推送的事件，以及各接口密钥有权接收哪些");
         hooks.MapGet("/{id}/deliveries", Deliveries).Requires(Permission.ManagePeople).WithSummary("列出推送记录，最新的在前");
         hooks.MapPost("/{id}/deliveries/{delivery}/resend", ResendDelivery.Handle).Requires(Permission.ManagePeople).WithSummary("重发一条推送");
-        hooks.MapWorkflow(WebhookStateMachine.Table, Register);
+        hooks.MapWorkflow(WebhookStateMachine.Table, Definition);
     }
 
     private static async Task<Ok<Choices>> Choose(RegistryDb db, IEnumerable<WebhookKind> kinds, CancellationToken ct)

@@ -50,7 +50,7 @@ internal sealed class ListStaff(StaffDb db, IPersonnel personnel, IAssignmentBar
         ("unfiled", row => row.Tenure is null),
     ];
 
-    private static readonly Register<Computed<Row>, Row> Register = new Register<Computed<Row>, Row>(
+    private static readonly ListDefinition<Computed<Row>, Row> Definition = new ListDefinition<Computed<Row>, Row>(
         "在编在岗",
         Permission.ReadPeople,
         ("staff-files.export", "list", "staff-files"),
@@ -75,13 +75,13 @@ internal sealed class ListStaff(StaffDb db, IPersonnel personnel, IAssignmentBar
             15
         ),
         ["training"] = new("岗位培训", row => (object?)row.Training ?? Unknown) { As = CellKind.State },
-        ["trainingUntil"] = new("应复训") { None = Unknown },
+        ["trainingUntil"] = new("应复训") { EmptyText = Unknown },
         ["schooling"] = new("学历", row => row.Schooling?.InChinese() ?? Unknown, 14),
         ["majorField"] = new("专业类别", row => row.MajorField?.InChinese() ?? Unknown, 13),
-        ["frontLineYear"] = new("开始一线执法", 19) { As = CellKind.Text, None = Unknown },
+        ["frontLineYear"] = new("开始一线执法", 19) { As = CellKind.Text, EmptyText = Unknown },
     }.SortedByEveryColumn();
 
-    public static void Map(RouteGroupBuilder staff) => Register.Map<Filter>(staff, "/staff-files");
+    public static void Map(RouteGroupBuilder staff) => Definition.Map<Filter>(staff, "/staff-files");
 
     public static IEnumerable<string> Tabs(Row row) => TabRules.Where(tab => tab.Holds(row)).Select(tab => tab.Key);
 
@@ -139,7 +139,7 @@ internal sealed class ListStaff(StaffDb db, IPersonnel personnel, IAssignmentBar
         [
             .. from row in await list.Rows(query, ct)
             where units?.Contains(row.OrganisationId) != false
-            where (filter.Work is null || row.Work == filter.Work.Value.Value) && query.Says(row.Name, row.Organisation)
+            where (filter.Work is null || row.Work == filter.Work.Value.Value) && query.Matches(row.Name, row.Organisation)
             select new Computed<Row>(row),
         ];
     }

@@ -40,10 +40,10 @@ internal static class CareersModule
 
         var mentorings = app.MapGroup("/api/mentorings").WithTags("staff");
         mentorings.MapPost("/", PairOfficers.Handle).Requires(Permission.KeepStaffFiles).WithSummary("建立老带新结对");
-        mentorings.MapWorkflow(MentoringStateMachine.Table, ListMentorings.Register);
+        mentorings.MapWorkflow(MentoringStateMachine.Table, ListMentorings.Definition);
 
         var exemptions = app.MapGroup("/api/exemptions").WithTags("staff");
         exemptions.MapPost("/", ApplyForExemption.Handle).Requires(Permission.HandleTasks).WithSummary("申请尽职免责");
-        exemptions.MapWorkflow(ExemptionStateMachine.Table, ListExemptions.Register);
+        exemptions.MapWorkflow(ExemptionStateMachine.Table, ListExemptions.Definition);
     }
 }

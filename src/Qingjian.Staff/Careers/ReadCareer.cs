@@ -57,9 +57,9 @@ internal static class ReadCareer
                 await db
                     .Mentorings.Where(m => m.MentorId == id || m.LearnerId == id)
                     .OrderByDescending(m => m.BegunAt)
-                    .Select(ListMentorings.Register.View)
+                    .Select(ListMentorings.Definition.View)
                     .ToListAsync(ct),
-                await db.Exemptions.Where(e => e.PersonId == id).OrderByDescending(e => e.AppliedAt).Select(ListExemptions.Register.View).ToListAsync(ct)
+                await db.Exemptions.Where(e => e.PersonId == id).OrderByDescending(e => e.AppliedAt).Select(ListExemptions.Definition.View).ToListAsync(ct)
             )
         );
     }

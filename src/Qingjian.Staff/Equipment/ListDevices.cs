@@ -30,12 +30,12 @@ internal static partial class ListDevices
 
     internal sealed record Label(string Number, string KindName, string ModelName, string OrganisationName, string Address);
 
-    private static readonly Register<Device, Row> Register = new("装备台账", Permission.ReadPeople, ("equipment.export", DeviceStateMachine.Table.Type, "list"), WithTabs)
+    private static readonly ListDefinition<Device, Row> Definition = new("装备台账", Permission.ReadPeople, ("equipment.export", DeviceStateMachine.Table.Type, "list"), WithTabs)
     {
         Numbers = [d => d.Number, d => d.Serial],
         Texts = [d => d.KindName, d => d.ModelName, d => d.Location, d => d.BorrowerName],
         County = d => d.Division,
-        Show = Dress,
+        ToRows = Dress,
         Topic = "equipment",
         Sort = "number",
         OnlyOwnOrders = true,
@@ -57,17 +57,17 @@ internal static partial class ListDevices
         ["calibration"] = new("检定") { As = CellKind.State },
         ["calibratedUntil"] = new("检定有效期至"),
         ["borrowerName"] = new("借用人", 12),
-        ["dueAt"] = new("应还") { Runs = row => row.State == Lent, None = "无" },
-        ["location"] = new("存放位置") { None = "未填" },
-        ["boughtOn"] = new("购置日期") { None = "未知" },
-        ["priceFen"] = new("单价（元）", row => row.PriceFen / 100m) { As = CellKind.Money, None = "未知" },
-        ["repairFen"] = new("维修费（元）", row => row.RepairFen / 100m) { As = CellKind.Money, None = "无记录" },
+        ["dueAt"] = new("应还") { IsRunning = row => row.State == Lent, EmptyText = "无" },
+        ["location"] = new("存放位置") { EmptyText = "未填" },
+        ["boughtOn"] = new("购置日期") { EmptyText = "未知" },
+        ["priceFen"] = new("单价（元）", row => row.PriceFen / 100m) { As = CellKind.Money, EmptyText = "未知" },
+        ["repairFen"] = new("维修费（元）", row => row.RepairFen / 100m) { As = CellKind.Money, EmptyText = "无记录" },
         ["scans"] = new("扫码次数"),
     };
 
     public static void Map(RouteGroupBuilder equipment)
     {
-        Register.Map<Filter>(equipment);
+        Definition.Map<Filter>(equipment);
         equipment.MapGet("/labels", Labels).Requires(Permission.KeepEquipment).WithSummary("列出待打印的装备标签");
         equipment.MapGet("/scanned", Scan).Requires(Permission.KeepEquipment).WithSummary("按扫到的码查找装备");
     }
@@ -93,11 +93,11 @@ internal static partial class ListDevices
         CancellationToken ct
     )
     {
-        var page = await Register
+        var page = await Definition
             .Narrowed(Found(db, query, filter), query)
             .Where(d => d.State != Scrapped)
             .Under(TabsAt(db.Now), query.State)
-            .ToPage(query, Register.Orders, ct);
+            .ToPage(query, Definition.Orders, ct);
         return TypedResults.Ok(page.As(d => new Label(d.Number, d.KindName, d.ModelName, d.OrganisationName, OpenArchive.LabelOf(d, site))));
     }
 
@@ -115,9 +115,9 @@ internal static partial class ListDevices
         var devices = db.Set<Device>()
             .AsNoTracking()
             .Between(query, d => d.BoughtOn)
-            .Being(d => d.OrganisationId, filter.OrganisationId)
-            .Being(d => d.KindCode, filter.Kind)
-            .Being(d => d.ModelId, filter.ModelId);
+            .WhereEquals(d => d.OrganisationId, filter.OrganisationId)
+            .WhereEquals(d => d.KindCode, filter.Kind)
+            .WhereEquals(d => d.ModelId, filter.ModelId);
         List<string> ids = [.. (filter.Ids ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries)];
         return ids.Count > 0 ? devices.Where(d => ids.Contains(d.Id)) : devices;
     }

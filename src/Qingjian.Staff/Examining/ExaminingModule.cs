@@ -46,7 +46,7 @@ internal static class ExaminingModule
         exams.MapGet("/{id}/results", ShowResults.Handle).Requires(Permission.RunTraining).WithSummary("考试成绩");
         exams.MapGet("/{id}/own", ShowOwnTraining.InExam).Requires(Permission.ReadPeople).WithSummary("本人参加这场考试的情况");
         exams.MapPost("/{id}/sit", BeginSitting.Handle).Requires(Permission.ReadPeople).WithSummary("开始答卷");
-        exams.MapWorkflow(ExamStateMachine.Table, ListExams.Register);
+        exams.MapWorkflow(ExamStateMachine.Table, ListExams.Definition);
 
         var sittings = app.MapGroup("/api/sittings").WithTags("examining");
         ListSittings.Map(sittings);

@@ -35,7 +35,7 @@ internal static class ListExperts
     /// <param name="HasGoals">False where that plan is another place's: its goals are not shown.</param>
     internal sealed record Ladder(IReadOnlyList<Rung> Grades, string Source, IReadOnlyList<Figure> Fields, bool HasGoals);
 
-    private static readonly Register<Computed<Row>, Row> Register = new Register<Computed<Row>, Row>(
+    private static readonly ListDefinition<Computed<Row>, Row> Definition = new ListDefinition<Computed<Row>, Row>(
         "专家库",
         Permission.ReadPeople,
         ("experts.export", "list", "experts"),
@@ -48,7 +48,7 @@ internal static class ListExperts
         ["name"] = new("姓名", 13),
         ["unit"] = new("单位", 26),
         ["outside"] = new("来源", row => row.PersonId is null ? "外聘" : "本系统", 11),
-        ["jobTitle"] = new("职称或职务") { None = "未填" },
+        ["jobTitle"] = new("职称或职务") { EmptyText = "未填" },
         ["roles"] = new("类别", row => string.Join('、', row.Roles.Select(role => role.InChinese()))),
         ["fields"] = new("专业领域", row => string.Join('、', row.Fields.Select(each => each.InChinese())), 31),
         ["gradeName"] = new("梯队", 13),
@@ -57,7 +57,7 @@ internal static class ListExperts
         ["opinions"] = new("出意见", 14),
     }.SortedByEveryColumn();
 
-    public static void Map(RouteGroupBuilder experts) => Register.Map<Filter>(experts);
+    public static void Map(RouteGroupBuilder experts) => Definition.Map<Filter>(experts);
 
     public static async Task<Ok<Ladder>> Count(StaffDb db, TalentLaw law, CancellationToken ct)
     {
@@ -75,9 +75,9 @@ internal static class ListExperts
     {
         var experts = await db.Set<Expert>()
             .AsNoTracking()
-            .Saying(query, each => each.Name, each => each.Unit, each => each.JobTitle, each => each.About)
-            .Being(each => each.Grade, filter.Grade)
-            .Being(each => each.PersonId, filter.Person)
+            .WhereContains(query, each => each.Name, each => each.Unit, each => each.JobTitle, each => each.About)
+            .WhereEquals(each => each.Grade, filter.Grade)
+            .WhereEquals(each => each.PersonId, filter.Person)
             .OrderBy(each => each.Name)
             .ThenBy(each => each.Id)
             .ToListAsync(ct);

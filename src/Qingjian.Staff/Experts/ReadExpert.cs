@@ -27,6 +27,6 @@ internal static class ReadExpert
         if (await db.Set<Expert>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } expert)
             return Problems.NotFound();
         var given = db.TrainingSessions.Where(s => s.TrainerId == expert.PersonId && (s.TrainerId != null || s.TrainerName == expert.Name));
-        return TypedResults.Ok(await given.OrderByDescending(s => s.StartsAt).Select(ListTrainingSessions.Register.View).ToListAsync(ct));
+        return TypedResults.Ok(await given.OrderByDescending(s => s.StartsAt).Select(ListTrainingSessions.Definition.View).ToListAsync(ct));
     }
 }

@@ -21,9 +21,9 @@ internal static class ListLibrary
         long Version
     );
 
-    private static readonly Register<LibraryItem, Row> Register = new("装备资料库", Permission.ReadPeople, ("library.export", KeepLibrary.Type, "list"), Found)
+    private static readonly ListDefinition<LibraryItem, Row> Definition = new("装备资料库", Permission.ReadPeople, ("library.export", KeepLibrary.Type, "list"), Found)
     {
-        Show = RowOf,
+        ToRows = RowOf,
         Topic = "library",
         Texts = [item => item.Title, item => item.Text, item => item.About],
         At = item => item.At,
@@ -31,7 +31,7 @@ internal static class ListLibrary
         Sort = "-at",
         ["title"] = new("标题", 40),
         ["shelf"] = new("类别") { As = CellKind.State },
-        ["about"] = new("装备和行业", 46) { None = "通用" },
+        ["about"] = new("装备和行业", 46) { EmptyText = "通用" },
         ["files"] = new("附件", row => row.Files.Count, 11) { As = CellKind.Number },
         ["byName"] = new("收录人"),
         ["at"] = new("收录日期") { As = CellKind.Date },
@@ -39,7 +39,7 @@ internal static class ListLibrary
 
     public static void Map(RouteGroupBuilder library)
     {
-        Register.Map<Filter>(library);
+        Definition.Map<Filter>(library);
         library.MapGet("/{id}/files/{fileId}", File).Requires(Permission.ReadPeople).WithSummary("下载装备资料的文件");
     }
 

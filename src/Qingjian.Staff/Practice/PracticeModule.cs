@@ -55,7 +55,7 @@ internal static class PracticeModule
 
         var bookings = app.MapGroup("/api/base-bookings").WithTags("practice");
         bookings.MapPost("/", BookBase.Handle).Requires(Permission.KeepStaffFiles).WithSummary("预约实训基地");
-        bookings.MapWorkflow(BookingStateMachine.Table, ListBookings.Register);
+        bookings.MapWorkflow(BookingStateMachine.Table, ListBookings.Definition);
 
         var scenes = app.MapGroup("/api/scenes").WithTags("practice");
         scenes.MapGet("/", ShowShelf.Handle).Requires(Permission.ReadPeople).WithSummary("列出模拟场景");

@@ -26,7 +26,7 @@ internal static class ListQualifications
 
     internal sealed record Filter(string? Person = null, [Offered("类别")] Word<QualificationKind>? Kind = null);
 
-    private static readonly Register<Computed<Row>, Row> Register = new Register<Computed<Row>, Row>(
+    private static readonly ListDefinition<Computed<Row>, Row> Definition = new ListDefinition<Computed<Row>, Row>(
         "培训资格",
         Permission.ReadPeople,
         ("qualifications.export", "list", "qualifications"),
@@ -42,14 +42,14 @@ internal static class ListQualifications
         ["kind"] = new("类别", 14),
         ["tier"] = new("等级", 10),
         ["title"] = new("名称", 26),
-        ["device"] = new("装备", 29) { None = "不涉及" },
+        ["device"] = new("装备", 29) { EmptyText = "不涉及" },
         ["validFrom"] = new("取得日期"),
-        ["lastDay"] = new("有效期止") { None = "长期" },
+        ["lastDay"] = new("有效期止") { EmptyText = "长期" },
         ["number"] = new("证书编号", 20),
         ["issuer"] = new("发证单位", 21),
     }.SortedByEveryColumn();
 
-    public static void Map(RouteGroupBuilder qualifications) => Register.Map<Filter>(qualifications);
+    public static void Map(RouteGroupBuilder qualifications) => Definition.Map<Filter>(qualifications);
 
     private static async Task<List<Computed<Row>>> Rows(
         ListQuery query,
@@ -71,7 +71,7 @@ internal static class ListQualifications
             let q = each.Row
             let device = q.DeviceKind is null ? null : standard.Find(q.DeviceKind)?.Name
             where filter.Kind is null || q.Kind == filter.Kind.Value.Value
-            where query.Says(person.Name, q.Title, q.Number, device) && !(q.ValidFrom < query.From) && !(q.ValidFrom > query.To)
+            where query.Matches(person.Name, q.Title, q.Number, device) && !(q.ValidFrom < query.From) && !(q.ValidFrom > query.To)
             orderby each.Counts descending, each.LastDay ?? DateOnly.MaxValue
             select new Computed<Row>(
                 new Row(

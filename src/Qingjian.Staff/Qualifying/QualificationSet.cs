@@ -24,7 +24,7 @@ internal sealed class QualificationSet(StaffDb db) : IDataset
         db
             .Qualifications.AsNoTracking()
             .Where(held => held.WithdrawnFor == null)
-            .In(slice.Division)
+            .InDivision(slice.Division)
             .Between(slice, held => held.ValidFrom)
             .ToCounted(held => new Row(held) { Officers = [new(held.PersonId, held.PersonName)] }, ct);
 }

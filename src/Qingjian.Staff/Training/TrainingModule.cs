@@ -48,18 +48,18 @@ internal static class TrainingModule
         courses.MapPost("/", OfferCourse.Handle).Requires(Permission.RunTraining).WithSummary("开设课程");
         courses.MapGet("/choices", ListCourses.Choices).Requires(Permission.ReadPeople).WithSummary("可选的课程");
         courses.MapGet("/{id}/material/{file}", ListCourses.Material).Requires(Permission.ReadPeople).WithSummary("下载课程材料");
-        courses.MapWorkflow(CourseStateMachine.Table, ListCourses.Register);
+        courses.MapWorkflow(CourseStateMachine.Table, ListCourses.Definition);
 
         var orders = app.MapGroup("/api/training-orders").WithTags("training");
         orders.MapPost("/", OrderTraining.Handle).Requires(Permission.KeepStaffFiles).WithSummary("培训点单");
         orders.MapGet("/demand", GatherDemand.Handle).Requires(Permission.RunTraining).WithSummary("培训需求汇总");
-        orders.MapWorkflow(TrainingOrderStateMachine.Table, ListTrainingOrders.Register);
+        orders.MapWorkflow(TrainingOrderStateMachine.Table, ListTrainingOrders.Definition);
 
         var sessions = app.MapGroup("/api/training-sessions").WithTags("training");
         sessions.MapPost("/", PlanSession.Handle).Requires(Permission.RunTraining).WithSummary("安排培训班");
         sessions.MapGet("/trainers", Colleagues.Offer).Requires(Permission.RunTraining).WithSummary("可以授课的人员");
         sessions.MapGet("/{id}/roll", ShowRoll.Handle).Requires(Permission.ReadPeople).WithSummary("培训班的学员名册");
-        sessions.MapWorkflow(TrainingSessionStateMachine.Table, ListTrainingSessions.Register);
+        sessions.MapWorkflow(TrainingSessionStateMachine.Table, ListTrainingSessions.Definition);
     }
 
     public static void Map(ModelBuilder model)

@@ -19,14 +19,14 @@ internal static class ListStationAudits
         StationAuditState State
     );
 
-    public static readonly Register<StationAudit, Row> Register = new("质量核查", Permission.ReadReports, a => a.BegunAt)
+    public static readonly ListDefinition<StationAudit, Row> Definition = new("质量核查", Permission.ReadReports, a => a.BegunAt)
     {
         ["laboratoryName"] = new("监测站"),
         ["state"] = new("状态"),
         ["day"] = new("核查日期"),
         ["found"] = new("问题", row => row.Findings.Count) { As = CellKind.Number },
         ["serious"] = new("其中严重", row => row.Findings.Count(each => each.Severity is StationFault.Serious)) { As = CellKind.Number },
-        ["dueAt"] = new("整改期限") { None = "无时限", Runs = row => row.State is StationAuditState.Mending },
+        ["dueAt"] = new("整改期限") { EmptyText = "无时限", IsRunning = row => row.State is StationAuditState.Mending },
         ["auditor"] = new("核查人"),
     };
 }

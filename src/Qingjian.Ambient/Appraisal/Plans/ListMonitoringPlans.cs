@@ -4,7 +4,7 @@ internal static class ListMonitoringPlans
 {
     internal sealed record Row(string Id, string Division, string County, int Year, int Manual, int Automatic, DateTimeOffset Since, MonitoringPlanState State);
 
-    public static readonly Register<MonitoringPlan, Row> Register = new("监测方案", Permission.ReadReports, plan => plan.BegunAt, plan => Of(plan))
+    public static readonly ListDefinition<MonitoringPlan, Row> Definition = new("监测方案", Permission.ReadReports, plan => plan.BegunAt, plan => Of(plan))
     {
         ["county"] = new("区县"),
         ["year"] = new("年度"),

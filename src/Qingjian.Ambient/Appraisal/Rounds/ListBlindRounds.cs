@@ -19,14 +19,14 @@ internal static class ListBlindRounds
         BlindRoundState State
     );
 
-    public static readonly Register<BlindRound, Row> Register = new("盲样考核", Permission.ReadReports, round => round.SentAt, round => Of(round))
+    public static readonly ListDefinition<BlindRound, Row> Definition = new("盲样考核", Permission.ReadReports, round => round.SentAt, round => Of(round))
     {
         ["title"] = new("名称"),
         ["state"] = new("状态"),
         ["item"] = new("项目"),
         ["answered"] = new("已报送", row => $"{row.Answers.Count(each => each.At is not null)} / {row.Answers.Count}"),
-        ["revealed"] = new("标准值") { None = "未揭晓" },
-        ["dueAt"] = new("截止") { Runs = row => row.State is BlindRoundState.Open && row.Answers.Any(each => each.At is null) },
+        ["revealed"] = new("标准值") { EmptyText = "未揭晓" },
+        ["dueAt"] = new("截止") { IsRunning = row => row.State is BlindRoundState.Open && row.Answers.Any(each => each.At is null) },
         ["organiser"] = new("组织人"),
     };
 

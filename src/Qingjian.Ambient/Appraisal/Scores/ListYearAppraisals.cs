@@ -13,7 +13,7 @@ internal static class ListYearAppraisals
         YearAppraisalState State
     );
 
-    public static readonly Register<YearAppraisal, Row> Register = new("监测绩效评估", Permission.ReadReports, a => a.SubmittedAt)
+    public static readonly ListDefinition<YearAppraisal, Row> Definition = new("监测绩效评估", Permission.ReadReports, a => a.SubmittedAt)
     {
         ["year"] = new("年度", 8),
         ["state"] = new("状态"),

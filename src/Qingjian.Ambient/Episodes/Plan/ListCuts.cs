@@ -21,7 +21,7 @@ internal static class ListCuts
     /// <param name="Saved">In a day.</param>
     internal sealed record Total(ControlLevel Level, int Stopped, int Limited, AirMasses Saved);
 
-    private static readonly Register<EmissionCut, Row> Register = new(
+    private static readonly ListDefinition<EmissionCut, Row> Definition = new(
         "应急减排清单",
         Permission.ReadReports,
         ("emission-cut.export", EmissionCut.Type, "list"),
@@ -36,15 +36,15 @@ internal static class ListCuts
         ["yellow"] = new(ImportCuts.Yellow, row => EmissionCut.InWords(row.Yellow, row.YellowWording), 13),
         ["orange"] = new(ImportCuts.Orange, row => EmissionCut.InWords(row.Orange, row.OrangeWording), 13),
         ["red"] = new(ImportCuts.Red, row => EmissionCut.InWords(row.Red, row.RedWording), 13),
-        ["dust"] = new(ImportCuts.Dust, row => row.Daily.Dust, 14) { As = CellKind.Number, None = "未填" },
-        ["sulphur"] = new(ImportCuts.Sulphur, row => row.Daily.Sulphur, 14) { As = CellKind.Number, None = "未填" },
-        ["nitrogen"] = new(ImportCuts.Nitrogen, row => row.Daily.Nitrogen, 14) { As = CellKind.Number, None = "未填" },
-        ["organics"] = new(ImportCuts.Organics, row => row.Daily.Organics, 14) { As = CellKind.Number, None = "未填" },
+        ["dust"] = new(ImportCuts.Dust, row => row.Daily.Dust, 14) { As = CellKind.Number, EmptyText = "未填" },
+        ["sulphur"] = new(ImportCuts.Sulphur, row => row.Daily.Sulphur, 14) { As = CellKind.Number, EmptyText = "未填" },
+        ["nitrogen"] = new(ImportCuts.Nitrogen, row => row.Daily.Nitrogen, 14) { As = CellKind.Number, EmptyText = "未填" },
+        ["organics"] = new(ImportCuts.Organics, row => row.Daily.Organics, 14) { As = CellKind.Number, EmptyText = "未填" },
     };
 
     public static void Map(RouteGroupBuilder cuts)
     {
-        Register.Map(cuts);
+        Definition.Map(cuts);
         cuts.MapGet("/totals", Totals).Requires(Permission.ReadReports).WithSummary("应急减排清单的合计");
     }
 
@@ -52,7 +52,7 @@ internal static class ListCuts
 
     private static async Task<Ok<List<Total>>> Totals([AsParameters] ListQuery query, AmbientDb db, CancellationToken ct)
     {
-        var cuts = await Register.Narrowed(Found(db), query).ToListAsync(ct);
+        var cuts = await Definition.Narrowed(Found(db), query).ToListAsync(ct);
         return TypedResults.Ok(
             Enum.GetValues<ControlLevel>()
                 .Select(level => new Total(

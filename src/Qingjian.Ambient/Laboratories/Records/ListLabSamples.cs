@@ -33,13 +33,13 @@ internal static class ListLabSamples
     /// <param name="Reported">Its result as a report writes it.</param>
     internal sealed record Analysis(LabAnalysis Made, string Reported);
 
-    public static readonly Register<LabSample, Row> Register = new("实验室样品", Permission.ReadReports, sample => sample.ReceivedAt, sample => Of(sample))
+    public static readonly ListDefinition<LabSample, Row> Definition = new("实验室样品", Permission.ReadReports, sample => sample.ReceivedAt, sample => Of(sample))
     {
         Numbers = [each => each.Number],
         ["number"] = new("样品编号", 27),
         ["origin"] = new("来源", 20),
         ["state"] = new("状态"),
-        ["results"] = new("结果", 36) { None = "未分析" },
+        ["results"] = new("结果", 36) { EmptyText = "未分析" },
         ["doubts"] = new("提示"),
         ["laboratoryName"] = new("监测站", 21),
         ["takenAt"] = new("采样时间"),

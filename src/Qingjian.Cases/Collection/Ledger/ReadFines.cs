@@ -48,7 +48,7 @@ internal static class ReadFines
 
     internal sealed record Filter(DateOnly? On = null);
 
-    private static readonly Register<Line, Line> Register = new(Title, Permission.ReadCases, ("fines.export", "case", "ledger"), WithTabs)
+    private static readonly ListDefinition<Line, Line> Definition = new(Title, Permission.ReadCases, ("fines.export", "case", "ledger"), WithTabs)
     {
         Numbers = [line => line.Number],
         County = line => line.Division,
@@ -86,7 +86,7 @@ internal static class ReadFines
 
     public static void Map(RouteGroupBuilder fines)
     {
-        Register.Map<Filter>(fines);
+        Definition.Map<Filter>(fines);
         fines.MapGet("/totals", Total).Requires(Permission.ReadCases).WithSummary("罚款执行的合计");
     }
 
@@ -176,8 +176,8 @@ internal static class ReadFines
     private static IQueryable<FineStretch> Found(MattersDb db, ListQuery query) =>
         db.Set<FineStretch>()
             .AsNoTracking()
-            .Saying(query with { Q = query.Text is { } text ? DocumentNumber.Read(text) : null }, row => row.Number, row => row.Party)
-            .In(query.Division)
+            .WhereContains(query with { Q = query.Text is { } text ? DocumentNumber.Read(text) : null }, row => row.Number, row => row.Party)
+            .InDivision(query.Division)
             .Between(query, row => (DateOnly?)row.ImposedOn);
 
     private static Tabs<Line> TabsOn(DateOnly day, MattersDb db)

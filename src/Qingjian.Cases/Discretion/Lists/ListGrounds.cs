@@ -21,12 +21,12 @@ internal static class ListGrounds
     /// <param name="Kind">What followed.</param>
     internal sealed record Filter(string? Item = null, Word<LeniencyKind>? Kind = null);
 
-    private static readonly Register<CaseGround, Row> Register = new("适用清单的决定", Permission.ReadCases, ("case.ground.export", "list", "case-grounds"), Found)
+    private static readonly ListDefinition<CaseGround, Row> Definition = new("适用清单的决定", Permission.ReadCases, ("case.ground.export", "list", "case-grounds"), Found)
     {
         County = each => each.Division,
         FiltersItself = true,
         Topic = "cases",
-        Show = Rows,
+        ToRows = Rows,
         Sort = "-decidedOn",
         ["title"] = new("案由", 41),
         ["number"] = new("决定书文号", 29),
@@ -36,7 +36,7 @@ internal static class ListGrounds
         ["decidedOn"] = new("决定日期"),
     };
 
-    public static void Map(RouteGroupBuilder grounds) => Register.Map<Filter>(grounds);
+    public static void Map(RouteGroupBuilder grounds) => Definition.Map<Filter>(grounds);
 
     /// <summary>The grounds of decisions that stand, in the area and days asked for.</summary>
     public static IQueryable<CaseGround> Decided(MattersDb db, ListQuery query) =>
@@ -44,14 +44,14 @@ internal static class ListGrounds
             .AsNoTracking()
             .Where(each => each.DecidedOn != null && db.Set<Case>().Any(caseFile => caseFile.Id == each.CaseId && caseFile.Decision != null))
             .Where(each => (query.From == null || each.DecidedOn >= query.From) && (query.To == null || each.DecidedOn <= query.To))
-            .In(query.Division);
+            .InDivision(query.Division);
 
     private static IQueryable<CaseGround> Found(MattersDb db, ListQuery query, Filter filter)
     {
-        var found = Decided(db, query).Being(each => each.ItemId, filter.Item).Being(each => each.Kind, filter.Kind);
+        var found = Decided(db, query).WhereEquals(each => each.ItemId, filter.Item).WhereEquals(each => each.Kind, filter.Kind);
         if (query.Text is null)
             return found;
-        var named = db.Set<Case>().Saying(query, caseFile => caseFile.Title, caseFile => caseFile.Number);
+        var named = db.Set<Case>().WhereContains(query, caseFile => caseFile.Title, caseFile => caseFile.Number);
         return found.Where(each => named.Any(caseFile => caseFile.Id == each.CaseId));
     }
 

@@ -62,7 +62,7 @@ internal static class ShowTables
     /// <param name="Said">The calculation, or why there is none.</param>
     internal sealed record Trial(Money Expected, Money? Computed, string Said);
 
-    public static readonly Register<OwnTable, Row> Register = new("裁量表", Permission.ReadCases, t => t.ImportedAt)
+    public static readonly ListDefinition<OwnTable, Row> Definition = new("裁量表", Permission.ReadCases, t => t.ImportedAt)
     {
         ["title"] = new("名称", 37),
         ["state"] = new("状态"),

@@ -66,7 +66,7 @@ internal sealed record CountedKind(string Key, string Title, string Definition, 
 
     /// <summary>What counts in an area and period: the rows of the figure and of the list behind it.</summary>
     public IQueryable<CountedRow> Within(MattersDb db, ListQuery query) =>
-        All(db).Where(row => row.At != null).In(query.Division, row => row.Division).Between(query, row => row.At);
+        All(db).Where(row => row.At != null).InDivision(query.Division, row => row.Division).Between(query, row => row.At);
 }
 
 /// <summary>All columns: those that wings registered, then every other kind of side track.</summary>

@@ -9,31 +9,31 @@ internal static class ListCounted
 
     internal sealed record Row(string Id, string Kind, string Title, string CaseId, string CaseNumber, string Division, string Area, DateTimeOffset At);
 
-    private static readonly Register<CountedRow, Row> Register = new("措施清单", Permission.ReadCases, ("case.export", "case", "list"), Found)
+    private static readonly ListDefinition<CountedRow, Row> Definition = new("措施清单", Permission.ReadCases, ("case.export", "case", "list"), Found)
     {
         Numbers = [row => row.CaseNumber],
         County = row => row.Division,
         FiltersItself = true,
-        Show = View,
+        ToRows = View,
         Head = (ListQuery query, Filter filter, CountedKinds kinds) => new ExportHead(KindOf(filter, kinds).Title, query.Scope),
         Sort = "-at",
         OnlyOwnOrders = true,
         Orders = { ["at"] = row => row.At, ["title"] = row => row.Title },
         ["title"] = new("当事人或者案由", 42),
         ["kind"] = new("措施", 21),
-        ["caseNumber"] = new("案件", 26) { None = "待立案" },
+        ["caseNumber"] = new("案件", 26) { EmptyText = "待立案" },
         ["area"] = new("区域", 23),
         ["at"] = new("日期", row => BeijingTime.DayOf(row.At), 12) { As = CellKind.Date },
     };
 
-    public static void Map(RouteGroupBuilder measures) => Register.Map<Filter>(measures, "/counted");
+    public static void Map(RouteGroupBuilder measures) => Definition.Map<Filter>(measures, "/counted");
 
     private static CountedKind KindOf(Filter filter, CountedKinds kinds) => kinds.All.FirstOrDefault(each => each.Key == filter.Kind) ?? kinds.All[0];
 
     private static IQueryable<CountedRow> Found(ListQuery query, Filter filter, MattersDb db, CountedKinds kinds)
     {
         var (kind, area) = (KindOf(filter, kinds), filter.Area);
-        var rows = kind.Within(db, query).Saying(query, row => row.Title, row => row.CaseNumber);
+        var rows = kind.Within(db, query).WhereContains(query, row => row.Title, row => row.CaseNumber);
         return string.IsNullOrEmpty(area) ? rows : rows.Where(row => row.Division.StartsWith(area));
     }
 

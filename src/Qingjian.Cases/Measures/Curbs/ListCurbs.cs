@@ -27,17 +27,17 @@ internal static class ListCurbs
         DateOnly? FollowedUpOn
     );
 
-    public static readonly Register<Curb, Row> Register = new("限产停产", Permission.ReadCases, one => one.BegunAt)
+    public static readonly ListDefinition<Curb, Row> Definition = new("限产停产", Permission.ReadCases, one => one.BegunAt)
     {
         Numbers = [each => each.Number, each => each.CaseNumber],
         ["partyName"] = new("当事人", 32),
         ["number"] = new("文号", 26),
         ["kind"] = new("措施", 12),
         ["state"] = new("状态"),
-        ["inEffectAt"] = new("送达日期") { As = CellKind.Date, None = "未送达" },
-        ["dueAt"] = new("当前期限") { Runs = row => row.DueAt is not null },
-        ["endedOn"] = new("解除日期") { None = "未解除" },
-        ["followedUpOn"] = new("跟踪检查") { None = "未检查" },
+        ["inEffectAt"] = new("送达日期") { As = CellKind.Date, EmptyText = "未送达" },
+        ["dueAt"] = new("当前期限") { IsRunning = row => row.DueAt is not null },
+        ["endedOn"] = new("解除日期") { EmptyText = "未解除" },
+        ["followedUpOn"] = new("跟踪检查") { EmptyText = "未检查" },
         ["caseNumber"] = new("案件", 24) { Hidden = true },
     };
 }

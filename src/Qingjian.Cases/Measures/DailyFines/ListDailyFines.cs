@@ -31,10 +31,10 @@ internal static class ListDailyFines
         DateOnly To
     );
 
-    private static readonly Register<Case, Row> Register = new("按日连续处罚", Permission.ReadCases, ("case.export", "case", "list"), Found)
+    private static readonly ListDefinition<Case, Row> Definition = new("按日连续处罚", Permission.ReadCases, ("case.export", "case", "list"), Found)
     {
         Topic = "cases",
-        Show = View,
+        ToRows = View,
         Numbers = [caseFile => caseFile.Number],
         Texts = [caseFile => caseFile.Title],
         County = caseFile => caseFile.Division,
@@ -44,7 +44,7 @@ internal static class ListDailyFines
         OnlyOwnOrders = true,
         Orders = { ["created"] = caseFile => caseFile.CreatedAt, ["number"] = caseFile => caseFile.Number },
         ["partyName"] = new("当事人", 31),
-        ["number"] = new("立案文号", 24) { None = "待立案" },
+        ["number"] = new("立案文号", 24) { EmptyText = "待立案" },
         ["state"] = new("阶段"),
         ["from"] = new("起"),
         ["to"] = new("止"),
@@ -54,7 +54,7 @@ internal static class ListDailyFines
         ["originalNumber"] = new("原处罚决定", 24),
     };
 
-    public static void Map(RouteGroupBuilder fines) => Register.Map(fines);
+    public static void Map(RouteGroupBuilder fines) => Definition.Map(fines);
 
     public static Row View(Case caseFile)
     {

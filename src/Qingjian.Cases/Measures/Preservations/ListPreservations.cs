@@ -21,16 +21,16 @@ internal static class ListPreservations
         DateOnly? EndedOn
     );
 
-    public static readonly Register<Preservation, Row> Register = new("先行登记保存", Permission.ReadCases, p => p.BegunAt)
+    public static readonly ListDefinition<Preservation, Row> Definition = new("先行登记保存", Permission.ReadCases, p => p.BegunAt)
     {
         Numbers = [each => each.Number, each => each.CaseNumber],
         ["partyName"] = new("当事人", 31),
-        ["number"] = new("文号", 26) { None = "未实施" },
+        ["number"] = new("文号", 26) { EmptyText = "未实施" },
         ["state"] = new("状态"),
         ["things"] = new("证据", row => HeldThing.Line(row.Things), 23),
-        ["inEffectAt"] = new("实施时间") { None = "未实施" },
-        ["dueAt"] = new("期限") { Runs = row => row.DueAt is not null },
-        ["disposal"] = new("处理方式", 27) { None = "未处理" },
+        ["inEffectAt"] = new("实施时间") { EmptyText = "未实施" },
+        ["dueAt"] = new("期限") { IsRunning = row => row.DueAt is not null },
+        ["disposal"] = new("处理方式", 27) { EmptyText = "未处理" },
         ["caseNumber"] = new("案件", 24) { Hidden = true },
     };
 }

@@ -34,20 +34,20 @@ internal static class ListSeizures
         IReadOnlyList<PartRelease> Releases
     );
 
-    public static readonly Register<Seizure, Row> Register = new("查封扣押", Permission.ReadCases, one => one.BegunAt, one => View(one))
+    public static readonly ListDefinition<Seizure, Row> Definition = new("查封扣押", Permission.ReadCases, one => one.BegunAt, one => View(one))
     {
         Numbers = [each => each.Number, each => each.CaseNumber],
         ["partyName"] = new("当事人", 31),
-        ["number"] = new("文号", 24) { None = "未实施" },
+        ["number"] = new("文号", 24) { EmptyText = "未实施" },
         ["kind"] = new("措施", 10),
         ["state"] = new("状态"),
         ["things"] = new("对象", row => HeldThing.Line(row.Things), 23),
         ["held"] = new("仍在查扣", row => HeldThing.Line(row.Held), 32) { Hidden = true },
         ["releases"] = new("部分解除", row => string.Join("；", row.Releases.Select(part => HeldThing.Line(part.Things))), 32) { Hidden = true },
-        ["inEffectAt"] = new("实施时间") { None = "未实施" },
-        ["dueAt"] = new("当前期限") { Runs = row => row.DueAt is not null },
-        ["extendedOn"] = new("延期日期") { None = "未延期", Hidden = true },
-        ["endedOn"] = new("解除日期") { None = "未解除" },
+        ["inEffectAt"] = new("实施时间") { EmptyText = "未实施" },
+        ["dueAt"] = new("当前期限") { IsRunning = row => row.DueAt is not null },
+        ["extendedOn"] = new("延期日期") { EmptyText = "未延期", Hidden = true },
+        ["endedOn"] = new("解除日期") { EmptyText = "未解除" },
         ["caseNumber"] = new("案件", 24) { Hidden = true },
     };
 

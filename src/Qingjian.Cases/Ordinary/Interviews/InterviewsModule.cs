@@ -32,7 +32,7 @@ internal static class InterviewsModule
         .UserAction<UnfixInterview, ReasonRequest>("reopen", "退回修改", Permission.InvestigateCases, From(Signing).To(Draft))
         .UserAction<UnfixInterview, ReasonRequest>("drop", "作废", Permission.InvestigateCases, From(Draft, Signing).To(Dropped));
 
-    private static readonly Register<CaseInterview, Row> Register = new("询问笔录", Permission.ReadCases, each => each.BegunAt)
+    private static readonly ListDefinition<CaseInterview, Row> Definition = new("询问笔录", Permission.ReadCases, each => each.BegunAt)
     {
         Numbers = [each => each.Number, each => each.CaseNumber],
         ["number"] = new("编号", 32),
@@ -57,7 +57,7 @@ internal static class InterviewsModule
     public static void MapInterviews(this IEndpointRouteBuilder app)
     {
         var interviews = app.MapGroup("/api/interviews").WithTags("cases");
-        interviews.MapWorkflow(StateMachine, Register);
+        interviews.MapWorkflow(StateMachine, Definition);
         interviews.MapGet("/{id}/draft", InterviewDraft.Read).Requires(Permission.InvestigateCases).WithSummary("询问笔录的草稿");
         interviews.MapPut("/{id}/draft", InterviewDraft.Save).Requires(Permission.InvestigateCases).WithSummary("保存询问笔录的草稿");
         interviews.MapGet("/{id}/sheet", Text).Requires(Permission.ReadCases).WithSummary("阅读定稿的询问笔录");

@@ -41,7 +41,7 @@ internal sealed record CaseFilter(string? Stage = null, bool Late = false, strin
         }
         foreach (var label in Label?.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) ?? [])
             found = found.Where(c => db.Set<CaseLabelled>().Any(l => l.CaseId == c.Id && l.Name == label));
-        return found.Saying(query, c => c.Title, c => c.Number, c => c.ClueNumber).In(query.Division).Between(query, c => c.FoundOn);
+        return found.WhereContains(query, c => c.Title, c => c.Number, c => c.ClueNumber).InDivision(query.Division).Between(query, c => c.FoundOn);
     }
 
     /// <summary>The cases that meet the condition of a label.</summary>

@@ -21,18 +21,18 @@ internal static class CaseLabelActions
     public static void Map(RouteGroupBuilder cases, RouteGroupBuilder labels)
     {
         cases.MapPut("/{id}/labels", Choose).Requires(Permission.HandleTasks).WithSummary("给案件设置标签");
-        Register.Map(labels);
+        Definition.Map(labels);
         labels.MapGet("/names", Names).Requires(Permission.ReadCases).WithSummary("案件标签的名称");
         labels.MapPost("/", Make).Requires(Permission.HandleTasks).WithSummary("新建案件标签");
         labels.MapDelete("/{id}", Remove).Requires(Permission.HandleTasks).WithSummary("删除案件标签");
     }
 
-    private static readonly Register<CaseLabel, Row> Register = new("案件标签", Permission.ReadCases, ("case.label.export", "list", "case-labels"), (MattersDb db) =>
+    private static readonly ListDefinition<CaseLabel, Row> Definition = new("案件标签", Permission.ReadCases, ("case.label.export", "list", "case-labels"), (MattersDb db) =>
         db.Set<CaseLabel>().AsNoTracking()
     )
     {
         Topic = "case-labels",
-        Show = Rows,
+        ToRows = Rows,
         Texts = [l => l.Name],
         Sort = "name",
         ["name"] = new("标签", 20),

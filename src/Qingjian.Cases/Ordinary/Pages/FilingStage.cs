@@ -9,11 +9,11 @@ internal sealed class FilingStage(MattersDb db) : IStageSource
     {
         var cases = await db.Set<Case>()
             .AsNoTracking()
-            .In(division)
+            .InDivision(division)
             .Where(c => c.FoundOn >= span.Before)
             .Select(c => new { c.FoundOn, c.FiledOn })
             .ToListAsync(ct);
-        var open = await db.Set<Case>().AsNoTracking().In(division).CountAsync(c => c.State == CaseState.Investigating, ct);
+        var open = await db.Set<Case>().AsNoTracking().InDivision(division).CountAsync(c => c.State == CaseState.Investigating, ct);
         return
         [
             new(

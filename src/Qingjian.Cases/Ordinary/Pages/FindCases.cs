@@ -15,7 +15,7 @@ internal sealed class FindCases(MattersDb db, IIndexedIds index) : ISourceSearch
         var ids = await index.Of<Case>(text, ct);
         var found = await db.Set<Case>()
             .Where(c => ids.Contains(c.Id))
-            .Saying(new ListQuery(text), c => c.Title, c => c.Number)
+            .WhereContains(new ListQuery(text), c => c.Title, c => c.Number)
             .OrderByDescending(c => c.CreatedAt)
             .Take(most)
             .Select(c => new

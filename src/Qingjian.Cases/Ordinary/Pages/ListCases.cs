@@ -33,14 +33,14 @@ internal static class ListCases
 
     private const string Newest = "-created";
 
-    private static readonly Register<Case, Row> Register = new("案件清单", Permission.ReadCases, ("case.export", "case", "list"), Found)
+    private static readonly ListDefinition<Case, Row> Definition = new("案件清单", Permission.ReadCases, ("case.export", "case", "list"), Found)
     {
         Numbers = [c => c.Number, c => c.ClueNumber],
         County = c => c.Division,
         FiltersItself = true,
         Topic = "cases",
         Head = (ListQuery query) => new ExportHead("案件清单", (query.From ?? query.To) is null ? query.Scope : $"{query.Scope}（按发现日期）"),
-        Show = Rows,
+        ToRows = Rows,
         ExportReads = c => new
         {
             c.Id,
@@ -71,7 +71,7 @@ internal static class ListCases
             ["filed"] = c => c.FiledOn,
             ["title"] = c => c.Title,
         },
-        ["number"] = new("立案文号", 26) { None = "待立案" },
+        ["number"] = new("立案文号", 26) { EmptyText = "待立案" },
         ["title"] = new("案由", 39),
         ["party"] = new("当事人", 30) { Hidden = true },
         ["cause"] = new("违法行为", 23) { Hidden = true },
@@ -79,20 +79,20 @@ internal static class ListCases
         ["officers"] = new("承办人", 18),
         ["foundOn"] = new("发现日期"),
         ["filedOn"] = new("立案日期") { SortsBy = "filed" },
-        ["fine"] = new("罚款（元）", 15) { None = "未定" },
+        ["fine"] = new("罚款（元）", 15) { EmptyText = "未定" },
         ["clockDue"] = new("当前期限", row =>
             row.ClockName is null ? null : $"{row.ClockName} {row.ClockDue:yyyy-MM-dd}{(row.ClockProvisional ? "（暂定）" : "")}"
         )
         {
-            Runs = row => row.ClockDue is not null,
+            IsRunning = row => row.ClockDue is not null,
         },
         ["labels"] = new("标签", 19),
-        ["decidedOn"] = new("决定日期") { None = "未决定", Hidden = true },
+        ["decidedOn"] = new("决定日期") { EmptyText = "未决定", Hidden = true },
         ["importedOn"] = new("历史导入") { Hidden = true },
         ["origin"] = new("案件来源", 16) { Hidden = true },
     };
 
-    public static void Map(RouteGroupBuilder cases) => Register.Map<CaseFilter>(cases);
+    public static void Map(RouteGroupBuilder cases) => Definition.Map<CaseFilter>(cases);
 
     // A stage takes the place of the tab and leaves the counts as they are.
     private static Tabbed<Case> Found(MattersDb db, ListQuery query, CaseFilter filter) => new(filter.Of(query, db), CaseFilter.Tabs, filter.Stage);

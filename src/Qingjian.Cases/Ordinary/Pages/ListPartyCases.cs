@@ -28,10 +28,10 @@ internal static class ListPartyCases
 
     private static readonly string[] Asked = ["statement", "pay_fine", "instalment"];
 
-    private static readonly Register<Case, Row> Register = new("我的案件", Permission.StateDefence, ("case.export", "case", "list"), Found)
+    private static readonly ListDefinition<Case, Row> Definition = new("我的案件", Permission.StateDefence, ("case.export", "case", "list"), Found)
     {
         Topic = "cases",
-        Show = Rows,
+        ToRows = Rows,
         Texts = [c => c.Title],
         Sort = "-createdAt",
         OnlyOwnOrders = true,
@@ -41,12 +41,12 @@ internal static class ListPartyCases
         ["waiting"] = new("待办", 16),
         // Without a day it says 无, not 未送达: of an imported case nobody recorded the service.
         ["noticeReceivedOn"] = new("告知书送达"),
-        ["statementDue"] = new("陈述申辩期限") { Runs = row => row.Waiting == MayState, None = "无" },
+        ["statementDue"] = new("陈述申辩期限") { IsRunning = row => row.Waiting == MayState, EmptyText = "无" },
         ["actFrom"] = new("违法行为起始日") { Hidden = true },
-        ["outcome"] = new("处理结果", 36) { None = "未告知" },
+        ["outcome"] = new("处理结果", 36) { EmptyText = "未告知" },
     };
 
-    public static void Map(RouteGroupBuilder mine) => Register.Map(mine);
+    public static void Map(RouteGroupBuilder mine) => Definition.Map(mine);
 
     private static IQueryable<Case> Found(MattersDb db) => db.Set<Case>().AsNoTracking().Where(c => c.ToldParty);
 

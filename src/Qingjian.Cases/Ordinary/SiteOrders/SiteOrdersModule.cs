@@ -43,15 +43,15 @@ internal static class SiteOrdersModule
         .SystemAction<FollowCase, Case>("follow", "并入案件", Transition.From(Open, Defied, Closed).To(InCase))
         .UserAction<RevokeSiteOrder, ReasonRequest>("revoke", "撤销决定", Permission.DecideCases, Transition.From(Open, Defied, InCase, Closed).To(Revoked));
 
-    private static readonly Register<SiteOrder, Row> Register = new("现场责令改正", Permission.ReadCases, each => each.MadeAt)
+    private static readonly ListDefinition<SiteOrder, Row> Definition = new("现场责令改正", Permission.ReadCases, each => each.MadeAt)
     {
         Numbers = [each => each.Number],
         ["number"] = new("文号", 36),
         ["partyName"] = new("当事人", 29),
         ["state"] = new("状态"),
         ["mendBy"] = new("改正期限"),
-        ["dueAt"] = new("复查期限") { Runs = row => row.State == Open },
-        ["reviewedBy"] = new("审核人") { None = "未审核" },
+        ["dueAt"] = new("复查期限") { IsRunning = row => row.State == Open },
+        ["reviewedBy"] = new("审核人") { EmptyText = "未审核" },
         ["cause"] = new("案由", 29),
         ["servedOn"] = new("送达日期"),
         ["officers"] = new("执法人员"),
@@ -99,6 +99,6 @@ internal static class SiteOrdersModule
             )
             .Requires(Permission.Inspect)
             .WithSummary("收下在手机上制作并送达的责令改正决定书");
-        orders.MapWorkflow(Table, Register);
+        orders.MapWorkflow(Table, Definition);
     }
 }

@@ -38,12 +38,12 @@ internal static class ListClocks
         public required EntityLine Thing { get; init; }
     }
 
-    private static readonly Register<Running, Row> Register = new("办案期限", Permission.ReadCases, ("deadline.export", "deadline", "list"), WithTabs)
+    private static readonly ListDefinition<Running, Row> Definition = new("办案期限", Permission.ReadCases, ("deadline.export", "deadline", "list"), WithTabs)
     {
         Texts = [each => each.Thing.Title, each => each.Clock.Name],
         County = each => each.Clock.Division,
         Topic = "cases",
-        Show = (IReadOnlyList<Running> found, Clocks clocks) => Task.FromResult(Rows(found, clocks)),
+        ToRows = (IReadOnlyList<Running> found, Clocks clocks) => Task.FromResult(Rows(found, clocks)),
         Sort = "due",
         OnlyOwnOrders = true,
         Orders =
@@ -58,13 +58,13 @@ internal static class ListClocks
         ["name"] = new("期限", 24),
         ["whose"] = new("谁的期限", 13),
         ["start"] = new("起算", row => row.Clock.StartOn, 16) { As = CellKind.Date },
-        ["due"] = new("届满", row => row.Clock.Shown, 39) { Runs = row => !row.Paused },
+        ["due"] = new("届满", row => row.Clock.Shown, 39) { IsRunning = row => !row.Paused },
         ["onExpiry"] = new("届满的后果", 26),
     };
 
     public static void Map(RouteGroupBuilder clocks)
     {
-        Register.Map<Filter>(clocks);
+        Definition.Map<Filter>(clocks);
         clocks.MapGet("/days", Days).Requires(Permission.ReadCases).WithSummary("按日统计将到的办案期限");
     }
 
@@ -80,7 +80,7 @@ internal static class ListClocks
     )
     {
         var today = db.Today;
-        var counts = await Register
+        var counts = await Definition
             .Narrowed(Found(query with { From = today, To = today.AddDays(DaysAhead - 1) }, filter, db, clocks), query)
             .GroupBy(each => each.Clock.DueOn)
             .Select(day => new { day.Key, Count = day.Count() })

@@ -25,7 +25,7 @@ internal static class ListFileReviews
             new(r.Id, r.Division, r.State, r.RoundId, r.RoundNumber, r.CaseId, r.CaseNumber, r.Title, r.Kind, r.DrawnAt, r.Scoring, r.ObjectBy, r.Objections);
     }
 
-    private static readonly Register<FileReview, Row> Register = new(
+    private static readonly ListDefinition<FileReview, Row> Definition = new(
         "案卷评查",
         Permission.ReadCases,
         ("file-review.export", "file-review", "list"),
@@ -36,7 +36,7 @@ internal static class ListFileReviews
         Texts = [r => r.Title],
         County = r => r.Division,
         Topic = "file-reviews",
-        Show = Row.Of,
+        ToRows = Row.Of,
         Tabs = new Tabs<FileReview, FileReviewState>(r => r.State)
         {
             { "marked", "已评分", r => r.Hundredths != null },
@@ -54,18 +54,18 @@ internal static class ListFileReviews
         ["caseNumber"] = new("立案文号", 26),
         ["kind"] = new("案卷类型", 19),
         ["state"] = new("状态"),
-        ["score"] = new("得分", row => row.Scoring?.Score) { As = CellKind.Number, None = "未评分" },
+        ["score"] = new("得分", row => row.Scoring?.Score) { As = CellKind.Number, EmptyText = "未评分" },
         ["working"] = new("算式", row => row.Scoring?.Working, 36) { Hidden = true },
         ["reviewer"] = new("评查人", row => row.Scoring?.ByName, 14),
         ["roundNumber"] = new("评查批次", 27),
         ["drawnAt"] = new("抽取时间") { Hidden = true },
     };
 
-    public static void Map(RouteGroupBuilder reviews) => Register.Map<Filter>(reviews);
+    public static void Map(RouteGroupBuilder reviews) => Definition.Map<Filter>(reviews);
 
     /// <summary>Those that the caller may see and that pass; the days are those of the draw.</summary>
-    public static IQueryable<FileReview> Found(MattersDb db, ListQuery query, string? round) => Register.Narrowed(Rows(db, query, round), query);
+    public static IQueryable<FileReview> Found(MattersDb db, ListQuery query, string? round) => Definition.Narrowed(Rows(db, query, round), query);
 
     private static IQueryable<FileReview> Rows(MattersDb db, ListQuery query, string? round) =>
-        db.Set<FileReview>().AsNoTracking().Between(query, r => r.DrawnAt).Being(r => r.RoundId, round);
+        db.Set<FileReview>().AsNoTracking().Between(query, r => r.DrawnAt).WhereEquals(r => r.RoundId, round);
 }

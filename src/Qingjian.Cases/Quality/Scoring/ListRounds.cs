@@ -24,7 +24,7 @@ internal static class ListRounds
         DateTimeOffset SealedAt
     );
 
-    public static readonly Register<ReviewRound, Row> Register = new("评查批次", Permission.ReadCases, r => r.SealedAt)
+    public static readonly ListDefinition<ReviewRound, Row> Definition = new("评查批次", Permission.ReadCases, r => r.SealedAt)
     {
         Numbers = [each => each.Number],
         ["number"] = new("批次", 29),

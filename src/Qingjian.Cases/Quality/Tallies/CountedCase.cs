@@ -63,7 +63,7 @@ internal sealed class CountedCases(MattersDb db, InquiryLaw law, Rulebook book, 
                 )
             : db.Set<Case>()
                 .Where(caseFile => caseFile.FiledOn != null)
-                .In(slice.Division)
+                .InDivision(slice.Division)
                 .Between(slice, caseFile => caseFile.FiledOn)
                 .LeftJoin(
                     db.Set<CaseTally>(),

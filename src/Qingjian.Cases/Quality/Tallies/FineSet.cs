@@ -64,7 +64,7 @@ internal sealed class FineSet(MattersDb db, IWorkplaces workplaces) : IStoredDat
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {
         var places = await workplaces.OfPeople(ct);
-        var lines = ReadFines.On(db.Set<FineStretch>().In(slice.Division).Between(slice, row => (DateOnly?)row.ImposedOn), db.Today);
+        var lines = ReadFines.On(db.Set<FineStretch>().InDivision(slice.Division).Between(slice, row => (DateOnly?)row.ImposedOn), db.Today);
         var cases = db.Set<Case>()
             .Select(one => new Account
             {

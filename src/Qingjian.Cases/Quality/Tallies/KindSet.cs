@@ -91,7 +91,7 @@ internal sealed class KindSet(MattersDb db, CountedKinds measures, IWorkplaces w
     private Task<IReadOnlyList<CountedRow>> OnTheSpot(ListQuery slice, RowFields fields, Places places, CancellationToken ct) =>
         db.Set<SpotPenalty>()
             .Where(one => one.State != SpotState.Revoked)
-            .In(slice.Division)
+            .InDivision(slice.Division)
             .Between(slice, one => one.DecidedAt)
             .Select(one => new
             {

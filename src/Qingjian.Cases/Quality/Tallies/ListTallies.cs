@@ -22,7 +22,7 @@ internal sealed record TallyFilter(
     /// <summary>The tallies that the caller may see and that pass.</summary>
     public IQueryable<CaseTally> Of(ListQuery query, MattersDb db)
     {
-        var found = db.Set<CaseTally>().AsNoTracking().Saying(query, t => t.Number, t => t.Article, t => t.FurtherArticles).In(query.Division);
+        var found = db.Set<CaseTally>().AsNoTracking().WhereContains(query, t => t.Number, t => t.Article, t => t.FurtherArticles).InDivision(query.Division);
         if (Article is { Length: > 0 } article)
             found = found.Where(t => t.Article == article || t.FurtherArticles.Contains("|" + article + "|"));
         found = Filed

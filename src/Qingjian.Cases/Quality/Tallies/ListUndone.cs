@@ -9,7 +9,7 @@ internal static class ListUndone
     /// <param name="Body">Who undid it.</param>
     internal sealed record Row(string Id, string CaseId, string Number, DateOnly UndoneOn, string How, string Body, string Ground);
 
-    private static readonly Register<UndoneDecision, Row> Register = new(
+    private static readonly ListDefinition<UndoneDecision, Row> Definition = new(
         "被纠正的决定",
         Permission.ReadCases,
         ("case.export", "case", "list"),
@@ -28,10 +28,10 @@ internal static class ListUndone
         ["body"] = new("作出机关", 29),
     };
 
-    public static void Map(RouteGroupBuilder undone) => Register.Map<Filter>(undone);
+    public static void Map(RouteGroupBuilder undone) => Definition.Map<Filter>(undone);
 
-    public static IQueryable<UndoneDecision> Found(MattersDb db, ListQuery query, string? ground) => Register.Narrowed(Rows(db, query, ground), query);
+    public static IQueryable<UndoneDecision> Found(MattersDb db, ListQuery query, string? ground) => Definition.Narrowed(Rows(db, query, ground), query);
 
     private static IQueryable<UndoneDecision> Rows(MattersDb db, ListQuery query, string? ground) =>
-        db.Set<UndoneDecision>().AsNoTracking().Between(query, u => u.UndoneOn).Being(u => u.Ground, ground);
+        db.Set<UndoneDecision>().AsNoTracking().Between(query, u => u.UndoneOn).WhereEquals(u => u.Ground, ground);
 }

@@ -39,7 +39,7 @@ internal sealed class RemedySet(MattersDb db, IWorkplaces workplaces) : IStoredD
     {
         var places = await workplaces.OfPeople(ct);
         return await db.Set<Remedy>()
-            .In(slice.Division)
+            .InDivision(slice.Division)
             .Between(slice, one => (DateOnly?)one.AppliedOn)
             .Select(one => new
             {

@@ -17,17 +17,17 @@ internal static class ListCrimeTransfers
         public DateTimeOffset? DueAt { get; } = track.DueAt;
     }
 
-    public static readonly Register<CrimeTransfer, Row> Register = new("涉嫌犯罪移送", Permission.ReadTransfers, track => track.BegunAt, track => new Row(track))
+    public static readonly ListDefinition<CrimeTransfer, Row> Definition = new("涉嫌犯罪移送", Permission.ReadTransfers, track => track.BegunAt, track => new Row(track))
     {
         Numbers = [each => each.Number, each => each.CaseNumber],
         ["partyName"] = new("当事人", 31),
         ["state"] = new("状态"),
         ["charge"] = new("涉嫌罪名", 17),
-        ["recipient"] = new("公安机关", 21) { None = "尚未移送" },
-        ["number"] = new("移送文号", 27) { None = "尚未移送" },
+        ["recipient"] = new("公安机关", 21) { EmptyText = "尚未移送" },
+        ["number"] = new("移送文号", 27) { EmptyText = "尚未移送" },
         ["caseNumber"] = new("立案文号", 24) { Hidden = true },
         ["deliveredAt"] = new("移送时间") { Hidden = true },
-        ["dueAt"] = new("期限") { Runs = row => row.DueAt is not null, None = "无" },
+        ["dueAt"] = new("期限") { IsRunning = row => row.DueAt is not null, EmptyText = "无" },
         ["result"] = new("刑事处理结果", 18) { Hidden = true },
     };
 }

@@ -22,15 +22,15 @@ internal static class ListDamageClaims
         IReadOnlyList<DamageEntry> Entries
     );
 
-    public static readonly Register<DamageClaim, Row> Register = new("生态环境损害赔偿", Permission.ReadCases, c => c.BegunAt)
+    public static readonly ListDefinition<DamageClaim, Row> Definition = new("生态环境损害赔偿", Permission.ReadCases, c => c.BegunAt)
     {
         Numbers = [each => each.CaseNumber],
         ["liable"] = new("赔偿义务人", 31),
         ["state"] = new("状态"),
-        ["appraised"] = new("评估数额（元）", 19) { None = "尚未评估" },
-        ["owed"] = new("应缴赔偿金（元）", 19) { None = "尚未确定" },
+        ["appraised"] = new("评估数额（元）", 19) { EmptyText = "尚未评估" },
+        ["owed"] = new("应缴赔偿金（元）", 19) { EmptyText = "尚未确定" },
         ["paid"] = new("已缴（元）", 19),
-        ["performBy"] = new("履行期限") { Runs = row => row.State == DamageState.Performing, None = "尚未确定" },
+        ["performBy"] = new("履行期限") { IsRunning = row => row.State == DamageState.Performing, EmptyText = "尚未确定" },
         ["caseNumber"] = new("立案文号", 27),
         ["begunAt"] = new("登记时间") { Hidden = true },
     };

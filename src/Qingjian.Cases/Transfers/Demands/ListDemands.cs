@@ -12,14 +12,14 @@ internal static class ListDemands
         public string? TransferId { get; } = track.TransferId;
     }
 
-    public static readonly Register<TransferDemand, Row> Register = new("检察意见", Permission.ReadTransfers, track => track.BegunAt, track => new Row(track))
+    public static readonly ListDefinition<TransferDemand, Row> Definition = new("检察意见", Permission.ReadTransfers, track => track.BegunAt, track => new Row(track))
     {
         Numbers = [each => each.Number, each => each.CaseNumber],
         ["partyName"] = new("当事人", 31),
         ["state"] = new("状态"),
         ["procuratorate"] = new("人民检察院", 23),
         ["number"] = new("检察意见书文号", 27),
-        ["dueAt"] = new("移送期限") { Runs = row => row.DueAt is not null, None = "无" },
+        ["dueAt"] = new("移送期限") { IsRunning = row => row.DueAt is not null, EmptyText = "无" },
         ["caseNumber"] = new("立案文号", 27),
         ["begunAt"] = new("登记时间") { Hidden = true },
     };

@@ -17,18 +17,18 @@ internal static class ListDetentions
         public int? Days { get; } = track.Days;
     }
 
-    public static readonly Register<DetentionTransfer, Row> Register = new("行政拘留移送", Permission.ReadTransfers, track => track.BegunAt, track => new Row(track))
+    public static readonly ListDefinition<DetentionTransfer, Row> Definition = new("行政拘留移送", Permission.ReadTransfers, track => track.BegunAt, track => new Row(track))
     {
         Numbers = [each => each.Number, each => each.CaseNumber],
         ["partyName"] = new("当事人", 31),
         ["state"] = new("状态"),
         ["basis"] = new("依据", 34),
-        ["recipient"] = new("公安机关", 21) { None = "尚未移送" },
-        ["number"] = new("移送文号", 27) { None = "尚未移送" },
+        ["recipient"] = new("公安机关", 21) { EmptyText = "尚未移送" },
+        ["number"] = new("移送文号", 27) { EmptyText = "尚未移送" },
         ["caseNumber"] = new("立案文号", 24) { Hidden = true },
         ["deliveredAt"] = new("移送时间") { Hidden = true },
         ["detainees"] = new("被拘留人", 20) { Hidden = true },
         ["days"] = new("拘留日数", 10) { Hidden = true },
-        ["dueAt"] = new("期限") { Runs = row => row.DueAt is not null, None = "无" },
+        ["dueAt"] = new("期限") { IsRunning = row => row.DueAt is not null, EmptyText = "无" },
     };
 }

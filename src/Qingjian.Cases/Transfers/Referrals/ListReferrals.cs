@@ -9,13 +9,13 @@ internal static class ListReferrals
         public string? Designation { get; } = track.Designation;
     }
 
-    public static readonly Register<Referral, Row> Register = new("移送其他机关", Permission.ReadCases, track => track.BegunAt, track => new Row(track))
+    public static readonly ListDefinition<Referral, Row> Definition = new("移送其他机关", Permission.ReadCases, track => track.BegunAt, track => new Row(track))
     {
         Numbers = [each => each.Number, each => each.CaseNumber],
         ["partyName"] = new("当事人", 31),
         ["state"] = new("状态"),
         ["recipient"] = new("受移送机关", 26),
-        ["number"] = new("移送文号", 27) { None = "尚未移送" },
+        ["number"] = new("移送文号", 27) { EmptyText = "尚未移送" },
         ["caseNumber"] = new("立案文号", 27),
         ["deliveredAt"] = new("移送时间") { Hidden = true },
     };

@@ -19,7 +19,7 @@ internal static class ReadConcluded
         EvaluationState State
     );
 
-    public static readonly Register<ConcludedEvaluation, Row> Register = new("评估结论", Permission.ReadReports, e => e.ConcludedAt)
+    public static readonly ListDefinition<ConcludedEvaluation, Row> Definition = new("评估结论", Permission.ReadReports, e => e.ConcludedAt)
     {
         ["title"] = new("名称", 37),
         ["area"] = new("地区", 20),

@@ -25,17 +25,17 @@ internal static class ReadImprovements
 
     internal sealed record Owner(string Id, string Name, string Organisation);
 
-    public static readonly Register<Improvement, Row> Register = new("改进事项", Permission.ReadReports, i => i.AssignedAt)
+    public static readonly ListDefinition<Improvement, Row> Definition = new("改进事项", Permission.ReadReports, i => i.AssignedAt)
     {
         ["title"] = new("薄弱环节", 29),
         ["area"] = new("地区", 17),
         ["gaugeTitle"] = new("指标", 21),
         ["evaluated"] = new("评估时", row => row.Evaluated.Cell.Value, 14),
-        ["target"] = new("目标", 14) { None = "未定" },
-        ["reached"] = new("验收时", row => row.Reached?.Cell.Value, 14) { None = "未验收" },
+        ["target"] = new("目标", 14) { EmptyText = "未定" },
+        ["reached"] = new("验收时", row => row.Reached?.Cell.Value, 14) { EmptyText = "未验收" },
         ["ownerName"] = new("责任人", 13),
         ["state"] = new("状态"),
-        ["dueAt"] = new("完成期限", row => BeijingTime.DayOf(row.DueAt)) { Runs = row => row.State == ImprovementState.Assigned },
+        ["dueAt"] = new("完成期限", row => BeijingTime.DayOf(row.DueAt)) { IsRunning = row => row.State == ImprovementState.Assigned },
     };
 
     public static void Map(RouteGroupBuilder improvements)
@@ -50,7 +50,7 @@ internal static class ReadImprovements
             .Where(item => item.EvaluationId == evaluationId)
             .OrderBy(item => item.AssignedAt)
             .ThenBy(item => item.Id)
-            .Select(Register.View)
+            .Select(Definition.View)
             .ToListAsync(ct);
 
     private static async Task<Ok<IEnumerable<Owner>>> Owners(IPersonnel personnel, IPostHolders holders, CancellationToken ct)

@@ -25,7 +25,7 @@ internal static class OfferPairs
         string? enterpriseId = null
     )
     {
-        var task = await db.Tasks.AsNoTracking().In(db.Caller.Division).FirstOrDefaultAsync(t => t.Id == taskId, ct);
+        var task = await db.Tasks.AsNoTracking().InDivision(db.Caller.Division).FirstOrDefaultAsync(t => t.Id == taskId, ct);
         var source = taskId is null && enterpriseId is not null ? await sources.Enterprise(enterpriseId, ct) : null;
         if ((task?.Division ?? source?.Division) is not { } division)
             return Problems.NotFound();

@@ -35,7 +35,7 @@ internal static class ListJointSessions
         TaskState? Visit
     );
 
-    public static readonly Register<JointSession, Row> Register = new("会商记录", Permission.ReadDuty, s => s.HeldAt)
+    public static readonly ListDefinition<JointSession, Row> Definition = new("会商记录", Permission.ReadDuty, s => s.HeldAt)
     {
         Numbers = [each => each.Number],
         ["topic"] = new("议题", 37),
@@ -44,7 +44,7 @@ internal static class ListJointSessions
         ["heldAt"] = new("时间"),
         ["chair"] = new("主持人", 14),
         ["motions"] = new("议定事项", row => row.Motions.Count) { As = CellKind.Number },
-        ["number"] = new("编号", 26) { None = "未编号" },
+        ["number"] = new("编号", 26) { EmptyText = "未编号" },
     };
 
     public static void Map(RouteGroupBuilder sessions)

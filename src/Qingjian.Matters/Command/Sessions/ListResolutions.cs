@@ -19,13 +19,13 @@ internal static class ListResolutions
         ResolutionState State
     );
 
-    public static readonly Register<Resolution, Row> Register = new("议定事项", Permission.ReadDuty, r => r.GivenAt)
+    public static readonly ListDefinition<Resolution, Row> Definition = new("议定事项", Permission.ReadDuty, r => r.GivenAt)
     {
         Numbers = [each => each.TaskNumber],
         ["text"] = new("议定事项", 46),
         ["state"] = new("状态"),
         ["owner"] = new("负责人", 24),
-        ["dueOn"] = new("完成期限") { Runs = row => row.State is ResolutionState.Open },
+        ["dueOn"] = new("完成期限") { IsRunning = row => row.State is ResolutionState.Open },
         ["topic"] = new("会商议题", 34),
         ["givenAt"] = new("交办时间"),
         ["result"] = new("办理情况", 50) { Hidden = true },

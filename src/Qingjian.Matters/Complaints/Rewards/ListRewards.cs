@@ -19,7 +19,7 @@ internal static class ListRewards
         RewardState State
     );
 
-    public static readonly Register<Reward, Row> Register = new("举报奖励", Permission.ReadCases, r => r.ProposedAt)
+    public static readonly ListDefinition<Reward, Row> Definition = new("举报奖励", Permission.ReadCases, r => r.ProposedAt)
     {
         Numbers = [each => each.ComplaintNumber],
         ["complaintNumber"] = new("举报件", 29),
@@ -29,7 +29,7 @@ internal static class ListRewards
         ["grade"] = new("等级", 26),
         ["proposedByName"] = new("提出人", 14),
         ["proposedAt"] = new("提出时间"),
-        ["claimBy"] = new("领取期限") { None = "没有", Runs = row => row.State is RewardState.Approved },
+        ["claimBy"] = new("领取期限") { EmptyText = "没有", IsRunning = row => row.State is RewardState.Approved },
         ["paidBy"] = new("发放人", 10),
     };
 }

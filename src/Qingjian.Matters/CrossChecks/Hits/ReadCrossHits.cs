@@ -58,22 +58,22 @@ internal sealed class ReadCrossHits(MattersDb db, CrossLaw law, HitRows rows, IS
         IReadOnlyList<Neighbour> Around
     );
 
-    public static readonly Register<CrossHit, Row> Register = new("碰撞结果", Permission.ReadClues, hit => hit.FoundAt)
+    public static readonly ListDefinition<CrossHit, Row> Definition = new("碰撞结果", Permission.ReadClues, hit => hit.FoundAt)
     {
         Numbers = [hit => hit.CheckCode],
         ["party"] = new("对象", 30),
         ["title"] = new("比对项目", 30),
-        ["period"] = new("期间", 10) { None = "不分期" },
+        ["period"] = new("期间", 10) { EmptyText = "不分期" },
         ["sentence"] = new("结果", 70),
         ["state"] = new("状态"),
         ["foundAt"] = new("发现时间"),
-        ["decidedAt"] = new("处理时间") { None = "未处理", Hidden = true },
-        ["remark"] = new("属正常的理由", 40) { None = "无", Hidden = true },
+        ["decidedAt"] = new("处理时间") { EmptyText = "未处理", Hidden = true },
+        ["remark"] = new("属正常的理由", 40) { EmptyText = "无", Hidden = true },
     };
 
     public static void Map(RouteGroupBuilder hits)
     {
-        hits.MapWorkflow(CrossHit.StateMachine, Register);
+        hits.MapWorkflow(CrossHit.StateMachine, Definition);
         hits.MapGet("/{id}/detail", (string id, ReadCrossHits read, CancellationToken ct) => read.Show(id, ct))
             .Requires(Permission.ReadClues)
             .WithSummary("一条碰撞结果依据的各行");

@@ -43,17 +43,17 @@ internal static class ShowStatuteTexts
     /// <param name="Now">Empty where the article is gone.</param>
     internal sealed record Change(string Label, IReadOnlyList<string> Was, IReadOnlyList<string> Now);
 
-    public static readonly Register<StatuteText, Row> Register = new("法规文本", Permission.ReadDrafts, text => text.EnteredAt)
+    public static readonly ListDefinition<StatuteText, Row> Definition = new("法规文本", Permission.ReadDrafts, text => text.EnteredAt)
     {
         ["title"] = new("法规", 40),
         ["state"] = new("状态"),
         ["whole"] = new("范围", row => row.Whole ? "全文" : "节选"),
         ["articleCount"] = new("条数"),
-        ["firstDay"] = new("施行日期") { None = "待填写" },
-        ["lastDay"] = new("最后有效日") { None = "未定" },
+        ["firstDay"] = new("施行日期") { EmptyText = "待填写" },
+        ["lastDay"] = new("最后有效日") { EmptyText = "未定" },
         ["enteredByName"] = new("导入人", 14),
         ["enteredAt"] = new("导入时间"),
-        ["confirmedByName"] = new("核对人", 14) { None = "未核对" },
+        ["confirmedByName"] = new("核对人", 14) { EmptyText = "未核对" },
     };
 
     public static Row RowOf(StatuteText text) =>

@@ -17,19 +17,19 @@ internal static class ListLessons
         LessonState State
     );
 
-    public static readonly Register<Lesson, Row> Register = new("培训", Permission.ReadOrders, l => l.PublishedAt)
+    public static readonly ListDefinition<Lesson, Row> Definition = new("培训", Permission.ReadOrders, l => l.PublishedAt)
     {
         ["title"] = new("培训", 34),
         ["enterpriseName"] = new("企业", 31),
         ["state"] = new("状态"),
-        ["dueAt"] = new("学习期限") { Runs = row => row.State is LessonState.Waiting },
+        ["dueAt"] = new("学习期限") { IsRunning = row => row.State is LessonState.Waiting },
         ["readers"] = new(
             "已学人员",
             row => string.Join('、', row.Readers.Select(reader => $"{reader.Name}（{BeijingTime.ClockOf(reader.At):yyyy-MM-dd HH:mm}）")),
             23
         )
         {
-            None = "无人学习",
+            EmptyText = "无人学习",
         },
         ["publishedBy"] = new("发布人", 14),
         ["publishedAt"] = new("发布时间"),

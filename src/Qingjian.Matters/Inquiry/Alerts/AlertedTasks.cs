@@ -72,7 +72,7 @@ internal static class AlertedTasks
     {
         var (area, label) = (DivisionScope.Prefix(of.Division), of.Label);
         var open = tasks.Where(task => task.Alert && !TaskStateMachine.Ended.Contains(task.State) && task.Division.StartsWith(area));
-        open = open.Being(task => task.Element, of.Element);
+        open = open.WhereEquals(task => task.Element, of.Element);
         return label is null ? open : open.Where(task => db.Segments.Any(each => each.Name == label && each.EnterpriseId == task.EnterpriseId));
     }
 

@@ -13,11 +13,11 @@ internal static class ListAlerts
         AlertState State
     );
 
-    public static readonly Register<AlertMode, Row> Register = new("战时", Permission.ReadClues, a => a.BegunAt)
+    public static readonly ListDefinition<AlertMode, Row> Definition = new("战时", Permission.ReadClues, a => a.BegunAt)
     {
         ["title"] = new("原因", 37),
         ["state"] = new("状态"),
-        ["label"] = new("标签", 23) { None = "全部" },
+        ["label"] = new("标签", 23) { EmptyText = "全部" },
         ["begunBy"] = new("发起人", 14),
         ["begunAt"] = new("开始"),
         ["element"] = new(
@@ -26,7 +26,7 @@ internal static class ListAlerts
             14
         )
         {
-            None = "全部",
+            EmptyText = "全部",
         },
     };
 }

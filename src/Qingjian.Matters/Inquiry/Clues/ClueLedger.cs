@@ -16,7 +16,7 @@ internal static class ClueLedger
 
     private static async Task<Ok<List<Row>>> Handle([AsParameters] ListQuery query, MattersDb db, InquiryLaw law, CancellationToken ct)
     {
-        var clues = db.Clues.AsNoTracking().In(query.Division).Between(query, clue => clue.RegisteredAt);
+        var clues = db.Clues.AsNoTracking().InDivision(query.Division).Between(query, clue => clue.RegisteredAt);
         var counts = await Count(clues);
         var visited = await Count(clues.Where(clue => db.Tasks.Any(task => task.Id == clue.TaskId && task.ArrivedAt != null)));
         var names = law.Sources(db.Today);

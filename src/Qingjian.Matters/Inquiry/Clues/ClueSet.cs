@@ -33,7 +33,7 @@ internal sealed class ClueSet(MattersDb db, InquiryLaw law) : IStoredDataset
         var words = law.Sources(db.Today);
         return db
             .Clues.AsNoTracking()
-            .In(slice.Division)
+            .InDivision(slice.Division)
             .Between(slice, clue => clue.RegisteredAt)
             .Select(clue => new
             {

@@ -57,9 +57,9 @@ internal static class ListClues
         public string? County { get; init; }
     }
 
-    private static readonly Register<Clue, Row> Register = new("线索", Permission.ReadOwnReports, ("clue.export", "clue", "list"), Rows)
+    private static readonly ListDefinition<Clue, Row> Definition = new("线索", Permission.ReadOwnReports, ("clue.export", "clue", "list"), Rows)
     {
-        Show = Views,
+        ToRows = Views,
         Topic = "clues",
         Numbers = [c => c.Number, c => c.OrderNumber],
         Texts = [c => c.Target, c => c.Content],
@@ -88,9 +88,9 @@ internal static class ListClues
         ["foundAt"] = new("发现时间"),
         ["registeredAt"] = new("登记时间"),
         ["registeredByName"] = new("登记人", 16),
-        ["handlerName"] = new("承办机构", 21) { None = "未指定" },
+        ["handlerName"] = new("承办机构", 21) { EmptyText = "未指定" },
         ["orderNumber"] = new("督办单", 24),
-        ["filingDue"] = new("立案期限") { Runs = row => ClueStateMachine.FilingRuns(row.State, row.FilingDone) },
+        ["filingDue"] = new("立案期限") { IsRunning = row => ClueStateMachine.FilingRuns(row.State, row.FilingDone) },
         ["filingDone"] = new("决定日期"),
         ["outer"] = new("热线期限", 30) { Hidden = true },
         ["county"] = new("区县", 12) { Hidden = true },
@@ -98,7 +98,7 @@ internal static class ListClues
 
     public static void Map(RouteGroupBuilder clues)
     {
-        Register.Map<Filter>(clues);
+        Definition.Map<Filter>(clues);
         clues.MapGet("/sources", Sources).Requires(Permission.ReadOwnReports).WithSummary("线索的来源和类别");
     }
 
@@ -108,11 +108,11 @@ internal static class ListClues
     {
         var rows = db
             .Clues.AsNoTracking()
-            .Being(c => c.Element, filter.Element)
-            .Being(c => c.SourceCode, filter.Source)
-            .Being(c => c.EnterpriseId, filter.EnterpriseId)
-            .Being(c => c.PatrolId, filter.PatrolId)
-            .Being(c => c.GridId, filter.GridId);
+            .WhereEquals(c => c.Element, filter.Element)
+            .WhereEquals(c => c.SourceCode, filter.Source)
+            .WhereEquals(c => c.EnterpriseId, filter.EnterpriseId)
+            .WhereEquals(c => c.PatrolId, filter.PatrolId)
+            .WhereEquals(c => c.GridId, filter.GridId);
         if (filter.Undecided)
             rows = rows.Where(c => c.FilingDone == null && c.FilingDue != null && ClueStateMachine.Open.Contains(c.State));
         var today = db.Today;

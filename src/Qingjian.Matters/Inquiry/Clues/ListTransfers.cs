@@ -58,9 +58,9 @@ internal static class ListTransfers
         DateTimeOffset RegisteredAt
     );
 
-    private static readonly Register<Clue, Row> Register = new("部门移送台账", Permission.ReadClues, ("clue-transfer.export", "clue", "list"), Rows)
+    private static readonly ListDefinition<Clue, Row> Definition = new("部门移送台账", Permission.ReadClues, ("clue-transfer.export", "clue", "list"), Rows)
     {
-        Show = View,
+        ToRows = View,
         Topic = "clues",
         Numbers = [clue => clue.Number, clue => clue.SentNumber],
         Texts = [clue => clue.Target, clue => clue.TransferredTo, clue => clue.SentBy],
@@ -69,19 +69,19 @@ internal static class ListTransfers
         ["content"] = new("线索内容", 36),
         ["target"] = new("对象", 26),
         ["way"] = new("方向", 8),
-        ["unit"] = new("对方单位", 26) { None = "未登记" },
+        ["unit"] = new("对方单位", 26) { EmptyText = "未登记" },
         ["awaits"] = new("当前环节", 14),
-        ["dueOn"] = new("期限") { None = "无", Runs = row => row.DueOn is not null },
+        ["dueOn"] = new("期限") { EmptyText = "无", IsRunning = row => row.DueOn is not null },
         ["number"] = new("线索编号", 24),
-        ["receivedOn"] = new("签收日期") { None = "未签收" },
-        ["outcome"] = new("办理结果", 36) { None = "未反馈" },
-        ["letter"] = new("来函文号", 22) { None = "无", Hidden = true },
+        ["receivedOn"] = new("签收日期") { EmptyText = "未签收" },
+        ["outcome"] = new("办理结果", 36) { EmptyText = "未反馈" },
+        ["letter"] = new("来函文号", 22) { EmptyText = "无", Hidden = true },
         ["county"] = new("区县", 12),
         ["registeredAt"] = new("登记时间") { Hidden = true },
     };
 
     public static void Map(IEndpointRouteBuilder app) =>
-        Register.Map(app.MapGroup("/api/clue-transfers").WithTags("clues")).WithSummary("列出部门之间移送的线索");
+        Definition.Map(app.MapGroup("/api/clue-transfers").WithTags("clues")).WithSummary("列出部门之间移送的线索");
 
     private static IQueryable<Clue> Rows(MattersDb db) =>
         db

@@ -29,9 +29,9 @@ internal static class ListInspections
         public bool Unreadable { get; init; }
     }
 
-    private static readonly Register<Inspection, Row> Register = new("检查笔录", Permission.ReadClues, ("inspection.export", "inspection", "list"), Rows)
+    private static readonly ListDefinition<Inspection, Row> Definition = new("检查笔录", Permission.ReadClues, ("inspection.export", "inspection", "list"), Rows)
     {
-        Show = Views,
+        ToRows = Views,
         ExportReads = r => new
         {
             r.Id,
@@ -66,22 +66,22 @@ internal static class ListInspections
         ["target"] = new("被检查人", 34),
         ["crew"] = new("执法人员", 21),
         ["startedAt"] = new("开始时间"),
-        ["endedAt"] = new("结束时间") { None = "未结束" },
+        ["endedAt"] = new("结束时间") { EmptyText = "未结束" },
         ["found"] = new("检查结果", r => new Toned(r.Unreadable ? EncryptedAttribute.Unreadable : Result(r.Found), r.Found == true ? Tone.Bad : Tone.Plain), 20)
         {
             As = CellKind.State,
         },
         ["putRight"] = new("当场改正（项）", r => r.Unreadable ? (int?)null : r.PutRight, 14) { As = CellKind.Number },
-        ["checklistTitle"] = new("检查清单", 29) { None = "无行业清单" },
-        ["sealedAt"] = new("封存时间") { None = "未封存" },
-        ["sha256"] = new("笔录摘要（SHA-256）", 29) { None = "未封存" },
+        ["checklistTitle"] = new("检查清单", 29) { EmptyText = "无行业清单" },
+        ["sealedAt"] = new("封存时间") { EmptyText = "未封存" },
+        ["sha256"] = new("笔录摘要（SHA-256）", 29) { EmptyText = "未封存" },
     };
 
-    public static void Map(RouteGroupBuilder records) => Register.Map<Filter>(records);
+    public static void Map(RouteGroupBuilder records) => Definition.Map<Filter>(records);
 
     private static IQueryable<Inspection> Rows(MattersDb db, Filter filter)
     {
-        var rows = db.Inspections.AsNoTracking().Being(r => r.EnterpriseId, filter.EnterpriseId);
+        var rows = db.Inspections.AsNoTracking().WhereEquals(r => r.EnterpriseId, filter.EnterpriseId);
         var me = db.Caller.PersonId;
         if (filter.Mine)
             rows = rows.Where(r => r.LeadPersonId == me || r.SecondPersonId == me);

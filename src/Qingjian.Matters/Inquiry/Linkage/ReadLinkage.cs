@@ -50,7 +50,7 @@ internal sealed class ReadLinkage(MattersDb db, InquiryLaw law, IDivisions divis
         var tasks = await db
             .Tasks.EvenWithheld()
             .AsNoTracking()
-            .In(query.Division)
+            .InDivision(query.Division)
             .Where(task => task.InitiatedAt >= since && task.InitiatedAt <= end)
             .ToListAsync(ct);
         db.LooksAtNone();

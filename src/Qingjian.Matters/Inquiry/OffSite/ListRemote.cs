@@ -18,14 +18,14 @@ internal static class ListRemote
         RemoteState State
     );
 
-    public static readonly Register<RemoteCheck, Row> Register = new("非现场检查", Permission.ReadCases, r => r.BegunAt)
+    public static readonly ListDefinition<RemoteCheck, Row> Definition = new("非现场检查", Permission.ReadCases, r => r.BegunAt)
     {
         ["enterpriseName"] = new("企业", 34),
         ["state"] = new("状态"),
         ["matter"] = new("检查事项", 37),
         ["findings"] = new("核查情况", 50),
-        ["doneBy"] = new("检查人", 14) { None = "未作结论" },
-        ["doneAt"] = new("结论时间") { None = "未作结论" },
+        ["doneBy"] = new("检查人", 14) { EmptyText = "未作结论" },
+        ["doneAt"] = new("结论时间") { EmptyText = "未作结论" },
         ["begunAt"] = new("发起时间"),
     };
 
@@ -44,13 +44,13 @@ internal static class ListRemote
         MaterialState State
     );
 
-    public static readonly Register<MaterialRequest, Material> Materials = new("调取材料", Permission.ReadOrders, r => r.AskedAt)
+    public static readonly ListDefinition<MaterialRequest, Material> Materials = new("调取材料", Permission.ReadOrders, r => r.AskedAt)
     {
         ["enterpriseName"] = new("企业", 31),
         ["what"] = new("材料", 40),
         ["state"] = new("状态"),
-        ["dueOn"] = new("提交期限") { Runs = row => row.State is MaterialState.Asked },
-        ["givenAt"] = new("提交时间") { None = "未提交" },
+        ["dueOn"] = new("提交期限") { IsRunning = row => row.State is MaterialState.Asked },
+        ["givenAt"] = new("提交时间") { EmptyText = "未提交" },
         ["answer"] = new("说明", 40),
         ["askedBy"] = new("经办人", 14),
     };

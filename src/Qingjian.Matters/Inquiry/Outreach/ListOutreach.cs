@@ -35,9 +35,9 @@ internal static class ListOutreach
         IReadOnlyList<HandedMaterial>? Materials = null
     );
 
-    private static readonly Register<FieldTask, Row> Register = new("普法记录", Permission.ReadClues, ("outreach.export", "list", "outreach"), Visits)
+    private static readonly ListDefinition<FieldTask, Row> Definition = new("普法记录", Permission.ReadClues, ("outreach.export", "list", "outreach"), Visits)
     {
-        Show = Rows,
+        ToRows = Rows,
         Topic = "tasks",
         Numbers = [task => task.Number],
         Texts = [task => task.Target, task => task.Outreach],
@@ -54,14 +54,14 @@ internal static class ListOutreach
 
     public static void Map(RouteGroupBuilder outreach)
     {
-        Register.Map<Filter>(outreach).WithSummary("列出普法记录");
+        Definition.Map<Filter>(outreach).WithSummary("列出普法记录");
         outreach.MapGet("/totals", Sum).Requires(Permission.ReadClues).WithSummary("普法的次数、对象、人次和材料份数");
         outreach.MapPost("/{id}/correct", Correct).Requires(Permission.HandleTasks).WithSummary("更正或者撤回一次检查的普法记录");
     }
 
     private static IQueryable<FieldTask> Visits(MattersDb db, Filter filter)
     {
-        var visits = db.Tasks.AsNoTracking().Where(task => task.Outreach != null).Being(task => task.Id, filter.TaskId);
+        var visits = db.Tasks.AsNoTracking().Where(task => task.Outreach != null).WhereEquals(task => task.Id, filter.TaskId);
         return string.IsNullOrEmpty(filter.Material)
             ? visits
             : visits.Where(task => db.Set<OutreachHandout>().Any(each => each.TaskId == task.Id && each.MaterialId == filter.Material));
@@ -94,8 +94,8 @@ internal static class ListOutreach
 
     private static async Task<Ok<Totals>> Sum([AsParameters] ListQuery query, string? material, MattersDb db, IEnterpriseNames names, CancellationToken ct)
     {
-        var visits = Register.Narrowed(Visits(db, new(material)), await query.WithRenamed(names, ct));
-        var copies = db.Set<OutreachHandout>().Where(each => visits.Any(task => task.Id == each.TaskId)).Being(each => each.MaterialId, material);
+        var visits = Definition.Narrowed(Visits(db, new(material)), await query.WithRenamed(names, ct));
+        var copies = db.Set<OutreachHandout>().Where(each => visits.Any(task => task.Id == each.TaskId)).WhereEquals(each => each.MaterialId, material);
         return TypedResults.Ok(
             new Totals(
                 await visits.CountAsync(ct),

@@ -31,15 +31,15 @@ internal static class OutreachModule
         OutreachMaterialState State
     );
 
-    private static readonly Register<OutreachMaterial, Row> Register = new("普法材料", Permission.ReadClues, material => material.MadeAt)
+    private static readonly ListDefinition<OutreachMaterial, Row> Definition = new("普法材料", Permission.ReadClues, material => material.MadeAt)
     {
-        Show = Counted,
+        ToRows = Counted,
         ["title"] = new("名称", 36),
         ["kind"] = new("种类", 14),
         ["state"] = new("状态"),
         ["uses"] = new("使用（次）", 13),
         ["handed"] = new("已发放（份）", 15),
-        ["left"] = new("库存（份）", 13) { None = "电子版" },
+        ["left"] = new("库存（份）", 13) { EmptyText = "电子版" },
         ["copies"] = new("累计入库（份）", 16) { Hidden = true },
         ["madeBy"] = new("登记人", 14),
         ["summary"] = new("内容简介", 40) { Hidden = true },
@@ -63,7 +63,7 @@ internal static class OutreachModule
         ListOutreach.Map(app.MapGroup("/api/outreach").WithTags("tasks"));
         var materials = app.MapGroup("/api/outreach-materials").WithTags("tasks");
         materials.MapPost("/", AddMaterial.Handle).Requires(Permission.HandleTasks).WithSummary("登记普法材料");
-        materials.MapRegister(OutreachMaterialStateMachine.Table, Register);
+        materials.MapList(OutreachMaterialStateMachine.Table, Definition);
         materials.MapDetails(Permission.ReadClues, (OutreachMaterial m) => new Material(m.Id, m.Title, m.Kind, m.Summary, m.FileIds, m.Copies, m.MadeBy, m.State));
         materials.MapWorkflow(OutreachMaterialStateMachine.Table);
     }

@@ -59,11 +59,11 @@ internal sealed partial class CheckSet(MattersDb db, InquiryLaw law, IWorkplaces
             .Where(clue => clue.TaskId != null && (clue.State == ClueState.Punished || cases.Contains(clue.CaseId!)))
             .Select(clue => clue.TaskId);
         var paths = await tasks
-            .In(slice.Division)
+            .InDivision(slice.Division)
             .Where(task => ofClues.Contains(task.Id) || cases.Contains(task.CaseId!))
             .Select(task => "/tasks/" + (task.MergedInto ?? task.Id))
             .ToHashSetAsync(ct);
-        var imported = tasks.In(slice.Division).Between(slice, task => task.FeedbackAt).Where(task => task.ImportedOn != null && task.Measures != null);
+        var imported = tasks.InDivision(slice.Division).Between(slice, task => task.FeedbackAt).Where(task => task.ImportedOn != null && task.Measures != null);
         foreach (var task in await imported.Select(task => new { task.Id, task.Measures }).ToListAsync(ct))
             if (Punishes().IsMatch(task.Measures!))
                 paths.Add($"/tasks/{task.Id}");

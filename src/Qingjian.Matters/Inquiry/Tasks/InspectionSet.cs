@@ -83,7 +83,7 @@ internal class InspectionSet(MattersDb db, InquiryLaw law, IWorkplaces workplace
             .Tasks.AsNoTracking()
             .Where(task => task.FeedbackAt != null && task.MergedInto == null)
             .Where(Counts)
-            .In(slice.Division)
+            .InDivision(slice.Division)
             .Between(slice, task => task.FeedbackAt)
             .Select(task => new
             {

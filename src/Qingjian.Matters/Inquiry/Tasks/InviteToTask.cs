@@ -11,7 +11,7 @@ internal sealed class InviteToTask(MattersDb db, IOfficers officers) : EntityAct
         tasks.MapGet("/{id}/colleagues", Offer).Requires(Permission.DispatchTasks).WithSummary("可以邀请参加任务的人员");
 
     private static async Task<Results<Ok<List<Colleague>>, ProblemHttpResult>> Offer(string id, MattersDb db, InviteToTask invite, CancellationToken ct) =>
-        await db.Tasks.AsNoTracking().In(db.Caller.DivisionCode).SingleOrDefaultAsync(each => each.Id == id, ct) is { } task
+        await db.Tasks.AsNoTracking().InDivision(db.Caller.DivisionCode).SingleOrDefaultAsync(each => each.Id == id, ct) is { } task
             ? TypedResults.Ok(
                 (await invite.Free(task, ct)).ConvertAll(each => new Colleague(each.PersonId, each.Name, each.Organisation.ShortName, each.JobTitle))
             )

@@ -17,9 +17,9 @@ internal static class ListRecusals
         bool Mine
     );
 
-    private static readonly Register<Recusal, Row> Register = new("回避申报", Permission.HandleTasks, ("recusal.export", "recusal", "list"), Rows)
+    private static readonly ListDefinition<Recusal, Row> Definition = new("回避申报", Permission.HandleTasks, ("recusal.export", "recusal", "list"), Rows)
     {
-        Show = View,
+        ToRows = View,
         Texts = [r => r.Target, r => r.PersonName, r => r.Reason],
         Tabs = new() { { "open", "有效", r => r.EndedAt == null }, { "ended", "已解除", r => r.EndedAt != null } },
         Sort = "-declaredAt",
@@ -28,11 +28,11 @@ internal static class ListRecusals
         ["state"] = new("状态", r => r.EndedAt is null ? new Toned("有效", Tone.Accent) : new Toned("已解除", Tone.Paused)) { As = CellKind.State },
         ["reason"] = new("利害关系", 29),
         ["declaredAt"] = new("申报时间"),
-        ["endedAt"] = new("解除时间") { None = "未解除" },
-        ["endReason"] = new("解除理由", 23) { None = "未解除" },
+        ["endedAt"] = new("解除时间") { EmptyText = "未解除" },
+        ["endReason"] = new("解除理由", 23) { EmptyText = "未解除" },
     };
 
-    public static void Map(RouteGroupBuilder recusals) => Register.Map(recusals);
+    public static void Map(RouteGroupBuilder recusals) => Definition.Map(recusals);
 
     private static IQueryable<Recusal> Rows(MattersDb db)
     {

@@ -67,9 +67,9 @@ internal static class ListTasks
         public string? Materials { get; init; }
     }
 
-    private static readonly Register<FieldTask, Row> Register = new("任务", Permission.ReadOwnReports, ("task.export", "task", "list"), Rows)
+    private static readonly ListDefinition<FieldTask, Row> Definition = new("任务", Permission.ReadOwnReports, ("task.export", "task", "list"), Rows)
     {
-        Show = Views,
+        ToRows = Views,
         Topic = "tasks",
         Numbers = [t => t.Number],
         Texts = [t => t.Target, t => t.Title],
@@ -95,11 +95,11 @@ internal static class ListTasks
         ["priority"] = new("优先级", 16),
         ["initiatedUnit"] = new("发起单位", 21),
         ["initiatedAt"] = new("发起时间"),
-        ["organisationName"] = new("承办单位", 21) { None = "未转办" },
-        ["crew"] = new("执法人员", 20) { None = "未派人" },
-        ["visitOn"] = new("检查日期") { None = "未定" },
-        ["stepDue"] = new("本环节期限") { Runs = row => !TaskStateMachine.Ended.Contains(row.State) },
-        ["found"] = new("是否查实", r => r.Found is { } found ? (found ? "查实" : "查无") : "未反馈", 13) { None = "未反馈" },
+        ["organisationName"] = new("承办单位", 21) { EmptyText = "未转办" },
+        ["crew"] = new("执法人员", 20) { EmptyText = "未派人" },
+        ["visitOn"] = new("检查日期") { EmptyText = "未定" },
+        ["stepDue"] = new("本环节期限") { IsRunning = row => !TaskStateMachine.Ended.Contains(row.State) },
+        ["found"] = new("是否查实", r => r.Found is { } found ? (found ? "查实" : "查无") : "未反馈", 13) { EmptyText = "未反馈" },
         ["place"] = new("地点", 29),
         ["importedOn"] = new("历史导入") { Hidden = true },
         ["county"] = new("区县", 10),
@@ -112,7 +112,7 @@ internal static class ListTasks
 
     public static void Map(RouteGroupBuilder tasks)
     {
-        Register.Map<Filter>(tasks);
+        Definition.Map<Filter>(tasks);
         tasks.MapGet("/stages", Stages).Requires(Permission.ReadOwnReports).WithSummary("按阶段统计任务，条件与任务列表相同");
     }
 
@@ -126,7 +126,7 @@ internal static class ListTasks
     )
     {
         var rows = Rows(db, filter with { Result = null }, query with { State = null });
-        return TypedResults.Ok(await TaskStages.Count(Register.Narrowed(rows, await query.WithRenamed(names, ct)), db.Now, ct));
+        return TypedResults.Ok(await TaskStages.Count(Definition.Narrowed(rows, await query.WithRenamed(names, ct)), db.Now, ct));
     }
 
     private static IQueryable<FieldTask> Rows(MattersDb db, Filter filter, ListQuery query)
@@ -134,10 +134,10 @@ internal static class ListTasks
         var rows = db
             .Tasks.AsNoTracking()
             .InStage(query.State)
-            .Being(t => t.Element, filter.Element)
-            .Being(t => t.EnterpriseId, filter.EnterpriseId)
-            .Being(t => t.DrawId, filter.DrawId)
-            .Being(t => t.CampaignId, filter.CampaignId);
+            .WhereEquals(t => t.Element, filter.Element)
+            .WhereEquals(t => t.EnterpriseId, filter.EnterpriseId)
+            .WhereEquals(t => t.DrawId, filter.DrawId)
+            .WhereEquals(t => t.CampaignId, filter.CampaignId);
         rows = filter.Source?.Value switch
         {
             TaskSource.Draw => rows.Where(t => t.DrawId != null),

@@ -23,7 +23,7 @@ internal static class ListVisits
 
     internal sealed record Filter(int? Year = null);
 
-    private static readonly Register<Row, Row> Register = new("涉企检查频次", Permission.ReadClues, ("visit.export", "visit", "list"), Rows)
+    private static readonly ListDefinition<Row, Row> Definition = new("涉企检查频次", Permission.ReadClues, ("visit.export", "visit", "list"), Rows)
     {
         County = row => row.Division,
         FiltersItself = true,
@@ -33,12 +33,12 @@ internal static class ListVisits
         ["made"] = new("已派检查（次）"),
         ["cap"] = new("年度上限（次）"),
         ["byClue"] = new("不计入的线索核查（次）", 24),
-        ["lastOn"] = new("最近检查") { None = "无记录" },
-        ["nextOn"] = new("计划检查") { None = "没有安排" },
+        ["lastOn"] = new("最近检查") { EmptyText = "无记录" },
+        ["nextOn"] = new("计划检查") { EmptyText = "没有安排" },
         ["done"] = new("已检查（次）"),
     };
 
-    public static void Map(RouteGroupBuilder visits) => Register.Map<Filter>(visits);
+    public static void Map(RouteGroupBuilder visits) => Definition.Map<Filter>(visits);
 
     private static async Task<IReadOnlyList<Row>> Rows(
         ListQuery query,
@@ -51,7 +51,7 @@ internal static class ListVisits
     {
         var today = db.Today;
         var year = Math.Clamp(filter.Year ?? today.Year, 2000, 2100);
-        var tasks = db.Tasks.Where(task => task.EnterpriseId != null).Saying(query, task => task.Target).In(query.Division);
+        var tasks = db.Tasks.Where(task => task.EnterpriseId != null).WhereContains(query, task => task.Target).InDivision(query.Division);
         var sent = await Read(VisitBudget.In(tasks, year), isDone: false, ct);
         var done = await Read(VisitBudget.Done(tasks, year), isDone: true, ct);
         db.LooksAt(sent.Select(visit => visit.Id));

@@ -56,7 +56,7 @@ internal static class ReadWeek
         var monday = day.AddDays(-(((int)day.DayOfWeek + 6) % 7));
         List<DateOnly> days = [.. Enumerable.Range(0, 7).Select(monday.AddDays)];
         var area = division is { Length: 6 } && division.StartsWith(db.Caller.Division, StringComparison.Ordinal) ? division : db.Caller.DivisionCode;
-        var (tasks, sunday) = (db.Tasks.AsNoTracking().In(area), days[^1]);
+        var (tasks, sunday) = (db.Tasks.AsNoTracking().InDivision(area), days[^1]);
         var planned = await VisitBudget
             .Out(tasks)
             .Where(task => task.VisitOn >= monday && task.VisitOn <= sunday)

@@ -60,21 +60,21 @@ internal static class ThirdPartyFindingsModule
 
     internal sealed record Filter(string? BodyId = null, string? FindingId = null);
 
-    private static readonly Register<ThirdPartyFinding, Row> Register = new(
+    private static readonly ListDefinition<ThirdPartyFinding, Row> Definition = new(
         "第三方上报",
         Permission.ReadFindings,
         ("third-party-finding.export", "third-party-finding", "list"),
         (MattersDb db, Filter filter) =>
-            db.Set<ThirdPartyFinding>().AsNoTracking().Being(each => each.BodyId, filter.BodyId).Being(each => each.Id, filter.FindingId)
+            db.Set<ThirdPartyFinding>().AsNoTracking().WhereEquals(each => each.BodyId, filter.BodyId).WhereEquals(each => each.Id, filter.FindingId)
     )
     {
-        Show = Rows,
+        ToRows = Rows,
         Topic = "third-party-findings",
         At = each => each.ReportedAt,
         ["target"] = new("单位名称", 28),
         ["content"] = new("发现的问题", 40),
         ["fate"] = new("办理结果", 18) { As = CellKind.State },
-        ["reply"] = new("答复", 28) { None = "未答复" },
+        ["reply"] = new("答复", 28) { EmptyText = "未答复" },
         ["foundAt"] = new("发现时间"),
         ["bodyName"] = new("机构", 24),
         ["reportedBy"] = new("上报人", 14) { Hidden = true },
@@ -95,7 +95,7 @@ internal static class ThirdPartyFindingsModule
     {
         var findings = app.MapGroup("/api/third-party-findings").WithTags("clues");
         findings.MapPost("/", ReportThirdPartyFinding.Handle).Requires(Permission.ReportFindings).WithSummary("第三方机构上报发现的问题");
-        Register.Map<Filter>(findings).WithSummary("列出第三方机构上报的问题");
+        Definition.Map<Filter>(findings).WithSummary("列出第三方机构上报的问题");
         findings.MapDetails(Permission.ReadFindings, (ThirdPartyFinding f) =>
             new Finding(f.BodyName, f.Target, f.Place, f.Element, f.Content, f.FileIds, f.FoundAt, f.ReportedBy, f.State)
         );

@@ -26,14 +26,14 @@ internal static class ListNotebooks
     /// <param name="Notes">Without the long texts of checklist and sheet.</param>
     internal sealed record Contents(string? RecordId, string? RecordNumber, SignedSheet? Sheet, IReadOnlyList<FieldNote> Notes, string? SightingId);
 
-    public static readonly Register<Notebook, Row> Register = new("现场记录", Permission.ReadClues, b => b.HeardAt)
+    public static readonly ListDefinition<Notebook, Row> Definition = new("现场记录", Permission.ReadClues, b => b.HeardAt)
     {
         ["target"] = new("检查对象", 34),
         ["personName"] = new("记录人", 21),
         ["state"] = new("状态"),
         ["count"] = new("记录（条）", 10),
         ["heardAt"] = new("最近传来"),
-        ["completeAt"] = new("传完") { None = "未传完" },
+        ["completeAt"] = new("传完") { EmptyText = "未传完" },
         ["obstacle"] = new("未入卷的原因", 34),
     };
 

@@ -21,7 +21,7 @@ internal sealed class NotebookSet(MattersDb db) : IStoredDataset
 
     public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct) =>
         Filed(db, slice)
-            .In(slice.Division)
+            .InDivision(slice.Division)
             .Select(book => new
             {
                 book.Id,

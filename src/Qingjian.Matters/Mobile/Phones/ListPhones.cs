@@ -5,7 +5,7 @@ internal static class ListPhones
 {
     internal sealed record Row(string Id, string Division, string PersonName, string Name, PhoneState State, DateTimeOffset EnrolledAt);
 
-    public static readonly Register<Phone, Row> Register = new("执法手机", Permission.HandleTasks, phone => phone.EnrolledAt)
+    public static readonly ListDefinition<Phone, Row> Definition = new("执法手机", Permission.HandleTasks, phone => phone.EnrolledAt)
     {
         ["personName"] = new("使用人"),
         ["name"] = new("手机"),

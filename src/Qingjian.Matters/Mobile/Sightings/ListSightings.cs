@@ -67,14 +67,14 @@ internal static class ListSightings
 
     internal sealed record Candidate(string Id, string Name, string Why);
 
-    private static readonly Register<Sighting, Row> Register = new(
+    private static readonly ListDefinition<Sighting, Row> Definition = new(
         "现场发现",
         Permission.ReadClues,
         ("sighting.export", "sighting", "list"),
         (MattersDb db, Filter filter) =>
             db.Set<Sighting>()
                 .AsNoTracking()
-                .Being(each => each.ClueId, filter.ClueId)
+                .WhereEquals(each => each.ClueId, filter.ClueId)
                 .Where(each => !filter.Unregistered || (each.EnterpriseId == null && !each.NeedsNoFile))
     )
     {
@@ -83,7 +83,7 @@ internal static class ListSightings
         Tabs = new Tabs<Sighting, SightingState>(each => each.State),
         ["target"] = new("对象", 28),
         ["state"] = new("状态"),
-        ["dueAt"] = new("补办审批期限") { Runs = row => row.State == SightingState.Unapproved, None = "不需审批" },
+        ["dueAt"] = new("补办审批期限") { IsRunning = row => row.State == SightingState.Unapproved, EmptyText = "不需审批" },
         ["matter"] = new("看到的情况", 34),
         ["place"] = new("地点", 24),
         ["personName"] = new("发现人", 12),
@@ -92,7 +92,7 @@ internal static class ListSightings
 
     public static void Map(RouteGroupBuilder sightings)
     {
-        Register.Map<Filter>(sightings).WithSummary("列出现场发现");
+        Definition.Map<Filter>(sightings).WithSummary("列出现场发现");
         sightings.MapDetails(Permission.ReadClues, (Sighting s) =>
             new Details(
                 s.Target,

@@ -20,10 +20,10 @@ internal static class ListConditions
         long Version
     );
 
-    private static readonly Register<AlarmCondition, Row> Register = new("报警条件", Permission.ReadDuty, ("alarm.export", "list", "alarm-conditions"), Rows)
+    private static readonly ListDefinition<AlarmCondition, Row> Definition = new("报警条件", Permission.ReadDuty, ("alarm.export", "list", "alarm-conditions"), Rows)
     {
         Topic = "alarm-conditions",
-        Show = Views,
+        ToRows = Views,
         Texts = [c => c.Name],
         County = c => c.Division,
         At = c => c.EditedAt,
@@ -36,12 +36,12 @@ internal static class ListConditions
         ["enabled"] = new("状态", r => r.Enabled ? new Toned("启用", Tone.Good) : new Toned("停用", Tone.Paused), 13) { As = CellKind.State },
         ["watched"] = new("监视的排放口（个）", 15),
         ["raised"] = new("正在报警（个）", 18),
-        ["lastStepAt"] = new("最近一次变化") { None = "没有触发过" },
+        ["lastStepAt"] = new("最近一次变化") { EmptyText = "没有触发过" },
         ["editedBy"] = new("最近修改人", 16),
         ["editedAt"] = new("最近修改"),
     };
 
-    public static void Map(RouteGroupBuilder conditions) => Register.Map(conditions);
+    public static void Map(RouteGroupBuilder conditions) => Definition.Map(conditions);
 
     public static async Task<List<Row>> Views(IReadOnlyList<AlarmCondition> conditions, MonitoringDb db, CancellationToken ct)
     {

@@ -41,7 +41,7 @@ internal static class ListStandings
         string Say
     );
 
-    private static readonly Register<AlarmStanding, Row> Register = new(
+    private static readonly ListDefinition<AlarmStanding, Row> Definition = new(
         "报警条件现在的状态",
         Permission.ReadDuty,
         ("alarm.export", "list", "alarm-standings"),
@@ -73,11 +73,11 @@ internal static class ListStandings
             As = CellKind.State,
             SortsBy = "level",
         },
-        ["raisedAt"] = new("触发时间") { None = "没有触发" },
-        ["say"] = new("说明", 46) { None = "没有触发" },
+        ["raisedAt"] = new("触发时间") { EmptyText = "没有触发" },
+        ["say"] = new("说明", 46) { EmptyText = "没有触发" },
     };
 
-    private static readonly Register<AlarmStep, StepRow> StepRegister = new(
+    private static readonly ListDefinition<AlarmStep, StepRow> StepRegister = new(
         "报警条件的触发和解除",
         Permission.ReadDuty,
         ("alarm.export", "list", "alarm-steps"),
@@ -107,7 +107,7 @@ internal static class ListStandings
 
     public static void Map(RouteGroupBuilder conditions)
     {
-        Register.Map<Filter>(conditions, "/standings");
+        Definition.Map<Filter>(conditions, "/standings");
         StepRegister.Map<Filter>(conditions, "/steps");
     }
 
@@ -118,5 +118,5 @@ internal static class ListStandings
         Found(db.Set<AlarmStep>(), filter).Between(query, s => s.At);
 
     private static IQueryable<T> Found<T>(IQueryable<T> rows, Filter filter)
-        where T : AlarmAtOutlet => rows.AsNoTracking().Being(s => s.ConditionId, filter.ConditionId);
+        where T : AlarmAtOutlet => rows.AsNoTracking().WhereEquals(s => s.ConditionId, filter.ConditionId);
 }

@@ -27,7 +27,7 @@ internal static class ListCatalogue
         IReadOnlyList<CheckVersion> Versions
     );
 
-    private static readonly Register<Row, Row> Register = new("核查目录", Permission.ReadVerdicts, ("check.export", "list", "checks"), Rows)
+    private static readonly ListDefinition<Row, Row> Definition = new("核查目录", Permission.ReadVerdicts, ("check.export", "list", "checks"), Rows)
     {
         Numbers = [r => r.Code],
         Texts = [r => r.Name, r => r.Means, r => r.Cure],
@@ -64,14 +64,14 @@ internal static class ListCatalogue
         ["means"] = new("含义", 43),
         ["cure"] = new("怎么办", 34),
         ["thresholds"] = new("阈值", 29) { Hidden = true },
-        ["needs"] = new("运行条件", 31) { None = "收到数据即核查", Hidden = true },
+        ["needs"] = new("运行条件", 31) { EmptyText = "收到数据即核查", Hidden = true },
         ["source"] = new("依据", 26) { Hidden = true },
         ["trustWord"] = new("可信度", 14) { Hidden = true },
         ["version"] = new("版本", 10) { Hidden = true },
-        ["since"] = new("适用数据日期起") { None = "随程序", Hidden = true },
+        ["since"] = new("适用数据日期起") { EmptyText = "随程序", Hidden = true },
     };
 
-    public static void Map(RouteGroupBuilder checks) => Register.Map<Filter>(checks);
+    public static void Map(RouteGroupBuilder checks) => Definition.Map<Filter>(checks);
 
     private static List<Row> Rows(Filter filter, Rulebook book, CallerContext caller)
     {
@@ -96,7 +96,7 @@ internal static class ListCatalogue
                 entry.Versions
             ))
             .AsQueryable()
-            .Being(row => row.Group, filter.Group);
+            .WhereEquals(row => row.Group, filter.Group);
         if (filter.Medium is { Value: var medium })
             rows = rows.Where(row => row.Medium == null || row.Medium == medium);
         return [.. rows];

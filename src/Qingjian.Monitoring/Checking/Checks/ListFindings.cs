@@ -42,7 +42,7 @@ internal static class ListFindings
         string? SetAsideReason
     );
 
-    private static readonly Register<CheckFinding, Row> Register = new("异常发现", Permission.ReadClues, ("finding.export", "list", "findings"), Rows)
+    private static readonly ListDefinition<CheckFinding, Row> Definition = new("异常发现", Permission.ReadClues, ("finding.export", "list", "findings"), Rows)
     {
         Topic = "findings",
         County = f => f.Division,
@@ -83,11 +83,11 @@ internal static class ListFindings
         ["say"] = new("说明", 40),
         ["foundAt"] = new("发现时间"),
         ["state"] = new("状态", Standing) { As = CellKind.State },
-        ["setAsideBy"] = new("搁置人", 12) { None = "未搁置" },
-        ["setAsideReason"] = new("搁置理由", 24) { None = "未搁置" },
+        ["setAsideBy"] = new("搁置人", 12) { EmptyText = "未搁置" },
+        ["setAsideReason"] = new("搁置理由", 24) { EmptyText = "未搁置" },
     };
 
-    public static void Map(RouteGroupBuilder findings) => Register.Map<Filter>(findings);
+    public static void Map(RouteGroupBuilder findings) => Definition.Map<Filter>(findings);
 
     private static Toned Standing(Row row) =>
         row.SetAsideAt is not null ? new("已搁置", Tone.Paused)
@@ -97,10 +97,10 @@ internal static class ListFindings
     private static IQueryable<CheckFinding> Rows(MonitoringDb db, ListQuery query, Filter filter) =>
         db
             .Findings.AsNoTracking()
-            .Saying(query, [f => f.EnterpriseName, f => f.OutletName, f => f.Name, f => f.FactorName], exactly: f => f.Code)
+            .WhereContains(query, [f => f.EnterpriseName, f => f.OutletName, f => f.Name, f => f.FactorName], exactly: f => f.Code)
             .Between(query, f => f.FromAt, f => f.ToAt)
-            .Being(f => f.Code, filter.Code)
-            .Being(f => f.Severity, filter.Severity)
-            .Being(f => f.EnterpriseId, filter.EnterpriseId)
-            .Being(f => f.OutletId, filter.OutletId);
+            .WhereEquals(f => f.Code, filter.Code)
+            .WhereEquals(f => f.Severity, filter.Severity)
+            .WhereEquals(f => f.EnterpriseId, filter.EnterpriseId)
+            .WhereEquals(f => f.OutletId, filter.OutletId);
 }

@@ -24,7 +24,7 @@ internal sealed class HitSet(MonitoringDb db) : IStoredDataset
     public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct) =>
         db
             .Findings.Where(finding => finding.GoneAt == null || finding.SetAsideAt != null)
-            .In(slice.Division)
+            .InDivision(slice.Division)
             .Between(slice, finding => finding.FoundAt)
             .Select(finding => new
             {

@@ -72,7 +72,7 @@ internal sealed class ModelHits(MonitoringDb db, ISources sources, UnvisitedMatt
                 },
             })
             .ToListAsync(ct);
-        var clues = await db.Suspicions.AsNoTracking().In(division).Where(each => each.ToldAt > before && each.ToldAt < after).ToListAsync(ct);
+        var clues = await db.Suspicions.AsNoTracking().InDivision(division).Where(each => each.ToldAt > before && each.ToldAt < after).ToListAsync(ct);
         var told = clues.Where(each => each.ToldBy is null).ToLookup(each => each.OutletId, each => each.ToldAt);
         var made = clues.Where(each => each.ToldBy is not null).ToLookup(each => each.OutletId, each => each.ToldAt);
         var spells = await db.Spells(null, before, ct);
@@ -97,6 +97,6 @@ internal sealed class ModelHits(MonitoringDb db, ISources sources, UnvisitedMatt
     private IQueryable<CheckFinding> Around(string division, DateOnly from, DateOnly to, PatternRule rule)
     {
         var (since, until) = (BeijingTime.StartOf(from.AddDays(-rule.ScoreDays)), BeijingTime.StartOf(to.AddDays(1 + rule.ScoreDays)));
-        return db.Findings.In(division).Where(finding => finding.ToAt > since && finding.FoundAt < until);
+        return db.Findings.InDivision(division).Where(finding => finding.ToAt > since && finding.FoundAt < until);
     }
 }

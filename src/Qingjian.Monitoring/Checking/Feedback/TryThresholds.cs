@@ -73,7 +73,7 @@ internal sealed class TryThresholds(MonitoringDb db, ISources sources, Rulebook 
     {
         var ids = await db
             .Findings.Where(finding => finding.Code == code && finding.GoneAt == null)
-            .In(division)
+            .InDivision(division)
             .Between(new ListQuery(From: from, To: to), finding => finding.FoundAt)
             .OrderByDescending(finding => finding.FoundAt)
             .Select(finding => finding.Id)

@@ -18,7 +18,7 @@ internal sealed class UnvisitedMatters(MonitoringDb db, Rulebook book, GatherMor
         if (book.PatternsOn(db.Today) is not { } rule)
             return [];
         var counting = db.Findings.AsNoTracking().Where(f => f.ToAt > since && f.GoneAt == null && f.SetAsideAt == null);
-        var findings = await counting.Being(f => f.EnterpriseId, enterpriseId).ToListAsync(ct);
+        var findings = await counting.WhereEquals(f => f.EnterpriseId, enterpriseId).ToListAsync(ct);
         if (findings.Count == 0)
             return [];
         var (spells, worse) = (await db.Spells(null, since, ct), new HashSet<string>());

@@ -34,9 +34,9 @@ internal static class ListInterventions
         string? Path
     );
 
-    private static readonly Register<Intervention, Row> Register = new("干预留痕", Permission.ReadEvidence, ("intervention.export", "list", "interventions"), Found)
+    private static readonly ListDefinition<Intervention, Row> Definition = new("干预留痕", Permission.ReadEvidence, ("intervention.export", "list", "interventions"), Found)
     {
-        Show = View,
+        ToRows = View,
         Texts = [i => i.What, i => i.Person, i => i.EnterpriseName, i => i.OutletName, i => i.Reason],
         County = i => i.Division,
         // By risk first: the gravest of the newest.
@@ -58,16 +58,16 @@ internal static class ListInterventions
         ["at"] = new("时间"),
         ["person"] = new("人员", 17),
         ["post"] = new("岗位", 19) { Hidden = true },
-        ["enterpriseName"] = new("企业", 24) { None = "不涉及" },
-        ["outletName"] = new("排放口", 21) { None = "不涉及", Hidden = true },
-        ["dataFrom"] = new("数据开始") { None = "不涉及", Hidden = true },
+        ["enterpriseName"] = new("企业", 24) { EmptyText = "不涉及" },
+        ["outletName"] = new("排放口", 21) { EmptyText = "不涉及", Hidden = true },
+        ["dataFrom"] = new("数据开始") { EmptyText = "不涉及", Hidden = true },
         ["dataTo"] = new("数据结束") { Hidden = true },
         ["before"] = new("之前", 24),
         ["after"] = new("之后", 24),
-        ["reason"] = new("理由", 24) { None = "没有理由" },
+        ["reason"] = new("理由", 24) { EmptyText = "没有理由" },
     };
 
-    public static void Map(RouteGroupBuilder interventions) => Register.Map<Filter>(interventions);
+    public static void Map(RouteGroupBuilder interventions) => Definition.Map<Filter>(interventions);
 
     /// <summary>The days asked for; without any, the last thirty.</summary>
     internal static InterventionPeriod PeriodOf(ListQuery query, TimeProvider clock)
@@ -87,9 +87,9 @@ internal static class ListInterventions
         [
             .. (await gather.Of(PeriodOf(query, clock), ct))
                 .AsQueryable()
-                .Being(row => row.Kind, filter.Kind)
-                .Being(row => row.EnterpriseId, filter.EnterpriseId)
-                .Being(row => row.OutletId, filter.OutletId),
+                .WhereEquals(row => row.Kind, filter.Kind)
+                .WhereEquals(row => row.EnterpriseId, filter.EnterpriseId)
+                .WhereEquals(row => row.OutletId, filter.OutletId),
         ];
 
     private static Row View(Intervention i) =>

@@ -29,9 +29,9 @@ internal static class ListBalances
         DateTimeOffset CountedAt
     );
 
-    private static readonly Register<BalanceDay, Row> Register = new("物料衡算", Permission.ReadVerdicts, ("balance.export", "balance", "list"), Rows)
+    private static readonly ListDefinition<BalanceDay, Row> Definition = new("物料衡算", Permission.ReadVerdicts, ("balance.export", "balance", "list"), Rows)
     {
-        Show = View,
+        ToRows = View,
         Topic = "ledgers",
         Texts = [row => row.EnterpriseName, row => row.OutletName],
         County = row => row.Division,
@@ -48,18 +48,18 @@ internal static class ListBalances
         ["outletName"] = new("排放口", 20),
         ["day"] = new("日期"),
         ["state"] = new("结果"),
-        ["ratio"] = new("比值", 13) { None = "不适用" },
-        ["expected"] = new("应排二氧化硫（kg）", 18) { None = "不适用", Hidden = true },
-        ["emitted"] = new("二氧化硫排放量（kg）", 18) { None = "不适用", Hidden = true },
-        ["demandIn"] = new("进水化学需氧量（mg/L）", 20) { None = "不适用", Hidden = true },
-        ["demandOut"] = new("出水化学需氧量（mg/L）", 20) { None = "不适用", Hidden = true },
-        ["waterIn"] = new("进水量（m³）", 14) { None = "不适用", Hidden = true },
-        ["waterOut"] = new("出水量（m³）", 14) { None = "不适用", Hidden = true },
+        ["ratio"] = new("比值", 13) { EmptyText = "不适用" },
+        ["expected"] = new("应排二氧化硫（kg）", 18) { EmptyText = "不适用", Hidden = true },
+        ["emitted"] = new("二氧化硫排放量（kg）", 18) { EmptyText = "不适用", Hidden = true },
+        ["demandIn"] = new("进水化学需氧量（mg/L）", 20) { EmptyText = "不适用", Hidden = true },
+        ["demandOut"] = new("出水化学需氧量（mg/L）", 20) { EmptyText = "不适用", Hidden = true },
+        ["waterIn"] = new("进水量（m³）", 14) { EmptyText = "不适用", Hidden = true },
+        ["waterOut"] = new("出水量（m³）", 14) { EmptyText = "不适用", Hidden = true },
         ["say"] = new("过程", 46),
         ["countedAt"] = new("衡算时间") { Hidden = true },
     };
 
-    public static void Map(RouteGroupBuilder balances) => Register.Map<Filter>(balances);
+    public static void Map(RouteGroupBuilder balances) => Definition.Map<Filter>(balances);
 
     private static Row View(BalanceDay row, CallerContext caller) =>
         new(
@@ -89,6 +89,6 @@ internal static class ListBalances
             .AsNoTracking()
             .Where(row => row.SupersededAt == null)
             .Between(query, row => row.Day)
-            .Being(row => row.OutletId, filter.OutletId)
-            .Being(row => row.EnterpriseId, filter.EnterpriseId);
+            .WhereEquals(row => row.OutletId, filter.OutletId)
+            .WhereEquals(row => row.EnterpriseId, filter.EnterpriseId);
 }

@@ -32,10 +32,10 @@ internal static class ListLedgers
         string? Say
     );
 
-    private static readonly Register<LedgerDay, Row> Register = new("生产台账", Permission.ReadReadings, ("ledger.export", "ledger", "list"), Rows)
+    private static readonly ListDefinition<LedgerDay, Row> Definition = new("生产台账", Permission.ReadReadings, ("ledger.export", "ledger", "list"), Rows)
     {
         Topic = "ledgers",
-        Show = Views,
+        ToRows = Views,
         Texts = [row => row.EnterpriseName, row => row.OutletName, row => row.MadeBy],
         County = row => row.Division,
         Sort = "-day",
@@ -50,20 +50,20 @@ internal static class ListLedgers
         ["enterpriseName"] = new("企业", 29),
         ["outletName"] = new("排放口", 20),
         ["day"] = new("日期"),
-        ["coalTonnes"] = new("燃煤量（t）", 15) { None = "不适用" },
-        ["sulfurPercent"] = new("全硫分（%）", 14) { None = "不适用" },
-        ["efficiencyPercent"] = new("脱硫效率（%）", 16) { None = "不适用" },
-        ["waterIn"] = new("进水量（m³）", 15) { None = "不适用" },
-        ["demandIn"] = new("进水化学需氧量（mg/L）", 25) { None = "不适用" },
+        ["coalTonnes"] = new("燃煤量（t）", 15) { EmptyText = "不适用" },
+        ["sulfurPercent"] = new("全硫分（%）", 14) { EmptyText = "不适用" },
+        ["efficiencyPercent"] = new("脱硫效率（%）", 16) { EmptyText = "不适用" },
+        ["waterIn"] = new("进水量（m³）", 15) { EmptyText = "不适用" },
+        ["demandIn"] = new("进水化学需氧量（mg/L）", 25) { EmptyText = "不适用" },
         ["balance"] = new("衡算", row => (object?)row.Balance ?? new Toned("未衡算"), 15) { As = CellKind.State },
         ["say"] = new("衡算过程", 60) { Hidden = true },
         ["madeBy"] = new("填报人", 16),
         ["madeAt"] = new("填报时间"),
-        ["reason"] = new("更正理由", 23) { None = "没有更正", Hidden = true },
+        ["reason"] = new("更正理由", 23) { EmptyText = "没有更正", Hidden = true },
         ["note"] = new("备注", 20) { Hidden = true },
     };
 
-    public static void Map(RouteGroupBuilder ledgers) => Register.Map<Filter>(ledgers);
+    public static void Map(RouteGroupBuilder ledgers) => Definition.Map<Filter>(ledgers);
 
     private static async Task<List<Row>> Views(MonitoringDb db, IReadOnlyList<LedgerDay> rows, CancellationToken ct)
     {
@@ -106,6 +106,6 @@ internal static class ListLedgers
             .AsNoTracking()
             .Where(row => row.SupersededAt == null)
             .Between(query, row => row.Day)
-            .Being(row => row.OutletId, filter.OutletId)
-            .Being(row => row.EnterpriseId, filter.EnterpriseId);
+            .WhereEquals(row => row.OutletId, filter.OutletId)
+            .WhereEquals(row => row.EnterpriseId, filter.EnterpriseId);
 }

@@ -125,16 +125,16 @@ internal static class ListDataQuestions
         string? Answer
     );
 
-    public static readonly Register<DataQuestion, Row> Register = new("数据问询", Permission.ReadOrders, question => question.AskedAt)
+    public static readonly ListDefinition<DataQuestion, Row> Definition = new("数据问询", Permission.ReadOrders, question => question.AskedAt)
     {
         ["subject"] = new("问询事项", 24),
         ["enterpriseName"] = new("企业", 27),
         ["outletName"] = new("排放口", 20),
         ["state"] = new("状态"),
-        ["dueAt"] = new("答复期限") { Runs = row => row.State == DataQuestionState.Asked },
+        ["dueAt"] = new("答复期限") { IsRunning = row => row.State == DataQuestionState.Asked },
         ["text"] = new("问题", 40) { Paragraph = true },
         ["askedBy"] = new("问询人", 10),
         ["askedAt"] = new("问询时间"),
-        ["answer"] = new("企业答复", 40) { None = "还没有答复", Paragraph = true },
+        ["answer"] = new("企业答复", 40) { EmptyText = "还没有答复", Paragraph = true },
     };
 }

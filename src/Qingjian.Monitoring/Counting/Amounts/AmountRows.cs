@@ -97,7 +97,7 @@ internal sealed class AmountRows(MonitoringDb db, ISources sources, IDivisions d
             return [];
         last = until < last ? until.Value : last;
         var (first, month, recent) = (new DateOnly(year, 1, 1), new DateOnly(last.Year, last.Month, 1), last.AddDays(1 - Recent));
-        var rows = Days(first, last, division).Being(row => row.Factor, factor).Being(row => row.EnterpriseId, enterpriseId);
+        var rows = Days(first, last, division).WhereEquals(row => row.Factor, factor).WhereEquals(row => row.EnterpriseId, enterpriseId);
         // Apart from the sums of the year, so that the day of each row of the year need not be compared four times.
         var since = month < recent ? month : recent;
         var lately = await rows.Where(row => row.Day >= since)

@@ -102,8 +102,8 @@ internal static class AmountSeries
         var rows = amounts
             .Days(query.From ?? to.AddDays(-30), to, query.Division)
             .Where(row => row.Factor == query.Factor)
-            .Being(row => row.OutletId, query.OutletId)
-            .Being(row => row.EnterpriseId, query.EnterpriseId);
+            .WhereEquals(row => row.OutletId, query.OutletId)
+            .WhereEquals(row => row.EnterpriseId, query.EnterpriseId);
         var days = await rows.GroupBy(row => row.Day)
             .Select(group => new
             {

@@ -13,7 +13,7 @@ internal static class ListAmounts
     /// <param name="Until">Last day of the year that counts; the last with results when absent.</param>
     internal sealed record Filter(Word<RateLevel>? Level = null, int? Year = null, string? Factor = null, string? EnterpriseId = null, DateOnly? Until = null);
 
-    private static readonly Register<AmountRow, AmountRow> Register = new("排放量", Permission.ReadReadings, ("amount.export", "list", "amounts"), Rows)
+    private static readonly ListDefinition<AmountRow, AmountRow> Definition = new("排放量", Permission.ReadReadings, ("amount.export", "list", "amounts"), Rows)
     {
         Topic = "amounts",
         Head = (ListQuery query, Filter filter, MonitoringDb db) => new ExportHead($"{filter.Year ?? db.Today.Year}年排放量", query.Scope),
@@ -54,7 +54,7 @@ internal static class ListAmounts
         ["unreplaced"] = new("无法替代小时", 12),
         ["differing"] = new("复算不一致小时", 14),
         ["days"] = new("有结果的天数", 12),
-        ["permitTonnes"] = new("许可年排放量（t）", 16) { None = "未登记" },
+        ["permitTonnes"] = new("许可年排放量（t）", 16) { EmptyText = "未登记" },
         ["share"] = new("占许可量（%）", r => Percent(r.Share), 14) { As = CellKind.Number },
         ["expected"] = new("预计年末（kg）", r => Known(r, Round(r.Expected, 3)), 16) { As = CellKind.Number },
         ["expectedShare"] = new("预计占许可量（%）", r => Percent(r.ExpectedShare), 16) { As = CellKind.Number },
@@ -65,7 +65,7 @@ internal static class ListAmounts
     // Where nothing was measured or substituted and hours are unaccounted for, the cell stays empty.
     private static object? Known(AmountRow row, object? figure) => row is { Total: 0m, Unreplaced: > 0 } ? null : figure;
 
-    public static void Map(RouteGroupBuilder amounts) => Register.Map<Filter>(amounts);
+    public static void Map(RouteGroupBuilder amounts) => Definition.Map<Filter>(amounts);
 
     private static async Task<List<AmountRow>> Rows(ListQuery query, Filter filter, AmountRows amounts, MonitoringDb db, CancellationToken ct)
     {
@@ -79,7 +79,7 @@ internal static class ListAmounts
         );
         if (!string.IsNullOrEmpty(filter.EnterpriseId))
             rows.RemoveAll(row => row.EnterpriseId != filter.EnterpriseId);
-        rows.RemoveAll(row => !query.Says(row.Name, row.Owner, row.FactorName));
+        rows.RemoveAll(row => !query.Matches(row.Name, row.Owner, row.FactorName));
         return rows;
     }
 

@@ -8,23 +8,23 @@ internal static class ListFlowBases
     /// <param name="FromOn">Null where it has always been so.</param>
     internal sealed record Row(string Id, string Name, string EnterpriseName, string Division, string? Basis, DateOnly? FromOn, string? Note, string? SetBy);
 
-    private static readonly Register<Row, Row> Register = new("流量基准", Permission.ReadReadings, ("flow-basis.export", "list", "flow-bases"), Rows)
+    private static readonly ListDefinition<Row, Row> Definition = new("流量基准", Permission.ReadReadings, ("flow-basis.export", "list", "flow-bases"), Rows)
     {
         Topic = "amounts",
-        Ticks = true,
+        IsSelectable = true,
         Texts = [row => row.EnterpriseName, row => row.Name],
         County = row => row.Division,
         Sort = "enterpriseName",
         Tabs = new() { { "open", "待登记", row => row.Basis == null }, { "recorded", "已登记", row => row.Basis != null } },
         ["enterpriseName"] = new("企业", 31),
         ["name"] = new("排放口", 24),
-        ["basis"] = new("流量基准", 22) { None = "未登记，不计算排气量" },
-        ["fromOn"] = new("起始日期") { None = "不限" },
-        ["note"] = new("依据", 24) { None = "无" },
-        ["setBy"] = new("登记人", 14) { None = "无" },
+        ["basis"] = new("流量基准", 22) { EmptyText = "未登记，不计算排气量" },
+        ["fromOn"] = new("起始日期") { EmptyText = "不限" },
+        ["note"] = new("依据", 24) { EmptyText = "无" },
+        ["setBy"] = new("登记人", 14) { EmptyText = "无" },
     };
 
-    public static void Map(RouteGroupBuilder bases) => Register.Map(bases);
+    public static void Map(RouteGroupBuilder bases) => Definition.Map(bases);
 
     private static async Task<List<Row>> Rows(FlowBases bases, CancellationToken ct) =>
         (await bases.Today(ct)).ConvertAll(each => new Row(

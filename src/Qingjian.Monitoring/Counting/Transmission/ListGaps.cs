@@ -40,7 +40,7 @@ internal static class ListGaps
         ["enterpriseName"] = g => g.EnterpriseId,
     };
 
-    private static readonly Register<GapRow, GapRow> Register = new(
+    private static readonly ListDefinition<GapRow, GapRow> Definition = new(
         Title,
         Permission.ReadReadings,
         ("transmission.gaps-export", "list", "gaps"),
@@ -63,7 +63,7 @@ internal static class ListGaps
         ["cause"] = new("原因", 43),
     };
 
-    public static void Map(RouteGroupBuilder transmission) => Register.Map<Filter>(transmission, "/gaps");
+    public static void Map(RouteGroupBuilder transmission) => Definition.Map<Filter>(transmission, "/gaps");
 
     /// <summary>Finds the intervals in the kept cells; causes are looked up for the page that is shown.</summary>
     internal sealed class Gaps(MonitoringDb db, RateRows rates, ISources sources, IDivisions divisions, ExplainGaps explain, Rulebook book)
@@ -71,7 +71,7 @@ internal static class ListGaps
         public async Task<Page<GapRow>> Page(ListQuery query, Filter filter, CancellationToken ct)
         {
             var (from, to) = await ListRates.Period(query, db, ct);
-            var rows = rates.Days(from, to, query.Division).Being(row => row.OutletId, filter.OutletId).Being(row => row.EnterpriseId, filter.EnterpriseId);
+            var rows = rates.Days(from, to, query.Division).WhereEquals(row => row.OutletId, filter.OutletId).WhereEquals(row => row.EnterpriseId, filter.EnterpriseId);
             // Whole days cost nothing: only those with something missing are read.
             var days = await rows.Where(row => row.Received < row.Due)
                 .Select(row => new
@@ -98,7 +98,7 @@ internal static class ListGaps
                 )
                 .ToList();
             var outlets = await sources.Outlets([.. found.Select(gap => gap.OutletId).Distinct()], ct);
-            found.RemoveAll(gap => !query.Says(outlets.GetValueOrDefault(gap.OutletId)?.EnterpriseName, outlets.GetValueOrDefault(gap.OutletId)?.Name));
+            found.RemoveAll(gap => !query.Matches(outlets.GetValueOrDefault(gap.OutletId)?.EnterpriseName, outlets.GetValueOrDefault(gap.OutletId)?.Name));
             var page = found.AsQueryable().Sorted(query, Orders).ToList().ToPage(query);
             var items = new List<GapRow>();
             foreach (var gap in page.Items)

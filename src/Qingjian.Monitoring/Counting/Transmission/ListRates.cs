@@ -47,7 +47,7 @@ internal static class ListRates
         decimal? ProductThen
     );
 
-    private static readonly Register<RateRow, RateRow> Register = new(Title, Permission.ReadReadings, ("transmission.export", "list", "transmission"), Rows)
+    private static readonly ListDefinition<RateRow, RateRow> Definition = new(Title, Permission.ReadReadings, ("transmission.export", "list", "transmission"), Rows)
     {
         Topic = "transmission",
         Head = HeadOf(Title),
@@ -107,7 +107,7 @@ internal static class ListRates
 
     public static void Map(RouteGroupBuilder transmission)
     {
-        Register.Map<Filter>(transmission);
+        Definition.Map<Filter>(transmission);
         transmission.MapGet("/summary", Total).Requires(Permission.ReadReadings).WithSummary("传输有效率的合计");
         transmission.MapGet("/days", Days).Requires(Permission.ReadReadings).WithSummary("逐日的传输有效率");
     }
@@ -158,7 +158,7 @@ internal static class ListRates
     )
     {
         var (from, to) = await Period(query, db, ct);
-        var rows = rates.Days(from, to, query.Division).Being(row => row.EnterpriseId, filter.EnterpriseId).Being(row => row.OutletId, outletId);
+        var rows = rates.Days(from, to, query.Division).WhereEquals(row => row.EnterpriseId, filter.EnterpriseId).WhereEquals(row => row.OutletId, outletId);
         var days = await rows.GroupBy(row => row.Day)
             .Select(group => new
             {
@@ -220,7 +220,7 @@ internal static class ListRates
         var rows = await rates.Of(filter.Level ?? new Word<RateLevel>(RateLevel.County), from, to, query.Division, ct);
         if (!string.IsNullOrEmpty(filter.EnterpriseId))
             rows.RemoveAll(row => row.EnterpriseId != filter.EnterpriseId);
-        rows.RemoveAll(row => !query.Says(row.Name, row.Owner));
+        rows.RemoveAll(row => !query.Matches(row.Name, row.Owner));
         return rows;
     }
 

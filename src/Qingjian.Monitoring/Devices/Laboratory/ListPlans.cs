@@ -34,7 +34,7 @@ internal static class ListPlans
     /// <param name="EnterpriseId">One enterprise.</param>
     internal sealed record Filter(int? Year = null, string? EnterpriseId = null);
 
-    private static readonly Register<Row, Row> Register = new("自行监测", Permission.ReadReadings, ("self-monitoring.export", "list", "self-monitoring"), Read)
+    private static readonly ListDefinition<Row, Row> Definition = new("自行监测", Permission.ReadReadings, ("self-monitoring.export", "list", "self-monitoring"), Read)
     {
         County = row => row.Division,
         FiltersItself = true,
@@ -49,17 +49,17 @@ internal static class ListPlans
         ["enterpriseName"] = new("企业", 30),
         ["outlet"] = new("排放口", 13),
         ["factor"] = new("监测项目", 17),
-        ["frequency"] = new("监测频次", 13) { None = "未填写" },
+        ["frequency"] = new("监测频次", 13) { EmptyText = "未填写" },
         ["due"] = new("应监测（次）", 12) { Hidden = true },
         ["done"] = new("已监测（次）", 17),
         ["missing"] = new("缺少", 29),
-        ["lastAt"] = new("最近采样") { None = "没有" },
-        ["laboratory"] = new("监测机构", 23) { None = "未填写" },
+        ["lastAt"] = new("最近采样") { EmptyText = "没有" },
+        ["laboratory"] = new("监测机构", 23) { EmptyText = "未填写" },
     };
 
     public static void Map(RouteGroupBuilder plans)
     {
-        Register.Map<Filter>(plans);
+        Definition.Map<Filter>(plans);
         ListPublished.Map(plans);
         CheckPublished.Map(plans);
     }

@@ -31,7 +31,7 @@ internal static class ListPublished
     /// <param name="Version">0 before the first check.</param>
     internal sealed record Sheet(string Address, string Lines, string Measured, string CheckedBy, long Version);
 
-    private static readonly Register<Row, Row> Register = new("自行监测和公开", Permission.ReadReadings, ("self-monitoring.export", "list", "self-monitoring"), Read)
+    private static readonly ListDefinition<Row, Row> Definition = new("自行监测和公开", Permission.ReadReadings, ("self-monitoring.export", "list", "self-monitoring"), Read)
     {
         County = row => row.Division,
         FiltersItself = true,
@@ -45,18 +45,18 @@ internal static class ListPublished
             { "all", r => true },
         },
         ["enterpriseName"] = new("企业", 30),
-        ["differences"] = new("差异", Summary, 44) { None = "未发现" },
+        ["differences"] = new("差异", Summary, 44) { EmptyText = "未发现" },
         ["due"] = new("应监测（次）", 14),
         ["done"] = new("按期监测（次）", 16),
         ["results"] = new("监测结果（项）", 16),
-        ["published"] = new("已公开（项）", 14) { None = "未核对" },
-        ["checkedOn"] = new("核对日期") { None = "未核对" },
+        ["published"] = new("已公开（项）", 14) { EmptyText = "未核对" },
+        ["checkedOn"] = new("核对日期") { EmptyText = "未核对" },
         ["details"] = new("差异明细", Details, 60) { Hidden = true },
     };
 
     public static void Map(RouteGroupBuilder plans)
     {
-        Register.Map<ListPlans.Filter>(plans, "/units").WithSummary("列出各企业自行监测的方案、完成和公开情况");
+        Definition.Map<ListPlans.Filter>(plans, "/units").WithSummary("列出各企业自行监测的方案、完成和公开情况");
         plans.MapGet("/units/{id}/published", SheetOf).Requires(Permission.CheckOrders).WithSummary("已登记的企业公开的自行监测结果");
     }
 
@@ -79,7 +79,7 @@ internal static class ListPublished
         return db.Set<ManualResult>()
             .AsNoTracking()
             .Where(result => result.Purpose == ManualPurpose.Own && result.SampledAt >= from && result.SampledAt < until)
-            .Being(result => result.EnterpriseId, enterpriseId);
+            .WhereEquals(result => result.EnterpriseId, enterpriseId);
     }
 
     private static async Task<Outcome<List<Row>>> Read(
@@ -95,16 +95,16 @@ internal static class ListPublished
         if (!(await ListPlans.Read(query with { Q = null }, filter, db, sources, entries, words, ct)).Try(out var lines, out var why))
             return why;
         var (year, plans) = (Math.Clamp(filter.Year ?? db.Today.Year, 2000, db.Today.Year), lines.ToLookup(line => line.EnterpriseId));
-        var results = (await Own(db, year, filter.EnterpriseId).In(query.Division).ToListAsync(ct)).ToLookup(result => result.EnterpriseId!);
+        var results = (await Own(db, year, filter.EnterpriseId).InDivision(query.Division).ToListAsync(ct)).ToLookup(result => result.EnterpriseId!);
         var checks = await db.Set<PublicationCheck>()
             .AsNoTracking()
             .Where(check => check.Year == year)
-            .In(query.Division)
-            .Being(check => check.EnterpriseId, filter.EnterpriseId)
+            .InDivision(query.Division)
+            .WhereEquals(check => check.EnterpriseId, filter.EnterpriseId)
             .ToDictionaryAsync(check => check.EnterpriseId!, ct);
         var firms = await sources.Enterprises([.. plans.Select(his => his.Key).Union(results.Select(his => his.Key)).Union(checks.Keys)], ct);
         return firms
-            .Values.Where(firm => query.Says(firm.Name))
+            .Values.Where(firm => query.Matches(firm.Name))
             .Select(RowOf)
             .OrderByDescending(row => row.Differences.Count(one => one.Kind <= MonitoringGap.Unfounded))
             .ThenByDescending(row => row.Differences.Count)

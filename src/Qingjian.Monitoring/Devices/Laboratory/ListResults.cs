@@ -41,7 +41,7 @@ internal static class ListResults
         string ConvertedText
     );
 
-    private static readonly Register<ManualResult, Row> Register = new(
+    private static readonly ListDefinition<ManualResult, Row> Definition = new(
         "手工监测结果",
         Permission.ReadReadings,
         ("manual-result.export", "manual-result", "list"),
@@ -49,7 +49,7 @@ internal static class ListResults
     )
     {
         Topic = "manual-results",
-        Show = View,
+        ToRows = View,
         Numbers = [row => row.ReportNo],
         Texts = [row => row.EnterpriseName, row => row.OutletName, row => row.FactorName],
         County = row => row.Division,
@@ -70,21 +70,21 @@ internal static class ListResults
         ["sampledAt"] = new("采样时间", row => row.HourKnown ? row.SampledAt : BeijingTime.DayOf(row.SampledAt), 21),
         ["factorName"] = new("监测项目", 17),
         ["valueText"] = new("监测结果", row => row.Below || row.Above ? row.ValueText : row.Value, 21),
-        ["convertedText"] = new("折算浓度", 13) { None = "没有" },
+        ["convertedText"] = new("折算浓度", 13) { EmptyText = "没有" },
         ["unit"] = new("单位", row => row.Unit.Length > 0 ? UnitText.Shown(row.Unit) : "", 10),
-        ["limitText"] = new("标准限值", 17) { None = "报告未列" },
+        ["limitText"] = new("标准限值", 17) { EmptyText = "报告未列" },
         ["exceeded"] = new("是否达标", row => new Toned(Conclusion(row.Exceeded), row.Exceeded == true ? Tone.Bad : Tone.Good), 13)
         {
             As = CellKind.State,
-            None = "未评价",
+            EmptyText = "未评价",
         },
-        ["laboratory"] = new("监测单位", 23) { None = "未填写" },
-        ["reportNo"] = new("报告编号", 20) { None = "未填写" },
+        ["laboratory"] = new("监测单位", 23) { EmptyText = "未填写" },
+        ["reportNo"] = new("报告编号", 20) { EmptyText = "未填写" },
         ["madeBy"] = new("登记人", 14),
         ["madeAt"] = new("登记时间"),
     };
 
-    public static void Map(RouteGroupBuilder results) => Register.Map<Filter>(results);
+    public static void Map(RouteGroupBuilder results) => Definition.Map<Filter>(results);
 
     /// <summary>达标, 超标, or nothing where the report does not say.</summary>
     public static string Conclusion(bool? exceeded) =>
@@ -124,7 +124,7 @@ internal static class ListResults
 
     private static IQueryable<ManualResult> Rows(MonitoringDb db, Filter filter)
     {
-        var rows = db.Set<ManualResult>().AsNoTracking().Being(row => row.OutletId, filter.OutletId).Being(row => row.EnterpriseId, filter.EnterpriseId);
+        var rows = db.Set<ManualResult>().AsNoTracking().WhereEquals(row => row.OutletId, filter.OutletId).WhereEquals(row => row.EnterpriseId, filter.EnterpriseId);
         return filter.Exceeded is { } exceeded ? rows.Where(row => row.Exceeded == exceeded) : rows;
     }
 }

@@ -27,10 +27,10 @@ internal static class ListMeters
         long Version
     );
 
-    private static readonly Register<MeterPoint, Row> Register = new("用电监控点", Permission.ReadReadings, ("meter.export", "meter", "list"), Rows)
+    private static readonly ListDefinition<MeterPoint, Row> Definition = new("用电监控点", Permission.ReadReadings, ("meter.export", "meter", "list"), Rows)
     {
         Topic = "meters",
-        Show = (IReadOnlyList<MeterPoint> meters, MonitoringDb db, MeterPower power, Rulebook book) =>
+        ToRows = (IReadOnlyList<MeterPoint> meters, MonitoringDb db, MeterPower power, Rulebook book) =>
             Task.FromResult(Live(meters, db.Now, power, book, db.Caller)),
         Numbers = [m => m.Mn],
         Texts = [m => m.EnterpriseName, m => m.Name],
@@ -51,12 +51,12 @@ internal static class ListMeters
         ["ratedKw"] = new("额定功率（千瓦）", 19),
         ["meterState"] = new("当前状态") { As = CellKind.State },
         ["kw"] = new("当前功率（千瓦）", 19),
-        ["at"] = new("读数时间") { None = "无数据" },
+        ["at"] = new("读数时间") { EmptyText = "无数据" },
         ["mn"] = new("MN", 33),
         ["code"] = new("设施编码", 14),
     };
 
-    public static void Map(RouteGroupBuilder meters) => Register.Map(meters);
+    public static void Map(RouteGroupBuilder meters) => Definition.Map(meters);
 
     /// <summary>Meters with their present state.</summary>
     internal static IReadOnlyList<Row> Live(IReadOnlyList<MeterPoint> meters, DateTimeOffset now, MeterPower power, Rulebook book, Caller reader)

@@ -22,7 +22,7 @@ internal static class ListViolations
         bool Withdrawn
     );
 
-    private static readonly Register<LinkageViolation, Row> Register = new(
+    private static readonly ListDefinition<LinkageViolation, Row> Definition = new(
         "治污设施未同步运行记录",
         Permission.ReadReadings,
         ("linkage.export", "linkage", "list"),
@@ -30,7 +30,7 @@ internal static class ListViolations
     )
     {
         Topic = "meters",
-        Show = View,
+        ToRows = View,
         Texts = [v => v.EnterpriseName, v => v.LinkageName],
         County = v => v.Division,
         Sort = "-fromAt",
@@ -49,7 +49,7 @@ internal static class ListViolations
         ["goingOn"] = new("现状", v => v.GoingOn ? new Toned("仍在继续", Tone.Bad) : new Toned("已恢复", Tone.Paused), 14) { As = CellKind.State },
     };
 
-    public static void Map(RouteGroupBuilder meters) => Register.Map(meters, "/violations");
+    public static void Map(RouteGroupBuilder meters) => Definition.Map(meters, "/violations");
 
     internal static Row View(LinkageViolation v) =>
         new(

@@ -39,17 +39,17 @@ internal sealed class MeterQuestions(MonitoringDb db, MeterPower power, Rulebook
     public async Task<IReadOnlyList<PowerBreach>> Breaches(ListQuery query, CancellationToken ct)
     {
         var stretches = await Violations
-            .In(query.Division)
+            .InDivision(query.Division)
             .Between(query, v => v.FromAt)
-            .Saying(query, v => v.EnterpriseName)
+            .WhereContains(query, v => v.EnterpriseName)
             .Select(v => new PowerBreach(v.Id, v.EnterpriseId!, v.EnterpriseName, v.Division, v.FromAt, v.Say, ""))
             .ToListAsync(ct);
         var days = await db.Set<ControlDay>()
             .Where(day => day.Result == ControlResult.NotExecuted)
-            .In(query.Division)
+            .InDivision(query.Division)
             .Between(query, day => day.Day)
             .Join(
-                db.Set<ControlTarget>().Saying(query, target => target.EnterpriseName),
+                db.Set<ControlTarget>().WhereContains(query, target => target.EnterpriseName),
                 day => day.TargetId,
                 target => target.Id,
                 (day, target) =>

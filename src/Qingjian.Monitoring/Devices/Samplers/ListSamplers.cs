@@ -24,10 +24,10 @@ internal static class ListSamplers
         long Version
     );
 
-    private static readonly Register<Sampler, Row> Register = new("自动采样器", Permission.ReadReadings, ("sampler.export", "sampler", "list"), Rows)
+    private static readonly ListDefinition<Sampler, Row> Definition = new("自动采样器", Permission.ReadReadings, ("sampler.export", "sampler", "list"), Rows)
     {
         Topic = "samplers",
-        Show = Views,
+        ToRows = Views,
         Numbers = [s => s.Mn],
         Texts = [s => s.EnterpriseName, s => s.OutletName],
         County = s => s.Division,
@@ -40,12 +40,12 @@ internal static class ListSamplers
         ["bottles"] = new("瓶数", 8),
         ["full"] = new("已用瓶", 13),
         ["expired"] = new("超过保存期", 20),
-        ["lastAt"] = new("最近留样") { None = "从未留样" },
+        ["lastAt"] = new("最近留样") { EmptyText = "从未留样" },
         ["mn"] = new("MN", 33),
         ["room"] = new("留样瓶", s => s.Full >= s.Bottles ? new Toned("瓶满", Tone.Bad) : new Toned("有空瓶", Tone.Good), 15) { As = CellKind.State },
     };
 
-    public static void Map(RouteGroupBuilder samplers) => Register.Map(samplers);
+    public static void Map(RouteGroupBuilder samplers) => Definition.Map(samplers);
 
     internal static async Task<List<Row>> Views(IReadOnlyList<Sampler> samplers, MonitoringDb db, CancellationToken ct)
     {

@@ -48,7 +48,7 @@ internal static class ListVerdicts
         bool AwaitsReview
     );
 
-    private static readonly Register<VerdictRecord, Row> Register = new("超标判定", Permission.ReadVerdicts, ("verdict.export", "verdict", "list"), Rows)
+    private static readonly ListDefinition<VerdictRecord, Row> Definition = new("超标判定", Permission.ReadVerdicts, ("verdict.export", "verdict", "list"), Rows)
     {
         Topic = "verdicts",
         Texts = [v => v.EnterpriseName, v => v.OutletName, v => v.FactorName],
@@ -77,7 +77,7 @@ internal static class ListVerdicts
         ["value"] = new("数值", r => ExportedValue.Of(r.Value), 12) { As = CellKind.Number },
         ["limit"] = new("限值", r => NumberOr(r.Limit), 14) { As = CellKind.Number },
         ["unit"] = new("单位", 13),
-        ["multiple"] = new("超标倍数", 10) { None = "不适用" },
+        ["multiple"] = new("超标倍数", 10) { EmptyText = "不适用" },
         ["colour"] = new("级别", r => AlarmColours.Of(r.Colour) ?? new Toned(""), 13) { As = CellKind.State },
         ["judgedAt"] = new("判定时间"),
         ["limitName"] = new("依据", 37),
@@ -87,7 +87,7 @@ internal static class ListVerdicts
         ["trust"] = new("规则可信度", r => r.Trust == Trust.Text ? "据原文或档案" : r.Trust.InChinese(), 17) { As = CellKind.State },
     };
 
-    public static void Map(RouteGroupBuilder verdicts) => Register.Map<Filter>(verdicts);
+    public static void Map(RouteGroupBuilder verdicts) => Definition.Map<Filter>(verdicts);
 
     private static IQueryable<VerdictRecord> Rows(MonitoringDb db, Filter filter)
     {
@@ -98,10 +98,10 @@ internal static class ListVerdicts
             rows = rows.Where(VerdictRecord.IsSingle);
         if (filter.Over)
             rows = rows.Where(HoursOver.Is);
-        return rows.Being(v => v.Period, filter.Period)
-            .Being(v => v.Factor, filter.Factor)
-            .Being(v => v.EnterpriseId, filter.EnterpriseId)
-            .Being(v => v.OutletId, filter.OutletId);
+        return rows.WhereEquals(v => v.Period, filter.Period)
+            .WhereEquals(v => v.Factor, filter.Factor)
+            .WhereEquals(v => v.EnterpriseId, filter.EnterpriseId)
+            .WhereEquals(v => v.OutletId, filter.OutletId);
     }
 
     // A range such as 6-9 stays text.

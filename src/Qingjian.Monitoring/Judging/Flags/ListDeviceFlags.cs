@@ -18,13 +18,13 @@ internal static class ListDeviceFlags
         DateTimeOffset FoundAt
     );
 
-    public static readonly Register<DeviceFlag, Row> Register = new("设备自定标记", Permission.ReadReadings, f => f.FoundAt)
+    public static readonly ListDefinition<DeviceFlag, Row> Definition = new("设备自定标记", Permission.ReadReadings, f => f.FoundAt)
     {
         ["enterpriseName"] = new("企业", 30),
         ["loggerName"] = new("数采仪", 18),
         ["flag"] = new("标记", 8),
         ["state"] = new("状态"),
-        ["meaning"] = new("含义", 26) { None = "未登记" },
+        ["meaning"] = new("含义", 26) { EmptyText = "未登记" },
         ["mn"] = new("MN", 28),
         ["foundAt"] = new("发现时间"),
         ["basis"] = new("依据", 30) { Hidden = true },

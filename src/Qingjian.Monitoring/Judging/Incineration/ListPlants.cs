@@ -24,7 +24,7 @@ internal static class ListPlants
         SourceCondition? Condition
     );
 
-    private static readonly Register<Row, Row> Register = new("焚烧厂", Permission.ReadReadings, ("incineration.export", "plant", "list"), Found)
+    private static readonly ListDefinition<Row, Row> Definition = new("焚烧厂", Permission.ReadReadings, ("incineration.export", "plant", "list"), Found)
     {
         County = row => row.Division,
         FiltersItself = true,
@@ -44,7 +44,7 @@ internal static class ListPlants
         ["condition"] = new("当前状况", row => row.Condition is { } now ? new Toned(now.Word, Enum.Parse<Tone>(now.Tone, ignoreCase: true)) : null, 14)
         {
             As = CellKind.State,
-            None = "无数据",
+            EmptyText = "无数据",
         },
         ["furnaces"] = new("焚烧炉", 10) { Hidden = true },
         ["live"] = new("炉温在线", 16),
@@ -54,7 +54,7 @@ internal static class ListPlants
         ["exceedanceDays"] = new("本月超标天数", 19),
     };
 
-    public static void Map(RouteGroupBuilder incineration) => Register.Map(incineration, "/plants");
+    public static void Map(RouteGroupBuilder incineration) => Definition.Map(incineration, "/plants");
 
     // It cuts the page itself, because equal plants stand by their conditions, then by their names.
     private static async Task<Page<Row>> Found(
@@ -72,7 +72,7 @@ internal static class ListPlants
         var plants = (await sources.DutiesOf(await sources.OutletsUnder(standard => book.MarksOn([standard], day)?.Incineration is not null, ct), day, ct))
             .Values.Where(duty =>
                 duty.Outlet.Division.StartsWith(area, StringComparison.Ordinal)
-                && query.Says(duty.Outlet.EnterpriseName)
+                && query.Matches(duty.Outlet.EnterpriseName)
                 && book.MarksOn([.. duty.Standards.Select(standard => standard.StandardNo)], day)?.Incineration is not null
             )
             .Select(duty => duty.Outlet.EnterpriseId)
@@ -98,7 +98,7 @@ internal static class ListPlants
                     )
                 );
         var down = query.Sort?.StartsWith('-') ?? true;
-        var key = (Register.Orders.GetValueOrDefault(query.Sort?.TrimStart('-') ?? "") ?? Register.Orders["low"]).Compile();
+        var key = (Definition.Orders.GetValueOrDefault(query.Sort?.TrimStart('-') ?? "") ?? Definition.Orders["low"]).Compile();
         return (down ? rows.OrderByDescending(key) : rows.OrderBy(key))
             .ThenByDescending(row => row.Condition?.Weight)
             .ThenBy(row => row.EnterpriseName, StringComparer.Ordinal)

@@ -58,10 +58,10 @@ internal static class ListMarks
     internal static readonly Expression<Func<Mark, bool>> Wanting = mark =>
         mark.State == MarkState.Waiting || (mark.State == MarkState.Standing && mark.Doubtful && mark.ReviewedAt == null);
 
-    private static readonly Register<Mark, Row> Register = new("自动监测数据标记", Permission.ReadReadings, ("mark.export", "mark", "list"), Rows)
+    private static readonly ListDefinition<Mark, Row> Definition = new("自动监测数据标记", Permission.ReadReadings, ("mark.export", "mark", "list"), Rows)
     {
         Topic = "marks",
-        Show = View,
+        ToRows = View,
         Texts = [mark => mark.EnterpriseName, mark => mark.OutletName, mark => mark.Name, mark => mark.Note],
         County = mark => mark.Division,
         Sort = "-madeAt",
@@ -86,8 +86,8 @@ internal static class ListMarks
         ["note"] = new("原因", 26),
         ["madeBy"] = new("标记人", 14),
         ["madeAt"] = new("标记时间"),
-        ["acceptedBy"] = new("审核人", 14) { None = "不需审核" },
-        ["reviewedAt"] = new("审核时间") { None = "不需审核" },
+        ["acceptedBy"] = new("审核人", 14) { EmptyText = "不需审核" },
+        ["reviewedAt"] = new("审核时间") { EmptyText = "不需审核" },
         ["effect"] = new(
             "作用",
             row =>
@@ -104,7 +104,7 @@ internal static class ListMarks
 
     public static void Map(RouteGroupBuilder marks)
     {
-        Register.Map<Filter>(marks);
+        Definition.Map<Filter>(marks);
         marks.MapGet("/words", Words).Requires(Permission.ReadReadings).WithSummary("各行业可用的标记");
     }
 
@@ -120,11 +120,11 @@ internal static class ListMarks
         var rows = db
             .Marks.AsNoTracking()
             .Between(query, mark => mark.FromAt, mark => mark.ToAt)
-            .Being(mark => mark.Industry, filter.Industry)
-            .Being(mark => mark.Kind, filter.Kind)
-            .Being(mark => mark.Level, filter.Level)
-            .Being(mark => mark.EnterpriseId, filter.EnterpriseId)
-            .Being(mark => mark.OutletId, filter.OutletId);
+            .WhereEquals(mark => mark.Industry, filter.Industry)
+            .WhereEquals(mark => mark.Kind, filter.Kind)
+            .WhereEquals(mark => mark.Level, filter.Level)
+            .WhereEquals(mark => mark.EnterpriseId, filter.EnterpriseId)
+            .WhereEquals(mark => mark.OutletId, filter.OutletId);
         if (filter.Late)
             rows = rows.Where(mark => mark.Late);
         return filter.Doubtful ? rows.Where(mark => mark.Doubtful) : rows;

@@ -69,10 +69,10 @@ internal static class ListQualityChecks
         string Trust
     );
 
-    private static readonly Register<QualityCheck, Row> Register = new("质控记录", Permission.ReadReadings, ("quality.export", "quality-check", "list"), Rows)
+    private static readonly ListDefinition<QualityCheck, Row> Definition = new("质控记录", Permission.ReadReadings, ("quality.export", "quality-check", "list"), Rows)
     {
         Topic = "quality",
-        Show = WithNextActs,
+        ToRows = WithNextActs,
         Texts = [check => check.EnterpriseName, check => check.OutletName, check => check.FactorName, check => check.Worker],
         County = check => check.Division,
         At = check => check.MadeOn,
@@ -104,7 +104,7 @@ internal static class ListQualityChecks
 
     public static void Map(RouteGroupBuilder checks)
     {
-        Register.Map<Filter>(checks);
+        Definition.Map<Filter>(checks);
         checks.MapGet("/outlets/{outletId}", OfOutlet).Requires(Permission.ReadReadings).WithSummary("排放口的质控情况和失控时段");
         checks.MapDetails<QualityCheck, Row>(Permission.ReadReadings, View);
     }
@@ -174,10 +174,10 @@ internal static class ListQualityChecks
     private static IQueryable<QualityCheck> Rows(MonitoringDb db, Filter filter) =>
         db.Set<QualityCheck>()
             .AsNoTracking()
-            .Being(check => check.Kind, filter.Kind)
-            .Being(check => check.Result, filter.Result)
-            .Being(check => check.OutletId, filter.OutletId)
-            .Being(check => check.EnterpriseId, filter.EnterpriseId);
+            .WhereEquals(check => check.Kind, filter.Kind)
+            .WhereEquals(check => check.Result, filter.Result)
+            .WhereEquals(check => check.OutletId, filter.OutletId)
+            .WhereEquals(check => check.EnterpriseId, filter.EnterpriseId);
 
     private static Row View(QualityCheck c) =>
         new(

@@ -10,7 +10,7 @@ internal static class ListDictionaries
 
     internal sealed record Row(string Key, string Name, string Code, string Dictionary, string? Note);
 
-    private static readonly Register<Row, Row> Register = new("数据字典", Permission.ReadSettings, ("dictionary.export", "list", "dictionaries"), Found)
+    private static readonly ListDefinition<Row, Row> Definition = new("数据字典", Permission.ReadSettings, ("dictionary.export", "list", "dictionaries"), Found)
     {
         Numbers = [row => row.Code],
         Texts = [row => row.Name, row => row.Note],
@@ -25,7 +25,7 @@ internal static class ListDictionaries
     {
         var lists = app.MapGroup("/api/dictionaries").WithTags("rules");
         lists.MapGet("/", Heads).Requires(Permission.ReadSettings).WithSummary("列出数据字典");
-        Register.Map<Filter>(lists, "/entries");
+        Definition.Map<Filter>(lists, "/entries");
     }
 
     private static Ok<List<Head>> Heads(Dictionaries lists) =>

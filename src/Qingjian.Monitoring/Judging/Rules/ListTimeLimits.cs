@@ -44,7 +44,7 @@ internal static class ListTimeLimits
         public Provenance Provenance { get; init; } = Trust.AsProvenance();
     }
 
-    private static readonly Register<Row, Row> Register = new("时限一览", Permission.ReadSettings, ("time-limit.export", "list", "time-limits"), List)
+    private static readonly ListDefinition<Row, Row> Definition = new("时限一览", Permission.ReadSettings, ("time-limit.export", "list", "time-limits"), List)
     {
         OnlyOwnOrders = true,
         ["name"] = new("事项", 33),
@@ -59,7 +59,7 @@ internal static class ListTimeLimits
     public static void Map(IEndpointRouteBuilder app)
     {
         var limits = app.MapGroup("/api/time-limits").WithTags("rules");
-        Register.Map(limits);
+        Definition.Map(limits);
     }
 
     private static Page<Row> List(ListQuery query, LawInForce law, TimeProvider clock)
@@ -84,7 +84,7 @@ internal static class ListTimeLimits
             .. Own("problem-steps", Problems),
             .. Own("emergency-steps", Emergencies),
         ];
-        return [.. rows.Where(row => query.Says(row.Name, row.From, row.Source, row.Limit))];
+        return [.. rows.Where(row => query.Matches(row.Name, row.From, row.Source, row.Limit))];
 
         IEnumerable<Row> Own(string kind, Func<JsonNode, IEnumerable<(string Name, string Limit, string From)>> read) =>
             from file in editions.InForce(kind).TakeLast(1)

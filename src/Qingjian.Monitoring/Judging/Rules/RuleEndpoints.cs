@@ -45,7 +45,7 @@ internal static class RuleEndpoints
     /// <param name="Note">What was compared and found.</param>
     internal sealed record Confirmation(string Source, string Note);
 
-    private static readonly Register<RuleRow, RuleRow> Register = new("规则确认", Permission.SignedIn, ("rule.export", "list", "rules"), List)
+    private static readonly ListDefinition<RuleRow, RuleRow> Definition = new("规则确认", Permission.SignedIn, ("rule.export", "list", "rules"), List)
     {
         Topic = "rules",
         OnlyOwnOrders = true,
@@ -81,8 +81,8 @@ internal static class RuleEndpoints
         ["inForceFrom"] = new("施行日期"),
         ["inForceUntil"] = new("失效日期"),
         ["trust"] = new("可信度", row => row.Provenance.InChinese(), 17) { As = CellKind.State },
-        ["confirmedBy"] = new("确认人", 14) { None = "未确认" },
-        ["confirmedAt"] = new("确认时间") { None = "未确认" },
+        ["confirmedBy"] = new("确认人", 14) { EmptyText = "未确认" },
+        ["confirmedAt"] = new("确认时间") { EmptyText = "未确认" },
         ["confirmedSource"] = new("核对所用原文", 34),
         ["confirmedNote"] = new("核对结论", 40),
         ["digest"] = new("摘要（SHA-256）", 66),
@@ -91,7 +91,7 @@ internal static class RuleEndpoints
     public static void Map(IEndpointRouteBuilder app)
     {
         var rules = app.MapGroup("/api/rules").WithTags("rules");
-        Register.Map<Filter>(rules);
+        Definition.Map<Filter>(rules);
         rules
             .MapGet("/kinds", (Rulebook book, CallerContext caller) =>
                 TypedResults.Ok(book.Rules.Where(caller.Current.Reads).Select(rule => KindWord(rule.Kind)).Distinct().ToList())
@@ -161,8 +161,8 @@ internal static class RuleEndpoints
                 || row.Document.Contains(text, StringComparison.OrdinalIgnoreCase)
                 || row.KindWord.Contains(text, StringComparison.Ordinal)
             );
-        if (Register.Orders.ContainsKey(query.Sort?.TrimStart('-') ?? ""))
-            return [.. rows.AsQueryable().Sorted(query, Register.Orders)];
+        if (Definition.Orders.ContainsKey(query.Sort?.TrimStart('-') ?? ""))
+            return [.. rows.AsQueryable().Sorted(query, Definition.Orders)];
         // What waits for the legal desk stands on top.
         return [.. rows.OrderByDescending(row => row.State == "waiting").ThenBy(row => row.Path, StringComparer.Ordinal)];
     }

@@ -32,7 +32,7 @@ internal static class ListUnjudged
     /// <param name="EnterpriseId">Only of this enterprise.</param>
     internal sealed record Filter([Offered("原因")] Word<UnjudgedReason>? Reason = null, string? EnterpriseId = null);
 
-    private static readonly Register<Row, Row> Register = new("未判定的数据", Permission.ReadReadings, ("verdict.unjudged-export", "list", "unjudged"), Found)
+    private static readonly ListDefinition<Row, Row> Definition = new("未判定的数据", Permission.ReadReadings, ("verdict.unjudged-export", "list", "unjudged"), Found)
     {
         Topic = "verdicts",
         Texts = [r => r.EnterpriseName, r => r.Name, r => r.Factors],
@@ -55,7 +55,7 @@ internal static class ListUnjudged
         ["waivedWhy"] = new("不需判定的理由", r => r.WaivedBy is null ? null : $"{r.WaivedWhy}（{r.WaivedBy}）", 21),
     };
 
-    public static void Map(RouteGroupBuilder unjudged) => Register.Map<Filter>(unjudged);
+    public static void Map(RouteGroupBuilder unjudged) => Definition.Map<Filter>(unjudged);
 
     /// <summary>Those that wait, as a figure.</summary>
     /// <param name="count">How many.</param>
@@ -85,5 +85,5 @@ internal static class ListUnjudged
     }
 
     private static async Task<List<Row>> Found(Filter filter, FindUnjudged find, CancellationToken ct) =>
-        [.. (await find.Of(null, ct)).Select(Show).AsQueryable().Being(row => row.Reason, filter.Reason).Being(row => row.EnterpriseId, filter.EnterpriseId)];
+        [.. (await find.Of(null, ct)).Select(Show).AsQueryable().WhereEquals(row => row.Reason, filter.Reason).WhereEquals(row => row.EnterpriseId, filter.EnterpriseId)];
 }

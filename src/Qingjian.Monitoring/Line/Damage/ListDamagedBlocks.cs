@@ -14,7 +14,7 @@ internal static class ListDamagedBlocks
         DamagedBlockState State
     );
 
-    public static readonly Register<DamagedBlock, Row> Register = new("数据损坏", Permission.ManageSettings, block => block.FoundAt)
+    public static readonly ListDefinition<DamagedBlock, Row> Definition = new("数据损坏", Permission.ManageSettings, block => block.FoundAt)
     {
         ["name"] = new("损坏的数据", 36),
         ["state"] = new("状态"),
@@ -22,7 +22,7 @@ internal static class ListDamagedBlocks
         ["month"] = new("月份", 12),
         ["fromAt"] = new("时段起"),
         ["toAt"] = new("时段止"),
-        ["packets"] = new("报文条数", 14) { None = "不详" },
+        ["packets"] = new("报文条数", 14) { EmptyText = "不详" },
         ["foundAt"] = new("发现"),
     };
 }

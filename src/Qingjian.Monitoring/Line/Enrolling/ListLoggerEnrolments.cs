@@ -16,7 +16,7 @@ internal static class ListLoggerEnrolments
         string Macs
     );
 
-    public static readonly Register<LoggerEnrolment, Row> Register = new("入网申请", Permission.ManageMonitors, row => row.AskedAt)
+    public static readonly ListDefinition<LoggerEnrolment, Row> Definition = new("入网申请", Permission.ManageMonitors, row => row.AskedAt)
     {
         Numbers = [row => row.LoggerNo, row => row.ProposedMn, row => row.Mn],
         // The import of loggers would take a column 数采仪编号 for the MN.
@@ -25,10 +25,10 @@ internal static class ListLoggerEnrolments
         ["askedAt"] = new("申请时间"),
         ["peer"] = new("来源地址", 18),
         ["proposedMn"] = new("平台生成的 MN", 31),
-        ["trouble"] = new("未成功的原因", 30) { None = "无" },
-        ["mn"] = new("分配的 MN", 31) { None = "未分配" },
+        ["trouble"] = new("未成功的原因", 30) { EmptyText = "无" },
+        ["mn"] = new("分配的 MN", 31) { EmptyText = "未分配" },
         ["systemType"] = new("系统编码", 10) { Hidden = true },
-        ["cpuNo"] = new("处理器编号", 24) { None = "未报", Hidden = true },
-        ["macs"] = new("网卡地址", 36) { None = "未报", Hidden = true },
+        ["cpuNo"] = new("处理器编号", 24) { EmptyText = "未报", Hidden = true },
+        ["macs"] = new("网卡地址", 36) { EmptyText = "未报", Hidden = true },
     };
 }

@@ -49,10 +49,10 @@ internal static class ListLoggerKeys
         bool? Shared
     );
 
-    private static readonly Register<Row, Row> Register = new("加密密钥", Permission.ReadReadings, ("logger-key.export", "list", "logger-keys"), Rows)
+    private static readonly ListDefinition<Row, Row> Definition = new("加密密钥", Permission.ReadReadings, ("logger-key.export", "list", "logger-keys"), Rows)
     {
         Topic = "links",
-        Ticks = true,
+        IsSelectable = true,
         Numbers = [row => row.Mn],
         Texts = [row => row.Name, row => row.EnterpriseName],
         Sort = "dueAt",
@@ -60,9 +60,9 @@ internal static class ListLoggerKeys
         ["name"] = new("数采仪", 20),
         ["enterpriseName"] = new("企业", 26),
         ["state"] = new("状态"),
-        ["note"] = new("说明", 36) { None = "无" },
-        ["since"] = new("启用时间") { None = "不详" },
-        ["dueAt"] = new("到期时间") { None = "不详" },
+        ["note"] = new("说明", 36) { EmptyText = "无" },
+        ["since"] = new("启用时间") { EmptyText = "不详" },
+        ["dueAt"] = new("到期时间") { EmptyText = "不详" },
         ["shared"] = new(
             "密钥用途",
             row =>
@@ -75,14 +75,14 @@ internal static class ListLoggerKeys
             16
         )
         {
-            None = "未确认",
+            EmptyText = "未确认",
         },
-        ["unencryptedAt"] = new("最近未加密报文") { None = "没有" },
-        ["wantedBy"] = new("要求更换", 14) { None = "无", Hidden = true },
+        ["unencryptedAt"] = new("最近未加密报文") { EmptyText = "没有" },
+        ["wantedBy"] = new("要求更换", 14) { EmptyText = "无", Hidden = true },
         ["mn"] = new("MN", 31) { Hidden = true },
     };
 
-    public static void Map(RouteGroupBuilder keys) => Register.Map<Filter>(keys);
+    public static void Map(RouteGroupBuilder keys) => Definition.Map<Filter>(keys);
 
     public static async Task<List<Row>> Rows(
         Filter filter,

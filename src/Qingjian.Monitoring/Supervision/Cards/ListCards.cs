@@ -43,10 +43,10 @@ internal static class ListCards
 
     internal sealed record Restriction(string Id, string Number, string Say, DateTimeOffset ToAt, DateTimeOffset? LiftedAt);
 
-    private static readonly Register<Card, Row> Register = new("黄红牌", Permission.ReadVerdicts, ("card.export", "card", "list"), Rows)
+    private static readonly ListDefinition<Card, Row> Definition = new("黄红牌", Permission.ReadVerdicts, ("card.export", "card", "list"), Rows)
     {
         Topic = "cards",
-        Show = View,
+        ToRows = View,
         Texts = [c => c.EnterpriseName],
         County = c => c.Division,
         Sort = "-createdAt",
@@ -68,16 +68,16 @@ internal static class ListCards
         ["share"] = new("超标比例（%）", c => c.Share * 100, 15) { As = CellKind.Number },
         ["correctionDue"] = new("整改期限")
         {
-            None = "未责令",
-            Runs = c => c.State == CardState.Published && c.CorrectionDue is not null && c.CorrectedOn is null,
+            EmptyText = "未责令",
+            IsRunning = c => c.State == CardState.Published && c.CorrectionDue is not null && c.CorrectedOn is null,
         },
         ["correctedOn"] = new("认定改正") { Hidden = true },
-        ["publishedAt"] = new("公布时间") { None = "未公布" },
+        ["publishedAt"] = new("公布时间") { EmptyText = "未公布" },
     };
 
     public static void Map(RouteGroupBuilder cards)
     {
-        Register.Map(cards);
+        Definition.Map(cards);
         cards.MapGet("/runs", Runs).Requires(Permission.ReadDrafts).WithSummary("列出黄红牌的季度测算");
         cards.MapGet("/{id}", Read).Requires(Permission.ReadVerdicts).WithSummary("黄红牌详情");
     }

@@ -37,7 +37,7 @@ internal static class AnswerAlarm
         string OutletId
     );
 
-    private static readonly Register<DutyAlarm, Row> Register = new("值守警情", Permission.ReadDuty, ("duty.alarm.export", "list", "duty"), Rows)
+    private static readonly ListDefinition<DutyAlarm, Row> Definition = new("值守警情", Permission.ReadDuty, ("duty.alarm.export", "list", "duty"), Rows)
     {
         Topic = "duty",
         Texts = [a => a.EnterpriseName, a => a.Title, a => a.Note],
@@ -59,14 +59,14 @@ internal static class AnswerAlarm
         ["colour"] = new("级别", r => AlarmColours.Of(r.Colour) ?? new Toned("蓝色", Tone.Blue), 11) { As = CellKind.State },
         ["sentence"] = new("说明", 60),
         ["at"] = new("时间"),
-        ["acknowledgedAt"] = new("处置时间") { None = "未处置" },
+        ["acknowledgedAt"] = new("处置时间") { EmptyText = "未处置" },
         ["acknowledgedBy"] = new("值班人员", 14),
         ["note"] = new("处置记录", 31),
     };
 
     public static void Map(RouteGroupBuilder alarms)
     {
-        Register.Map(alarms);
+        Definition.Map(alarms);
         alarms.MapPost("/{id}/acknowledge", Handle).Requires(Permission.StandDuty).WithSummary("处置一条警情");
         alarms.MapPost("/acknowledge", Several).Requires(Permission.StandDuty).WithSummary("批量处置警情");
     }

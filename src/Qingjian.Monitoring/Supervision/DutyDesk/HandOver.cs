@@ -31,10 +31,10 @@ internal static class HandOver
         string? TakenNote
     );
 
-    private static readonly Register<DutyHandover, View> Register = new("交接班记录", Permission.ReadDuty, ("duty.handover.export", "list", "duty"), Rows)
+    private static readonly ListDefinition<DutyHandover, View> Definition = new("交接班记录", Permission.ReadDuty, ("duty.handover.export", "list", "duty"), Rows)
     {
         Topic = "duty",
-        Show = Show,
+        ToRows = Show,
         Texts = [h => h.OrganisationName, h => h.GivenBy, h => h.Note],
         Sort = "-givenAt",
         Tabs = new() { { "waiting", "待接班", h => h.TakenAt == null }, { "taken", "已接班", h => h.TakenAt != null } },
@@ -47,14 +47,14 @@ internal static class HandOver
         ["note"] = new("交班记录", 31),
         ["givenBy"] = new("交班人", 14),
         ["givenAt"] = new("交班时间"),
-        ["takenBy"] = new("接班人", 14) { None = "待接班" },
-        ["takenAt"] = new("接班时间") { None = "待接班" },
+        ["takenBy"] = new("接班人", 14) { EmptyText = "待接班" },
+        ["takenAt"] = new("接班时间") { EmptyText = "待接班" },
         ["takenNote"] = new("接班意见", 30),
     };
 
     public static void Map(RouteGroupBuilder handovers)
     {
-        Register.Map(handovers);
+        Definition.Map(handovers);
         handovers.MapPost("/", GiveOver).Requires(Permission.StandDuty).WithSummary("交班");
         handovers.MapPost("/{id}/take", TakeOver).Requires(Permission.StandDuty).WithSummary("接班");
     }

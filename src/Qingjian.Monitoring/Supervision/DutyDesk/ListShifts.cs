@@ -29,12 +29,12 @@ internal static class ListShifts
     /// <param name="Open">Alarms nobody has answered yet.</param>
     internal sealed record Now(IReadOnlyList<Row> Shifts, IReadOnlyList<Row> Next, Row? Mine, HandOver.View? Waiting, int Open);
 
-    private static readonly Register<DutyShift, Row> Register = new("值班表", Permission.ReadDuty, ("duty.export", "list", "duty"), WithTabs)
+    private static readonly ListDefinition<DutyShift, Row> Definition = new("值班表", Permission.ReadDuty, ("duty.export", "list", "duty"), WithTabs)
     {
         Texts = [s => s.OrganisationName, s => s.Name],
         County = s => s.Division,
         Topic = "duty",
-        Show = (DutyShift s, MonitoringDb db) => Show(s, db.Now, db.Caller.PersonId),
+        ToRows = (DutyShift s, MonitoringDb db) => Show(s, db.Now, db.Caller.PersonId),
         Sort = "fromAt",
         OnlyOwnOrders = true,
         Orders = { ["fromAt"] = s => s.FromAt, ["organisationName"] = s => s.OrganisationName },
@@ -54,7 +54,7 @@ internal static class ListShifts
     public static void Map(RouteGroupBuilder duty)
     {
         duty.MapGet("/now", OnNow).Requires(Permission.ReadDuty).WithSummary("当前的值班情况");
-        Register.Map(duty, "/shifts");
+        Definition.Map(duty, "/shifts");
     }
 
     private static Tabbed<DutyShift> WithTabs(MonitoringDb db, ListQuery query) => new(Rows(db, query), Tabs(db.Now));

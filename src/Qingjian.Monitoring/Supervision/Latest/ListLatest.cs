@@ -121,7 +121,7 @@ internal static class ListLatest
     {
         var asked = new ListQuery(Q: query.Q);
         return rows.FindAll(row =>
-            (query.Medium is not { } medium || row.Medium == medium.Value) && asked.Says(row.EnterpriseName, row.Name, row.Code, row.IndustryName)
+            (query.Medium is not { } medium || row.Medium == medium.Value) && asked.Matches(row.EnterpriseName, row.Name, row.Code, row.IndustryName)
         );
     }
 

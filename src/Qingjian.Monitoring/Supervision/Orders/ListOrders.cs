@@ -98,9 +98,9 @@ internal static class ListOrders
             o.Returns
         );
 
-    private static readonly Register<SupervisionOrder, Row> Register = new("电子督办单", Permission.ReadOrders, ("order.export", "order", "list"), WithTabs)
+    private static readonly ListDefinition<SupervisionOrder, Row> Definition = new("电子督办单", Permission.ReadOrders, ("order.export", "order", "list"), WithTabs)
     {
-        Show = View,
+        ToRows = View,
         ExportReads = o => new
         {
             o.Id,
@@ -157,7 +157,7 @@ internal static class ListOrders
         ["summary"] = new("说明", 70),
         ["value"] = new("数值", r => ExportedValue.Of(r.Value), 17) { As = CellKind.Number },
         ["limit"] = new("限值", 10),
-        ["multiple"] = new("超标倍数", 10) { None = "不适用" },
+        ["multiple"] = new("超标倍数", 10) { EmptyText = "不适用" },
         ["colour"] = new(
             "级别",
             r =>
@@ -183,16 +183,16 @@ internal static class ListOrders
             14
         ),
         ["issuedAt"] = new("下发时间", 18),
-        ["dueAt"] = new("反馈期限", r => r.Class == "warning" ? "不需反馈" : (object)r.DueAt) { Runs = r => OrderStateMachine.Waiting.Contains(r.State) },
-        ["answeredAt"] = new("反馈时间", 18) { None = "未反馈" },
-        ["closedAt"] = new("办结时间", 18) { None = "未办结" },
+        ["dueAt"] = new("反馈期限", r => r.Class == "warning" ? "不需反馈" : (object)r.DueAt) { IsRunning = r => OrderStateMachine.Waiting.Contains(r.State) },
+        ["answeredAt"] = new("反馈时间", 18) { EmptyText = "未反馈" },
+        ["closedAt"] = new("办结时间", 18) { EmptyText = "未办结" },
         ["returns"] = new("退回次数", 10),
         ["goesOn"] = new("持续情况", r => r.GoesOn ? "持续中" : "", 12),
     };
 
     public static void Map(RouteGroupBuilder orders)
     {
-        Register.Map<Filter>(orders);
+        Definition.Map<Filter>(orders);
         orders.MapGet("/words", RuleWords).Requires(Permission.ReadOrders).WithSummary("督办单的类别和用语");
     }
 
@@ -212,12 +212,12 @@ internal static class ListOrders
         var rows = db
             .Orders.AsNoTracking()
             .Between(query, o => o.IssuedAt)
-            .Being(o => o.Class, filter.Class)
-            .Being(o => o.Colour, filter.Colour)
-            .Being(o => o.Factor, filter.Factor)
-            .Being(o => o.EnterpriseId, filter.EnterpriseId)
-            .Being(o => o.OutletId, filter.OutletId)
-            .Being(o => o.Trigger, filter.Trigger);
+            .WhereEquals(o => o.Class, filter.Class)
+            .WhereEquals(o => o.Colour, filter.Colour)
+            .WhereEquals(o => o.Factor, filter.Factor)
+            .WhereEquals(o => o.EnterpriseId, filter.EnterpriseId)
+            .WhereEquals(o => o.OutletId, filter.OutletId)
+            .WhereEquals(o => o.Trigger, filter.Trigger);
         if (filter.Measure is { Length: > 0 } measure && OrderMeasures.At(db.Now).TryGetValue(measure, out var counts))
             rows = rows.Where(counts.Counts);
         return filter.Overdue ? rows.Where(Overdue(db.Now)) : rows;

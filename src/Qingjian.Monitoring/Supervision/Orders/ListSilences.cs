@@ -23,7 +23,7 @@ internal sealed class ListSilences(MonitoringDb db, IStations stations)
         bool Back
     );
 
-    private static readonly Register<Row, Row> Register = new(
+    private static readonly ListDefinition<Row, Row> Definition = new(
         "断线记录",
         Permission.ReadReadings,
         ("link.silences-export", "list", "silences"),
@@ -55,7 +55,7 @@ internal sealed class ListSilences(MonitoringDb db, IStations stations)
     public static void Map(IEndpointRouteBuilder app)
     {
         var silences = app.MapGroup("/api/links/silences").WithTags("monitors");
-        Register.Map(silences);
+        Definition.Map(silences);
     }
 
     /// <summary>The loggers of the query's area and days, those that were silent longest first.</summary>
@@ -65,7 +65,7 @@ internal sealed class ListSilences(MonitoringDb db, IStations stations)
         var until = query.To is { } last && BeijingTime.StartOf(last.AddDays(1)) is var end && end < db.Now ? end : db.Now;
         var found = await db
             .Silences.AsNoTracking()
-            .In(query.Division)
+            .InDivision(query.Division)
             .Where(s => s.Since < until && (s.EndedAt == null || s.EndedAt > since))
             .ToListAsync(ct);
         var ours = await OurFault.Read(db, ct);

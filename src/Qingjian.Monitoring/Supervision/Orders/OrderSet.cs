@@ -50,7 +50,7 @@ internal sealed class OrderSet(MonitoringDb db, Rulebook book) : IStoredDataset
         return db
             .Orders.AsNoTracking()
             .Where(OrderMeasures.Of["issued"].Counts)
-            .In(slice.Division)
+            .InDivision(slice.Division)
             .Between(slice, o => o.IssuedAt)
             .Select(o => new
             {

@@ -10,7 +10,7 @@ internal sealed class OrderStages(MonitoringDb db) : IStageSource
         var (since, from) = (BeijingTime.StartOf(span.Before), BeijingTime.StartOf(span.From));
         var orders = await db
             .Orders.AsNoTracking()
-            .In(division)
+            .InDivision(division)
             .Where(OrderMeasures.Of["needed"].Counts)
             .Where(o => o.IssuedAt >= since)
             .Select(o => new { o.IssuedAt, o.FirstAnsweredAt })
@@ -18,7 +18,7 @@ internal sealed class OrderStages(MonitoringDb db) : IStageSource
         var mine = orders.FindAll(o => o.IssuedAt >= from);
         var answered = mine.FindAll(o => o.FirstAnsweredAt is not null);
         var now = db.Now;
-        var all = db.Orders.AsNoTracking().In(division);
+        var all = db.Orders.AsNoTracking().InDivision(division);
         return
         [
             new(

@@ -124,7 +124,7 @@ internal static class OrderStatistics
     /// <summary>The table of a period; days are those of issue, Beijing time.</summary>
     public static async Task<Table> Read(ListQuery query, StatisticsBy by, MonitoringDb db, Rulebook book, IDivisions divisions, CancellationToken ct)
     {
-        var rows = db.Orders.AsNoTracking().In(query.Division).Between(query, o => o.IssuedAt);
+        var rows = db.Orders.AsNoTracking().InDivision(query.Division).Between(query, o => o.IssuedAt);
 
         var counts = new Dictionary<string, Dictionary<string, int>>();
         foreach (var (measure, counted) in OrderMeasures.At(db.Now))

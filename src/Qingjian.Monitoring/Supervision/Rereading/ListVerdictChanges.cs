@@ -18,7 +18,7 @@ internal static class ListVerdictChanges
         DateTimeOffset FoundAt
     );
 
-    public static readonly Register<VerdictChange, Row> Register = new("判定变更", Permission.CheckOrders, c => c.FoundAt)
+    public static readonly ListDefinition<VerdictChange, Row> Definition = new("判定变更", Permission.CheckOrders, c => c.FoundAt)
     {
         ["enterpriseName"] = new("企业", 28),
         ["outletName"] = new("排放口", 18),
@@ -26,7 +26,7 @@ internal static class ListVerdictChanges
         ["summary"] = new("变化", 36),
         ["orderNumbers"] = new("涉及的督办单", row => row.Orders.Count == 0 ? null : string.Join('、', row.Orders.Select(order => order.Number)), 24)
         {
-            None = "无",
+            EmptyText = "无",
         },
         ["state"] = new("状态"),
         ["cause"] = new("起因", 30) { Hidden = true },

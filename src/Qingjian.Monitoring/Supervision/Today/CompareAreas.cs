@@ -58,14 +58,14 @@ internal static class CompareAreas
 
         var hours = await db
             .Verdicts.AsNoTracking()
-            .In(division)
+            .InDivision(division)
             .Where(HoursOver.Is)
             .Where(v => v.StartAt >= before)
             .Select(v => new { Place = new Place(v.Division, v.EnterpriseId, v.OutletId), Now = v.StartAt >= from })
             .ToListAsync(ct);
         var orders = await db
             .Orders.AsNoTracking()
-            .In(division)
+            .InDivision(division)
             .Where(OrderMeasures.Of["needed"].Counts)
             .Where(o => o.IssuedAt >= from)
             .Select(o => new
@@ -80,7 +80,7 @@ internal static class CompareAreas
             sum => sum.Now
         );
         var (over, needed) = (hours.ToLookup(each => Key(each.Place), each => each.Now), orders.ToLookup(each => Key(each.Place), each => each.OnTime));
-        var comparable = await db.DayTransmissions.AsNoTracking().In(division).AnyAsync(row => row.SupersededAt == null && row.Day <= span.Before, ct);
+        var comparable = await db.DayTransmissions.AsNoTracking().InDivision(division).AnyAsync(row => row.SupersededAt == null && row.Day <= span.Before, ct);
         var names = await Names();
         return TypedResults.Ok(
             new Areas(

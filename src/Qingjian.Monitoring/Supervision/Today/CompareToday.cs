@@ -63,7 +63,7 @@ internal static class CompareToday
         var counted = (
             await db
                 .DayTransmissions.AsNoTracking()
-                .In(division)
+                .InDivision(division)
                 .Where(row => row.SupersededAt == null && before.Contains(row.Day))
                 .Select(row => new { row.Day, row.Cells })
                 .ToListAsync(ct)
@@ -71,19 +71,19 @@ internal static class CompareToday
         // A weekday of which nothing came is none without exceedance.
         var days = before.Where(counted.Contains).ToList();
         var over = await UsualDay.Count(
-            db.Verdicts.AsNoTracking().In(division).Where(HoursOver.Is).Where(v => v.StartAt >= since).Select(v => v.StartAt),
+            db.Verdicts.AsNoTracking().InDivision(division).Where(HoursOver.Is).Where(v => v.StartAt >= since).Select(v => v.StartAt),
             days.Append(today),
             ct
         );
         var issued = await UsualDay.Count(
-            db.Orders.AsNoTracking().In(division).Where(OrderMeasures.Of["issued"].Counts).Where(o => o.IssuedAt >= since).Select(o => o.IssuedAt),
+            db.Orders.AsNoTracking().InDivision(division).Where(OrderMeasures.Of["issued"].Counts).Where(o => o.IssuedAt >= since).Select(o => o.IssuedAt),
             days.Append(today),
             ct
         );
         // Nor did a house that issued none yet hold back.
         var first = await db.Orders.AsNoTracking().MinAsync(order => (DateTimeOffset?)order.IssuedAt, ct);
         var issuing = days.FindAll(day => first is { } began && day >= BeijingTime.DayOf(began));
-        var overdue = await db.Orders.AsNoTracking().In(division).CountAsync(o => OrderStateMachine.Waiting.Contains(o.State) && o.DueAt < now, ct);
+        var overdue = await db.Orders.AsNoTracking().InDivision(division).CountAsync(o => OrderStateMachine.Waiting.Contains(o.State) && o.DueAt < now, ct);
         var latest = await gather.Of(PeriodKind.Hour, division, ct);
 
         var area = StageSpan.Area('&', division);

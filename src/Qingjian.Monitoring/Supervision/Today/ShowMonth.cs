@@ -31,14 +31,14 @@ internal static class ShowMonth
         var (from, since) = (today.AddDays(1 - Length), BeijingTime.StartOf(today.AddDays(1 - Length)));
         var hours = await db
             .Verdicts.AsNoTracking()
-            .In(division)
+            .InDivision(division)
             .Where(HoursOver.Is)
             .Where(v => v.StartAt >= since)
             .Select(v => new { v.StartAt, v.Factor })
             .ToListAsync(ct);
         var first = await db
             .DayTransmissions.AsNoTracking()
-            .In(division)
+            .InDivision(division)
             .Where(row => row.SupersededAt == null && row.Day >= from)
             .OrderBy(row => row.Day)
             .Select(row => (DateOnly?)row.Day)

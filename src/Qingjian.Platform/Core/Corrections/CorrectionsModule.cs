@@ -55,7 +55,7 @@ public static class CorrectionsModule
     internal static void MapCorrections(this IEndpointRouteBuilder app)
     {
         var corrections = app.MapGroup("/api/corrections").WithTags("更正和撤回");
-        corrections.MapRegister(CorrectionStateMachine.Table, ListCorrections.Register);
+        corrections.MapList(CorrectionStateMachine.Table, ListCorrections.Definition);
         corrections.MapGet("/of/{id}", CorrectionOffer.Read).Requires(Permission.SignedIn).WithSummary("一个事项能否更正、撤回，以及它的更正记录");
         corrections.MapGet("/{id}", ListCorrections.One).Requires(Permission.SignedIn).WithSummary("更正申请：详情、办理记录和可办的事");
         corrections.MapPost("/", AskCorrection.Handle).Requires(Permission.SignedIn).WithSummary("更正或撤回一个事项，或者申请批准");

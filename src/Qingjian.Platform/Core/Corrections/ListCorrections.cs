@@ -35,9 +35,9 @@ internal static class ListCorrections
         string? ApprovalWhy
     );
 
-    public static readonly Register<Correction, Row> Register = new("更正和撤回记录", Permission.ReadCases, each => each.AskedAt)
+    public static readonly ListDefinition<Correction, Row> Definition = new("更正和撤回记录", Permission.ReadCases, each => each.AskedAt)
     {
-        From = Rows,
+        Source = Rows,
         ["summary"] = new("事项", 24),
         ["kind"] = new("类别", 12),
         ["title"] = new("编号和对象", 40),
@@ -45,7 +45,7 @@ internal static class ListCorrections
         ["state"] = new("状态"),
         ["askedBy"] = new("申请人", 12),
         ["askedAt"] = new("申请时间"),
-        ["decidedBy"] = new("批准人", 12) { None = "无" },
+        ["decidedBy"] = new("批准人", 12) { EmptyText = "无" },
         ["reason"] = new("说明", 40) { Hidden = true },
     };
 

@@ -11,11 +11,11 @@ namespace Qingjian.Platform.Edge;
 public static class ListFilters
 {
     /// <summary>The free text is part of one of the fields.</summary>
-    public static IQueryable<T> Saying<T>(this IQueryable<T> rows, ListQuery query, params Expression<Func<T, string?>>[] fields) =>
-        rows.Saying(query, fields, exactly: null);
+    public static IQueryable<T> WhereContains<T>(this IQueryable<T> rows, ListQuery query, params Expression<Func<T, string?>>[] fields) =>
+        rows.WhereContains(query, fields, exactly: null);
 
     /// <summary>The free text is part of one of the fields, or exactly a number or code.</summary>
-    public static IQueryable<T> Saying<T>(
+    public static IQueryable<T> WhereContains<T>(
         this IQueryable<T> rows,
         ListQuery query,
         Expression<Func<T, string?>>[] fields,
@@ -80,11 +80,11 @@ public static class ListFilters
         text.Split((char[]?)null).SelectMany(Parts).SelectMany(word => word.EnumerateRunes().Zip(word.EnumerateRunes().Skip(1), (one, next) => $"{one}{next}"));
 
     /// <summary>Rows of a division and of all divisions below it.</summary>
-    public static IQueryable<T> In<T>(this IQueryable<T> rows, string? division)
-        where T : class, IScoped => rows.In(division, row => row.Division);
+    public static IQueryable<T> InDivision<T>(this IQueryable<T> rows, string? division)
+        where T : class, IScoped => rows.InDivision(division, row => row.Division);
 
     /// <summary>The same for rows that keep their division under another name.</summary>
-    public static IQueryable<T> In<T>(this IQueryable<T> rows, string? division, Expression<Func<T, string>> field)
+    public static IQueryable<T> InDivision<T>(this IQueryable<T> rows, string? division, Expression<Func<T, string>> field)
     {
         if (string.IsNullOrEmpty(division))
             return rows;
@@ -122,15 +122,15 @@ public static class ListFilters
     }
 
     /// <summary>Rows with this text in a field.</summary>
-    public static IQueryable<T> Being<T>(this IQueryable<T> rows, Expression<Func<T, string?>> field, string? text) =>
+    public static IQueryable<T> WhereEquals<T>(this IQueryable<T> rows, Expression<Func<T, string?>> field, string? text) =>
         string.IsNullOrEmpty(text) ? rows : rows.Where(field.Is(value => value == text));
 
     /// <summary>Rows with this value in a field.</summary>
-    public static IQueryable<T> Being<T, TEnum>(this IQueryable<T> rows, Expression<Func<T, TEnum>> field, Word<TEnum>? word)
+    public static IQueryable<T> WhereEquals<T, TEnum>(this IQueryable<T> rows, Expression<Func<T, TEnum>> field, Word<TEnum>? word)
         where TEnum : struct, Enum => word is { Value: var value } ? rows.Where(field.Equal(value)) : rows;
 
     /// <summary>For a list in memory: the free text is part of one of the words, whatever their capitals.</summary>
-    public static bool Says(this ListQuery query, params ReadOnlySpan<string?> words)
+    public static bool Matches(this ListQuery query, params ReadOnlySpan<string?> words)
     {
         if (query.Text is not { } text)
             return true;

@@ -18,9 +18,9 @@ internal static class PendingEvents
     /// <param name="Fault">What went wrong the last time.</param>
     internal sealed record Row(long Id, string Undone, string Fact, DateTimeOffset Since, int Attempts, DateTimeOffset? NextAt, string? Fault);
 
-    private static readonly Register<OutboxRow, Row> Register = new("未完成的后台处理", Permission.ManageSettings, ("fact.export", "list", "facts"), Rows)
+    private static readonly ListDefinition<OutboxRow, Row> Definition = new("未完成的后台处理", Permission.ManageSettings, ("fact.export", "list", "facts"), Rows)
     {
-        Show = ShowAll,
+        ToRows = ShowAll,
         Topic = "facts",
         Texts = [row => row.Fault, row => row.Listener, row => row.Type],
         At = row => row.At,
@@ -36,14 +36,14 @@ internal static class PendingEvents
         ["since"] = new("发生时间"),
         ["attempts"] = new("已试（次）"),
         ["fault"] = new("最近一次失败原因", 46),
-        ["nextAt"] = new("下次处理") { None = "即将处理" },
+        ["nextAt"] = new("下次处理") { EmptyText = "即将处理" },
         ["fact"] = new("事项代号", 40) { Hidden = true },
     };
 
     public static void Map(IEndpointRouteBuilder app)
     {
         var messages = app.MapGroup("/api/facts").WithTags("facts");
-        Register.Map(messages);
+        Definition.Map(messages);
         messages.MapPost("/{id:long}/retry", Retry).Requires(Permission.ManageSettings).WithSummary("立即重试一项后台处理");
     }
 

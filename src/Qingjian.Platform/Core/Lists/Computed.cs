@@ -9,13 +9,13 @@ public sealed record Computed<TRow>(TRow Row);
 public static class ColumnOrders
 {
     /// <summary>Lets every column sort, by the value that the export has of it.</summary>
-    public static Register<T, TRow> SortedByEveryColumn<T, TRow>(this Register<T, TRow> register)
+    public static ListDefinition<T, TRow> SortedByEveryColumn<T, TRow>(this ListDefinition<T, TRow> definition)
         where T : class
     {
-        ArgumentNullException.ThrowIfNull(register);
-        var view = new Lazy<Func<T, TRow>>(register.View.Compile);
-        foreach (var (key, column) in register.Sheet)
-            register.Orders[key] = entity => column.Value(view.Value(entity));
-        return register;
+        ArgumentNullException.ThrowIfNull(definition);
+        var view = new Lazy<Func<T, TRow>>(definition.View.Compile);
+        foreach (var (key, column) in definition.Sheet)
+            definition.Orders[key] = entity => column.Value(view.Value(entity));
+        return definition;
     }
 }

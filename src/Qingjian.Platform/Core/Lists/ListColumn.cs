@@ -39,10 +39,10 @@ public sealed class ListColumn<TRow>(string title, Func<TRow, object?>? value, d
     public bool Hidden { get; init; }
 
     /// <summary>Stands on the page while there is no value, e.g. 未开始; 无 unless it is set. The export leaves the cell empty.</summary>
-    public string? None { get; init; }
+    public string? EmptyText { get; init; }
 
     /// <summary>Makes the column a deadline, and says whether it is still running. While it is, the page shows the time that is left.</summary>
-    public Func<TRow, bool>? Runs { get; init; }
+    public Func<TRow, bool>? IsRunning { get; init; }
 
     /// <summary>The name of the order that a click on its heading asks for, where that is not its key.</summary>
     public string? SortsBy { get; init; }

@@ -40,7 +40,7 @@ internal sealed class ListColumns<TRow> : OrderedDictionary<string, ListColumn<T
         [
             .. rows.Select(row => new RowCells(
                 worked.ToDictionary(each => each.Key, each => Plain(each.Value(row))),
-                [.. this.Where(each => each.Value.Runs?.Invoke(row) == true).Select(each => each.Key)]
+                [.. this.Where(each => each.Value.IsRunning?.Invoke(row) == true).Select(each => each.Key)]
             )),
         ];
     }
@@ -75,10 +75,10 @@ internal sealed class ListColumns<TRow> : OrderedDictionary<string, ListColumn<T
             select new ShownColumn(each.Key, column.Title, workedOut, column.As ?? (type == typeof(Money) ? CellKind.Money : null))
             {
                 Width = column.Width,
-                Due = column.Runs is not null,
+                Due = column.IsRunning is not null,
                 Paragraph = column.Paragraph,
                 Hidden = column.Hidden,
-                None = column.None,
+                None = column.EmptyText,
                 Sort = sorts(order) ? order : null,
             },
         ];

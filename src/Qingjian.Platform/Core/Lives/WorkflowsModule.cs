@@ -68,31 +68,31 @@ public static class WorkflowsModule
             .WithSummary($"{stateMachine.Label}：预览一个步骤将出具的文书");
 
     /// <summary>Maps all a plain thing needs: its list, its export, the page of one thing, and every act for people, which answers nothing.</summary>
-    public static void MapWorkflow<T, TState, TRow>(this RouteGroupBuilder group, StateMachine<T, TState> stateMachine, Register<T, TRow> register)
+    public static void MapWorkflow<T, TState, TRow>(this RouteGroupBuilder group, StateMachine<T, TState> stateMachine, ListDefinition<T, TRow> definition)
         where T : class, IStateful<TState>
         where TState : struct, Enum
     {
-        ArgumentNullException.ThrowIfNull(register);
-        group.MapRegister(stateMachine, register);
+        ArgumentNullException.ThrowIfNull(definition);
+        group.MapList(stateMachine, definition);
         // Compiled when the first is opened: the start would pay for every kind.
-        var view = new Lazy<Func<T, TRow>>(register.View.Compile);
-        group.MapDetails(register.Reads, (T entity) => view.Value(entity), entity => register.Runs(view.Value(entity)));
+        var view = new Lazy<Func<T, TRow>>(definition.View.Compile);
+        group.MapDetails(definition.Reads, (T entity) => view.Value(entity), entity => definition.Runs(view.Value(entity)));
         group.MapWorkflow(stateMachine);
     }
 
     /// <summary>Maps <c>GET /</c> and <c>GET /export</c>.</summary>
-    public static void MapRegister<T, TState, TRow>(this RouteGroupBuilder group, StateMachine<T, TState> stateMachine, Register<T, TRow> register)
+    public static void MapList<T, TState, TRow>(this RouteGroupBuilder group, StateMachine<T, TState> stateMachine, ListDefinition<T, TRow> definition)
         where T : class, IStateful<TState>
         where TState : struct, Enum
     {
         ArgumentNullException.ThrowIfNull(stateMachine);
-        ArgumentNullException.ThrowIfNull(register);
+        ArgumentNullException.ThrowIfNull(definition);
         var entity = Expression.Parameter(typeof(T));
-        var tabs = register.Tabs ?? new Tabs<T, TState>(Expression.Lambda<Func<T, TState>>(Expression.Property(entity, nameof(IStateful<>.State)), entity));
-        var from = register.From ?? (static (Workflow<T> workflow) => workflow.All);
-        register
-            .Map<NoFilter>(group, "/", from, tabs, register.Topic ?? stateMachine.Topic, ($"{stateMachine.AuditPrefix}.export", stateMachine.Type, "list"))
-            .WithSummary($"列出{register.Title}");
+        var tabs = definition.Tabs ?? new Tabs<T, TState>(Expression.Lambda<Func<T, TState>>(Expression.Property(entity, nameof(IStateful<>.State)), entity));
+        var from = definition.Source ?? (static (Workflow<T> workflow) => workflow.All);
+        definition
+            .Map<NoFilter>(group, "/", from, tabs, definition.Topic ?? stateMachine.Topic, ($"{stateMachine.AuditPrefix}.export", stateMachine.Type, "list"))
+            .WithSummary($"列出{definition.Title}");
     }
 
     /// <summary>Maps <c>GET /{id}</c>, which answers a <see cref="EntityDetails{TRow}"/>.</summary>

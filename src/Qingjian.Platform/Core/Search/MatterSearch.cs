@@ -117,7 +117,7 @@ internal sealed class MatterSearch(
             var titled = ids.FindAll(id =>
                 Official
                 && kind.Life is not null
-                && entries[id].Any(row => row.Ordinal == 0 && new ListQuery(word).Says(words.Length > 1 ? row.Texts() : row.Texts()[..2]))
+                && entries[id].Any(row => row.Ordinal == 0 && new ListQuery(word).Matches(words.Length > 1 ? row.Texts() : row.Texts()[..2]))
             );
             asked |= titled.Count == 0;
             ids = titled.Count == ids.Count ? ids : [.. titled, .. await kind.List.Among([.. ids.Except(titled)], word, services, ct)];

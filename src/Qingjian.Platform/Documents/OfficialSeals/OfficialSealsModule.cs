@@ -52,7 +52,7 @@ internal static class OfficialSealsModule
     {
         CheckSealedFile.Map(app.MapGroup("/api/public/papers").WithTags("public"));
         var seals = app.MapGroup("/api/official-seals").WithTags("电子印章");
-        seals.MapWorkflow(OfficialSealStateMachine.Table, ReadOfficialSeals.Register);
+        seals.MapWorkflow(OfficialSealStateMachine.Table, ReadOfficialSeals.Definition);
         seals
             .MapPost("/", (RegisterOfficialSeal.Request request, RegisterOfficialSeal register, Workflow<OfficialSeal> workflow, CancellationToken ct) =>
                 register.Handle(request, workflow, ct)
@@ -67,7 +67,7 @@ internal static class OfficialSealsModule
         seals.MapGet("/{id}/sample", ReadOfficialSeals.Sample).Requires(Permission.ReadCases).WithSummary("下载试盖的样张");
 
         var requests = app.MapGroup("/api/stamp-requests").WithTags("电子印章");
-        requests.MapRegister(StampRequestStateMachine.Table, ReadStampRequests.Register);
+        requests.MapList(StampRequestStateMachine.Table, ReadStampRequests.Definition);
         requests.MapDetails<StampRequest, ReadStampRequests.Row>(Permission.ReadCases, ReadStampRequests.View);
         requests.MapWorkflow(StampRequestStateMachine.Table);
         requests
@@ -77,7 +77,7 @@ internal static class OfficialSealsModule
         requests.MapGet("/of-papers", ReadStampRequests.OfPapers).Requires(Permission.ReadCases).WithSummary("一批文书的用印进展");
 
         var signatures = app.MapGroup("/api/countersignatures").WithTags("文书签名");
-        signatures.MapWorkflow(CountersignatureStateMachine.Table, ReadCountersignatures.Register);
+        signatures.MapWorkflow(CountersignatureStateMachine.Table, ReadCountersignatures.Definition);
         signatures
             .MapPost("/", (AskToCountersign.Request request, AskToCountersign input, CancellationToken ct) => input.Handle(request, ct))
             .Requires(Permission.ReadCases)

@@ -19,13 +19,13 @@ internal static class ListSubmissions
         string AboutId
     );
 
-    public static readonly Register<Submission, Row> Register = new("报送件", Permission.AnswerOrders, s => s.FilledAt)
+    public static readonly ListDefinition<Submission, Row> Definition = new("报送件", Permission.AnswerOrders, s => s.FilledAt)
     {
         ["title"] = new("事项", 43),
         ["state"] = new("状态"),
         ["filledBy"] = new("填报人", 14),
         ["filledAt"] = new("填报时间"),
-        ["dueAt"] = new("事项期限") { Runs = row => row.State == SubmissionState.Waiting },
+        ["dueAt"] = new("事项期限") { IsRunning = row => row.State == SubmissionState.Waiting },
         ["signedBy"] = new("签署人", 14),
     };
 }

@@ -14,7 +14,7 @@ internal static class ReadReceipts
     /// <param name="CheckAddress">Where anybody can have it checked.</param>
     internal sealed record View(Row Receipt, ReadPaper.PaperSheet Sheet, string ContentSha256, string? CheckAddress);
 
-    private static readonly Register<Receipt, Row> Register = new("报送回执", Permission.ReadOrders, ("receipt.export", "list", "receipts"), (PlatformDb db) =>
+    private static readonly ListDefinition<Receipt, Row> Definition = new("报送回执", Permission.ReadOrders, ("receipt.export", "list", "receipts"), (PlatformDb db) =>
         db.Set<Receipt>().AsNoTracking()
     )
     {
@@ -34,7 +34,7 @@ internal static class ReadReceipts
 
     public static void Map(RouteGroupBuilder receipts)
     {
-        Register.Map(receipts);
+        Definition.Map(receipts);
         receipts.MapGet("/{id}", Read).Requires(Permission.ReadOrders).WithSummary("报送回执详情");
         receipts.MapGet("/{id}/docx", Docx).Requires(Permission.ReadOrders).WithSummary("下载报送回执（Word）");
     }

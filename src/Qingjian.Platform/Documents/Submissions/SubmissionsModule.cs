@@ -17,7 +17,7 @@ internal static class SubmissionsModule
     {
         ReadReceipts.Map(app.MapGroup("/api/receipts").WithTags("submissions"));
         var submissions = app.MapGroup("/api/submissions").WithTags("submissions");
-        submissions.MapWorkflow(SubmissionStateMachine.Table, ListSubmissions.Register);
+        submissions.MapWorkflow(SubmissionStateMachine.Table, ListSubmissions.Definition);
         submissions
             .MapPost("/{id}/sign", Results<NoContent, ProblemHttpResult> (string id, EmptyRequest request) => Problems.NotFound())
             .Requires(Permission.SignStatements)

@@ -112,9 +112,9 @@ internal static class EvidenceEndpoints
         var rows = db
             .Evidence.AsNoTracking()
             .Where(Seen(caller.Current))
-            .Being(r => r.Type, type)
-            .Being(r => r.ObjectType, objectType)
-            .Being(r => r.ObjectId, objectId);
+            .WhereEquals(r => r.Type, type)
+            .WhereEquals(r => r.ObjectType, objectType)
+            .WhereEquals(r => r.ObjectId, objectId);
         if (query.Text is { } text)
         {
             var index = long.TryParse(text, out var number) ? number : long.MinValue;

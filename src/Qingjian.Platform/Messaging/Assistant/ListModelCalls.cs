@@ -26,7 +26,7 @@ internal static class ListModelCalls
 
     internal sealed record Texts(string Instruction, string? Sent, string? Received);
 
-    private static readonly Register<ModelCall, Row> Register = new(
+    private static readonly ListDefinition<ModelCall, Row> Definition = new(
         "智能助手调用记录",
         Permission.ReadSettings,
         ("assistant.export", "list", "assistant-calls"),
@@ -45,19 +45,19 @@ internal static class ListModelCalls
         ["purpose"] = new("用途", 16),
         ["at"] = new("时间"),
         ["person"] = new("使用人", 10),
-        ["subject"] = new("事项", 22) { None = "无" },
+        ["subject"] = new("事项", 22) { EmptyText = "无" },
         ["result"] = new("结果"),
-        ["milliseconds"] = new("用时（毫秒）", 12) { None = "无" },
-        ["inputTokens"] = new("输入词元", 10) { None = "未提供" },
-        ["outputTokens"] = new("输出词元", 10) { None = "未提供" },
-        ["failure"] = new("原因", 40) { None = "无", Hidden = true },
+        ["milliseconds"] = new("用时（毫秒）", 12) { EmptyText = "无" },
+        ["inputTokens"] = new("输入词元", 10) { EmptyText = "未提供" },
+        ["outputTokens"] = new("输出词元", 10) { EmptyText = "未提供" },
+        ["failure"] = new("原因", 40) { EmptyText = "无", Hidden = true },
         ["model"] = new("模型", 20) { Hidden = true },
         ["service"] = new("服务地址", 28) { Hidden = true },
     };
 
     public static void Map(RouteGroupBuilder calls)
     {
-        Register.Map(calls);
+        Definition.Map(calls);
         calls.MapGet("/{id}/texts", Read).Requires(Permission.ReadCases).WithSummary("一次调用发出和收到的内容");
     }
 

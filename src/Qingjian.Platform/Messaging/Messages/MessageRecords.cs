@@ -36,9 +36,9 @@ internal static class MessageRecords
         DateTimeOffset? DeliveredAt
     );
 
-    private static readonly Register<OutsideMessage, Row> Register = new("外发消息发送记录", Permission.ManageSettings, ("message.export", "list", "messages"), Rows)
+    private static readonly ListDefinition<OutsideMessage, Row> Definition = new("外发消息发送记录", Permission.ManageSettings, ("message.export", "list", "messages"), Rows)
     {
-        Show = Show,
+        ToRows = Show,
         Topic = "messages",
         Numbers = [m => m.Number],
         Texts = [m => m.Contact, m => m.ChannelName],
@@ -59,19 +59,19 @@ internal static class MessageRecords
         ["level"] = new("级别", r => new Toned(MessageLevel.WordOf(r.Level), ToneOf(r.Level)), 11) { As = CellKind.State },
         ["channelName"] = new("通道", 19),
         ["contact"] = new("收件人", 24),
-        ["address"] = new("地址", 20) { None = "整个群" },
+        ["address"] = new("地址", 20) { EmptyText = "整个群" },
         ["text"] = new("内容", 60) { Hidden = true },
         ["madeAt"] = new("生成时间"),
-        ["sentAt"] = new("发出时间") { None = "未发出" },
-        ["deliveredAt"] = new("送达时间") { None = "没有回执", Hidden = true },
+        ["sentAt"] = new("发出时间") { EmptyText = "未发出" },
+        ["deliveredAt"] = new("送达时间") { EmptyText = "没有回执", Hidden = true },
         ["attempts"] = new("次数", 12),
-        ["nextAt"] = new("下次发送") { None = "不再发送", Hidden = true },
+        ["nextAt"] = new("下次发送") { EmptyText = "不再发送", Hidden = true },
         ["fault"] = new("未送达原因", 29),
     };
 
     public static void Map(RouteGroupBuilder records)
     {
-        Register.Map<Filter>(records);
+        Definition.Map<Filter>(records);
         records.MapPost("/{id}/resend", Resend).Requires(Permission.ManageSettings).WithSummary("重发一条消息");
     }
 
@@ -107,7 +107,7 @@ internal static class MessageRecords
     }
 
     private static IQueryable<OutsideMessage> Rows(PlatformDb db, ListQuery query, Filter filter) =>
-        db.Messages.AsNoTracking().Between(query, m => m.MadeAt).Being(m => m.ChannelId, filter.ChannelId).Being(m => m.Kind, filter.Kind);
+        db.Messages.AsNoTracking().Between(query, m => m.MadeAt).WhereEquals(m => m.ChannelId, filter.ChannelId).WhereEquals(m => m.Kind, filter.Kind);
 
     private static Tone ToneOf(string level) =>
         level switch

@@ -96,7 +96,7 @@ internal static class AuditEndpoints
         var last = await db.Audit.MaxAsync(r => (long?)r.Position, ct);
         var rows = await (await Rows(db, await superiors.Hold(Role.AuditAdministrator, ct), query, filter, ct))
             .Where(r => r.Position <= last)
-            .Being(r => r.Result, query.State)
+            .WhereEquals(r => r.Result, query.State)
             .ToAll(query, Orders, Row(db), ct);
         return await sheet.Answer("审计记录", scope: null, Columns, rows, new AuditRecord("audit.export", "list", "audit", $"导出审计记录{rows.Count}条"), ct);
     }
@@ -112,7 +112,7 @@ internal static class AuditEndpoints
         var rows = await Rows(db, await superiors.Hold(Role.AuditAdministrator, ct), query, filter, ct);
         var counts = await rows.GroupBy(r => r.Result).Select(g => new { g.Key, Count = g.Count() }).ToDictionaryAsync(g => g.Key, g => g.Count, ct);
         var total = string.IsNullOrEmpty(query.State) ? counts.Values.Sum() : counts.GetValueOrDefault(query.State);
-        return TypedResults.Ok(await rows.Being(r => r.Result, query.State).PageOf(total, query, Orders, Row(db), counts, ct));
+        return TypedResults.Ok(await rows.WhereEquals(r => r.Result, query.State).PageOf(total, query, Orders, Row(db), counts, ct));
     }
 
     // What the house did by itself, and what strangers tried, has no area and may name anybody.
@@ -122,11 +122,11 @@ internal static class AuditEndpoints
         var rows = db
             .Audit.AsNoTracking()
             .Where(hasSuperior ? r => r.Division.StartsWith(scope) : r => r.Division.StartsWith(scope) || r.Division == "-" || r.PersonId == "system")
-            .Saying(query, [r => r.PersonName, r => r.Title, r => r.Kind], exactly: r => r.ObjectId)
-            .Saying(new ListQuery(filter.Person), r => r.PersonName)
-            .Being(r => r.ObjectType, filter.ObjectType)
-            .Being(r => r.ObjectId, filter.ObjectId)
-            .Being(r => r.Kind, filter.Kind)
+            .WhereContains(query, [r => r.PersonName, r => r.Title, r => r.Kind], exactly: r => r.ObjectId)
+            .WhereContains(new ListQuery(filter.Person), r => r.PersonName)
+            .WhereEquals(r => r.ObjectType, filter.ObjectType)
+            .WhereEquals(r => r.ObjectId, filter.ObjectId)
+            .WhereEquals(r => r.Kind, filter.Kind)
             .Between(Bounded(query, filter.Days, db.Today), r => r.At);
         if (query.Text is not { } text)
             return rows;

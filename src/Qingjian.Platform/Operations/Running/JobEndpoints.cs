@@ -41,16 +41,16 @@ internal static class JobEndpoints
         string? Machine
     );
 
-    private static readonly Register<Row, Row> Register = new Register<Row, Row>("定时任务", Permission.ManageSettings, ("job.export", "list", "jobs"), Found)
+    private static readonly ListDefinition<Row, Row> Definition = new ListDefinition<Row, Row>("定时任务", Permission.ManageSettings, ("job.export", "list", "jobs"), Found)
     {
         Tabs = new Tabs<Row, JobState>(row => row.State),
         OnlyOwnOrders = true,
         ["title"] = new("任务", 31),
         ["state"] = new("状态"),
         ["everySeconds"] = new("间隔（秒）", 15),
-        ["startedAt"] = new("上次运行") { None = "尚未运行" },
-        ["millis"] = new("用时（毫秒）") { None = "未结束" },
-        ["nextAt"] = new("下次运行") { None = "未安排" },
+        ["startedAt"] = new("上次运行") { EmptyText = "尚未运行" },
+        ["millis"] = new("用时（毫秒）") { EmptyText = "未结束" },
+        ["nextAt"] = new("下次运行") { EmptyText = "未安排" },
         ["runs"] = new("运行（次）") { Hidden = true },
         ["failures"] = new("失败（次）") { Hidden = true },
         ["faultAt"] = new("最近失败"),
@@ -60,7 +60,7 @@ internal static class JobEndpoints
     public static void Map(IEndpointRouteBuilder app)
     {
         var jobs = app.MapGroup("/api/jobs").WithTags("running").ForWholeInstallation();
-        Register.Map(jobs);
+        Definition.Map(jobs);
         jobs.MapPost("/{key}/run", Run).Requires(Permission.ManageSettings).WithSummary("立即运行定时任务");
     }
 
@@ -84,14 +84,14 @@ internal static class JobEndpoints
             .Concat(others.SelectMany(report => report.Jobs.Select(run => (Run: run, report.Machine))))
             .ToLookup(each => each.Run.Key);
         // Unasked, what fails stands first and the others keep their places.
-        var unasked = !Register.Orders.ContainsKey(query.Sort?.TrimStart('-') ?? "");
+        var unasked = !Definition.Orders.ContainsKey(query.Sort?.TrimStart('-') ?? "");
         return
         [
             .. from kind in jobs.Kinds
             let all = runs[kind.Key].Select(each => each.Run).ToList()
             let last = runs[kind.Key].MaxBy(each => (each.Run.Failing > 0, each.Run.StartedAt))
             let fault = all.MaxBy(run => run.FaultAt)!
-            where query.Says(kind.Title, kind.Key, fault.Fault)
+            where query.Matches(kind.Title, kind.Key, fault.Fault)
             orderby unasked && StateOf(last.Run) != JobState.Failed
             select new Row(
                 kind.Key,

@@ -68,11 +68,11 @@ internal static class AccountEndpoints
 
     internal sealed record NewPassword(string Password);
 
-    private static readonly Register<Account, AccountView> Register = new("账号与岗位", Permission.ManagePeople, ("account.export", "list", "accounts"), Found)
+    private static readonly ListDefinition<Account, AccountView> Definition = new("账号与岗位", Permission.ManagePeople, ("account.export", "list", "accounts"), Found)
     {
-        Show = Rows,
+        ToRows = Rows,
         Head = () => new ExportHead("账号与岗位", null),
-        Ticks = true,
+        IsSelectable = true,
         Sort = "userName",
         OnlyOwnOrders = true,
         Orders = { ["userName"] = a => a.UserName, ["name"] = a => a.DisplayName },
@@ -99,7 +99,7 @@ internal static class AccountEndpoints
             60
         )
         {
-            None = "无岗位",
+            EmptyText = "无岗位",
         },
         ["factor"] = new("动态码", a => a.HasFactor ? "已设置" : "未设置", 14),
     };
@@ -107,7 +107,7 @@ internal static class AccountEndpoints
     public static void Map(IEndpointRouteBuilder app)
     {
         var accounts = app.MapGroup("/api/accounts").WithTags("accounts");
-        Register.Map(accounts);
+        Definition.Map(accounts);
         accounts.MapPost("/", Create).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("新建账号");
         accounts.MapPost("/{id}/posts", Give).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("给账号增加岗位");
         accounts.MapPost("/{id}/posts/{postId}/end", EndPost).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("结束账号的一个岗位");
@@ -146,7 +146,7 @@ internal static class AccountEndpoints
             ["unused"] = a => a.MustChange && !a.Disabled,
             ["loose"] = a => !a.Disabled && EF.Parameter(loose).Contains(a.PersonId),
         };
-        return new(Mine(db).AsNoTracking().Saying(query, a => a.DisplayName, a => a.UserName), tabs);
+        return new(Mine(db).AsNoTracking().WhereContains(query, a => a.DisplayName, a => a.UserName), tabs);
     }
 
     private static async Task<List<AccountView>> Rows(

@@ -17,15 +17,15 @@ internal static class ListModelUnits
         DateOnly? WithdrawnOn
     );
 
-    public static readonly Register<ModelUnitReview, Row> Register = new("示范单位", Permission.ReadPeople, r => r.AppliedAt)
+    public static readonly ListDefinition<ModelUnitReview, Row> Definition = new("示范单位", Permission.ReadPeople, r => r.AppliedAt)
     {
         ["organisationName"] = new("单位", 26),
         ["state"] = new("状态"),
-        ["points"] = new("评审得分") { None = "未评审" },
+        ["points"] = new("评审得分") { EmptyText = "未评审" },
         ["ownPoints"] = new("自评得分"),
-        ["reviewerName"] = new("评审人") { None = "未评审" },
+        ["reviewerName"] = new("评审人") { EmptyText = "未评审" },
         ["appliedAt"] = new("申报时间"),
-        ["acceptedOn"] = new("认定日期") { None = "未认定" },
+        ["acceptedOn"] = new("认定日期") { EmptyText = "未认定" },
         ["withdrawnOn"] = new("撤销日期"),
     };
 }

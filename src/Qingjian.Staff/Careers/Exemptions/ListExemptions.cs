@@ -17,7 +17,7 @@ internal static class ListExemptions
         string? Grounds
     );
 
-    public static readonly Register<Exemption, Row> Register = new("尽职免责", Permission.ReadPeople, e => e.AppliedAt)
+    public static readonly ListDefinition<Exemption, Row> Definition = new("尽职免责", Permission.ReadPeople, e => e.AppliedAt)
     {
         Numbers = [each => each.Number],
         ["number"] = new("编号"),

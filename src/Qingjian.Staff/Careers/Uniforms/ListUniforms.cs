@@ -23,7 +23,7 @@ internal static class ListUniforms
 
     internal sealed record Filter(string? Person = null, [Offered("气候区")] Word<ClimateZone>? Zone = null);
 
-    private static readonly Register<Computed<Row>, Row> Register = new Register<Computed<Row>, Row>(
+    private static readonly ListDefinition<Computed<Row>, Row> Definition = new ListDefinition<Computed<Row>, Row>(
         "制式服装",
         Permission.ReadPeople,
         ("uniforms.export", "list", "uniforms"),
@@ -38,13 +38,13 @@ internal static class ListUniforms
         ["organisation"] = new("单位", 19),
         ["name"] = new("品种", 24),
         ["pieces"] = new("数量", 10) { As = CellKind.Text },
-        ["size"] = new("号型", 13) { None = "未登记" },
+        ["size"] = new("号型", 13) { EmptyText = "未登记" },
         ["zone"] = new("气候区", 13),
         ["issuedOn"] = new("配发日期"),
         ["dueOn"] = new("换发日期"),
     }.SortedByEveryColumn();
 
-    public static void Map(RouteGroupBuilder uniforms) => Register.Map<Filter>(uniforms);
+    public static void Map(RouteGroupBuilder uniforms) => Definition.Map<Filter>(uniforms);
 
     private static async Task<List<Computed<Row>>> Rows(ListQuery query, Filter filter, StaffDb db, IPersonnel personnel, CancellationToken ct)
     {
@@ -57,7 +57,7 @@ internal static class ListUniforms
         [
             .. from person in people
             from issue in issues[person.Id]
-            where (filter.Zone is null || issue.Zone == filter.Zone.Value.Value) && query.Says(person.Name, issue.Name)
+            where (filter.Zone is null || issue.Zone == filter.Zone.Value.Value) && query.Matches(person.Name, issue.Name)
             where !(issue.IssuedOn < query.From) && !(issue.IssuedOn > query.To)
             let state = StateOf(issue, issues[person.Id], today)
             orderby state, issue.DueOn, person.Id, issue.Garment

@@ -9,7 +9,7 @@ internal static class ListGaps
     /// <param name="Agency">Id of an organisation: it and all below it.</param>
     internal sealed record Filter(string? OrganisationId = null, string? Kind = null, string? Agency = null);
 
-    private static readonly Register<Computed<GapLine>, GapLine> Register = new(
+    private static readonly ListDefinition<Computed<GapLine>, GapLine> Definition = new(
         "装备配备对照表",
         Permission.ReadPeople,
         ("equipment-gap.export", Type, "list"),
@@ -39,7 +39,7 @@ internal static class ListGaps
         ["priceFrom"] = new("单价来源", 21),
     };
 
-    public static void Map(RouteGroupBuilder gaps) => Register.Map<Filter>(gaps, "/lines");
+    public static void Map(RouteGroupBuilder gaps) => Definition.Map<Filter>(gaps, "/lines");
 
     // Each state is a tab of its own, so that the counts name those without rows too.
     private static Tabs<Computed<GapLine>> AllTabs()
@@ -61,7 +61,7 @@ internal static class ListGaps
             where string.IsNullOrEmpty(filter.OrganisationId) || equipped.Holder.Card.Id == filter.OrganisationId
             where within?.Contains(equipped.Holder.Card.Id) != false
             from line in equipped.Lines
-            where (string.IsNullOrEmpty(filter.Kind) || line.Kind == filter.Kind) && query.Says(line.KindName, line.OrganisationName)
+            where (string.IsNullOrEmpty(filter.Kind) || line.Kind == filter.Kind) && query.Matches(line.KindName, line.OrganisationName)
             select new Computed<GapLine>(line),
         ];
     }

@@ -18,14 +18,14 @@ internal static class ListExamQuestions
     internal sealed record Filter(string? CourseId = null);
 
     // Under the headings of the import, so that a bank can be taken to another house.
-    private static readonly Register<ExamQuestion, Row> Register = new(
+    private static readonly ListDefinition<ExamQuestion, Row> Definition = new(
         "题库",
         Permission.RunTraining,
         ($"{KeepQuestions.Type}.export", KeepQuestions.Type, "list"),
         Found
     )
     {
-        Show = Dress,
+        ToRows = Dress,
         Topic = "exam-questions",
         Texts = [q => q.Stem],
         County = q => q.Division,
@@ -40,10 +40,10 @@ internal static class ListExamQuestions
         ["explanation"] = new("解析"),
     };
 
-    public static void Map(RouteGroupBuilder questions) => Register.Map<Filter>(questions);
+    public static void Map(RouteGroupBuilder questions) => Definition.Map<Filter>(questions);
 
     private static async Task<IQueryable<ExamQuestion>> Found(Filter filter, Banks banks, CancellationToken ct) =>
-        (await banks.Questions(ct)).AsNoTracking().Being(q => q.CourseId, filter.CourseId);
+        (await banks.Questions(ct)).AsNoTracking().WhereEquals(q => q.CourseId, filter.CourseId);
 
     private static async Task<List<Row>> Dress(List<ExamQuestion> questions, StaffDb db, CancellationToken ct)
     {

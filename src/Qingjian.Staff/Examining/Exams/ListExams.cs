@@ -18,7 +18,7 @@ internal static class ListExams
         ExamState State
     );
 
-    public static readonly Register<Exam, Row> Register = new("考试", Permission.ReadPeople, e => e.OpensAt)
+    public static readonly ListDefinition<Exam, Row> Definition = new("考试", Permission.ReadPeople, e => e.OpensAt)
     {
         ["title"] = new("考试", 40),
         ["state"] = new("状态"),
@@ -30,5 +30,5 @@ internal static class ListExams
     };
 
     public static async Task<Ok<List<Row>>> OfSession(string id, StaffDb db, CancellationToken ct) =>
-        TypedResults.Ok(await db.Exams.Where(e => e.SessionId == id).OrderBy(e => e.OpensAt).Select(Register.View).ToListAsync(ct));
+        TypedResults.Ok(await db.Exams.Where(e => e.SessionId == id).OrderBy(e => e.OpensAt).Select(Definition.View).ToListAsync(ct));
 }

@@ -39,7 +39,7 @@ internal static class ShowOwnTraining
         s.PaperId,
         s.Number
     );
-    private static readonly Func<Exam, ListExams.Row> AsRow = ListExams.Register.View.Compile();
+    private static readonly Func<Exam, ListExams.Row> AsRow = ListExams.Definition.View.Compile();
 
     public static async Task<Ok<View>> Handle(StaffDb db, Candidacy candidacy, CancellationToken ct)
     {
@@ -48,7 +48,7 @@ internal static class ShowOwnTraining
         return TypedResults.Ok(
             new View(
                 [.. (await candidacy.Facing(ct)).Where(each => !each.Begun).Select(each => AsRow(each.Exam))],
-                await sessions.OrderByDescending(s => s.StartsAt).Select(ListTrainingSessions.Register.View).ToListAsync(ct),
+                await sessions.OrderByDescending(s => s.StartsAt).Select(ListTrainingSessions.Definition.View).ToListAsync(ct),
                 await candidacy.Sittings.OrderByDescending(s => s.BegunAt).Select(AsResult).ToListAsync(ct)
             )
         );

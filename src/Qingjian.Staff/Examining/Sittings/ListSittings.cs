@@ -22,7 +22,7 @@ internal static class ListSittings
     /// <param name="Tenth">Of the full score, from 0 to 9.</param>
     internal sealed record Filter(string? ExamId = null, string? CourseId = null, int? Tenth = null);
 
-    private static readonly Register<Sitting, Row> Register = new("考试成绩", Permission.RunTraining, ("sitting.export", "sitting", "list"), Found)
+    private static readonly ListDefinition<Sitting, Row> Definition = new("考试成绩", Permission.RunTraining, ("sitting.export", "sitting", "list"), Found)
     {
         Topic = "sittings",
         Numbers = [s => s.Number],
@@ -35,18 +35,18 @@ internal static class ListSittings
         ["unit"] = new("单位", 17),
         ["examTitle"] = new("考试", 34),
         ["state"] = new("状态"),
-        ["score"] = new("得分") { None = "未评完" },
+        ["score"] = new("得分") { EmptyText = "未评完" },
         ["begunAt"] = new("开始答题"),
         ["number"] = new("证书编号", 27),
     };
 
-    public static readonly Func<Sitting, Row> Of = Register.View.Compile();
+    public static readonly Func<Sitting, Row> Of = Definition.View.Compile();
 
-    public static void Map(RouteGroupBuilder sittings) => Register.Map<Filter>(sittings);
+    public static void Map(RouteGroupBuilder sittings) => Definition.Map<Filter>(sittings);
 
     private static IQueryable<Sitting> Found(Filter filter, StaffDb db)
     {
-        var rows = db.Sittings.Being(s => s.ExamId, filter.ExamId).Being(s => s.CourseId, filter.CourseId);
+        var rows = db.Sittings.WhereEquals(s => s.ExamId, filter.ExamId).WhereEquals(s => s.CourseId, filter.CourseId);
         if (filter.Tenth is not { } tenth)
             return rows;
         (double least, double below) = (tenth, tenth == 9 ? 11 : tenth + 1.0);

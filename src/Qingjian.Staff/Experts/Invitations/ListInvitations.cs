@@ -17,7 +17,7 @@ internal static class ListInvitations
 
     internal sealed record Filter(string? ExpertId = null);
 
-    private static readonly Register<ExpertInvitation, Row> Register = new(
+    private static readonly ListDefinition<ExpertInvitation, Row> Definition = new(
         "专家咨询",
         Permission.ReadCases,
         ("expert-invitation.export", "expert-invitation", "list"),
@@ -36,11 +36,11 @@ internal static class ListInvitations
         ["state"] = new("状态"),
         ["inviterName"] = new("邀请人"),
         ["invitedAt"] = new("邀请时间"),
-        ["dueAt"] = new("希望答复") { Runs = row => row.State is InvitationState.Invited or InvitationState.Accepted },
+        ["dueAt"] = new("希望答复") { IsRunning = row => row.State is InvitationState.Invited or InvitationState.Accepted },
         ["givenAt"] = new("出意见"),
     };
 
-    public static void Map(RouteGroupBuilder invitations) => Register.Map<Filter>(invitations);
+    public static void Map(RouteGroupBuilder invitations) => Definition.Map<Filter>(invitations);
 
-    private static IQueryable<ExpertInvitation> Found(Filter filter, StaffDb db) => db.Set<ExpertInvitation>().Being(i => i.ExpertId, filter.ExpertId);
+    private static IQueryable<ExpertInvitation> Found(Filter filter, StaffDb db) => db.Set<ExpertInvitation>().WhereEquals(i => i.ExpertId, filter.ExpertId);
 }

@@ -16,7 +16,7 @@ internal static class ListBookings
         BaseBookingState State
     );
 
-    public static readonly Register<BaseBooking, Row> Register = new("基地预约", Permission.ReadPeople, b => b.StartsAt)
+    public static readonly ListDefinition<BaseBooking, Row> Definition = new("基地预约", Permission.ReadPeople, b => b.StartsAt)
     {
         ["baseName"] = new("基地", 31),
         ["startsAt"] = new("日期", row => BeijingTime.DayOf(row.StartsAt)) { As = CellKind.Date },

@@ -25,7 +25,7 @@ internal static class ListRuns
 
     public static readonly Expression<Func<SceneRun, bool>> Counted = r => r.Counts && r.State == SceneRunState.Finished;
 
-    public static readonly Register<SceneRun, Row> Register = new("实训成绩", Permission.ReadPeople, ("scene-run.export", "scene-run", "list"), Found)
+    public static readonly ListDefinition<SceneRun, Row> Definition = new("实训成绩", Permission.ReadPeople, ("scene-run.export", "scene-run", "list"), Found)
     {
         Texts = [r => r.Name, r => r.Unit, r => r.Title, r => r.BaseName],
         County = r => r.Division,
@@ -36,22 +36,22 @@ internal static class ListRuns
         ["name"] = new("学员", 13),
         ["unit"] = new("单位"),
         ["title"] = new("场景", 21),
-        ["baseName"] = new("基地", 29) { None = "不在基地" },
-        ["score"] = new("得分", 13) { None = "未结束" },
-        ["seconds"] = new("用时（秒）", 13) { None = "未结束" },
+        ["baseName"] = new("基地", 29) { EmptyText = "不在基地" },
+        ["score"] = new("得分", 13) { EmptyText = "未结束" },
+        ["seconds"] = new("用时（秒）", 13) { EmptyText = "未结束" },
         ["attempt"] = new("次数", row => $"第{row.Attempt}次{(row.Counts ? "" : "，练习")}"),
         ["state"] = new("状态"),
         ["begunAt"] = new("开始时间"),
     };
 
-    public static readonly Func<SceneRun, Row> Of = Register.View.Compile();
+    public static readonly Func<SceneRun, Row> Of = Definition.View.Compile();
 
-    public static void Map(RouteGroupBuilder runs) => Register.Map<Filter>(runs);
+    public static void Map(RouteGroupBuilder runs) => Definition.Map<Filter>(runs);
 
     public static IQueryable<SceneRun> Found(ListQuery query, Filter filter, StaffDb db) =>
         (db.Caller.May(Permission.RunTraining) || db.Caller.May(Permission.KeepStaffFiles) ? db.Set<SceneRun>() : ShowRun.Own(db))
             .Between(query, r => r.BegunAt)
-            .Being(r => r.PersonId, filter.Person)
-            .Being(r => r.BaseId, filter.Base)
-            .Being(r => r.SceneId, filter.Scene);
+            .WhereEquals(r => r.PersonId, filter.Person)
+            .WhereEquals(r => r.BaseId, filter.Base)
+            .WhereEquals(r => r.SceneId, filter.Scene);
 }

@@ -17,7 +17,7 @@ internal static class ShowShelf
     public static async Task<Ok<Shelf>> Handle(StaffDb db, CancellationToken ct)
     {
         var made = await db.Set<Scene>().AsNoTracking().OrderBy(each => each.Title).ToListAsync(ct);
-        var runs = (await ShowRun.Own(db).OrderBy(run => run.Attempt).Select(ListRuns.Register.View).ToListAsync(ct)).ToLookup(run => run.SceneId);
+        var runs = (await ShowRun.Own(db).OrderBy(run => run.Attempt).Select(ListRuns.Definition.View).ToListAsync(ct)).ToLookup(run => run.SceneId);
         var cards =
             from scene in made.Concat(ShippedScenes.All)
             let kept = ReadScene.IsKept(scene, db)

@@ -13,7 +13,7 @@ internal static class SumScores
     {
         var runs = await ListRuns
             .Found(new ListQuery(), new(), db)
-            .In(division)
+            .InDivision(division)
             .Where(ListRuns.Counted)
             .OrderByDescending(run => run.BegunAt)
             .Select(run => new Scored(run.PersonId, run.Name, run.BaseId, run.BaseName, run.SceneId, run.Title, run.Score))

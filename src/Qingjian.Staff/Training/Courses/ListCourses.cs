@@ -22,7 +22,7 @@ internal static class ListCourses
     /// <param name="Served">His unit may order it.</param>
     internal sealed record Choice(string Id, string Title, string Provider, bool Own, bool Served);
 
-    public static readonly Register<Course, Row> Register = new("课程", Permission.ReadPeople, c => c.OfferedAt)
+    public static readonly ListDefinition<Course, Row> Definition = new("课程", Permission.ReadPeople, c => c.OfferedAt)
     {
         ["title"] = new("课程", 34),
         ["kind"] = new("类别"),

@@ -12,7 +12,7 @@ internal static class GatherDemand
             .TrainingOrders.Where(o => o.State == TrainingOrderState.Ordered && o.CentreDivision.StartsWith(area))
             .OrderBy(o => o.WishedBy)
             .ThenBy(o => o.Division)
-            .Select(ListTrainingOrders.Register.View)
+            .Select(ListTrainingOrders.Definition.View)
             .ToListAsync(ct);
         return TypedResults.Ok(
             waiting

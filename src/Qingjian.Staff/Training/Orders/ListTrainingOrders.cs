@@ -18,7 +18,7 @@ internal static class ListTrainingOrders
         TrainingOrderState State
     );
 
-    public static readonly Register<TrainingOrder, Row> Register = new("培训点单", Permission.ReadPeople, o => o.OrderedAt)
+    public static readonly ListDefinition<TrainingOrder, Row> Definition = new("培训点单", Permission.ReadPeople, o => o.OrderedAt)
     {
         ["courseTitle"] = new("课程", 34),
         ["unit"] = new("点单单位", 20),

@@ -18,7 +18,7 @@ internal static class ListTrainingSessions
         TrainingSessionState State
     );
 
-    public static readonly Register<TrainingSession, Row> Register = new("培训班", Permission.ReadPeople, s => s.StartsAt)
+    public static readonly ListDefinition<TrainingSession, Row> Definition = new("培训班", Permission.ReadPeople, s => s.StartsAt)
     {
         ["title"] = new("课程", 34),
         ["startsAt"] = new("开始时间"),

@@ -40,7 +40,7 @@ internal static class ShowRoll
                     .. roll.Where(each => leads || each.Area.StartsWith(db.Caller.Division, StringComparison.Ordinal))
                         .Select(each => new Pupil(each.PersonId, each.Name, each.Unit, each.Present)),
                 ],
-                await db.TrainingOrders.Where(o => o.SessionId == id).OrderBy(o => o.Division).Select(ListTrainingOrders.Register.View).ToListAsync(ct),
+                await db.TrainingOrders.Where(o => o.SessionId == id).OrderBy(o => o.Division).Select(ListTrainingOrders.Definition.View).ToListAsync(ct),
                 said.Count == 0 ? null : new(said.Count, said.Average(one => one.Content), said.Average(one => one.Trainer), said.Average(one => one.Use)),
                 // In an order that does not tell who wrote them.
                 leads ? [.. said.Select(one => one.Remark).Where(remark => remark.Length > 0).Order(StringComparer.Ordinal)] : [],

@@ -59,7 +59,7 @@ public abstract class ListFiltersTests(HostFixture host)
                 Message(list, "d\\3", "611000", MessageState.Waiting, 3, "无人应答")
             );
             await db.Commit(new AuditRecord("test.list", "list", list, "试列表"), default);
-            return await ask(db.Messages.AsNoTracking().Being(m => m.ChannelId, list));
+            return await ask(db.Messages.AsNoTracking().WhereEquals(m => m.ChannelId, list));
         });
     }
 
@@ -96,7 +96,7 @@ public abstract class ListFiltersTests(HostFixture host)
             db.Messages.AddRange(numbers.Select(number => Message(list, number, "611002", MessageState.Sent, 0)));
             await db.Commit(new AuditRecord("test.list", "list", list, "试列表"), default);
             var orders = new Orders<OutsideMessage> { ["number"] = m => m.Number };
-            return await db.Messages.Being(m => m.ChannelId, list).Sorted(new ListQuery(Sort: "number"), orders).Select(m => m.Number).ToListAsync();
+            return await db.Messages.WhereEquals(m => m.ChannelId, list).Sorted(new ListQuery(Sort: "number"), orders).Select(m => m.Number).ToListAsync();
         });
         string.Join(' ', sorted).ShouldBe(string.Join(' ', numbers));
     }
@@ -114,7 +114,7 @@ public abstract class ListFiltersTests(HostFixture host)
             var db = services.GetRequiredService<PlatformDb>();
             db.Messages.AddRange(messages);
             await db.Commit(new AuditRecord("test.list", "list", list, "试列表"), default);
-            return await db.Messages.Being(m => m.ChannelId, list).Sorted(new ListQuery(Sort: column), orders).Select(m => m.Number).ToListAsync();
+            return await db.Messages.WhereEquals(m => m.ChannelId, list).Sorted(new ListQuery(Sort: column), orders).Select(m => m.Number).ToListAsync();
         });
         stored.ShouldBe(names);
         messages.AsQueryable().Sorted(new ListQuery(Sort: $"-{column}"), orders).Select(m => m.Number).ShouldBe(names.Reverse());
@@ -171,20 +171,20 @@ public abstract class ListFiltersTests(HostFixture host)
     [InlineData(" 1 ", "A_1 AB1 c%2")]
     [InlineData("  ", "A_1 AB1 c%2 d\\3")]
     public async Task Text_is_looked_for_in_each_field_as_it_is_written_and_an_empty_field_says_nothing(string text, string found) =>
-        (await Numbers(rows => rows.Saying(new ListQuery(text), m => m.Number, m => m.Fault))).ShouldBe(found);
+        (await Numbers(rows => rows.WhereContains(new ListQuery(text), m => m.Number, m => m.Fault))).ShouldBe(found);
 
     [Fact]
     public async Task A_code_is_found_only_whole() =>
         (
-            await Numbers(rows => rows.Saying(new ListQuery("AB1"), [m => m.Fault], exactly: m => m.Number)),
-            await Numbers(rows => rows.Saying(new ListQuery("AB"), [m => m.Fault], exactly: m => m.Number))
+            await Numbers(rows => rows.WhereContains(new ListQuery("AB1"), [m => m.Fault], exactly: m => m.Number)),
+            await Numbers(rows => rows.WhereContains(new ListQuery("AB"), [m => m.Fault], exactly: m => m.Number))
         ).ShouldBe(("AB1", ""));
 
     [Theory]
     [InlineData("611002", "A_1 AB1")]
     [InlineData("611000", "A_1 AB1 c%2 d\\3")]
     [InlineData("", "A_1 AB1 c%2 d\\3")]
-    public async Task A_division_holds_those_below_it(string division, string found) => (await Numbers(rows => rows.In(division))).ShouldBe(found);
+    public async Task A_division_holds_those_below_it(string division, string found) => (await Numbers(rows => rows.InDivision(division))).ShouldBe(found);
 
     [Fact]
     public async Task Days_are_days_of_Beijing_with_both_ends()
@@ -199,8 +199,8 @@ public abstract class ListFiltersTests(HostFixture host)
     [Fact]
     public async Task A_value_that_was_not_asked_leaves_the_rows_as_they_are()
     {
-        (await Numbers(rows => rows.Being(m => m.State, new Word<MessageState>(MessageState.Dead)))).ShouldBe("c%2");
-        (await Numbers(rows => rows.Being(m => m.State, (Word<MessageState>?)null).Being(m => m.Number, "").Being(m => m.Fault, null))).ShouldBe(
+        (await Numbers(rows => rows.WhereEquals(m => m.State, new Word<MessageState>(MessageState.Dead)))).ShouldBe("c%2");
+        (await Numbers(rows => rows.WhereEquals(m => m.State, (Word<MessageState>?)null).WhereEquals(m => m.Number, "").WhereEquals(m => m.Fault, null))).ShouldBe(
             "A_1 AB1 c%2 d\\3"
         );
     }
@@ -265,9 +265,9 @@ public abstract class ListFiltersTests(HostFixture host)
                 string Plan(string text) =>
                     string.Join(
                         '\n',
-                        rows.Saying(new ListQuery(text), m => m.Number)
-                            .In(text)
-                            .Being(m => m.Kind, text)
+                        rows.WhereContains(new ListQuery(text), m => m.Number)
+                            .InDivision(text)
+                            .WhereEquals(m => m.Kind, text)
                             .ToQueryString()
                             .Split('\n')
                             .Where(line => !line.StartsWith('.') && !line.StartsWith('-'))

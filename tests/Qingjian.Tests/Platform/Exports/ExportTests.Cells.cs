@@ -109,10 +109,10 @@ public abstract partial class ExportTests
         where T : class
     {
         using var lead = await host.As(Role.EnforcementLead);
-        var register = (Register<T, TRow>)typeof(TRow).DeclaringType!.GetField("Register", BindingFlags.Static | BindingFlags.NonPublic)!.GetValue(null)!;
+        var definition = (ListDefinition<T, TRow>)typeof(TRow).DeclaringType!.GetField("Register", BindingFlags.Static | BindingFlags.NonPublic)!.GetValue(null)!;
         var rows = (await lead.Read(list)).GetProperty("items").Deserialize<List<TRow>>(StoredJson.Options)!;
         using var ofPage = new MemoryStream();
-        SheetExport.WriteCsv(ofPage, register.Sheet.Chosen(null), rows);
+        SheetExport.WriteCsv(ofPage, definition.Sheet.Chosen(null), rows);
         Encoding.UTF8.GetString(await lead.GetByteArrayAsync($"{list}/export?format=csv")).ShouldBe(Encoding.UTF8.GetString(ofPage.ToArray()));
         return rows;
     }

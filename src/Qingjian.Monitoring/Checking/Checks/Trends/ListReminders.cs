@@ -38,10 +38,10 @@ internal static class ListReminders
         bool Exceeded
     );
 
-    private static readonly Register<TrendReminder, Row> Register = new("苗头性问题提醒", Permission.ReadOrders, ("reminder.export", "list", "reminders"), Rows)
+    private static readonly ListDefinition<TrendReminder, Row> Definition = new("苗头性问题提醒", Permission.ReadOrders, ("reminder.export", "list", "reminders"), Rows)
     {
         Topic = "reminders",
-        Show = Views,
+        ToRows = Views,
         Texts = [r => r.EnterpriseName, r => r.OutletName, r => r.FactorName],
         County = r => r.Division,
         At = r => r.At,
@@ -66,14 +66,14 @@ internal static class ListReminders
         ["limit"] = new("限值", 12),
         ["unit"] = new("单位", 10),
         ["limitName"] = new("限值依据", 36),
-        ["seenAt"] = new("企业查看时间") { None = "未查看" },
-        ["seenBy"] = new("查看人", 12) { None = "未查看" },
+        ["seenAt"] = new("企业查看时间") { EmptyText = "未查看" },
+        ["seenBy"] = new("查看人", 12) { EmptyText = "未查看" },
         ["exceeded"] = new("当日之后是否超标", r => r.Exceeded ? new Toned("超标", Tone.Bad) : new Toned("没有超标", Tone.Good), 15) { As = CellKind.State },
     };
 
     public static void Map(RouteGroupBuilder reminders)
     {
-        Register.Map<Filter>(reminders);
+        Definition.Map<Filter>(reminders);
         reminders.MapPost("/{id}/seen", See).Requires(Permission.AnswerOrders).WithSummary("企业确认已阅苗头提醒");
     }
 
@@ -127,8 +127,8 @@ internal static class ListReminders
     private static IQueryable<TrendReminder> Rows(MonitoringDb db, Filter filter) =>
         db
             .Reminders.AsNoTracking()
-            .Being(r => r.Kind, filter.Kind)
-            .Being(r => r.Factor, filter.Factor)
-            .Being(r => r.EnterpriseId, filter.EnterpriseId)
-            .Being(r => r.OutletId, filter.OutletId);
+            .WhereEquals(r => r.Kind, filter.Kind)
+            .WhereEquals(r => r.Factor, filter.Factor)
+            .WhereEquals(r => r.EnterpriseId, filter.EnterpriseId)
+            .WhereEquals(r => r.OutletId, filter.OutletId);
 }

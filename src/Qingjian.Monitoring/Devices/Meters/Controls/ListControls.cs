@@ -43,12 +43,12 @@ internal static class ListControls
         long Version
     );
 
-    private static readonly Register<ControlOrder, Row> Register = new("停限产指令", Permission.ReadOrders, ("control.export", "control", "list"), WithTabs)
+    private static readonly ListDefinition<ControlOrder, Row> Definition = new("停限产指令", Permission.ReadOrders, ("control.export", "control", "list"), WithTabs)
     {
         Numbers = [o => o.Number],
         Texts = [o => o.Basis],
         Topic = "controls",
-        Show = Views,
+        ToRows = Views,
         Sort = "-fromAt",
         OnlyOwnOrders = true,
         Orders =
@@ -72,7 +72,7 @@ internal static class ListControls
         ["issuedByName"] = new("下达人", 14),
     };
 
-    public static void Map(RouteGroupBuilder controls) => Register.Map(controls);
+    public static void Map(RouteGroupBuilder controls) => Definition.Map(controls);
 
     private static Tabbed<ControlOrder> WithTabs(MonitoringDb db, ListQuery query) => new(Rows(db, query), Tabs(db.Now));
 

@@ -40,7 +40,7 @@ internal static class ListDifferences
         d.AfterSentence
     );
 
-    private static readonly Register<DraftDifference, Row> Register = new(Title, Permission.ReadDrafts, ("draft.export", "rule-draft", "list"), Found, View)
+    private static readonly ListDefinition<DraftDifference, Row> Definition = new(Title, Permission.ReadDrafts, ("draft.export", "rule-draft", "list"), Found, View)
     {
         Head = (ListQuery query, Filter filter) => new ExportHead(Title, query.Scope, filter.Id),
         Sort = "startAt",
@@ -73,14 +73,14 @@ internal static class ListDifferences
         ["afterSentence"] = new("草案下", 60),
     };
 
-    public static void Map(RouteGroupBuilder drafts) => Register.Map<Filter>(drafts, "/{id}/trials/{trialId}");
+    public static void Map(RouteGroupBuilder drafts) => Definition.Map<Filter>(drafts, "/{id}/trials/{trialId}");
 
     // A difference has no id, so its position keeps equal rows in one order from page to page.
     private static async Task<Page<DraftDifference>> Found(MonitoringDb db, ListQuery query, Filter filter, CancellationToken ct)
     {
         var rows = Rows(db, filter.Id, filter.TrialId, query);
         var counts = await rows.GroupBy(d => d.Change).Select(g => new { g.Key, Count = g.Count() }).ToDictionaryAsync(g => g.Key, g => g.Count, ct);
-        var sorted = (IOrderedQueryable<DraftDifference>)InState(rows, query).Sorted(query, Register.Orders);
+        var sorted = (IOrderedQueryable<DraftDifference>)InState(rows, query).Sorted(query, Definition.Orders);
         return await sorted.ThenBy(d => d.Position).ToPage(query, new Orders<DraftDifference>(), d => d, ct, counts);
     }
 
@@ -88,7 +88,7 @@ internal static class ListDifferences
         db.Set<DraftDifference>()
             .AsNoTracking()
             .Where(d => d.TrialId == trialId && db.Set<DraftTrial>().Any(trial => trial.Id == trialId && trial.DraftId == id))
-            .Saying(query, d => d.EnterpriseName, d => d.OutletName, d => d.FactorName);
+            .WhereContains(query, d => d.EnterpriseName, d => d.OutletName, d => d.FactorName);
 
     private static IQueryable<DraftDifference> InState(IQueryable<DraftDifference> rows, ListQuery query) =>
         query.State is { Length: > 0 } change ? rows.Where(d => d.Change == change) : rows;

@@ -41,7 +41,7 @@ internal static class ListDrafts
         public bool Uploaded { get; init; }
     }
 
-    private static readonly Register<RuleDraft, Row> Register = new("规则草案", Permission.ReadDrafts, d => d.DraftedAt, d => View(d))
+    private static readonly ListDefinition<RuleDraft, Row> Definition = new("规则草案", Permission.ReadDrafts, d => d.DraftedAt, d => View(d))
     {
         ["title"] = new("规则", 37),
         ["state"] = new("状态"),
@@ -51,13 +51,13 @@ internal static class ListDrafts
         ["draftedByName"] = new("起草人", 14),
         ["draftedAt"] = new("起草时间"),
         ["reason"] = new("理由", 29),
-        ["endedByName"] = new("施行或撤回人", 17) { None = "尚未" },
+        ["endedByName"] = new("施行或撤回人", 17) { EmptyText = "尚未" },
         ["endReason"] = new("依据", 40) { Hidden = true },
     };
 
     public static void Map(RouteGroupBuilder drafts)
     {
-        drafts.MapRegister(DraftStateMachine.Table, Register);
+        drafts.MapList(DraftStateMachine.Table, Definition);
         drafts.MapGet("/{id}", Read).Requires(Permission.ReadDrafts).WithSummary("规则草案详情");
     }
 

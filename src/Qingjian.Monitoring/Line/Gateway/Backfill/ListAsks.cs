@@ -27,10 +27,10 @@ internal static class ListAsks
         public string EnterpriseName { get; init; } = "";
     }
 
-    private static readonly Register<BackfillAsk, AskRow> Register = new("自动补数记录", Permission.ReadReadings, ("backfill.export", "list", "backfill"), Rows)
+    private static readonly ListDefinition<BackfillAsk, AskRow> Definition = new("自动补数记录", Permission.ReadReadings, ("backfill.export", "list", "backfill"), Rows)
     {
         Topic = "conversations",
-        Show = View,
+        ToRows = View,
         Numbers = [a => a.Mn],
         Texts = [a => a.Name],
         County = a => a.Division,
@@ -78,7 +78,7 @@ internal static class ListAsks
     public static void Map(IEndpointRouteBuilder app)
     {
         var asks = app.MapGroup("/api/backfill").WithTags("backfill");
-        Register.Map<Filter>(asks);
+        Definition.Map<Filter>(asks);
     }
 
     private static AskRow View(BackfillAsk a, VisibleStations stations) =>
@@ -112,5 +112,5 @@ internal static class ListAsks
             _ => "日",
         };
 
-    private static IQueryable<BackfillAsk> Rows(Filter filter, GatewayDb db) => db.BackfillAsks.AsNoTracking().Being(a => a.MonitorId, filter.Monitor);
+    private static IQueryable<BackfillAsk> Rows(Filter filter, GatewayDb db) => db.BackfillAsks.AsNoTracking().WhereEquals(a => a.MonitorId, filter.Monitor);
 }

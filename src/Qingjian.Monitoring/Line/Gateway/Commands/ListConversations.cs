@@ -22,7 +22,7 @@ internal static class ListConversations
         IReadOnlyList<ConversationStep> Steps
     );
 
-    private static readonly Register<Conversation, ConversationView> Register = new(
+    private static readonly ListDefinition<Conversation, ConversationView> Definition = new(
         "指令记录",
         Permission.ReadReadings,
         ("conversation.export", "list", "conversations"),
@@ -30,7 +30,7 @@ internal static class ListConversations
     )
     {
         Topic = "conversations",
-        Show = View,
+        ToRows = View,
         Numbers = [row => row.Mn],
         Texts = [row => row.Title, row => row.AskedBy],
         At = row => row.AskedAt,
@@ -49,17 +49,17 @@ internal static class ListConversations
         ["title"] = new("命令", 29),
         ["command"] = new("命令编码", 10) { Hidden = true },
         ["state"] = new("状态"),
-        ["outcome"] = new("结果", 40) { None = "进行中" },
+        ["outcome"] = new("结果", 40) { EmptyText = "进行中" },
         ["mn"] = new("MN", 31),
         ["askedBy"] = new("发送人", 14),
         ["askedAt"] = new("发送时间"),
-        ["endedAt"] = new("结束时间") { None = "进行中" },
+        ["endedAt"] = new("结束时间") { EmptyText = "进行中" },
     };
 
     public static void Map(IEndpointRouteBuilder app)
     {
         var conversations = app.MapGroup("/api/conversations").WithTags("commands");
-        Register.Map<Filter>(conversations);
+        Definition.Map<Filter>(conversations);
         conversations.MapGet("/{id}", Open).Requires(Permission.ReadReadings).WithSummary("一次指令及其应答");
     }
 
@@ -68,7 +68,7 @@ internal static class ListConversations
             ? TypedResults.Ok(View(row, running))
             : Problems.NotFound();
 
-    private static IQueryable<Conversation> Rows(Filter filter, GatewayDb db) => db.Conversations.AsNoTracking().Being(row => row.MonitorId, filter.Monitor);
+    private static IQueryable<Conversation> Rows(Filter filter, GatewayDb db) => db.Conversations.AsNoTracking().WhereEquals(row => row.MonitorId, filter.Monitor);
 
     // While it runs the newest steps are in memory only.
     private static ConversationView View(Conversation row, Conversations running)

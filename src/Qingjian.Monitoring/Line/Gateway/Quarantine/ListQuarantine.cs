@@ -53,7 +53,7 @@ internal static class ListQuarantine
     /// <param name="Reason">Why packets were refused.</param>
     internal sealed record Filter(string? Reason = null);
 
-    private static readonly Register<QuarantineEntry, HeldRow> Register = new(
+    private static readonly ListDefinition<QuarantineEntry, HeldRow> Definition = new(
         "隔离区报文",
         Permission.ManageMonitors,
         ("quarantine.export", "list", "quarantine"),
@@ -63,8 +63,8 @@ internal static class ListQuarantine
         Numbers = [entry => entry.Mn],
         FiltersItself = true,
         Topic = "quarantine",
-        Show = Row,
-        Ticks = true,
+        ToRows = Row,
+        IsSelectable = true,
         Sort = "-receivedAt",
         OnlyOwnOrders = true,
         Orders =
@@ -81,8 +81,8 @@ internal static class ListQuarantine
             { "all", entry => true },
         },
         ["receivedAt"] = new("到达时间"),
-        ["mn"] = new("MN", 30) { None = "无法识别" },
-        ["monitorName"] = new("数采仪", 21) { None = "未登记" },
+        ["mn"] = new("MN", 30) { EmptyText = "无法识别" },
+        ["monitorName"] = new("数采仪", 21) { EmptyText = "未登记" },
         ["peer"] = new("来源地址", 19),
         ["reasonText"] = new("原因", 20) { SortsBy = "reason" },
         ["detail"] = new("说明", 35),
@@ -93,7 +93,7 @@ internal static class ListQuarantine
     public static void Map(IEndpointRouteBuilder app)
     {
         var quarantine = app.MapGroup("/api/quarantine").WithTags("quarantine");
-        Register.Map<Filter>(quarantine);
+        Definition.Map<Filter>(quarantine);
         quarantine.MapGet("/strangers", Strangers).Requires(Permission.ManageMonitors).WithSummary("未登记而发来报文的数采仪");
         quarantine.MapGet("/dropped", Dropped).Requires(Permission.ManageMonitors).WithSummary("被拒收且未应答的报文统计");
         quarantine.MapGet("/{id}", Open).Requires(Permission.ManageMonitors).WithSummary("隔离报文详情");
@@ -112,10 +112,10 @@ internal static class ListQuarantine
                     }
                 )
                 // A state that does not exist finds nothing.
-                .Where(_ => query.State is null || Register.Tabs!.ContainsKey(query.State))
+                .Where(_ => query.State is null || Definition.Tabs!.ContainsKey(query.State))
                 .Where(entry =>
                     MaySee(entry, stations, visible)
-                    && query.Says(entry.Mn, entry.Detail, query.Text is null ? null : ListPackets.TextOf(entry.Bytes), stations.Find(entry.Mn)?.Name)
+                    && query.Matches(entry.Mn, entry.Detail, query.Text is null ? null : ListPackets.TextOf(entry.Bytes), stations.Find(entry.Mn)?.Name)
                 ),
         ];
 

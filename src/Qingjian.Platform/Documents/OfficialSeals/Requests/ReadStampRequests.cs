@@ -37,26 +37,26 @@ internal static class ReadStampRequests
     /// <param name="Request">The one that is open or has stamped it.</param>
     internal sealed record OfPaper(string PaperId, Row? Request, bool MayAsk);
 
-    public static readonly Register<StampRequest, Row> Register = new("用印登记簿", Permission.ReadCases, each => each.AskedAt)
+    public static readonly ListDefinition<StampRequest, Row> Definition = new("用印登记簿", Permission.ReadCases, each => each.AskedAt)
     {
-        Show = View,
+        ToRows = View,
         Numbers = [each => each.Number, each => each.CertificateSerial],
         ["title"] = new("文书", 24),
-        ["number"] = new("文号", 22) { None = "不编号" },
-        ["addressee"] = new("发往", 22) { None = "见文书" },
+        ["number"] = new("文号", 22) { EmptyText = "不编号" },
+        ["addressee"] = new("发往", 22) { EmptyText = "见文书" },
         ["state"] = new("状态"),
-        ["waiting"] = new("等谁办理", 20) { None = "已结束" },
+        ["waiting"] = new("等谁办理", 20) { EmptyText = "已结束" },
         ["askedBy"] = new("申请人", 9),
-        ["approvedBy"] = new("批准人", 9) { None = "未批准" },
-        ["stampedBy"] = new("盖章人", 9) { None = "未盖章" },
-        ["stampedAt"] = new("盖章时间") { None = "未盖章" },
+        ["approvedBy"] = new("批准人", 9) { EmptyText = "未批准" },
+        ["stampedBy"] = new("盖章人", 9) { EmptyText = "未盖章" },
+        ["stampedAt"] = new("盖章时间") { EmptyText = "未盖章" },
         ["askedAt"] = new("申请时间") { Hidden = true },
-        ["approvedAt"] = new("批准时间") { None = "未批准", Hidden = true },
+        ["approvedAt"] = new("批准时间") { EmptyText = "未批准", Hidden = true },
         ["sealName"] = new("印章", 30) { Hidden = true },
-        ["certificateSerial"] = new("证书序列号", 30) { None = "未盖章", Hidden = true },
-        ["pdfSha256"] = new("PDF 摘要", 40) { None = "未盖章", Hidden = true },
-        ["ofdSha256"] = new("OFD 摘要", 40) { None = "未盖章", Hidden = true },
-        ["reason"] = new("退回或者作废的理由", 30) { None = "无", Hidden = true },
+        ["certificateSerial"] = new("证书序列号", 30) { EmptyText = "未盖章", Hidden = true },
+        ["pdfSha256"] = new("PDF 摘要", 40) { EmptyText = "未盖章", Hidden = true },
+        ["ofdSha256"] = new("OFD 摘要", 40) { EmptyText = "未盖章", Hidden = true },
+        ["reason"] = new("退回或者作废的理由", 30) { EmptyText = "无", Hidden = true },
     };
 
     public static Row View(StampRequest it) =>

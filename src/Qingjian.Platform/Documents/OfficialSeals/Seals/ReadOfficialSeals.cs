@@ -38,14 +38,14 @@ internal static class ReadOfficialSeals
         IssuedSealView? Issued
     );
 
-    public static readonly Register<OfficialSeal, Row> Register = new("电子印章", Permission.ReadCases, seal => seal.MadeAt)
+    public static readonly ListDefinition<OfficialSeal, Row> Definition = new("电子印章", Permission.ReadCases, seal => seal.MadeAt)
     {
         ["name"] = new("印章名称", 32),
         ["state"] = new("状态"),
         ["agencyName"] = new("所属机关", 26),
         ["keptBy"] = new("保管人", row => PaperReaders.Names(row.Keepers), 18),
         ["approvedBy"] = new("用印审批人", row => PaperReaders.Names(row.Approvers), 18),
-        ["enabledAt"] = new("启用时间") { None = "未启用" },
+        ["enabledAt"] = new("启用时间") { EmptyText = "未启用" },
     };
 
     public static async Task<Results<Ok<Condition>, ProblemHttpResult>> ConditionOf(

@@ -27,17 +27,17 @@ internal static class ReadCountersignatures
     /// <param name="Sheet">Null where nobody was asked.</param>
     internal sealed record OfPaper(ReadPaper.PaperSheet? Sheet, bool MayAsk);
 
-    public static readonly Register<Countersignature, Row> Register = new("文书签名", Permission.ReadCases, each => each.AskedAt)
+    public static readonly ListDefinition<Countersignature, Row> Definition = new("文书签名", Permission.ReadCases, each => each.AskedAt)
     {
         Numbers = [each => each.Number],
         ["title"] = new("文书", 26),
-        ["number"] = new("文号", 24) { None = "不编号" },
+        ["number"] = new("文号", 24) { EmptyText = "不编号" },
         ["signer"] = new("签名人", 10),
         ["capacity"] = new("身份", 12),
         ["state"] = new("状态"),
         ["askedBy"] = new("提请人", 10),
         ["askedAt"] = new("提请时间"),
-        ["answeredAt"] = new("办理时间") { None = "未办理" },
+        ["answeredAt"] = new("办理时间") { EmptyText = "未办理" },
     };
 
     public static async Task<Results<Ok<OfPaper>, ProblemHttpResult>> Sheet(string id, PlatformDb db, IArchivedPapers archive, CancellationToken ct)

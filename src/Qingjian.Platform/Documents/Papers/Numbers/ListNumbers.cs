@@ -11,7 +11,7 @@ internal static class ListNumbers
 
     internal sealed record Filter(string? Kind = null);
 
-    private static readonly Register<Paper, Row> Register = new("文号登记簿", ReadPaper.Reads, ("document.export", "list", "paper-numbers"), Found)
+    private static readonly ListDefinition<Paper, Row> Definition = new("文号登记簿", ReadPaper.Reads, ("document.export", "list", "paper-numbers"), Found)
     {
         Topic = "cases",
         Numbers = [p => p.Number],
@@ -30,10 +30,10 @@ internal static class ListNumbers
         ["title"] = new("文书", 34),
         ["printedOn"] = new("日期"),
         ["issuedByName"] = new("制作人", 17),
-        ["cancelledReason"] = new("作废理由", 29) { None = "未作废" },
+        ["cancelledReason"] = new("作废理由", 29) { EmptyText = "未作废" },
     };
 
-    public static void Map(RouteGroupBuilder numbers) => Register.Map<Filter>(numbers);
+    public static void Map(RouteGroupBuilder numbers) => Definition.Map<Filter>(numbers);
 
     private static IQueryable<Paper> Found(Filter filter, PlatformDb db) =>
         db.Set<Paper>()

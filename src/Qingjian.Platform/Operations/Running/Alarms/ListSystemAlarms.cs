@@ -19,7 +19,7 @@ internal static class ListSystemAlarms
         SystemAlarmState State
     );
 
-    public static readonly Register<SystemAlarm, Row> Register = new(
+    public static readonly ListDefinition<SystemAlarm, Row> Definition = new(
         "系统告警",
         Permission.ManageSettings,
         a => a.BeganAt,
@@ -32,7 +32,7 @@ internal static class ListSystemAlarms
         ["figure"] = new("情况", 23),
         ["where"] = new("范围", 20),
         ["beganAt"] = new("开始"),
-        ["endedAt"] = new("解除") { None = "未解除" },
+        ["endedAt"] = new("解除") { EmptyText = "未解除" },
         ["lasted"] = new("持续（分钟）", row => (long?)(row.EndedAt - row.BeganAt)?.TotalMinutes, 17),
     };
 

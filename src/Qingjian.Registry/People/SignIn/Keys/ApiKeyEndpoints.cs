@@ -33,7 +33,7 @@ internal static class ApiKeyEndpoints
 
     internal sealed record UseOfDay(DateOnly Day, int Served, int Refused);
 
-    private static readonly Register<ApiKey, Row> Register = new("接口密钥", Permission.ReadApiKeys, k => k.IssuedAt)
+    private static readonly ListDefinition<ApiKey, Row> Definition = new("接口密钥", Permission.ReadApiKeys, k => k.IssuedAt)
     {
         ["name"] = new("对方系统", 26),
         ["state"] = new("状态"),
@@ -53,7 +53,7 @@ internal static class ApiKeyEndpoints
         keys.MapPost("/", IssueApiKey.Handle).Requires(Permission.ManagePeople).WithSummary("签发接口密钥，密钥由系统管理员另行领取");
         keys.MapGet("/rights", Rights).Requires(Permission.ReadApiKeys).WithSummary("可以授给接口密钥的权限");
         keys.MapGet("/{id}/use", ShowUse).Requires(Permission.ReadApiKeys).WithSummary("接口密钥近期的调用次数");
-        keys.MapWorkflow(ApiKeyStateMachine.Table, Register);
+        keys.MapWorkflow(ApiKeyStateMachine.Table, Definition);
     }
 
     private static Ok<List<Right>> Rights() =>

@@ -23,14 +23,14 @@ internal static class SmallOffice
 
     internal sealed record ActRow(string Id, DateTimeOffset At, string Person, string Post, string Title, bool Done, string? Reason);
 
-    private static readonly Register<AuditRow, ActRow> Acts = new(
+    private static readonly ListDefinition<AuditRow, ActRow> Acts = new(
         "管理员的操作",
         Permission.DecideCases,
         ("audit.export", "list", "administrators"),
         ActsOfAdministrators
     )
     {
-        Show = Rows,
+        ToRows = Rows,
         Texts = [row => row.PersonName, row => row.Title],
         At = row => row.At,
         Sort = "-position",
@@ -41,7 +41,7 @@ internal static class SmallOffice
         ["person"] = new("人员", 12),
         ["post"] = new("岗位", 14),
         ["done"] = new("结果", row => row.Done ? "成功" : "没有办成", 12),
-        ["reason"] = new("理由", 30) { None = "无" },
+        ["reason"] = new("理由", 30) { EmptyText = "无" },
     };
 
     public static void Map(IEndpointRouteBuilder app)

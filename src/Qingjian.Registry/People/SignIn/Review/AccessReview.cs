@@ -12,7 +12,7 @@ internal static class AccessReview
     /// <param name="Kept">Each that stays, with the reason.</param>
     internal sealed record Withdrawn(int Done, IReadOnlyList<string> Kept);
 
-    private static readonly Register<AccessFinding, AccessFinding> Register = new(
+    private static readonly ListDefinition<AccessFinding, AccessFinding> Definition = new(
         "权限清理",
         Permission.ManagePeople,
         ("account.export", "list", "access-review"),
@@ -20,20 +20,20 @@ internal static class AccessReview
     )
     {
         Topic = "people",
-        Ticks = true,
+        IsSelectable = true,
         Tabs = new Tabs<AccessFinding, AccessDoubt>(each => each.Doubt),
         ["name"] = new("人员或者系统", 24),
         ["doubt"] = new("情况", 17),
         ["why"] = new("说明", 46),
         ["what"] = new("岗位或者凭据", 34),
-        ["lastUsed"] = new("最近使用") { None = "没有用过" },
+        ["lastUsed"] = new("最近使用") { EmptyText = "没有用过" },
         ["remedy"] = new("办法", each => each.Remedy.InChinese(), 12) { Hidden = true },
     };
 
     public static void Map(IEndpointRouteBuilder app)
     {
         var review = app.MapGroup("/api/access-review").WithTags("accounts");
-        Register.Map(review).WithSummary("列出应当清理的账号、岗位、令牌和密钥");
+        Definition.Map(review).WithSummary("列出应当清理的账号、岗位、令牌和密钥");
         review.MapPost("/withdraw", Withdraw).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("收回所选的账号、岗位、令牌和密钥");
     }
 

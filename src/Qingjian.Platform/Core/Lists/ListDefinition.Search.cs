@@ -7,7 +7,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Lists;
 
 // Answers the one search from the rows, numbers, texts and columns of the list.
-public sealed partial class Register<T, TRow>
+public sealed partial class ListDefinition<T, TRow>
 {
     /// <summary>Its rows bear the ids of things that other lists show, and further numbers by which the one search finds these.</summary>
     public bool HasOtherNumbers { get; init; }
@@ -45,7 +45,7 @@ public sealed partial class Register<T, TRow>
         var entities = await some.ToListAsync(call.Stop);
         if (entities.Count == 0)
             return [];
-        var shown = Show is null ? await some.Select(View).ToListAsync(call.Stop) : await Shown(entities, call);
+        var shown = ToRows is null ? await some.Select(View).ToListAsync(call.Stop) : await Shown(entities, call);
         var caller = services.GetRequiredService<CallerContext>();
         // The two readings belong together row by row; where a row came or went between them, they tell no facts.
         return

@@ -12,7 +12,7 @@ namespace Qingjian.Platform.Lists;
 /// </summary>
 /// <typeparam name="T">What is listed: a stored thing, or what is worked out in memory.</typeparam>
 /// <typeparam name="TRow">What the endpoint answers of each. A field that is named as one of the thing's holds just that.</typeparam>
-public sealed partial class Register<T, TRow>
+public sealed partial class ListDefinition<T, TRow>
     where T : class
 {
     private const string Latest = "latest";
@@ -27,8 +27,8 @@ public sealed partial class Register<T, TRow>
     /// <param name="title">Title of the export, e.g. 规则草案.</param>
     /// <param name="reads">Duty of whoever may look.</param>
     /// <param name="at">Instant that the days of the filter are about; the latest stands first.</param>
-    /// <param name="view">Makes the row within the query. Without it or <see cref="Show"/>, each field is the thing's of the same name.</param>
-    public Register(string title, Permission reads, Expression<Func<T, DateTimeOffset?>>? at, Expression<Func<T, TRow>>? view = null)
+    /// <param name="view">Makes the row within the query. Without it or <see cref="ToRows"/>, each field is the thing's of the same name.</param>
+    public ListDefinition(string title, Permission reads, Expression<Func<T, DateTimeOffset?>>? at, Expression<Func<T, TRow>>? view = null)
     {
         (Title, Reads, At) = (title, reads, at);
         this.view = new(() => view ?? ByNames());
@@ -39,10 +39,10 @@ public sealed partial class Register<T, TRow>
     /// <param name="title">Title of the export.</param>
     /// <param name="reads">Duty of whoever may look.</param>
     /// <param name="exported">Kind, object type and object id under which the audit trail notes an export.</param>
-    /// <param name="from">See <see cref="From"/>.</param>
-    /// <param name="view">Makes the row within the query. Without it or <see cref="Show"/>, each field is the thing's of the same name.</param>
-    public Register(string title, Permission reads, (string Kind, string Type, string Id) exported, Delegate from, Expression<Func<T, TRow>>? view = null)
-        : this(title, reads, null, view) => (Exported, From) = (exported, from);
+    /// <param name="from">See <see cref="Source"/>.</param>
+    /// <param name="view">Makes the row within the query. Without it or <see cref="ToRows"/>, each field is the thing's of the same name.</param>
+    public ListDefinition(string title, Permission reads, (string Kind, string Type, string Id) exported, Delegate from, Expression<Func<T, TRow>>? view = null)
+        : this(title, reads, null, view) => (Exported, Source) = (exported, from);
 
     /// <summary>
     /// Finds the things. Its parameters are given by their types: <see cref="ListQuery"/>, the filter, the cancellation token, services. It answers an
@@ -50,18 +50,18 @@ public sealed partial class Register<T, TRow>
     /// <see cref="Vocabulary.Outcome{T}"/> that may refuse. One that takes the query is narrowed further only by what is declared here. One that does not
     /// is searched in every text that thing and row share, and narrowed by their county.
     /// </summary>
-    public Delegate? From { get; init; }
+    public Delegate? Source { get; init; }
 
     /// <summary>Makes rows outside the database: a method from one thing to its row, or from a list of things to a task of their rows. Its further parameters
-    /// are given as those of <see cref="From"/>.</summary>
-    public Delegate? Show { get; init; }
+    /// are given as those of <see cref="Source"/>.</summary>
+    public Delegate? ToRows { get; init; }
 
-    /// <summary>For a large table with wide rows: the only fields that an export reads, as <c>c => new { c.Id, c.Title }</c>. <see cref="Show"/> then gets
+    /// <summary>For a large table with wide rows: the only fields that an export reads, as <c>c => new { c.Id, c.Title }</c>. <see cref="ToRows"/> then gets
     /// things whose other fields are unset.</summary>
     public Expression<Func<T, object>>? ExportReads { get; init; }
 
     /// <summary>A method that answers the <see cref="ExportHead"/>, where that depends on the request. Its parameters are given as those of
-    /// <see cref="From"/>.</summary>
+    /// <see cref="Source"/>.</summary>
     public Delegate? Head { get; init; }
 
     /// <summary>The texts that a search looks in, besides the numbers.</summary>
@@ -73,7 +73,7 @@ public sealed partial class Register<T, TRow>
     /// <summary>The division that a thing belongs to.</summary>
     public Expression<Func<T, string>>? County { get; init; }
 
-    /// <summary><see cref="From"/> searches and filters by county in a way that cannot be declared, e.g. in other tables too. <see cref="Numbers"/> and
+    /// <summary><see cref="Source"/> searches and filters by county in a way that cannot be declared, e.g. in other tables too. <see cref="Numbers"/> and
     /// <see cref="County"/> then say what it covers, and are not applied a second time.</summary>
     public bool FiltersItself { get; init; }
 
@@ -90,14 +90,14 @@ public sealed partial class Register<T, TRow>
     public bool OnlyOwnOrders { get; init; }
 
     /// <summary>The order of rows that nobody has sorted, <c>-</c> in front for descending. Without it the latest stand first, or things stay in the order
-    /// in which <see cref="From"/> gives them.</summary>
+    /// in which <see cref="Source"/> gives them.</summary>
     public string? Sort { get; init; }
 
     /// <summary>Topic of the live signals upon which the page looks again; that of its life unless it is set.</summary>
     public string? Topic { get; init; }
 
     /// <summary>Rows can be ticked for an action of the page's own. Those of things with a life can be ticked anyway.</summary>
-    public bool Ticks { get; init; }
+    public bool IsSelectable { get; init; }
 
     /// <summary>The type with a life whose ids the rows bear, where that is not what is listed.</summary>
     public Type? RowsOf { get; init; }
@@ -123,11 +123,11 @@ public sealed partial class Register<T, TRow>
 
     /// <summary>Whether a deadline of the row is running; null for a list that shows none.</summary>
     public bool? Runs(TRow row) =>
-        columns.Values.Any(column => column.Runs is not null) ? columns.Values.Any(column => column.Runs?.Invoke(row) == true) : null;
+        columns.Values.Any(column => column.IsRunning is not null) ? columns.Values.Any(column => column.IsRunning?.Invoke(row) == true) : null;
 
     private IEnumerable<string> NumberFields => Numbers.Select(number => number.Body).OfType<MemberExpression>().Select(each => each.Member.Name);
 
-    private bool NarrowsItself => From?.Method.GetParameters().Any(parameter => parameter.ParameterType == typeof(ListQuery)) == true;
+    private bool NarrowsItself => Source?.Method.GetParameters().Any(parameter => parameter.ParameterType == typeof(ListQuery)) == true;
 
     private Expression<Func<T, string?>>[] Searched =>
         [

@@ -5,12 +5,12 @@ using Qingjian.Platform.Edge;
 namespace Qingjian.Platform.Lists;
 
 // Reads a page of the list.
-public sealed partial class Register<T, TRow>
+public sealed partial class ListDefinition<T, TRow>
 {
     private readonly ConcurrentDictionary<LambdaExpression, Delegate> compiled = [];
     private Expression<Func<T, string?>>[]? searched;
 
-    private bool ShowsMany => Show is not null && typeof(Task).IsAssignableFrom(Show.Method.ReturnType);
+    private bool ShowsMany => ToRows is not null && typeof(Task).IsAssignableFrom(ToRows.Method.ReturnType);
 
     private async Task<Outcome<Page<TRow>>> ReadPage(Delegate from, Tabs<T> declared, ListCall call)
     {
@@ -22,7 +22,7 @@ public sealed partial class Register<T, TRow>
                 return why;
             case Page<T> cut:
                 return cut.As(await Shown(cut.Items, call));
-            case IQueryable<T> rows when Show is null:
+            case IQueryable<T> rows when ToRows is null:
                 return await (
                     tabs.IsEmpty
                         ? Narrowed(rows, query).ToPage(query, OrdersOf(query), View, ct)
@@ -55,18 +55,18 @@ public sealed partial class Register<T, TRow>
     public IQueryable<T> Narrowed(IQueryable<T> rows, ListQuery query)
     {
         if (!FiltersItself)
-            rows = rows.Saying(query, searched ??= Searched);
+            rows = rows.WhereContains(query, searched ??= Searched);
         if (!FiltersItself && !string.IsNullOrEmpty(query.Division) && Area is { } area)
-            rows = rows.In(query.Division, area);
+            rows = rows.InDivision(query.Division, area);
         return At is null ? rows : rows.Between(query, At);
     }
 
     private List<T> Narrowed(IEnumerable<T> entities, ListQuery query)
     {
         if (!FiltersItself && query.Text is not null && (searched ??= Searched).Select(Compiled).ToList() is [_, ..] texts)
-            entities = entities.Where(entity => query.Says([.. texts.Select(text => text(entity))]));
+            entities = entities.Where(entity => query.Matches([.. texts.Select(text => text(entity))]));
         if (!FiltersItself && !string.IsNullOrEmpty(query.Division) && Area is { } area)
-            entities = entities.AsQueryable().In(query.Division, area);
+            entities = entities.AsQueryable().InDivision(query.Division, area);
         return [.. At is null ? entities : entities.AsQueryable().Between(query, At)];
     }
 
@@ -77,13 +77,13 @@ public sealed partial class Register<T, TRow>
     }
 
     private async Task<IReadOnlyList<TRow>> Shown(IReadOnlyList<T> entities, ListCall call) =>
-        ShowsMany ? [.. (IEnumerable<TRow>)(await call.Call(Show!, entities.ToList()))!] : [.. entities.Select(Each(call))];
+        ShowsMany ? [.. (IEnumerable<TRow>)(await call.Call(ToRows!, entities.ToList()))!] : [.. entities.Select(Each(call))];
 
     private Func<T, TRow> Each(ListCall call)
     {
-        if (Show is null)
+        if (ToRows is null)
             return Compiled(View);
-        var show = call.Bind(Show, typeof(T));
+        var show = call.Bind(ToRows, typeof(T));
         return entity => (TRow)show(entity)!;
     }
 

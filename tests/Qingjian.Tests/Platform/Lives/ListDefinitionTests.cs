@@ -8,7 +8,7 @@ using Xunit;
 namespace Qingjian.Tests.Platform.Lives;
 
 /// <summary>The declaration of a list says all that list and export show.</summary>
-public sealed class RegisterTests
+public sealed class ListDefinitionTests
 {
     private enum PassState
     {
@@ -36,24 +36,24 @@ public sealed class RegisterTests
     [Fact]
     public void Fields_are_taken_by_name_and_exported_in_words()
     {
-        var register = new Register<Pass, Row>("来访证", Permission.ReadClues, pass => pass.ReturnedAt)
+        var definition = new ListDefinition<Pass, Row>("来访证", Permission.ReadClues, pass => pass.ReturnedAt)
         {
             ["visitor"] = new("来访人"),
             ["state"] = new("状态"),
             ["deposit"] = new("押金（元）"),
             ["returnedAt"] = new("交回"),
         };
-        var row = register.View.Compile()(new Pass());
-        register
+        var row = definition.View.Compile()(new Pass());
+        definition
             .Sheet.Chosen(null)
             .Select(column => (column.Title, column.Value(row)))
             .ShouldBe([("来访人", "王五"), ("状态", "在用"), ("押金（元）", 12.5m), ("交回", null)]);
-        register.Sheet.Chosen("state,visitor").Select(column => column.Title).ShouldBe(["状态", "来访人"]);
+        definition.Sheet.Chosen("state,visitor").Select(column => column.Title).ShouldBe(["状态", "来访人"]);
     }
 
     [Fact]
     public void A_field_that_the_thing_lacks_is_named() =>
         Should
-            .Throw<ArgumentException>(() => new Register<Pass, Misspelled>("来访证", Permission.ReadClues, pass => pass.ReturnedAt).View)
+            .Throw<ArgumentException>(() => new ListDefinition<Pass, Misspelled>("来访证", Permission.ReadClues, pass => pass.ReturnedAt).View)
             .Message.ShouldContain("Pass has no Guest");
 }

@@ -5,7 +5,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Lists;
 
 // Reads all rows of the list, or the ticked ones, for its export.
-public sealed partial class Register<T, TRow>
+public sealed partial class ListDefinition<T, TRow>
 {
     private async Task<Outcome<Whole>> ReadAll(Delegate from, Tabs<T> declared, string[]? ticked, ListCall call)
     {
@@ -19,7 +19,7 @@ public sealed partial class Register<T, TRow>
                 return why;
             case Page<T> cut:
                 return new Whole(await Shown(cut.ToAll(), call));
-            case IQueryable<T> rows when Show is null:
+            case IQueryable<T> rows when ToRows is null:
                 return new Whole(await Narrowed(rows, query).ToAll(query, OrdersOf(query), tabs, View, ct));
             case IQueryable<T> rows when ShowsMany && Listing.Ties<T>.TextId is not null:
                 var under = Narrowed(rows, query).Under(tabs, query.State);

@@ -8,7 +8,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Lists;
 
 // Maps the endpoints of the list, and describes it to the pages.
-public sealed partial class Register<T, TRow>
+public sealed partial class ListDefinition<T, TRow>
 {
     private static readonly PropertyInfo? RowId = typeof(TRow).GetProperty("Id");
 
@@ -17,7 +17,7 @@ public sealed partial class Register<T, TRow>
     /// <returns>The endpoint of the list.</returns>
     public RouteHandlerBuilder Map<TFilter>(RouteGroupBuilder group, string path = "/")
         where TFilter : notnull =>
-        Map<TFilter>(group, path, From ?? throw new InvalidOperationException($"The list {Title} needs From."), Tabs ?? [], Topic, Exported);
+        Map<TFilter>(group, path, Source ?? throw new InvalidOperationException($"The list {Title} needs From."), Tabs ?? [], Topic, Exported);
 
     /// <summary>The same for a list without filters of its own.</summary>
     public RouteHandlerBuilder Map(RouteGroupBuilder group, string path = "/") => Map<NoFilter>(group, path);
@@ -101,10 +101,10 @@ public sealed partial class Register<T, TRow>
     {
         // The build writes the interface document, so a declaration that does not hold together fails there.
         _ = ExportedPart();
-        if (Show is null)
+        if (ToRows is null)
             _ = View;
         else if (
-            Show.Method.ReturnType is var made
+            ToRows.Method.ReturnType is var made
             && !(ShowsMany ? typeof(IEnumerable<TRow>).IsAssignableFrom(made.GenericTypeArguments[0]) : made == typeof(TRow))
         )
             throw new InvalidOperationException($"Show of the list {Title} makes no {typeof(TRow).Name}.");
@@ -114,7 +114,7 @@ public sealed partial class Register<T, TRow>
             columns.Described(orders.Value.ContainsKey),
             [.. tabs.Shown()],
             [.. filter.GetConstructors().SelectMany(each => each.GetParameters()).Where(each => each.IsDefined(typeof(OfferedAttribute))).Select(Offered)],
-            Ticks
+            IsSelectable
         );
     }
 
