@@ -6,7 +6,7 @@ using Qingjian.Platform.OfficialSeals;
 namespace Qingjian.Cases.Archiving;
 
 /// <summary>归档 (办法30 arts 78, 80). Nothing is added afterwards, so it waits for all that may still come: money, a suit, a side track.</summary>
-internal sealed class ArchiveCase(CaseServices services, MattersDb db, SideTracks tracks, Debts debts, Volumes volumes) : CaseAction<ArchiveCase.Request>(services)
+internal sealed class ArchiveCase(CaseServices services, MattersDb db, SubProcedureStore procedures, Debts debts, Volumes volumes) : CaseAction<ArchiveCase.Request>(services)
 {
     public const string SuitOpen = "suit-open";
 
@@ -24,7 +24,7 @@ internal sealed class ArchiveCase(CaseServices services, MattersDb db, SideTrack
     private Rule<(Case Case, CancellationToken Stop)>[] Waits =>
         [
             new("track-open", "查封扣押、移送、复议等事项都已办完", Article, async it =>
-                (await tracks.Of(it.Case, it.Stop)).Select(TrackLine.Of).FirstOrDefault(track => track.Step is not null) is { } open
+                (await procedures.Of(it.Case, it.Stop)).Select(TrackLine.Of).FirstOrDefault(track => track.Step is not null) is { } open
                     ? $"{open.Kind}尚未办完，案卷归档后不得增加材料。请办完后归档。"
                     : null
             ),

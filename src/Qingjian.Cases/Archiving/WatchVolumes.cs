@@ -8,7 +8,7 @@ namespace Qingjian.Cases.Archiving;
 /// <summary>Marks the volumes whose case has changed since their package was made, and notes why others cannot be archived yet.
 /// The page of a volume and a hand-over look for themselves.</summary>
 [Job("核对档案包是否过时")]
-internal sealed class WatchVolumes(MattersDb db, Volumes volumes, ArchiveCase archive, SideTracks tracks, Debts debts, Workflow<CaseVolume> workflow)
+internal sealed class WatchVolumes(MattersDb db, Volumes volumes, ArchiveCase archive, SubProcedureStore procedures, Debts debts, Workflow<CaseVolume> workflow)
     : QueuedJob("volume")
 {
     protected override ModuleDb Db => db;
@@ -28,7 +28,7 @@ internal sealed class WatchVolumes(MattersDb db, Volumes volumes, ArchiveCase ar
             join volume in db.Set<CaseVolume>() on source.VolumeId equals volume.Id
             select volume.CaseId;
         var ordered = db.Set<SiteOrder>().Where(order => changed.Contains(order.Id) && order.CaseId != null).Select(order => order.CaseId!);
-        string[] cases = [.. changed, .. await tracks.CasesOf(changed, ct), .. await packed.ToListAsync(ct), .. await ordered.ToListAsync(ct)];
+        string[] cases = [.. changed, .. await procedures.CasesOf(changed, ct), .. await packed.ToListAsync(ct), .. await ordered.ToListAsync(ct)];
         return await Among(watched.Select(each => each.CaseId), cases, ct);
     }
 

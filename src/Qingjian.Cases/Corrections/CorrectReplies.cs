@@ -11,9 +11,9 @@ internal sealed class CorrectReplies(MattersDb db, Rulebook book)
 {
     private static readonly string[] Decisions = ["决定立案", "不予立案", "撤销案件", "决定拘留", "退回"];
 
-    public static IEnumerable<CorrectedPart> Parts(Correspondence track)
+    public static IEnumerable<CorrectedPart> Parts(Correspondence procedure)
     {
-        foreach (var (at, reply) in track.Replies.Index().Where(each => each.Item.FromPaper))
+        foreach (var (at, reply) in procedure.Replies.Index().Where(each => each.Item.FromPaper))
         {
             var of = $"{reply.Word}（{BeijingTime.InChinese(reply.On)}）";
             yield return new($"reply.{at}.on", of, "作出日期", reply.On);
@@ -29,12 +29,12 @@ internal sealed class CorrectReplies(MattersDb db, Rulebook book)
         if (!correction.HasPart("reply."))
             return null;
         correction.ReliedOn("对方机关的回执和答复是案卷的一部分");
-        var (track, before, days, ct) = (correction.Entity, correction.Entity.Replies, new Redating(db, book, correction.NoteConsequence), correction.Work.Cancellation);
-        var caseFile = await db.Set<Case>().SingleAsync(each => each.Id == track.CaseId, ct);
-        var clocks = await db.Set<DeadlineInstance>().Where(clock => clock.OwnerId == track.Id || clock.OwnerId == caseFile.Id).ToListAsync(ct);
-        var own = clocks.FindAll(clock => clock.OwnerId == track.Id);
+        var (procedure, before, days, ct) = (correction.Entity, correction.Entity.Replies, new Redating(db, book, correction.NoteConsequence), correction.Work.Cancellation);
+        var caseFile = await db.Set<Case>().SingleAsync(each => each.Id == procedure.CaseId, ct);
+        var clocks = await db.Set<DeadlineInstance>().Where(clock => clock.OwnerId == procedure.Id || clock.OwnerId == caseFile.Id).ToListAsync(ct);
+        var own = clocks.FindAll(clock => clock.OwnerId == procedure.Id);
         var replies = before.Select((reply, at) => Entered(correction, $"reply.{at}.", reply)).ToList();
-        var delivered = (track as Transfer)?.DeliveredAt;
+        var delivered = (procedure as Transfer)?.DeliveredAt;
         // Which clock hangs on which answer is read before any of them moves.
         var moves = new List<Func<Refusal?>>();
         foreach (var (at, (was, now)) in before.Zip(replies).Index().Where(each => Days(each.Item.First) != Days(each.Item.Second)))
@@ -58,8 +58,8 @@ internal sealed class CorrectReplies(MattersDb db, Rulebook book)
         }
         if (moves.Select(move => move()).FirstOrDefault(why => why is not null) is { } failed)
             return failed;
-        track.Replies = replies;
-        track.Acted(track.ActedAt, own.Where(clock => clock.DoneOn is null));
+        procedure.Replies = replies;
+        procedure.Acted(procedure.ActedAt, own.Where(clock => clock.DoneOn is null));
         caseFile.Watch(clocks.FindAll(clock => clock.OwnerId == caseFile.Id && clock.DoneOn is null));
         return null;
     }

@@ -8,21 +8,21 @@ namespace Qingjian.Cases.Corrections;
 /// <summary>The days and numbers that were entered on a seizure. Its term follows the day on which it was carried out.</summary>
 internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law)
 {
-    public async Task<IEnumerable<CorrectedPart>> Parts(Seizure track, CancellationToken ct)
+    public async Task<IEnumerable<CorrectedPart>> Parts(Seizure procedure, CancellationToken ct)
     {
-        if (track.InEffectAt is not { } at)
+        if (procedure.InEffectAt is not { } at)
             return [];
         List<CorrectedPart> parts = [new("seized.at", "实施", "开始时间", at)];
-        foreach (var clock in await ClocksOf(track).AsNoTracking().ToListAsync(ct))
+        foreach (var clock in await ClocksOf(procedure).AsNoTracking().ToListAsync(ct))
             if (clock.Key == Seizure.Check)
                 parts.Add(new($"applied.{clock.Id}", $"{BeijingTime.InChinese(clock.StartOn)}的解除申请", "收到日期", clock.StartOn));
             else if (clock is { Key: Seizure.Claim, DoneOn: { } fetched } && clock.Result?.StartsWith("已领回", StringComparison.Ordinal) == true)
                 parts.Add(new($"fetched.{clock.Id}", "公告以后", "领回日期", fetched));
-        foreach (var part in track.Releases)
+        foreach (var part in procedure.Releases)
             if (part.ReturnedOn is { } returned)
                 parts.Add(new($"returned.{part.PaperId}", $"部分解除{part.Number}", "领回日期", returned));
         // A release of a part has divided the list.
-        foreach (var (line, thing) in track.Things.Index().Where(_ => track.Releases.Count == 0))
+        foreach (var (line, thing) in procedure.Things.Index().Where(_ => procedure.Releases.Count == 0))
         {
             parts.Add(new($"thing.{line}.quantity", $"清单第{line + 1}项{thing.Name}", "数量", thing.Quantity));
             parts.Add(new($"thing.{line}.seal", $"清单第{line + 1}项{thing.Name}", "封条编号", thing.Seal ?? ""));
@@ -32,11 +32,11 @@ internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law
 
     public async Task<Refusal?> Correct(CorrectionContext<Seizure> correction)
     {
-        var (track, today, days) = (correction.Entity, correction.Work.Today, new Redating(db, book, correction.NoteConsequence));
-        if (track.InEffectAt is not { } was)
+        var (procedure, today, days) = (correction.Entity, correction.Work.Today, new Redating(db, book, correction.NoteConsequence));
+        if (procedure.InEffectAt is not { } was)
             return null;
         correction.ReliedOn("查封扣押已经实施");
-        var (clocks, at) = (await ClocksOf(track).ToListAsync(correction.Work.Cancellation), correction.Part("seized.at", was).ToUniversalTime());
+        var (clocks, at) = (await ClocksOf(procedure).ToListAsync(correction.Work.Cancellation), correction.Part("seized.at", was).ToUniversalTime());
         if (at != was && await Begin(correction, was, at, clocks, days) is { } why)
             return why;
         foreach (var clock in clocks.Where(each => correction.HasPart($"applied.{each.Id}")))
@@ -50,16 +50,16 @@ internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law
         foreach (var clock in clocks.Where(each => correction.HasPart($"fetched.{each.Id}")))
         {
             var on = correction.Part($"fetched.{clock.Id}", today);
-            if (on < track.EndedOn || on > today)
+            if (on < procedure.EndedOn || on > today)
                 return HandBack.WrongDay;
             days.End(clock, on);
         }
-        track.Releases = track.Releases.ConvertAll(part => part with { ReturnedOn = correction.Part($"returned.{part.PaperId}", part.ReturnedOn) });
-        if (track.Releases.Exists(part => part.ReturnedOn < part.On || part.ReturnedOn > today))
+        procedure.Releases = procedure.Releases.ConvertAll(part => part with { ReturnedOn = correction.Part($"returned.{part.PaperId}", part.ReturnedOn) });
+        if (procedure.Releases.Exists(part => part.ReturnedOn < part.On || part.ReturnedOn > today))
             return HandBack.WrongDay;
-        track.Things =
+        procedure.Things =
         [
-            .. track.Things.Select(
+            .. procedure.Things.Select(
                 (thing, line) =>
                     thing with
                     {
@@ -70,46 +70,46 @@ internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law
         ];
         if (at != was || correction.HasPart("thing."))
             correction.NoteUnchanged("决定书、清单和现场笔录", "写的是更正前的内容，请在案件里“补正文书”并送达");
-        track.Acted(track.ActedAt, clocks.Where(clock => clock.DoneOn is null));
+        procedure.Acted(procedure.ActedAt, clocks.Where(clock => clock.DoneOn is null));
         return null;
     }
 
     /// <summary>The seizure takes its last day from its recounted term.</summary>
     public static Task<Refusal?> Term(CorrectionContext<Seizure> correction, DeadlineInstance term, MeasureLaw law)
     {
-        var (track, today) = (correction.Entity, correction.Work.Today);
-        (track.EndsOn, track.WarnOn) = (term.DueOn, term.DueOn?.AddDays(-law.On(today).SeizureWarnDays));
-        if (term.DueOn < (track.EndedOn ?? today))
-            correction.Unlawful("查封扣押的期限", $"期限至{term.Shown}，到期没有解除（行政强制法第二十八条）{(track.EndedOn is null ? "，请立即解除" : "")}");
-        else if (track.State == SeizureState.Overdue)
+        var (procedure, today) = (correction.Entity, correction.Work.Today);
+        (procedure.EndsOn, procedure.WarnOn) = (term.DueOn, term.DueOn?.AddDays(-law.On(today).SeizureWarnDays));
+        if (term.DueOn < (procedure.EndedOn ?? today))
+            correction.Unlawful("查封扣押的期限", $"期限至{term.Shown}，到期没有解除（行政强制法第二十八条）{(procedure.EndedOn is null ? "，请立即解除" : "")}");
+        else if (procedure.State == SeizureState.Overdue)
         {
             correction.NoteConsequence("状态", "期限尚未届满，不再是“超期应解除”");
-            return correction.Work.RunAction<Seizure, ResumeSeizure, EmptyRequest>(track, new(track.Version));
+            return correction.Work.RunAction<Seizure, ResumeSeizure, EmptyRequest>(procedure, new(procedure.Version));
         }
         return Task.FromResult<Refusal?>(null);
     }
 
-    private IQueryable<DeadlineInstance> ClocksOf(Seizure track) =>
-        db.Set<DeadlineInstance>().Where(clock => clock.OwnerId == track.Id).OrderBy(clock => clock.Position).ThenBy(clock => clock.OpenedAt);
+    private IQueryable<DeadlineInstance> ClocksOf(Seizure procedure) =>
+        db.Set<DeadlineInstance>().Where(clock => clock.OwnerId == procedure.Id).OrderBy(clock => clock.Position).ThenBy(clock => clock.OpenedAt);
 
     private async Task<Refusal?> Begin(CorrectionContext<Seizure> correction, DateTimeOffset was, DateTimeOffset at, List<DeadlineInstance> clocks, Redating days)
     {
-        var (track, day, term) = (correction.Entity, BeijingTime.DayOf(at), clocks.First(clock => clock.Key == Seizure.Term));
-        var found = await db.Set<Case>().Where(caseFile => caseFile.Id == track.CaseId).Select(caseFile => caseFile.FoundOn).SingleAsync(correction.Work.Cancellation);
+        var (procedure, day, term) = (correction.Entity, BeijingTime.DayOf(at), clocks.First(clock => clock.Key == Seizure.Term));
+        var found = await db.Set<Case>().Where(caseFile => caseFile.Id == procedure.CaseId).Select(caseFile => caseFile.FoundOn).SingleAsync(correction.Work.Cancellation);
         // Its clock was opened when the seizure was entered.
-        if (day < found || at > term.OpenedAt || track.Tests.Exists(test => test.From < day))
+        if (day < found || at > term.OpenedAt || procedure.Tests.Exists(test => test.From < day))
             return Refusal.Of("measure-time", "实施时间应在发现违法行为之后，不晚于登记实施的时间和检测开始的那天。");
-        (track.InEffectAt, track.HaltedOn) = (at, track.HaltedOn is null ? null : day);
+        (procedure.InEffectAt, procedure.HaltedOn) = (at, procedure.HaltedOn is null ? null : day);
         if (clocks.Find(clock => clock.Key == Seizure.Backfill) is { } backfill)
         {
             if (days.Start(backfill, at) is { } why)
                 return why;
-            if (backfill.DoneOn is { } done && track.ApprovedAt is { } approved)
+            if (backfill.DoneOn is { } done && procedure.ApprovedAt is { } approved)
                 Redating.Finish(backfill, done, approved);
         }
-        if (OnSite.Early(at, track.ApprovedAt) && !OnSite.Early(was, track.ApprovedAt))
+        if (OnSite.Early(at, procedure.ApprovedAt) && !OnSite.Early(was, procedure.ApprovedAt))
             correction.Unlawful("审批", "实施早于负责人批准，只有情况紧急才可以（行政强制法第十九条）。请在理由里写明当时的情况");
-        if (track.HaltedOn is not null && day != BeijingTime.DayOf(was))
+        if (procedure.HaltedOn is not null && day != BeijingTime.DayOf(was))
             correction.NoteConsequence("停止排污的日期", $"改为{BeijingTime.InChinese(day)}；有按日连续处罚的，请在该案“重新计罚”");
         return days.Start(term, day) ?? await Term(correction, term, law);
     }

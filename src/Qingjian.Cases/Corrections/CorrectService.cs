@@ -208,16 +208,16 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
     private async Task<Refusal?> OnTrack<T>(CorrectionContext<T> correction, CaseWork work, Paper paper, DateOnly was, List<DeadlineInstance> clocks, Redating days)
         where T : class, IStateful
     {
-        var (track, now) = (await services.Tracks.Find(new(paper.OwnerType, paper.OwnerId), work.Cancellation), paper.Service!.ReceivedOn);
+        var (procedure, now) = (await services.Tracks.Find(new(paper.OwnerType, paper.OwnerId), work.Cancellation), paper.Service!.ReceivedOn);
         var (label, old, told) = ($"《{paper.Title}》的收到日期", BeijingTime.InChinese(was), BeijingTime.InChinese(now));
-        if (track is Curb curb && curb.Number == paper.Number && curb.InEffectAt is not null)
+        if (procedure is Curb curb && curb.Number == paper.Number && curb.InEffectAt is not null)
         {
             if (curb.EndedOn is { } lifted && (curb.EndsOn < lifted || now > lifted))
                 return Refusal.Of("correction-barred", $"{curb.Word}已经解除，解除的日期按原来的送达日期认定。{OnPaperOnly}");
             correction.With(curb).AddHistory(label, old, told);
             (curb.InEffectAt, curb.EndsOn) = (BeijingTime.StartOf(now), clocks.Find(clock => clock.Key == Curb.Term)?.DueOn);
         }
-        if (track is Seizure seizure)
+        if (procedure is Seizure seizure)
         {
             correction.With(seizure).AddHistory(label, old, told);
             seizure.Releases = seizure.Releases.ConvertAll(part => part.PaperId == paper.Id ? part with { ServedOn = now } : part);
@@ -225,7 +225,7 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
                 if (await Tested(correction.With(seizure), test, term, now, days) is { } why)
                     return why;
         }
-        track?.Acted(track.ActedAt, clocks.Where(clock => clock.DoneOn is null));
+        procedure?.Acted(procedure.ActedAt, clocks.Where(clock => clock.DoneOn is null));
         return null;
     }
 

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures;
 
 /// <summary>A side track that takes hold of the party's things or of its production, by a paper that the party gets.</summary>
-internal abstract class Measure : SideTrack
+internal abstract class Measure : SubProcedure
 {
     /// <summary>Number of the paper by which it holds; empty before there is one.</summary>
     public string Number { get; set; } = "";

@@ -27,7 +27,7 @@ internal static class MeasuresModule
             .AddTrack<Preservation, PreservationServed>(PreservationStateMachine.Table)
             .Corrects<Preservation>(it =>
                 it.RequiresAny(Permission.InvestigateCases)
-                    .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
+                    .NotFor(SubProcedureRegistration.IsStranger, SubProcedureRegistration.Handlers)
                     .Field(x => x.Reason)
                     .While(x => x.State == PreservationState.Proposed)
                     .NotCorrected("批准以后以文书为准。文字有误的，请在案件里补正文书。")
@@ -37,7 +37,7 @@ internal static class MeasuresModule
             .AddTrack<Seizure, SeizureServed>(SeizureStateMachine.Table)
             .Corrects<Seizure>(it =>
                 it.RequiresAny(Permission.InvestigateCases)
-                    .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
+                    .NotFor(SubProcedureRegistration.IsStranger, SubProcedureRegistration.Handlers)
                     .Field(x => x.Reason)
                     .While(x => x.State == SeizureState.Proposed)
                     .Parts<CorrectSeizure>((finder, x, ct) => finder.Parts(x, ct))

@@ -10,7 +10,7 @@ namespace Qingjian.Cases.Mobile;
 /// <summary>Moves the orders, cases and penalties of a sighting into the file that it got later. A firm's accounts read the cases in its file, so a case
 /// moves only when the source is its party.</summary>
 [StoredName("FollowSighting", Title = "现场发现的责令改正和案件归入污染源档案")]
-internal sealed class FollowSighting(MattersDb db, ISources sources, SideTracks tracks, LiveSignals live) : IHandle<SightingLinked>, ICasesOfClue
+internal sealed class FollowSighting(MattersDb db, ISources sources, SubProcedureStore procedures, LiveSignals live) : IHandle<SightingLinked>, ICasesOfClue
 {
     public async Task<bool> AnyInFile(string clueId, CancellationToken ct) =>
         await db.Set<Case>().IgnoreQueryFilters().AnyAsync(each => each.ClueId == clueId && each.EnterpriseId != null, ct)
@@ -53,7 +53,7 @@ internal sealed class FollowSighting(MattersDb db, ISources sources, SideTracks 
         List<string> ids = [.. cases.Select(each => each.Id), .. spots.Select(each => each.Id)];
         List<object> rows = [.. cases, .. spots, .. await db.Set<FineStretch>().Where(row => ids.Contains(row.AccountId)).ToListAsync(ct)];
         foreach (var caseFile in cases)
-            rows.AddRange(await tracks.Of(caseFile, ct));
+            rows.AddRange(await procedures.Of(caseFile, ct));
         return rows;
 
         bool Owns(Party party) =>

@@ -14,7 +14,7 @@ namespace Qingjian.Cases.Mobile;
 internal sealed record PaperOwner(string Type, string Id, string Matter, string Party, PartyForm? Form, string? Representative, string Address, bool Mine);
 
 /// <summary>The issued papers that wait for their service.</summary>
-internal sealed class PapersToServe(MattersDb db, SideTracks tracks, IStandIns standIns, Workflow<Case> cases, Workflow<SpotPenalty> spots)
+internal sealed class PapersToServe(MattersDb db, SubProcedureStore procedures, IStandIns standIns, Workflow<Case> cases, Workflow<SpotPenalty> spots)
 {
     private const int Most = 300,
         MostVisits = 30;
@@ -67,7 +67,7 @@ internal sealed class PapersToServe(MattersDb db, SideTracks tracks, IStandIns s
             return paper.Code != "DOC15" && await db.Set<SiteOrder>().FindAsync([paper.OwnerId], ct) is { } order
                 ? new("site-order", order.Id, order.Cause, order.PartyName, null, null, "", NameList.In(order.OfficerIds).Contains(me))
                 : null;
-        var id = (await tracks.Find(new(paper.OwnerType, paper.OwnerId), ct))?.CaseId ?? paper.OwnerId;
+        var id = (await procedures.Find(new(paper.OwnerType, paper.OwnerId), ct))?.CaseId ?? paper.OwnerId;
         if ((await db.Set<Case>().FindAsync([id], ct) ?? await standIns.Find(id, ct)) is not { Party: var party } caseFile)
             return null;
         var mine = paper.IssuedBy == me || caseFile.IsHandledBy(me);
@@ -94,7 +94,7 @@ internal sealed class PapersToServe(MattersDb db, SideTracks tracks, IStandIns s
             .. files.Where(file => file.Roles.Exists(role => role.PersonId == me && role.Role == CaseRoleKind.Investigator)).Select(file => file.Id),
             .. await penalties.Select(spot => spot.Id).ToListAsync(ct),
             .. await orders.Select(order => order.Id).ToListAsync(ct),
-            .. await tracks.HandledBy(me, ct),
+            .. await procedures.HandledBy(me, ct),
         ];
     }
 

@@ -15,7 +15,7 @@ internal sealed class CaseServices(
     IOfficers officers,
     IAgencies agencies,
     CaseLaw law,
-    SideTracks tracks,
+    SubProcedureStore procedures,
     Quotation quotation,
     IStandIns standIns,
     Approvals approvals,
@@ -36,7 +36,7 @@ internal sealed class CaseServices(
     public CaseLaw Law => law;
     public Clocks Clocks => clocks;
 
-    public SideTracks Tracks => tracks;
+    public SubProcedureStore Tracks => procedures;
     public Quotation Quotation => quotation;
 
     public IStandIns StandIns => standIns;

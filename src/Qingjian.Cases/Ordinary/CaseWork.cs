@@ -9,7 +9,7 @@ using Qingjian.Platform.OfficialSeals;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>One act on a case or its side track, while it is asked about or done: the work with the papers, clocks, roles and evidence of the case.</summary>
-internal sealed class CaseWork(CaseServices services, Case caseFile, UnitOfWork work, SideTrack? actedOn = null)
+internal sealed class CaseWork(CaseServices services, Case caseFile, UnitOfWork work, SubProcedure? actedOn = null)
 {
     // The papers that impose something on the party, or say what will be imposed.
     private static readonly string[] Titled = ["DOC15", "DOC16", "DOC18", "DOC18H", "DOC25", "DOC26", "DOC28"];
@@ -146,31 +146,31 @@ internal sealed class CaseWork(CaseServices services, Case caseFile, UnitOfWork 
     public Task EndClock(string key, string result, DateOnly? on = null) => Clocks.End(Owner.Id, key, on ?? Today, result, Cancellation);
 
     /// <summary>A side track begins with this act on the case. Papers and clocks come with an act of its own: see <see cref="RunAction"/>.</summary>
-    /// <param name="track">In its first state.</param>
+    /// <param name="procedure">In its first state.</param>
     /// <param name="name">Name of the act it begins by, e.g. <c>propose</c>.</param>
     /// <param name="title">Chinese line.</param>
-    public void Create<T>(T track, string name, string title)
-        where T : SideTrack
+    public void Create<T>(T procedure, string name, string title)
+        where T : SubProcedure
     {
-        track.Join(caseFile, Now);
-        track.Acted(Now, []);
-        Approval?.OwnerId = track.Id;
-        caseFile.Tracks = [.. caseFile.Tracks, new(services.Tracks.TypeOf(track), track.Id)];
-        work.Create(track, name, title, new { track.CaseId }).LinkTo(track.DescribeForInbox().Path);
+        procedure.Join(caseFile, Now);
+        procedure.Acted(Now, []);
+        Approval?.OwnerId = procedure.Id;
+        caseFile.Tracks = [.. caseFile.Tracks, new(services.Tracks.TypeOf(procedure), procedure.Id)];
+        work.Create(procedure, name, title, new { procedure.CaseId }).LinkTo(procedure.DescribeForInbox().Path);
     }
 
     /// <summary>Another case begins with this act.</summary>
     public void CreateCase(Case other, string title) => work.Create(other, "propose-filing", title, new { from = caseFile.Id }).LinkTo($"/cases/{other.Id}");
 
     /// <summary>The side tracks of the case, in the order in which they began.</summary>
-    public Task<IReadOnlyList<SideTrack>> Tracks() => services.Tracks.Of(caseFile, Cancellation);
+    public Task<IReadOnlyList<SubProcedure>> SubProcedures() => services.Tracks.Of(caseFile, Cancellation);
 
     /// <summary>Why a side track stands in the way of deciding on this penalty, or on none.</summary>
     public async Task<Refusal?> HeldBack(Penalty? penalty) =>
-        (await Tracks()).Select(track => track.BeforeDeciding(penalty)).OfType<Refusal>().FirstOrDefault();
+        (await SubProcedures()).Select(procedure => procedure.BeforeDeciding(penalty)).OfType<Refusal>().FirstOrDefault();
 
     /// <summary>Why a side track has ruled a fine out for good.</summary>
-    public async Task<Refusal?> FineBarred() => (await Tracks()).Select(track => track.BarsFine()).OfType<Refusal>().FirstOrDefault();
+    public async Task<Refusal?> FineBarred() => (await SubProcedures()).Select(procedure => procedure.BarsFine()).OfType<Refusal>().FirstOrDefault();
 
     /// <summary>Tells the side track whose paper it is that it was received on a Beijing day.</summary>
     public Task<Refusal?> Served(Paper paper, DateOnly on) => services.Tracks.Served(this, paper, on);

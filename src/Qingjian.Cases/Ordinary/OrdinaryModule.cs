@@ -31,8 +31,8 @@ internal static class OrdinaryModule
 {
     public static IServiceCollection AddOrdinary(this IServiceCollection services)
     {
-        services.AddRows(CaseTables.Map).AddScoped<SideTracks>().AddSingleton<ElementTables>().AddScoped<ElementLaw>();
-        services.AddScoped<IOverviewSource, CasesOverview>().AddScoped<IStageSource, FilingStage>();
+        services.AddRows(CaseTables.Map).AddScoped<SubProcedureStore>().AddSingleton<ElementTables>().AddScoped<ElementLaw>();
+        services.AddScoped<IOverviewSource, CasesOverview>().AddScoped<IStageSource, FilingProgress>();
         services.AddScoped<ISourceHappenings, CaseHappenings>().AddScoped<IConduct, CaseConduct>().AddScoped<CourtWindow>();
         services.AddScoped<CaseServices>().AddScoped<CaseLaw>().AddScoped<Debts>().AddScoped<PaperTrust>().AddScoped<CaseOrigin>().AddScoped<ProposeFiling>();
         services.AddScoped<IInboxSource, AwaitedRuleInbox>().AddScoped<IInboxSource, TypedBasisInbox>();
@@ -90,7 +90,7 @@ internal static class OrdinaryModule
         ListCases.Map(cases);
         CountCases.Map(app.MapGroup("/api/screen").WithTags("screen"));
         ReadCase.Map(cases);
-        ReadTrack.Map(cases);
+        ReadSubProcedure.Map(cases);
         ReadLinked.Map(cases);
         SuggestFine.Map(cases);
         CaseLabelActions.Map(cases, app.MapGroup("/api/case-labels").WithTags("cases"));

@@ -4,7 +4,7 @@ using Qingjian.Matters.Deadlines;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>Works the running clocks of cases out again, and what their inbox lines tell of them.</summary>
-internal sealed class RecountClocks(MattersDb db, SideTracks tracks) : IRunningDeadlines
+internal sealed class RecountClocks(MattersDb db, SubProcedureStore procedures) : IRunningDeadlines
 {
     private IQueryable<DeadlineInstance> Running => db.Set<DeadlineInstance>().IgnoreQueryFilters().Where(c => c.DoneOn == null);
 
@@ -39,10 +39,10 @@ internal sealed class RecountClocks(MattersDb db, SideTracks tracks) : IRunningD
         foreach (
             var name in moved.Where(each => each.Clock.OwnerType != "case").Select(each => new TrackName(each.Clock.OwnerType, each.Clock.OwnerId)).Distinct()
         )
-            if (await tracks.Find(name, ct) is { } track)
+            if (await procedures.Find(name, ct) is { } procedure)
             {
-                track.Acted(track.ActedAt, ofOwner[track.Id]);
-                names[track.Id] = track.CaseNumber;
+                procedure.Acted(procedure.ActedAt, ofOwner[procedure.Id]);
+                names[procedure.Id] = procedure.CaseNumber;
             }
         return [.. moved.Select(each => Tell(each.Clock, each.Was))];
 

@@ -8,7 +8,7 @@ namespace Qingjian.Cases.Redress;
 
 /// <summary>登记结果 once it is in effect: the late fee runs again from the next day, and the case follows what was decided.</summary>
 internal sealed class ConcludeRemedy(CaseServices services, Debts debts, FileStore files, IFollowsOnTheSpot onTheSpot)
-    : ActOnTrack<Remedy, ConcludeRemedy.Request>(services)
+    : SubProcedureAction<Remedy, ConcludeRemedy.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -22,38 +22,38 @@ internal sealed class ConcludeRemedy(CaseServices services, Debts debts, FileSto
         [FormField("变更后没收的违法所得（元）", Optional = true, Hint = "不变的不填")] Money? Confiscated = null
     ) : IRequest, IHasReason;
 
-    protected override async Task<Refusal?> Execute(Remedy track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Remedy procedure, Request request, CaseWork work)
     {
         var caseFile = work.Case;
         var undoes = request.Outcome is not (RemedyOutcome.Upheld or RemedyOutcome.Withdrawn or RemedyOutcome.Inadmissible);
-        if ((Unfit(track, request, undoes, work.Today) ?? await files.Lacking(request.FileIds, work.Cancellation)) is { } why)
+        if ((Unfit(procedure, request, undoes, work.Today) ?? await files.Lacking(request.FileIds, work.Cancellation)) is { } why)
             return why;
-        (track.EndedOn, track.Outcome, track.Ground) = (request.On, request.Outcome, undoes ? request.Ground : null);
-        (track.OutcomeNumber, track.Reason, track.FileIds) = (request.Number.Trim(), request.Reason.Trim(), [.. track.FileIds, .. request.FileIds]);
+        (procedure.EndedOn, procedure.Outcome, procedure.Ground) = (request.On, request.Outcome, undoes ? request.Ground : null);
+        (procedure.OutcomeNumber, procedure.Reason, procedure.FileIds) = (request.Number.Trim(), request.Reason.Trim(), [.. procedure.FileIds, .. request.FileIds]);
         await work.Attach(files, request.FileIds);
-        await work.EndClock(track.AnswerKey(), "未答复", request.On);
-        work.AddHistory($"{track.Body}{request.Outcome.InChinese()}（{track.OutcomeNumber}）");
+        await work.EndClock(procedure.AnswerKey(), "未答复", request.On);
+        work.AddHistory($"{procedure.Body}{request.Outcome.InChinese()}（{procedure.OutcomeNumber}）");
         // The agency may have revoked or changed the decision itself meanwhile.
-        var stands = caseFile.Decision?.PaperId == track.DecisionPaperId;
+        var stands = caseFile.Decision?.PaperId == procedure.DecisionPaperId;
         var heard = stands && (undoes || request.Outcome == RemedyOutcome.Upheld);
         foreach (var clock in await debts.ClocksOf(caseFile, work.Cancellation))
             if (heard && clock.DoneOn is null && DeadlineInstance.Remedies.Contains(clock.Key))
-                clock.End(request.On, $"已经{track.Kind.InChinese()}", work.Now);
-        DateOnly? final = heard ? await FinalOn(track, request.On, work) : null;
-        caseFile.Note(track, contest => contest with { Until = request.On, FinalOn = final, Result = track.Result() });
+                clock.End(request.On, $"已经{procedure.Kind.InChinese()}", work.Now);
+        DateOnly? final = heard ? await FinalOn(procedure, request.On, work) : null;
+        caseFile.Note(procedure, contest => contest with { Until = request.On, FinalOn = final, Result = procedure.Result() });
         if (undoes && stands)
         {
-            var told = new FollowOutcome.Told(track, request.Fine, request.Confiscated);
+            var told = new FollowOutcome.Told(procedure, request.Fine, request.Confiscated);
             return await (caseFile.OnTheSpot ? onTheSpot.Follow(work, told) : work.RunAction<Case, FollowOutcome, FollowOutcome.Told>(caseFile, told));
         }
         await debts.Settle(work);
         return null;
     }
 
-    private static Refusal? Unfit(Remedy track, Request request, bool undoes, DateOnly today) =>
-        request.On < (track.AppealedOn ?? track.AppliedOn) || request.On > today
+    private static Refusal? Unfit(Remedy procedure, Request request, bool undoes, DateOnly today) =>
+        request.On < (procedure.AppealedOn ?? procedure.AppliedOn) || request.On > today
             ? Refusal.OfField("remedy-day", "on", "生效日期应在申请（上诉）之后、今天之前。")
-        : request.Outcome == RemedyOutcome.Upheld && track.AnsweredOn is null
+        : request.Outcome == RemedyOutcome.Upheld && procedure.AnsweredOn is null
             ? Refusal.OfField("not-answered", "outcome", "本机关尚未提交答复和证据，请先提交答复（行政复议法第四十八条、第七十条，行政诉讼法第六十七条）。")
         : undoes && request.Ground is null ? Refusal.OfField("required", "ground", "请选择纠错原因（行政复议法第六十三条至第六十七条、行政诉讼法第七十条）。")
         : request.Outcome != RemedyOutcome.Changed && (request.Fine ?? request.Confiscated) is not null
@@ -61,11 +61,11 @@ internal sealed class ConcludeRemedy(CaseServices services, Debts debts, FileSto
         : null;
 
     // A judgment is entered once it is final. Against a review that leaves a penalty standing, the party's time to sue begins (行政诉讼法 art 45).
-    private static async Task<DateOnly> FinalOn(Remedy track, DateOnly on, CaseWork work)
+    private static async Task<DateOnly> FinalOn(Remedy procedure, DateOnly on, CaseWork work)
     {
-        if (track is not { Kind: RemedyKind.Review, Outcome: RemedyOutcome.Upheld or RemedyOutcome.Changed or RemedyOutcome.HeldUnlawful })
+        if (procedure is not { Kind: RemedyKind.Review, Outcome: RemedyOutcome.Upheld or RemedyOutcome.Changed or RemedyOutcome.HeldUnlawful })
             return on;
-        await work.Clocks.Start(work.Case.ClockOwner(), Remedy.SuitAfterReview, on, track.DecisionPaperId, null, work.Cancellation);
+        await work.Clocks.Start(work.Case.ClockOwner(), Remedy.SuitAfterReview, on, procedure.DecisionPaperId, null, work.Cancellation);
         var clock = (await work.Clocks.Running(work.Case.Id, Remedy.SuitAfterReview, work.Cancellation))!;
         return clock.DueOn ?? clock.NotBefore ?? on;
     }

@@ -7,9 +7,9 @@ namespace Qingjian.Cases.Redress;
 internal static class Contests
 {
     /// <summary>Changes what the case knows of it; nothing where its decision has gone meanwhile.</summary>
-    public static void Note(this Case caseFile, Remedy track, Func<Contest, Contest> change)
+    public static void Note(this Case caseFile, Remedy procedure, Func<Contest, Contest> change)
     {
         if (caseFile.Execution is { } execution)
-            caseFile.Execution = execution with { Contests = [.. execution.Contests.Select(each => each.TrackId == track.Id ? change(each) : each)] };
+            caseFile.Execution = execution with { Contests = [.. execution.Contests.Select(each => each.TrackId == procedure.Id ? change(each) : each)] };
     }
 }

@@ -12,38 +12,38 @@ internal sealed class CorrectRemedy(CaseServices services, Debts debts, Rulebook
     public static bool Unheard(RemedyOutcome? outcome) => outcome is RemedyOutcome.Withdrawn or RemedyOutcome.Inadmissible;
 
     /// <summary>It ended and left the decision as it was.</summary>
-    public static bool LeftStanding(Remedy track) => track.Outcome == RemedyOutcome.Upheld || Unheard(track.Outcome);
+    public static bool LeftStanding(Remedy procedure) => procedure.Outcome == RemedyOutcome.Upheld || Unheard(procedure.Outcome);
 
     /// <summary>A wrong result is taken back, and the right one is entered as any other.</summary>
-    public static IEnumerable<CorrectedPart> Parts(Remedy track) =>
-        track.Outcome is { } outcome ? [new(Withdrawn, $"结果“{outcome.InChinese()}”", "撤回，重新登记", false)] : [];
+    public static IEnumerable<CorrectedPart> Parts(Remedy procedure) =>
+        procedure.Outcome is { } outcome ? [new(Withdrawn, $"结果“{outcome.InChinese()}”", "撤回，重新登记", false)] : [];
 
     public async Task<Refusal?> Correct(CorrectionContext<Remedy> correction)
     {
-        var (track, ct) = (correction.Entity, correction.Work.Cancellation);
+        var (procedure, ct) = (correction.Entity, correction.Work.Cancellation);
         if (correction.Part(Withdrawn, false))
             return await Reopen(correction);
-        var caseFile = await services.Db.Set<Case>().IgnoreQueryFilters().SingleOrDefaultAsync(each => each.Id == track.CaseId, ct)
-            ?? (await services.StandIns.Find(track.CaseId, ct))!;
+        var caseFile = await services.Db.Set<Case>().IgnoreQueryFilters().SingleOrDefaultAsync(each => each.Id == procedure.CaseId, ct)
+            ?? (await services.StandIns.Find(procedure.CaseId, ct))!;
         if (Unfit(correction, caseFile) is { } why)
             return why;
-        if (correction.Changed(nameof(track.CopyReceivedOn)) && await services.Clocks.Latest(track.Id, track.AnswerKey(), ct) is { } answer)
+        if (correction.Changed(nameof(procedure.CopyReceivedOn)) && await services.Clocks.Latest(procedure.Id, procedure.AnswerKey(), ct) is { } answer)
         {
-            if (services.Clocks.Limits(track.CopyReceivedOn).Find(track.AnswerKey()) is null)
+            if (services.Clocks.Limits(procedure.CopyReceivedOn).Find(procedure.AnswerKey()) is null)
                 return Refusal.OfField("remedy-day", "copyReceivedOn", "期限表中没有这一天适用的答复期限，请核对日期。");
-            if (Restart(correction, answer, track.CopyReceivedOn) is { } refused)
+            if (Restart(correction, answer, procedure.CopyReceivedOn) is { } refused)
                 return refused;
-            track.Acted(track.ActedAt, await services.Clocks.Running(track.Id, ct));
+            procedure.Acted(procedure.ActedAt, await services.Clocks.Running(procedure.Id, ct));
         }
-        var moved = correction.Changed(nameof(track.AppliedOn), nameof(track.EndedOn));
-        if (!moved && (track.EndedOn is null || !correction.Changed(nameof(track.Outcome), nameof(track.Body), nameof(track.OutcomeNumber))))
+        var moved = correction.Changed(nameof(procedure.AppliedOn), nameof(procedure.EndedOn));
+        if (!moved && (procedure.EndedOn is null || !correction.Changed(nameof(procedure.Outcome), nameof(procedure.Body), nameof(procedure.OutcomeNumber))))
             return null;
-        caseFile.Note(track, contest => contest with { From = track.AppliedOn, Until = track.EndedOn, Result = track.Outcome is null ? null : track.Result() });
+        caseFile.Note(procedure, contest => contest with { From = procedure.AppliedOn, Until = procedure.EndedOn, Result = procedure.Outcome is null ? null : procedure.Result() });
         if (moved)
         {
             if (await Follow(correction, caseFile) is { } failed)
                 return failed;
-            await debts.Settle(new CaseWork(services, caseFile, correction.Work, track));
+            await debts.Settle(new CaseWork(services, caseFile, correction.Work, procedure));
             correction.NoteConsequence("加处罚款和申请强制执行的期限", "按更正后的日期重新计算");
             correction.ReliedOn("这个日期决定加处罚款和案件的期限");
         }
@@ -54,66 +54,66 @@ internal sealed class CorrectRemedy(CaseServices services, Debts debts, Rulebook
 
     private static Task<Refusal?> Reopen(CorrectionContext<Remedy> correction)
     {
-        var track = correction.Entity;
-        string[] days = [nameof(track.AppliedOn), nameof(track.CopyReceivedOn), nameof(track.EndedOn)];
-        if (correction.Changed([.. days, nameof(track.Outcome), nameof(track.OutcomeNumber), nameof(track.Reason)]))
+        var procedure = correction.Entity;
+        string[] days = [nameof(procedure.AppliedOn), nameof(procedure.CopyReceivedOn), nameof(procedure.EndedOn)];
+        if (correction.Changed([.. days, nameof(procedure.Outcome), nameof(procedure.OutcomeNumber), nameof(procedure.Reason)]))
             return Task.FromResult<Refusal?>(Refusal.Of("correction-value", "撤回结果请单独提交，日期、文号和理由在重新登记时填写。"));
         correction.ReliedOn("复议、诉讼的结果决定处罚是否执行");
-        correction.NoteConsequence(track.Kind.InChinese(), "回到登记结果以前；生效后请立即“登记结果”，填写正确的");
+        correction.NoteConsequence(procedure.Kind.InChinese(), "回到登记结果以前；生效后请立即“登记结果”，填写正确的");
         correction.NoteConsequence("加处罚款和各项期限", "按审理期间处理，重新登记后按正确的结果计算");
-        if (!LeftStanding(track))
+        if (!LeftStanding(procedure))
         {
-            correction.NoteConsequence(track.DecisionNumber, "决定、罚款、已缴的款项、案件状态和随之作废的文书恢复原状，不再统计为被纠正的决定");
+            correction.NoteConsequence(procedure.DecisionNumber, "决定、罚款、已缴的款项、案件状态和随之作废的文书恢复原状，不再统计为被纠正的决定");
             correction.NoteConsequence("决定公开", "还没有撤回的继续公开，还没有公开的回到待公开；已经撤回的，请在“处罚公示”里重新公开");
             correction.NoteUnchanged("联合惩戒函和典型案例", "已经因此停止或者撤下的不恢复，需要的请重新办理");
             correction.NoteUnchanged("当事人", "可能已经在企业端看到登记错的结果，请书面告知");
         }
-        if (track.Outcome == RemedyOutcome.Changed)
+        if (procedure.Outcome == RemedyOutcome.Changed)
             correction.NoteConsequence("变更后的缴款通知", "作废；已经公开的，请按待办撤回公开");
         correction.NoteUnchanged("此后的催告、强制执行申请和缴款", "不变；实际结果是撤销或者变更而已经申请执行的，请书面告知法院");
-        return correction.Work.RunAction<Remedy, ReopenRemedy, EmptyRequest>(track, new(track.Version));
+        return correction.Work.RunAction<Remedy, ReopenRemedy, EmptyRequest>(procedure, new(procedure.Version));
     }
 
     private static Refusal? Unfit(CorrectionContext<Remedy> correction, Case caseFile)
     {
-        var (track, today) = (correction.Entity, correction.Work.Today);
-        if (correction.Changed(nameof(track.Outcome)) && !Unheard(track.Outcome))
+        var (procedure, today) = (correction.Entity, correction.Work.Today);
+        if (correction.Changed(nameof(procedure.Outcome)) && !Unheard(procedure.Outcome))
             return Refusal.OfField("correction-value", "outcome", "这里只能在撤回申请（撤诉）和驳回申请（驳回起诉）之间更正。其他结果请点“撤回，重新登记”。");
-        if (correction.Changed(nameof(track.AppliedOn), nameof(track.CopyReceivedOn)))
-            if (track.CopyReceivedOn < track.AppliedOn || track.CopyReceivedOn > (track.AnsweredOn ?? today))
+        if (correction.Changed(nameof(procedure.AppliedOn), nameof(procedure.CopyReceivedOn)))
+            if (procedure.CopyReceivedOn < procedure.AppliedOn || procedure.CopyReceivedOn > (procedure.AnsweredOn ?? today))
                 return Refusal.OfField("remedy-day", "copyReceivedOn", "收到副本的日期应在申请之后，不晚于今天和提交答复的那天。");
-        if (!correction.Changed(nameof(track.AppliedOn), nameof(track.EndedOn)))
+        if (!correction.Changed(nameof(procedure.AppliedOn), nameof(procedure.EndedOn)))
             return null;
         var contests = caseFile.Execution?.Contests.ToList() ?? [];
-        var at = contests.FindIndex(each => each.TrackId == track.Id);
-        if (at < 0 || caseFile.Decision is not { } decision || decision.PaperId != track.DecisionPaperId)
+        var at = contests.FindIndex(each => each.TrackId == procedure.Id);
+        if (at < 0 || caseFile.Decision is not { } decision || decision.PaperId != procedure.DecisionPaperId)
             return Refusal.Of("correction-barred", "原决定已经撤销或者变更，按这些日期算出的款项已经结转，不能再改。");
         var earliest = contests.Take(at).Max(each => each.Until) ?? decision.On;
-        if (track.AppliedOn < earliest || track.AppliedOn > track.AppealedOn || track.AppliedOn > track.StayedOn)
+        if (procedure.AppliedOn < earliest || procedure.AppliedOn > procedure.AppealedOn || procedure.AppliedOn > procedure.StayedOn)
             return Refusal.OfField("remedy-day", "appliedOn", $"申请日期应在{BeijingTime.InChinese(earliest)}以后，不晚于停止执行和上诉。");
         var latest = at + 1 < contests.Count ? contests[at + 1].From : today;
-        return track.EndedOn < (track.AppealedOn ?? track.AppliedOn) || track.EndedOn > latest
+        return procedure.EndedOn < (procedure.AppealedOn ?? procedure.AppliedOn) || procedure.EndedOn > latest
             ? Refusal.OfField("remedy-day", "endedOn", $"生效日期应在申请（上诉）之后，不晚于{BeijingTime.InChinese(latest)}。")
             : null;
     }
 
     private async Task<Refusal?> Follow(CorrectionContext<Remedy> correction, Case caseFile)
     {
-        var (track, applied) = (correction.Entity, correction.Was(each => each.AppliedOn));
+        var (procedure, applied) = (correction.Entity, correction.Was(each => each.AppliedOn));
         var clocks = await debts.ClocksOf(caseFile, correction.Work.Cancellation);
         foreach (var clock in clocks.Where(each => each.DoneOn == applied && each.Result == "当事人已提出"))
-            clock.DoneOn = track.AppliedOn;
-        if (!correction.Changed(nameof(track.EndedOn)) || track is not { Outcome: RemedyOutcome.Upheld, EndedOn: { } ended })
+            clock.DoneOn = procedure.AppliedOn;
+        if (!correction.Changed(nameof(procedure.EndedOn)) || procedure is not { Outcome: RemedyOutcome.Upheld, EndedOn: { } ended })
             return null;
         var final = ended;
-        var suit = clocks.LastOrDefault(each => each.Key == Remedy.SuitAfterReview && each.PaperId == track.DecisionPaperId);
-        if (track.Kind == RemedyKind.Review && suit is not null)
+        var suit = clocks.LastOrDefault(each => each.Key == Remedy.SuitAfterReview && each.PaperId == procedure.DecisionPaperId);
+        if (procedure.Kind == RemedyKind.Review && suit is not null)
         {
             if (Restart(correction, suit, ended) is { } why)
                 return why;
             final = suit.DueOn ?? suit.NotBefore ?? ended;
         }
-        caseFile.Note(track, contest => contest with { FinalOn = final });
+        caseFile.Note(procedure, contest => contest with { FinalOn = final });
         return null;
     }
 

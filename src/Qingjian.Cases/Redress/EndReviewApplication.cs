@@ -4,11 +4,11 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Redress;
 
 /// <summary>The application no longer waits for the bureau, and its times end.</summary>
-internal abstract class EndReviewApplication<TRequest>(CaseServices services) : ActOnTrack<ReviewApplication, TRequest>(services)
+internal abstract class EndReviewApplication<TRequest>(CaseServices services) : SubProcedureAction<ReviewApplication, TRequest>(services)
 {
-    protected static async Task<Refusal?> End(ReviewApplication track, CaseWork work, string result, DateOnly on)
+    protected static async Task<Refusal?> End(ReviewApplication procedure, CaseWork work, string result, DateOnly on)
     {
-        track.EndedOn = on;
+        procedure.EndedOn = on;
         foreach (var key in ReviewApplication.Limits)
             await work.EndClock(key, result, on);
         return null;
@@ -25,13 +25,13 @@ internal sealed class PassReviewOn(CaseServices services) : EndReviewApplication
         [FormField("维持决定的理由", MaxLength = 2000)] string Reason
     ) : IRequest, IHasReason;
 
-    protected override async Task<Refusal?> Execute(ReviewApplication track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(ReviewApplication procedure, Request request, CaseWork work)
     {
         if ((string.IsNullOrWhiteSpace(request.Body) ? work.Case.Agency.ReviewBody : request.Body.Trim()) is not { } body)
             return Refusal.OfField("required", "body", "本机关没有登记复议机关，请填写。");
-        var paper = await work.Issue("REVIEW-FORWARD", head => RemedyPapers.PassingOn(work.Case, track, body, request.Reason, head));
+        var paper = await work.Issue("REVIEW-FORWARD", head => RemedyPapers.PassingOn(work.Case, procedure, body, request.Reason, head));
         work.AddHistory($"复议申请转送{body}（{paper.Number}）");
-        return await End(track, work, "已转送", work.Today);
+        return await End(procedure, work, "已转送", work.Today);
     }
 }
 
@@ -44,9 +44,9 @@ internal sealed class RecordOwnCorrection(CaseServices services) : EndReviewAppl
         [FormField("纠正和告知的情况", MaxLength = 1000, Hint = "申请人仍坚持申请的，应当告知其向复议机关申请")] string Reason
     ) : IRequest, IHasReason;
 
-    protected override Task<Refusal?> Guard(ReviewApplication track, CaseWork work) =>
+    protected override Task<Refusal?> Guard(ReviewApplication procedure, CaseWork work) =>
         Task.FromResult(
-            work.Case.Decision?.PaperId == track.DecisionPaperId
+            work.Case.Decision?.PaperId == procedure.DecisionPaperId
                 ? Refusal.Of(
                     "not-corrected",
                     "决定还没有撤销或者变更。需要自行纠正的，请负责人先办理“撤销决定”或者“变更决定”（行政复议法实施条例第三十八条）。"
@@ -54,17 +54,17 @@ internal sealed class RecordOwnCorrection(CaseServices services) : EndReviewAppl
                 : null
         );
 
-    protected override async Task<Refusal?> Execute(ReviewApplication track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(ReviewApplication procedure, Request request, CaseWork work)
     {
-        var corrected = work.Case.Undone.FindLast(each => each.Decision.PaperId == track.DecisionPaperId)?.On;
-        return request.On < track.ReceivedOn || request.On < corrected
+        var corrected = work.Case.Undone.FindLast(each => each.Decision.PaperId == procedure.DecisionPaperId)?.On;
+        return request.On < procedure.ReceivedOn || request.On < corrected
             ? Refusal.OfField("remedy-day", "on", "告知的日期不能早于收到申请和纠正决定的日期。")
-            : await End(track, work, "已自行纠正", request.On);
+            : await End(procedure, work, "已自行纠正", request.On);
     }
 }
 
 /// <summary>登记撤回: the party took it back, or it was entered by mistake.</summary>
 internal sealed class WithdrawReviewApplication(CaseServices services) : EndReviewApplication<ReasonRequest>(services)
 {
-    protected override Task<Refusal?> Execute(ReviewApplication track, ReasonRequest request, CaseWork work) => End(track, work, "申请已撤回", work.Today);
+    protected override Task<Refusal?> Execute(ReviewApplication procedure, ReasonRequest request, CaseWork work) => End(procedure, work, "申请已撤回", work.Today);
 }

@@ -23,7 +23,7 @@ internal sealed class ReceiveReview(CaseServices services) : CaseAction<ReceiveR
                 "remedy-open",
                 "前一份复议申请已经处理",
                 "",
-                async it => (await it.Tracks()).Any(track => track is ReviewApplication { State: ReviewApplicationState.Received }),
+                async it => (await it.SubProcedures()).Any(procedure => procedure is ReviewApplication { State: ReviewApplicationState.Received }),
                 "已有一份复议申请没有处理，请先处理。"
             ),
         ];
@@ -61,15 +61,15 @@ internal sealed class ReceiveReview(CaseServices services) : CaseAction<ReceiveR
 }
 
 /// <summary>The bureau's times to pass it on and to correct begin (行政复议法 art 32, its 实施条例 art 38).</summary>
-internal sealed class AwaitPassingOn(CaseServices services) : ActOnTrack<ReviewApplication, EmptyRequest>(services)
+internal sealed class AwaitPassingOn(CaseServices services) : SubProcedureAction<ReviewApplication, EmptyRequest>(services)
 {
-    protected override async Task<Refusal?> Execute(ReviewApplication track, EmptyRequest request, CaseWork work)
+    protected override async Task<Refusal?> Execute(ReviewApplication procedure, EmptyRequest request, CaseWork work)
     {
         foreach (var key in ReviewApplication.Limits)
         {
-            if (work.Clocks.Limits(track.ReceivedOn).Find(key) is null)
+            if (work.Clocks.Limits(procedure.ReceivedOn).Find(key) is null)
                 return Refusal.OfField("remedy-day", "on", "期限表中没有这一天适用的转送期限，请核对日期。");
-            await work.StartClock(key, track.ReceivedOn);
+            await work.StartClock(key, procedure.ReceivedOn);
         }
         return null;
     }

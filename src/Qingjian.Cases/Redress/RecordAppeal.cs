@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Redress;
 
 /// <summary>登记上诉 (行政诉讼法 art 85): the first judgment does not take effect, and the suit goes on in the higher court.</summary>
-internal sealed class RecordAppeal(CaseServices services) : ActOnTrack<Remedy, RecordAppeal.Request>(services)
+internal sealed class RecordAppeal(CaseServices services) : SubProcedureAction<Remedy, RecordAppeal.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -14,19 +14,19 @@ internal sealed class RecordAppeal(CaseServices services) : ActOnTrack<Remedy, R
         [FormField("一审结果和上诉人", MaxLength = 500)] string Reason
     ) : IRequest, IHasReason;
 
-    protected override async Task<bool> IsOffered(Remedy track, CaseWork work) => await Guard(track, work) is null;
+    protected override async Task<bool> IsOffered(Remedy procedure, CaseWork work) => await Guard(procedure, work) is null;
 
-    protected override Task<Refusal?> Guard(Remedy track, CaseWork work) =>
+    protected override Task<Refusal?> Guard(Remedy procedure, CaseWork work) =>
         Task.FromResult(
-            track is { Kind: RemedyKind.Suit, AppealedOn: null } ? null : Refusal.Of("no-appeal", "只有第一审的判决、裁定可以上诉（行政诉讼法第八十五条）。")
+            procedure is { Kind: RemedyKind.Suit, AppealedOn: null } ? null : Refusal.Of("no-appeal", "只有第一审的判决、裁定可以上诉（行政诉讼法第八十五条）。")
         );
 
-    protected override Task<Refusal?> Execute(Remedy track, Request request, CaseWork work)
+    protected override Task<Refusal?> Execute(Remedy procedure, Request request, CaseWork work)
     {
-        if (request.On < track.AnsweredOn)
+        if (request.On < procedure.AnsweredOn)
             return Task.FromResult<Refusal?>(Refusal.OfField("remedy-day", "on", "上诉日期应在答辩之后、今天之前。"));
-        work.AddHistory($"{track.Body}一审（{track.Number}）后上诉至{request.Body.Trim()}");
-        (track.AppealedOn, track.Body, track.Number) = (request.On, request.Body.Trim(), request.Number.Trim());
+        work.AddHistory($"{procedure.Body}一审（{procedure.Number}）后上诉至{request.Body.Trim()}");
+        (procedure.AppealedOn, procedure.Body, procedure.Number) = (request.On, request.Body.Trim(), request.Number.Trim());
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Redress;
 
 /// <summary>行政复议 or 行政诉讼 against a decision. It runs beside the execution, which it does not stop (处罚法 art 73).</summary>
-internal sealed class Remedy : SideTrack, IStateful<RemedyState>
+internal sealed class Remedy : SubProcedure, IStateful<RemedyState>
 {
     /// <summary>Key of the party's time to sue once a review is decided, in <c>law/deadlines</c>.</summary>
     public const string SuitAfterReview = "suit_after_review";
@@ -12,7 +12,7 @@ internal sealed class Remedy : SideTrack, IStateful<RemedyState>
     public RemedyState State { get; set; }
     public RemedyKind Kind { get; init; }
 
-    /// <summary>It contests a penalty on the spot, which <see cref="SideTrack.CaseId"/> names.</summary>
+    /// <summary>It contests a penalty on the spot, which <see cref="SubProcedure.CaseId"/> names.</summary>
     public bool OnTheSpot { get; init; }
 
     /// <summary>The decision that is contested.</summary>

@@ -5,35 +5,35 @@ using Qingjian.Matters.Deadlines;
 namespace Qingjian.Cases.Redress;
 
 /// <summary>A result that was entered wrongly is taken back. All is as before it, and the right one can be entered.</summary>
-internal sealed class ReopenRemedy(CaseServices services, Debts debts) : ActOnTrack<Remedy, EmptyRequest>(services)
+internal sealed class ReopenRemedy(CaseServices services, Debts debts) : SubProcedureAction<Remedy, EmptyRequest>(services)
 {
-    protected override async Task<Refusal?> Execute(Remedy track, EmptyRequest request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Remedy procedure, EmptyRequest request, CaseWork work)
     {
         var caseFile = work.Case;
-        if (Unsafe(track, caseFile) is { } why)
+        if (Unsafe(procedure, caseFile) is { } why)
             return Refusal.Of("correction-barred", why);
-        if (!CorrectRemedy.LeftStanding(track) && await work.RunAction<Case, RestoreDecision, EmptyRequest>(caseFile, new(caseFile.Version)) is { } refused)
+        if (!CorrectRemedy.LeftStanding(procedure) && await work.RunAction<Case, RestoreDecision, EmptyRequest>(caseFile, new(caseFile.Version)) is { } refused)
             return refused;
         foreach (var clock in (await debts.ClocksOf(caseFile, work.Cancellation)).Where(each => DeadlineInstance.Remedies.Contains(each.Key)))
-            if (track.Kind == RemedyKind.Review && clock.Key == Remedy.SuitAfterReview && clock.StartOn == track.EndedOn)
+            if (procedure.Kind == RemedyKind.Review && clock.Key == Remedy.SuitAfterReview && clock.StartOn == procedure.EndedOn)
                 work.Db.Remove(clock);
-            else if (clock.DoneOn == track.EndedOn && clock.Result == $"已经{track.Kind.InChinese()}")
+            else if (clock.DoneOn == procedure.EndedOn && clock.Result == $"已经{procedure.Kind.InChinese()}")
                 (clock.DoneOn, clock.Result) = (null, null);
-        if (track.AnsweredOn is null && await work.Clocks.Latest(track.Id, track.AnswerKey(), work.Cancellation) is { } answer)
+        if (procedure.AnsweredOn is null && await work.Clocks.Latest(procedure.Id, procedure.AnswerKey(), work.Cancellation) is { } answer)
             (answer.DoneOn, answer.Result) = (null, null);
         work.AddHistory(
-            $"撤回登记错的结果：{track.Outcome!.Value.InChinese()}（{track.OutcomeNumber}，{BeijingTime.InChinese(track.EndedOn!.Value)}生效）",
-            track.Reason
+            $"撤回登记错的结果：{procedure.Outcome!.Value.InChinese()}（{procedure.OutcomeNumber}，{BeijingTime.InChinese(procedure.EndedOn!.Value)}生效）",
+            procedure.Reason
         );
-        caseFile.Note(track, contest => contest with { Until = null, FinalOn = null, Result = null });
-        (track.EndedOn, track.Outcome, track.OutcomeNumber, track.Reason, track.Ground) = (null, null, null, null, null);
-        track.State = track.AnsweredOn is null ? RemedyState.Answering : RemedyState.Pending;
+        caseFile.Note(procedure, contest => contest with { Until = null, FinalOn = null, Result = null });
+        (procedure.EndedOn, procedure.Outcome, procedure.OutcomeNumber, procedure.Reason, procedure.Ground) = (null, null, null, null, null);
+        procedure.State = procedure.AnsweredOn is null ? RemedyState.Answering : RemedyState.Pending;
         await debts.Settle(work);
         return null;
     }
 
-    private static string Instead(Remedy track) =>
-        track.Outcome switch
+    private static string Instead(Remedy procedure) =>
+        procedure.Outcome switch
         {
             RemedyOutcome.HeldUnlawful => "实际是维持的，照常执行，并在本局网站重新公开；"
                 + "实际是撤销或者变更的，请负责人在案件里“撤销决定”或者“变更决定”，理由写这份文书。",
@@ -43,14 +43,14 @@ internal sealed class ReopenRemedy(CaseServices services, Debts debts) : ActOnTr
                 + "实际是维持或者变更的，决定仍然有效：不要登记退款，不要重新处罚，按原文书在本系统以外催缴、申请执行和公开。",
         };
 
-    private static string? Unsafe(Remedy track, Case caseFile)
+    private static string? Unsafe(Remedy procedure, Case caseFile)
     {
         const string note = "请在这里更正“主要理由”，写明文书上的实际结果";
-        if (!CorrectRemedy.LeftStanding(track))
-            return RestoreDecision.Obstacle(track, caseFile) is { } obstacle ? $"{obstacle}，这个结果不能撤回。{note}。{Instead(track)}" : null;
-        if (caseFile.Decision?.PaperId != track.DecisionPaperId)
+        if (!CorrectRemedy.LeftStanding(procedure))
+            return RestoreDecision.Obstacle(procedure, caseFile) is { } obstacle ? $"{obstacle}，这个结果不能撤回。{note}。{Instead(procedure)}" : null;
+        if (caseFile.Decision?.PaperId != procedure.DecisionPaperId)
             return $"原决定后来已经撤销或者变更，这个结果不再影响执行。{note}。";
-        return caseFile.Execution?.Contests is [.., var last] && last.TrackId == track.Id
+        return caseFile.Execution?.Contests is [.., var last] && last.TrackId == procedure.Id
             ? null
             : $"此后又登记了复议或者诉讼，案件按后一个结果办理。{note}；决定实际已被撤销或者变更的，请负责人在案件里“撤销决定”或者“变更决定”。";
     }

@@ -13,20 +13,20 @@ internal sealed class RestoreDecision(CaseServices services, Debts debts) : Case
     protected override bool AfterArchive => true;
 
     /// <summary>What keeps the case from going back to before the result of a review or suit; null where nothing does.</summary>
-    public static string? Obstacle(Remedy track, Case caseFile)
+    public static string? Obstacle(Remedy procedure, Case caseFile)
     {
         if (caseFile.OnTheSpot)
             return "当场处罚已经按这个结果处理";
-        if (track.Outcome == RemedyOutcome.Remanded)
+        if (procedure.Outcome == RemedyOutcome.Remanded)
             return "案件已经重新调查";
-        if (caseFile.Undone.Find(each => each.Before?.TrackId == track.Id) is not { Before: { } before } undone)
+        if (caseFile.Undone.Find(each => each.Before?.TrackId == procedure.Id) is not { Before: { } before } undone)
             return "系统没有保存登记这个结果以前的案件状态";
         var stands = undone.How == UndoneHow.HeldUnlawful;
         if (!ReferenceEquals(undone, caseFile.Undone[^1]) || caseFile.Decision?.PaperId != (stands ? undone.Decision.PaperId : undone.PaperId))
             return "此后又作出、变更或者撤销了决定";
         if (caseFile.Refunds.Count != before.Refunds)
             return "此后已经退款";
-        if (caseFile.Execution?.Contests is [.., var last] && last.TrackId != track.Id)
+        if (caseFile.Execution?.Contests is [.., var last] && last.TrackId != procedure.Id)
             return "此后又登记了复议或者诉讼";
         if (caseFile.State == CaseState.Closed && !(stands && before.State == CaseState.Closed))
             return "此后已经结案";

@@ -4,14 +4,14 @@ namespace Qingjian.Cases.Redress;
 
 /// <summary>An application for review that the party handed in at the bureau (行政复议法 art 32). The bureau passes it on or corrects its decision;
 /// once the review body admits it, it is a <see cref="Remedy"/>.</summary>
-internal sealed class ReviewApplication : SideTrack, IStateful<ReviewApplicationState>
+internal sealed class ReviewApplication : SubProcedure, IStateful<ReviewApplicationState>
 {
     /// <summary>Keys of the times to pass it on and to correct, in <c>law/deadlines</c>.</summary>
     public static readonly string[] Limits = ["review_forward", "review_self_correct"];
 
     public ReviewApplicationState State { get; set; }
 
-    /// <summary>It contests a penalty on the spot, which <see cref="SideTrack.CaseId"/> names.</summary>
+    /// <summary>It contests a penalty on the spot, which <see cref="SubProcedure.CaseId"/> names.</summary>
     public bool OnTheSpot { get; init; }
     public required string DecisionPaperId { get; init; }
     public required string DecisionNumber { get; init; }

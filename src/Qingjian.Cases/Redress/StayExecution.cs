@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Redress;
 
 /// <summary>登记停止执行 (行政复议法 art 42, 行政诉讼法 art 56): no demand goes out until the review or suit is over.</summary>
-internal sealed class StayExecution(CaseServices services) : ActOnTrack<Remedy, StayExecution.Request>(services)
+internal sealed class StayExecution(CaseServices services) : SubProcedureAction<Remedy, StayExecution.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -12,17 +12,17 @@ internal sealed class StayExecution(CaseServices services) : ActOnTrack<Remedy, 
         [FormField("决定或者裁定的文号和理由", MaxLength = 500)] string Reason
     ) : IRequest, IHasReason;
 
-    protected override Task<bool> IsOffered(Remedy track, CaseWork work) => Task.FromResult(track.StayedOn is null);
+    protected override Task<bool> IsOffered(Remedy procedure, CaseWork work) => Task.FromResult(procedure.StayedOn is null);
 
-    protected override Task<Refusal?> Guard(Remedy track, CaseWork work) =>
-        Task.FromResult(track.StayedOn is null ? null : Refusal.Of("execution-stayed", "已经登记停止执行。"));
+    protected override Task<Refusal?> Guard(Remedy procedure, CaseWork work) =>
+        Task.FromResult(procedure.StayedOn is null ? null : Refusal.Of("execution-stayed", "已经登记停止执行。"));
 
-    protected override Task<Refusal?> Execute(Remedy track, Request request, CaseWork work)
+    protected override Task<Refusal?> Execute(Remedy procedure, Request request, CaseWork work)
     {
-        if (request.On < track.AppliedOn)
+        if (request.On < procedure.AppliedOn)
             return Task.FromResult<Refusal?>(Refusal.OfField("remedy-day", "on", "日期应在申请之后、今天之前。"));
-        track.StayedOn = request.On;
-        work.Case.Note(track, contest => contest with { Stayed = true });
+        procedure.StayedOn = request.On;
+        work.Case.Note(procedure, contest => contest with { Stayed = true });
         return Task.FromResult<Refusal?>(null);
     }
 }

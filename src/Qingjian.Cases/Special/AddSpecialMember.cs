@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Special;
 
 /// <summary>增加成员: also whoever has to review or approve while the case is sealed.</summary>
-internal sealed class AddSpecialMember(CaseServices services, IOfficers officers) : ActOnTrack<SpecialCase, AddSpecialMember.Request>(services)
+internal sealed class AddSpecialMember(CaseServices services, IOfficers officers) : SubProcedureAction<SpecialCase, AddSpecialMember.Request>(services)
 {
     internal sealed record Request(long Version, [FormField("人员")] string PersonId, [FormField("分工", MaxLength = 60)] string Part) : IRequest;
 
@@ -13,16 +13,16 @@ internal sealed class AddSpecialMember(CaseServices services, IOfficers officers
     public static void Map(RouteGroupBuilder specials) =>
         specials.MapGet("/{id}/candidates", Candidates).Requires(Permission.DecideCases).WithSummary("可以加入专案组的人员");
 
-    protected override async Task<Refusal?> Guard(SpecialCase track, CaseWork work) => track.IsSealed ? await work.NoStake() : null;
+    protected override async Task<Refusal?> Guard(SpecialCase procedure, CaseWork work) => procedure.IsSealed ? await work.NoStake() : null;
 
-    protected override async Task<Refusal?> Execute(SpecialCase track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(SpecialCase procedure, Request request, CaseWork work)
     {
-        if (track.Has(request.PersonId))
+        if (procedure.Has(request.PersonId))
             return Refusal.OfField("member-twice", "personId", "这位人员已在专案组中。");
-        if ((await officers.Colleagues(track.Division, work.Cancellation)).FirstOrDefault(each => each.PersonId == request.PersonId) is not { } person)
+        if ((await officers.Colleagues(procedure.Division, work.Cancellation)).FirstOrDefault(each => each.PersonId == request.PersonId) is not { } person)
             return Refusal.OfField("member-unknown", "personId", "请从本市在岗的人员中选择。");
-        track.Members = [.. track.Members, new(person.PersonId, person.Name, request.Part.Trim())];
-        await work.Reseal(track);
+        procedure.Members = [.. procedure.Members, new(person.PersonId, person.Name, request.Part.Trim())];
+        await work.Reseal(procedure);
         work.AddHistory($"增加成员{person.Name}：{request.Part.Trim()}");
         return null;
     }

@@ -20,7 +20,7 @@ internal sealed class BeginSpecialCase(CaseServices services) : CaseAction<Begin
                 "special-open",
                 "还没有专案组",
                 "",
-                async it => (await it.Tracks()).Any(track => track is SpecialCase { State: SpecialState.Working }),
+                async it => (await it.SubProcedures()).Any(procedure => procedure is SpecialCase { State: SpecialState.Working }),
                 "本案已有专案组。"
             ),
         ];

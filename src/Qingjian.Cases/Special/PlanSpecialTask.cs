@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Special;
 
 /// <summary>安排任务: a member gives a member something to do by a day.</summary>
-internal sealed class PlanSpecialTask(CaseServices services) : ActOnTrack<SpecialCase, PlanSpecialTask.Request>(services)
+internal sealed class PlanSpecialTask(CaseServices services) : SubProcedureAction<SpecialCase, PlanSpecialTask.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -13,13 +13,13 @@ internal sealed class PlanSpecialTask(CaseServices services) : ActOnTrack<Specia
         [FormField("完成期限", DaysAhead = 365, Code = "task-due")] DateOnly DueOn
     ) : IRequest;
 
-    protected override Task<Refusal?> Guard(SpecialCase track, CaseWork work) => Task.FromResult(track.NotMember(work.Caller));
+    protected override Task<Refusal?> Guard(SpecialCase procedure, CaseWork work) => Task.FromResult(procedure.NotMember(work.Caller));
 
-    protected override Task<Refusal?> Execute(SpecialCase track, Request request, CaseWork work)
+    protected override Task<Refusal?> Execute(SpecialCase procedure, Request request, CaseWork work)
     {
-        if (track.Members.FirstOrDefault(each => each.PersonId == request.PersonId) is not { } member)
+        if (procedure.Members.FirstOrDefault(each => each.PersonId == request.PersonId) is not { } member)
             return Task.FromResult<Refusal?>(Refusal.OfField("member-unknown", "personId", "任务只能交给专案组成员。"));
-        track.Tasks = [.. track.Tasks, new(track.Tasks.Count + 1, request.What.Trim(), member.PersonId, member.Name, work.Today, request.DueOn)];
+        procedure.Tasks = [.. procedure.Tasks, new(procedure.Tasks.Count + 1, request.What.Trim(), member.PersonId, member.Name, work.Today, request.DueOn)];
         work.AddHistory($"安排{member.Name}于{BeijingTime.InChinese(request.DueOn)}前{request.What.Trim()}");
         return Task.FromResult<Refusal?>(null);
     }

@@ -39,7 +39,7 @@ internal static class Sealing
         var readers = NameList.Of(special.Members.Select(member => member.PersonId));
         laid.ForEach(seal => seal.Readers = readers);
         var evidence = await work.Db.Set<CaseEvidence>().AsNoTracking().Where(piece => cases.Contains(piece.CaseId)).ToListAsync(work.Cancellation);
-        List<object> rows = [.. evidence, .. await work.Tracks(), .. visits.Rows];
+        List<object> rows = [.. evidence, .. await work.SubProcedures(), .. visits.Rows];
         var ids = rows.OfType<IStateful>().Select(entity => entity.Id).Concat(rows.OfType<IHoldsFiles>().SelectMany(holder => holder.Files()));
         var advice = await work.Advice.On([.. cases, .. rows.OfType<FieldTask>().Select(task => task.Id)], work.Cancellation);
         var advised = advice.SelectMany(each => each.MaterialIds.Concat(each.EnclosureIds).Append(each.Id));

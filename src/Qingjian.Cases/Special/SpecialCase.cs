@@ -27,7 +27,7 @@ internal sealed record SpecialTask(int Number, string What, string PersonId, str
 }
 
 /// <summary>专案查办: a team with a plan for one case, which it may keep to itself.</summary>
-internal sealed class SpecialCase : SideTrack, IStateful<SpecialState>
+internal sealed class SpecialCase : SubProcedure, IStateful<SpecialState>
 {
     public SpecialState State { get; set; }
 

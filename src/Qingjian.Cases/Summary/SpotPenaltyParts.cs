@@ -46,7 +46,7 @@ internal static class SpotPenaltyParts
         MattersDb db,
         SpotCases cases,
         Debts debts,
-        SideTracks tracks,
+        SubProcedureStore procedures,
         Workflow<SpotPenalty> workflow,
         CancellationToken ct
     )
@@ -67,7 +67,7 @@ internal static class SpotPenaltyParts
                 account,
                 caseFile.Execution,
                 papers,
-                [.. (await tracks.Of(caseFile, ct)).Select(TrackLine.Of)],
+                [.. (await procedures.Of(caseFile, ct)).Select(TrackLine.Of)],
                 [.. spot.Undone.Select(ReadCase.UndoneView.Of)],
                 spot.Version
             )

@@ -4,15 +4,15 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Transfers;
 
 /// <summary>An act on a side track that the officers of the case take.</summary>
-internal abstract class ByHandler<T, TRequest>(CaseServices services) : ActOnTrack<T, TRequest>(services)
-    where T : SideTrack
+internal abstract class ByHandler<T, TRequest>(CaseServices services) : SubProcedureAction<T, TRequest>(services)
+    where T : SubProcedure
 {
-    protected override Task<Refusal?> Guard(T track, CaseWork work) => Task.FromResult(work.NotHandler());
+    protected override Task<Refusal?> Guard(T procedure, CaseWork work) => Task.FromResult(work.NotHandler());
 }
 
 /// <summary>An act on a side track that anybody with its duty takes but they.</summary>
-internal abstract class ByApprover<T, TRequest>(CaseServices services) : ActOnTrack<T, TRequest>(services)
-    where T : SideTrack
+internal abstract class ByApprover<T, TRequest>(CaseServices services) : SubProcedureAction<T, TRequest>(services)
+    where T : SubProcedure
 {
-    protected override Task<Refusal?> Guard(T track, CaseWork work) => Task.FromResult(work.OwnCase());
+    protected override Task<Refusal?> Guard(T procedure, CaseWork work) => Task.FromResult(work.OwnCase());
 }

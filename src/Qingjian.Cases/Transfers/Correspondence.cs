@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Transfers;
 
 /// <summary>A side track on which the agency and another authority write to each other.</summary>
-internal abstract class Correspondence : SideTrack, IHandedOut, IHoldsFiles
+internal abstract class Correspondence : SubProcedure, IHandedOut, IHoldsFiles
 {
     /// <summary>Name of the agency.</summary>
     public required string Sender { get; init; }

@@ -1,22 +1,22 @@
 namespace Qingjian.Cases.Transfers;
 
 /// <summary>What list and page show of every correspondence.</summary>
-internal abstract class CorrespondenceRow(Correspondence track)
+internal abstract class CorrespondenceRow(Correspondence procedure)
 {
-    public string Id { get; } = track.Id;
-    public long Version { get; } = track.Version;
-    public string CaseId { get; } = track.CaseId;
-    public string CaseNumber { get; } = track.CaseNumber;
-    public string PartyName { get; } = track.PartyName;
-    public string Division { get; } = track.Division;
-    public DateTimeOffset BegunAt { get; } = track.BegunAt;
-    public IReadOnlyList<TransferReply> Replies { get; } = track.Replies;
+    public string Id { get; } = procedure.Id;
+    public long Version { get; } = procedure.Version;
+    public string CaseId { get; } = procedure.CaseId;
+    public string CaseNumber { get; } = procedure.CaseNumber;
+    public string PartyName { get; } = procedure.PartyName;
+    public string Division { get; } = procedure.Division;
+    public DateTimeOffset BegunAt { get; } = procedure.BegunAt;
+    public IReadOnlyList<TransferReply> Replies { get; } = procedure.Replies;
 }
 
 /// <summary>The same of every transfer.</summary>
-internal abstract class TransferRow(Transfer track) : CorrespondenceRow(track)
+internal abstract class TransferRow(Transfer procedure) : CorrespondenceRow(procedure)
 {
-    public string Number { get; } = track.Number;
-    public string Recipient { get; } = track.Recipient;
-    public DateTimeOffset? DeliveredAt { get; } = track.DeliveredAt;
+    public string Number { get; } = procedure.Number;
+    public string Recipient { get; } = procedure.Recipient;
+    public DateTimeOffset? DeliveredAt { get; } = procedure.DeliveredAt;
 }

@@ -15,18 +15,18 @@ internal sealed record Enclosing(
 internal sealed class Enclose<T>(CaseServices services, FileStore files, Materials materials) : ByHandler<T, Enclosing>(services)
     where T : Transfer
 {
-    protected override async Task<Refusal?> Execute(T track, Enclosing request, CaseWork work)
+    protected override async Task<Refusal?> Execute(T procedure, Enclosing request, CaseWork work)
     {
         if (!(await files.Uploaded(request.FileIds, work)).Try(out var found, out var why))
             return why;
-        var (name, set) = (request.Material.InChinese(), materials.SetOf(track));
+        var (name, set) = (request.Material.InChinese(), materials.SetOf(procedure));
         if (found.Count == 0 && string.IsNullOrWhiteSpace(request.Excuse))
             return Refusal.OfField("required", "fileIds", "请上传文件，或者写明没有这项材料的原因。");
         if (found.Count == 0 && set.Materials.Any(rule => rule.Material == request.Material && rule.Need == MaterialNeed.Always))
             return Refusal.OfField("material-needed", "fileIds", $"{name}必须随案移送，不能以说明代替（{CaseText.Article(set.Source)}）。");
-        track.Enclosures =
+        procedure.Enclosures =
         [
-            .. track.Enclosures.Where(each =>
+            .. procedure.Enclosures.Where(each =>
                 each.Material != request.Material || (each.Kind != EnclosureKind.Excuse && found.All(file => file.Id != each.Id))
             ),
             .. found.Count > 0

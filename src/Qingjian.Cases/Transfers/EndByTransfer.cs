@@ -11,7 +11,7 @@ internal sealed class EndByTransfer(CaseServices services, ICrimeHints hints) : 
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override async Task<bool> IsOffered(CaseWork work) => (await work.Tracks()).Any(track => track is Transfer { DeliveredAt: not null });
+    protected override async Task<bool> IsOffered(CaseWork work) => (await work.SubProcedures()).Any(procedure => procedure is Transfer { DeliveredAt: not null });
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -19,7 +19,7 @@ internal sealed class EndByTransfer(CaseServices services, ICrimeHints hints) : 
                 "not-taken-over",
                 "公安机关已经立案，或者受移送的机关已经接收",
                 $"{TransferLaw.Penalties}第七十七条第五项",
-                async it => !(await it.Tracks()).OfType<Transfer>().Any(transfer => transfer.TakenOver()),
+                async it => !(await it.SubProcedures()).OfType<Transfer>().Any(transfer => transfer.TakenOver()),
                 "公安机关立案，或者受移送的机关接收以后，才能以移送结束本案。"
             ),
             CaseRules.NoOpenHint(hints),
@@ -28,7 +28,7 @@ internal sealed class EndByTransfer(CaseServices services, ICrimeHints hints) : 
     // While the police have it, the time to decide stands still instead of ending: the case may come back until it is closed.
     protected override async Task<Refusal?> Execute(CaseWork work, Ticked request)
     {
-        var crime = (await work.Tracks()).OfType<CrimeTransfer>().FirstOrDefault(track => track.TakenOver());
+        var crime = (await work.SubProcedures()).OfType<CrimeTransfer>().FirstOrDefault(procedure => procedure.TakenOver());
         if (crime is null or { State: CrimeState.Convicted })
             await work.EndClock("decision", crime is null ? "已移送其他机关" : "已移送并判决");
         return null;

@@ -8,9 +8,9 @@ namespace Qingjian.Cases.Transfers;
 internal sealed record MaterialLine(TransferMaterial Material, MaterialNeed Need, IReadOnlyList<Enclosure> Items, bool Missing);
 
 /// <summary>Holds what the law wants of a transfer against what lies in the file.</summary>
-internal sealed class Materials(MattersDb db, TransferLaw law, SideTracks tracks)
+internal sealed class Materials(MattersDb db, TransferLaw law, SubProcedureStore procedures)
 {
-    public MaterialSet SetOf(Transfer transfer) => law.Set(tracks.TypeOf(transfer), BeijingTime.DayOf(transfer.DeliveredAt ?? db.Now));
+    public MaterialSet SetOf(Transfer transfer) => law.Set(procedures.TypeOf(transfer), BeijingTime.DayOf(transfer.DeliveredAt ?? db.Now));
 
     /// <summary>What would go out now; after the delivery, what did.</summary>
     public async Task<IReadOnlyList<MaterialLine>> Of(Transfer transfer, CancellationToken ct)

@@ -68,9 +68,9 @@ internal static class ReadTransfer
     )
         where T : Correspondence
     {
-        if (await db.Set<T>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } track)
+        if (await db.Set<T>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } procedure)
             return Problems.NotFound();
-        var all = track.Enclosed().Concat(track is Transfer transfer ? (await materials.Of(transfer, ct)).SelectMany(line => line.Items) : []);
+        var all = procedure.Enclosed().Concat(procedure is Transfer transfer ? (await materials.Of(transfer, ct)).SelectMany(line => line.Items) : []);
         switch (all.FirstOrDefault(each => each.Id == item)?.Kind)
         {
             case EnclosureKind.Paper:

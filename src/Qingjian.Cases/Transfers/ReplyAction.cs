@@ -46,23 +46,23 @@ internal static class ReplyHints
 }
 
 /// <summary>What the other authority writes: it does so here, or an officer of the case enters it from its paper.</summary>
-internal abstract class ReplyAction<T, TRequest>(CaseServices services, FileStore files) : ActOnTrack<T, TRequest>(services)
+internal abstract class ReplyAction<T, TRequest>(CaseServices services, FileStore files) : SubProcedureAction<T, TRequest>(services)
     where T : Correspondence
     where TRequest : IReplying
 {
     /// <summary>What follows from it.</summary>
-    protected abstract Task<Refusal?> Follow(T track, TRequest request, TransferReply reply, CaseWork work);
+    protected abstract Task<Refusal?> Follow(T procedure, TRequest request, TransferReply reply, CaseWork work);
 
-    protected override Task<Refusal?> Guard(T track, CaseWork work) => Task.FromResult(work.Caller.IsOutside ? null : work.NotHandler());
+    protected override Task<Refusal?> Guard(T procedure, CaseWork work) => Task.FromResult(work.Caller.IsOutside ? null : work.NotHandler());
 
-    protected sealed override async Task<Refusal?> Execute(T track, TRequest request, CaseWork work)
+    protected sealed override async Task<Refusal?> Execute(T procedure, TRequest request, CaseWork work)
     {
         var fromPaper = !work.Caller.IsOutside;
         var told = fromPaper ? request.ToldOn ?? work.Today : work.Today;
         var on = request.On ?? told;
         var since =
-            track.Replies is [.., var last] ? last.On
-            : track is Transfer { DeliveredAt: { } delivered } ? BeijingTime.DayOf(delivered)
+            procedure.Replies is [.., var last] ? last.On
+            : procedure is Transfer { DeliveredAt: { } delivered } ? BeijingTime.DayOf(delivered)
             : work.Case.FoundOn;
         if (told > work.Today)
             return Refusal.OfField("reply-day", "toldOn", "收到日期不能晚于今天。");
@@ -83,7 +83,7 @@ internal abstract class ReplyAction<T, TRequest>(CaseServices services, FileStor
             [.. found.Select(file => Enclosure.Of(TransferMaterial.Other, file))]
         );
         work.AddHistory(fromPaper ? $"依文书登记：{reply.Word}" : reply.Word, request.Text);
-        track.Replies = [.. track.Replies, reply];
-        return await Follow(track, request, reply, work);
+        procedure.Replies = [.. procedure.Replies, reply];
+        return await Follow(procedure, request, reply, work);
     }
 }

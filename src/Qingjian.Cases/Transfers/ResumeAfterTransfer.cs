@@ -15,7 +15,7 @@ internal sealed class ResumeAfterTransfer(CaseServices services) : CaseAction<Re
                 "still-taken-over",
                 "案件已经退回",
                 $"{TransferLaw.Link}第十六条",
-                async it => (await it.Tracks()).OfType<Transfer>().Any(transfer => transfer.TakenOver()),
+                async it => (await it.SubProcedures()).OfType<Transfer>().Any(transfer => transfer.TakenOver()),
                 "案件仍由受移送的机关办理，退回以后才能恢复办理。"
             ),
         ];

@@ -14,14 +14,14 @@ internal sealed record Completion(
 internal sealed class Supplement<T>(CaseServices services, FileStore files) : ByHandler<T, Completion>(services)
     where T : Transfer
 {
-    protected override async Task<Refusal?> Execute(T track, Completion request, CaseWork work)
+    protected override async Task<Refusal?> Execute(T procedure, Completion request, CaseWork work)
     {
         if (!(await files.Uploaded(request.FileIds, work)).Try(out var found, out var why))
             return why;
         var on = request.On ?? work.Today;
-        if (EventDay.TooEarly(on, track.Replies is [.., var asked] ? asked.ToldOn : null, "收到公安机关通知的日期") is { } early)
+        if (EventDay.TooEarly(on, procedure.Replies is [.., var asked] ? asked.ToldOn : null, "收到公安机关通知的日期") is { } early)
             return early;
-        track.Wrote(work, request.Text, found.Select(file => Enclosure.Of(TransferMaterial.Evidence, file)), on);
+        procedure.Wrote(work, request.Text, found.Select(file => Enclosure.Of(TransferMaterial.Evidence, file)), on);
         await work.EndClock("crime_complete", "已补正", on);
         work.AddHistory(found.Count > 0 ? $"补正材料{found.Count}件" : "书面说明补正情况", request.Text);
         return null;

@@ -37,7 +37,7 @@ internal static class TransfersModule
             .AddTrack(CrimeStateMachine.Table)
             .Corrects<CrimeTransfer>(it =>
                 it.RequiresAny(Permission.InvestigateCases)
-                    .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
+                    .NotFor(SubProcedureRegistration.IsStranger, SubProcedureRegistration.Handlers)
                     .Field(x => x.Charge)
                     .While(x => x.State == CrimeState.Proposed)
                     .Field(x => x.Basis)
@@ -56,7 +56,7 @@ internal static class TransfersModule
             .AddTrack(DemandStateMachine.Table)
             .Corrects<TransferDemand>(it =>
                 it.RequiresAny(Permission.InvestigateCases)
-                    .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
+                    .NotFor(SubProcedureRegistration.IsStranger, SubProcedureRegistration.Handlers)
                     .Field(x => x.Procuratorate)
                     .Field(x => x.Number)
                     .Parts(CorrectReplies.Parts)
@@ -67,7 +67,7 @@ internal static class TransfersModule
             .AddTrack(DetentionStateMachine.Table)
             .Corrects<DetentionTransfer>(it =>
                 it.RequiresAny(Permission.InvestigateCases)
-                    .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
+                    .NotFor(SubProcedureRegistration.IsStranger, SubProcedureRegistration.Handlers)
                     .Field(x => x.Persons)
                     .While(x => x.State is DetentionState.Proposed or DetentionState.SentBack)
                     .Guarded()
@@ -86,7 +86,7 @@ internal static class TransfersModule
             .AddTrack(ReferralStateMachine.Table)
             .Corrects<Referral>(it =>
                 it.RequiresAny(Permission.InvestigateCases)
-                    .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
+                    .NotFor(SubProcedureRegistration.IsStranger, SubProcedureRegistration.Handlers)
                     .Field(x => x.Why)
                     .While(x => x.State == ReferralState.Proposed)
                     .Field(x => x.Designation)
@@ -99,7 +99,7 @@ internal static class TransfersModule
             .AddTrack(DamageStateMachine.Table)
             .Corrects<DamageClaim>(it =>
                 it.RequiresAny(Permission.InvestigateCases)
-                    .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
+                    .NotFor(SubProcedureRegistration.IsStranger, SubProcedureRegistration.Handlers)
                     .Field(x => x.Harm)
                     .Field(x => x.Liable)
                     .LaterField(x => x.Appraised)

@@ -29,7 +29,7 @@ internal static class BareThings
         var entity = (T)Filled(typeof(T));
         entity.State = state;
         fill?.Invoke(entity);
-        if (entity is SideTrack track)
+        if (entity is SubProcedure track)
             track.Join(await host.Bear(CasesModule.StateMachine, CaseState.Investigating), host.Clock.GetUtcNow());
         else
             typeof(T).GetProperty(nameof(IOfEnterprise.EnterpriseId))?.SetValue(entity, Firm);

@@ -52,16 +52,16 @@ internal sealed record CountedKind(string Key, string Title, string Definition, 
     /// <param name="at">Name of the instant of the track by which it counts; a track in which it is null does not.</param>
     /// <param name="only">Which tracks count; null for all.</param>
     public static CountedKind Of<T>(string key, string title, string definition, string at, Expression<Func<T, bool>>? only = null)
-        where T : SideTrack => new(key, title, definition, typeof(T), db => db.Set<T>()
+        where T : SubProcedure => new(key, title, definition, typeof(T), db => db.Set<T>()
                 .Where(only ?? (_ => true))
-                .Select(track => new CountedRow
+                .Select(procedure => new CountedRow
                 {
-                    Id = track.Id,
-                    Division = track.Division,
-                    CaseId = track.CaseId,
-                    CaseNumber = track.CaseNumber,
-                    Title = track.PartyName,
-                    At = EF.Property<DateTimeOffset?>(track, at),
+                    Id = procedure.Id,
+                    Division = procedure.Division,
+                    CaseId = procedure.CaseId,
+                    CaseNumber = procedure.CaseNumber,
+                    Title = procedure.PartyName,
+                    At = EF.Property<DateTimeOffset?>(procedure, at),
                 }));
 
     /// <summary>What counts in an area and period: the rows of the figure and of the list behind it.</summary>
@@ -83,5 +83,5 @@ internal sealed class CountedKinds(IEnumerable<CountedKind> told, IEnumerable<Tr
             typeof(CountedKind)
                 .GetMethod(nameof(CountedKind.Of))!
                 .MakeGenericMethod(track.Row)
-                .Invoke(null, [track.Type, word, "按登记日期计数，不论后来的结果", nameof(SideTrack.BegunAt), null])!;
+                .Invoke(null, [track.Type, word, "按登记日期计数，不论后来的结果", nameof(SubProcedure.BegunAt), null])!;
 }

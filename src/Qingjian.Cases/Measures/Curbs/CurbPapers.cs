@@ -9,10 +9,10 @@ internal static class CurbPapers
 {
     public const string Rules = "环境保护主管部门实施限制生产、停产整治办法";
 
-    public static IReadOnlyList<Block> Order(CaseWork work, Curb track, IReadOnlyList<CaseEvidence> evidence, PaperHead head)
+    public static IReadOnlyList<Block> Order(CaseWork work, Curb procedure, IReadOnlyList<CaseEvidence> evidence, PaperHead head)
     {
         var (caseFile, limits) = (work.Case, work.Limits);
-        var (kind, punished) = (track.Kind == CurbKind.Limit ? PenaltyKinds.Limit : PenaltyKinds.Stop, caseFile.Punished(caseFile.Decision!.Penalty));
+        var (kind, punished) = (procedure.Kind == CurbKind.Limit ? PenaltyKinds.Limit : PenaltyKinds.Stop, caseFile.Punished(caseFile.Decision!.Penalty));
         var providing = punished.Where(one => caseFile.Decision.Penalty.Parts?[one.Number - 1].Kinds.Contains(kind) == true).ToList();
         var grounds = providing.Count > 0 ? providing : punished;
         return
@@ -20,15 +20,15 @@ internal static class CurbPapers
             .. PartyLines(caseFile.Party),
             Head("一、违法事实和证据"),
             .. FactsAndEvidence(caseFile, evidence, "经我局调查，你（单位）", grounds),
-            Head($"二、责令{track.Word}的依据、方式和期限"),
+            Head($"二、责令{procedure.Word}的依据、方式和期限"),
             Body(
-                $"上述行为违反了{Violated(grounds)}的规定，属于“{track.Ground}”的情形。我局已告知陈述申辩和要求听证的权利，经集体讨论，"
-                    + $"于{PaperWords.Of(caseFile.Decision!.On)}作出行政处罚决定（{caseFile.Decision.Number}）。依据{Basis(grounds, track.Basis)}的规定，"
-                    + $"责令你（单位）{track.Word}，改正方式如下："
+                $"上述行为违反了{Violated(grounds)}的规定，属于“{procedure.Ground}”的情形。我局已告知陈述申辩和要求听证的权利，经集体讨论，"
+                    + $"于{PaperWords.Of(caseFile.Decision!.On)}作出行政处罚决定（{caseFile.Decision.Number}）。依据{Basis(grounds, procedure.Basis)}的规定，"
+                    + $"责令你（单位）{procedure.Word}，改正方式如下："
             ),
-            Body(Ended(track.Manner)),
+            Body(Ended(procedure.Manner)),
             Body(
-                track.Kind == CurbKind.Limit
+                procedure.Kind == CurbKind.Limit
                     ? $"限制生产期限为{limits[Curb.Term].LimitOnPaper}，自本决定书送达之日起计算，至到期月与送达日对应之日止；没有对应日的，至该月末日止。"
                     : "停产整治自本决定书送达之日起，至本决定解除之日止。"
             ),
@@ -39,7 +39,7 @@ internal static class CurbPapers
                     + $"本决定自备案之日起解除，我局在解除之日起{limits[Curb.FollowUp].LimitOnPaper}内跟踪检查。"
             ),
             Body(
-                track.Kind == CurbKind.Limit
+                procedure.Kind == CurbKind.Limit
                     ? "限制生产后仍然超过污染物排放标准排放污染物的，我局可以依法责令停产整治。"
                     : "拒不停产或者擅自恢复生产的，我局将报经有批准权的人民政府责令停业、关闭。"
             ),
@@ -50,19 +50,19 @@ internal static class CurbPapers
         ];
     }
 
-    public static IReadOnlyList<Block> Extension(CaseWork work, Curb track, string reason, PaperHead head) =>
+    public static IReadOnlyList<Block> Extension(CaseWork work, Curb procedure, string reason, PaperHead head) =>
         MeasureText.Letter(
             work.Case,
             head,
-            $"我局以{track.Number}决定书责令你（单位）限制生产。因情况复杂：{Ended(reason)}",
-            $"依据{Article($"{Rules}第15条")}的规定，经本机关负责人批准，决定将期限延长{work.Limits[Curb.Term].Extensions[0].LimitOnPaper}，至{PaperWords.Of(track.EndsOn!.Value)}止。",
+            $"我局以{procedure.Number}决定书责令你（单位）限制生产。因情况复杂：{Ended(reason)}",
+            $"依据{Article($"{Rules}第15条")}的规定，经本机关负责人批准，决定将期限延长{work.Limits[Curb.Term].Extensions[0].LimitOnPaper}，至{PaperWords.Of(procedure.EndsOn!.Value)}止。",
             Remedies(work.Case.Agency, work.Limits)
         );
 
-    public static IReadOnlyList<Block> Referral(Case caseFile, Curb track, MeasureGround ground, ReferForClosing.Request asked, PaperHead head) =>
+    public static IReadOnlyList<Block> Referral(Case caseFile, Curb procedure, MeasureGround ground, ReferForClosing.Request asked, PaperHead head) =>
         [
             Flush($"{asked.Government.Trim()}："),
-            Body($"{caseFile.Party.Described}因{caseFile.Joined(one => one.Named())}，被我局以{track.Number}决定书责令{track.Word}。"),
+            Body($"{caseFile.Party.Described}因{caseFile.Joined(one => one.Named())}，被我局以{procedure.Number}决定书责令{procedure.Word}。"),
             Body($"{Ended(asked.Reason)}属于“{ground.Text}”的情形。依据{Article(ground.Article)}的规定，现报请批准责令其停业、关闭。"),
             Ending("妥否，请批示。"),
             Contact(caseFile),

@@ -4,22 +4,22 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.Curbs;
 
 /// <summary>The order holds from its receipt: the party's plan is due, and a limit has its term (限停办法 arts 15, 16).</summary>
-internal sealed class CurbServed(CaseServices services) : ActOnTrack<Curb, PaperServed>(services)
+internal sealed class CurbServed(CaseServices services) : SubProcedureAction<Curb, PaperServed>(services)
 {
-    protected override async Task<Refusal?> Execute(Curb track, PaperServed request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Curb procedure, PaperServed request, CaseWork work)
     {
         if (await work.Check([CaseRules.AfterDecision], (work.Case, request.Paper, request.On)) is { } early)
             return early;
-        track.Served(request.Paper);
+        procedure.Served(request.Paper);
         work.AddHistory($"《{request.Paper.Title}》已送达");
-        if (track.State != CurbState.Ordered || request.Paper.Number != track.Number)
+        if (procedure.State != CurbState.Ordered || request.Paper.Number != procedure.Number)
             return null;
-        (track.State, track.InEffectAt) = (CurbState.InForce, BeijingTime.StartOf(request.On));
+        (procedure.State, procedure.InEffectAt) = (CurbState.InForce, BeijingTime.StartOf(request.On));
         await work.EndClock(Curb.Service, "已送达", request.On);
         await work.StartClock(Curb.PlanTerm, request.On, request.Paper);
-        if (track.Kind == CurbKind.Limit)
+        if (procedure.Kind == CurbKind.Limit)
             await work.StartClock(Curb.Term, request.On, request.Paper);
-        track.EndsOn = (await work.Clocks.Running(track.Id, Curb.Term, work.Cancellation))?.DueOn;
+        procedure.EndsOn = (await work.Clocks.Running(procedure.Id, Curb.Term, work.Cancellation))?.DueOn;
         return null;
     }
 }

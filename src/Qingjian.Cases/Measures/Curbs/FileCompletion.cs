@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.Curbs;
 
 /// <summary>备案整改完成情况 (限停办法 art 17): with the monitoring report and the comparison. The order is lifted on the day of filing.</summary>
-internal sealed class FileCompletion(CaseServices services, FileStore files) : ActOnTrack<Curb, FileCompletion.Request>(services)
+internal sealed class FileCompletion(CaseServices services, FileStore files) : SubProcedureAction<Curb, FileCompletion.Request>(services)
 {
     internal sealed record Request(
         [FormField("整改完成日期")] DateOnly DoneOn,
@@ -16,30 +16,30 @@ internal sealed class FileCompletion(CaseServices services, FileStore files) : A
         [FormField("收到日期", Optional = true, Hint = "仅执法人员登记书面材料时填写")] DateOnly? ReceivedOn = null
     ) : IRequest;
 
-    protected override async Task<Refusal?> Guard(Curb track, CaseWork work) =>
+    protected override async Task<Refusal?> Guard(Curb procedure, CaseWork work) =>
         await work.NeitherPartyNorOfficer()
-        ?? (track.PlanOn is null ? Refusal.Of("no-plan", "整改方案尚未备案并公开（限制生产停产整治办法第十六条），请先备案整改方案。") : null);
+        ?? (procedure.PlanOn is null ? Refusal.Of("no-plan", "整改方案尚未备案并公开（限制生产停产整治办法第十六条），请先备案整改方案。") : null);
 
-    protected override async Task<Refusal?> Execute(Curb track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Curb procedure, Request request, CaseWork work)
     {
-        if (!work.ReceivedOn(track, request.ReceivedOn).Try(out var on, out var why))
+        if (!work.ReceivedOn(procedure, request.ReceivedOn).Try(out var on, out var why))
             return why;
         if (!(await files.Uploaded(request.FileIds, work)).Try(out var stored, out why))
             return why;
         if (stored.Count == 0)
             return Refusal.OfField("no-report", "fileIds", "备案整改完成情况须提交监测报告（限制生产停产整治办法第十七条），请上传。");
-        if (request.DoneOn > on || request.DoneOn < BeijingTime.DayOf(track.InEffectAt!.Value))
+        if (request.DoneOn > on || request.DoneOn < BeijingTime.DayOf(procedure.InEffectAt!.Value))
             return Refusal.OfField("measure-time", "doneOn", "整改完成日期应在收到决定书之后、备案之前，请核对。");
 
         var text = $"{Passages.Ended(request.Result)}与整改前对比：{Passages.Ended(request.Comparison)}公开于：{request.PublishedAt.Trim()}";
-        track.Filings = [.. track.Filings, new("整改完成情况", on, text, [.. stored.Select(one => one.Id)])];
+        procedure.Filings = [.. procedure.Filings, new("整改完成情况", on, text, [.. stored.Select(one => one.Id)])];
         await work.StartClock(Curb.ReportTerm, request.DoneOn);
         await work.EndClock(Curb.ReportTerm, "已备案", on);
         // A limit that ran out before the filing ended by itself.
-        var ranOut = track.EndsOn < on;
-        await work.EndClock(Curb.Term, ranOut ? "期满" : "备案之日解除", ranOut ? track.EndsOn : on);
-        await track.Lift(work, ranOut ? track.EndsOn!.Value.AddDays(1) : on);
-        work.AddHistory($"备案整改完成情况，{track.Word}自{BeijingTime.InChinese(track.EndedOn!.Value)}起解除");
+        var ranOut = procedure.EndsOn < on;
+        await work.EndClock(Curb.Term, ranOut ? "期满" : "备案之日解除", ranOut ? procedure.EndsOn : on);
+        await procedure.Lift(work, ranOut ? procedure.EndsOn!.Value.AddDays(1) : on);
+        work.AddHistory($"备案整改完成情况，{procedure.Word}自{BeijingTime.InChinese(procedure.EndedOn!.Value)}起解除");
         return null;
     }
 }

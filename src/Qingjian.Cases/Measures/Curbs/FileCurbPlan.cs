@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.Curbs;
 
 /// <summary>备案整改方案 (限停办法 art 16): filed with the agency and made public.</summary>
-internal sealed class FileCurbPlan(CaseServices services, FileStore files) : ActOnTrack<Curb, FileCurbPlan.Request>(services)
+internal sealed class FileCurbPlan(CaseServices services, FileStore files) : SubProcedureAction<Curb, FileCurbPlan.Request>(services)
 {
     internal sealed record Request(
         [FormField("整改方案", MaxLength = 4000, Hint = "改正措施、工程进度、资金保障和责任人员")] string Plan,
@@ -14,20 +14,20 @@ internal sealed class FileCurbPlan(CaseServices services, FileStore files) : Act
         [FormField("收到日期", Optional = true, Hint = "仅执法人员登记书面材料时填写")] DateOnly? ReceivedOn = null
     ) : IRequest;
 
-    protected override Task<bool> IsOffered(Curb track, CaseWork work) => Task.FromResult(track.PlanOn is null);
+    protected override Task<bool> IsOffered(Curb procedure, CaseWork work) => Task.FromResult(procedure.PlanOn is null);
 
-    protected override Task<Refusal?> Guard(Curb track, CaseWork work) => work.NeitherPartyNorOfficer();
+    protected override Task<Refusal?> Guard(Curb procedure, CaseWork work) => work.NeitherPartyNorOfficer();
 
-    protected override async Task<Refusal?> Execute(Curb track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Curb procedure, Request request, CaseWork work)
     {
-        if (!work.ReceivedOn(track, request.ReceivedOn).Try(out var on, out var why))
+        if (!work.ReceivedOn(procedure, request.ReceivedOn).Try(out var on, out var why))
             return why;
         if (!(await files.Uploaded(request.FileIds, work)).Try(out var stored, out why))
             return why;
-        track.PlanOn ??= on;
-        track.Filings =
+        procedure.PlanOn ??= on;
+        procedure.Filings =
         [
-            .. track.Filings,
+            .. procedure.Filings,
             new("整改方案", on, $"{Passages.Ended(request.Plan)}公开于：{request.PublishedAt.Trim()}", [.. stored.Select(one => one.Id)]),
         ];
         await work.EndClock(Curb.PlanTerm, "已备案并公开", on);

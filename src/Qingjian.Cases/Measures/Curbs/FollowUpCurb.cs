@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.Curbs;
 
 /// <summary>跟踪检查 (限停办法 art 20). The same act again after a stop goes to the government (art 8).</summary>
-internal sealed class FollowUpCurb(CaseServices services, FileStore files) : ActOnTrack<Curb, FollowUpCurb.Request>(services)
+internal sealed class FollowUpCurb(CaseServices services, FileStore files) : SubProcedureAction<Curb, FollowUpCurb.Request>(services)
 {
     internal sealed record Request(
         [FormField("检查日期", NotFuture = true, Code = "measure-time")] DateOnly On,
@@ -19,19 +19,19 @@ internal sealed class FollowUpCurb(CaseServices services, FileStore files) : Act
             ? Refusal.Of("not-lifted", "跟踪检查在解除之后进行（限制生产停产整治办法第二十条），当事人尚未备案整改完成情况。")
             : null;
 
-    protected override Task<Refusal?> Guard(Curb track, CaseWork work) => work.Uncertified();
+    protected override Task<Refusal?> Guard(Curb procedure, CaseWork work) => work.Uncertified();
 
-    protected override async Task<Refusal?> Execute(Curb track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Curb procedure, Request request, CaseWork work)
     {
-        if (request.On < track.EndedOn)
+        if (request.On < procedure.EndedOn)
             return Refusal.OfField("measure-time", "on", "检查日期应在解除之后、今天之前，请核对。");
         if (!(await files.Uploaded(request.FileIds, work)).Try(out var stored, out var why))
             return why;
         var found = request.Relapsed ? "又实施同一违法行为" : "未发现违法行为";
-        track.FollowedUpOn = request.On;
-        track.Filings = [.. track.Filings, new("跟踪检查", request.On, $"{found}。{request.Reason.Trim()}", [.. stored.Select(one => one.Id)])];
-        if (request.Relapsed && track.Kind == CurbKind.Stop)
-            track.State = CurbState.Relapsed;
+        procedure.FollowedUpOn = request.On;
+        procedure.Filings = [.. procedure.Filings, new("跟踪检查", request.On, $"{found}。{request.Reason.Trim()}", [.. stored.Select(one => one.Id)])];
+        if (request.Relapsed && procedure.Kind == CurbKind.Stop)
+            procedure.State = CurbState.Relapsed;
         await work.EndClock(Curb.FollowUp, found, request.On);
         work.AddHistory($"跟踪检查：{found}");
         return null;

@@ -5,13 +5,13 @@ namespace Qingjian.Cases.Measures.Curbs;
 
 /// <summary>The order itself (DOC34 or DOC35), whose service is due from now on (限停办法 arts 13, 14).</summary>
 [Issues("DOC34", "DOC35")]
-internal sealed class IssueCurb(CaseServices services) : ActOnTrack<Curb, Case>(services)
+internal sealed class IssueCurb(CaseServices services) : SubProcedureAction<Curb, Case>(services)
 {
-    protected override async Task<Refusal?> Execute(Curb track, Case request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Curb procedure, Case request, CaseWork work)
     {
         var evidence = await work.Evidence();
-        var paper = await track.Issued(work.Issue(track.Kind == CurbKind.Limit ? "DOC34" : "DOC35", head => CurbPapers.Order(work, track, evidence, head)));
-        track.Number = paper.Number!;
+        var paper = await procedure.Issued(work.Issue(procedure.Kind == CurbKind.Limit ? "DOC34" : "DOC35", head => CurbPapers.Order(work, procedure, evidence, head)));
+        procedure.Number = paper.Number!;
         await work.StartClock(Curb.Service, work.Today, paper);
         return null;
     }

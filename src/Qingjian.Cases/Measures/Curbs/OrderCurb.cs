@@ -50,7 +50,7 @@ internal sealed class OrderCurb(CaseServices services, MeasureLaw law, CurbTrust
                     : null
             ),
             new("curb-ordered", "还没有责令过", "", async it =>
-                Kind(it.Work, it.Request) is var kind && (await it.Work.Tracks()).OfType<Curb>().Any(other => other.Kind == kind && other.State != CurbState.Ended)
+                Kind(it.Work, it.Request) is var kind && (await it.Work.SubProcedures()).OfType<Curb>().Any(other => other.Kind == kind && other.State != CurbState.Ended)
                     ? $"本案已经责令{kind.InChinese()}。再次责令的，须另行告知并决定。"
                     : null
             ),

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.Curbs;
 
 /// <summary>登记政府批复: the plant is closed, or the order goes on where it stood.</summary>
-internal sealed class RecordClosingReply(CaseServices services, FileStore files) : ActOnTrack<Curb, RecordClosingReply.Request>(services)
+internal sealed class RecordClosingReply(CaseServices services, FileStore files) : SubProcedureAction<Curb, RecordClosingReply.Request>(services)
 {
     internal sealed record Request(
         [FormField("批准停业、关闭", Optional = true)] bool Approved,
@@ -14,26 +14,26 @@ internal sealed class RecordClosingReply(CaseServices services, FileStore files)
         [FormField("批复日期", Optional = true, NotFuture = true, Hint = EventDay.Hint)] DateOnly? On = null
     ) : IRequest, IHasReason;
 
-    protected override Task<Refusal?> Guard(Curb track, CaseWork work) => work.Uncertified();
+    protected override Task<Refusal?> Guard(Curb procedure, CaseWork work) => work.Uncertified();
 
-    protected override async Task<Refusal?> Execute(Curb track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Curb procedure, Request request, CaseWork work)
     {
         if (!(await files.Uploaded(request.FileIds, work)).Try(out var stored, out var why))
             return why;
         var on = request.On ?? work.Today;
-        if (EventDay.TooEarly(on, BeijingTime.DayOf(track.BegunAt), "责令限产、停产的日期") is { } early)
+        if (EventDay.TooEarly(on, BeijingTime.DayOf(procedure.BegunAt), "责令限产、停产的日期") is { } early)
             return early;
         var answer = request.Approved ? "政府批准停业、关闭" : "政府未批准停业、关闭";
-        track.Filings = [.. track.Filings, new(answer, on, request.Reason.Trim(), [.. stored.Select(one => one.Id)])];
-        track.State =
+        procedure.Filings = [.. procedure.Filings, new(answer, on, request.Reason.Trim(), [.. stored.Select(one => one.Id)])];
+        procedure.State =
             request.Approved ? CurbState.ShutDown
-            : track.EndedOn is null ? CurbState.InForce
-            : track.FollowedUpOn is null ? CurbState.Lifted
+            : procedure.EndedOn is null ? CurbState.InForce
+            : procedure.FollowedUpOn is null ? CurbState.Lifted
             : CurbState.FollowedUp;
         if (request.Approved)
         {
-            track.EndedOn ??= on;
-            await work.Clocks.EndAll(track.Id, on, "停业、关闭", work.Cancellation);
+            procedure.EndedOn ??= on;
+            await work.Clocks.EndAll(procedure.Id, on, "停业、关闭", work.Cancellation);
         }
 
         work.AddHistory(answer);

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.Curbs;
 
 /// <summary>登记停止排污: the officers saw that the order put an end to the discharge, which ends a daily fine (按日办法 art 20).</summary>
-internal sealed class RecordHalt(CaseServices services) : ActOnTrack<Curb, RecordHalt.Request>(services)
+internal sealed class RecordHalt(CaseServices services) : SubProcedureAction<Curb, RecordHalt.Request>(services)
 {
     internal sealed record Request(
         [FormField("停止违法排污的日期", Hint = "自这一天起不再按日计罚", NotFuture = true, Code = "measure-time")] DateOnly On,
@@ -12,15 +12,15 @@ internal sealed class RecordHalt(CaseServices services) : ActOnTrack<Curb, Recor
         long Version
     ) : IRequest, IHasReason;
 
-    protected override Task<bool> IsOffered(Curb track, CaseWork work) => Task.FromResult(track.HaltedOn is null);
+    protected override Task<bool> IsOffered(Curb procedure, CaseWork work) => Task.FromResult(procedure.HaltedOn is null);
 
-    protected override Task<Refusal?> Guard(Curb track, CaseWork work) => work.Uncertified();
+    protected override Task<Refusal?> Guard(Curb procedure, CaseWork work) => work.Uncertified();
 
-    protected override Task<Refusal?> Execute(Curb track, Request request, CaseWork work)
+    protected override Task<Refusal?> Execute(Curb procedure, Request request, CaseWork work)
     {
-        if (request.On < BeijingTime.DayOf(track.InEffectAt!.Value))
+        if (request.On < BeijingTime.DayOf(procedure.InEffectAt!.Value))
             return Task.FromResult<Refusal?>(Refusal.OfField("measure-time", "on", "停止排污的日期应在决定书送达之后、今天之前，请核对。"));
-        track.HaltedOn = request.On;
+        procedure.HaltedOn = request.On;
         work.AddHistory($"{BeijingTime.InChinese(request.On)}起停止违法排污");
         return Task.FromResult<Refusal?>(null);
     }

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Measures.Curbs;
 
 /// <summary>报请停业关闭 (DOC35G, 限停办法 art 8): only a government closes a plant.</summary>
 [Issues("DOC35G")]
-internal sealed class ReferForClosing(CaseServices services, MeasureLaw law, CurbTrust trust) : ActOnTrack<Curb, ReferForClosing.Request>(services)
+internal sealed class ReferForClosing(CaseServices services, MeasureLaw law, CurbTrust trust) : SubProcedureAction<Curb, ReferForClosing.Request>(services)
 {
     /// <param name="GroundId">A ground of <c>law/measures</c>.</param>
     /// <param name="Government">The government that may approve.</param>
@@ -23,13 +23,13 @@ internal sealed class ReferForClosing(CaseServices services, MeasureLaw law, Cur
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override Task<Refusal?> Guard(Curb track, CaseWork work) => work.Check([trust.Confirmed]);
+    protected override Task<Refusal?> Guard(Curb procedure, CaseWork work) => work.Check([trust.Confirmed]);
 
-    protected override async Task<Refusal?> Execute(Curb track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Curb procedure, Request request, CaseWork work)
     {
         if (law.On(work.Today).Find(GroundFor.Closing, request.GroundId) is not { } ground)
             return Refusal.OfField("no-ground", "groundId", "报请停业、关闭须有法定情形（限制生产停产整治办法第八条），请从列表中选择。");
-        await work.Issue("DOC35G", head => CurbPapers.Referral(work.Case, track, ground, request, head));
+        await work.Issue("DOC35G", head => CurbPapers.Referral(work.Case, procedure, ground, request, head));
         work.AddHistory($"报请{request.Government.Trim()}责令停业、关闭");
         return null;
     }

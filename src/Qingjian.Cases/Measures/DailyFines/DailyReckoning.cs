@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.DailyFines;
 
 /// <summary>Gathers what a daily fine rests on from the original case, and writes it into the case that imposes it.</summary>
-internal sealed class DailyReckoning(MattersDb db, SideTracks tracks, Rulebook book, CaseLaw causes, MeasureLaw law)
+internal sealed class DailyReckoning(MattersDb db, SubProcedureStore procedures, Rulebook book, CaseLaw causes, MeasureLaw law)
 {
     /// <summary>The daily cases that follow on a case, oldest first.</summary>
     public Task<List<Case>> Following(string originalId, CancellationToken ct) =>
@@ -25,7 +25,7 @@ internal sealed class DailyReckoning(MattersDb db, SideTracks tracks, Rulebook b
         var halts = new List<DateOnly?> { stoppedOn };
         halts.AddRange(others.Select(caseFile => caseFile.Daily!.StoppedOn));
         foreach (var caseFile in following.Prepend(original))
-            halts.AddRange((await tracks.Of(caseFile, ct)).OfType<Restraint>().Select(measure => measure.HaltedOn));
+            halts.AddRange((await procedures.Of(caseFile, ct)).OfType<Restraint>().Select(measure => measure.HaltedOn));
         return DailyDays.Count([.. orders.Select(Round)], halts.OfType<DateOnly>());
 
         OrderRound Round(Rectification order) =>

@@ -6,17 +6,17 @@ namespace Qingjian.Cases.Measures.Preservations;
 
 /// <summary>批准 (DOC09A, 办法30 art 32): beforehand, or within the hours after an emergency.</summary>
 [Issues("DOC09A")]
-internal sealed class ApprovePreservation(CaseServices services) : ActOnTrack<Preservation, Ticked>(services)
+internal sealed class ApprovePreservation(CaseServices services) : SubProcedureAction<Preservation, Ticked>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override Task<Refusal?> Guard(Preservation track, CaseWork work) => track.Over(work);
+    protected override Task<Refusal?> Guard(Preservation procedure, CaseWork work) => procedure.Over(work);
 
-    protected override async Task<Refusal?> Execute(Preservation track, Ticked request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Preservation procedure, Ticked request, CaseWork work)
     {
-        await work.Issue("DOC09A", _ => PreservationPapers.Approval(work, track, $"批准。{request.Reason.Trim()}"));
+        await work.Issue("DOC09A", _ => PreservationPapers.Approval(work, procedure, $"批准。{request.Reason.Trim()}"));
         await work.EndClock(Preservation.Backfill, "已批准");
-        (track.ApprovedAt, track.State) = (work.Now, track.InEffectAt is null ? PreservationState.Approved : PreservationState.Kept);
+        (procedure.ApprovedAt, procedure.State) = (work.Now, procedure.InEffectAt is null ? PreservationState.Approved : PreservationState.Kept);
         return null;
     }
 }

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Measures.Preservations;
 
 /// <summary>作出处理 (DOC10, 办法30 art 33): one of four ways, each of which ends the registration. Copies go into the evidence of the case.</summary>
 [Issues("DOC10")]
-internal sealed class DisposeOfEvidence(CaseServices services, FileStore files) : ActOnTrack<Preservation, DisposeOfEvidence.Request>(services)
+internal sealed class DisposeOfEvidence(CaseServices services, FileStore files) : SubProcedureAction<Preservation, DisposeOfEvidence.Request>(services)
 {
     internal sealed record Request(
         [FormField("处理方式")] PreservationDisposal Disposal,
@@ -23,16 +23,16 @@ internal sealed class DisposeOfEvidence(CaseServices services, FileStore files) 
             _ => null,
         };
 
-    protected override async Task<Refusal?> Guard(Preservation track, CaseWork work) => await work.Uncertified() ?? await track.Over(work);
+    protected override async Task<Refusal?> Guard(Preservation procedure, CaseWork work) => await work.Uncertified() ?? await procedure.Over(work);
 
-    protected override async Task<Refusal?> Execute(Preservation track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Preservation procedure, Request request, CaseWork work)
     {
         var (caseFile, way) = (work.Case, request.Disposal.InChinese());
         if (!(await files.Uploaded(request.FileIds, work)).Try(out var stored, out var why))
             return why;
         if (request.Disposal is PreservationDisposal.Secured or PreservationDisposal.Appraised && stored.Count == 0)
             return Refusal.OfField("not-secured", "fileIds", "采取保全措施或者送交鉴定的（生态环境行政处罚办法第三十三条），请上传保全的材料或者鉴定委托书。");
-        if (request.Disposal == PreservationDisposal.Seized && !(await work.Tracks()).OfType<Seizure>().Any(seizure => seizure.State == SeizureState.Seized))
+        if (request.Disposal == PreservationDisposal.Seized && !(await work.SubProcedures()).OfType<Seizure>().Any(seizure => seizure.State == SeizureState.Seized))
             return Refusal.OfField(
                 "not-seized",
                 "disposal",
@@ -42,13 +42,13 @@ internal sealed class DisposeOfEvidence(CaseServices services, FileStore files) 
         var ordinal = await work.Db.Set<CaseEvidence>().CountAsync(one => one.CaseId == caseFile.Id, work.Cancellation);
         foreach (var one in stored)
         {
-            Exhibits.Add(work, caseFile, ++ordinal, one.Name, $"先行登记保存（{track.Number}）的{HeldThing.Line(track.Things)}的情况", work.Today, one);
+            Exhibits.Add(work, caseFile, ++ordinal, one.Name, $"先行登记保存（{procedure.Number}）的{HeldThing.Line(procedure.Things)}的情况", work.Today, one);
             caseFile.EvidenceVersion++;
         }
 
-        (track.Disposal, track.EndedOn) = (request.Disposal, work.Today);
+        (procedure.Disposal, procedure.EndedOn) = (request.Disposal, work.Today);
         var done = $"{(request.Disposal == PreservationDisposal.Released ? "" : $"我局已对有关证据作出处理：{way}。")}{Passages.Ended(request.Reason)}";
-        await track.Issued(work.Issue("DOC10", head => PreservationPapers.Release(caseFile, track, done, head)));
+        await procedure.Issued(work.Issue("DOC10", head => PreservationPapers.Release(caseFile, procedure, done, head)));
         await work.EndClock(Preservation.Term, way);
         work.AddHistory($"作出处理：{way}");
         return null;

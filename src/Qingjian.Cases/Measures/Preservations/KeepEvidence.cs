@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Measures.Preservations;
 
 /// <summary>实施登记保存 (DOC09, 办法30 art 32): counted on the spot and signed; without approval only in an emergency to which a head agreed.</summary>
 [Issues("DOC09")]
-internal sealed class KeepEvidence(CaseServices services) : ActOnTrack<Preservation, KeepEvidence.Request>(services)
+internal sealed class KeepEvidence(CaseServices services) : SubProcedureAction<Preservation, KeepEvidence.Request>(services)
 {
     internal sealed record Request(
         [FormField("实施时间")] DateTimeOffset At,
@@ -17,14 +17,14 @@ internal sealed class KeepEvidence(CaseServices services) : ActOnTrack<Preservat
             string? Urgency = null
     ) : IRequest;
 
-    protected override Task<Refusal?> Guard(Preservation track, CaseWork work) => work.Uncertified();
+    protected override Task<Refusal?> Guard(Preservation procedure, CaseWork work) => work.Uncertified();
 
-    protected override async Task<Refusal?> Execute(Preservation track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Preservation procedure, Request request, CaseWork work)
     {
         var site = new OnSite(request.Presence, request.Attendee, request.Witness);
         if ((OnSite.Untimely(work, request.At) ?? site.Unsigned("生态环境行政处罚办法第三十二条")) is { } why)
             return why;
-        var urgent = OnSite.Early(request.At, track.ApprovedAt);
+        var urgent = OnSite.Early(request.At, procedure.ApprovedAt);
         if (urgent && string.IsNullOrWhiteSpace(request.Urgency))
             return Refusal.OfField(
                 "not-approved",
@@ -32,13 +32,13 @@ internal sealed class KeepEvidence(CaseServices services) : ActOnTrack<Preservat
                 "先行登记保存须经负责人批准（生态环境行政处罚办法第三十二条）。情况紧急的，请写明负责人以即时通讯方式同意的情况。"
             );
 
-        track.InEffectAt = request.At;
-        var paper = await track.Issued(work.Issue("DOC09", head => PreservationPapers.Notice(work, track, site, head)));
-        track.Number = paper.Number!;
+        procedure.InEffectAt = request.At;
+        var paper = await procedure.Issued(work.Issue("DOC09", head => PreservationPapers.Notice(work, procedure, site, head)));
+        procedure.Number = paper.Number!;
         await work.StartClock(Preservation.Term, BeijingTime.DayOf(request.At), paper);
-        if (track.ApprovedAt is null)
+        if (procedure.ApprovedAt is null)
             await work.StartClock(Preservation.Backfill, request.At);
-        track.State = track.ApprovedAt is null ? PreservationState.Unapproved : PreservationState.Kept;
+        procedure.State = procedure.ApprovedAt is null ? PreservationState.Unapproved : PreservationState.Kept;
         work.AddHistory($"{(urgent ? "情况紧急，当场" : "实施")}登记保存，{site.Described()}", request.Urgency);
         return null;
     }

@@ -6,18 +6,18 @@ namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>批准 (DOC29): beforehand, or within the hours after an emergency (查封办法 art 13).</summary>
 [Issues("DOC29")]
-internal sealed class ApproveSeizure(CaseServices services) : ActOnTrack<Seizure, Ticked>(services)
+internal sealed class ApproveSeizure(CaseServices services) : SubProcedureAction<Seizure, Ticked>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override async Task<Refusal?> Guard(Seizure track, CaseWork work) =>
-        track.InEffectAt is null ? await SecondSeizure.OfHeldOrApproved(work, track.Things) : track.Over(work.Today);
+    protected override async Task<Refusal?> Guard(Seizure procedure, CaseWork work) =>
+        procedure.InEffectAt is null ? await SecondSeizure.OfHeldOrApproved(work, procedure.Things) : procedure.Over(work.Today);
 
-    protected override async Task<Refusal?> Execute(Seizure track, Ticked request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Seizure procedure, Ticked request, CaseWork work)
     {
-        await work.Issue("DOC29", _ => SeizurePapers.Approval(work, track, $"批准。{request.Reason.Trim()}"));
+        await work.Issue("DOC29", _ => SeizurePapers.Approval(work, procedure, $"批准。{request.Reason.Trim()}"));
         await work.EndClock(Seizure.Backfill, "已批准");
-        (track.ApprovedAt, track.State) = (work.Now, track.InEffectAt is null ? SeizureState.Approved : SeizureState.Seized);
+        (procedure.ApprovedAt, procedure.State) = (work.Now, procedure.InEffectAt is null ? SeizureState.Approved : SeizureState.Seized);
         return null;
     }
 }

@@ -4,9 +4,9 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>公告期满 (查封办法 art 21): nobody came; losses fall on the party.</summary>
-internal sealed class EndClaimNotice(CaseServices services) : ActOnTrack<Seizure, TimeUp>(services)
+internal sealed class EndClaimNotice(CaseServices services) : SubProcedureAction<Seizure, TimeUp>(services)
 {
-    protected override async Task<Refusal?> Execute(Seizure track, TimeUp request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Seizure procedure, TimeUp request, CaseWork work)
     {
         await work.EndClock(Seizure.Claim, "逾期未领回", request.LastDay);
         work.AddHistory("公告期满未领回，损失由当事人承担（查封扣押办法第二十一条）");

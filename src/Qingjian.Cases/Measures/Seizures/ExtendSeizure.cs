@@ -6,27 +6,27 @@ namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>延长期限 (DOC32, 强制法 art 25): by the head, before the term is over, once.</summary>
 [Issues("DOC32")]
-internal sealed class ExtendSeizure(CaseServices services, MeasureLaw law) : ActOnTrack<Seizure, Ticked>(services)
+internal sealed class ExtendSeizure(CaseServices services, MeasureLaw law) : SubProcedureAction<Seizure, Ticked>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
     public override Refusal? StateRefusal(Seizure entity) => entity.State == SeizureState.Overdue ? entity.MustRelease() : null;
 
-    protected override Task<Refusal?> Guard(Seizure track, CaseWork work) =>
+    protected override Task<Refusal?> Guard(Seizure procedure, CaseWork work) =>
         Task.FromResult(
-            track.ExtendedOn is null
-                ? track.Over(work.Today)
+            procedure.ExtendedOn is null
+                ? procedure.Over(work.Today)
                 : Refusal.Of("extended-once", "查封、扣押期限已经延长过一次，不得再次延长（行政强制法第二十五条、查封扣押办法第十五条），请在期满前解除。")
         );
 
-    protected override async Task<Refusal?> Execute(Seizure track, Ticked request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Seizure procedure, Ticked request, CaseWork work)
     {
-        if (await work.Clocks.Extend(track.Id, Seizure.Term, work.Caller.Name, request.Reason.Trim(), work.Today, work.Cancellation) is { } why)
+        if (await work.Clocks.Extend(procedure.Id, Seizure.Term, work.Caller.Name, request.Reason.Trim(), work.Today, work.Cancellation) is { } why)
             return why;
-        await track.Follow(work, law);
-        (track.ExtendedOn, track.Report) = (work.Today, track.Application is null ? null : track.Report);
-        await track.Issued(work.Issue("DOC32", head => SeizurePapers.Extension(work, track, request.Reason, head)));
-        work.AddHistory($"延长期限至{BeijingTime.InChinese(track.EndsOn!.Value)}");
+        await procedure.Follow(work, law);
+        (procedure.ExtendedOn, procedure.Report) = (work.Today, procedure.Application is null ? null : procedure.Report);
+        await procedure.Issued(work.Issue("DOC32", head => SeizurePapers.Extension(work, procedure, request.Reason, head)));
+        work.AddHistory($"延长期限至{BeijingTime.InChinese(procedure.EndsOn!.Value)}");
         return null;
     }
 }

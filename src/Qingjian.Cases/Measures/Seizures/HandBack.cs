@@ -4,19 +4,19 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>登记领回 (强制法 art 28): who fetched the things, and when.</summary>
-internal sealed class HandBack(CaseServices services) : ActOnTrack<Seizure, HandBack.Request>(services)
+internal sealed class HandBack(CaseServices services) : SubProcedureAction<Seizure, HandBack.Request>(services)
 {
     internal sealed record Request([FormField("领回日期")] DateOnly On, [FormField("领取人", MaxLength = 50)] string Receiver, long Version) : IRequest;
 
     public static Refusal WrongDay => Refusal.OfField("measure-time", "on", "领回日期应在解除之后、今天之前，请核对。");
 
-    protected override Task<Refusal?> Guard(Seizure track, CaseWork work) => work.Uncertified();
+    protected override Task<Refusal?> Guard(Seizure procedure, CaseWork work) => work.Uncertified();
 
-    protected override async Task<Refusal?> Execute(Seizure track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Seizure procedure, Request request, CaseWork work)
     {
-        if (request.On > work.Today || request.On < track.EndedOn)
+        if (request.On > work.Today || request.On < procedure.EndedOn)
             return WrongDay;
-        track.Returned(track.Unreturned(), request.On);
+        procedure.Returned(procedure.Unreturned(), request.On);
         await work.EndClock(Seizure.Claim, "已领回", request.On);
         work.AddHistory($"{request.Receiver.Trim()}于{BeijingTime.InChinese(request.On)}领回");
         return null;

@@ -4,27 +4,27 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>登记部分领回 (强制法 art 28): what was released in part and served goes back, while the rest is held.</summary>
-internal sealed class HandBackPart(CaseServices services) : ActOnTrack<Seizure, HandBack.Request>(services)
+internal sealed class HandBackPart(CaseServices services) : SubProcedureAction<Seizure, HandBack.Request>(services)
 {
-    protected override Task<bool> IsOffered(Seizure track, CaseWork work) => Task.FromResult(track.Unreturned().Count > 0);
+    protected override Task<bool> IsOffered(Seizure procedure, CaseWork work) => Task.FromResult(procedure.Unreturned().Count > 0);
 
-    protected override async Task<Refusal?> Guard(Seizure track, CaseWork work) =>
+    protected override async Task<Refusal?> Guard(Seizure procedure, CaseWork work) =>
         await work.Uncertified()
         ?? (
-            track.Unreturned().Count == 0 ? Refusal.Of("nothing-to-claim", "没有已经解除而尚未退还的扣押财物（行政强制法第二十八条）。")
-            : Served(track).Count == 0 ? Refusal.Of("release-not-served", "须先送达部分解除决定书，通知当事人领回（查封扣押办法第二十一条）。")
+            procedure.Unreturned().Count == 0 ? Refusal.Of("nothing-to-claim", "没有已经解除而尚未退还的扣押财物（行政强制法第二十八条）。")
+            : Served(procedure).Count == 0 ? Refusal.Of("release-not-served", "须先送达部分解除决定书，通知当事人领回（查封扣押办法第二十一条）。")
             : null
         );
 
-    protected override Task<Refusal?> Execute(Seizure track, HandBack.Request request, CaseWork work)
+    protected override Task<Refusal?> Execute(Seizure procedure, HandBack.Request request, CaseWork work)
     {
-        var parts = Served(track);
+        var parts = Served(procedure);
         if (request.On > work.Today || request.On < parts[^1].On)
             return Task.FromResult<Refusal?>(HandBack.WrongDay);
-        track.Returned(parts, request.On);
+        procedure.Returned(parts, request.On);
         work.AddHistory($"{request.Receiver.Trim()}于{BeijingTime.InChinese(request.On)}领回{HeldThing.Line(parts.SelectMany(part => part.Things))}");
         return Task.FromResult<Refusal?>(null);
     }
 
-    private static List<PartRelease> Served(Seizure track) => track.Unreturned().FindAll(part => part.ServedOn is not null);
+    private static List<PartRelease> Served(Seizure procedure) => procedure.Unreturned().FindAll(part => part.ServedOn is not null);
 }

@@ -4,9 +4,9 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>期限届满 (强制法 art 28): nothing is left but the release. The clock runs on, and so tells how late that came.</summary>
-internal sealed class OverrunSeizure(CaseServices services) : ActOnTrack<Seizure, TimeUp>(services)
+internal sealed class OverrunSeizure(CaseServices services) : SubProcedureAction<Seizure, TimeUp>(services)
 {
-    protected override Task<Refusal?> Execute(Seizure track, TimeUp request, CaseWork work)
+    protected override Task<Refusal?> Execute(Seizure procedure, TimeUp request, CaseWork work)
     {
         work.AddHistory($"期限已于{BeijingTime.InChinese(request.LastDay)}届满，应当解除（行政强制法第二十八条）");
         return Task.FromResult<Refusal?>(null);

@@ -10,7 +10,7 @@ namespace Qingjian.Cases.Measures.Seizures;
 /// it would be a second one. What was seized in an emergency is released at once (art 13).
 /// </summary>
 [Issues("DOC29", "DOC33")]
-internal sealed class RefuseSeizure(CaseServices services, MeasureLaw law) : ActOnTrack<Seizure, RefuseSeizure.Request>(services)
+internal sealed class RefuseSeizure(CaseServices services, MeasureLaw law) : SubProcedureAction<Seizure, RefuseSeizure.Request>(services)
 {
     /// <param name="Reason">Why.</param>
     /// <param name="Version">Version shown.</param>
@@ -27,11 +27,11 @@ internal sealed class RefuseSeizure(CaseServices services, MeasureLaw law) : Act
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override async Task<Refusal?> Execute(Seizure track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Seizure procedure, Request request, CaseWork work)
     {
         var exemption = law.On(work.Today).Find(GroundFor.Exemption, request.ExemptionId);
-        var twice = track.InEffectAt is null && await SecondSeizure.OfHeldOrApproved(work, track.Things, track.Id) is not null;
-        if (exemption is null && (request.ExemptionId is not null || (track.Required && !request.Unfounded && !twice)))
+        var twice = procedure.InEffectAt is null && await SecondSeizure.OfHeldOrApproved(work, procedure.Things, procedure.Id) is not null;
+        if (exemption is null && (request.ExemptionId is not null || (procedure.Required && !request.Unfounded && !twice)))
             return Refusal.OfField(
                 "seizure-required",
                 "exemptionId",
@@ -42,11 +42,11 @@ internal sealed class RefuseSeizure(CaseServices services, MeasureLaw law) : Act
             : request.Unfounded ? "所报情形不成立，不予实施。"
             : twice ? "清单中有已经查封、扣押或者已经批准查封、扣押的对象，依据《行政强制法》第二十三条不予实施。"
             : "不予实施。";
-        await work.Issue("DOC29", _ => SeizurePapers.Approval(work, track, ground + request.Reason.Trim()));
+        await work.Issue("DOC29", _ => SeizurePapers.Approval(work, procedure, ground + request.Reason.Trim()));
         work.AddHistory(ground.TrimEnd('。'));
-        track.State = track.InEffectAt is null ? SeizureState.Dropped : SeizureState.Released;
-        if (track.InEffectAt is not null)
-            await ReleaseSeizure.Lift(track, work, "该措施未获本机关负责人批准。", "行政强制法第19条");
+        procedure.State = procedure.InEffectAt is null ? SeizureState.Dropped : SeizureState.Released;
+        if (procedure.InEffectAt is not null)
+            await ReleaseSeizure.Lift(procedure, work, "该措施未获本机关负责人批准。", "行政强制法第19条");
         return null;
     }
 }

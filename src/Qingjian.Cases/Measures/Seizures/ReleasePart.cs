@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>部分解除 (DOC33R, 强制法 art 28): the head sets some things free; the rest stays held for the term that runs.</summary>
 [Issues("DOC33R")]
-internal sealed class ReleasePart(CaseServices services) : ActOnTrack<Seizure, ReleasePart.Request>(services)
+internal sealed class ReleasePart(CaseServices services) : SubProcedureAction<Seizure, ReleasePart.Request>(services)
 {
     /// <param name="Line">Place in the list of what is held, from 1.</param>
     /// <param name="Amount">How much of it, in the unit of its quantity; null for all.</param>
@@ -17,21 +17,21 @@ internal sealed class ReleasePart(CaseServices services) : ActOnTrack<Seizure, R
 
     public override Refusal? StateRefusal(Seizure entity) => entity.State == SeizureState.Overdue ? entity.MustRelease() : null;
 
-    protected override Task<Refusal?> Guard(Seizure track, CaseWork work) => Task.FromResult(track.Over(work.Today));
+    protected override Task<Refusal?> Guard(Seizure procedure, CaseWork work) => Task.FromResult(procedure.Over(work.Today));
 
-    protected override async Task<Refusal?> Execute(Seizure track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Seizure procedure, Request request, CaseWork work)
     {
         if (request.Ground is ReleaseGround.NoViolation or ReleaseGround.Expired)
             return Refusal.OfField("release-all", "ground", $"{request.Ground.InChinese()}的，应当全部解除（行政强制法第二十八条），请改用“解除”。");
-        if (!Divide(track.Left(), request.Parts).Try(out var lists, out var why))
+        if (!Divide(procedure.Left(), request.Parts).Try(out var lists, out var why))
             return why;
-        var paper = await track.Issued(work.Issue("DOC33R", head => SeizurePapers.PartRelease(work, track, request, lists.Freed, lists.Left, head)));
-        track.Releases = [.. track.Releases, new(paper.Id, paper.Number!, work.Today, lists.Freed, lists.Left)];
+        var paper = await procedure.Issued(work.Issue("DOC33R", head => SeizurePapers.PartRelease(work, procedure, request, lists.Freed, lists.Left, head)));
+        procedure.Releases = [.. procedure.Releases, new(paper.Id, paper.Number!, work.Today, lists.Freed, lists.Left)];
         await work.StartClock(Seizure.Service, work.Today, paper);
         // An application that the officers have checked is answered with it; one that they have not goes on.
-        if (track.Report is not null)
+        if (procedure.Report is not null)
         {
-            (track.Application, track.Report) = (null, null);
+            (procedure.Application, procedure.Report) = (null, null);
             await work.EndClock(Seizure.Check, "部分解除");
         }
         work.AddHistory($"部分解除：{HeldThing.Line(lists.Freed)}");

@@ -27,30 +27,30 @@ internal enum ReleaseGround
 
 /// <summary>解除 (DOC33): by the head, at any time.</summary>
 [Issues("DOC33")]
-internal sealed class ReleaseSeizure(CaseServices services) : ActOnTrack<Seizure, ReleaseSeizure.Request>(services)
+internal sealed class ReleaseSeizure(CaseServices services) : SubProcedureAction<Seizure, ReleaseSeizure.Request>(services)
 {
     internal sealed record Request([FormField("解除情形")] ReleaseGround Ground, [FormField("理由", MaxLength = 1000)] string Reason, long Version) : IRequest, IHasReason;
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override async Task<Refusal?> Execute(Seizure track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Seizure procedure, Request request, CaseWork work)
     {
-        await Lift(track, work, Why(track, request.Ground, request.Reason, "清单所列对象"), Basis(request.Ground));
-        work.AddHistory($"解除{track.Word}：{request.Ground.InChinese()}");
+        await Lift(procedure, work, Why(procedure, request.Ground, request.Reason, "清单所列对象"), Basis(request.Ground));
+        work.AddHistory($"解除{procedure.Word}：{request.Ground.InChinese()}");
         return null;
     }
 
     /// <summary>What was found, and what follows from it for the things that are set free.</summary>
-    public static string Why(Seizure track, ReleaseGround ground, string reason, string things) =>
+    public static string Why(Seizure procedure, ReleaseGround ground, string reason, string things) =>
         $"经审查：{Passages.Ended(reason)}我局认为，"
         + ground switch
         {
-            ReleaseGround.Corrected => $"违法排放污染物的行为已经改正，{things}不再需要{track.Word}。",
+            ReleaseGround.Corrected => $"违法排放污染物的行为已经改正，{things}不再需要{procedure.Word}。",
             ReleaseGround.NoViolation => "你（单位）没有违法行为。",
             ReleaseGround.Unrelated => $"{things}与违法行为无关。",
-            ReleaseGround.Decided => $"对违法行为已经作出处理决定，{things}不再需要{track.Word}。",
-            ReleaseGround.Expired => $"{track.Word}期限已经届满。",
-            _ => $"{things}不再需要{track.Word}。",
+            ReleaseGround.Decided => $"对违法行为已经作出处理决定，{things}不再需要{procedure.Word}。",
+            ReleaseGround.Expired => $"{procedure.Word}期限已经届满。",
+            _ => $"{things}不再需要{procedure.Word}。",
         };
 
     /// <summary>The articles that a release on this ground rests on.</summary>
@@ -67,12 +67,12 @@ internal sealed class ReleaseSeizure(CaseServices services) : ActOnTrack<Seizure
         };
 
     /// <summary>Issues the release: all that ran ends, and its service begins.</summary>
-    public static async Task Lift(Seizure track, CaseWork work, string why, string article)
+    public static async Task Lift(Seizure procedure, CaseWork work, string why, string article)
     {
-        (track.EndedOn, track.Application, track.Report) = (work.Today, null, null);
-        var paper = await track.Issued(work.Issue("DOC33", head => SeizurePapers.Release(work.Case, track, why, article, head)));
+        (procedure.EndedOn, procedure.Application, procedure.Report) = (work.Today, null, null);
+        var paper = await procedure.Issued(work.Issue("DOC33", head => SeizurePapers.Release(work.Case, procedure, why, article, head)));
         // The release of a part is still to be served.
-        foreach (var clock in (await work.Clocks.Running(track.Id, work.Cancellation)).Where(clock => clock.Key != Seizure.Service))
+        foreach (var clock in (await work.Clocks.Running(procedure.Id, work.Cancellation)).Where(clock => clock.Key != Seizure.Service))
             clock.End(work.Today, "已解除", work.Now);
         await work.StartClock(Seizure.Service, work.Today, paper);
     }

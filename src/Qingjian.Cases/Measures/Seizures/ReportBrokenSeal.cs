@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>封条损毁 (DOC33P, 查封办法 art 23): the police are asked to deal with it; the seizure goes on.</summary>
 [Issues("DOC33P")]
-internal sealed class ReportBrokenSeal(CaseServices services, FileStore files) : ActOnTrack<Seizure, ReportBrokenSeal.Request>(services)
+internal sealed class ReportBrokenSeal(CaseServices services, FileStore files) : SubProcedureAction<Seizure, ReportBrokenSeal.Request>(services)
 {
     internal sealed record Request(
         [FormField("发现日期", NotFuture = true, Code = "measure-time")] DateOnly On,
@@ -15,16 +15,16 @@ internal sealed class ReportBrokenSeal(CaseServices services, FileStore files) :
         [FormField("照片、录像", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest, IHasReason;
 
-    protected override Task<Refusal?> Guard(Seizure track, CaseWork work) => work.Uncertified();
+    protected override Task<Refusal?> Guard(Seizure procedure, CaseWork work) => work.Uncertified();
 
-    protected override async Task<Refusal?> Execute(Seizure track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Seizure procedure, Request request, CaseWork work)
     {
-        if (request.On < BeijingTime.DayOf(track.InEffectAt!.Value))
+        if (request.On < BeijingTime.DayOf(procedure.InEffectAt!.Value))
             return Refusal.OfField("measure-time", "on", "发现日期应在实施之后、今天之前，请核对。");
         if (!(await files.Uploaded(request.FileIds, work)).Try(out var stored, out var why))
             return why;
-        track.FileIds = [.. track.FileIds.Union(stored.Select(one => one.Id))];
-        await work.Issue("DOC33P", head => SeizurePapers.ToPolice(work.Case, track, request, head));
+        procedure.FileIds = [.. procedure.FileIds.Union(stored.Select(one => one.Id))];
+        await work.Issue("DOC33P", head => SeizurePapers.ToPolice(work.Case, procedure, request, head));
         work.AddHistory($"封条损毁，提请{request.Police.Trim()}处理");
         return null;
     }

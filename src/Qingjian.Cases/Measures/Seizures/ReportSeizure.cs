@@ -4,16 +4,16 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>报请决定: the officers say what they found, also on an application, and lay it before the head.</summary>
-internal sealed class ReportSeizure(CaseServices services) : ActOnTrack<Seizure, ReasonRequest>(services)
+internal sealed class ReportSeizure(CaseServices services) : SubProcedureAction<Seizure, ReasonRequest>(services)
 {
-    protected override Task<bool> IsOffered(Seizure track, CaseWork work) => Task.FromResult(track.Report is null);
+    protected override Task<bool> IsOffered(Seizure procedure, CaseWork work) => Task.FromResult(procedure.Report is null);
 
-    protected override Task<Refusal?> Guard(Seizure track, CaseWork work) => work.Uncertified();
+    protected override Task<Refusal?> Guard(Seizure procedure, CaseWork work) => work.Uncertified();
 
-    protected override Task<Refusal?> Execute(Seizure track, ReasonRequest request, CaseWork work)
+    protected override Task<Refusal?> Execute(Seizure procedure, ReasonRequest request, CaseWork work)
     {
-        track.Report = request.Reason.Trim();
-        work.AddHistory(track.Application is null ? "报请负责人决定" : "核查解除申请，报请负责人决定");
+        procedure.Report = request.Reason.Trim();
+        work.AddHistory(procedure.Application is null ? "报请负责人决定" : "核查解除申请，报请负责人决定");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>实施 (DOC30, DOC31; 强制法 arts 18, 19, 24): by two officers, with a seal on each thing, before the party or a witness.</summary>
 [Issues("DOC30", "DOC31")]
-internal sealed class Seize(CaseServices services, MeasureLaw law) : ActOnTrack<Seizure, Seize.Request>(services)
+internal sealed class Seize(CaseServices services, MeasureLaw law) : SubProcedureAction<Seizure, Seize.Request>(services)
 {
     private const int MostWords = 4000;
 
@@ -34,30 +34,30 @@ internal sealed class Seize(CaseServices services, MeasureLaw law) : ActOnTrack<
         [FormField("紧急情况", MaxLength = MostWords, Optional = true, Hint = "批准以前就已实施的才填")] string? Urgency = null
     ) : IRequest;
 
-    protected override Task<Refusal?> Guard(Seizure track, CaseWork work) => work.Uncertified();
+    protected override Task<Refusal?> Guard(Seizure procedure, CaseWork work) => work.Uncertified();
 
-    protected override async Task<Refusal?> Execute(Seizure track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Seizure procedure, Request request, CaseWork work)
     {
         var site = new OnSite(request.Presence, request.Attendee, request.Witness);
-        if ((Unfit(track, request, work) ?? site.Unsigned("行政强制法第十八条") ?? await SecondSeizure.OfHeld(work, track.Things)) is { } why)
+        if ((Unfit(procedure, request, work) ?? site.Unsigned("行政强制法第十八条") ?? await SecondSeizure.OfHeld(work, procedure.Things)) is { } why)
             return why;
 
         var day = BeijingTime.DayOf(request.At);
-        track.Things = [.. track.Things.Zip(request.Seals, (thing, seal) => thing with { Seal = seal.Trim() })];
-        (track.InEffectAt, track.HaltedOn) = (request.At, request.HaltsDischarge ? day : null);
+        procedure.Things = [.. procedure.Things.Zip(request.Seals, (thing, seal) => thing with { Seal = seal.Trim() })];
+        (procedure.InEffectAt, procedure.HaltedOn) = (request.At, request.HaltsDischarge ? day : null);
         await work.StartClock(Seizure.Term, day);
-        await track.Follow(work, law);
-        if (track.ApprovedAt is null)
+        await procedure.Follow(work, law);
+        if (procedure.ApprovedAt is null)
             await work.StartClock(Seizure.Backfill, request.At);
         var evidence = await work.Evidence();
-        track.Number = (await track.Issued(work.Issue("DOC30", head => SeizurePapers.Decision(work, track, evidence, site, head)))).Number!;
-        await work.Issue("DOC31", _ => SeizurePapers.Record(work.Case, track, request, site));
-        track.State = track.ApprovedAt is null ? SeizureState.Unapproved : SeizureState.Seized;
-        work.AddHistory($"{(OnSite.Early(request.At, track.ApprovedAt) ? "情况紧急，当场" : "实施")}{track.Word}，{site.Described()}", request.Urgency);
+        procedure.Number = (await procedure.Issued(work.Issue("DOC30", head => SeizurePapers.Decision(work, procedure, evidence, site, head)))).Number!;
+        await work.Issue("DOC31", _ => SeizurePapers.Record(work.Case, procedure, request, site));
+        procedure.State = procedure.ApprovedAt is null ? SeizureState.Unapproved : SeizureState.Seized;
+        work.AddHistory($"{(OnSite.Early(request.At, procedure.ApprovedAt) ? "情况紧急，当场" : "实施")}{procedure.Word}，{site.Described()}", request.Urgency);
         return null;
     }
 
-    private static Refusal? Unfit(Seizure track, Request request, CaseWork work)
+    private static Refusal? Unfit(Seizure procedure, Request request, CaseWork work)
     {
         if (OnSite.Untimely(work, request.At) is { } untimely)
             return untimely;
@@ -65,9 +65,9 @@ internal sealed class Seize(CaseServices services, MeasureLaw law) : ActOnTrack<
             return Refusal.OfField("measure-time", "until", "结束时间应在开始时间之后、现在之前，请核对。");
         if (request.Seals.Concat([request.Attendee, request.Witness, request.Statement, request.Urgency]).Any(text => text?.Length > MostWords))
             return Refusal.Of("field-unfit", $"每项内容不超过{MostWords}个字，请写得简短些。");
-        if (OnSite.Early(request.At, track.ApprovedAt) && string.IsNullOrWhiteSpace(request.Urgency))
+        if (OnSite.Early(request.At, procedure.ApprovedAt) && string.IsNullOrWhiteSpace(request.Urgency))
             return Refusal.OfField("not-approved", "urgency", "查封、扣押须先经负责人批准；情况紧急的才可以当场实施（查封扣押办法第十三条），请写明紧急情况。");
-        if (request.Seals.Count != track.Things.Count || request.Seals.Any(string.IsNullOrWhiteSpace))
+        if (request.Seals.Count != procedure.Things.Count || request.Seals.Any(string.IsNullOrWhiteSpace))
             return Refusal.OfField("no-seal", "seals", "清单上的每一项都须加贴封条（查封扣押办法第十条至第十四条），请逐项填写封条编号。");
         return request.RightsTold || request.Presence == PartyPresence.Absent
             ? null

@@ -4,33 +4,33 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>A paper of a seizure reached the party: told days of testing leave the term, a release takes its course.</summary>
-internal sealed class SeizureServed(CaseServices services, MeasureLaw law) : ActOnTrack<Seizure, PaperServed>(services)
+internal sealed class SeizureServed(CaseServices services, MeasureLaw law) : SubProcedureAction<Seizure, PaperServed>(services)
 {
-    protected override async Task<Refusal?> Execute(Seizure track, PaperServed request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Seizure procedure, PaperServed request, CaseWork work)
     {
-        track.Served(request.Paper);
+        procedure.Served(request.Paper);
         work.AddHistory($"《{request.Paper.Title}》已送达");
         // Each release has its own time to be served.
-        (await work.Clocks.Running(track.Id, work.Cancellation))
+        (await work.Clocks.Running(procedure.Id, work.Cancellation))
             .FirstOrDefault(clock => clock.Key == Seizure.Service && clock.PaperId == request.Paper.Id)
             ?.End(request.On, "已送达", work.Now);
-        track.Releases = track.Releases.ConvertAll(part => part.PaperId == request.Paper.Id ? part with { ServedOn = request.On } : part);
-        if (request.Paper.Code == "DOC33" && track.State == SeizureState.Released)
-            track.State = track.Kind == SeizureKind.Impounding ? SeizureState.ToReturn : SeizureState.Ended;
-        if (track.Tests.Find(each => each.PaperId == request.Paper.Id) is not { } test)
+        procedure.Releases = procedure.Releases.ConvertAll(part => part.PaperId == request.Paper.Id ? part with { ServedOn = request.On } : part);
+        if (request.Paper.Code == "DOC33" && procedure.State == SeizureState.Released)
+            procedure.State = procedure.Kind == SeizureKind.Impounding ? SeizureState.ToReturn : SeizureState.Ended;
+        if (procedure.Tests.Find(each => each.PaperId == request.Paper.Id) is not { } test)
             return null;
         // A term that is over does not come back.
-        if (track.State != SeizureState.Seized || request.On > track.EndsOn)
+        if (procedure.State != SeizureState.Seized || request.On > procedure.EndsOn)
         {
             work.AddHistory("检测期间告知书在期满或者解除后送达，不扣除期限（行政强制法第二十五条）");
             return null;
         }
 
-        if (await work.Clocks.Pause(track.Id, Seizure.Term, test.From, test.To.AddDays(1), "test", "检测、鉴定", work.Cancellation) is { } why)
+        if (await work.Clocks.Pause(procedure.Id, Seizure.Term, test.From, test.To.AddDays(1), "test", "检测、鉴定", work.Cancellation) is { } why)
             return why;
-        track.Tests = [.. track.Tests.Select(each => each == test ? test with { Excluded = true } : each)];
-        await track.Follow(work, law);
-        work.AddHistory($"检测期间已书面告知，期限至{BeijingTime.InChinese(track.EndsOn!.Value)}");
+        procedure.Tests = [.. procedure.Tests.Select(each => each == test ? test with { Excluded = true } : each)];
+        await procedure.Follow(work, law);
+        work.AddHistory($"检测期间已书面告知，期限至{BeijingTime.InChinese(procedure.EndsOn!.Value)}");
         return null;
     }
 }

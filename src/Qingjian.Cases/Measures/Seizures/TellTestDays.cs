@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>告知检测期间 (DOC32T, 强制法 art 25): definite days, which leave the term once the party has them in writing.</summary>
 [Issues("DOC32T")]
-internal sealed class TellTestDays(CaseServices services) : ActOnTrack<Seizure, TellTestDays.Request>(services)
+internal sealed class TellTestDays(CaseServices services) : SubProcedureAction<Seizure, TellTestDays.Request>(services)
 {
     private const int MostDays = 180;
 
@@ -19,16 +19,16 @@ internal sealed class TellTestDays(CaseServices services) : ActOnTrack<Seizure, 
 
     public override Refusal? StateRefusal(Seizure entity) => entity.State == SeizureState.Overdue ? entity.MustRelease() : null;
 
-    protected override async Task<Refusal?> Guard(Seizure track, CaseWork work) => await work.Uncertified() ?? track.Over(work.Today);
+    protected override async Task<Refusal?> Guard(Seizure procedure, CaseWork work) => await work.Uncertified() ?? procedure.Over(work.Today);
 
-    protected override async Task<Refusal?> Execute(Seizure track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Seizure procedure, Request request, CaseWork work)
     {
-        if (request.From < BeijingTime.DayOf(track.InEffectAt!.Value) || request.From > track.EndsOn || request.To < request.From)
+        if (request.From < BeijingTime.DayOf(procedure.InEffectAt!.Value) || request.From > procedure.EndsOn || request.To < request.From)
             return Refusal.OfField("test-days", "from", "检测、鉴定的期间应当明确，并在查封、扣押期间内开始（行政强制法第二十五条），请核对起止日期。");
         if (request.To.DayNumber - request.From.DayNumber >= MostDays)
             return Refusal.OfField("test-days", "to", $"一次告知的期间不超过{MostDays}日，请核对结束日期。");
-        var paper = await track.Issued(work.Issue("DOC32T", head => SeizurePapers.Test(work.Case, track, request, head)));
-        track.Tests = [.. track.Tests, new(paper.Id, request.From, request.To, false)];
+        var paper = await procedure.Issued(work.Issue("DOC32T", head => SeizurePapers.Test(work.Case, procedure, request, head)));
+        procedure.Tests = [.. procedure.Tests, new(paper.Id, request.From, request.To, false)];
         work.AddHistory($"告知检测期间：{BeijingTime.InChinese(request.From)}至{BeijingTime.InChinese(request.To)}", request.Subject.Trim());
         return null;
     }

@@ -6,25 +6,25 @@ namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>维持 (查封办法 art 19): after the officers' check. A party that applied is answered in writing (DOC33K).</summary>
 [Issues("DOC33K")]
-internal sealed class UpholdSeizure(CaseServices services) : ActOnTrack<Seizure, Ticked>(services)
+internal sealed class UpholdSeizure(CaseServices services) : SubProcedureAction<Seizure, Ticked>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
     public override Refusal? StateRefusal(Seizure entity) => entity.State == SeizureState.Overdue ? entity.MustRelease() : null;
 
-    protected override Task<bool> IsOffered(Seizure track, CaseWork work) => Task.FromResult((track.Application ?? track.Report) is not null);
+    protected override Task<bool> IsOffered(Seizure procedure, CaseWork work) => Task.FromResult((procedure.Application ?? procedure.Report) is not null);
 
-    protected override Task<Refusal?> Guard(Seizure track, CaseWork work) =>
+    protected override Task<Refusal?> Guard(Seizure procedure, CaseWork work) =>
         Task.FromResult(
-            track.Over(work.Today)
-                ?? (track.Report is null ? Refusal.Of("not-checked", "须先组织核查，再决定是否维持（查封扣押办法第十九条），请承办人核查后报请决定。") : null)
+            procedure.Over(work.Today)
+                ?? (procedure.Report is null ? Refusal.Of("not-checked", "须先组织核查，再决定是否维持（查封扣押办法第十九条），请承办人核查后报请决定。") : null)
         );
 
-    protected override async Task<Refusal?> Execute(Seizure track, Ticked request, CaseWork work)
+    protected override async Task<Refusal?> Execute(Seizure procedure, Ticked request, CaseWork work)
     {
-        if (track.Application is not null)
-            await track.Issued(work.Issue("DOC33K", head => SeizurePapers.Upheld(work, track, request.Reason, head)));
-        (track.Application, track.Report) = (null, null);
+        if (procedure.Application is not null)
+            await procedure.Issued(work.Issue("DOC33K", head => SeizurePapers.Upheld(work, procedure, request.Reason, head)));
+        (procedure.Application, procedure.Report) = (null, null);
         await work.EndClock(Seizure.Check, "维持");
         return null;
     }

@@ -11,8 +11,8 @@ namespace Qingjian.Cases.Ordinary.Approving;
 /// <summary>Finds in a case, and in the side track that is acted on, what stands beside an item.</summary>
 internal sealed class FileMaterials(MattersDb db, CaseServices services, Debts debts, ElementLaw elements)
 {
-    public async Task<IReadOnlyList<ItemMaterial>> Of(FileMaterial material, Case caseFile, SideTrack? track, CancellationToken ct) =>
-        [.. await OfCase(material, caseFile, track?.Id ?? caseFile.Id, ct), .. track?.Shows(material) ?? []];
+    public async Task<IReadOnlyList<ItemMaterial>> Of(FileMaterial material, Case caseFile, SubProcedure? procedure, CancellationToken ct) =>
+        [.. await OfCase(material, caseFile, procedure?.Id ?? caseFile.Id, ct), .. procedure?.Shows(material) ?? []];
 
     private async Task<IEnumerable<ItemMaterial>> OfCase(FileMaterial material, Case caseFile, string owner, CancellationToken ct) =>
         material switch
@@ -82,7 +82,7 @@ internal sealed class FileMaterials(MattersDb db, CaseServices services, Debts d
 
     private async Task<IEnumerable<ItemMaterial>> Tracks(Case caseFile, string owner, CancellationToken ct) =>
         (await services.Tracks.Of(caseFile, ct))
-            .Where(track => track.Id != owner)
+            .Where(procedure => procedure.Id != owner)
             .Select(TrackLine.Of)
             .Select(line => new ItemMaterial(line.Kind, Path: line.Path, Text: line.State))
             .DefaultIfEmpty(new("本案的其他措施、移送和救济", Text: "没有"));

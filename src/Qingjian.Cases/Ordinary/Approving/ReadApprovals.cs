@@ -47,23 +47,23 @@ internal static class ReadApprovals
         CancellationToken ct
     )
     {
-        if (await Find(id, services, ct) is not var (caseFile, track))
+        if (await Find(id, services, ct) is not var (caseFile, procedure))
             return Problems.NotFound();
-        var kind = $"{(track is null ? caseFile.ClockOwner().Type : services.Tracks.TypeOf(track))}.{act}";
+        var kind = $"{(procedure is null ? caseFile.ClockOwner().Type : services.Tracks.TypeOf(procedure))}.{act}";
         var (step, items) = (law.Of(kind, BeijingTime.DayOf(services.Db.Now)), new List<Item>());
         foreach (var item in step.Items)
         {
             var beside = new List<ItemMaterial>();
             foreach (var material in item.Materials)
-                beside.AddRange(await materials.Of(material, caseFile, track, ct));
+                beside.AddRange(await materials.Of(material, caseFile, procedure, ct));
             items.Add(new(item.Name, item.Text, CaseText.Article(item.Article), beside));
         }
         return TypedResults.Ok(new Sheet(step.Refusals.Contains(kind), items));
     }
 
-    private static async Task<(Case File, SideTrack? Track)?> Find(string id, CaseServices services, CancellationToken ct) =>
+    private static async Task<(Case File, SubProcedure? Track)?> Find(string id, CaseServices services, CancellationToken ct) =>
         await CaseOf(id, services, ct) is { } caseFile ? (caseFile, null)
-        : await services.Tracks.WithId(id, ct) is { } track && await CaseOf(track.CaseId, services, ct) is { } its ? (its, track)
+        : await services.Tracks.WithId(id, ct) is { } procedure && await CaseOf(procedure.CaseId, services, ct) is { } its ? (its, procedure)
         : null;
 
     private static async Task<Case?> CaseOf(string id, CaseServices services, CancellationToken ct) =>

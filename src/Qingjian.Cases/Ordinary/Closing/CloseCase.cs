@@ -36,8 +36,8 @@ internal sealed class CloseCase(CaseServices services, Debts debts, ICrimeHints 
         var (caseFile, closing) = (work.Case, work.Case.Closing!);
         var owners = caseFile.Owners();
         var papers = await work.Db.Set<Paper>().Where(p => owners.Contains(p.OwnerId)).OldestFirst().ToListAsync(work.Cancellation);
-        var tracks = await work.Tracks();
-        var paper = await work.Issue("DOC41", _ => ClosingApproval.Blocks(caseFile, papers, tracks, work.Caller.Name, work.Today));
+        var procedures = await work.SubProcedures();
+        var paper = await work.Issue("DOC41", _ => ClosingApproval.Blocks(caseFile, papers, procedures, work.Caller.Name, work.Today));
         caseFile.Closing = closing with { PaperId = paper.Id, ApprovedByName = work.Caller.Name, On = work.Today };
         if ((await EndTasks(work) ?? await CaseProblems.Submit(work)) is { } open)
             return open;

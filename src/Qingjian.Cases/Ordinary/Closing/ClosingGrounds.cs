@@ -28,7 +28,7 @@ internal static class ClosingGrounds
     public static Rule<CaseWork>[] Rules(Debts debts) =>
         [
             new("track-open", "查封扣押、移送等事项都已办完", "", async it =>
-                (await it.Tracks()).Select(track => track.BeforeClosing()).OfType<string>().FirstOrDefault() is { } open ? $"结案以前须先{open}。" : null
+                (await it.SubProcedures()).Select(procedure => procedure.BeforeClosing()).OfType<string>().FirstOrDefault() is { } open ? $"结案以前须先{open}。" : null
             ),
             .. Executed(debts).Select(rule => rule.When(it => it.Case.State is not (CaseState.Terminated or CaseState.Transferred or CaseState.Revoked))),
             new("refund-open", "应当退还的款项已经退还", "行政处罚法第七十四条", async it =>
@@ -48,7 +48,7 @@ internal static class ClosingGrounds
     /// <summary>The file bears out the ground.</summary>
     public static Rule<(CaseWork Work, string Ground)> Fits(Debts debts) => new("closing-ground", "结案理由与案卷相符", Article, async it =>
         {
-            var summary = new Standing(it.Work.Case, await Balance(it.Work, debts), await it.Work.Tracks());
+            var summary = new Standing(it.Work.Case, await Balance(it.Work, debts), await it.Work.SubProcedures());
             return !All.Contains(it.Ground) ? "请从列表中选择结案理由。"
                 : Table.Single(each => each.Word == it.Ground).Lacks(summary) is { } lack
                     ? $"{lack}，不能以“{it.Ground}”结案。与案卷相符的理由：{string.Join("；", Fitting(summary.File, summary.Balance, summary.Tracks))}。"
@@ -96,8 +96,8 @@ internal static class ClosingGrounds
     private static Task<FineBalance> Balance(CaseWork work, Debts debts) => work.Once(async () => (await debts.Book(work.Case, work.Cancellation)).On(work.Today));
 
     /// <summary>Those that the file bears out, in their order.</summary>
-    public static IReadOnlyList<string> Fitting(Case caseFile, FineBalance balance, IReadOnlyList<SideTrack> tracks) =>
-        [.. Table.Where(each => each.Lacks(new(caseFile, balance, tracks)) is null).Select(each => each.Word)];
+    public static IReadOnlyList<string> Fitting(Case caseFile, FineBalance balance, IReadOnlyList<SubProcedure> procedures) =>
+        [.. Table.Where(each => each.Lacks(new(caseFile, balance, procedures)) is null).Select(each => each.Word)];
 
     private static string? NotPerformed(Standing it) =>
         it.File.Decision is not { NoPenalty: false } ? "本案没有需要履行的处罚决定"
@@ -117,8 +117,8 @@ internal static class ClosingGrounds
 
     private static string? NotTransferred(Standing it) =>
         it.File.Decision is { NoPenalty: false } ? "本案已经作出处罚决定"
-        : it.Tracks.Any(track => track.DescribeForInbox().Kind.Contains("移送", StringComparison.Ordinal)) ? null
+        : it.Tracks.Any(procedure => procedure.DescribeForInbox().Kind.Contains("移送", StringComparison.Ordinal)) ? null
         : "本案没有移送";
 
-    private sealed record Standing(Case File, FineBalance Balance, IReadOnlyList<SideTrack> Tracks);
+    private sealed record Standing(Case File, FineBalance Balance, IReadOnlyList<SubProcedure> Tracks);
 }

@@ -27,7 +27,7 @@ internal sealed class ProposeClosing(CaseServices services, Debts debts, Mandate
             ),
         ];
 
-    private async Task<IReadOnlyList<Mandate>> Open(CaseWork work) => mandates.Open(work.Case, await work.Tracks(), work.Today);
+    private async Task<IReadOnlyList<Mandate>> Open(CaseWork work) => mandates.Open(work.Case, await work.SubProcedures(), work.Today);
 
     protected override Task<Refusal?> Execute(CaseWork work, Request request)
     {

@@ -7,7 +7,7 @@ using Qingjian.Matters.Deadlines;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>Answers those who post notices, repair credit and report to the credit platforms.</summary>
-internal sealed class CasePublicity(MattersDb db, Workflow<Case> workflow, Debts debts, SideTracks tracks, Clocks clocks, IStandIns standIns) : ICasePublicity
+internal sealed class CasePublicity(MattersDb db, Workflow<Case> workflow, Debts debts, SubProcedureStore procedures, Clocks clocks, IStandIns standIns) : ICasePublicity
 {
     public async Task NoteUnpublished(string caseId, string? why, CancellationToken ct)
     {
@@ -46,7 +46,7 @@ internal sealed class CasePublicity(MattersDb db, Workflow<Case> workflow, Debts
             decision.ReceivedOn is not null,
             debt?.Total ?? decision.Penalty.Fine ?? Money.Zero,
             caseFile.Rectification is { } order ? order.Finding is ReinspectionFinding.Corrected or ReinspectionFinding.Stopped : null,
-            [.. (await tracks.Of(caseFile, ct)).Select(track => track.BeforeClosing()).OfType<string>()]
+            [.. (await procedures.Of(caseFile, ct)).Select(procedure => procedure.BeforeClosing()).OfType<string>()]
         );
     }
 

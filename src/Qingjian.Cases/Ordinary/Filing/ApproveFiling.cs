@@ -29,8 +29,8 @@ internal sealed class ApproveFiling(CaseServices services, UnitHeads heads) : Ca
         caseFile.FiledOn = work.Today;
         var paper = await work.Issue("DOC12", _ => FilingApproval.Blocks(caseFile, work.Today));
         caseFile.Number = paper.Number!;
-        foreach (var track in await work.Tracks())
-            track.Numbered(caseFile);
+        foreach (var procedure in await work.SubProcedures())
+            procedure.Numbered(caseFile);
         if (await work.Settle<FileClue>(request.Opinion, "已立案") is { } unfiled)
             return unfiled;
         await work.StartClock("decision", work.Today);

@@ -23,7 +23,7 @@ internal sealed class BeginInterview(CaseServices services, QuestionBanks banks)
         var known = await Known(work, UserInput.Line(request.Person));
         var interview = new CaseInterview
         {
-            Number = $"{work.Case.Number}询问第{(await work.Tracks()).OfType<CaseInterview>().Count() + 1}份",
+            Number = $"{work.Case.Number}询问第{(await work.SubProcedures()).OfType<CaseInterview>().Count() + 1}份",
             Capacity = request.Capacity,
             Text = known with { Rows = [.. opening.Select(asked => new Question(asked, ""))] },
         };

@@ -5,7 +5,7 @@ using Qingjian.Platform.Secrets;
 namespace Qingjian.Cases.Ordinary.Interviews;
 
 /// <summary>调查询问笔录 (DOC05, 办法30 art 23) taken outside a visit: typed, printed, signed by hand, and filed as evidence by its scan.</summary>
-internal sealed class CaseInterview : SideTrack, IStateful<InterviewState>
+internal sealed class CaseInterview : SubProcedure, IStateful<InterviewState>
 {
     public InterviewState State { get; set; }
 

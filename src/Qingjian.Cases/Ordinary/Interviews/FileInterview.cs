@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Ordinary.Interviews;
 
 /// <summary>上传签名的笔录: the scan enters the evidence log and the evidence of the case, and the text can be changed no more.</summary>
-internal sealed class FileInterview(CaseServices services) : ActOnTrack<CaseInterview, FileInterview.Request>(services)
+internal sealed class FileInterview(CaseServices services) : SubProcedureAction<CaseInterview, FileInterview.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -12,7 +12,7 @@ internal sealed class FileInterview(CaseServices services) : ActOnTrack<CaseInte
         [FormField("被询问人拒绝签名的情况", Optional = true, MaxLength = 500, Hint = "拒绝签名的才填：理由和见证人或者录像，并在笔录上注明")] string? Refused = null
     ) : IRequest;
 
-    protected override async Task<Refusal?> Guard(CaseInterview track, CaseWork work) =>
+    protected override async Task<Refusal?> Guard(CaseInterview procedure, CaseWork work) =>
         await work.Uncertified()
         ?? (
             work.Case.State == CaseState.Investigating
@@ -20,7 +20,7 @@ internal sealed class FileInterview(CaseServices services) : ActOnTrack<CaseInte
                 : Refusal.Of("case-state", "本案不在调查取证阶段，不能增加证据。需要这份笔录的，请先退回补充调查；不需要的请作废。")
         );
 
-    protected override async Task<Refusal?> Execute(CaseInterview track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(CaseInterview procedure, Request request, CaseWork work)
     {
         var (caseFile, ids) = (work.Case, request.FileIds.Distinct().ToList());
         var stored = (await work.Files.Find(ids, work.Cancellation)).ToDictionary(each => each.Id);
@@ -28,7 +28,7 @@ internal sealed class FileInterview(CaseServices services) : ActOnTrack<CaseInte
             return Refusal.OfField("no-file", "fileIds", "有文件没有找到，请重新上传。");
         var before = await work.Db.Set<CaseEvidence>().CountAsync(each => each.CaseId == caseFile.Id, work.Cancellation);
         var refused = UserInput.Optional(request.Refused);
-        var name = $"对{track.Text.Person}的《调查询问笔录》{(refused is null ? "" : "（被询问人拒绝签名）")}";
+        var name = $"对{procedure.Text.Person}的《调查询问笔录》{(refused is null ? "" : "（被询问人拒绝签名）")}";
         foreach (var (at, scan) in ids.Select(id => stored[id]).Index())
         {
             work.Db.Add(
@@ -38,13 +38,13 @@ internal sealed class FileInterview(CaseServices services) : ActOnTrack<CaseInte
                     CaseId = caseFile.Id,
                     Division = caseFile.Division,
                     Ordinal = before + at + 1,
-                    Kind = track.Capacity == InterviewedAs.Party ? EvidenceKind.PartyStatement : EvidenceKind.Testimony,
+                    Kind = procedure.Capacity == InterviewedAs.Party ? EvidenceKind.PartyStatement : EvidenceKind.Testimony,
                     Name = ids.Count == 1 ? name : $"{name}第{at + 1}部分",
                     Origin = "file",
                     OriginId = scan.Id,
                     FileId = scan.Id,
                     Sha256 = scan.Sha256,
-                    TakenOn = BeijingTime.DayOf(track.Text.From!.Value),
+                    TakenOn = BeijingTime.DayOf(procedure.Text.From!.Value),
                     Provider = caseFile.Agency.Name,
                     Proves = request.Proves.Trim(),
                     AddedAt = work.Now,
@@ -53,7 +53,7 @@ internal sealed class FileInterview(CaseServices services) : ActOnTrack<CaseInte
             );
             work.Audit.AttachFile(scan.Id, scan.Sha256, scan.Size);
         }
-        track.FileIds = ids;
+        procedure.FileIds = ids;
         caseFile.EvidenceVersion++;
         work.AddHistory(refused is null ? "签名的询问笔录入卷" : "询问笔录入卷，被询问人拒绝签名", refused);
         return null;

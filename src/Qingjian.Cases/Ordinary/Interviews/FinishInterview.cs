@@ -7,27 +7,27 @@ using static Qingjian.Platform.Papers.Passages;
 namespace Qingjian.Cases.Ordinary.Interviews;
 
 /// <summary>定稿: the text is whole and stays as it is printed. Its check code tells a signed sheet from an earlier print.</summary>
-internal sealed class FinishInterview(CaseServices services) : ActOnTrack<CaseInterview, EmptyRequest>(services)
+internal sealed class FinishInterview(CaseServices services) : SubProcedureAction<CaseInterview, EmptyRequest>(services)
 {
     private const int CodeLength = 12;
 
-    protected override Task<Refusal?> Guard(CaseInterview track, CaseWork work) => work.Uncertified();
+    protected override Task<Refusal?> Guard(CaseInterview procedure, CaseWork work) => work.Uncertified();
 
-    protected override async Task<Refusal?> Execute(CaseInterview track, EmptyRequest request, CaseWork work)
+    protected override async Task<Refusal?> Execute(CaseInterview procedure, EmptyRequest request, CaseWork work)
     {
-        var text = track.Text with
+        var text = procedure.Text with
         {
-            Person = UserInput.Line(track.Text.Person),
-            Identity = CodeText.Normalise(track.Text.Identity, out _),
-            Rows = [.. track.Text.Rows.Where(row => !string.IsNullOrWhiteSpace(row.Asked + row.Answered))],
+            Person = UserInput.Line(procedure.Text.Person),
+            Identity = CodeText.Normalise(procedure.Text.Identity, out _),
+            Rows = [.. procedure.Text.Rows.Where(row => !string.IsNullOrWhiteSpace(row.Asked + row.Answered))],
         };
-        var others = (await work.Tracks()).OfType<CaseInterview>().Where(each => each != track && each.Sheet is not null).Select(each => each.Text);
+        var others = (await work.SubProcedures()).OfType<CaseInterview>().Where(each => each != procedure && each.Sheet is not null).Select(each => each.Text);
         if (Lacks(text, others, work).ToList() is [_, ..] lacks)
             return Refusal.Of("interview-incomplete", $"笔录还不能定稿：{string.Join('；', lacks)}。");
-        var sheet = Sheet(track, text, work);
+        var sheet = Sheet(procedure, text, work);
         var code = LooseSheet.Digest(sheet)[..CodeLength];
-        track.Text = text;
-        track.Sheet = (sheet with { Blocks = [.. sheet.Blocks, new Paragraph($"笔录校验码：{code}", ParagraphKind.Note)] }).ToJson();
+        procedure.Text = text;
+        procedure.Sheet = (sheet with { Blocks = [.. sheet.Blocks, new Paragraph($"笔录校验码：{code}", ParagraphKind.Note)] }).ToJson();
         work.AddHistory($"询问笔录定稿，校验码 {code}");
         return null;
     }
@@ -54,12 +54,12 @@ internal sealed class FinishInterview(CaseServices services) : ActOnTrack<CaseIn
             yield return $"第{string.Join('、', open.Select(each => each.Index + 1))}问缺问题或者回答，没有问的请删除，不回答的请如实记明";
     }
 
-    private static PaperContent Sheet(CaseInterview track, InterviewText text, CaseWork work) =>
+    private static PaperContent Sheet(CaseInterview procedure, InterviewText text, CaseWork work) =>
         new(
             "DOC05",
             work.Case.Agency.Name,
             "调查询问笔录",
-            track.Number,
+            procedure.Number,
             [
                 new Form([
                     new([new("案由", work.Case.Heading())]),
@@ -70,7 +70,7 @@ internal sealed class FinishInterview(CaseServices services) : ActOnTrack<CaseIn
                     new([new("身份证件", text.Identity)]),
                     new([new("工作单位", InterviewPaper.Or(text.Employer)), new("职务", InterviewPaper.Or(text.Duty))]),
                     new([new("住址", InterviewPaper.Or(text.Address)), new("电话", InterviewPaper.Or(text.Phone))]),
-                    new([new("与本案关系", track.Capacity == InterviewedAs.Party ? "当事人一方" : "证人")]),
+                    new([new("与本案关系", procedure.Capacity == InterviewedAs.Party ? "当事人一方" : "证人")]),
                 ]),
                 Head("一、出示证件和告知"),
                 Body(

@@ -3,13 +3,13 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Ordinary.Interviews;
 
 /// <summary>退回修改, where the person wants something put right before he signs, or 作废: the printed sheet no longer counts.</summary>
-internal sealed class UnfixInterview(CaseServices services) : ActOnTrack<CaseInterview, ReasonRequest>(services)
+internal sealed class UnfixInterview(CaseServices services) : SubProcedureAction<CaseInterview, ReasonRequest>(services)
 {
-    protected override Task<Refusal?> Guard(CaseInterview track, CaseWork work) => work.Check([CaseRules.Handler]);
+    protected override Task<Refusal?> Guard(CaseInterview procedure, CaseWork work) => work.Check([CaseRules.Handler]);
 
-    protected override Task<Refusal?> Execute(CaseInterview track, ReasonRequest request, CaseWork work)
+    protected override Task<Refusal?> Execute(CaseInterview procedure, ReasonRequest request, CaseWork work)
     {
-        track.Sheet = null;
+        procedure.Sheet = null;
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -22,5 +22,5 @@ internal abstract class Forgo(CaseServices services, Mandates mandates, string s
         return null;
     }
 
-    private async Task<Mandate?> Open(CaseWork work) => mandates.Ahead(work.Case, await work.Tracks(), work.Today).FirstOrDefault(each => each.Step == step);
+    private async Task<Mandate?> Open(CaseWork work) => mandates.Ahead(work.Case, await work.SubProcedures(), work.Today).FirstOrDefault(each => each.Step == step);
 }

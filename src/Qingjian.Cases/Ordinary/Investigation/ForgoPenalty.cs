@@ -23,5 +23,5 @@ internal sealed class ForgoPenalty(CaseServices services, Mandates mandates) : C
     }
 
     private async Task<List<Mandate>> Open(CaseWork work) =>
-        [.. mandates.Ahead(work.Case, await work.Tracks(), work.Today).Where(each => each.Kinds.Count > 0)];
+        [.. mandates.Ahead(work.Case, await work.SubProcedures(), work.Today).Where(each => each.Kinds.Count > 0)];
 }

@@ -238,10 +238,10 @@ internal sealed class SubmitReport(CaseServices services, CaseLaw law, Mandates 
     // Keeps the reasons for what is really left out. One of a report that came back falls away with what it excused.
     private async Task Excuses(CaseWork work, Request request, Penalty proposed, IReadOnlyList<ElementProof> proofs)
     {
-        var (caseFile, tracks) = (work.Case, await work.Tracks());
+        var (caseFile, procedures) = (work.Case, await work.SubProcedures());
         var earlier = caseFile.Forgone;
         caseFile.Forgone = [];
-        var (all, open) = (mandates.Penalties(caseFile, tracks, work.Today), mandates.Ahead(caseFile, proposed, tracks, work.Today));
+        var (all, open) = (mandates.Penalties(caseFile, procedures, work.Today), mandates.Ahead(caseFile, proposed, procedures, work.Today));
         var met = all.Select(each => each.Step).Except(open.Select(each => each.Step));
         var settled = met.Concat(proofs.Where(each => each.EvidenceIds.Count > 0).Select(each => each.Step())).ToHashSet();
         caseFile.Forgone = earlier.FindAll(each => !settled.Contains(each.Step));

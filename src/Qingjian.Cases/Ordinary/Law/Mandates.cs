@@ -43,9 +43,9 @@ internal interface IMandate
     /// <summary>The steps that are ordered and not taken.</summary>
     /// <param name="caseFile">The case.</param>
     /// <param name="penalty">What is proposed, told or decided; null before the report.</param>
-    /// <param name="tracks">What runs beside the case.</param>
+    /// <param name="procedures">What runs beside the case.</param>
     /// <param name="today">Beijing day.</param>
-    IEnumerable<Mandate> Of(Case caseFile, Penalty? penalty, IReadOnlyList<SideTrack> tracks, DateOnly today);
+    IEnumerable<Mandate> Of(Case caseFile, Penalty? penalty, IReadOnlyList<SubProcedure> procedures, DateOnly today);
 }
 
 /// <summary>What the law orders in a case and is neither done nor forgone with a reason.</summary>
@@ -55,25 +55,25 @@ internal sealed class Mandates(IEnumerable<IMandate> all, CaseLaw law)
     private static readonly Penalty Unnamed = new(false, null, [""]);
 
     /// <summary>As the case stands.</summary>
-    public IReadOnlyList<Mandate> Open(Case caseFile, IReadOnlyList<SideTrack> tracks, DateOnly today) =>
-        [.. Ahead(caseFile, tracks, today).Where(each => !each.Later)];
+    public IReadOnlyList<Mandate> Open(Case caseFile, IReadOnlyList<SubProcedure> procedures, DateOnly today) =>
+        [.. Ahead(caseFile, procedures, today).Where(each => !each.Later)];
 
     /// <summary>The same with what will be owed once it is decided.</summary>
-    public IReadOnlyList<Mandate> Ahead(Case caseFile, IReadOnlyList<SideTrack> tracks, DateOnly today)
+    public IReadOnlyList<Mandate> Ahead(Case caseFile, IReadOnlyList<SubProcedure> procedures, DateOnly today)
     {
         var proposed = caseFile.State is CaseState.Investigating or CaseState.Suspended ? null : caseFile.Notice?.Penalty ?? caseFile.Report?.Proposed;
-        return Ahead(caseFile, caseFile.Decision?.Penalty ?? proposed, tracks, today);
+        return Ahead(caseFile, caseFile.Decision?.Penalty ?? proposed, procedures, today);
     }
 
     /// <summary>The penalties that are open. Before the report that is all which are ordered, the fine included.</summary>
-    public IReadOnlyList<Mandate> Penalties(Case caseFile, IReadOnlyList<SideTrack> tracks, DateOnly today)
+    public IReadOnlyList<Mandate> Penalties(Case caseFile, IReadOnlyList<SubProcedure> procedures, DateOnly today)
     {
-        var open = caseFile.State == CaseState.Investigating ? Ahead(caseFile, Unnamed, tracks, today) : Ahead(caseFile, tracks, today);
+        var open = caseFile.State == CaseState.Investigating ? Ahead(caseFile, Unnamed, procedures, today) : Ahead(caseFile, procedures, today);
         return [.. open.Where(each => each.Kinds.Count > 0)];
     }
 
     /// <summary>With this penalty. They go with a penalty; a daily fine leaves them to the case of the first fine.</summary>
-    public List<Mandate> Ahead(Case caseFile, Penalty? penalty, IReadOnlyList<SideTrack> tracks, DateOnly today) =>
+    public List<Mandate> Ahead(Case caseFile, Penalty? penalty, IReadOnlyList<SubProcedure> procedures, DateOnly today) =>
         caseFile.Daily is not null
         || caseFile.DecidedElsewhere()
         || caseFile.State is CaseState.Terminated or CaseState.Transferred or CaseState.Revoked
@@ -82,8 +82,8 @@ internal sealed class Mandates(IEnumerable<IMandate> all, CaseLaw law)
             :
             [
                 .. OrderedPenalties
-                    .Lacking(law, caseFile, penalty, caseFile.FinedByCourt || tracks.Any(track => track.BarsFine() is not null), today)
-                    .Concat(all.SelectMany(each => each.Of(caseFile, penalty, tracks, today)))
+                    .Lacking(law, caseFile, penalty, caseFile.FinedByCourt || procedures.Any(procedure => procedure.BarsFine() is not null), today)
+                    .Concat(all.SelectMany(each => each.Of(caseFile, penalty, procedures, today)))
                     .Where(mandate => !mandate.IsForgone(caseFile))
                     .DistinctBy(mandate => (mandate.Step, mandate.Article)),
             ];

@@ -171,7 +171,7 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
     private static bool Confiscates(Mandate mandate) => mandate.Kinds.Any(kind => kind is PenaltyKinds.Confiscation or PenaltyKinds.Goods);
 
     private Rule<Proposal> Ordered(string condition, Predicate<Mandate> meant, int? defect) =>
-        new("ordered-by-law", condition, "", async it => mandates.Ahead(it.Case, it.Penalty, await it.Work.Tracks(), it.Work.Today).Find(meant)?.Why)
+        new("ordered-by-law", condition, "", async it => mandates.Ahead(it.Case, it.Penalty, await it.Work.SubProcedures(), it.Work.Today).Find(meant)?.Why)
         {
             Lasts = true,
             Defect = defect,

@@ -64,8 +64,8 @@ internal sealed class Successor(IOfficers officers)
             ),
             new(comes.PersonId, comes.Name, CaseRoleKind.Investigator, comes.CertificateNumber, comes.JobTitle, work.Today),
         ];
-        foreach (var track in await work.Tracks())
-            track.HandledBy(caseFile);
+        foreach (var procedure in await work.SubProcedures())
+            procedure.HandledBy(caseFile);
         return comes;
     }
 

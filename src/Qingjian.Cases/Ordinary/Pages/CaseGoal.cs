@@ -83,8 +83,8 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
             : this;
 
     /// <summary>The same with the side track that the decision will have to wait for, said before the decision is the goal.</summary>
-    public CaseGoal Awaiting(IReadOnlyList<SideTrack> tracks) =>
-        Act is "submitReport" or "issueNotice" && tracks.Any(track => track.BeforeDeciding(null)?.Code == "crime-pending")
+    public CaseGoal Awaiting(IReadOnlyList<SubProcedure> procedures) =>
+        Act is "submitReport" or "issueNotice" && procedures.Any(procedure => procedure.BeforeDeciding(null)?.Code == "crime-pending")
             ? this with
             {
                 Warning = $"本案正在移送涉嫌犯罪，公安、司法机关还没有处理结果。罚款原则上等有结果后再决定。{Warning}",
@@ -106,7 +106,7 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
     /// <param name="window">The party's time to be heard, running or over; null where none began.</param>
     /// <param name="needs">Which reviews it needs.</param>
     /// <param name="owed">Fine and late fee not yet paid, in yuan.</param>
-    /// <param name="tracks">What runs beside it.</param>
+    /// <param name="procedures">What runs beside it.</param>
     /// <param name="mandates">What the law orders and is not done.</param>
     /// <param name="unfit">Why its papers cannot go out yet although the file is ready; null when they can.</param>
     /// <param name="unserved">The service of the notice of a hearing, while that is still to be done.</param>
@@ -120,7 +120,7 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
         DeadlineInstance? window,
         CaseNeeds needs,
         Money owed,
-        IReadOnlyList<SideTrack> tracks,
+        IReadOnlyList<SubProcedure> procedures,
         IReadOnlyList<Mandate> mandates,
         Refusal? unfit,
         HearingService? unserved,
@@ -129,7 +129,7 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
     )
     {
         var officers = Officers(caseFile, reader);
-        if (Convicted(caseFile, tracks) is { } ending)
+        if (Convicted(caseFile, procedures) is { } ending)
             return ending;
         var ordered = mandates.Select(each => new Lack(each.Step, each.Act, officers) { Why = each.Why }).ToList();
         // What the paper file of an imported case holds is entered before anything else.
@@ -166,7 +166,7 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
                     .. unentered,
                     .. BeingHeard(caseFile, window, unserved, officers, today),
                     .. Reviews(caseFile, needs, unfit, officers),
-                    .. Awaited(caseFile, tracks),
+                    .. Awaited(caseFile, procedures),
                     .. ordered,
                 ]
             ),
@@ -178,7 +178,7 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
                     "proposeClosing",
                     "提请结案",
                     officers,
-                    [.. ordered, .. BeforeClosing(caseFile, owed, officers), .. tracks.Select(track => BeforeClosing(track, officers)).OfType<Lack>()]
+                    [.. ordered, .. BeforeClosing(caseFile, owed, officers), .. procedures.Select(procedure => BeforeClosing(procedure, officers)).OfType<Lack>()]
                 ),
             _ => null,
         };
@@ -187,8 +187,8 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
     private static string Officers(Case caseFile, string reader) =>
         caseFile.IsHandledBy(reader) ? "您" : string.Join("、", caseFile.Investigators.Select(each => each.Name));
 
-    private static CaseGoal? Convicted(Case caseFile, IReadOnlyList<SideTrack> tracks) =>
-        caseFile.EndsByTransfer() && tracks.Select(track => track.BarsFine()).OfType<Refusal>().FirstOrDefault() is { } barred
+    private static CaseGoal? Convicted(Case caseFile, IReadOnlyList<SubProcedure> procedures) =>
+        caseFile.EndsByTransfer() && procedures.Select(procedure => procedure.BarsFine()).OfType<Refusal>().FirstOrDefault() is { } barred
             ? new("endByTransfer", "移送后不再处罚", Heads, []) { Why = $"{barred.Message}仍须给予其他种类处罚的，在调查报告中提出。" }
             : null;
 
@@ -268,8 +268,8 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
 
     private static Lack LegalReview => new("法制审核", "passLegalReview", Legal);
 
-    private static IEnumerable<Lack> Awaited(Case caseFile, IReadOnlyList<SideTrack> tracks) =>
-        from track in tracks
+    private static IEnumerable<Lack> Awaited(Case caseFile, IReadOnlyList<SubProcedure> procedures) =>
+        from track in procedures
         let why = track.BeforeDeciding(caseFile.Notice?.Penalty)
         where why is not null
         select new Lack($"{track.DescribeForInbox().Kind}：现在不得作出所告知的处罚", null, null) { Why = why.Message };
@@ -278,8 +278,8 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
         unfit.Code == "no-duty" ? new("退回调查，补充违反的条款", null, CaseDesks.Reviewer) : new("确认本案依据的规则", null, Legal) { Why = unfit.Message };
 
     // Whoever the track waits for.
-    private static Lack? BeforeClosing(SideTrack track, string officers) =>
-        track.BeforeClosing() is { } what ? new(what, null, track.DescribeForInbox().Entries is [{ Permission: Permission.LegalReview }, ..] ? Legal : officers) : null;
+    private static Lack? BeforeClosing(SubProcedure procedure, string officers) =>
+        procedure.BeforeClosing() is { } what ? new(what, null, procedure.DescribeForInbox().Entries is [{ Permission: Permission.LegalReview }, ..] ? Legal : officers) : null;
 
     private static IEnumerable<Lack> BeforeClosing(Case caseFile, Money owed, string officers)
     {

@@ -231,7 +231,7 @@ internal static class ReadCase
         Debts debts,
         PaperTrust trust,
         Mandates mandates,
-        SideTracks sideTracks,
+        SubProcedureStore sideTracks,
         Clocks timing,
         ElementLaw elementLaw,
         Rulebook book,
@@ -277,7 +277,7 @@ internal static class ReadCase
                 }
             );
         string[] origins = [.. owners, caseFile.ClueId, caseFile.InspectionId ?? "", .. (await advice.On([id], ct)).Select(each => each.Id)];
-        var tracks = await sideTracks.Of(caseFile, ct);
+        var procedures = await sideTracks.Of(caseFile, ct);
         var line = await db.KnownSteps().Of(origins).ToListAsync(ct);
         var clock = ListCases.Nearest(clocks.Where(c => c.DoneOn is null), today);
         var threshold = law.Threshold(caseFile.Division, today);
@@ -302,8 +302,8 @@ internal static class ReadCase
                 clocks.LastOrDefault(each => each.Key == "statement"),
                 needs,
                 debt?.Total ?? Money.Zero,
-                tracks,
-                mandates.Open(caseFile, tracks, today),
+                procedures,
+                mandates.Open(caseFile, procedures, today),
                 caseFile.Review is not null && caseFile.Decision is null ? await db.Check(trust.Rules(ct), caseFile) : null,
                 HearingService.Of(caseFile, issued, book),
                 db.Caller.PersonId,
@@ -313,7 +313,7 @@ internal static class ReadCase
             .Unsampled(elementLaw.Measured(caseFile, elements, evidence, samplings))
             .Unproven(gaps)
             .Hinted(CaseStateMachine.Undecided.Contains(caseFile.State) ? await hints.Open(caseFile, ct) : null, caseFile, db.Caller.PersonId)
-            .Awaiting(tracks)
+            .Awaiting(procedures)
             .Chaired(caseFile.Hearing, staff, db.Caller.PersonId)
             .Cautioned(caseFile, string.Concat(papers.Select(paper => paper.PortalWarning).Distinct()) + await db.MissingSignatures(issued, ct));
         return TypedResults.Ok(
@@ -345,9 +345,9 @@ internal static class ReadCase
                 Draft = caseFile.State is CaseState.Filed or CaseState.Investigating ? ReportDraft.Of(caseFile, evidence, issued, gaps is null) : null,
                 Goal = await changed.Of(caseFile, goal, ct),
                 RegisteredParty = caseFile.EnterpriseId is { } firm && await sources.Enterprise(firm, ct) is { } source ? Party.Of(source) : null,
-                Tracks = [.. tracks.Select(track => TrackLine.For(track, db.Caller, db.Now))],
+                Tracks = [.. procedures.Select(procedure => TrackLine.For(procedure, db.Caller, db.Now))],
                 Sealed = await db.CaseSeals.AnyAsync(seal => seal.ObjectId == id, ct),
-                ClosingGrounds = CaseStateMachine.Closable.Contains(caseFile.State) ? ClosingGrounds.Fitting(caseFile, (await debts.Book(caseFile, ct)).On(today), tracks) : [],
+                ClosingGrounds = CaseStateMachine.Closable.Contains(caseFile.State) ? ClosingGrounds.Fitting(caseFile, (await debts.Book(caseFile, ct)).On(today), procedures) : [],
                 OpenProblems = CaseStateMachine.Closable.Contains(caseFile.State) || caseFile.State == CaseState.Closed ? await CaseProblems.Open(db, caseFile, ct) : [],
                 Elements = elements,
                 Samplings = samplings,
@@ -360,7 +360,7 @@ internal static class ReadCase
                     where compared is not null
                     select new TwoLaws(one.Number, compared, LawText.Applied(caseFile, one with { Law = law.BasisOn(caseFile, one, today) }, caseFile.LatestPenalty())),
                 ],
-                Ordered = mandates.Penalties(caseFile, tracks, today),
+                Ordered = mandates.Penalties(caseFile, procedures, today),
                 AllowedKinds = [.. caseFile.Violations().SelectMany(one => law.Allowed(caseFile, one, today)).Distinct()],
                 Proofs = Proof.Of(caseFile, elements, evidence, issued),
                 Undone = [.. caseFile.Undone.Select(UndoneView.Of)],

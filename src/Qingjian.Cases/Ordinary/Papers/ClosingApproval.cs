@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Ordinary.Papers;
 /// <summary>结案审批表 (DOC41).</summary>
 internal static class ClosingApproval
 {
-    public static IReadOnlyList<Block> Blocks(Case caseFile, IReadOnlyList<Paper> papers, IReadOnlyList<SideTrack> tracks, string by, DateOnly on) =>
+    public static IReadOnlyList<Block> Blocks(Case caseFile, IReadOnlyList<Paper> papers, IReadOnlyList<SubProcedure> procedures, string by, DateOnly on) =>
         [
             new Form([
                 new([new("案由", caseFile.Heading())], 2),
@@ -22,7 +22,7 @@ internal static class ClosingApproval
                                 + (caseFile.Notice?.ReceivedOn is { } noticed ? $"，{PaperWords.Of(noticed)}送达事先告知书" : "")
                                 + string.Concat(Decisions(caseFile).Select(each => $"，{PaperWords.Of(each.On)}作出决定（{each.Number}）"))
                                 + "。"
-                                + string.Concat(tracks.Select(TrackLine.Of).Select(track => $"{track.Kind}：{track.State}。"))
+                                + string.Concat(procedures.Select(TrackLine.Of).Select(track => $"{track.Kind}：{track.State}。"))
                         ),
                     ],
                     3

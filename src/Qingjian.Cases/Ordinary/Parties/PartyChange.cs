@@ -51,8 +51,8 @@ internal sealed record PartyChange(Party Party, string Reason, string ByName, Da
         if (party.Name != was.Name)
         {
             caseFile.Title = caseFile.Title.StartsWith(was.Name, StringComparison.Ordinal) ? party.Name + caseFile.Title[was.Name.Length..] : caseFile.Title;
-            foreach (var track in await work.Tracks())
-                track.Renamed(caseFile);
+            foreach (var procedure in await work.SubProcedures())
+                procedure.Renamed(caseFile);
         }
         foreach (var one in Unfit(caseFile, party).Where(_ => caseFile.Report is null && caseFile.Decision is null))
         {

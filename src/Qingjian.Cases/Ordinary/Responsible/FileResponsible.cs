@@ -29,7 +29,7 @@ internal sealed class FileResponsible(CaseServices services, LinkedCases linked)
 /// <summary>An article that fines the responsible persons without 可以 wants a case against one of them, or a reason.</summary>
 internal sealed class ResponsibleMandate(CaseLaw law) : IMandate
 {
-    public IEnumerable<Mandate> Of(Case caseFile, Penalty? penalty, IReadOnlyList<SideTrack> tracks, DateOnly today) =>
+    public IEnumerable<Mandate> Of(Case caseFile, Penalty? penalty, IReadOnlyList<SubProcedure> procedures, DateOnly today) =>
         First(caseFile, penalty, today) is { } mandate ? [mandate] : [];
 
     private Mandate? First(Case caseFile, Penalty? penalty, DateOnly today)

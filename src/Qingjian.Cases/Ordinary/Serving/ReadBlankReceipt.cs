@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Papers;
 namespace Qingjian.Cases.Ordinary.Serving;
 
 /// <summary>The blank 送达回证 that officers take along with a paper; there is one until the service is proved.</summary>
-internal sealed class ReadBlankReceipt(MattersDb db, SideTracks tracks, IStandIns standIns, LooseSheet sheets)
+internal sealed class ReadBlankReceipt(MattersDb db, SubProcedureStore procedures, IStandIns standIns, LooseSheet sheets)
 {
     /// <param name="Sheet">Null for a paper that needs none.</param>
     internal sealed record Answer(ReadPaper.PaperSheet? Sheet);
@@ -41,7 +41,7 @@ internal sealed class ReadBlankReceipt(MattersDb db, SideTracks tracks, IStandIn
         var paper = await db.Set<Paper>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct);
         if (paper is not { ForParty: true, CancelledReason: null } || (paper.Service is not null && !paper.Unproved()))
             return null;
-        var caseId = (await tracks.Find(new(paper.OwnerType, paper.OwnerId), ct))?.CaseId ?? paper.OwnerId;
+        var caseId = (await procedures.Find(new(paper.OwnerType, paper.OwnerId), ct))?.CaseId ?? paper.OwnerId;
         var caseFile = await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseId, ct) ?? await standIns.Find(caseId, ct);
         return caseFile is null ? null : ServiceProof.Blank(caseFile, paper);
     }

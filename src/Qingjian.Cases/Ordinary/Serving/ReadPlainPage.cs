@@ -5,7 +5,7 @@ using Qingjian.Cases.Ordinary.Papers;
 namespace Qingjian.Cases.Ordinary.Serving;
 
 /// <summary>The page in plain words of a paper: for the officer, who hands it over with the paper, and for the party once it was served.</summary>
-internal sealed class ReadPlainPage(MattersDb db, SideTracks tracks, IEnumerable<TrackKind> kinds)
+internal sealed class ReadPlainPage(MattersDb db, SubProcedureStore procedures, IEnumerable<TrackKind> kinds)
 {
     /// <param name="Sheet">Null for a paper that goes to no party of a case.</param>
     internal sealed record Answer(ReadPaper.PaperSheet? Sheet);
@@ -42,7 +42,7 @@ internal sealed class ReadPlainPage(MattersDb db, SideTracks tracks, IEnumerable
     {
         if (await db.Set<PlainPage>().AsNoTracking().SingleOrDefaultAsync(page => page.Id == paper.Id, ct) is { } kept)
             return PaperContent.FromJson(kept.Content);
-        var caseId = kinds.Any(kind => kind.Type == paper.OwnerType) ? (await tracks.Find(new(paper.OwnerType, paper.OwnerId), ct))?.CaseId : paper.OwnerId;
+        var caseId = kinds.Any(kind => kind.Type == paper.OwnerType) ? (await procedures.Find(new(paper.OwnerType, paper.OwnerId), ct))?.CaseId : paper.OwnerId;
         return await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseId, ct) is { } caseFile ? PlainWords.Of(caseFile, paper, []) : null;
     }
 }

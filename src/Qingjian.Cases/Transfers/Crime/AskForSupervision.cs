@@ -6,30 +6,30 @@ namespace Qingjian.Cases.Transfers.Crime;
 
 /// <summary>建议立案监督 (衔接办法 arts 12, 13): against a decision of the police, or once their time for one is over.</summary>
 [Issues("CRIME-WATCH")]
-internal sealed class AskForSupervision(CaseServices services) : ActOnTrack<CrimeTransfer, ReasonRequest>(services)
+internal sealed class AskForSupervision(CaseServices services) : SubProcedureAction<CrimeTransfer, ReasonRequest>(services)
 {
-    protected override async Task<bool> IsOffered(CrimeTransfer track, CaseWork work) => await Waiting(track, work) is null;
+    protected override async Task<bool> IsOffered(CrimeTransfer procedure, CaseWork work) => await Waiting(procedure, work) is null;
 
-    protected override async Task<Refusal?> Guard(CrimeTransfer track, CaseWork work) =>
+    protected override async Task<Refusal?> Guard(CrimeTransfer procedure, CaseWork work) =>
         work.NotHandler()
         ?? (
-            await Waiting(track, work) is { } clock
+            await Waiting(procedure, work) is { } clock
                 ? Refusal.Of("police-in-time", $"公安机关的期限至{clock.Shown}届满，逾期未作决定的才能建议立案监督（{TransferLaw.Link}第十二条）。")
                 : null
         );
 
-    protected override async Task<Refusal?> Execute(CrimeTransfer track, ReasonRequest request, CaseWork work)
+    protected override async Task<Refusal?> Execute(CrimeTransfer procedure, ReasonRequest request, CaseWork work)
     {
-        var paper = await work.Issue("CRIME-WATCH", head => CrimePapers.Supervision(work.Case, track, request.Reason, head));
-        track.Wrote(work, request.Reason, [Enclosure.Of(TransferMaterial.Other, paper)]);
+        var paper = await work.Issue("CRIME-WATCH", head => CrimePapers.Supervision(work.Case, procedure, request.Reason, head));
+        procedure.Wrote(work, request.Reason, [Enclosure.Of(TransferMaterial.Other, paper)]);
         foreach (var key in new[] { "crime_supplement", "crime_filing", "crime_complete", "crime_reconsider", "crime_reconsidered" })
             await work.EndClock(key, "已建议立案监督");
-        await work.OwesEntry(track);
+        await work.OwesEntry(procedure);
         return await work.HoldCase(work.Today);
     }
 
-    private static async Task<DeadlineInstance?> Waiting(CrimeTransfer track, CaseWork work) =>
-        (await work.Clocks.Running(track.Id, work.Cancellation)).FirstOrDefault(clock =>
+    private static async Task<DeadlineInstance?> Waiting(CrimeTransfer procedure, CaseWork work) =>
+        (await work.Clocks.Running(procedure.Id, work.Cancellation)).FirstOrDefault(clock =>
             clock.Key is "crime_filing" or "crime_reconsidered" && !(work.Today > clock.DueOn)
         );
 }

@@ -5,10 +5,10 @@ namespace Qingjian.Cases.Transfers.Crime;
 /// <summary>要求补正 (衔接办法 art 8): missing materials within the police's hours, with a time for the agency; further investigation at any time, without.</summary>
 internal sealed class AskToComplete(CaseServices services, FileStore files) : ReplyAction<CrimeTransfer, Replying>(services, files)
 {
-    protected override async Task<Refusal?> Follow(CrimeTransfer track, Replying request, TransferReply reply, CaseWork work)
+    protected override async Task<Refusal?> Follow(CrimeTransfer procedure, Replying request, TransferReply reply, CaseWork work)
     {
         var asked = reply.On == work.Today ? work.Now : BeijingTime.StartOf(reply.On);
-        var inTime = await work.Clocks.Running(track.Id, "crime_supplement", work.Cancellation) is { } window && asked <= window.EndsAt;
+        var inTime = await work.Clocks.Running(procedure.Id, "crime_supplement", work.Cancellation) is { } window && asked <= window.EndsAt;
         await work.EndClock("crime_supplement", inTime ? "已告知" : "期满后提出补充调查意见", reply.On);
         if (inTime)
             await work.StartClock("crime_complete", reply.ToldOn);

@@ -16,13 +16,13 @@ internal sealed record ChiefsWord(
 [Issues("DOC44")]
 internal abstract class ChiefDecides(CaseServices services, IOfficers officers) : ByApprover<CrimeTransfer, ChiefsWord>(services)
 {
-    protected override async Task<Refusal?> Execute(CrimeTransfer track, ChiefsWord request, CaseWork work)
+    protected override async Task<Refusal?> Execute(CrimeTransfer procedure, ChiefsWord request, CaseWork work)
     {
         var title = (await officers.Person(work.Caller.PersonId, work.Cancellation))?.JobTitle ?? work.Caller.PostTitle;
         if (title.Contains('副', StringComparison.Ordinal) && !request.Presides)
             return Refusal.OfField("not-chief", "presides", $"您是{title}。涉嫌犯罪移送须由正职负责人或者主持工作的负责人审批（{TransferLaw.Crimes}第五条）。");
         var (word, chief) = (work.Audit.Title, $"{(request.Presides ? "主持工作的负责人" : "正职负责人")}：{work.Caller.Name}");
-        var paper = await work.Issue("DOC44", head => CrimePapers.Approval(work.Case, track, $"{word}。{request.Reason.Trim()}", chief, head.Day));
+        var paper = await work.Issue("DOC44", head => CrimePapers.Approval(work.Case, procedure, $"{word}。{request.Reason.Trim()}", chief, head.Day));
         await work.EndClock("crime_approve", word);
         work.AddHistory($"{word} {paper.Number}");
         return null;
@@ -31,26 +31,26 @@ internal abstract class ChiefDecides(CaseServices services, IOfficers officers) 
 
 internal sealed class RefuseCrimeTransfer(CaseServices services, IOfficers officers, HintsOfCase hints) : ChiefDecides(services, officers)
 {
-    protected override async Task<Refusal?> Guard(CrimeTransfer track, CaseWork work) =>
-        await base.Guard(track, work) ?? (await TransferDemand.OpenOn(work))?.Forbids("不批准移送");
+    protected override async Task<Refusal?> Guard(CrimeTransfer procedure, CaseWork work) =>
+        await base.Guard(procedure, work) ?? (await TransferDemand.OpenOn(work))?.Forbids("不批准移送");
 
     // His reason answers the hints that show now, and no later one.
-    protected override async Task<Refusal?> Execute(CrimeTransfer track, ChiefsWord request, CaseWork work)
+    protected override async Task<Refusal?> Execute(CrimeTransfer procedure, ChiefsWord request, CaseWork work)
     {
         var found = HintDismissal.Of((await hints.Of(work.Case, work.Cancellation)).Hints, request.Reason, work.Caller.Name, work.Today);
         (await hints.Check(work.Case, work.Cancellation)).Dismissal = found with { ApprovedByName = work.Caller.Name };
-        return await base.Execute(track, request, work);
+        return await base.Execute(procedure, request, work);
     }
 }
 
 internal sealed class ApproveCrimeTransfer(CaseServices services, IOfficers officers) : ChiefDecides(services, officers)
 {
-    protected override async Task<Refusal?> Execute(CrimeTransfer track, ChiefsWord request, CaseWork work)
+    protected override async Task<Refusal?> Execute(CrimeTransfer procedure, ChiefsWord request, CaseWork work)
     {
-        if (await base.Execute(track, request, work) is { } why)
+        if (await base.Execute(procedure, request, work) is { } why)
             return why;
         await work.StartClock("crime_deliver", work.Now);
-        await work.OwesEntry(track);
+        await work.OwesEntry(procedure);
         return null;
     }
 }

@@ -16,9 +16,9 @@ internal static class CrimeClocks
         await work.Clocks.Resume(work.Case.Id, "decision", from, Pause, work.Cancellation) ?? await work.Watch();
 
     /// <summary>The agency decided something today that belongs on the shared platform.</summary>
-    public static Task OwesEntry(this CaseWork work, CrimeTransfer track)
+    public static Task OwesEntry(this CaseWork work, CrimeTransfer procedure)
     {
-        track.ToEnter = true;
+        procedure.ToEnter = true;
         return work.StartClock("crime_platform", work.Today);
     }
 

@@ -19,18 +19,18 @@ internal sealed class DeliverCrimeTransfer(CaseServices services, Materials mate
             ? Refusal.Of("not-approved", $"须经正职负责人批准才能移送（{TransferLaw.Crimes}第五条）。")
             : null;
 
-    protected override Task<Paper> Send(CrimeTransfer track, Request request, IReadOnlyList<MaterialLine> lines, CaseWork work)
+    protected override Task<Paper> Send(CrimeTransfer procedure, Request request, IReadOnlyList<MaterialLine> lines, CaseWork work)
     {
-        (track.Recipient, track.Procuratorate) = (request.Police.Trim(), request.Procuratorate.Trim());
-        track.Recipients = NameList.Of([nameof(Platform.Access.Role.Police), nameof(Platform.Access.Role.Prosecutor)]);
-        track.AddressedTo = Area(work.Case, request.ToCounty);
-        return work.Issue("DOC45", head => CrimePapers.Letter(work.Case, track, lines, work.Limits, head));
+        (procedure.Recipient, procedure.Procuratorate) = (request.Police.Trim(), request.Procuratorate.Trim());
+        procedure.Recipients = NameList.Of([nameof(Platform.Access.Role.Police), nameof(Platform.Access.Role.Prosecutor)]);
+        procedure.AddressedTo = Area(work.Case, request.ToCounty);
+        return work.Issue("DOC45", head => CrimePapers.Letter(work.Case, procedure, lines, work.Limits, head));
     }
 
-    protected override async Task<Refusal?> Follow(CrimeTransfer track, CaseWork work)
+    protected override async Task<Refusal?> Follow(CrimeTransfer procedure, CaseWork work)
     {
         await work.EndClock("crime_deliver", "已移送");
-        if (await TransferDemand.OpenOn(work) is { } demand && await work.RunAction<TransferDemand, MeetDemand, Transfer>(demand, track) is { } why)
+        if (await TransferDemand.OpenOn(work) is { } demand && await work.RunAction<TransferDemand, MeetDemand, Transfer>(demand, procedure) is { } why)
             return why;
         return await work.HoldCase(work.Today);
     }

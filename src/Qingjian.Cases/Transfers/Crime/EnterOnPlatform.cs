@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Transfers.Crime;
 
 /// <summary>录入衔接平台 (衔接办法 art 34): an officer says under which number he entered the agency's decision there.</summary>
-internal sealed class EnterOnPlatform(CaseServices services) : ActOnTrack<CrimeTransfer, EnterOnPlatform.Request>(services)
+internal sealed class EnterOnPlatform(CaseServices services) : SubProcedureAction<CrimeTransfer, EnterOnPlatform.Request>(services)
 {
     internal sealed record Request(
         long Version,
@@ -12,16 +12,16 @@ internal sealed class EnterOnPlatform(CaseServices services) : ActOnTrack<CrimeT
         [FormField("录入或通报的日期", Optional = true, NotFuture = true, Hint = EventDay.Hint)] DateOnly? On = null
     ) : IRequest;
 
-    protected override Task<bool> IsOffered(CrimeTransfer track, CaseWork work) => Task.FromResult(track.ToEnter);
+    protected override Task<bool> IsOffered(CrimeTransfer procedure, CaseWork work) => Task.FromResult(procedure.ToEnter);
 
-    protected override Task<Refusal?> Guard(CrimeTransfer track, CaseWork work) =>
-        Task.FromResult(work.NotHandler() ?? (track.ToEnter ? null : Refusal.Of("nothing-to-enter", "没有待录入的决定。")));
+    protected override Task<Refusal?> Guard(CrimeTransfer procedure, CaseWork work) =>
+        Task.FromResult(work.NotHandler() ?? (procedure.ToEnter ? null : Refusal.Of("nothing-to-enter", "没有待录入的决定。")));
 
-    protected override async Task<Refusal?> Execute(CrimeTransfer track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(CrimeTransfer procedure, Request request, CaseWork work)
     {
         if (await work.DoneOn("crime_platform", "已录入", request.On ?? work.Today) is { } early)
             return early;
-        track.ToEnter = false;
+        procedure.ToEnter = false;
         work.AddHistory($"录入衔接平台：{request.Entry.Trim()}");
         return null;
     }

@@ -8,7 +8,7 @@ internal sealed class FileCrime(CaseServices services, FileStore files) : ReplyA
     public override Refusal? StateRefusal(CrimeTransfer entity) =>
         entity.State == CrimeState.Delivered ? Refusal.Of("not-received", $"须先签收、出具回执（{TransferLaw.Link}第七条）。") : null;
 
-    protected override async Task<Refusal?> Follow(CrimeTransfer track, Replying request, TransferReply reply, CaseWork work)
+    protected override async Task<Refusal?> Follow(CrimeTransfer procedure, Replying request, TransferReply reply, CaseWork work)
     {
         await work.PoliceDecided(reply);
         await work.StartClock("crime_handover", reply.ToldOn);

@@ -17,13 +17,13 @@ internal sealed class HandOverGoods(CaseServices services, FileStore files) : By
     public override Refusal? StateRefusal(CrimeTransfer entity) =>
         entity.TakenOver() ? null : Refusal.Of("not-filed", $"接到公安机关的立案通知以后才移交涉案物品（{TransferLaw.Link}第十条）。");
 
-    protected override async Task<Refusal?> Execute(CrimeTransfer track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(CrimeTransfer procedure, Request request, CaseWork work)
     {
         if (!(await files.Uploaded(request.FileIds, work)).Try(out var found, out var why))
             return why;
         if (await work.DoneOn("crime_handover", "已移交", request.On ?? work.Today) is { } early)
             return early;
-        track.Wrote(
+        procedure.Wrote(
             work,
             $"{Passages.Ended(request.Goods)}接收人：{request.Receiver.Trim()}",
             found.Select(file => Enclosure.Of(TransferMaterial.Goods, file)),

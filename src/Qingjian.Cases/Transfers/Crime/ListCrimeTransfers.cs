@@ -2,22 +2,22 @@ namespace Qingjian.Cases.Transfers.Crime;
 
 internal static class ListCrimeTransfers
 {
-    internal sealed class Row(CrimeTransfer track) : TransferRow(track)
+    internal sealed class Row(CrimeTransfer procedure) : TransferRow(procedure)
     {
-        public CrimeState State { get; } = track.State;
-        public string Sender { get; } = track.Sender;
-        public string Procuratorate { get; } = track.Procuratorate;
-        public string Charge { get; } = track.Charge;
-        public string Basis { get; } = track.Basis;
-        public string Facts { get; } = track.Facts;
-        public string Suspects { get; } = track.Suspects;
-        public string Team { get; } = track.Team;
-        public string? FineAllowed { get; } = track.FineAllowed;
-        public CriminalResult? Result { get; } = track.Result;
-        public DateTimeOffset? DueAt { get; } = track.DueAt;
+        public CrimeState State { get; } = procedure.State;
+        public string Sender { get; } = procedure.Sender;
+        public string Procuratorate { get; } = procedure.Procuratorate;
+        public string Charge { get; } = procedure.Charge;
+        public string Basis { get; } = procedure.Basis;
+        public string Facts { get; } = procedure.Facts;
+        public string Suspects { get; } = procedure.Suspects;
+        public string Team { get; } = procedure.Team;
+        public string? FineAllowed { get; } = procedure.FineAllowed;
+        public CriminalResult? Result { get; } = procedure.Result;
+        public DateTimeOffset? DueAt { get; } = procedure.DueAt;
     }
 
-    public static readonly ListDefinition<CrimeTransfer, Row> Definition = new("涉嫌犯罪移送", Permission.ReadTransfers, track => track.BegunAt, track => new Row(track))
+    public static readonly ListDefinition<CrimeTransfer, Row> Definition = new("涉嫌犯罪移送", Permission.ReadTransfers, procedure => procedure.BegunAt, procedure => new Row(procedure))
     {
         Numbers = [each => each.Number, each => each.CaseNumber],
         ["partyName"] = new("当事人", 31),

@@ -39,7 +39,7 @@ internal sealed class ProposeCrimeTransfer(CaseServices services, HintsOfCase hi
                 "transfer-open",
                 "还没有移送涉嫌犯罪",
                 "",
-                async it => (await it.Tracks()).Any(track => track is CrimeTransfer earlier && earlier.Stands()),
+                async it => (await it.SubProcedures()).Any(procedure => procedure is CrimeTransfer earlier && earlier.Stands()),
                 "本案已有涉嫌犯罪移送，请在该移送中继续办理。"
             ),
             new(
@@ -53,7 +53,7 @@ internal sealed class ProposeCrimeTransfer(CaseServices services, HintsOfCase hi
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var track = new CrimeTransfer
+        var procedure = new CrimeTransfer
         {
             Sender = work.Case.Agency.Name,
             Facts = request.Facts.Trim(),
@@ -64,9 +64,9 @@ internal sealed class ProposeCrimeTransfer(CaseServices services, HintsOfCase hi
             ReachedHints = [.. (await hints.Of(work.Case, work.Cancellation)).Hints.Where(hint => hint.Reached).Select(hint => hint.Code)],
         };
         if (await TransferDemand.OpenOn(work) is { } demand)
-            demand.TransferId = track.Id;
-        work.Create(track, "propose", $"提请移送涉嫌{track.Charge}");
-        work.AddHistory($"提请移送涉嫌{track.Charge}");
-        return await work.RunAction<CrimeTransfer, ReportCrime, EmptyRequest>(track, new(track.Version));
+            demand.TransferId = procedure.Id;
+        work.Create(procedure, "propose", $"提请移送涉嫌{procedure.Charge}");
+        work.AddHistory($"提请移送涉嫌{procedure.Charge}");
+        return await work.RunAction<CrimeTransfer, ReportCrime, EmptyRequest>(procedure, new(procedure.Version));
     }
 }

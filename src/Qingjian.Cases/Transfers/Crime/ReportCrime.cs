@@ -5,12 +5,12 @@ namespace Qingjian.Cases.Transfers.Crime;
 
 /// <summary>The written report, from which the chief's time runs.</summary>
 [Issues("CRIME-REPORT")]
-internal sealed class ReportCrime(CaseServices services) : ActOnTrack<CrimeTransfer, EmptyRequest>(services)
+internal sealed class ReportCrime(CaseServices services) : SubProcedureAction<CrimeTransfer, EmptyRequest>(services)
 {
-    protected override async Task<Refusal?> Execute(CrimeTransfer track, EmptyRequest request, CaseWork work)
+    protected override async Task<Refusal?> Execute(CrimeTransfer procedure, EmptyRequest request, CaseWork work)
     {
         var evidence = await work.Evidence();
-        await work.Issue("CRIME-REPORT", head => CrimePapers.Report(work.Case, track, evidence, head.Day));
+        await work.Issue("CRIME-REPORT", head => CrimePapers.Report(work.Case, procedure, evidence, head.Day));
         await work.StartClock("crime_approve", work.Today);
         return null;
     }

@@ -18,17 +18,17 @@ internal sealed class TellCriminalResult(CaseServices services, FileStore files)
     public override Refusal? StateRefusal(CrimeTransfer entity) =>
         entity.State == CrimeState.Filed ? Refusal.Of("goods-first", $"涉案物品和材料尚未移交公安机关（{TransferLaw.Link}第十条）。") : null;
 
-    protected override Task<Refusal?> Follow(CrimeTransfer track, Request request, TransferReply reply, CaseWork work)
+    protected override Task<Refusal?> Follow(CrimeTransfer procedure, Request request, TransferReply reply, CaseWork work)
     {
-        track.Result = request.Result;
+        procedure.Result = request.Result;
         if (request.Result is not (CriminalResult.Fined or CriminalResult.Guilty))
-            track.State = CrimeState.Returned;
+            procedure.State = CrimeState.Returned;
         work.Case.FinedByCourt |= request.Result == CriminalResult.Fined;
         // From now on it lies before the heads, and what the officers were still to find out is asked no more.
         if (work.Case.EndsByTransfer())
             (work.Case.ActedAt, work.Case.SentBack) = (work.Now, false);
         work.AddHistory($"{work.Audit.Title}：{request.Result.InChinese()}");
         // A case that was ended for the transfer has nothing left to decide after a conviction.
-        return track.State != CrimeState.Returned && work.Case.State == CaseState.Transferred ? TransferGuards.Done : work.ReleaseCase(reply.ToldOn);
+        return procedure.State != CrimeState.Returned && work.Case.State == CaseState.Transferred ? TransferGuards.Done : work.ReleaseCase(reply.ToldOn);
     }
 }

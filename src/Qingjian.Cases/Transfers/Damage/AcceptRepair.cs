@@ -14,11 +14,11 @@ internal sealed class AcceptRepair(CaseServices services, FileStore files) : Dam
         [FormField(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
     ) : IDamageNote, ITicked;
 
-    protected override Task<Refusal?> Guard(DamageClaim track, CaseWork work) => Task.FromResult(work.OwnCase());
+    protected override Task<Refusal?> Guard(DamageClaim procedure, CaseWork work) => Task.FromResult(work.OwnCase());
 }
 
 /// <summary>The repair falls short, and goes on.</summary>
 internal sealed class RejectRepair(CaseServices services) : ByApprover<DamageClaim, Ticked>(services)
 {
-    protected override Task<Refusal?> Execute(DamageClaim track, Ticked request, CaseWork work) => TransferGuards.Done;
+    protected override Task<Refusal?> Execute(DamageClaim procedure, Ticked request, CaseWork work) => TransferGuards.Done;
 }

@@ -29,19 +29,19 @@ internal abstract class DamageAction<TRequest>(CaseServices services, FileStore 
     /// <summary>What follows from it.</summary>
     protected virtual Task<Refusal?> Follow(DamageClaim claim, TRequest request, CaseWork work) => TransferGuards.Done;
 
-    protected sealed override async Task<Refusal?> Execute(DamageClaim track, TRequest request, CaseWork work)
+    protected sealed override async Task<Refusal?> Execute(DamageClaim procedure, TRequest request, CaseWork work)
     {
         if (request.On > work.Today || request.On < work.Case.FoundOn)
             return Refusal.OfField("damage-day", "on", "日期应在发现线索之后、今天之前。");
         if (!(await files.Uploaded(request.FileIds, work)).Try(out var found, out var why))
             return why;
-        if (found.Count == 0 && Proof(track) is { } proof)
+        if (found.Count == 0 && Proof(procedure) is { } proof)
             return Refusal.OfField("damage-proof", "fileIds", $"请上传{proof}（{DamageStateMachine.Rules}）。");
         work.AddHistory(work.Audit.Title, request.Text);
-        if (await Follow(track, request, work) is { } refused)
+        if (await Follow(procedure, request, work) is { } refused)
             return refused;
         List<DamageFile> kept = [.. found.Select(file => new DamageFile(file.Id, file.Name, file.Sha256))];
-        track.Entries = [.. track.Entries, new(step, request.On, request.Text.Trim(), work.Caller.Name, kept)];
+        procedure.Entries = [.. procedure.Entries, new(step, request.On, request.Text.Trim(), work.Caller.Name, kept)];
         return null;
     }
 

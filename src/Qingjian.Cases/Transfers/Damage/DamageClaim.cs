@@ -77,7 +77,7 @@ internal sealed record DamageEntry(DamageStep Step, DateOnly On, string Text, st
 internal sealed record DamageFile(string Id, string Name, string Sha256);
 
 /// <summary>生态环境损害赔偿 (法典 art 1073), from the clue in a case to the accepted repair. It does not keep the case open.</summary>
-internal sealed class DamageClaim : SideTrack, IStateful<DamageState>, IHoldsFiles
+internal sealed class DamageClaim : SubProcedure, IStateful<DamageState>, IHoldsFiles
 {
     public DamageState State { get; set; }
 

@@ -12,17 +12,17 @@ internal abstract class DecideClaim<TRequest>(CaseServices services) : ByApprove
     public override Refusal? StateRefusal(DamageClaim entity) =>
         entity.State == DamageState.Raised ? Refusal.Of("not-screened", $"须先初步核查，再决定是否启动索赔（{DamageStateMachine.Rules}）。") : null;
 
-    protected override async Task<Refusal?> Execute(DamageClaim track, TRequest request, CaseWork work)
+    protected override async Task<Refusal?> Execute(DamageClaim procedure, TRequest request, CaseWork work)
     {
-        var (caseFile, word, screening) = (work.Case, work.Audit.Title, track.Entries.Last(entry => entry.Step == DamageStep.Screening));
+        var (caseFile, word, screening) = (work.Case, work.Audit.Title, procedure.Entries.Last(entry => entry.Step == DamageStep.Screening));
         var paper = await work.Issue("DOC47", head =>
             [
                 new Form([
                     new([new("线索来源", $"{caseFile.Title}（{caseFile.Number}）")], 2),
-                    new([new("责任人", track.Liable), new("登记日期", PaperWords.Of(BeijingTime.DayOf(track.BegunAt)))]),
-                    new([new("损害事实", track.Harm)], 5),
+                    new([new("责任人", procedure.Liable), new("登记日期", PaperWords.Of(BeijingTime.DayOf(procedure.BegunAt)))]),
+                    new([new("损害事实", procedure.Harm)], 5),
                     new([new("初步核查", screening.Text, TransferText.Signed($"承办人：{CaseText.Names(caseFile)}", screening.On)) { GivenInAct = "screen" }], 5),
-                    new([new("是否启动", word), new("磋商部门", track.Negotiator ?? "无")]),
+                    new([new("是否启动", word), new("磋商部门", procedure.Negotiator ?? "无")]),
                     new([new("审批意见", request.Reason.Trim(), TransferText.Signed($"负责人：{work.Caller.Name}", head.Day)) { SignerId = Field.Actor }], 3),
                 ]),
             ]
@@ -43,9 +43,9 @@ internal sealed class StartClaim(CaseServices services) : DecideClaim<StartClaim
         [FormField(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
     ) : ITicked, IHasReason;
 
-    protected override Task<Refusal?> Execute(DamageClaim track, Request request, CaseWork work)
+    protected override Task<Refusal?> Execute(DamageClaim procedure, Request request, CaseWork work)
     {
-        track.Negotiator = request.Negotiator.Trim();
-        return base.Execute(track, request, work);
+        procedure.Negotiator = request.Negotiator.Trim();
+        return base.Execute(procedure, request, work);
     }
 }

@@ -17,7 +17,7 @@ internal sealed class PayDamage(CaseServices services, FileStore files, IReceipt
         string IDamageNote.Text => $"{PaperWords.Figures(Amount)}元，票据号{Receipt.Trim()}";
     }
 
-    protected override Task<bool> IsOffered(DamageClaim track, CaseWork work) => Task.FromResult(track.Unpaid() > Money.Zero);
+    protected override Task<bool> IsOffered(DamageClaim procedure, CaseWork work) => Task.FromResult(procedure.Unpaid() > Money.Zero);
 
     protected override async Task<Refusal?> Follow(DamageClaim claim, Request request, CaseWork work)
     {

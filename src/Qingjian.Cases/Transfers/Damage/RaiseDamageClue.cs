@@ -27,9 +27,9 @@ internal sealed class RaiseDamageClue(CaseServices services) : CaseAction<RaiseD
 }
 
 /// <summary>The time to screen runs from the day of the clue.</summary>
-internal sealed class AwaitScreening(CaseServices services) : ActOnTrack<DamageClaim, DateOnly>(services)
+internal sealed class AwaitScreening(CaseServices services) : SubProcedureAction<DamageClaim, DateOnly>(services)
 {
-    protected override async Task<Refusal?> Execute(DamageClaim track, DateOnly request, CaseWork work)
+    protected override async Task<Refusal?> Execute(DamageClaim procedure, DateOnly request, CaseWork work)
     {
         await work.StartClock("damage_screening", request);
         return null;

@@ -5,12 +5,12 @@ namespace Qingjian.Cases.Transfers.Damage;
 /// <summary>提请验收: all is paid, and what was to be repaired has been assessed.</summary>
 internal sealed class ReportPerformance(CaseServices services, FileStore files) : DamageAction<DamageNote>(services, files, DamageStep.Performance)
 {
-    protected override Task<Refusal?> Guard(DamageClaim track, CaseWork work) =>
+    protected override Task<Refusal?> Guard(DamageClaim procedure, CaseWork work) =>
         Task.FromResult(
             work.NotHandler()
                 ?? (
-                    track.Unpaid() > Money.Zero
-                        ? Refusal.Of("unpaid", $"赔偿金尚有{PaperWords.Figures(track.Unpaid())}元未缴清，不能提请验收（{DamageStateMachine.Rules}）。")
+                    procedure.Unpaid() > Money.Zero
+                        ? Refusal.Of("unpaid", $"赔偿金尚有{PaperWords.Figures(procedure.Unpaid())}元未缴清，不能提请验收（{DamageStateMachine.Rules}）。")
                         : null
                 )
         );

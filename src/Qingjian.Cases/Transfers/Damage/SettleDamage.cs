@@ -36,8 +36,8 @@ internal abstract class SettleDamage(CaseServices services, FileStore files, Dam
 /// <summary>赔偿协议, after at least one round of talks.</summary>
 internal sealed class AgreeOnDamage(CaseServices services, FileStore files) : SettleDamage(services, files, DamageStep.Agreement)
 {
-    protected override Task<Refusal?> Guard(DamageClaim track, CaseWork work) =>
-        Task.FromResult(work.NotHandler() ?? (track.Has(DamageStep.Talks) ? null : Refusal.Of("no-talks", $"须先登记磋商（{DamageStateMachine.Code}）。")));
+    protected override Task<Refusal?> Guard(DamageClaim procedure, CaseWork work) =>
+        Task.FromResult(work.NotHandler() ?? (procedure.Has(DamageStep.Talks) ? null : Refusal.Of("no-talks", $"须先登记磋商（{DamageStateMachine.Code}）。")));
 
     protected override Refusal? Nothing(DamageClaim claim) => Refusal.OfField("nothing-agreed", "amount", "协议须载明赔偿金或者修复内容。");
 }

@@ -16,22 +16,22 @@ internal sealed class AnswerDemand(CaseServices services) : ByHandler<TransferDe
     public override Refusal? StateRefusal(TransferDemand entity) =>
         entity.State == DemandState.Open ? Refusal.Of("not-transferred", $"须先将案件移送公安机关，再将执行情况通知检察院（{TransferDemand.Article}）。") : null;
 
-    protected override async Task<Refusal?> Execute(TransferDemand track, Request request, CaseWork work)
+    protected override async Task<Refusal?> Execute(TransferDemand procedure, Request request, CaseWork work)
     {
-        var crime = (await work.Tracks()).OfType<CrimeTransfer>().Single(each => each.Id == track.TransferId);
+        var crime = (await work.SubProcedures()).OfType<CrimeTransfer>().Single(each => each.Id == procedure.TransferId);
         var done =
             $"我局已于{PaperWords.Of(BeijingTime.DayOf(crime.DeliveredAt!.Value))}以涉嫌{crime.Charge}将本案移送{crime.Recipient}（{crime.Number}）。"
             + (string.IsNullOrWhiteSpace(request.Remark) ? "" : Ended(request.Remark));
-        var paper = await work.Issue("CRIME-ANSWER", head => Blocks(work.Case, track, done, head));
-        track.Wrote(work, done, [Enclosure.Of(TransferMaterial.Other, paper)]);
-        work.AddHistory($"回复{track.Procuratorate} {paper.Number}");
+        var paper = await work.Issue("CRIME-ANSWER", head => Blocks(work.Case, procedure, done, head));
+        procedure.Wrote(work, done, [Enclosure.Of(TransferMaterial.Other, paper)]);
+        work.AddHistory($"回复{procedure.Procuratorate} {paper.Number}");
         return null;
     }
 
-    private static IReadOnlyList<Block> Blocks(Case caseFile, TransferDemand track, string done, PaperHead head) =>
+    private static IReadOnlyList<Block> Blocks(Case caseFile, TransferDemand procedure, string done, PaperHead head) =>
         [
-            Flush($"{track.Procuratorate}："),
-            Body($"你院就{caseFile.Title}提出的建议移送的检察意见（{track.Number}），我局于{PaperWords.Of(track.Replies[0].ToldOn)}收到。"),
+            Flush($"{procedure.Procuratorate}："),
+            Body($"你院就{caseFile.Title}提出的建议移送的检察意见（{procedure.Number}），我局于{PaperWords.Of(procedure.Replies[0].ToldOn)}收到。"),
             Body(done),
             Body($"依据{TransferDemand.Article}的规定，现将执行情况通知你院。"),
             TransferText.Handlers(caseFile),

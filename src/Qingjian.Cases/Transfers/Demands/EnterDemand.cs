@@ -39,7 +39,7 @@ internal sealed class EnterDemand(CaseServices services) : CaseAction<EnterDeman
                 "transferred-already",
                 "还没有移送公安机关",
                 $"{TransferLaw.Link}第十五条",
-                async it => (await it.Tracks()).Any(track => track is CrimeTransfer { DeliveredAt: not null } crime && crime.Stands()),
+                async it => (await it.SubProcedures()).Any(procedure => procedure is CrimeTransfer { DeliveredAt: not null } crime && crime.Stands()),
                 "本案已经移送公安机关；对不立案有异议的，进行立案监督。"
             ),
         ];
@@ -53,7 +53,7 @@ internal sealed class EnterDemand(CaseServices services) : CaseAction<EnterDeman
             Number = request.Number.Trim(),
             Recipients = NameList.Of([nameof(Platform.Access.Role.Prosecutor)]),
             AddressedTo = work.Caller.IsOutside ? work.Caller.DivisionCode : work.Case.Agency.Division,
-            TransferId = (await work.Tracks()).OfType<CrimeTransfer>().FirstOrDefault(crime => crime.Stands())?.Id,
+            TransferId = (await work.SubProcedures()).OfType<CrimeTransfer>().FirstOrDefault(crime => crime.Stands())?.Id,
         };
         work.AddHistory($"{demand.Procuratorate}建议移送（{demand.Number}）");
         work.Create(demand, "demand", "提出检察意见");

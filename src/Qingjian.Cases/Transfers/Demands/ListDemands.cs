@@ -2,17 +2,17 @@ namespace Qingjian.Cases.Transfers.Demands;
 
 internal static class ListDemands
 {
-    internal sealed class Row(TransferDemand track) : CorrespondenceRow(track)
+    internal sealed class Row(TransferDemand procedure) : CorrespondenceRow(procedure)
     {
-        public DemandState State { get; } = track.State;
-        public string Number { get; } = track.Number;
-        public string Procuratorate { get; } = track.Procuratorate;
-        public string Sender { get; } = track.Sender;
-        public DateTimeOffset? DueAt { get; } = track.DueAt;
-        public string? TransferId { get; } = track.TransferId;
+        public DemandState State { get; } = procedure.State;
+        public string Number { get; } = procedure.Number;
+        public string Procuratorate { get; } = procedure.Procuratorate;
+        public string Sender { get; } = procedure.Sender;
+        public DateTimeOffset? DueAt { get; } = procedure.DueAt;
+        public string? TransferId { get; } = procedure.TransferId;
     }
 
-    public static readonly ListDefinition<TransferDemand, Row> Definition = new("检察意见", Permission.ReadTransfers, track => track.BegunAt, track => new Row(track))
+    public static readonly ListDefinition<TransferDemand, Row> Definition = new("检察意见", Permission.ReadTransfers, procedure => procedure.BegunAt, procedure => new Row(procedure))
     {
         Numbers = [each => each.Number, each => each.CaseNumber],
         ["partyName"] = new("当事人", 31),

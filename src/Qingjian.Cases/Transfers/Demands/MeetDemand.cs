@@ -4,11 +4,11 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Transfers.Demands;
 
 /// <summary>The transfer that was demanded has gone out.</summary>
-internal sealed class MeetDemand(CaseServices services) : ActOnTrack<TransferDemand, Transfer>(services)
+internal sealed class MeetDemand(CaseServices services) : SubProcedureAction<TransferDemand, Transfer>(services)
 {
-    protected override async Task<Refusal?> Execute(TransferDemand track, Transfer request, CaseWork work)
+    protected override async Task<Refusal?> Execute(TransferDemand procedure, Transfer request, CaseWork work)
     {
-        track.TransferId = request.Id;
+        procedure.TransferId = request.Id;
         await work.EndClock(TransferDemand.Term, "已移送");
         work.AddHistory($"已移送{request.Recipient} {request.Number}");
         return null;

@@ -40,7 +40,7 @@ internal sealed class TransferDemand : Correspondence, IStateful<DemandState>
 
     /// <summary>The demand on a case that still waits for the transfer, or null.</summary>
     public static async Task<TransferDemand?> OpenOn(CaseWork work) =>
-        (await work.Tracks()).OfType<TransferDemand>().FirstOrDefault(demand => demand.State == DemandState.Open);
+        (await work.SubProcedures()).OfType<TransferDemand>().FirstOrDefault(demand => demand.State == DemandState.Open);
 
     /// <summary>Refuses what would take the place of the transfer.</summary>
     /// <param name="what">The step in words, e.g. 不批准移送.</param>

@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Transfers.Demands;
 /// <summary>The procuratorate takes its opinion back. The agency has no act of its own to set one aside.</summary>
 internal sealed class WithdrawDemand(CaseServices services, FileStore files) : ReplyAction<TransferDemand, Replying>(services, files)
 {
-    protected override async Task<Refusal?> Follow(TransferDemand track, Replying request, TransferReply reply, CaseWork work)
+    protected override async Task<Refusal?> Follow(TransferDemand procedure, Replying request, TransferReply reply, CaseWork work)
     {
         await work.EndClock(TransferDemand.Term, "检察意见已撤回", reply.On);
         return null;

@@ -17,11 +17,11 @@ internal sealed class CheckDetention(CaseServices services) : ByApprover<Detenti
         public bool Refuses() => Result is DetentionFinding.Opposed or DetentionFinding.SentBack;
     }
 
-    protected override Task<Refusal?> Execute(DetentionTransfer track, Request request, CaseWork work)
+    protected override Task<Refusal?> Execute(DetentionTransfer procedure, Request request, CaseWork work)
     {
-        track.LegalOpinion = new(request.Reason.Trim(), work.Caller.Name, work.Today) { Result = request.Result };
+        procedure.LegalOpinion = new(request.Reason.Trim(), work.Caller.Name, work.Today) { Result = request.Result };
         if (request.Result == DetentionFinding.SentBack)
-            track.State = DetentionState.SentBack;
+            procedure.State = DetentionState.SentBack;
         work.AddHistory(request.Result is { } result ? $"{work.Audit.Title}：{result.InChinese()}" : work.Audit.Title, request.Reason);
         return TransferGuards.Done;
     }

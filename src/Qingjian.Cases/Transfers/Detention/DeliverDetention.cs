@@ -17,14 +17,14 @@ internal sealed class DeliverDetention(CaseServices services, Materials material
             ? Refusal.Of("not-approved", $"须经本部门负责人批准才能移送（{TransferLaw.Detention}第十条）。")
             : null;
 
-    protected override Task<Paper> Send(DetentionTransfer track, Request request, IReadOnlyList<MaterialLine> lines, CaseWork work)
+    protected override Task<Paper> Send(DetentionTransfer procedure, Request request, IReadOnlyList<MaterialLine> lines, CaseWork work)
     {
-        (track.Recipient, track.AddressedTo) = (request.Police.Trim(), Area(work.Case, request.ToCounty));
-        track.Recipients = NameList.Of([nameof(Platform.Access.Role.Police)]);
-        return work.Issue("DOC43", head => DetentionPapers.Letter(work.Case, track, lines, work.Limits, head));
+        (procedure.Recipient, procedure.AddressedTo) = (request.Police.Trim(), Area(work.Case, request.ToCounty));
+        procedure.Recipients = NameList.Of([nameof(Platform.Access.Role.Police)]);
+        return work.Issue("DOC43", head => DetentionPapers.Letter(work.Case, procedure, lines, work.Limits, head));
     }
 
-    protected override async Task<Refusal?> Follow(DetentionTransfer track, CaseWork work)
+    protected override async Task<Refusal?> Follow(DetentionTransfer procedure, CaseWork work)
     {
         await work.EndClock("detention_transfer", "已移送");
         return null;

@@ -23,7 +23,7 @@ internal sealed class Detain(CaseServices services, FileStore files) : ReplyActi
     public override Refusal? StateRefusal(DetentionTransfer entity) =>
         entity.State == DetentionState.Delivered ? Refusal.Of("not-received", $"须先受理（{TransferLaw.Detention}第十二条）。") : null;
 
-    protected override async Task<Refusal?> Follow(DetentionTransfer track, Request request, TransferReply reply, CaseWork work)
+    protected override async Task<Refusal?> Follow(DetentionTransfer procedure, Request request, TransferReply reply, CaseWork work)
     {
         if (reply.Files.Count == 0)
             return Refusal.OfField("reply-paper", "fileIds", $"请上传拘留决定书，抄送移送部门（{TransferLaw.Detention}第十四条）。");
@@ -32,7 +32,7 @@ internal sealed class Detain(CaseServices services, FileStore files) : ReplyActi
             return Refusal.OfField("required", "detainees", "请填写被拘留人。");
         if (detainees is not null && request.Days is not (>= 1 and <= MostDays))
             return Refusal.OfField("detention-days", "days", $"拘留日数应为1至{MostDays}的整数，请按决定书填写。");
-        (track.Detainees, track.Days) = (detainees, request.Days);
+        (procedure.Detainees, procedure.Days) = (detainees, request.Days);
         await work.EndClock("detention_supplement", "未要求补证", reply.On);
         await work.EndClock("detention_return", "已决定拘留，未退回", reply.On);
         await work.StartClock("detention_copy", reply.On);

@@ -10,9 +10,9 @@ internal sealed class DetentionMandate(TransferLaw law, CaseLaw causes) : IManda
 {
     public const string Step = "移送行政拘留";
 
-    public IEnumerable<Mandate> Of(Case caseFile, Penalty? penalty, IReadOnlyList<SideTrack> tracks, DateOnly today) =>
+    public IEnumerable<Mandate> Of(Case caseFile, Penalty? penalty, IReadOnlyList<SubProcedure> procedures, DateOnly today) =>
         caseFile is { Decision: null or { NoPenalty: false }, FirmCaseId: null }
-        && !tracks.Any(track => track is DetentionTransfer || (track is CrimeTransfer crime && crime.Stands()))
+        && !procedures.Any(procedure => procedure is DetentionTransfer || (procedure is CrimeTransfer crime && crime.Stands()))
         && caseFile.Punished(penalty)
             .Where(one => one.Law is not null || caseFile.Decision is not null)
             .SelectMany(one => law.Grounds(one, causes).Where(each => each.Causes is [_, ..]))

@@ -8,19 +8,19 @@ namespace Qingjian.Cases.Transfers.Detention;
 /// <summary>移送行政拘留审批表 (DOC42) and the letter with its list (DOC43).</summary>
 internal static class DetentionPapers
 {
-    public static IReadOnlyList<Block> Approval(Case caseFile, DetentionTransfer track, string opinion, string head, DateOnly on) =>
+    public static IReadOnlyList<Block> Approval(Case caseFile, DetentionTransfer procedure, string opinion, string head, DateOnly on) =>
         [
             new Form([
                 .. Opening(caseFile),
-                new([new("责任人员", track.Persons)], 2),
-                new([new("案情", $"{Ended(track.Facts)}{Decided(caseFile)}")], 4),
-                new([new("移送依据", $"{track.Basis}：{track.Ground}")], 2),
+                new([new("责任人员", procedure.Persons)], 2),
+                new([new("案情", $"{Ended(procedure.Facts)}{Decided(caseFile)}")], 4),
+                new([new("移送依据", $"{procedure.Basis}：{procedure.Ground}")], 2),
                 new(
                     [
                         new(
                             "执法机构意见",
                             "经核查尚不构成犯罪，建议移送公安机关。",
-                            Signed($"经办人：{CaseText.Names(caseFile)}", BeijingTime.DayOf(track.BegunAt))
+                            Signed($"经办人：{CaseText.Names(caseFile)}", BeijingTime.DayOf(procedure.BegunAt))
                         )
                         {
                             GivenInAct = "propose",
@@ -30,7 +30,7 @@ internal static class DetentionPapers
                 ),
                 new(
                     [
-                        new("法制机构意见", track.LegalOpinion!.Said(), Signed($"审核人：{track.LegalOpinion.By}", track.LegalOpinion.On))
+                        new("法制机构意见", procedure.LegalOpinion!.Said(), Signed($"审核人：{procedure.LegalOpinion.By}", procedure.LegalOpinion.On))
                         {
                             GivenInAct = "check",
                         },
@@ -41,14 +41,14 @@ internal static class DetentionPapers
             ]),
         ];
 
-    public static IReadOnlyList<Block> Letter(Case caseFile, DetentionTransfer track, IReadOnlyList<MaterialLine> lines, DeadlineTable limits, PaperHead head) =>
+    public static IReadOnlyList<Block> Letter(Case caseFile, DetentionTransfer procedure, IReadOnlyList<MaterialLine> lines, DeadlineTable limits, PaperHead head) =>
         [
-            Flush($"{track.Recipient}："),
-            Body($"我局在办理{caseFile.Title}（{caseFile.Number}）中查明：{Ended(track.Facts)}{Decided(caseFile)}"),
-            Body($"当事人：{Ended(caseFile.Party.Described)}直接负责的主管人员和其他直接责任人员：{Ended(track.Persons)}"),
+            Flush($"{procedure.Recipient}："),
+            Body($"我局在办理{caseFile.Title}（{caseFile.Number}）中查明：{Ended(procedure.Facts)}{Decided(caseFile)}"),
+            Body($"当事人：{Ended(caseFile.Party.Described)}直接负责的主管人员和其他直接责任人员：{Ended(procedure.Persons)}"),
             Body(
-                $"上述行为属于{track.Basis}规定的情形，尚不构成犯罪。依据{TransferLaw.Detention}第二条、第十条的规定，现将本案移送你单位，"
-                    + $"建议对上述人员依法处以行政拘留{(track.Term is { } term ? $"（{term}）" : "")}。"
+                $"上述行为属于{procedure.Basis}规定的情形，尚不构成犯罪。依据{TransferLaw.Detention}第二条、第十条的规定，现将本案移送你单位，"
+                    + $"建议对上述人员依法处以行政拘留{(procedure.Term is { } term ? $"（{term}）" : "")}。"
             ),
             Body(
                 $"决定拘留的，请自决定之日起{limits["detention_copy"].LimitOnPaper}内将决定书抄送我局；"
@@ -56,7 +56,7 @@ internal static class DetentionPapers
             ),
             Handlers(caseFile),
             head.Sign,
-            .. ListAndReceipt(lines, track.Recipient),
+            .. ListAndReceipt(lines, procedure.Recipient),
         ];
 
     private static string Decided(Case caseFile) =>

@@ -10,10 +10,10 @@ internal abstract class HeadDecidesDetention(CaseServices services) : ByApprover
     public override Refusal? StateRefusal(DetentionTransfer entity) =>
         entity.State == DetentionState.Proposed ? Refusal.Of("not-checked", $"移送审批表尚无法制机构的意见（{TransferLaw.Detention}第十条及所附式样）。") : null;
 
-    protected override async Task<Refusal?> Execute(DetentionTransfer track, Ticked request, CaseWork work)
+    protected override async Task<Refusal?> Execute(DetentionTransfer procedure, Ticked request, CaseWork work)
     {
         var opinion = $"{work.Audit.Title}。{request.Reason.Trim()}";
-        var paper = await work.Issue("DOC42", head => DetentionPapers.Approval(work.Case, track, opinion, work.Caller.Name, head.Day));
+        var paper = await work.Issue("DOC42", head => DetentionPapers.Approval(work.Case, procedure, opinion, work.Caller.Name, head.Day));
         work.AddHistory($"{work.Audit.Title} {paper.Number}");
         return null;
     }
@@ -23,9 +23,9 @@ internal sealed class RefuseDetention(CaseServices services) : HeadDecidesDetent
 
 internal sealed class ApproveDetention(CaseServices services) : HeadDecidesDetention(services)
 {
-    protected override async Task<Refusal?> Execute(DetentionTransfer track, Ticked request, CaseWork work)
+    protected override async Task<Refusal?> Execute(DetentionTransfer procedure, Ticked request, CaseWork work)
     {
         await work.StartClock("detention_transfer", work.Today);
-        return await base.Execute(track, request, work);
+        return await base.Execute(procedure, request, work);
     }
 }

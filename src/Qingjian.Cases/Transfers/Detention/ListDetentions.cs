@@ -2,22 +2,22 @@ namespace Qingjian.Cases.Transfers.Detention;
 
 internal static class ListDetentions
 {
-    internal sealed class Row(DetentionTransfer track) : TransferRow(track)
+    internal sealed class Row(DetentionTransfer procedure) : TransferRow(procedure)
     {
-        public DetentionState State { get; } = track.State;
-        public string Sender { get; } = track.Sender;
-        public string Ground { get; } = track.Ground;
-        public string Basis { get; } = track.Basis;
-        public string? Term { get; } = track.Term;
-        public string Facts { get; } = track.Facts;
-        public string Persons { get; } = track.Persons;
-        public DetentionOpinion? LegalOpinion { get; } = track.LegalOpinion;
-        public DateTimeOffset? DueAt { get; } = track.DueAt;
-        public string? Detainees { get; } = track.Detainees;
-        public int? Days { get; } = track.Days;
+        public DetentionState State { get; } = procedure.State;
+        public string Sender { get; } = procedure.Sender;
+        public string Ground { get; } = procedure.Ground;
+        public string Basis { get; } = procedure.Basis;
+        public string? Term { get; } = procedure.Term;
+        public string Facts { get; } = procedure.Facts;
+        public string Persons { get; } = procedure.Persons;
+        public DetentionOpinion? LegalOpinion { get; } = procedure.LegalOpinion;
+        public DateTimeOffset? DueAt { get; } = procedure.DueAt;
+        public string? Detainees { get; } = procedure.Detainees;
+        public int? Days { get; } = procedure.Days;
     }
 
-    public static readonly ListDefinition<DetentionTransfer, Row> Definition = new("行政拘留移送", Permission.ReadTransfers, track => track.BegunAt, track => new Row(track))
+    public static readonly ListDefinition<DetentionTransfer, Row> Definition = new("行政拘留移送", Permission.ReadTransfers, procedure => procedure.BegunAt, procedure => new Row(procedure))
     {
         Numbers = [each => each.Number, each => each.CaseNumber],
         ["partyName"] = new("当事人", 31),

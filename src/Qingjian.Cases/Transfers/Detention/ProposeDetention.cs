@@ -30,14 +30,14 @@ internal sealed class ProposeDetention(CaseServices services, TransferLaw law, C
                 "transfer-open",
                 "还没有移送行政拘留",
                 "",
-                async it => (await it.Tracks()).Any(track => track is DetentionTransfer earlier && earlier.Stands()),
+                async it => (await it.SubProcedures()).Any(procedure => procedure is DetentionTransfer earlier && earlier.Stands()),
                 "本案已有行政拘留移送，请在该移送中继续办理。"
             ),
             new(
                 "is-crime",
                 "没有作为涉嫌犯罪移送",
                 $"{TransferLaw.Detention}第二条",
-                async it => (await it.Tracks()).Any(track => track is CrimeTransfer crime && crime.Stands()),
+                async it => (await it.SubProcedures()).Any(procedure => procedure is CrimeTransfer crime && crime.Stands()),
                 "本案已作为涉嫌犯罪移送；尚不构成犯罪的才移送行政拘留。"
             ),
             new("transfer-demanded", "检察院没有建议移送涉嫌犯罪", TransferDemand.Article, async it =>
@@ -101,7 +101,7 @@ internal sealed class ProposeDetention(CaseServices services, TransferLaw law, C
         var ground = Ground(caseFile, request)!;
         var (basis, early) = (CaseText.Article(ground.Source), caseFile.Decision is not { NoPenalty: false });
         List<Violation> carrying = [.. caseFile.Punished(caseFile.Decision?.Penalty).Where(one => law.Grounds(one, causes).Any(each => each.Code == ground.Code))];
-        var track = new DetentionTransfer
+        var procedure = new DetentionTransfer
         {
             Sender = caseFile.Agency.Name,
             Facts = CaseViolations.FactsOf(carrying),
@@ -112,7 +112,7 @@ internal sealed class ProposeDetention(CaseServices services, TransferLaw law, C
             Enclosures = early ? [new(TransferMaterial.Decision, EnclosureKind.Excuse, "", $"在处罚决定前移送：{request.Early!.Trim()}", null)] : [],
         };
         work.AddHistory("提请移送行政拘留", early ? request.Early : null);
-        work.Create(track, "propose", $"提请移送行政拘留，依据{basis}");
+        work.Create(procedure, "propose", $"提请移送行政拘留，依据{basis}");
         return null;
     }
 

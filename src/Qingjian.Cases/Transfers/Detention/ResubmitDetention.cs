@@ -7,9 +7,9 @@ internal sealed class ResubmitDetention(CaseServices services) : ByHandler<Deten
 {
     internal sealed record Request(long Version, [FormField<DetentionTransfer>] string Persons, [FormField("补正情况", MaxLength = 2000)] string Text) : IRequest;
 
-    protected override Task<Refusal?> Execute(DetentionTransfer track, Request request, CaseWork work)
+    protected override Task<Refusal?> Execute(DetentionTransfer procedure, Request request, CaseWork work)
     {
-        (track.Persons, track.LegalOpinion) = (request.Persons.Trim(), null);
+        (procedure.Persons, procedure.LegalOpinion) = (request.Persons.Trim(), null);
         work.AddHistory(work.Audit.Title, request.Text);
         return TransferGuards.Done;
     }

@@ -7,8 +7,8 @@ namespace Qingjian.Cases.Transfers.Referrals;
 [Issues("DOC46")]
 internal sealed class DeliverReferral(CaseServices services, Materials materials) : Deliver<Referral, EmptyRequest>(services, materials)
 {
-    protected override Task<Paper> Send(Referral track, EmptyRequest request, IReadOnlyList<MaterialLine> lines, CaseWork work) =>
-        work.Issue("DOC46", head => Blocks(work.Case, track, lines, head), title: RequestTitle(track.Step));
+    protected override Task<Paper> Send(Referral procedure, EmptyRequest request, IReadOnlyList<MaterialLine> lines, CaseWork work) =>
+        work.Issue("DOC46", head => Blocks(work.Case, procedure, lines, head), title: RequestTitle(procedure.Step));
 
     /// <summary>The title of the request for a step that a government approves; null for a letter of transfer.</summary>
     public static string? RequestTitle(string? step) => ToApprove(step) is { } order ? $"关于报请批准{order}的请示" : null;
@@ -16,16 +16,16 @@ internal sealed class DeliverReferral(CaseServices services, Materials materials
     private static string? ToApprove(string? step) =>
         step is not null && step.StartsWith(OrderedPenalties.ToGovernment, StringComparison.Ordinal) ? step[OrderedPenalties.ToGovernment.Length..] : null;
 
-    private static IReadOnlyList<Block> Blocks(Case caseFile, Referral track, IReadOnlyList<MaterialLine> lines, PaperHead head) =>
+    private static IReadOnlyList<Block> Blocks(Case caseFile, Referral procedure, IReadOnlyList<MaterialLine> lines, PaperHead head) =>
         [
-            Flush($"{track.Recipient}："),
-            Body($"我局在办理{caseFile.Heading()}（{caseFile.Number}）中查明：{Ended(track.Facts)}"),
+            Flush($"{procedure.Recipient}："),
+            Body($"我局在办理{caseFile.Heading()}（{caseFile.Number}）中查明：{Ended(procedure.Facts)}"),
             Body($"当事人：{Ended(caseFile.Party.Described)}"),
-            Body($"{Ended(track.Why)}{(track.Designation is { } number ? $"上级机关已指定管辖（{number}）。" : "")}"),
-            Body(track.Step is { } step ? Asks(caseFile, step) : HandsOver(track)),
+            Body($"{Ended(procedure.Why)}{(procedure.Designation is { } number ? $"上级机关已指定管辖（{number}）。" : "")}"),
+            Body(procedure.Step is { } step ? Asks(caseFile, step) : HandsOver(procedure)),
             TransferText.Handlers(caseFile),
             head.Sign,
-            .. TransferText.ListAndReceipt(lines, track.Recipient, ToApprove(track.Step) is null ? TransferText.ListCaption : "附件材料清单"),
+            .. TransferText.ListAndReceipt(lines, procedure.Recipient, ToApprove(procedure.Step) is null ? TransferText.ListCaption : "附件材料清单"),
         ];
 
     private static string Asks(Case caseFile, string step)
@@ -36,7 +36,7 @@ internal sealed class DeliverReferral(CaseServices services, Materials materials
         return ToApprove(step) is { } order ? $"{lead}报请批准对当事人{order}。妥否，请批示。" : $"{lead}{step}，请签收后将回执退回我局。";
     }
 
-    private static string HandsOver(Referral track) =>
-        $"依据{TransferLaw.Penalties}{(track.ToBureau ? "第十六条" : "第十七条")}的规定，现移送你单位处理，请签收后将回执退回我局。"
-        + (track.ToBureau ? "对管辖权有异议的，请报共同的上一级生态环境主管部门指定管辖，不得再自行移送。" : "");
+    private static string HandsOver(Referral procedure) =>
+        $"依据{TransferLaw.Penalties}{(procedure.ToBureau ? "第十六条" : "第十七条")}的规定，现移送你单位处理，请签收后将回执退回我局。"
+        + (procedure.ToBureau ? "对管辖权有异议的，请报共同的上一级生态环境主管部门指定管辖，不得再自行移送。" : "");
 }

@@ -2,14 +2,14 @@ namespace Qingjian.Cases.Transfers.Referrals;
 
 internal static class ListReferrals
 {
-    internal sealed class Row(Referral track) : TransferRow(track)
+    internal sealed class Row(Referral procedure) : TransferRow(procedure)
     {
-        public ReferralState State { get; } = track.State;
-        public string Why { get; } = track.Why;
-        public string? Designation { get; } = track.Designation;
+        public ReferralState State { get; } = procedure.State;
+        public string Why { get; } = procedure.Why;
+        public string? Designation { get; } = procedure.Designation;
     }
 
-    public static readonly ListDefinition<Referral, Row> Definition = new("移送其他机关", Permission.ReadCases, track => track.BegunAt, track => new Row(track))
+    public static readonly ListDefinition<Referral, Row> Definition = new("移送其他机关", Permission.ReadCases, procedure => procedure.BegunAt, procedure => new Row(procedure))
     {
         Numbers = [each => each.Number, each => each.CaseNumber],
         ["partyName"] = new("当事人", 31),

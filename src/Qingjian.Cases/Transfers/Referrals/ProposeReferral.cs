@@ -57,7 +57,7 @@ internal sealed class ProposeReferral(CaseServices services, CaseLaw law) : Case
         var caseFile = work.Case;
         var designation = UserInput.Optional(request.Designation);
         var step = await StepOf(work, request);
-        var track = new Referral
+        var procedure = new Referral
         {
             Sender = caseFile.Agency.Name,
             Facts = caseFile.AllFacts(),
@@ -67,8 +67,8 @@ internal sealed class ProposeReferral(CaseServices services, CaseLaw law) : Case
             Designation = designation,
             Step = step.Length > 0 ? step : null,
         };
-        work.AddHistory($"提请移送{track.Recipient}", track.Why);
-        work.Create(track, "propose", $"提请移送{track.Recipient}");
+        work.AddHistory($"提请移送{procedure.Recipient}", procedure.Why);
+        work.Create(procedure, "propose", $"提请移送{procedure.Recipient}");
         return null;
     }
 
@@ -87,7 +87,7 @@ internal sealed class ProposeReferral(CaseServices services, CaseLaw law) : Case
                 law,
                 work.Case,
                 work.Case.Decision?.Penalty ?? work.Case.Notice?.Penalty ?? work.Case.Report?.Proposed,
-                await work.Tracks(),
+                await work.SubProcedures(),
                 work.Today
             ),
         ];

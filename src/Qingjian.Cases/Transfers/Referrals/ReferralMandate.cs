@@ -6,8 +6,8 @@ namespace Qingjian.Cases.Transfers.Referrals;
 /// <summary>A penalty that the article orders and another body decides is referred to that body once the bureau has decided: one referral for each.</summary>
 internal sealed class ReferralMandate(CaseLaw law) : IMandate
 {
-    public IEnumerable<Mandate> Of(Case caseFile, Penalty? penalty, IReadOnlyList<SideTrack> tracks, DateOnly today) =>
-        from each in Owed(law, caseFile, penalty, tracks, today)
+    public IEnumerable<Mandate> Of(Case caseFile, Penalty? penalty, IReadOnlyList<SubProcedure> procedures, DateOnly today) =>
+        from each in Owed(law, caseFile, penalty, procedures, today)
         select new Mandate(
             each.Referred.Step,
             each.Referred.Article,
@@ -20,11 +20,11 @@ internal sealed class ReferralMandate(CaseLaw law) : IMandate
         };
 
     /// <summary>What no referral to its body has met. One that the head refused has its reason; one that came back has to go out again.</summary>
-    public static IEnumerable<OwedReferral> Owed(CaseLaw law, Case caseFile, Penalty? penalty, IReadOnlyList<SideTrack> tracks, DateOnly today)
+    public static IEnumerable<OwedReferral> Owed(CaseLaw law, Case caseFile, Penalty? penalty, IReadOnlyList<SubProcedure> procedures, DateOnly today)
     {
         if (penalty is null || caseFile.Daily is not null || caseFile.Decision is { NoPenalty: true })
             return [];
-        var sent = tracks.OfType<Referral>().Where(each => each.State != ReferralState.Returned).ToList();
+        var sent = procedures.OfType<Referral>().Where(each => each.State != ReferralState.Returned).ToList();
         return OrderedPenalties.ByOthers(law, caseFile, penalty, today).Where(owed => !sent.Exists(each => Meets(each, owed)));
 
         static bool Meets(Referral referral, OwedReferral owed) =>

@@ -5,7 +5,7 @@ using Qingjian.Matters.Deadlines;
 namespace Qingjian.Cases.Ordinary.Beside;
 
 /// <summary>What the page of any side track shows of its place in the case: its clocks, and its papers with their service.</summary>
-internal static class ReadTrack
+internal static class ReadSubProcedure
 {
     internal sealed record TrackFile(long CaseVersion, IReadOnlyList<ClockLine> Clocks, IReadOnlyList<ReadCase.PaperView> Papers)
     {

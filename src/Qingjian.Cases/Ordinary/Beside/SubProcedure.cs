@@ -4,7 +4,7 @@ using Qingjian.Matters.Deadlines;
 namespace Qingjian.Cases.Ordinary.Beside;
 
 /// <summary>What runs beside a case with a life of its own: a seizure, a transfer, a suit. Its papers and clocks lie in the file of the case.</summary>
-internal abstract class SideTrack : IStateful, IOfEnterprise
+internal abstract class SubProcedure : IStateful, IOfEnterprise
 {
     // How long an end stays in the inbox; the house's own setting.
     private static readonly TimeSpan Remembered = TimeSpan.FromDays(7);

@@ -3,7 +3,7 @@ using Qingjian.Platform.Overview;
 namespace Qingjian.Cases.Ordinary.Pages;
 
 /// <summary>The last step on the way from an order to a case: the filing.</summary>
-internal sealed class FilingStage(MattersDb db) : IStageSource
+internal sealed class FilingProgress(MattersDb db) : IStageSource
 {
     public async Task<IReadOnlyList<Stage>> Read(string? division, StageSpan span, CancellationToken ct)
     {

@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Ordinary.Beside;
 /// <param name="Type">Kind of the thing in trail and log.</param>
 /// <param name="Row">Its class.</param>
 /// <param name="Served">What the service of one of its papers does to it; null where nothing follows from that.</param>
-internal sealed record TrackKind(string Type, Type Row, Func<CaseWork, SideTrack, PaperServed, Task<Refusal?>>? Served);
+internal sealed record TrackKind(string Type, Type Row, Func<CaseWork, SubProcedure, PaperServed, Task<Refusal?>>? Served);
 
 /// <summary>One side track on the page of its case.</summary>
 /// <param name="Id">Its id.</param>
@@ -21,49 +21,49 @@ internal sealed record TrackLine(string Id, string Kind, string Title, string St
     public bool Mine { get; init; }
 
     /// <summary>As one reader sees it: a step of his own goes before those of others.</summary>
-    public static TrackLine For(SideTrack track, Caller reader, DateTimeOffset now) =>
-        track.DescribeForInbox().Entries.FirstOrDefault(entry => entry.Box == InboxBox.Todo && entry.IsFor(reader, now)) is { } own
-            ? Of(track) with
+    public static TrackLine For(SubProcedure procedure, Caller reader, DateTimeOffset now) =>
+        procedure.DescribeForInbox().Entries.FirstOrDefault(entry => entry.Box == InboxBox.Todo && entry.IsFor(reader, now)) is { } own
+            ? Of(procedure) with
             {
                 Step = own.Step,
                 Mine = true,
             }
-            : Of(track);
+            : Of(procedure);
 
-    public static TrackLine Of(SideTrack track)
+    public static TrackLine Of(SubProcedure procedure)
     {
-        var summary = track.DescribeForInbox();
+        var summary = procedure.DescribeForInbox();
         var step = summary.Entries.FirstOrDefault(entry => entry.Box == InboxBox.Todo)?.Step;
-        return new(track.Id, summary.Kind, summary.Title, summary.State, summary.Path, step, track.DueAt, track.BegunAt);
+        return new(procedure.Id, summary.Kind, summary.Title, summary.State, summary.Path, step, procedure.DueAt, procedure.BegunAt);
     }
 }
 
 /// <summary>Finds what runs beside a case.</summary>
-internal sealed class SideTracks(MattersDb db, IEnumerable<TrackKind> kinds)
+internal sealed class SubProcedureStore(MattersDb db, IEnumerable<TrackKind> kinds)
 {
     /// <summary>Kind of a track in trail and log.</summary>
-    public string TypeOf(SideTrack track) => kinds.Single(kind => kind.Row == track.GetType()).Type;
+    public string TypeOf(SubProcedure procedure) => kinds.Single(kind => kind.Row == procedure.GetType()).Type;
 
     /// <summary>The tracks of a case in the order in which they began.</summary>
-    public async Task<IReadOnlyList<SideTrack>> Of(Case caseFile, CancellationToken ct)
+    public async Task<IReadOnlyList<SubProcedure>> Of(Case caseFile, CancellationToken ct)
     {
-        var tracks = new List<SideTrack>();
+        var procedures = new List<SubProcedure>();
         foreach (var name in caseFile.Tracks)
-            if (await Find(name, ct) is { } track)
-                tracks.Add(track);
-        return tracks;
+            if (await Find(name, ct) is { } procedure)
+                procedures.Add(procedure);
+        return procedures;
     }
 
     /// <summary>One track; null where the caller may not see it, or it is of no kind of track.</summary>
-    public async Task<SideTrack?> Find(TrackName name, CancellationToken ct) =>
-        kinds.SingleOrDefault(kind => kind.Type == name.Type) is { } known ? (SideTrack?)await db.FindAsync(known.Row, [name.Id], ct) : null;
+    public async Task<SubProcedure?> Find(TrackName name, CancellationToken ct) =>
+        kinds.SingleOrDefault(kind => kind.Type == name.Type) is { } known ? (SubProcedure?)await db.FindAsync(known.Row, [name.Id], ct) : null;
 
     /// <summary>The track of this id, whatever its kind; null where the caller sees none.</summary>
-    public async Task<SideTrack?> WithId(string id, CancellationToken ct)
+    public async Task<SubProcedure?> WithId(string id, CancellationToken ct)
     {
         foreach (var kind in kinds)
-            if (await db.FindAsync(kind.Row, [id], ct) is SideTrack track)
-                return track;
+            if (await db.FindAsync(kind.Row, [id], ct) is SubProcedure procedure)
+                return procedure;
         return null;
     }
 

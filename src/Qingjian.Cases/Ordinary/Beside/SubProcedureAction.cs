@@ -1,20 +1,20 @@
 namespace Qingjian.Cases.Ordinary.Beside;
 
 /// <summary>One act on a side track. It works with the papers, roles and evidence of the case; the papers and clocks that it makes are the track's.</summary>
-internal abstract class ActOnTrack<T, TRequest>(CaseServices services) : EntityAction<T, TRequest>
-    where T : SideTrack
+internal abstract class SubProcedureAction<T, TRequest>(CaseServices services) : EntityAction<T, TRequest>
+    where T : SubProcedure
 {
     /// <summary>The role in which the caller stands on the case from now on; somebody in a role that excludes it may not.</summary>
     protected virtual CaseRoleKind? Role => null;
 
     /// <summary>Whether there is anything to do it to yet.</summary>
-    protected virtual Task<bool> IsOffered(T track, CaseWork work) => Task.FromResult(true);
+    protected virtual Task<bool> IsOffered(T procedure, CaseWork work) => Task.FromResult(true);
 
     /// <summary>Why it cannot be done now, whatever is asked.</summary>
-    protected virtual Task<Refusal?> Guard(T track, CaseWork work) => Task.FromResult<Refusal?>(null);
+    protected virtual Task<Refusal?> Guard(T procedure, CaseWork work) => Task.FromResult<Refusal?>(null);
 
     /// <summary>Does it, or says why not.</summary>
-    protected abstract Task<Refusal?> Execute(T track, TRequest request, CaseWork work);
+    protected abstract Task<Refusal?> Execute(T procedure, TRequest request, CaseWork work);
 
     public sealed override async Task<bool> IsOffered(T entity, UnitOfWork work) => await IsOffered(entity, await OnCase(entity, work));
 
@@ -50,14 +50,14 @@ internal abstract class ActOnTrack<T, TRequest>(CaseServices services) : EntityA
     }
 
     // Whoever sees the track acts on it, though he may not see the case: the police do not.
-    private async Task<CaseWork> OnCase(T track, UnitOfWork work) =>
+    private async Task<CaseWork> OnCase(T procedure, UnitOfWork work) =>
         new(
             services,
-            services.Db.Set<Case>().Local.FindEntry(track.CaseId)?.Entity
-                ?? await services.Db.Set<Case>().IgnoreQueryFilters().SingleOrDefaultAsync(caseFile => caseFile.Id == track.CaseId, work.Cancellation)
-                ?? (await services.StandIns.Find(track.CaseId, work.Cancellation))!,
+            services.Db.Set<Case>().Local.FindEntry(procedure.CaseId)?.Entity
+                ?? await services.Db.Set<Case>().IgnoreQueryFilters().SingleOrDefaultAsync(caseFile => caseFile.Id == procedure.CaseId, work.Cancellation)
+                ?? (await services.StandIns.Find(procedure.CaseId, work.Cancellation))!,
             work,
-            track
+            procedure
         );
 }
 
