@@ -45,7 +45,7 @@ internal abstract class ActionDefinition<T>(Type act, string name, string word, 
     /// <summary>What opens it beside the states of its way.</summary>
     public List<Func<T, bool>> AlsoWhile { get; } = [];
 
-    /// <summary>Why it is not taken on a thing together with others; null where the life does not say (<see cref="ManyRules"/>).</summary>
+    /// <summary>Why it is not taken on a thing together with others; null where the life does not say (<see cref="BulkRules"/>).</summary>
     public Func<T, string?>? Singly { get; set; }
 
     /// <summary>It approves the work of others.</summary>

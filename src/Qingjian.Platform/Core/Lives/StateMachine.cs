@@ -84,7 +84,7 @@ public abstract class StateMachine<T> : IStateMachine
     public IEnumerable<ActionSummary> Declared =>
         Actions.Select(row => new ActionSummary($"{AuditPrefix}.{row.Name}", row.Label, row.Act, row.Permission, [.. row.Starts.Cast<Enum>()], row.Also));
 
-    // Acts that are one act on many, and why all acts are taken singly (ManyRules).
+    // Acts that are one act on many, and why all acts are taken singly (BulkRules).
     internal List<(string Name, string Word, List<ActionDefinition<T>> Rows)> Chains { get; } = [];
     internal string? Singly { get; set; }
 

@@ -30,8 +30,8 @@ public static class WorkflowsModule
             .AddSingleton(new KindWord(stateMachine.Type, stateMachine.Label))
             .AddSingleton(PreviewAction.Of(stateMachine))
             .AddSingleton(EntityLookup.CreateFor(stateMachine))
-            .AddSingleton<IManyActs>(new ManyActs<T>(stateMachine))
-            .AddSingleton(new RowActions(typeof(T), new ManyActs<T>(stateMachine).Duties))
+            .AddSingleton<IBulkActions>(new BulkActions<T>(stateMachine))
+            .AddSingleton(new RowActions(typeof(T), new BulkActions<T>(stateMachine).Duties))
             .AddSingleton(new InboxEntriesOf((scope, ct) => WriteMissingTurns.Turns<T>(scope.GetRequiredService<TDb>(), ct)));
         return services.AddScoped(scope => new Workflow<T>(
             scope.GetRequiredService<TDb>(),

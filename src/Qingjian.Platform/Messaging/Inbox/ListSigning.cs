@@ -29,7 +29,7 @@ internal static class ListSigning
                 briefs[brief.Id] = brief;
             foreach (var routine in some.Where(brief => brief is { Routine: not null, Warning: null }).GroupBy(brief => brief.Routine!.Act, brief => brief.Id))
             {
-                var acts = services.GetServices<IManyActs>().First(each => each.StateMachine.Type == kind.Key);
+                var acts = services.GetServices<IBulkActions>().First(each => each.StateMachine.Type == kind.Key);
                 var open = (await acts.Check(services, [.. routine], ct, routine.Key)).Acts.FirstOrDefault();
                 foreach (var id in routine)
                     barred[id] = open?.Barred.TryGetValue(id, out var why) == true ? why?.Message : "这一步须打开后办理。";

@@ -6,7 +6,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Many;
 
 /// <summary>Says for some things of any kinds what the caller can do to which of them, and why not to the others. It changes nothing.</summary>
-internal static class CheckMany
+internal static class CheckBulkAction
 {
     public const int Most = 1000;
 
@@ -48,9 +48,9 @@ internal static class CheckMany
         db.Caller = db.Caller.InAllPosts();
         var (services, ids) = (http.RequestServices, request.Ids.Distinct().ToList());
         var types = await db.Set<TurnRow>().Where(row => ids.Contains(row.ObjectId)).Select(row => row.ObjectType).Distinct().ToListAsync(ct);
-        var (routes, read) = (services.GetRequiredService<ActionRoutes>(), services.GetRequiredService<IOptions<ManyOptions>>().Value.ReadFirst);
+        var (routes, read) = (services.GetRequiredService<ActionRoutes>(), services.GetRequiredService<IOptions<BulkOptions>>().Value.ReadFirst);
         var (versions, offers) = (new Dictionary<string, long>(), new List<Offer>());
-        foreach (var kind in services.GetServices<IManyActs>().Where(each => types.Contains(each.StateMachine.Type)))
+        foreach (var kind in services.GetServices<IBulkActions>().Where(each => types.Contains(each.StateMachine.Type)))
         {
             var found = await kind.Check(services, ids, ct);
             foreach (var (id, version) in found.Versions)

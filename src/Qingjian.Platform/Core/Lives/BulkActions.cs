@@ -4,7 +4,7 @@ namespace Qingjian.Platform.Lives;
 
 /// <summary>What a life says about taking its acts on many things at once. An act with a route of the life's own may be so taken, unless it issues
 /// papers, is as good as a signature, only records facts of one thing, answers something of its own, or is declared singly.</summary>
-public static class ManyRules
+public static class BulkRules
 {
     /// <summary>The act before this is taken on one thing at a time.</summary>
     /// <param name="stateMachine">The life.</param>
@@ -67,7 +67,7 @@ public static class ManyRules
 /// <param name="Usual">It moves things on, and wants no reason.</param>
 /// <param name="Reviews">It approves the work of others.</param>
 /// <param name="Barred">By id, why it cannot be done; null where it can.</param>
-internal sealed record ActOnMany(string Name, string Word, object Row, Type Request, bool Usual, bool Reviews, Dictionary<string, Refusal?> Barred);
+internal sealed record BulkAction(string Name, string Word, object Row, Type Request, bool Usual, bool Reviews, Dictionary<string, Refusal?> Barred);
 
 /// <summary>What is next to be done to one thing for an act on many.</summary>
 /// <param name="Row">The line of the table; null where nothing is.</param>
@@ -75,15 +75,15 @@ internal sealed record ActOnMany(string Name, string Word, object Row, Type Requ
 /// <param name="Version">Of the thing now.</param>
 /// <param name="Left">How many further acts of the chain follow it.</param>
 /// <param name="Why">Why nothing is.</param>
-internal sealed record NextOfMany(object? Row, string Word, long Version, int Left, Refusal? Why);
+internal sealed record NextBulkAction(object? Row, string Word, long Version, int Left, Refusal? Why);
 
 /// <summary>The acts of one life for code that knows things by their ids alone.</summary>
-internal interface IManyActs
+internal interface IBulkActions
 {
     IStateMachine StateMachine { get; }
 
     /// <summary>The versions of those things that the caller finds, and every act of his that is open on one of them, or only the one that is named.</summary>
-    Task<(Dictionary<string, long> Versions, List<ActOnMany> Acts)> Check(
+    Task<(Dictionary<string, long> Versions, List<BulkAction> Acts)> Check(
         IServiceProvider scope,
         List<string> ids,
         CancellationToken ct,
@@ -98,10 +98,10 @@ internal interface IManyActs
     /// <param name="act">Name of the act or chain.</param>
     /// <param name="left">Only so many last acts of a chain are still to be taken.</param>
     /// <param name="ct">Cancels.</param>
-    Task<NextOfMany> Next(IServiceProvider scope, string id, string act, int left, CancellationToken ct);
+    Task<NextBulkAction> Next(IServiceProvider scope, string id, string act, int left, CancellationToken ct);
 }
 
-internal sealed class ManyActs<T>(StateMachine<T> stateMachine) : IManyActs
+internal sealed class BulkActions<T>(StateMachine<T> stateMachine) : IBulkActions
     where T : class, IStateful
 {
     private static readonly Refusal Missing = Refusal.Of("not-found", "没有找到这条记录，它可能已被移除，或不在您的管辖范围内。");
@@ -114,7 +114,7 @@ internal sealed class ManyActs<T>(StateMachine<T> stateMachine) : IManyActs
 
     public bool? Suits(string act, Caller caller) => All().Find(each => each.Name == act).Rows?.Exists(row => row.Suits(caller));
 
-    public async Task<(Dictionary<string, long> Versions, List<ActOnMany> Acts)> Check(
+    public async Task<(Dictionary<string, long> Versions, List<BulkAction> Acts)> Check(
         IServiceProvider scope,
         List<string> ids,
         CancellationToken ct,
@@ -125,7 +125,7 @@ internal sealed class ManyActs<T>(StateMachine<T> stateMachine) : IManyActs
         var his = All().FindAll(each => each.Chain ? each.Rows.TrueForAll(row => row.Suits(caller)) : each.Rows.Exists(row => row.Suits(caller)));
         his.RemoveAll(each => only is not null && each.Name != only);
         var entities = his.Count == 0 ? [] : await Found(workflow, ids, ct);
-        var acts = new List<ActOnMany>();
+        var acts = new List<BulkAction>();
         foreach (var (name, word, rows, chain) in his)
         {
             var (barred, open) = (new Dictionary<string, Refusal?>(), false);
@@ -143,7 +143,7 @@ internal sealed class ManyActs<T>(StateMachine<T> stateMachine) : IManyActs
         return (entities.ToDictionary(entity => entity.Id, entity => entity.Version), acts);
     }
 
-    public async Task<NextOfMany> Next(IServiceProvider scope, string id, string act, int left, CancellationToken ct)
+    public async Task<NextBulkAction> Next(IServiceProvider scope, string id, string act, int left, CancellationToken ct)
     {
         var (_, word, rows, chain) = All().Find(each => each.Name == act);
         var caller = scope.GetRequiredService<CallerContext>().Current;

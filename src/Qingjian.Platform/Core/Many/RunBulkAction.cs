@@ -6,7 +6,7 @@ namespace Qingjian.Platform.Many;
 
 /// <summary>One act on many things. For each it calls the act's own route, so each has the checks, the commit and the records of a single act, and
 /// one that is refused leaves the others as they are.</summary>
-internal static class TakeMany
+internal static class RunBulkAction
 {
     public const int Most = 200;
 
@@ -27,10 +27,10 @@ internal static class TakeMany
     public static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(Request request, HttpContext http, CallerContext caller, CancellationToken ct)
     {
         if (request.Things.Count > Most)
-            return CheckMany.TooMany(Most, request.Things.Count).ToProblem();
+            return CheckBulkAction.TooMany(Most, request.Things.Count).ToProblem();
         // It writes nothing itself: the route of each act finds the post that allows it.
         caller.Current = caller.Current.InAllPosts();
-        var kind = http.RequestServices.GetServices<IManyActs>().FirstOrDefault(each => each.StateMachine.Type == request.Type);
+        var kind = http.RequestServices.GetServices<IBulkActions>().FirstOrDefault(each => each.StateMachine.Type == request.Type);
         if (kind?.Suits(request.Act, caller.Current) is not { } suits)
             return Refusal.OfField("act-unknown", "act", "这类事项没有这个步骤，请刷新页面后再试。").ToProblem();
         if (!suits)
@@ -60,7 +60,7 @@ internal static class TakeMany
         return TypedResults.Ok(answer);
     }
 
-    private static async Task<(int Status, Refusal? Why)> One(IManyActs kind, Request request, Target entity, HttpContext http, CancellationToken ct)
+    private static async Task<(int Status, Refusal? Why)> One(IBulkActions kind, Request request, Target entity, HttpContext http, CancellationToken ct)
     {
         var services = http.RequestServices;
         var (routes, caller) = (services.GetRequiredService<ActionRoutes>(), services.GetRequiredService<CallerContext>().Current);
