@@ -24,7 +24,7 @@ internal static class Asking
         taken.Sort();
         Console.WriteLine(
             FormattableString.Invariant(
-                $"{what}: p50 {taken[Times / 2]:0} ms, p95 {taken[Times * 95 / 100]:0} ms{(goal is { } most ? $" (goal {most} ms)" : "")}"
+                $"{what}: p50 {taken[Times / 2]:0} ms, p95 {taken[Times * 95 / 100]:0} ms{(goal is { } max ? $" (goal {max} ms)" : "")}"
             )
         );
     }

@@ -52,13 +52,13 @@ internal static class ImportBench
 
     public static async Task<long> Peak(CancellationToken ct)
     {
-        var most = 0L;
+        var max = 0L;
         while (!ct.IsCancellationRequested)
         {
-            most = Math.Max(most, Environment.WorkingSet);
+            max = Math.Max(max, Environment.WorkingSet);
             await Task.Delay(100, CancellationToken.None);
         }
-        return most;
+        return max;
     }
 
     public static async Task<JsonElement> Read(HttpResponseMessage answer) =>

@@ -224,5 +224,5 @@ internal static unsafe class IngestLoad
     private static extern int epoll_ctl(int epoll, int op, int fd, EpollEvent* wanted);
 
     [DllImport("libc")]
-    private static extern int epoll_wait(int epoll, EpollEvent* events, int most, int milliseconds);
+    private static extern int epoll_wait(int epoll, EpollEvent* events, int max, int milliseconds);
 }

@@ -8,7 +8,7 @@ namespace Qingjian.Bench;
 /// <summary>Fifty million damaged packets: no exception, progress always, at most 64 KB allocated for each.</summary>
 internal static class ParserFuzz
 {
-    private const long MostBytes = 64 * 1024;
+    private const long MaxBytes = 64 * 1024;
 
     internal static int Run(string[] args)
     {
@@ -45,9 +45,9 @@ internal static class ParserFuzz
                     )
                 );
         }
-        if (subject.WorstAllocation <= MostBytes)
+        if (subject.WorstAllocation <= MaxBytes)
             return 0;
-        Console.WriteLine($"an input cost more than {MostBytes} bytes");
+        Console.WriteLine($"an input cost more than {MaxBytes} bytes");
         return 1;
     }
 }

@@ -8,7 +8,7 @@ namespace Qingjian.Host;
 /// their first use, which would otherwise be somebody's first click.</summary>
 internal sealed class WarmUp(IServiceProvider services, IHostApplicationLifetime lifetime, ILogger<WarmUp> log) : BackgroundService
 {
-    private const int MostPauses = 10;
+    private const int MaxPauses = 10;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
 
     // The head of a team, who sees most pages, in no area of his own.
@@ -96,7 +96,7 @@ internal sealed class WarmUp(IServiceProvider services, IHostApplicationLifetime
     // Loggers, pages and jobs come first. A program that is never idle still gets there.
     private static async Task UntilIdle(CancellationToken ct)
     {
-        for (var pauses = 0; pauses < MostPauses; pauses++)
+        for (var pauses = 0; pauses < MaxPauses; pauses++)
         {
             var before = Environment.CpuUsage.TotalTime;
             await Task.Delay(Pause, ct);

@@ -29,7 +29,7 @@ internal sealed class MattersHappenings(MattersDb db) : ISourceHappenings
             ["linked-measure"] = Permission.ReadCases,
         };
 
-    public async Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int most, CancellationToken ct)
+    public async Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int max, CancellationToken ct)
     {
         string Now(string state) => until is null ? $"（{state}）" : "";
         var found = new List<SourceHappening>();
@@ -39,7 +39,7 @@ internal sealed class MattersHappenings(MattersDb db) : ISourceHappenings
                 .Clues.AsNoTracking()
                 .Where(c => c.EnterpriseId == enterpriseId && (until == null || c.RegisteredAt <= until))
                 .OrderByDescending(c => c.RegisteredAt)
-                .Take(most)
+                .Take(max)
                 .ToListAsync(ct);
             found.AddRange(
                 clues.Select(c => new SourceHappening(
@@ -57,7 +57,7 @@ internal sealed class MattersHappenings(MattersDb db) : ISourceHappenings
                 .Tasks.AsNoTracking()
                 .Where(t => t.EnterpriseId == enterpriseId && (until == null || t.InitiatedAt <= until))
                 .OrderByDescending(t => t.InitiatedAt)
-                .Take(most)
+                .Take(max)
                 .ToListAsync(ct);
             found.AddRange(
                 tasks.Select(t => new SourceHappening(
@@ -75,7 +75,7 @@ internal sealed class MattersHappenings(MattersDb db) : ISourceHappenings
                 .Inspections.AsNoTracking()
                 .Where(i => i.EnterpriseId == enterpriseId && i.SealedAt != null && (until == null || i.SealedAt <= until))
                 .OrderByDescending(i => i.SealedAt)
-                .Take(most)
+                .Take(max)
                 .Select(i => new
                 {
                     i.Id,
@@ -115,13 +115,13 @@ internal sealed class MattersHappenings(MattersDb db) : ISourceHappenings
                     "/campaigns/" + point.CampaignId,
                     null
                 );
-            found.AddRange(await ofPoints.Take(most).ToListAsync(ct));
+            found.AddRange(await ofPoints.Take(max).ToListAsync(ct));
             // Number and kind alone: what an informant wrote may tell who he is.
             var complaints = await db.Set<Complaint>()
                 .AsNoTracking()
                 .Where(c => c.EnterpriseId == enterpriseId && (until == null || (c.AcceptedAt ?? c.ReceivedAt) <= until))
                 .OrderByDescending(c => c.ReceivedAt)
-                .Take(most)
+                .Take(max)
                 .ToListAsync(ct);
             found.AddRange(
                 complaints.Select(c => new SourceHappening(
@@ -136,6 +136,6 @@ internal sealed class MattersHappenings(MattersDb db) : ISourceHappenings
                 ))
             );
         }
-        return [.. found.OrderByDescending(each => each.At).Take(most)];
+        return [.. found.OrderByDescending(each => each.At).Take(max)];
     }
 }

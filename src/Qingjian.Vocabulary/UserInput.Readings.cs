@@ -76,11 +76,11 @@ public sealed record MeasuredValue(decimal? Value, string Unit, Bound Bound)
     public bool? Exceeds(decimal? lower, decimal? upper) =>
         (Bound, Value) switch
         {
-            (Bound.Above, { } least) => (OrEqual ? least > upper : least >= upper) ? true
-            : upper is null && least >= lower ? false
+            (Bound.Above, { } min) => (OrEqual ? min > upper : min >= upper) ? true
+            : upper is null && min >= lower ? false
             : null,
-            (Bound.Below, { } most) => lower > 0 && (OrEqual ? most < lower : most <= lower) ? true
-            : !(lower > 0) && !(most > upper) ? false
+            (Bound.Below, { } max) => lower > 0 && (OrEqual ? max < lower : max <= lower) ? true
+            : !(lower > 0) && !(max > upper) ? false
             : null,
             (_, { } value) => value > upper || value < lower,
             _ => null,

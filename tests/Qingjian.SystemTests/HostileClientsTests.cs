@@ -30,7 +30,7 @@ public sealed class HostileClientsTests(ITestOutputHelper output)
         var normal = new WatchedLogger(Checkout.Plants[0], host.GatewayPort);
         var running = normal.Run(cancellation.Token);
         await Patience.Until(() => normal.Waits.Count >= 20, "the normal logger is answered", () => host.Said);
-        var (sockets, memory, most) = (host.Sockets(), host.ResidentBytes(), 0);
+        var (sockets, memory, max) = (host.Sockets(), host.ResidentBytes(), 0);
 
         var kinds = Enum.GetValues<HostileClient.Kind>();
         var hostile = Enumerable
@@ -46,7 +46,7 @@ public sealed class HostileClientsTests(ITestOutputHelper output)
                 () =>
                 {
                     running.Exception.ShouldBeNull();
-                    (most, peak) = (Math.Max(most, host.Sockets()), Math.Max(peak, host.ResidentBytes()));
+                    (max, peak) = (Math.Max(max, host.Sockets()), Math.Max(peak, host.ResidentBytes()));
                     return normal.Waits.Count >= before + 100
                         && hostile.TrueForAll(each => each.Client.Cut || !HostileClient.WithoutPacket.Contains(each.Kind));
                 },
@@ -60,9 +60,9 @@ public sealed class HostileClientsTests(ITestOutputHelper output)
             var waits = normal.Waits.Skip(before).Select(wait => wait.TotalMilliseconds).Order().ToList();
             output.WriteLine(
                 $"{waits.Count} answers to the normal logger, p99 {waits[waits.Count * 99 / 100]:0} ms, longest {waits[^1]:0} ms; "
-                    + $"{most - sockets} hostile connections at once, {(peak - memory) >> 20} MB more memory"
+                    + $"{max - sockets} hostile connections at once, {(peak - memory) >> 20} MB more memory"
             );
-            most.ShouldBeGreaterThan(sockets + 200, "hostile connections that were open at once");
+            max.ShouldBeGreaterThan(sockets + 200, "hostile connections that were open at once");
             hostile.ForEach(each => each.Client.Dispose());
             await Patience.Until(() => host.Sockets() <= sockets, $"open sockets back to {sockets}", () => $"{host.Sockets()} are open.");
             (peak - memory).ShouldBeLessThan(400_000_000, "growth of resident memory, bytes");

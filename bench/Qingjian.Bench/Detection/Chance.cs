@@ -3,7 +3,7 @@ namespace Qingjian.Bench.Detection;
 /// <summary>The random numbers of simulated outlets and manipulations.</summary>
 internal static class Chance
 {
-    public static double Between(this Random chance, double least, double most) => least + (most - least) * chance.NextDouble();
+    public static double Between(this Random chance, double min, double max) => min + (max - min) * chance.NextDouble();
 
     public static double Normal(this Random chance) => Math.Sqrt(-2 * Math.Log(1 - chance.NextDouble())) * Math.Cos(Math.Tau * chance.NextDouble());
 

@@ -6,8 +6,8 @@ namespace Qingjian.Bench.Detection;
 /// <param name="Change">Takes chance, all true hours and those to be changed; gives what stands in their place.</param>
 internal sealed record Manipulation(string Name, Func<Random, double?[], Range, IEnumerable<double?>> Change)
 {
-    private const int LeastHours = 3 * 24,
-        MostHours = 10 * 24;
+    private const int MinHours = 3 * 24,
+        MaxHours = 10 * 24;
 
     public static readonly Manipulation[] Training =
     [
@@ -32,9 +32,9 @@ internal sealed record Manipulation(string Name, Func<Random, double?[], Range, 
         {
             var (code, from) = (outlet.Watched[chance.Next(outlet.Watched.Count)], chance.Next(24 * outlet.CountedFrom, 24 * (outlet.Days - Trial.Week + 1)));
             var hours = outlet.Factors.First(series => series.Factor == code).Hours;
-            if (hours[from].Value is null || hours.Skip(from).Take(LeastHours).Chunk(24).Any(day => day.Count(hour => hour.Value > 0) < 8))
+            if (hours[from].Value is null || hours.Skip(from).Take(MinHours).Chunk(24).Any(day => day.Count(hour => hour.Value > 0) < 8))
                 continue;
-            var (until, seed) = (Math.Min(hours.Count, from + chance.Next(LeastHours, MostHours + 1)), chance.Next());
+            var (until, seed) = (Math.Min(hours.Count, from + chance.Next(MinHours, MaxHours + 1)), chance.Next());
             var factors = outlet.Factors.Select(series =>
                 series.Factor == code || (Together && outlet.Watched.Contains(series.Factor)) ? Changed(series, from..until, new Random(seed)) : series
             );

@@ -16,7 +16,7 @@ internal static class RealOutlets
     // What the roadside station writes for a fault of its instrument.
     private const double NoValue = -200;
 
-    private const int LeastHistoryDays = 21;
+    private const int MinHistoryDays = 21;
 
     private sealed record Column(string Name, string Code, int Decimals, bool Watched = true);
 
@@ -104,7 +104,7 @@ internal static class RealOutlets
             Outlet.StepOf(column.Decimals),
             hours.ConvertAll(at => Hour(at, column))
         ));
-        return new(name, group, [.. factors], [.. columns.Where(column => column.Watched).Select(column => column.Code)], LeastHistoryDays);
+        return new(name, group, [.. factors], [.. columns.Where(column => column.Watched).Select(column => column.Code)], MinHistoryDays);
     }
 
     // The turbine has no clock, only the order of its hours.

@@ -15,8 +15,8 @@ internal static class BillionBench
     private const int Hours = 365 * 24,
         Times = 25,
         Rate = 5000,
-        MostByRows = 1000,
-        MostMinutes = 1_000_000;
+        MaxByRows = 1000,
+        MaxMinutes = 1_000_000;
 
     /// <param name="args">Store, readings.</param>
     public static async Task<int> Run(string[] args)
@@ -29,7 +29,7 @@ internal static class BillionBench
         var closed = HourBlock.StartOf(PackPacket.SecondsOf(now - KeepStores.ArchiveAfter));
         // Of a large SQLite store only the last blocks go the whole way, by rows.
         var (start, last) = (PackPacket.SecondsOf(first), HourBlock.StartOf(closed - 1));
-        var direct = ground.Database is null && outfalls > MostByRows ? (int)(last - start) / 3600 : 0;
+        var direct = ground.Database is null && outfalls > MaxByRows ? (int)(last - start) / 3600 : 0;
         Archive.WriteBlocks(ground, outfalls, start, start + direct * 3600L);
         Archive.Write(ground, outfalls, first.AddHours(direct), Hours - direct);
         var (seconds, cost) = (watch.Elapsed.TotalSeconds, ground.Processor.Now - before);
@@ -97,7 +97,7 @@ internal static class BillionBench
 
     private static async Task Tidy(Ground ground, int outfalls, DateTime first, long archiveBefore)
     {
-        var minutes = Math.Min(MostMinutes / outfalls, Hours);
+        var minutes = Math.Min(MaxMinutes / outfalls, Hours);
         Archive.Write(ground, outfalls, first, minutes, PeriodKind.Minute);
         using var raw = ground.OpenRaw();
         using var readings = ground.OpenReadings();

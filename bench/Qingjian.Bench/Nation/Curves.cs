@@ -45,14 +45,14 @@ internal static class Curves
         SvgExporter.Export(model, file, 720, 400, isDocument: false);
     }
 
-    private static LinearAxis Axis(AxisPosition position, string title, double most) =>
+    private static LinearAxis Axis(AxisPosition position, string title, double max) =>
         new()
         {
             Position = position,
             Title = title,
             AxisTitleDistance = 16,
             Minimum = 0,
-            Maximum = most * 1.15,
+            Maximum = max * 1.15,
             MinimumMajorStep = 1,
             StringFormat = "N0",
             MajorGridlineStyle = LineStyle.Dot,

@@ -10,7 +10,7 @@ namespace Qingjian.Bench.Nation;
 /// <summary>The loggers of a <see cref="Land"/>, in a process of their own so that their cost is not the product's. They share 500 connections.</summary>
 internal sealed class LoggerLines(int port, int outfalls) : IDisposable
 {
-    private const int MostLines = 500;
+    private const int MaxLines = 500;
 
     // The first places have the stories of the demo city.
     private const int FirstPlace = 1000;
@@ -95,7 +95,7 @@ internal sealed class LoggerLines(int port, int outfalls) : IDisposable
                 foreach (var line in lines)
                     await line.Link.DisposeAsync();
                 lines.Clear();
-                foreach (var places in Enumerable.Range(0, count).GroupBy(place => place % MostLines))
+                foreach (var places in Enumerable.Range(0, count).GroupBy(place => place % MaxLines))
                     lines.Add((await Link.Open("127.0.0.1", gateway, null, default), [.. places]));
             }
             living = order.Live is { } behind

@@ -9,7 +9,7 @@ public interface ISiteTimes
         SitePeriod period,
         DateTimeOffset from,
         DateTimeOffset until,
-        int most,
+        int max,
         bool newestFirst,
         CancellationToken ct
     );

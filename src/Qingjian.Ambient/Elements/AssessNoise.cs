@@ -40,7 +40,7 @@ internal sealed class AssessNoise(ElementLaw law)
         var parts = halves.ConvertAll(half => new SiteAssessment.Part($"{half.Word}等效声级", "dB", NoiseLimits.Leq(half.All.Select(each => each.Leq)))
         {
             Limit = half.All[^1].Limit is { } limit ? $"≤{limit}" : "",
-            Met = half.All.Count(each => each.Limit is { } most && NoiseLimits.Meets(each.Leq, most)),
+            Met = half.All.Count(each => each.Limit is { } max && NoiseLimits.Meets(each.Leq, max)),
             Judged = half.All.Count(each => each.Limit is not null),
         });
         var (judged, good, bursts) = (

@@ -37,8 +37,8 @@ internal static class ShowElement
             return Refusal.OfField("element-elsewhere", "kind", "空气和地表水另有专门的评价，请选择其他要素。").ToProblem();
         var network = factors.Of(kind);
         var sampled = network.EveryHours is null;
-        var (usual, most) = sampled ? (DaySpan.OfSamples / 4, DaySpan.OfSamples) : (UsualDays, DaySpan.OfHours);
-        if (!DaySpan.Of(asked.From, asked.To ?? BeijingTime.DayOf(clock.GetUtcNow()), usual, most).Try(out var days, out var why))
+        var (usual, max) = sampled ? (DaySpan.OfSamples / 4, DaySpan.OfSamples) : (UsualDays, DaySpan.OfHours);
+        if (!DaySpan.Of(asked.From, asked.To ?? BeijingTime.DayOf(clock.GetUtcNow()), usual, max).Try(out var days, out var why))
             return why.ToProblem();
 
         var area = DivisionScope.Prefix(asked.Division ?? "");

@@ -9,14 +9,14 @@ namespace Qingjian.Ambient.Emissions;
 /// <param name="Say">What may be read from it.</param>
 internal sealed record RankRelation(string Name, int Points, double? Coefficient, double? Low, double? High, string Say)
 {
-    private const int Least = 8;
+    private const int Min = 8;
 
     /// <param name="name">What the second of each point is.</param>
     /// <param name="points">In the order of time. With a third value each, what both owe to that is taken out.</param>
     public static RankRelation Of(string name, IReadOnlyList<double[]> points)
     {
-        if (points.Count < Least)
-            return new(name, points.Count, null, null, null, $"数据太少，至少要{Least}组");
+        if (points.Count < Min)
+            return new(name, points.Count, null, null, null, $"数据太少，至少要{Min}组");
         var ranks = points[0].Select((_, at) => points.Select(point => point[at]).Ranks()).ToList();
         var (one, other) = ranks is [var a, var b, var third] ? (Without(a, third), Without(b, third)) : (ranks[0], ranks[1]);
         if (!(one.StandardDeviation() > 1e-6 && other.StandardDeviation() > 1e-6))

@@ -15,7 +15,7 @@ internal sealed class CompareForecasts(
     Grading grading
 )
 {
-    private const int MostDays = 366;
+    private const int MaxDays = 366;
     private const int EarliestYear = 2000;
 
     /// <summary>One forecast of one day. What cannot be compared is null.</summary>
@@ -47,8 +47,8 @@ internal sealed class CompareForecasts(
     private async Task<Results<Ok<Answer>, ProblemHttpResult>> Of(string? division, DateOnly? from, DateOnly? to, CancellationToken ct)
     {
         var last = to < db.Today ? to.Value : db.Today.AddDays(-1);
-        if (last.Year < EarliestYear || from > to || from > db.Today || last.DayNumber - from?.DayNumber >= MostDays)
-            return Refusal.OfField("forecast-days", "from", $"请选择已经过去的一段日期，一次最多{MostDays}天。").ToProblem();
+        if (last.Year < EarliestYear || from > to || from > db.Today || last.DayNumber - from?.DayNumber >= MaxDays)
+            return Refusal.OfField("forecast-days", "from", $"请选择已经过去的一段日期，一次最多{MaxDays}天。").ToProblem();
         if (!(await areas.Of(division, ct)).Try(out var area, out var why))
             return why.ToProblem();
         var first = from ?? last.AddMonths(-1);
@@ -66,7 +66,7 @@ internal sealed class CompareForecasts(
         return TypedResults.Ok(new Answer(area.Name, rules.On(last).Body, late, [.. Scores(days)], days));
 
         IEnumerable<Said> All(AirOfDay day) =>
-            Enumerable.Range(0, OfficialForecast.MostLead + 1).Select(lead => CompareDay(official[day.Day], lead, day)).OfType<Said>();
+            Enumerable.Range(0, OfficialForecast.MaxLead + 1).Select(lead => CompareDay(official[day.Day], lead, day)).OfType<Said>();
     }
 
     private Said? CompareDay(IEnumerable<OfficialForecast> same, int lead, AirOfDay came)

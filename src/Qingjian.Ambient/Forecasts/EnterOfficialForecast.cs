@@ -16,11 +16,11 @@ internal static class EnterOfficialForecast
     )
     {
         if (
-            request.Days.Count is 0 or > OfficialForecast.MostLead + 1
+            request.Days.Count is 0 or > OfficialForecast.MaxLead + 1
             || request.Days.Any(line => line is null)
             || request.Days.CountBy(line => line.Day).Any(same => same.Value > 1)
         )
-            return Refusal.OfField("forecast-days", "days", $"请填写1至{OfficialForecast.MostLead + 1}天的预报，每天一行。").ToProblem();
+            return Refusal.OfField("forecast-days", "days", $"请填写1至{OfficialForecast.MaxLead + 1}天的预报，每天一行。").ToProblem();
         List<Refusal> faults = [];
         var forecasts = request.Days.Select(line => Read(request, line, reader, faults)).OfType<OfficialForecast>().ToList();
         if (faults.Join() is { } refusal)

@@ -41,8 +41,8 @@ internal sealed partial class ForecastReader(AmbientDb db, AmbientLaw law, IDivi
         // The clock of a browser may be a little ahead.
         if (issuedAt > db.Now.AddMinutes(5) || issuedAt.Year < EarliestYear)
             faults.Add("issuedAt", "发布时间应是已经过去的时间，请核对年份和钟点。");
-        else if (line.Day.DayNumber - BeijingTime.DayOf(issuedAt).DayNumber is < 0 or > OfficialForecast.MostLead)
-            faults.Add("day", $"预报日期应在发布当天至其后{OfficialForecast.MostLead}天之间，请核对预报日期和发布时间。");
+        else if (line.Day.DayNumber - BeijingTime.DayOf(issuedAt).DayNumber is < 0 or > OfficialForecast.MaxLead)
+            faults.Add("day", $"预报日期应在发布当天至其后{OfficialForecast.MaxLead}天之间，请核对预报日期和发布时间。");
         if (Wording(line, faults) is not { } wording)
             return null;
         return new()

@@ -143,7 +143,7 @@ internal sealed partial class ImportOfficialForecasts(
             if (
                 cells.Text(Day).Contains('月', StringComparison.Ordinal)
                 && UserInput.Day($"{year}年{cells.Text(Day)}").Try(out var day, out _)
-                && day.DayNumber - issued.DayNumber is >= 0 and <= OfficialForecast.MostLead
+                && day.DayNumber - issued.DayNumber is >= 0 and <= OfficialForecast.MaxLead
             )
             {
                 cells.Stores(Day, $"{day:O}", "年份按发布时间补上。");

@@ -16,7 +16,7 @@ internal sealed class OfficialForecast : IStateful<OfficialForecastState>, IShar
     public const string Topic = "official-forecasts";
 
     /// <summary>Days from the issue to the last day that it may be about.</summary>
-    public const int MostLead = 15;
+    public const int MaxLead = 15;
 
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -15,7 +15,7 @@ internal sealed class UndoOfficialForecasts(AmbientDb db, LawTable<ForecastRules
             var day = record.As<OfficialForecast>().Day;
             if (
                 Enumerable
-                    .Range(0, OfficialForecast.MostLead + 1)
+                    .Range(0, OfficialForecast.MaxLead + 1)
                     .Select(lead => rules.On(day).Body.Deadline(day, lead))
                     .Any(at => record.At <= at && at < db.Now)
             )

@@ -7,7 +7,7 @@ namespace Qingjian.Ambient.Quality;
 internal static class DeductDust
 {
     // A longer period is most likely a slip in the month or the year.
-    private const int MostDays = 15;
+    private const int MaxDays = 15;
 
     /// <param name="Division">The area that it affected; the caller's own unless given.</param>
     internal sealed record Request(
@@ -29,7 +29,7 @@ internal static class DeductDust
     {
         if (FormFields.Validate(request, db.Today) is { } fault)
             return fault.ToProblem();
-        if (!DaySpan.Of(request.FirstDay, request.LastDay, 1, MostDays).Try(out var days, out var why))
+        if (!DaySpan.Of(request.FirstDay, request.LastDay, 1, MaxDays).Try(out var days, out var why))
             return Refusal.OfField("dust-days", "lastDay", why.Message).ToProblem();
         var code = string.IsNullOrEmpty(request.Division) ? db.Caller.DivisionCode : request.Division;
         if (code.Length != 6 || divisions.Find(code) is not { } area || !code.StartsWith(db.Caller.Division, StringComparison.Ordinal))

@@ -83,8 +83,8 @@ internal sealed class WaterEvaluation(AmbientLaw standards, QualityLaw law)
     /// <summary>The highest ranked as far as the law names them, and all that equal the last of these. Equal ones keep their order.</summary>
     public List<T> Leading<T, TRank>(IEnumerable<T> all, Func<T, TRank> rank, DateOnly day)
     {
-        var (sorted, most) = (all.OrderByDescending(rank).ToList(), law.Rules(day).Body.MainFactors);
-        return [.. sorted.TakeWhile((each, at) => at < most || Equals(rank(each), rank(sorted[most - 1])))];
+        var (sorted, max) = (all.OrderByDescending(rank).ToList(), law.Rules(day).Body.MainFactors);
+        return [.. sorted.TakeWhile((each, at) => at < max || Equals(rank(each), rank(sorted[max - 1])))];
     }
 
     // Cyanide and heavy metals, then the worse class, then the greater multiple. The metals never push out what makes the class.

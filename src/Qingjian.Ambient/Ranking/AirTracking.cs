@@ -14,40 +14,40 @@ internal sealed class AirTracking(AirEvaluation evaluation, QualityLaw law)
         var restNeeded = QualityPeriod.Share(law.Limits(year.LawDay).Body.YearDays, rest, year.Length);
         return (Particles(target?.FineParticles, Fine(soFar), Fine(before)), GoodDays(target?.GoodDays, Good(soFar), Good(before)));
 
-        TargetTrack Particles(decimal? most, List<decimal> values, List<decimal> former)
+        TargetTrack Particles(decimal? max, List<decimal> values, List<decimal> former)
         {
             decimal? mean = values.Count == 0 ? null : Math.Round(values.Average(), 1);
             // Days that are deducted for sand and dust were monitored all the same.
             var monitored = mean is null ? 0 : soFar.Count(day => day.Air.Values.ContainsKey(AirEvaluation.FineParticles));
-            if (Open(most, mean, monitored) is { } open)
+            if (Open(max, mean, monitored) is { } open)
                 return open;
             if (rest == 0)
-                return new(mean <= most ? TargetStanding.Met : TargetStanding.Missed, most, mean, Say: $"PM2.5年均{mean:0.0}，目标{most:0.###}μg/m³。");
+                return new(mean <= max ? TargetStanding.Met : TargetStanding.Missed, max, mean, Say: $"PM2.5年均{mean:0.0}，目标{max:0.###}μg/m³。");
             var (pace, basis) = Pace(values, former);
             var expected = Math.Round((values.Sum() + pace * rest) / (values.Count + rest), 1);
-            var allowed = Math.Floor(10 * (most!.Value * (values.Count + rest) - values.Sum()) / rest) / 10;
-            var told = $"PM2.5至今{mean:0.0}，目标{most:0.###}μg/m³；";
+            var allowed = Math.Floor(10 * (max!.Value * (values.Count + rest) - values.Sum()) / rest) / 10;
+            var told = $"PM2.5至今{mean:0.0}，目标{max:0.###}μg/m³；";
             if (allowed < 0)
-                return new(TargetStanding.Missed, most, mean, expected, Say: $"{told}其余{rest}天浓度再低也不能完成。");
+                return new(TargetStanding.Missed, max, mean, expected, Say: $"{told}其余{rest}天浓度再低也不能完成。");
             var say = $"{told}其余{rest}天平均不得高于{allowed:0.0}，{basis}预计全年{expected:0.0}。";
-            return new(expected > most ? TargetStanding.Behind : TargetStanding.OnTrack, most, mean, expected, allowed, say);
+            return new(expected > max ? TargetStanding.Behind : TargetStanding.OnTrack, max, mean, expected, allowed, say);
         }
 
-        TargetTrack GoodDays(int? least, List<decimal> values, List<decimal> former)
+        TargetTrack GoodDays(int? min, List<decimal> values, List<decimal> former)
         {
             decimal? good = values.Count == 0 ? null : values.Sum();
-            var told = $"优良天数{(rest == 0 ? "全年" : "至今")}{good}天，目标{least}天";
-            if (good >= least)
-                return new(TargetStanding.Met, least, good, Say: $"{told}。");
-            if (Open(least, good, values.Count) is { } open)
+            var told = $"优良天数{(rest == 0 ? "全年" : "至今")}{good}天，目标{min}天";
+            if (good >= min)
+                return new(TargetStanding.Met, min, good, Say: $"{told}。");
+            if (Open(min, good, values.Count) is { } open)
                 return open;
-            var spare = good + rest - least;
+            var spare = good + rest - min;
             if (spare < 0)
-                return new(TargetStanding.Missed, least, good, Say: rest == 0 ? $"{told}。" : $"{told}；其余{rest}天全部优良也不能完成。");
+                return new(TargetStanding.Missed, min, good, Say: rest == 0 ? $"{told}。" : $"{told}；其余{rest}天全部优良也不能完成。");
             var (pace, basis) = Pace(values, former);
             var expected = Math.Round(values.Sum() + pace * rest);
             var say = $"{told}；其余{rest}天中至多{spare}天不是优良，{basis}预计全年{expected}天。";
-            return new(expected < least ? TargetStanding.Behind : TargetStanding.OnTrack, least, good, expected, spare, say);
+            return new(expected < min ? TargetStanding.Behind : TargetStanding.OnTrack, min, good, expected, spare, say);
         }
 
         TargetTrack? Open(decimal? aim, decimal? reached, int valid) =>

@@ -6,7 +6,7 @@ namespace Qingjian.Ambient.Ranking;
 /// <summary>设定目标. What is left empty is no target.</summary>
 internal static class SetTarget
 {
-    private const int MostParticles = 500;
+    private const int MaxParticles = 500;
 
     /// <param name="Version">That the page showed; 0 where there was no target.</param>
     internal sealed record OfAir(
@@ -26,8 +26,8 @@ internal static class SetTarget
             return why.ToProblem();
         if (!(await areas.Of(request.Area, ct)).Try(out var area, out _) || area.Code != request.Area)
             return Problems.NotFound();
-        if (request.FineParticles is < 1 or > MostParticles)
-            return Refusal.OfField("target-particles", "fineParticles", $"浓度应在1至{MostParticles}之间，请改正。").ToProblem();
+        if (request.FineParticles is < 1 or > MaxParticles)
+            return Refusal.OfField("target-particles", "fineParticles", $"浓度应在1至{MaxParticles}之间，请改正。").ToProblem();
         if (request.GoodDays < 1 || request.GoodDays > year.Length)
             return Refusal.OfField("target-days", "goodDays", $"优良天数应在1至{year.Length}之间，请改正。").ToProblem();
         var said =

@@ -24,9 +24,9 @@ internal static class WaterIndex
     {
         // Water without any oxygen would have no end of an index.
         const decimal neutral = 7,
-            leastOxygen = 0.1m;
+            minOxygen = 0.1m;
         return limit.Most is { } most ? value / most[level]
-            : limit.Least is { } least ? least[level] / Math.Max(leastOxygen, value)
+            : limit.Least is { } least ? least[level] / Math.Max(minOxygen, value)
             : (value - neutral) / (limit.Between![value > neutral ? 1 : 0] - neutral);
     }
 }

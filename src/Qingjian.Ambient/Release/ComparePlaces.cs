@@ -9,19 +9,19 @@ internal sealed class ComparePlaces(ISites sites, SiteDays siteDays, SiteLaw law
 {
     /// <summary>What several departments measure; differences first.</summary>
     public async Task<List<PlaceFigures>> Shared(string? division, DaySpan days, CancellationToken ct) =>
-        (await Of(division, days, leastSites: 2, ct)).FindAll(each => each.Allowed is not null);
+        (await Of(division, days, minSites: 2, ct)).FindAll(each => each.Allowed is not null);
 
     /// <summary>The same with all that one department alone measures.</summary>
-    public Task<List<PlaceFigures>> All(string? division, DaySpan days, CancellationToken ct) => Of(division, days, leastSites: 1, ct);
+    public Task<List<PlaceFigures>> All(string? division, DaySpan days, CancellationToken ct) => Of(division, days, minSites: 1, ct);
 
-    private async Task<List<PlaceFigures>> Of(string? division, DaySpan days, int leastSites, CancellationToken ct)
+    private async Task<List<PlaceFigures>> Of(string? division, DaySpan days, int minSites, CancellationToken ct)
     {
         var (area, table) = (DivisionScope.Prefix(division ?? ""), tolerances.On(days.From).Body);
         var found = new List<PlaceFigures>();
         foreach (var ofKind in (await sites.All(ct)).Where(site => site.Division.StartsWith(area, StringComparison.Ordinal)).GroupBy(site => site.Kind))
         {
             var (network, tolerance) = (law.Of(ofKind.Key), table.Sites.FirstOrDefault(each => each.Element == ofKind.Key));
-            foreach (var place in Places(ofKind, tolerance?.NearbyMetres).Where(place => place.Count >= leastSites))
+            foreach (var place in Places(ofKind, tolerance?.NearbyMetres).Where(place => place.Count >= minSites))
             {
                 var ids = place.ConvertAll(site => site.Id);
                 var hours = (await SoundHours(place, days, ct)).ToLookup(reading => reading.SiteId);

@@ -16,11 +16,11 @@ internal readonly record struct DaySpan(DateOnly From, DateOnly To)
     public DateTimeOffset Until => BeijingTime.StartOf(To.AddDays(1));
 
     /// <param name="usual">Days shown where no first one is named.</param>
-    public static Outcome<DaySpan> Of(DateOnly? from, DateOnly to, int usual, int most)
+    public static Outcome<DaySpan> Of(DateOnly? from, DateOnly to, int usual, int max)
     {
         if (to.Year is < FirstYear or > 2200 || from?.Year < FirstYear || from > to)
             return Refusal.OfField("site-days", "from", "开始日期应不晚于结束日期，请核对日期和年份。");
         var first = from ?? to.AddDays(1 - usual);
-        return to.DayNumber - first.DayNumber < most ? new DaySpan(first, to) : Refusal.OfField("site-days-many", "from", $"一次最多{most}天，请缩短时段。");
+        return to.DayNumber - first.DayNumber < max ? new DaySpan(first, to) : Refusal.OfField("site-days-many", "from", $"一次最多{max}天，请缩短时段。");
     }
 }

@@ -17,7 +17,7 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
         Value = "监测值",
         Unit = "单位";
 
-    private const int MostOffered = 500;
+    private const int MaxOffered = 500;
 
     private static readonly Dictionary<string, string> Titles = new() { ["rows"] = At };
 
@@ -45,7 +45,7 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
             new(Place, "已登记点位的编码或者名称。", Required: true, Width: 22)
             {
                 Also = ["点位编码", "点位名称", "点位编号", "监测点位", "采样点位", "站点", "站点编码", "站点名称", "断面", "断面名称", "断面编码", "station"],
-                Offers = await open.Select(site => site.Code + " " + site.Name).Take(MostOffered).ToListAsync(ct),
+                Offers = await open.Select(site => site.Code + " " + site.Name).Take(MaxOffered).ToListAsync(ct),
             },
             new(At, "日期和时刻；手工采样可以只写日期。年、月、日分列的表，这里对应“日”。", Required: true, Example: "2026-03-01 13:00", Width: 18)
             {

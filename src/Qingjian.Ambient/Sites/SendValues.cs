@@ -5,7 +5,7 @@ namespace Qingjian.Ambient.Sites;
 /// <summary>Another system sends values of a site. All are taken or none; one that is impossible is kept and does not count.</summary>
 internal static class SendValues
 {
-    private const int MostRows = DaySpan.OfHours * 24;
+    private const int MaxRows = DaySpan.OfHours * 24;
 
     /// <param name="At">Start of the period.</param>
     /// <param name="Values">By code, in the units of <c>law/site-factors</c>.</param>
@@ -52,8 +52,8 @@ internal static class SendValues
 
     private static Refusal? Fault(Request request, SiteLaw.Network network)
     {
-        if (request.Rows is not { Count: > 0 and <= MostRows } rows)
-            return Refusal.OfField("site-rows", "rows", $"每次请发送1至{MostRows}条数据。");
+        if (request.Rows is not { Count: > 0 and <= MaxRows } rows)
+            return Refusal.OfField("site-rows", "rows", $"每次请发送1至{MaxRows}条数据。");
         if (!Enum.IsDefined(request.Period))
             return Refusal.OfField("site-period", "period", "数据类型应为hour或者sample。");
         if (rows.Any(row => row?.Values is not { Count: > 0 }))

@@ -66,5 +66,5 @@ internal static class SetLogger
             : null;
     }
 
-    private static bool FitsHeader(string text, int most) => text.Length <= most && text.All(sign => sign is >= '!' and <= '~' and not (',' or ';' or '&'));
+    private static bool FitsHeader(string text, int max) => text.Length <= max && text.All(sign => sign is >= '!' and <= '~' and not (',' or ';' or '&'));
 }

@@ -5,7 +5,7 @@ namespace Qingjian.Ambient.Sites;
 /// <summary>设定评价用途 of one site or many, and 撤回 of an entry that was a slip. Entries are never removed.</summary>
 internal static class SetPurpose
 {
-    private const int Most = 1000;
+    private const int Max = 1000;
 
     internal sealed record Request(
         IReadOnlyList<string> SiteIds,
@@ -22,8 +22,8 @@ internal static class SetPurpose
         if (FormFields.Validate(request, db.Today) is { } fault)
             return fault.ToProblem();
         var ids = request.SiteIds.Distinct().ToList();
-        if (ids.Count is 0 or > Most)
-            return Refusal.OfField("site-purpose-sites", "siteIds", $"请勾选1至{Most}个点位。").ToProblem();
+        if (ids.Count is 0 or > Max)
+            return Refusal.OfField("site-purpose-sites", "siteIds", $"请勾选1至{Max}个点位。").ToProblem();
         var sites = await db.Sites.AsNoTracking().Where(site => ids.Contains(site.Id)).OrderBy(site => site.Code).ToListAsync(ct);
         if (sites.Count < ids.Count)
             return Problems.NotFound();

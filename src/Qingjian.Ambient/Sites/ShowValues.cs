@@ -90,8 +90,8 @@ internal static class ShowValues
         var (first, latest) = (await own.MinAsync(row => (DateTimeOffset?)row.At, ct), await own.MaxAsync(row => (DateTimeOffset?)row.At, ct));
         // The hours of a station that fell silent are shown up to today: that is what its page has to say.
         var last = asked.To ?? BeijingTime.DayOf(site.Closed || period is SitePeriod.Sample ? latest ?? db.Now : db.Now);
-        var (usual, most) = period is SitePeriod.Hour ? (UsualDays, DaySpan.OfHours) : (DaySpan.OfSamples / 4, DaySpan.OfSamples);
-        if (!DaySpan.Of(asked.From, last, usual, most).Try(out var days, out var why))
+        var (usual, max) = period is SitePeriod.Hour ? (UsualDays, DaySpan.OfHours) : (DaySpan.OfSamples / 4, DaySpan.OfSamples);
+        if (!DaySpan.Of(asked.From, last, usual, max).Try(out var days, out var why))
             return why;
         var (since, until, network) = (days.Since, days.Until, law.Of(site.Kind));
         var rows = await own.Where(row => row.At >= since && row.At < until).OrderBy(row => row.At).ToListAsync(ct);

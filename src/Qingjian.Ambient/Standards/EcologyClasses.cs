@@ -21,5 +21,5 @@ internal sealed record EcologyClasses(
             ? Math.Round(Weights.Sum(share => share.Weight * (share.TakenFrom - values[share.Code] ?? values[share.Code])), 2)
         : null;
 
-    public ElementLaw.Grade GradeOf(decimal index) => Grades[Least.Count(least => index < least)];
+    public ElementLaw.Grade GradeOf(decimal index) => Grades[Least.Count(min => index < min)];
 }

@@ -3,7 +3,7 @@ namespace Qingjian.Ambient.Surveys;
 /// <summary>登记发现, with its pictures.</summary>
 internal static class EnterOffsiteFinding
 {
-    public const int MostText = 2000;
+    public const int MaxText = 2000;
 
     internal sealed record Request(
         [FormField<OffsiteFinding>] string EnterpriseId,

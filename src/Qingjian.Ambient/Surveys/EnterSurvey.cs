@@ -66,8 +66,8 @@ internal static class EnterSurvey
                 Division = survey.Division,
                 Track = track,
                 Spots = spots,
-                Notes = spots.CountBy(spot => spot.Factor).Any(factor => factor.Value == MatchSpots.MostSpots)
-                    ? [.. rows.Notes, $"每个因子只列出最高的{MatchSpots.MostSpots}处高值区。"]
+                Notes = spots.CountBy(spot => spot.Factor).Any(factor => factor.Value == MatchSpots.MaxSpots)
+                    ? [.. rows.Notes, $"每个因子只列出最高的{MatchSpots.MaxSpots}处高值区。"]
                     : rows.Notes,
             }
         );

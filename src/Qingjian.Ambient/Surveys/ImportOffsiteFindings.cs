@@ -43,7 +43,7 @@ internal sealed class ImportOffsiteFindings(AmbientDb db, ISources sources, IEle
             var (source, kind) = (owners.Enterprise(cells), cells.Choice(Kind, Kinds, default));
             var element = cells.Choice(Element, Elements, kind is OffsiteKind.WaterUse ? OffsiteElement.Water : OffsiteElement.Other);
             cells.Fills(Element, element.InChinese(), "没有填写，按手段。");
-            var text = cells.ReadLines(Text, EnterOffsiteFinding.MostText);
+            var text = cells.ReadLines(Text, EnterOffsiteFinding.MaxText);
             foreach (var empty in columns.Skip(1).Where(column => column.Required && cells.Text(column.Title).Length == 0))
                 cells.Fault(empty.Title, $"请填写{empty.Title}。");
             var at = cells.Moment(Found) is { } clock ? BeijingTime.InstantOf(clock) : default;

@@ -7,8 +7,8 @@ namespace Qingjian.Ambient.Surveys;
 internal sealed class MatchSpots(ISites sites, IRivers rivers, Mouths mouths, TracingLaw law)
 {
     /// <summary>Of each factor the highest so many.</summary>
-    public const int MostSpots = 10;
-    private const int MostSources = 10;
+    public const int MaxSpots = 10;
+    private const int MaxSources = 10;
 
     /// <param name="Told">Where the wind is known from.</param>
     private sealed record Wind(double? From, double? Speed, string Told);
@@ -18,7 +18,7 @@ internal sealed class MatchSpots(ISites sites, IRivers rivers, Mouths mouths, Tr
     {
         var (rules, spots) = (law.At(track.TimeOf(0)).Body, new List<SurveySpot>());
         foreach (var column in track.Columns)
-        foreach (var points in HotSpots.Of(track, column, rules.HotSpots).Take(MostSpots))
+        foreach (var points in HotSpots.Of(track, column, rules.HotSpots).Take(MaxSpots))
         {
             var peak = points.MaxBy(point => column.Values[point]);
             var (place, at) = (track.PlaceOf(peak), track.TimeOf(peak));
@@ -45,7 +45,7 @@ internal sealed class MatchSpots(ISites sites, IRivers rivers, Mouths mouths, Tr
                     HotSpots.BackgroundOf(column).Median,
                     direction,
                     way,
-                    [.. found.DistinctBy(source => source.EnterpriseId).Take(MostSources)]
+                    [.. found.DistinctBy(source => source.EnterpriseId).Take(MaxSources)]
                 )
                 {
                     AboveRange = points.Exists(point => rows.RangeEnds.Contains((column.Name, column.Values[point]!.Value))),

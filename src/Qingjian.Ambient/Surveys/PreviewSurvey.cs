@@ -3,7 +3,7 @@ namespace Qingjian.Ambient.Surveys;
 /// <summary>Shows which column of an instrument's file is taken for what, and the track that comes of it. Nothing is kept.</summary>
 internal static class PreviewSurvey
 {
-    private const int MostShown = 2000;
+    private const int MaxShown = 2000;
 
     /// <param name="FileId">As uploaded.</param>
     /// <param name="Columns">Columns that are to be taken otherwise than proposed.</param>
@@ -38,7 +38,7 @@ internal static class PreviewSurvey
         var region = db.Caller.Division.PadRight(6, '0');
         if (!TrackFile.Read(table).Try(out var came, out why) || !came.Cleaned(request.Datum, db.Now).Try(out var track, out why))
             return TypedResults.Ok(new View(region, columns, null, why.Message));
-        var shown = track.Rows.Chunk((track.Rows.Count / MostShown) + 1).Select(few => few[0]).Append(track.Rows[^1]);
+        var shown = track.Rows.Chunk((track.Rows.Count / MaxShown) + 1).Select(few => few[0]).Append(track.Rows[^1]);
         var way = new Way(track.Rows[0].At, track.Rows[^1].At, track.Rows.Count, track.Metres, Places(shown), track.Notes);
         return TypedResults.Ok(new View(region, columns, way, null));
     }

@@ -6,7 +6,7 @@ namespace Qingjian.Ambient.Surveys;
 internal static class ReadSurvey
 {
     /// <summary>Of a longer track the highest of each few points is shown, so that no peak is lost.</summary>
-    private const int MostShown = 3000;
+    private const int MaxShown = 3000;
 
     /// <param name="At">Unix milliseconds.</param>
     internal sealed record Point(long At, double Longitude, double Latitude, double? Value);
@@ -49,7 +49,7 @@ internal static class ReadSurvey
                 [
                     .. Enumerable
                         .Range(0, track.Times.Length)
-                        .Chunk((track.Times.Length + MostShown - 1) / MostShown)
+                        .Chunk((track.Times.Length + MaxShown - 1) / MaxShown)
                         .Select(few => few.MaxBy(point => column.Values[point] ?? double.MinValue))
                         .Select(point => new Point(track.Times[point], track.Longitudes[point], track.Latitudes[point], column.Values[point])),
                 ],

@@ -43,7 +43,7 @@ internal sealed record TrackHeading(int At, string Name, string Unit, TrackUse U
 internal sealed partial record TrackColumns(IReadOnlyList<TrackHeading> Headings, List<SheetRow> Rows, IReadOnlyList<string> OtherSheets)
 {
     /// <summary>Instruments write their settings above the headings.</summary>
-    private const int MostLinesAbove = 50;
+    private const int MaxLinesAbove = 50;
 
     /// <summary>By these it is told which of several columns of time is the clock.</summary>
     private const int RowsTried = 100;
@@ -54,7 +54,7 @@ internal sealed partial record TrackColumns(IReadOnlyList<TrackHeading> Headings
     {
         if (!SheetReader.ReadAll(content).Try(out var tables, out var why))
             return why;
-        var heads = tables.SelectMany(table => table.Rows.Take(MostLinesAbove).Select((row, line) => (Table: table, Line: line, Row: row))).ToList();
+        var heads = tables.SelectMany(table => table.Rows.Take(MaxLinesAbove).Select((row, line) => (Table: table, Line: line, Row: row))).ToList();
         // Where no heading names the place, the widest row without numbers is shown, for a person to say what is what.
         var head = heads.Find(each => NamesPlace(each.Row)) is { Row: not null } named ? named : heads.MaxBy(each => Words(each.Row));
         var headings = head.Row.Cells.Select(HeadingOf).Where(heading => heading.Name.Length > 0).ToList();
@@ -102,7 +102,7 @@ internal sealed partial record TrackColumns(IReadOnlyList<TrackHeading> Headings
             .OrderByDescending(heading => heading.Name.Contains("VOC", StringComparison.OrdinalIgnoreCase))
             .Where(heading => rows.Select(row => row.Cell(heading.At)).Distinct().Any(cell => cell.Length > 0 && UserInput.Reading(cell).Try(out _, out _)))
             .DistinctBy(heading => heading.Name);
-        foreach (var factor in measured.Take(TrackRows.MostFactors).ToList())
+        foreach (var factor in measured.Take(TrackRows.MaxFactors).ToList())
             Take(factor, TrackUse.Factor);
         return uses;
 

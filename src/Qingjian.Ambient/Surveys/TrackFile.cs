@@ -3,7 +3,7 @@ namespace Qingjian.Ambient.Surveys;
 /// <summary>Reads the points of the table that an instrument saved. Whatever is not taken as it stands is counted and said. Pure.</summary>
 internal static partial class TrackFile
 {
-    private const int MostNamed = 8;
+    private const int MaxNamed = 8;
 
     /// <param name="chosen">Columns that are to be taken otherwise than proposed.</param>
     public static Outcome<TrackRows> Read(Stream content, IReadOnlyList<TrackChoice>? chosen = null) =>
@@ -25,8 +25,8 @@ internal static partial class TrackFile
             .ToList();
         if (factors.Count == 0)
             return Refusal.Of("survey-values", "文件里没有浓度的列，请核对：每个因子一列，表头如“TVOC（ppb）”。");
-        if (factors.Count > TrackRows.MostFactors)
-            return Refusal.Of("survey-factors", $"一次最多读入{TrackRows.MostFactors}个因子，现在选了{factors.Count}个，请把不用的列选成不读。");
+        if (factors.Count > TrackRows.MaxFactors)
+            return Refusal.Of("survey-factors", $"一次最多读入{TrackRows.MaxFactors}个因子，现在选了{factors.Count}个，请把不用的列选成不读。");
         var timed = table.Rows.Select(row => (Row: row, At: Moment(row, day, time))).Where(each => each.At is not null).ToList();
         if (timed.Count == 0)
             return Refusal.Of("survey-time", $"“{time.Name}”一列读不出日期和时刻，请写成2026-01-31 10:00:05的样子。");
@@ -121,8 +121,8 @@ internal static partial class TrackFile
     }
 
     private static string Named(IEnumerable<string> names) =>
-        names.ToList() is var all && all.Count > MostNamed
-            ? $"{string.Join('、', all.Take(MostNamed).Select(Quoted))}等{all.Count}个"
+        names.ToList() is var all && all.Count > MaxNamed
+            ? $"{string.Join('、', all.Take(MaxNamed).Select(Quoted))}等{all.Count}个"
             : string.Join('、', all.Select(Quoted));
 
     private static double? Number(SheetRow row, TrackHeading heading) =>

@@ -23,8 +23,8 @@ internal sealed record TrackRow(
 /// <summary>A track as it came, from a file or by the interface.</summary>
 internal sealed record TrackRows(IReadOnlyList<TrackFactor> Factors, IReadOnlyList<TrackRow> Rows, IReadOnlyList<string> Notes)
 {
-    public const int MostFactors = 12,
-        MostRows = 50_000;
+    public const int MaxFactors = 12,
+        MaxRows = 50_000;
 
     /// <summary>Beyond this a value is an instrument's word for none, and sums would overflow.</summary>
     private const double Largest = 1e12;
@@ -43,12 +43,12 @@ internal sealed record TrackRows(IReadOnlyList<TrackFactor> Factors, IReadOnlyLi
     /// <summary>In order of time and in CGCS2000, without the points that have no place or a false one.</summary>
     public Outcome<TrackRows> Cleaned(Datum datum, DateTimeOffset now)
     {
-        if (Factors.Count is 0 or > MostFactors || Factors.Any(factor => factor is not { Name.Length: > 0 and <= 40, Unit.Length: <= 20 }))
-            return Refusal.Of("survey-factors", $"请给出1至{MostFactors}个因子，各有名称和单位。");
+        if (Factors.Count is 0 or > MaxFactors || Factors.Any(factor => factor is not { Name.Length: > 0 and <= 40, Unit.Length: <= 20 }))
+            return Refusal.Of("survey-factors", $"请给出1至{MaxFactors}个因子，各有名称和单位。");
         if (Factors.DistinctBy(factor => factor.Name).Count() < Factors.Count)
             return Refusal.Of("survey-factors", "有两个因子同名，请改名或者去掉一个。");
-        if (Rows.Count > MostRows || Rows.Any(row => row?.Values?.Count != Factors.Count))
-            return Refusal.Of("survey-rows", $"一次最多{MostRows}个点，每个点的数值要和因子一样多，请核对。");
+        if (Rows.Count > MaxRows || Rows.Any(row => row?.Values?.Count != Factors.Count))
+            return Refusal.Of("survey-rows", $"一次最多{MaxRows}个点，每个点的数值要和因子一样多，请核对。");
         // A receiver without satellites writes noughts.
         var placed = Rows.Where(row => new Coordinates(row.Longitude, row.Latitude).AreInChina).OrderBy(row => row.At).ToList();
         if (placed.Count < 2)

@@ -10,12 +10,12 @@ internal sealed class SiteTimes(AmbientDb db) : ISiteTimes
         SitePeriod period,
         DateTimeOffset from,
         DateTimeOffset until,
-        int most,
+        int max,
         bool newestFirst,
         CancellationToken ct
     )
     {
         var rows = db.Values.Where(row => row.SiteId == siteId && row.Period == period && row.At >= from && row.At < until);
-        return await (newestFirst ? rows.OrderByDescending(row => row.At) : rows.OrderBy(row => row.At)).Select(row => row.At).Take(most).ToListAsync(ct);
+        return await (newestFirst ? rows.OrderByDescending(row => row.At) : rows.OrderBy(row => row.At)).Select(row => row.At).Take(max).ToListAsync(ct);
     }
 }

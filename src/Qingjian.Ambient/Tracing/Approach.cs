@@ -10,8 +10,8 @@ internal sealed record Approach(double Metres, string Where, double Share, doubl
     /// <summary>The whole hours by which the site may follow the mouth; for one from where nothing came, the same hour.</summary>
     public (int Least, int Most) Lags(Medium medium, TracingRules rules)
     {
-        var most = Share == 0 ? 0 : Math.Min(rules.By(medium).LongestLagHours, (int)Math.Ceiling(Hours * rules.SpeedSpread));
-        return (Math.Min(most, (int)(Hours / rules.SpeedSpread)), most);
+        var max = Share == 0 ? 0 : Math.Min(rules.By(medium).LongestLagHours, (int)Math.Ceiling(Hours * rules.SpeedSpread));
+        return (Math.Min(max, (int)(Hours / rules.SpeedSpread)), max);
     }
 
     /// <summary>Degrees between two directions, 0 to 180.</summary>

@@ -19,7 +19,7 @@ internal sealed record OutfallMatch(
 )
 {
     /// <summary>Fewer pairs agree by chance.</summary>
-    private const int LeastPairs = 6;
+    private const int MinPairs = 6;
 
     /// <summary>At the lag at which it rose and is most like the site; where it rose at none, at the time of travel. Null without enough values.</summary>
     /// <param name="site">The site's curve around the rise.</param>
@@ -57,7 +57,7 @@ internal sealed record OutfallMatch(
         {
             var both = site.FindAll(point => Shifted(point.At, lag) is not null);
             return
-                both.Count >= LeastPairs
+                both.Count >= MinPairs
                 && Correlation.Pearson(both.Select(point => point.Value), both.Select(point => Shifted(point.At, lag)!.Value)) is > 0 and var likeness
                 ? likeness
                 : 0;

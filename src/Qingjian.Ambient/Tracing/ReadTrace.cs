@@ -16,8 +16,8 @@ internal static class ReadTrace
         var (all, caller) = (trace.Report, db.Caller);
         var mine = all with
         {
-            Suspects = [.. Seen(all.Suspects, caller).Where((suspect, place) => place < TraceSources.MostKept || trace.Visited.Contains(suspect.EnterpriseId))],
-            Cleared = [.. Seen(all.Cleared, caller).Take(TraceSources.MostKept)],
+            Suspects = [.. Seen(all.Suspects, caller).Where((suspect, place) => place < TraceSources.MaxKept || trace.Visited.Contains(suspect.EnterpriseId))],
+            Cleared = [.. Seen(all.Cleared, caller).Take(TraceSources.MaxKept)],
             Complaints = [.. all.Complaints.Where(complaint => Sees(caller, complaint.Division))],
         };
         var origins = mine.Suspects.Select(suspect => suspect.EnterpriseId).Intersect(trace.Visited).ToDictionary(trace.OriginOf);

@@ -9,7 +9,7 @@ internal static class Rises
     public static IEnumerable<(DateTimeOffset From, DateTimeOffset Until)> In(
         List<TracePoint> curve,
         DateTimeOffset since,
-        double leastRise,
+        double minRise,
         TracingRules rules
     )
     {
@@ -17,7 +17,7 @@ internal static class Rises
         {
             if (curve[first].At < since || rules.SiteRise.Before(curve, curve[first].At) is not { } usual)
                 continue;
-            var (threshold, end) = (rules.SiteRise.Threshold(usual, leastRise), first);
+            var (threshold, end) = (rules.SiteRise.Threshold(usual, minRise), first);
             while (
                 end < curve.Count
                 && curve[end].Value > threshold
@@ -32,14 +32,14 @@ internal static class Rises
     }
 
     /// <summary>What some hours of a site were; it has a value in at least one of them.</summary>
-    public static TraceRise Of(TraceQuestion asked, List<TracePoint> curve, IEnumerable<List<TracePoint>> others, double leastRise, TracingRules rules)
+    public static TraceRise Of(TraceQuestion asked, List<TracePoint> curve, IEnumerable<List<TracePoint>> others, double minRise, TracingRules rules)
     {
         var during = curve.Within(asked.From, asked.Until);
         var peak = during.Max(point => point.Value);
         var highest = $"{asked.Factor.Name}最高{Curves.Said(peak)} {asked.Factor.Unit}";
         if (rules.SiteRise.Before(curve, asked.From) is not { } usual)
             return new(RiseExtent.Unknown, peak, null, null, during.ConvertAll(point => point.At), $"{highest}；此前的数据太少，无法判断是否升高。");
-        var threshold = rules.SiteRise.Threshold(usual, leastRise);
+        var threshold = rules.SiteRise.Threshold(usual, minRise);
         var high = during.FindAll(point => point.Value > threshold);
         var own = $"{highest}，平时为{Curves.Said(usual.Median)}。";
         var (extent, words) =
@@ -54,7 +54,7 @@ internal static class Rises
                 : null;
 
         // A site that usually shows nought does not rise infinitely.
-        double Times(List<TracePoint> points, Usual level) => points.Average(point => point.Value) / Math.Max(level.Median, leastRise / 10);
+        double Times(List<TracePoint> points, Usual level) => points.Average(point => point.Value) / Math.Max(level.Median, minRise / 10);
     }
 
     private static (RiseExtent, string) Compared(double own, List<double> others, TracingRules.Region rule)

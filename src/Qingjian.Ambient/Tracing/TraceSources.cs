@@ -17,10 +17,10 @@ internal sealed class TraceSources(
 )
 {
     /// <summary>Mouths whose hours are read: first those on the way, of them first the monitored, then the nearest.</summary>
-    private const int MostWeighed = 300;
+    private const int MaxWeighed = 300;
 
     /// <summary>Suspects that are kept of each county, so that its own officers see theirs.</summary>
-    public const int MostKept = 15;
+    public const int MaxKept = 15;
 
     /// <summary>Wind and water know no borders, so the house asks, whoever wants to know.</summary>
     public static async Task<Outcome<TraceReport>> AsSystem(IServiceScopeFactory scopes, TraceQuestion asked, CancellationToken ct)
@@ -64,7 +64,7 @@ internal sealed class TraceSources(
             .ThenByDescending(each => IsMonitored(each.Mouth))
             .ThenBy(each => each.Approach.Metres)
             .ToList();
-        var candidates = await Candidates([.. near.Take(MostWeighed)], asked, rise, around, rules, ct);
+        var candidates = await Candidates([.. near.Take(MaxWeighed)], asked, rise, around, rules, ct);
         var complaints = await Complaints(asked, candidates, rules, ct);
         var ranked = candidates
             .Select(candidate => candidate.Weigh(asked, rise, complaints, rules))
@@ -74,7 +74,7 @@ internal sealed class TraceSources(
             .ThenBy(suspect => suspect.Metres)
             .DistinctBy(suspect => suspect.EnterpriseId)
             .ToList();
-        var kept = ranked.GroupBy(suspect => (suspect.Division[..6], suspect.Level is SuspectLevel.Cleared)).SelectMany(county => county.Take(MostKept));
+        var kept = ranked.GroupBy(suspect => (suspect.Division[..6], suspect.Level is SuspectLevel.Cleared)).SelectMany(county => county.Take(MaxKept));
         var shown = ranked.Intersect(kept).ToLookup(suspect => suspect.Level is SuspectLevel.Cleared);
         return new TraceReport(
             asked.Medium,
@@ -203,7 +203,7 @@ internal sealed class TraceSources(
             yield return "断面附近没有登记的河段，无法沿河上溯。请先导入河段，再重新溯源。";
         else if (asked.Medium is Medium.Water && asked.Speed is null)
             yield return $"没有实测流速，按{rules.ByWater.UsualSpeed}米/秒估算，实际快慢可以差到{rules.SpeedSpread}倍。";
-        if (reached > MostWeighed)
-            yield return $"来向上的排放口很多，只比对了其中{MostWeighed}个：先看有自动监控的，再看近的。";
+        if (reached > MaxWeighed)
+            yield return $"来向上的排放口很多，只比对了其中{MaxWeighed}个：先看有自动监控的，再看近的。";
     }
 }

@@ -79,5 +79,5 @@ internal sealed record RiseRule(int PastHours, int LeastPast, double Spreads, do
         curve.Within(at.AddHours(-PastHours), at) is var past && past.Count >= LeastPast ? Usual.Of(past.Select(point => point.Value)) : null;
 
     /// <summary>What lies above this is clear of the noise, a multiple of the usual, and no trifle.</summary>
-    public double Threshold(Usual usual, double leastRise) => Math.Max(usual.Above(Spreads), Math.Max(usual.Median * TimesUsual, usual.Median + leastRise));
+    public double Threshold(Usual usual, double minRise) => Math.Max(usual.Above(Spreads), Math.Max(usual.Median * TimesUsual, usual.Median + minRise));
 }

@@ -3,7 +3,7 @@ namespace Qingjian.Cases.Archiving;
 /// <summary>Draws up a hand-over list of the newest packages of some volumes.</summary>
 internal static class BeginArchiveTransfer
 {
-    private const int Most = 1000;
+    private const int Max = 1000;
 
     internal sealed record Request(IReadOnlyList<string> VolumeIds, [FormField<ArchiveTransfer>(Hint = "档案室或者档案馆的全称")] string Archive);
 
@@ -14,8 +14,8 @@ internal static class BeginArchiveTransfer
         if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         var ids = request.VolumeIds.Distinct().ToList();
-        if (ids.Count is 0 or > Most)
-            return Refusal.Of("volumes-unfit", $"请选择要移交的案卷，一次不超过{Most}卷。").ToProblem();
+        if (ids.Count is 0 or > Max)
+            return Refusal.Of("volumes-unfit", $"请选择要移交的案卷，一次不超过{Max}卷。").ToProblem();
         var volumes = await db.Set<CaseVolume>().Where(each => ids.Contains(each.Id)).ToDictionaryAsync(each => each.Id, ct);
         if (volumes.Count < ids.Count)
             return Problems.NotFound();

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Archiving;
 internal sealed class PackVolumes(MattersDb db, Workflow<CaseVolume> workflow, IServiceScopeFactory scopes, ILogger<PackVolumes> log) : IRecurring
 {
     // A package that ends the process each time must not hold up the others for ever.
-    private const int MostTries = 5;
+    private const int MaxTries = 5;
 
     public async Task Run(CancellationToken ct)
     {
@@ -20,7 +20,7 @@ internal sealed class PackVolumes(MattersDb db, Workflow<CaseVolume> workflow, I
             await db.Set<CaseVolume>()
                 .Where(each => each.Id == volume.Id)
                 .ExecuteUpdateAsync(set => set.SetProperty(each => each.Tries, volume.Tries + 1), ct);
-            var why = volume.Tries < MostTries ? await Pack(volume.Id, ct) : "制作多次中断。请系统管理员查看服务器的内存和日志，然后重新制作。";
+            var why = volume.Tries < MaxTries ? await Pack(volume.Id, ct) : "制作多次中断。请系统管理员查看服务器的内存和日志，然后重新制作。";
             if (why is not null)
                 await workflow.RunOnEach<MoveVolume, MoveVolume.To>(
                     [volume.Id],

@@ -106,7 +106,7 @@ internal sealed class PieceReader(MattersDb db, FileStore files, PdfConverter co
     private async Task<(bool? Opens, int? Pages)> Open(StoredFile file, CancellationToken ct)
     {
         // A PDF is parsed in memory, so a larger one stays unchecked.
-        if (file is { Type: "application/pdf", Size: <= FileKinds.Most })
+        if (file is { Type: "application/pdf", Size: <= FileKinds.Max })
         {
             await using var content = files.Open(file);
             var bytes = new byte[file.Size];

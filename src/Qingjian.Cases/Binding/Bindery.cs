@@ -171,9 +171,9 @@ internal sealed partial class Bindery(
     private static string Ending(DossierItem item) => item.Docx is not null ? ".docx" : Plain(Path.GetExtension(item.File!.Name).ToLowerInvariant());
 
     /// <summary>Without what no file system takes.</summary>
-    public static string Plain(string name, int most = 80)
+    public static string Plain(string name, int max = 80)
     {
         var plain = Forbidden.Replace(name, "");
-        return plain.Length > most ? plain[..most] : plain;
+        return plain.Length > max ? plain[..max] : plain;
     }
 }

@@ -14,7 +14,7 @@ internal sealed record CauseFault(int? Basis, int? Tier, string Says);
 /// <param name="serves">Whether a division is known and has to do with this installation.</param>
 internal sealed partial class CauseFaults(CauseCatalogue catalogue, Func<string, bool> serves)
 {
-    private const decimal MostYuan = 1_000_000_000;
+    private const decimal MaxYuan = 1_000_000_000;
     private const int LongestText = 300;
     private static readonly string[] Counted = ["yuan", "yuan_per_time", "percent_of_total_investment", "times_of_disposal_cost"];
 
@@ -156,7 +156,7 @@ internal sealed partial class CauseFaults(CauseCatalogue catalogue, Func<string,
 
     /// <summary>Whether each figure is one that a fine can have.</summary>
     public static bool IsBounded(StatutoryFine fine) =>
-        new[] { fine.Min, fine.Max, fine.Floor, fine.Least, fine.Most }.All(figure => figure is null or (> 0 and <= MostYuan));
+        new[] { fine.Min, fine.Max, fine.Floor, fine.Least, fine.Most }.All(figure => figure is null or (> 0 and <= MaxYuan));
 
     private static bool AreKeys(IEnumerable<string> ids) => ids.CountBy(id => id).All(each => each.Value == 1 && Id.IsMatch(each.Key));
 

@@ -10,7 +10,7 @@ internal sealed class ChangedCauseInbox(MattersDb db, Rulebook book) : IInboxSou
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.InvestigateCases))
             return InboxSlice.Empty;
@@ -43,7 +43,7 @@ internal sealed class ChangedCauseInbox(MattersDb db, Rulebook book) : IInboxSou
                         $"/cases/{caseFile.Id}"
                     )
                 );
-        return new([.. lines.OrderBy(line => line.ArrivedAt).Take(most)], lines.Count);
+        return new([.. lines.OrderBy(line => line.ArrivedAt).Take(max)], lines.Count);
 
         bool Differs(Violation one) =>
             one.Law is { } basis && changed.TryGetValue(basis.Chosen.Code, out var at) && at >= basis.At && !Stands(basis, catalogue, one.ActTo);

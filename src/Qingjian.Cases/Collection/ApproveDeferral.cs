@@ -9,7 +9,7 @@ namespace Qingjian.Cases.Collection;
 internal sealed class ApproveDeferral(CaseServices services, Debts debts, CourtWindow window) : CaseAction<ApproveDeferral.Request>(services)
 {
     /// <summary>Most instalments of one plan; the house's own limit.</summary>
-    public const int Most = 60;
+    public const int Max = 60;
 
     /// <param name="Version">Version of the case shown.</param>
     /// <param name="Instalments">Earliest first; together the fine that is not paid yet.</param>
@@ -32,7 +32,7 @@ internal sealed class ApproveDeferral(CaseServices services, Debts debts, CourtW
     private static readonly Rule<Offered>[] PlanRules =
     [
         Plan("分期不超过六十期", "", it =>
-            it.Steps.Count is 0 or > Most || it.Steps.Any(step => step is null) ? $"请填写各期的日期和金额，最多{Most}期。" : null
+            it.Steps.Count is 0 or > Max || it.Steps.Any(step => step is null) ? $"请填写各期的日期和金额，最多{Max}期。" : null
         ),
         Plan("每期金额大于零，精确到分", "", it =>
             it.Steps.Any(step => step.Amount <= Money.Zero || step.Amount > it.Debt.Principal || !step.Amount.IsWholeFen)
@@ -53,7 +53,7 @@ internal sealed class ApproveDeferral(CaseServices services, Debts debts, CourtW
             it.Steps[0].On < it.Debt.DueOn ? "各期都不能早于决定书确定的缴纳期限，否则法定期限内就会加处罚款。" : null
         ),
         Plan("最后一期晚于决定书确定的缴纳期限", "", it => it.Steps[^1].On <= it.Debt.DueOn ? "最后一期应晚于决定书确定的缴纳期限，否则无须延期。" : null),
-        Plan("最后一期不超过五年", "", it => it.Steps[^1].On.Year - it.Asked.AppliedOn.Year > Most / 12 ? "最后一期的年份过远，请核对。" : null),
+        Plan("最后一期不超过五年", "", it => it.Steps[^1].On.Year - it.Asked.AppliedOn.Year > Max / 12 ? "最后一期的年份过远，请核对。" : null),
     ];
 
     private static Rule<Offered> Plan(string condition, string article, Func<Offered, string?> why) =>

@@ -12,7 +12,7 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
     private const string SewagePlant = "4620";
     private const int RepeatYears = 2,
         ComplaintYears = 1,
-        MostDaysRead = 366;
+        MaxDaysRead = 366;
 
     private static readonly string[] PermitLevels = ["登记管理", "简化管理", "重点管理"];
 
@@ -56,7 +56,7 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
 
     private async Task<Known?> Flow(Case caseFile, Violation one, string outlet, bool water, string[] evidence, CancellationToken ct)
     {
-        var first = one.ActTo.AddDays(-MostDaysRead) is var earliest && earliest > one.ActFrom ? earliest : one.ActFrom;
+        var first = one.ActTo.AddDays(-MaxDaysRead) is var earliest && earliest > one.ActFrom ? earliest : one.ActFrom;
         var hours =
             from station in stations.SpeakingFor(outlet)
             from reading in readings.Of(station.Mn, PeriodKind.Hour, BeijingTime.StartOf(first), BeijingTime.StartOf(one.ActTo.AddDays(1)))

@@ -18,11 +18,11 @@ internal sealed class OpeningInbox(MattersDb db) : IInboxSource
             ? mark.BegunAt
             : null;
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !Openers.Any(db.Caller.May) || await OpenSince(db, ct) is not { } since)
             return InboxSlice.Empty;
         var line = new InboxItem("开通", "opening", "开通向导：看第一个案件还差什么", "继续开通", "系统", since, null, "试运行", "/opening");
-        return new(most > 0 ? [line] : [], 1);
+        return new(max > 0 ? [line] : [], 1);
     }
 }

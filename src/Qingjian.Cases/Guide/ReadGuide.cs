@@ -42,7 +42,7 @@ internal enum TrialState
 /// <summary>The opening guide. Every state follows from the data; nobody ticks anything.</summary>
 internal static class ReadGuide
 {
-    private const int MostNames = 3;
+    private const int MaxNames = 3;
 
     /// <param name="Day">Which day of the opening it is, from 1; null where the first administrator was not made on the page, or the opening is over.</param>
     /// <param name="At">When it was worked out.</param>
@@ -86,7 +86,7 @@ internal static class ReadGuide
         var parts = await opening.All(ct);
         var names = new Dictionary<Permission, IReadOnlyList<string>>();
         foreach (var permission in parts.SelectMany(part => part.Lacks.Select(lack => lack.Duty).Append(part.Duty)).Distinct())
-            names[permission] = [.. (await holders.Names(permission, ct)).Take(MostNames)];
+            names[permission] = [.. (await holders.Names(permission, ct)).Take(MaxNames)];
         List<StepLine> steps = [.. parts.GroupBy(part => part.Step).OrderBy(same => same.Key).Select(same => Line([.. same]))];
         var begun = await OpeningInbox.OpenSince(db, ct);
         return TypedResults.Ok(

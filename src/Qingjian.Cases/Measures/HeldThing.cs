@@ -12,23 +12,23 @@ namespace Qingjian.Cases.Measures;
 internal sealed partial record HeldThing(string Name, string Quantity, string Model, string Place, string? Sort = null, string? Seal = null)
 {
     /// <summary>Most lines of a list.</summary>
-    public const int MostLines = 200;
+    public const int MaxLines = 200;
 
     /// <summary>Most characters of a cell.</summary>
-    public const int MostWords = 200;
+    public const int MaxWords = 200;
 
     /// <summary>The list as it is kept, or what it lacks.</summary>
     /// <param name="things">As sent.</param>
     /// <param name="article">Article that asks for the list.</param>
     public static Outcome<List<HeldThing>> Listed(IReadOnlyList<HeldThing?> things, string article)
     {
-        if (things.Count > MostLines)
-            return Refusal.OfField("list-long", "things", $"一份清单不超过{MostLines}项，请合并同类物品或者分开办理。");
+        if (things.Count > MaxLines)
+            return Refusal.OfField("list-long", "things", $"一份清单不超过{MaxLines}项，请合并同类物品或者分开办理。");
         if (things.Count == 0 || things.Any(thing => thing is null || new[] { thing.Name, thing.Quantity, thing.Place }.Any(string.IsNullOrWhiteSpace)))
             return Refusal.OfField("list-missing", "things", $"须当场清点、开具清单（{article}），请逐项写明名称、数量和存放地点。");
         var listed = things.Select(one => new HeldThing(one!.Name.Trim(), one.Quantity.Trim(), one.Model.Trim(), one.Place.Trim(), one.Sort)).ToList();
-        if (listed.Exists(thing => new[] { thing.Name, thing.Quantity, thing.Model, thing.Place }.Any(cell => cell.Length > MostWords)))
-            return Refusal.OfField("list-long", "things", $"清单的每一格不超过{MostWords}个字，请写得简短些。");
+        if (listed.Exists(thing => new[] { thing.Name, thing.Quantity, thing.Model, thing.Place }.Any(cell => cell.Length > MaxWords)))
+            return Refusal.OfField("list-long", "things", $"清单的每一格不超过{MaxWords}个字，请写得简短些。");
         return listed;
     }
 

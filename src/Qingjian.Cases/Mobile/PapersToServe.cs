@@ -16,8 +16,8 @@ internal sealed record PaperOwner(string Type, string Id, string Matter, string 
 /// <summary>The issued papers that wait for their service.</summary>
 internal sealed class PapersToServe(MattersDb db, SubProcedureStore procedures, IStandIns standIns, Workflow<Case> cases, Workflow<SpotPenalty> spots)
 {
-    private const int Most = 300,
-        MostVisits = 30;
+    private const int Max = 300,
+        MaxVisits = 30;
 
     // They go to another authority, which answers in its own way.
     private static readonly string[] Transfers = ["DOC43", "DOC45", "DOC46"];
@@ -36,7 +36,7 @@ internal sealed class PapersToServe(MattersDb db, SubProcedureStore procedures, 
             .OrderBy(task => task.VisitOn)
             .ThenBy(task => task.Id)
             .Select(task => task.Id)
-            .Take(MostVisits)
+            .Take(MaxVisits)
             .ToListAsync(ct);
         var waiting = db.Set<Paper>()
             .AsNoTracking()
@@ -76,7 +76,7 @@ internal sealed class PapersToServe(MattersDb db, SubProcedureStore procedures, 
     }
 
     private static Task<List<Paper>> Latest(IQueryable<Paper> papers, CancellationToken ct) =>
-        papers.OrderByDescending(paper => paper.IssuedAt).ThenBy(paper => paper.Id).Take(Most).ToListAsync(ct);
+        papers.OrderByDescending(paper => paper.IssuedAt).ThenBy(paper => paper.Id).Take(Max).ToListAsync(ct);
 
     // Ids of those owners whose officer the caller is, and of his side tracks.
     private async Task<List<string>> Handled(IQueryable<string> owners, CancellationToken ct)

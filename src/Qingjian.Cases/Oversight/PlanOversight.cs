@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Oversight;
 /// <summary>制定稽查计划. Whoever plans heads the team. Unless it is directed, the agency's work is listed and the list is sealed.</summary>
 internal static class PlanOversight
 {
-    private const int MostPicked = 200;
+    private const int MaxPicked = 200;
 
     internal sealed record Request(
         OversightKind Kind,
@@ -145,8 +145,8 @@ internal static class PlanOversight
 
     private static Refusal? UnfitDraw(Request request, DateOnly today) =>
         request.Kind == OversightKind.Directed ? null
-        : request.Cases is < 0 or > MostPicked || request.Inspections is < 0 or > MostPicked || (request.Cases ?? 0) + (request.Inspections ?? 0) == 0
-            ? Refusal.OfField("oversight-count", "cases", $"案件和现场检查各抽取0到{MostPicked}件，合计至少1件。")
+        : request.Cases is < 0 or > MaxPicked || request.Inspections is < 0 or > MaxPicked || (request.Cases ?? 0) + (request.Inspections ?? 0) == 0
+            ? Refusal.OfField("oversight-count", "cases", $"案件和现场检查各抽取0到{MaxPicked}件，合计至少1件。")
         : UserInput.Line(request.ValueName).Length == 0 ? Refusal.OfField("oversight-value", "valueName", "请写明用哪个公开随机数抽取。")
         : !(request.ValueOn > today && request.ValueOn <= request.FinishBy)
             ? Refusal.OfField("round-value-known", "valueOn", "公开随机数须在名单封存以后才公布，请选明天到计划完成日期之间的一天。")

@@ -5,7 +5,7 @@ namespace Qingjian.Cases.PaperChecks;
 /// <summary>Reads an uploaded or pasted paper, checks it and keeps the result.</summary>
 internal sealed class BeginPaperCheck(MattersDb db, SecondReader reader, LiveSignals live)
 {
-    public const int MostInBatch = 500;
+    public const int MaxInBatch = 500;
     private const int LongestBatchName = 80;
 
     internal sealed record Pasted([FormField("文书全文", MaxLength = SecondReader.Longest, Hint = "从标题到落款日期，一次一份")] string Text);
@@ -20,8 +20,8 @@ internal sealed class BeginPaperCheck(MattersDb db, SecondReader reader, LiveSig
     public async Task<Results<Ok<Begun>, ProblemHttpResult>> OfFile(IFormFile file, string? batch, CancellationToken ct)
     {
         batch = UserInput.Optional(batch) is { } named ? SentName.Kept(named, LongestBatchName) : null;
-        if (batch is not null && await PaperCheck.Open(db).CountAsync(check => check.Batch == batch, ct) >= MostInBatch)
-            return Refusal.Of("paper-batch-full", $"一批最多核查{MostInBatch}份文书。请把其余的另作一批上传。").ToProblem();
+        if (batch is not null && await PaperCheck.Open(db).CountAsync(check => check.Batch == batch, ct) >= MaxInBatch)
+            return Refusal.Of("paper-batch-full", $"一批最多核查{MaxInBatch}份文书。请把其余的另作一批上传。").ToProblem();
         var name = SecondReader.Masked(SentName.Kept(file.FileName));
         if (file.Length > PaperFileText.Largest)
             return await Keep(name, batch, PaperFileText.TooLarge, ct);

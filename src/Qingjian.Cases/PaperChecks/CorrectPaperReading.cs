@@ -38,11 +38,11 @@ internal static class CorrectPaperReading
     private static Refusal? Fault(PaperReading typed, SecondReader reader)
     {
         if (
-            typed.Charges.Count is 0 or > SecondReader.MostCharges
-            || typed.Parts.Count > SecondReader.MostCharges
+            typed.Charges.Count is 0 or > SecondReader.MaxCharges
+            || typed.Parts.Count > SecondReader.MaxCharges
             || typed.Charges.Any(charge => charge is null)
         )
-            return Wrong("charges", $"违法行为应有1至{SecondReader.MostCharges}项。");
+            return Wrong("charges", $"违法行为应有1至{SecondReader.MaxCharges}项。");
         (string Field, string? Value)[] names =
         [
             ("agency", typed.Agency),

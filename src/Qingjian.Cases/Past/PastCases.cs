@@ -41,7 +41,7 @@ internal abstract partial class PastCases(PastOffice office, Workflow<Case> work
         ("个体工商户", PartyKind.Organisation),
     ];
 
-    private const decimal Most = 10_000_000_000;
+    private const decimal Max = 10_000_000_000;
     private readonly Dictionary<string, Agency?> bureaux = [];
 
     public override string Path => "/cases";
@@ -210,7 +210,7 @@ internal abstract partial class PastCases(PastOffice office, Workflow<Case> work
         else if (figures is [(var title, { } yuan and not 0), ..])
         {
             var unsupported = title == Yuan && !words.Agree(yuan);
-            if (yuan is < 0 or > Most)
+            if (yuan is < 0 or > Max)
                 cells.Fault(title, "罚款金额不合理，请核对单位是元还是万元。");
             else if (noPenalty)
                 cells.Fault(title, "不予处罚决定不应有罚款，请核对文号和金额。");
@@ -230,7 +230,7 @@ internal abstract partial class PastCases(PastOffice office, Workflow<Case> work
                 return yuan;
             }
         }
-        else if (words.Fine is <= Most and { } named)
+        else if (words.Fine is <= Max and { } named)
         {
             cells.Stores(Yuan, FinesInWords.InFigures(named), $"没有填写，按{wordsTitle}。");
             return named;
@@ -247,7 +247,7 @@ internal abstract partial class PastCases(PastOffice office, Workflow<Case> work
     {
         if (cells.Optional(title) is not { } text)
             return null;
-        if (UserInput.Number(text).Try(out var bare, out _) && bare is >= 0 and <= Most && !text.Contains('%', StringComparison.Ordinal))
+        if (UserInput.Number(text).Try(out var bare, out _) && bare is >= 0 and <= Max && !text.Contains('%', StringComparison.Ordinal))
         {
             decimal? headed =
                 title == Yuan ? bare
@@ -267,7 +267,7 @@ internal abstract partial class PastCases(PastOffice office, Workflow<Case> work
             }
         }
         if (title != Unitless)
-            return cells.Number(title) is { } number ? Math.Clamp(number, -1, Most + 1) * (title == Yuan ? 1 : 10_000) : null;
+            return cells.Number(title) is { } number ? Math.Clamp(number, -1, Max + 1) * (title == Yuan ? 1 : 10_000) : null;
         if (!Amounts.Read(text, "元").Try(out var yuan, out var why))
         {
             cells.Fault(title, why.Message);

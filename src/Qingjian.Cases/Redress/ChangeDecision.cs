@@ -42,8 +42,8 @@ internal sealed class ChangeDecision(CaseServices services, Undoing undoing) : C
         [
             new("not-lighter", "变更后的处罚轻于原决定", "", it => Undoing.Lighter(it.Case.Decision!, it.Request.Fine, it.Request.Confiscated).Fault()),
             new("fine-under", "罚款低于法定最低额的，写明法定的减轻情形", "行政处罚法第三十二条", it =>
-                Undercut(it.Case, it.Request) is { } least && string.IsNullOrWhiteSpace(it.Request.Mitigation)
-                    ? $"罚款低于法定最低额 {least} 元的属于减轻处罚，请写明法定的减轻情形；不应处罚的，请按撤销办理。"
+                Undercut(it.Case, it.Request) is { } min && string.IsNullOrWhiteSpace(it.Request.Mitigation)
+                    ? $"罚款低于法定最低额 {min} 元的属于减轻处罚，请写明法定的减轻情形；不应处罚的，请按撤销办理。"
                     : null
             )
             {
@@ -67,10 +67,10 @@ internal sealed class ChangeDecision(CaseServices services, Undoing undoing) : C
 
     // The least fine of the law, where the new one lies below it.
     private static Money? Undercut(Case caseFile, Request request) =>
-        Least(caseFile, caseFile.Decision!.Penalty, dropped: request.Fine == Money.Zero) is var least
-        && request.Fine < least
+        Least(caseFile, caseFile.Decision!.Penalty, dropped: request.Fine == Money.Zero) is var min
+        && request.Fine < min
         && request.Fine < caseFile.Decision.Penalty.Fine
-            ? least
+            ? min
             : null;
 
     // The lower ends of the ranges, or a fine that was mitigated already. The range of a daily fine is that of one day.

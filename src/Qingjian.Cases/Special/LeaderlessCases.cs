@@ -36,7 +36,7 @@ internal sealed class LeaderlessCases(MattersDb db, IPostHolders holders) : IInb
         return found;
     }
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.DecideCases))
             return InboxSlice.Empty;
@@ -51,6 +51,6 @@ internal sealed class LeaderlessCases(MattersDb db, IPostHolders holders) : IInb
             "待接任",
             "/leaderless-cases"
         ));
-        return new([.. lines.Take(most)], lines.Count);
+        return new([.. lines.Take(max)], lines.Count);
     }
 }

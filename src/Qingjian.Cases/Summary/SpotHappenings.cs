@@ -6,7 +6,7 @@ internal sealed class SpotHappenings : ISourceHappenings
     public IReadOnlyDictionary<string, Permission> Matters { get; } = new Dictionary<string, Permission> { ["spot-penalty"] = Permission.ReadCases };
     public IReadOnlyDictionary<string, Permission> Stepwise => Matters;
 
-    public Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int most, CancellationToken ct) =>
+    public Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int max, CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<SourceHappening>>([]);
 }
 

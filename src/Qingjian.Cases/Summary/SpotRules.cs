@@ -30,9 +30,9 @@ internal static class SpotRules
             Field = "fine",
         },
         new("spot-limit", "罚款不超过当场处罚的限额", "行政处罚法第五十一条", it =>
-            (it.Party.CountsAs() == PartyKind.Person ? (it.Limits.Person, "公民") : (it.Limits.Organisation, "法人或者其他组织")) is var (most, whom)
-            && it.Ask.Fine > most
-                ? $"对{whom}当场罚款不得超过 {most} 元。请提请立案，按普通程序办理。"
+            (it.Party.CountsAs() == PartyKind.Person ? (it.Limits.Person, "公民") : (it.Limits.Organisation, "法人或者其他组织")) is var (max, whom)
+            && it.Ask.Fine > max
+                ? $"对{whom}当场罚款不得超过 {max} 元。请提请立案，按普通程序办理。"
                 : null
         )
         {

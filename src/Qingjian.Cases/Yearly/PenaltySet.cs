@@ -71,7 +71,7 @@ internal sealed class PenaltySet(MattersDb db) : IDataset, IPenalisedCases
                 caseFile.Decision,
                 caseFile.Undone,
             })
-            .Take(IDataset.Most + 1)
+            .Take(IDataset.Max + 1)
             .ToListAsync(ct);
         var imported = await db.Set<BroughtIn>()
             .Where(row => row.Kind == PastKind.Decision && decided.Contains(row.Id))

@@ -46,9 +46,9 @@ internal sealed class GatherRows(ExchangeDb db, UpwardForms forms)
                 continue;
             var sound = filled.Faults.Count == 0;
             attached += matter.Files?.Sum(file => file.Size) ?? 0;
-            if (sound && (batch.Count == UpwardBatch.Most || attached > IPartnerRows.MostAttached))
+            if (sound && (batch.Count == UpwardBatch.Max || attached > IPartnerRows.MaxAttached))
                 batch.Further++;
-            else if ((sound ? ++batch.Count : ++batch.Held) <= UpwardBatch.Most)
+            else if ((sound ? ++batch.Count : ++batch.Held) <= UpwardBatch.Max)
                 db.Add(
                     new UpwardRow
                     {

@@ -23,7 +23,7 @@ internal enum UpwardBatchState
 internal sealed class UpwardBatch : IStateful<UpwardBatchState>
 {
     /// <summary>Most rows that leave with one batch, and most that it shows as held back.</summary>
-    public const int Most = 5_000;
+    public const int Max = 5_000;
 
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -10,7 +10,7 @@ internal sealed record ChangePage<T>(IReadOnlyList<T> Changes, long Cursor, bool
 /// <summary>How a feed goes on from a cursor, or why it cannot.</summary>
 internal static class Cursors
 {
-    private const int MostLookedAt = 5_000;
+    private const int MaxLookedAt = 5_000;
 
     /// <summary>The next piece of a list that is kept for ever.</summary>
     /// <param name="after">The reader's cursor.</param>
@@ -20,7 +20,7 @@ internal static class Cursors
     {
         if (after < 0 || after > end)
             return Unknown();
-        var cursor = Math.Min(after + MostLookedAt, end);
+        var cursor = Math.Min(after + MaxLookedAt, end);
         return TypedResults.Ok(new ChangePage<T>(await upTo(cursor), cursor, cursor < end));
     }
 

@@ -5,8 +5,8 @@ namespace Qingjian.Exchange.Changes;
 /// <summary>Values of the reader's outlets that came or were revised, each period with what it holds now.</summary>
 internal static class ListValueChanges
 {
-    private const int MostLookedAt = 10_000,
-        MostShown = 500;
+    private const int MaxLookedAt = 10_000,
+        MaxShown = 500;
 
     /// <param name="OfRecord">The logger is the one whose values count for the outlet.</param>
     /// <param name="Revised">An earlier value of it was replaced.</param>
@@ -29,7 +29,7 @@ internal static class ListValueChanges
     )
     {
         var cursor = after ?? 0;
-        var changes = readings.Changes(cursor, MostLookedAt);
+        var changes = readings.Changes(cursor, MaxLookedAt);
         // Looked at afterwards, so that what was let go meanwhile is noticed too.
         if (after is not null && readings.Changes(0, 1) is [var oldest])
         {
@@ -39,14 +39,14 @@ internal static class ListValueChanges
                 return Cursors.Unknown();
         }
         var shown = new List<Change>();
-        foreach (var change in changes.TakeWhile(_ => shown.Count < MostShown))
+        foreach (var change in changes.TakeWhile(_ => shown.Count < MaxShown))
         {
             cursor = change.Position;
             if ((period is null || period.Value.Value == change.Kind) && stations.Find(change.Mn) is { } logger && places.MaySee(logger))
                 if (FiguresOf(change, logger, readings) is { Count: > 0 } figures)
                     shown.Add(new(change.Mn, change.Kind, change.Time, change.Late, figures));
         }
-        return TypedResults.Ok(new ChangePage<Change>(shown, cursor, changes.Count == MostLookedAt || (changes.Count > 0 && cursor < changes[^1].Position)));
+        return TypedResults.Ok(new ChangePage<Change>(shown, cursor, changes.Count == MaxLookedAt || (changes.Count > 0 && cursor < changes[^1].Position)));
     }
 
     private static List<Figure> FiguresOf(ReadingChange change, Station logger, IReadings readings) =>

@@ -54,15 +54,15 @@ internal static class FormSheet
             if (cells.Faults.GroupByField().FirstOrDefault() is { Value: [var fault, ..] } wrong)
                 return Unfit($"第{line.Number}行“{wrong.Key}”：{fault}");
         }
-        if (columns.Count > SheetReader.MostColumns)
-            return Unfit($"一张报表最多{SheetReader.MostColumns}列，请删去多余的行。");
+        if (columns.Count > SheetReader.MaxColumns)
+            return Unfit($"一张报表最多{SheetReader.MaxColumns}列，请删去多余的行。");
         return keys is [var key] ? (columns, key) : Unfit($"请在一行（只能一行）的“{Key}”填“是”：平台的回执用这一列指明是哪一条。");
     }
 
     private static UpwardColumn Column(Cells cells)
     {
-        var (most, codes) = (cells.Whole(Most), new Dictionary<string, string>());
-        if (most < 1)
+        var (max, codes) = (cells.Whole(Most), new Dictionary<string, string>());
+        if (max < 1)
             cells.Fault(Most, "应当大于0。");
         foreach (var pair in cells.Text(Codes).Split(['；', ';', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
             if (pair.Split(['=', '＝'], StringSplitOptions.TrimEntries) is not [{ Length: > 0 } word, { Length: > 0 } code] || !codes.TryAdd(word, code))
@@ -77,7 +77,7 @@ internal static class FormSheet
                 ? text
                 : null,
             cells.Flag(Required),
-            most,
+            max,
             cells.Optional(Pattern),
             codes.Count > 0 ? codes : null
         );

@@ -15,7 +15,7 @@ internal sealed class DatasetTable(IDataset dataset, ISources sources, IDivision
             "统计所用的明细：自助分析里的每个数字，都可以由这些行重新算出。",
             dataset.Model.DayWord,
             false,
-            IDataset.Most
+            IDataset.Max
         )
         {
             Columns = Columns().Described,
@@ -24,8 +24,8 @@ internal sealed class DatasetTable(IDataset dataset, ISources sources, IDivision
     public async Task<Outcome<IAsyncEnumerable<object?[]>>> Rows(ListQuery slice, SeriesChoice choice, CancellationToken ct)
     {
         var rows = await dataset.Read(slice, ct);
-        if (rows.Count > IDataset.Most)
-            return Refusal.Of("package-too-many", $"“{dataset.Model.Title}”在这个范围内超过 {IDataset.Most / 10_000} 万行，请缩短时间或者选一个地区。");
+        if (rows.Count > IDataset.Max)
+            return Refusal.Of("package-too-many", $"“{dataset.Model.Title}”在这个范围内超过 {IDataset.Max / 10_000} 万行，请缩短时间或者选一个地区。");
         var enterprises = new Dictionary<string, SourceEnterprise>();
         foreach (var ids in rows.Select(row => row.EnterpriseId).OfType<string>().Distinct().Chunk(2_000))
         foreach (var (id, enterprise) in await sources.Enterprises(ids, ct))

@@ -6,7 +6,7 @@ namespace Qingjian.Exchange.Packages;
 /// <summary>The values of outlets or of sites in one cadence, a row for each factor and period.</summary>
 internal sealed class ValueTable(bool ofOutlets, Cadence cadence, Places places, SeriesReader reader, TimeProvider clock) : IPackageTable
 {
-    private const int Most = 5_000_000,
+    private const int Max = 5_000_000,
         Page = 1_000,
         Glance = 24;
 
@@ -22,7 +22,7 @@ internal sealed class ValueTable(bool ofOutlets, Cadence cadence, Places places,
                 : "环境质量点位的有效数值，一个因子一个时段一行。没有数据的时段没有行。",
             "数据日期",
             true,
-            Most
+            Max
         )
         {
             Columns = Columns().Described,
@@ -42,10 +42,10 @@ internal sealed class ValueTable(bool ofOutlets, Cadence cadence, Places places,
         if (choice.Fault(chosen) is { } fault)
             return fault;
         var due = chosen.Sum(place => Math.Max(1, place.Factors.Count(choice.Takes)) * Periods(place, days.And(Stretch.UpTo(clock.GetUtcNow()))));
-        if (due > Most)
+        if (due > Max)
             return Refusal.Of(
                 "package-too-many",
-                $"这个范围应有约 {due / 10_000:0} 万行，一次最多 {Most / 10_000} 万行，请缩短时间，或者限定地区、地点、因子。"
+                $"这个范围应有约 {due / 10_000:0} 万行，一次最多 {Max / 10_000} 万行，请缩短时间，或者限定地区、地点、因子。"
             );
         return Read(chosen, choice, days, ct);
     }

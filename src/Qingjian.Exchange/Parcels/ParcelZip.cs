@@ -11,7 +11,7 @@ namespace Qingjian.Exchange.Parcels;
 internal sealed record ParcelZip(byte[] ManifestBytes, byte[] Rows, Attestation Attestation)
 {
     /// <summary>Most bytes of the zip, and of each member unpacked.</summary>
-    public const int Most = 30 << 20;
+    public const int Max = 30 << 20;
 
     private const string ManifestName = "manifest.json",
         CheckpointName = "checkpoint",
@@ -64,7 +64,7 @@ internal sealed record ParcelZip(byte[] ManifestBytes, byte[] Rows, Attestation 
             using var zip = new ZipArchive(content, ZipArchiveMode.Read, leaveOpen: true);
             var said = Member(zip, ManifestName);
             if (
-                zip.Entries.Sum(entry => Math.Clamp(entry.Length, 0, Most)) <= 2L * Most
+                zip.Entries.Sum(entry => Math.Clamp(entry.Length, 0, Max)) <= 2L * Max
                 && JsonSerializer.Deserialize<Manifest>(said, Strict) is { Format: Manifest.Present, Files: [not null, ..] } manifest
                 && zip.Entries.Count == 3 + manifest.Files.Count
                 && JsonSerializer.Deserialize<Proof>(Member(zip, ProofName), Strict) is { } proof
@@ -85,7 +85,7 @@ internal sealed record ParcelZip(byte[] ManifestBytes, byte[] Rows, Attestation 
 
     private static byte[] Member(ZipArchive zip, string name)
     {
-        if (zip.GetEntry(name) is not { Length: >= 0 and <= Most } entry)
+        if (zip.GetEntry(name) is not { Length: >= 0 and <= Max } entry)
             throw new InvalidDataException($"No member {name} of a fit size.");
         var bytes = new byte[entry.Length];
         using var member = entry.Open();

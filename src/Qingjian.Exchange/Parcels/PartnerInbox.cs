@@ -21,7 +21,7 @@ internal sealed class PartnerInbox(ExchangeDb db, UpwardForms forms, GatherRows 
         return (next.FormName, next.Count + next.Further, await db.Unsent(next.Division, next.FormName).Select(batch => batch.Id).FirstOrDefaultAsync(ct));
     }
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.ReportUpward))
             return InboxSlice.Empty;
@@ -34,6 +34,6 @@ internal sealed class PartnerInbox(ExchangeDb db, UpwardForms forms, GatherRows 
                         Matter = $"{waiting}条线索或者结果待发",
                     }
                 );
-        return new([.. items.Take(most)], items.Count);
+        return new([.. items.Take(max)], items.Count);
     }
 }

@@ -23,7 +23,7 @@ internal static class ReceiveParcel
         CancellationToken ct
     )
     {
-        if (await files.Find(request.FileIds, ct) is not [{ Size: <= ParcelZip.Most } file])
+        if (await files.Find(request.FileIds, ct) is not [{ Size: <= ParcelZip.Max } file])
             return Refusal.OfField("no-file", "fileIds", "请上传一个交换包；有几个的，按序号逐个接收。").ToProblem();
         if (!(await Check(file, files, db, ct)).Try(out var came, out var why) || !(await Unpack(came, files, ct)).Try(out var rows, out why))
         {

@@ -19,30 +19,30 @@ internal sealed class SeriesReader(IReadings readings, IImportedReadings importe
     // The store of the loggers counts seconds from 1970.
     private static readonly Stretch OfLoggers = Stretch.Since(DateTimeOffset.UnixEpoch);
 
-    public async Task<Portion> Take(Place place, Cadence cadence, Stretch stretch, int most, bool newestFirst, CancellationToken ct) =>
+    public async Task<Portion> Take(Place place, Cadence cadence, Stretch stretch, int max, bool newestFirst, CancellationToken ct) =>
         place is OutletPlace outlet
-            ? await OfOutlet(outlet, cadence, stretch, most, newestFirst, ct)
-            : await OfSite(place.Id, cadence, stretch, most, newestFirst, ct);
+            ? await OfOutlet(outlet, cadence, stretch, max, newestFirst, ct)
+            : await OfSite(place.Id, cadence, stretch, max, newestFirst, ct);
 
-    private async Task<Portion> OfSite(string id, Cadence cadence, Stretch stretch, int most, bool newestFirst, CancellationToken ct)
+    private async Task<Portion> OfSite(string id, Cadence cadence, Stretch stretch, int max, bool newestFirst, CancellationToken ct)
     {
         var (period, length) = cadence is Cadence.Hour ? (SitePeriod.Hour, TimeSpan.FromHours(1)) : (SitePeriod.Sample, TimeSpan.Zero);
-        var starts = await times.Take(id, period, stretch.From, stretch.Until, most, newestFirst, ct);
+        var starts = await times.Take(id, period, stretch.From, stretch.Until, max, newestFirst, ct);
         var rows = starts.Count == 0 ? [] : await sites.Readings([id], period, starts.Min(), starts.Max() + Stretch.Tick, ct);
         return new(
             [.. from row in rows from pair in row.Values select new Measurement(pair.Key, row.At.ToOffset(BeijingTime.Offset), length, pair.Value)],
-            starts.Count == most ? stretch.Beyond(starts[^1], newestFirst) : null
+            starts.Count == max ? stretch.Beyond(starts[^1], newestFirst) : null
         );
     }
 
     // The series goes on over replaced loggers; where two speak at once, that of record counts. What was imported stands where none spoke.
-    private async Task<Portion> OfOutlet(OutletPlace place, Cadence cadence, Stretch stretch, int most, bool newestFirst, CancellationToken ct)
+    private async Task<Portion> OfOutlet(OutletPlace place, Cadence cadence, Stretch stretch, int max, bool newestFirst, CancellationToken ct)
     {
         var (kind, length) = KindOf(cadence, place.Loggers[0]);
-        var past = await imported.Take(place.Id, kind, stretch.From, stretch.Until, most, newestFirst, ct);
+        var past = await imported.Take(place.Id, kind, stretch.From, stretch.Until, max, newestFirst, ct);
         var pages = place.Loggers.Select(logger => (Logger: logger, Rows: Rows(logger))).ToList();
-        var ends = pages.Where(page => page.Rows.Count == most).Select(page => page.Rows[^1].Time).ToList();
-        if (past.Count == most)
+        var ends = pages.Where(page => page.Rows.Count == max).Select(page => page.Rows[^1].Time).ToList();
+        if (past.Count == max)
             ends.Add(past[^1].Time);
         Stretch? rest = ends.Count == 0 ? null : stretch.Beyond(newestFirst ? ends.Max() : ends.Min(), newestFirst);
         var spoken = pages.SelectMany(page =>
@@ -61,7 +61,7 @@ internal sealed class SeriesReader(IReadings readings, IImportedReadings importe
 
         IReadOnlyList<Reading> Rows(Station logger) =>
             stretch.And(place.DaysOf(logger)).And(OfLoggers) is { IsEmpty: false } own
-                ? readings.Take(logger.Mn, KindOf(cadence, logger).Kind, NextSecond(own.From), NextSecond(own.Until), most, newestFirst)
+                ? readings.Take(logger.Mn, KindOf(cadence, logger).Kind, NextSecond(own.From), NextSecond(own.Until), max, newestFirst)
                 : [];
     }
 

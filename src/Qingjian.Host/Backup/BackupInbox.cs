@@ -11,7 +11,7 @@ internal sealed class BackupInbox(BackupBook book, BackupHealth health, CallerCo
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !caller.Current.InEachPost().Any(IsTold) || await book.FirstAt(ct) is not { } since)
             return InboxSlice.Empty;
@@ -24,7 +24,7 @@ internal sealed class BackupInbox(BackupBook book, BackupHealth health, CallerCo
                 : ("备份未存到另一块磁盘", "增加备份磁盘", "/settings?open=backup");
         var path = caller.Current.May(Permission.ManageSettings) ? page : "/manual/backup";
         var line = new InboxItem(Kind, "backup", title, step, "系统自检", since, null, part.State.InChinese(), path) { Matter = part.Advice };
-        return new InboxSlice(most > 0 ? [line] : [], 1);
+        return new InboxSlice(max > 0 ? [line] : [], 1);
     }
 
     private static bool IsTold(Caller post) =>

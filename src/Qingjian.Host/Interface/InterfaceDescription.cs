@@ -37,7 +37,7 @@ internal static class InterfaceDescription
     private static Task AddTablesOfPages(OpenApiDocument document, OpenApiDocumentTransformerContext context, CancellationToken ct)
     {
         Add(document.Extensions ??= new Dictionary<string, IOpenApiExtension>(), "x-kinds", context.ApplicationServices.GetRequiredService<ObjectWords>().All);
-        Add(document.Extensions, "x-files", new { FileKinds.Most, FileKinds.Endings });
+        Add(document.Extensions, "x-files", new { Most = FileKinds.Max, FileKinds.Endings });
         Add(document.Extensions, "x-topics", LiveTopics.With(context.ApplicationServices.GetServices<IStateMachine>().Select(stateMachine => stateMachine.Topic)));
         return Task.CompletedTask;
     }

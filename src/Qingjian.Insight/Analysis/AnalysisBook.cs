@@ -4,7 +4,7 @@ namespace Qingjian.Insight.Analysis;
 internal static class AnalysisBook
 {
     private const int LongestName = 24,
-        MostColumnsOnPage = 16;
+        MaxColumnsOnPage = 16;
 
     public static byte[] Write(AnalysisFile file)
     {
@@ -42,7 +42,7 @@ internal static class AnalysisBook
         }
         lines.AddRange(answer.Measures.Select(measure => Line($"{measure.Title}：{measure.Definition}")));
         var widths = Enumerable.Range(0, grids.Max(grid => grid.Heads.Count)).Select(column => column < answer.By.Count ? 26.0 : 16).ToList();
-        book.Add(new(name, widths) { Chart = chart is null ? null : new(chart.ToXml(figures), top), OnePageWide = widths.Count <= MostColumnsOnPage }, lines);
+        book.Add(new(name, widths) { Chart = chart is null ? null : new(chart.ToXml(figures), top), OnePageWide = widths.Count <= MaxColumnsOnPage }, lines);
         if (chart is not null)
             book.Add(new(figures, [26]) { Hidden = true }, Figures(chart));
     }

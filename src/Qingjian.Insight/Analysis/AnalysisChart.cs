@@ -21,7 +21,7 @@ internal static class AnalysisChart
             [.. categories.Select(member => timed && member.Name.StartsWith(year, StringComparison.Ordinal) ? member.Name[year.Length..] : member.Name)],
             [.. series.Select((each, at) => new ChartSeries(each.Name, [.. each.Cells.Select(cell => cell?.Value)], each.Earlier ? Grey : Colours[at]))],
             Lines: answer.Shape is AnalysisShape.Line,
-            Lying: !timed && (categories.Count > AnalysisPlots.MostSeries || categories.Any(member => member.Name.Length > LongName))
+            Lying: !timed && (categories.Count > AnalysisPlots.MaxSeries || categories.Any(member => member.Name.Length > LongName))
         )
         {
             Slices = answer.Shape is AnalysisShape.Pie ? Colours[..categories.Count] : null,

@@ -6,7 +6,7 @@ namespace Qingjian.Insight.Analysis;
 /// <summary>自助分析: a question to the described data model, answered for the page or as a file.</summary>
 internal static class AnalysisModule
 {
-    private const int MostRows = 400;
+    private const int MaxRows = 400;
 
     public static IServiceCollection AddAnalysis(this IServiceCollection services) => services.AddScoped<Analyst>();
 
@@ -25,10 +25,10 @@ internal static class AnalysisModule
     {
         if (!(await analyst.Answer(asked.Question(), asked.Division, null, ct)).Try(out var answer, out var why))
             return why.ToProblem();
-        if (answer.Rows.Count <= MostRows)
+        if (answer.Rows.Count <= MaxRows)
             return TypedResults.Ok(answer);
-        var note = $"表格共{answer.Rows.Count}行，页面只列前{MostRows}行；导出的Excel文件里是全部。";
-        return TypedResults.Ok(answer with { Rows = [.. answer.Rows.Take(MostRows)], Notes = [.. answer.Notes, note] });
+        var note = $"表格共{answer.Rows.Count}行，页面只列前{MaxRows}行；导出的Excel文件里是全部。";
+        return TypedResults.Ok(answer with { Rows = [.. answer.Rows.Take(MaxRows)], Notes = [.. answer.Notes, note] });
     }
 
     private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> File(

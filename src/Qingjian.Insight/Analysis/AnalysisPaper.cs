@@ -3,8 +3,8 @@ namespace Qingjian.Insight.Analysis;
 /// <summary>Answers as DOCX: for each its words, chart and table; the definitions at the end.</summary>
 internal static class AnalysisPaper
 {
-    private const int MostRows = 40,
-        MostColumns = 6;
+    private const int MaxRows = 40,
+        MaxColumns = 6;
 
     public static byte[] Write(AnalysisFile file) =>
         PaperWriter.Write(new("REPORT", file.Agency, file.Name, file.Days, [.. Blocks(file)]), PaperLook.Report, file.At);
@@ -44,9 +44,9 @@ internal static class AnalysisPaper
     // A table that is wider than the page goes on in a further one.
     private static IEnumerable<Block> Tables(AnalysisGrid grid, string heading)
     {
-        List<IReadOnlyList<object>> rows = [grid.Heads, .. grid.Rows.SkipLast(1).Take(MostRows), grid.Rows[^1]];
-        var cut = grid.Rows.Count - 1 > MostRows ? $"（前{MostRows}行，共{grid.Rows.Count - 1}行，全部见Excel文件）" : "";
-        foreach (var (at, figures) in Enumerable.Range(grid.Names, grid.Heads.Count - grid.Names).Chunk(MostColumns).Index())
+        List<IReadOnlyList<object>> rows = [grid.Heads, .. grid.Rows.SkipLast(1).Take(MaxRows), grid.Rows[^1]];
+        var cut = grid.Rows.Count - 1 > MaxRows ? $"（前{MaxRows}行，共{grid.Rows.Count - 1}行，全部见Excel文件）" : "";
+        foreach (var (at, figures) in Enumerable.Range(grid.Names, grid.Heads.Count - grid.Names).Chunk(MaxColumns).Index())
         {
             List<int> columns = [.. Enumerable.Range(0, grid.Names), .. figures];
             yield return new Paragraph(heading + (at > 0 ? "（续）" : cut), ParagraphKind.Caption);

@@ -5,11 +5,11 @@ namespace Qingjian.Insight.Analysis;
 /// <summary>Which shape an answer can take, and as much of it as that shape shows well. Each cut leaves a note.</summary>
 internal sealed class AnalysisPlots(Selection selection, List<string> notes)
 {
-    public const int MostSeries = 8;
-    private const int MostBars = 20,
-        MostPoints = 400,
-        MostRows = 200,
-        MostColumns = 36;
+    public const int MaxSeries = 8;
+    private const int MaxBars = 20,
+        MaxPoints = 400,
+        MaxRows = 200,
+        MaxColumns = 36;
 
     /// <param name="mapped">The groups are the parts of an area.</param>
     /// <param name="undivided">The only group is the area itself: a county by county.</param>
@@ -26,9 +26,9 @@ internal sealed class AnalysisPlots(Selection selection, List<string> notes)
             AnalysisShape.Pivot when by < 2 => (AnalysisShape.Table, "要选两个分组"),
             AnalysisShape.Line when !AnalysisRows.IsTime(selection) => (AnalysisShape.Bar, "的第一个分组要是时间"),
             AnalysisShape.Map when !mapped => (AnalysisShape.Bar, "用于只按区县看一个市，或者只按地市看一个省"),
-            AnalysisShape.Pie when by > 1 || !whole || !AnalysisRows.AddsUp(selection) || slices.Count > MostSeries || slices.Exists(value => value < 0) => (
+            AnalysisShape.Pie when by > 1 || !whole || !AnalysisRows.AddsUp(selection) || slices.Count > MaxSeries || slices.Exists(value => value < 0) => (
                 AnalysisShape.Bar,
-                $"用于一个分组、不超过{MostSeries}块、各块相加等于合计的指标"
+                $"用于一个分组、不超过{MaxSeries}块、各块相加等于合计的指标"
             ),
             _ => (asked, ""),
         };
@@ -54,15 +54,15 @@ internal sealed class AnalysisPlots(Selection selection, List<string> notes)
     /// <summary>Of two dimensions: a series of the first measure for each member of the second.</summary>
     public AnalysisPlot Of(AnalysisShape shape, List<AnalysisRow> rows, List<AnalysisRow> down, List<AnalysisRow> across)
     {
-        var (shown, most) = (Cut(shape, down), shape is AnalysisShape.Pivot ? MostColumns : MostSeries);
+        var (shown, max) = (Cut(shape, down), shape is AnalysisShape.Pivot ? MaxColumns : MaxSeries);
         var timed = Periods.Has(selection.By[1].Key);
-        if (across.Count > most)
-            notes.Add($"{selection.By[1].Title}共{across.Count}项，这里只列{(timed ? "最近" : "最大")}的{most}项。");
+        if (across.Count > max)
+            notes.Add($"{selection.By[1].Title}共{across.Count}项，这里只列{(timed ? "最近" : "最大")}的{max}项。");
         if (selection.Measures.Count > 1)
             notes.Add($"这里只列{selection.Measures[0].Title}，其他指标见表格。");
         var cells = rows.ToDictionary(row => AnalysisRows.KeyOf(row.Members), row => row.Cells[0].Now);
         var series =
-            from column in timed ? across.TakeLast(most) : across.Take(most)
+            from column in timed ? across.TakeLast(max) : across.Take(max)
             let member = column.Members[0]
             select new AnalysisSeries(
                 member.Name,
@@ -78,12 +78,12 @@ internal sealed class AnalysisPlots(Selection selection, List<string> notes)
     private List<AnalysisRow> Cut(AnalysisShape shape, List<AnalysisRow> rows)
     {
         var timed = AnalysisRows.IsTime(selection);
-        var most =
-            timed ? MostPoints
-            : shape is AnalysisShape.Bar ? MostBars
-            : MostRows;
-        if (rows.Count > most)
-            notes.Add($"{selection.By[0].Title}共{rows.Count}项，这里只列{(timed ? "最近" : "最大")}的{most}项。");
-        return [.. timed ? rows.TakeLast(most) : rows.Take(most)];
+        var max =
+            timed ? MaxPoints
+            : shape is AnalysisShape.Bar ? MaxBars
+            : MaxRows;
+        if (rows.Count > max)
+            notes.Add($"{selection.By[0].Title}共{rows.Count}项，这里只列{(timed ? "最近" : "最大")}的{max}项。");
+        return [.. timed ? rows.TakeLast(max) : rows.Take(max)];
     }
 }

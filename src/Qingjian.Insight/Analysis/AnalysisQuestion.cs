@@ -59,12 +59,12 @@ internal sealed record AnalysisQuestion(
     AnalysisShape Shape
 )
 {
-    private const int MostMeasures = 6;
+    private const int MaxMeasures = 6;
     private const int Longest = 4_000;
 
     /// <summary>What is wrong with it, whatever the dataset.</summary>
     public Refusal? Fault() =>
-        CountQuestion.Parts(Measures, ',').Length > MostMeasures ? Refusal.Of("analysis-measures", $"一次最多选{MostMeasures}个指标，请去掉多余的。")
+        CountQuestion.Parts(Measures, ',').Length > MaxMeasures ? Refusal.Of("analysis-measures", $"一次最多选{MaxMeasures}个指标，请去掉多余的。")
         : Dataset.Length + Measures.Length + By.Length + Where.Length > Longest ? Refusal.Of("analysis-long", "条件太多，请去掉一些。")
         : new CountQuestion(Where: Where).Conditions().Any(each => Periods.Has(each.Dimension))
             ? Refusal.Of("analysis-time", "时间不能作为条件，请在“时段”里选择。")

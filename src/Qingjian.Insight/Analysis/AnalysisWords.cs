@@ -7,7 +7,7 @@ namespace Qingjian.Insight.Analysis;
 internal static class AnalysisWords
 {
     private const int FewRows = 10,
-        MostNames = 3;
+        MaxNames = 3;
 
     /// <summary>A sentence for each measure as a whole.</summary>
     public static IEnumerable<string> OfTotals(Selection selection, IReadOnlyList<AnalysisCell> total, string? against) =>
@@ -69,6 +69,6 @@ internal static class AnalysisWords
     private static string Names(IEnumerable<AnalysisRow> rows)
     {
         var names = rows.Select(row => row.Members[0].Name).ToList();
-        return names.Count > MostNames ? $"{names[0]}等{names.Count}项" : string.Join('、', names);
+        return names.Count > MaxNames ? $"{names[0]}等{names.Count}项" : string.Join('、', names);
     }
 }

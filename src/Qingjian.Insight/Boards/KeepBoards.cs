@@ -5,8 +5,8 @@ namespace Qingjian.Insight.Boards;
 /// <summary>Boards are made by anybody, opened by whoever has their address, and changed by their owner alone.</summary>
 internal static class KeepBoards
 {
-    private const int MostPieces = 30,
-        MostBoards = 100;
+    private const int MaxPieces = 30,
+        MaxBoards = 100;
 
     /// <param name="Version">Version the page was shown; 0 for a new one.</param>
     internal sealed record Request(long Version, [FormField("名称", MaxLength = 40)] string Title, AnalysisPeriod Period, IReadOnlyList<BoardPiece> Pieces);
@@ -33,8 +33,8 @@ internal static class KeepBoards
     {
         if (Fault(request) is { } fault)
             return fault.ToProblem();
-        if (await Own(db).CountAsync(ct) >= MostBoards)
-            return Refusal.Of("board-too-many", $"每人最多{MostBoards}个看板，请先删除不用的。").ToProblem();
+        if (await Own(db).CountAsync(ct) >= MaxBoards)
+            return Refusal.Of("board-too-many", $"每人最多{MaxBoards}个看板，请先删除不用的。").ToProblem();
         var board = new Board
         {
             Id = NewId.Make(),
@@ -82,8 +82,8 @@ internal static class KeepBoards
     private static Refusal? Fault(Request request) =>
         FormFields.Validate(request)
         ?? (
-            request.Pieces.Count > MostPieces || request.Pieces.Any(piece => piece is null)
-                ? Refusal.Of("board-full", $"一个看板最多放{MostPieces}块，请移除一些，或者另建一个看板。")
+            request.Pieces.Count > MaxPieces || request.Pieces.Any(piece => piece is null)
+                ? Refusal.Of("board-full", $"一个看板最多放{MaxPieces}块，请移除一些，或者另建一个看板。")
             : request.Period is AnalysisPeriod.Days || !Enum.IsDefined(request.Period)
                 ? Refusal.OfField("board-period", "period", "看板的默认时段请选本周、上月这样随时间变化的时段。")
             : request.Pieces.Select(piece => piece.Fault()).FirstOrDefault(fault => fault is not null)

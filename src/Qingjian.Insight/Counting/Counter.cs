@@ -55,7 +55,7 @@ internal sealed class Counter(
     }
 
     /// <summary>The rows that meet the conditions of a question, as far as it tells them apart. Refuses what the dataset does not know, and more than
-    /// <see cref="IDataset.Most"/> rows.</summary>
+    /// <see cref="IDataset.Max"/> rows.</summary>
     public Task<Outcome<Selection>> Select(string dataset, CountQuestion question, CancellationToken ct) => Select(dataset, question, null, ct);
 
     /// <summary>The same rows one by one, with all their fields.</summary>
@@ -77,8 +77,8 @@ internal sealed class Counter(
 
         var plan = Plan(model, question);
         var rows = await Rows(plan.Query, fields ?? plan.Fields, ct);
-        if (rows.Sum(row => row.Times) > IDataset.Most)
-            return Refusal.Of("dataset-too-many", $"“{model.Title}”在这个范围内超过 {IDataset.Most / 10_000} 万条，请缩短时间或者选一个地区。");
+        if (rows.Sum(row => row.Times) > IDataset.Max)
+            return Refusal.Of("dataset-too-many", $"“{model.Title}”在这个范围内超过 {IDataset.Max / 10_000} 万条，请缩短时间或者选一个地区。");
         await shared.Prepare(named.Select(key => dimensions[key]), rows, ct);
         return new Selection(
             model,

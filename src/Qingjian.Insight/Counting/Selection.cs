@@ -12,7 +12,7 @@ internal sealed record Selection(
     DateTimeOffset AsOf
 )
 {
-    public const int MostGroups = 10_000;
+    public const int MaxGroups = 10_000;
 
     /// <summary>Null where the days that are asked do not reach back before the installation.</summary>
     public KnownDays? Known { get; init; }
@@ -27,9 +27,9 @@ internal sealed record Selection(
     {
         var parts = Parts();
         if (By is [var only] && Periods.Has(only.Key))
-            parts.AddRange(Gaps(only, parts).Take(MostGroups + 1).ToList());
-        if (parts.Count > MostGroups)
-            return Refusal.Of("dataset-groups", $"分出的组超过 {MostGroups} 个，请少选一个分组，或者缩小范围。");
+            parts.AddRange(Gaps(only, parts).Take(MaxGroups + 1).ToList());
+        if (parts.Count > MaxGroups)
+            return Refusal.Of("dataset-groups", $"分出的组超过 {MaxGroups} 个，请少选一个分组，或者缩小范围。");
         var groups = parts.Select(part => new CountedGroup(part.Members, Cells(part)));
         groups =
             By is [var first, ..] && (Periods.Has(first.Key) || SharedDimensions.IsArea(first.Key) || By.Count > 1)

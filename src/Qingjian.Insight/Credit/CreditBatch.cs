@@ -33,7 +33,7 @@ internal enum CreditPurpose
 internal sealed class CreditBatch : IStateful<CreditBatchState>
 {
     /// <summary>Most decisions of one batch; the next one opens another.</summary>
-    public const int Most = 500;
+    public const int Max = 500;
 
     public required string Id { get; init; }
 

@@ -102,7 +102,7 @@ internal sealed class FillBatches(InsightDb db, Workflow<CreditBatch> workflow, 
         await db.Set<CreditBatch>()
             .Where(b => b.State == CreditBatchState.Collecting && b.Format == format.Code && b.Purpose == purpose && b.AgencyId == agencyId)
             .OrderBy(b => b.OpenedAt)
-            .FirstOrDefaultAsync(b => b.Count < CreditBatch.Most, ct)
+            .FirstOrDefaultAsync(b => b.Count < CreditBatch.Max, ct)
         ?? new CreditBatch
         {
             Id = NewId.Make(),

@@ -7,7 +7,7 @@ namespace Qingjian.Insight.DataRequests;
 /// <summary>下发调度表.</summary>
 internal sealed class AskCounties(InsightDb db, Counter counter, IDivisions divisions, IOfficers officers, IPostHolders holders, Workflow<Canvass> workflow)
 {
-    private const int MostColumns = 20,
+    private const int MaxColumns = 20,
         LongestHead = 40;
 
     /// <param name="Areas">Division codes; empty for all below the caller's.</param>
@@ -45,11 +45,11 @@ internal sealed class AskCounties(InsightDb db, Counter counter, IDivisions divi
         if (request.DueOn < today || request.DueOn > today.AddYears(1))
             return Refusal.OfField("canvass-due", "dueOn", "填报期限请选今天起一年以内的日期。");
         var columns = request.Columns.Select(Described).OfType<CanvassColumn>().DistinctBy(column => column.Title).ToList();
-        if (columns.Count is 0 or > MostColumns || columns.Count < request.Columns.Count)
+        if (columns.Count is 0 or > MaxColumns || columns.Count < request.Columns.Count)
             return Refusal.OfField(
                 "canvass-columns",
                 "columns",
-                $"请设1至{MostColumns}列，列名不能重复：系统预填的列要选指标，其他列要写列名（连单位不超过{LongestHead}个字）。"
+                $"请设1至{MaxColumns}列，列名不能重复：系统预填的列要选指标，其他列要写列名（连单位不超过{LongestHead}个字）。"
             );
 
         var areas = below.Where(area => request.Areas.Count == 0 || request.Areas.Contains(area.Code)).ToList();

@@ -9,9 +9,9 @@ internal sealed record DrillPlan(string Title, DateOnly FromDay, DateOnly ToDay,
 /// <summary>Checks a plan and writes it into its drill.</summary>
 internal sealed class DrillForm(Counter counter, IPersonnel personnel, IOfficerRoll roll, TimeProvider clock)
 {
-    private const int MostItems = 20,
-        MostPoints = 1000,
-        MostValue = 1_000_000_000;
+    private const int MaxItems = 20,
+        MaxPoints = 1000,
+        MaxValue = 1_000_000_000;
 
     /// <summary>What can be scored: every measure of work that names its officers, and that all who see the ranks may read.</summary>
     public IEnumerable<MeasureHead> Measures =>
@@ -57,8 +57,8 @@ internal sealed class DrillForm(Counter counter, IPersonnel personnel, IOfficerR
 
     private string? Fault(List<DrillItem> items)
     {
-        if (items.Count is 0 or > MostItems)
-            return $"请设置1到{MostItems}个计分项目。";
+        if (items.Count is 0 or > MaxItems)
+            return $"请设置1到{MaxItems}个计分项目。";
         var (offered, titles) = (Measures.Select(measure => measure.Key).ToHashSet(), ImportDrillScores.OwnColumns.ToHashSet());
         return items.Select((item, at) => Why(item) is { } why ? $"第{at + 1}项{why}" : null).FirstOrDefault(fault => fault is not null);
 
@@ -66,9 +66,9 @@ internal sealed class DrillForm(Counter counter, IPersonnel personnel, IOfficerR
             item.Title.Length is 0 or > 20 ? "请填写名称，不超过20个字。"
             : !titles.Add(item.Title) ? $"的名称“{item.Title}”已被使用，请换一个。"
             : item.Measure is { } key && !offered.Contains(key) ? "的指标不能用于计分，请重新选择。"
-            : item.Points is 0 or < -MostPoints or > MostPoints ? $"请填写分值：不为0，在负{MostPoints}到{MostPoints}之间。"
+            : item.Points is 0 or < -MaxPoints or > MaxPoints ? $"请填写分值：不为0，在负{MaxPoints}到{MaxPoints}之间。"
             : item is { Measure: null, Most: null } ? "是录入的成绩，请在上限处填写满分。"
-            : item.Most is <= 0 or > MostValue ? "的上限应大于0且不超过十亿，请改正。"
+            : item.Most is <= 0 or > MaxValue ? "的上限应大于0且不超过十亿，请改正。"
             : null;
     }
 }

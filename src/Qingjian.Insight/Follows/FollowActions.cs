@@ -8,10 +8,10 @@ namespace Qingjian.Insight.Follows;
 internal static class FollowActions
 {
     /// <summary>Asked for one address and not confirmed; more would fill the mailbox of somebody who never asked.</summary>
-    private const int MostAsked = 3;
+    private const int MaxAsked = 3;
 
     /// <summary>Not confirmed in the whole house.</summary>
-    private const int MostOpen = 500;
+    private const int MaxOpen = 500;
 
     /// <param name="ByMail">The house can send mails to the public.</param>
     internal sealed record Ways(bool ByMail);
@@ -56,10 +56,10 @@ internal static class FollowActions
             return Problems.NotFound();
         var (db, box) = (input.GetRequiredService<InsightDb>(), input.GetRequiredService<SecretBox>());
         var open = await db.Follows.AsNoTracking().Where(f => f.ConfirmedAt == null).Select(f => f.SealedAddress).ToListAsync(ct);
-        if (open.Count >= MostOpen)
+        if (open.Count >= MaxOpen)
             return Refusal.Of("follow-many", "现在申请的人太多，请过一天再试，或者改用订阅地址。").ToProblem();
         // Whoever asks too often is told nothing else: the answer would say that the address is known.
-        if (open.Count(each => box.Open(each) == address) >= MostAsked)
+        if (open.Count(each => box.Open(each) == address) >= MaxAsked)
             return TypedResults.NoContent();
         var made = new Follow
         {

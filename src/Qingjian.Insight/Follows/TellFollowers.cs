@@ -10,7 +10,7 @@ internal sealed class TellFollowers(InsightDb db, PublicSources sources, PublicM
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan Morning = TimeSpan.FromHours(8);
-    private const int MostLines = 30;
+    private const int MaxLines = 30;
 
     private string Site => installation.Value.Address.TrimEnd('/');
 
@@ -81,8 +81,8 @@ internal sealed class TellFollowers(InsightDb db, PublicSources sources, PublicM
         $"""
             “{follow.Name}”有新的环境信息：
 
-            {string.Join('\n', news.Take(MostLines).Select(line => $"- {line.Text}"))}
-            {(news.Count > MostLines ? $"另有{news.Count - MostLines}条，请在网页上查看。" : "")}
+            {string.Join('\n', news.Take(MaxLines).Select(line => $"- {line.Text}"))}
+            {(news.Count > MaxLines ? $"另有{news.Count - MaxLines}条，请在网页上查看。" : "")}
             不再关注：{Site}/public/follow/{follow.Code}?end=1
             """;
 }

@@ -6,7 +6,7 @@ namespace Qingjian.Insight.Models;
 /// <summary>One model under other thresholds of its own, held against what officers found behind its hits.</summary>
 internal static class ThresholdWhatIf
 {
-    private const int MostListed = 200;
+    private const int MaxListed = 200;
 
     /// <param name="Verdict">Of the clue that it stood behind; null where there is none.</param>
     /// <param name="Path">Console address of the finding, or else of its data.</param>
@@ -67,7 +67,7 @@ internal static class ThresholdWhatIf
             return why.ToProblem();
 
         var (past, sampled) = (trial.Past.ToLookup(hit => hit.Fate), trial.Sampled.ToLookup(hit => hit.Fate));
-        var rows = past[ClueFate.Lost].Concat(sampled[ClueFate.Added].Take(MostListed)).Concat(past[ClueFate.Kept]);
+        var rows = past[ClueFate.Lost].Concat(sampled[ClueFate.Added].Take(MaxListed)).Concat(past[ClueFate.Kept]);
         return TypedResults.Ok(
             new Answer(
                 trial.Findings,

@@ -8,7 +8,7 @@ namespace Qingjian.Insight.Models;
 internal static class WhatIf
 {
     private const int Steps = 20,
-        MostListed = 500;
+        MaxListed = 500;
 
     /// <param name="ClueFrom">Combined score from which a clue is raised; that of the rule where none is asked.</param>
     /// <param name="Weights">Such as <c>P02:0.3,P04:0</c>.</param>
@@ -88,7 +88,7 @@ internal static class WhatIf
             .OrderBy(each => each.Clue.Fate is ClueFate.Kept)
             .ThenByDescending(each => each.Raised?.Found)
             .ThenByDescending(each => each.Clue.At)
-            .Take(MostListed)
+            .Take(MaxListed)
             .Select(each => RowOf(each, rule));
         return TypedResults.Ok(
             new Answer(

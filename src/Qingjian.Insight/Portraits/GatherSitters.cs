@@ -16,7 +16,7 @@ internal sealed record Sitter(string Key, string Name, string About, string Peer
 internal sealed class GatherSitters(ISources sources, IParks parks, IDivisions divisions, Counter counter)
 {
     /// <summary>An industry with fewer is too small a field: its enterprises are compared with those of all such industries.</summary>
-    private const int LeastOfIndustry = 5;
+    private const int MinOfIndustry = 5;
 
     public async Task<Outcome<List<Sitter>>> Of(PortraitKind kind, Extent extent, CancellationToken ct)
     {
@@ -38,7 +38,7 @@ internal sealed class GatherSitters(ISources sources, IParks parks, IDivisions d
             var within = firms.ToLookup(firm => all.FirstOrDefault(park => park.Holds(firm)));
             return all.Where(within.Contains).Select(park => Group(park.Id, park.Name, "园区", [.. within[park]])).ToList();
         }
-        var large = industries.Where(same => same.Count() >= LeastOfIndustry).Select(same => same.Key).ToHashSet();
+        var large = industries.Where(same => same.Count() >= MinOfIndustry).Select(same => same.Key).ToHashSet();
         return firms.ConvertAll(firm => new Sitter(
             firm.Id,
             firm.Name,

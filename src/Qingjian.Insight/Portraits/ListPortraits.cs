@@ -5,7 +5,7 @@ namespace Qingjian.Insight.Portraits;
 /// <summary>The sitters of a kind at a glance; first those who stand out for the worse in most traits.</summary>
 internal static class ListPortraits
 {
-    private const int Most = 48;
+    private const int Max = 48;
 
     internal sealed record Tag(string Word, Tone Tone);
 
@@ -52,7 +52,7 @@ internal static class ListPortraits
             from each in cards
             orderby each.Card.Tags.Count(tag => tag.Tone is Tone.Bad) descending, each.Members descending, each.Card.Name
             select each.Card;
-        return TypedResults.Ok(new Gallery(extent, shown.Count, [.. ordered.Take(Most)]));
+        return TypedResults.Ok(new Gallery(extent, shown.Count, [.. ordered.Take(Max)]));
     }
 
     public static Card CardOf(Sitter sitter, PeerField field, PortraitWords words) =>

@@ -12,7 +12,7 @@ internal sealed record PeerRank(int Percentile, int Above, int Below, int Of, de
 internal sealed class PeerField
 {
     /// <summary>With fewer values, or fewer traits in common, a comparison says nothing.</summary>
-    private const int Least = 3;
+    private const int Min = 3;
 
     private readonly Dictionary<string, PeerRank?[]> ranks;
     private readonly List<decimal[]> sorted = [];
@@ -26,7 +26,7 @@ internal sealed class PeerField
             decimal[] values = [.. alike.SelectMany(same => same.Select(_ => same.Key!.Value))];
             sorted.Add(values);
             var (below, all) = (0, values.Length);
-            foreach (var same in all < Least ? [] : alike)
+            foreach (var same in all < Min ? [] : alike)
             {
                 var equal = same.Count();
                 var percentile = (int)Math.Round(100 * (below + (equal - 1) / 2m) / (all - 1), MidpointRounding.AwayFromZero);
@@ -44,17 +44,17 @@ internal sealed class PeerField
     public IReadOnlyList<PeerRank?> Ranks(Sitter sitter) => ranks[sitter.Key];
 
     /// <summary>The values of a trait from the least to the greatest, evenly thinned to at most so many.</summary>
-    public IReadOnlyList<decimal> Spread(int trait, int most) =>
-        sorted[trait] is var all && all.Length <= most
+    public IReadOnlyList<decimal> Spread(int trait, int max) =>
+        sorted[trait] is var all && all.Length <= max
             ? all
-            : [.. Enumerable.Range(0, most).Select(at => all[(int)((long)at * (all.Length - 1) / (most - 1))])];
+            : [.. Enumerable.Range(0, max).Select(at => all[(int)((long)at * (all.Length - 1) / (max - 1))])];
 
     /// <summary>The others by the mean distance of their percentiles, the nearest first.</summary>
     public IEnumerable<(Sitter Peer, double Distance)> Nearest(Sitter sitter) =>
         from peer in Sitters
         where peer != sitter
         let gaps = Ranks(sitter).Zip(Ranks(peer), (one, other) => one?.Percentile - other?.Percentile).OfType<int>().Select(Math.Abs).ToList()
-        where gaps.Count >= Least
+        where gaps.Count >= Min
         orderby gaps.Average(), gaps.Count descending, peer.Name
         select (peer, gaps.Average());
 }

@@ -16,10 +16,10 @@ internal sealed class PortraitWords(PortraitKind kind, IReadOnlyList<TraitValues
         Close = 15;
 
     /// <summary>Rows in either period without which a sum, mean or median is not said to have changed.</summary>
-    private const int LeastRows = 3;
+    private const int MinRows = 3;
 
     /// <summary>Percentage points below which two rates do not differ, however many hours they are counted over.</summary>
-    private const int LeastPoints = 2;
+    private const int MinPoints = 2;
 
     /// <summary>The traits in which it stands out, the farthest first.</summary>
     public IEnumerable<int> Outstanding(Sitter sitter) =>
@@ -82,13 +82,13 @@ internal sealed class PortraitWords(PortraitKind kind, IReadOnlyList<TraitValues
         if (how is Aggregate.Count)
             return gap > 2 * Math.Sqrt(parts);
         if (how is not (Aggregate.Rate or Aggregate.Ratio))
-            return Math.Min(now.Rows, then.Rows) >= LeastRows && gap > (double)Math.Abs(then.Value.Value) / 2;
+            return Math.Min(now.Rows, then.Rows) >= MinRows && gap > (double)Math.Abs(then.Value.Value) / 2;
         var share = parts / (double)(now.Whole + then.Whole);
         return gap / 100 > 2 * Math.Sqrt(Math.Max(0, share * (1 - share)) * (double)(1 / now.Whole + 1 / then.Whole));
     }
 
     private bool IsApart(int at, decimal one, decimal other) =>
-        traits[at].Measure.How is Aggregate.Rate or Aggregate.Ratio ? Math.Abs(one - other) >= LeastPoints : one != other;
+        traits[at].Measure.How is Aggregate.Rate or Aggregate.Ratio ? Math.Abs(one - other) >= MinPoints : one != other;
 
     private bool IsHigh(Sitter sitter, int at) => field.Ranks(sitter)[at]!.Percentile > 50;
 

@@ -7,9 +7,9 @@ namespace Qingjian.Insight.Portraits;
 /// <summary>One portrait: its traits among its peers and against the period before, in numbers and words, and who is most like it.</summary>
 internal static class ReadPortrait
 {
-    private const int MostDots = 60,
-        MostNear = 3,
-        MostParts = 6;
+    private const int MaxDots = 60,
+        MaxNear = 3,
+        MaxParts = 6;
 
     /// <param name="Better">1 where more is better, −1 where less is, 0 where neither.</param>
     /// <param name="Value">As it is compared; null where nothing is known.</param>
@@ -99,7 +99,7 @@ internal static class ReadPortrait
                         was is null || past[at].IsEmpty ? null : past[at].Of(was),
                         past[at].Cell(sitter),
                         field.Ranks(sitter)[at],
-                        field.Spread(at, MostDots),
+                        field.Spread(at, MaxDots),
                         trait.Known
                     )
             )
@@ -107,7 +107,7 @@ internal static class ReadPortrait
         // Peers beyond the area that he asked for count in the figures and are not named.
         var named = shown.Select(each => each.Key).ToHashSet();
         var nearest =
-            from near in field.Nearest(sitter).Where(each => named.Contains(each.Peer.Key)).Take(MostNear)
+            from near in field.Nearest(sitter).Where(each => named.Contains(each.Peer.Key)).Take(MaxNear)
             select new Near(ListPortraits.CardOf(near.Peer, field, words), (int)Math.Round(100 - near.Distance), words.Likeness(sitter, near.Peer));
         var makeups = new List<Parted>();
         foreach (var makeup in of.Makeups)
@@ -115,7 +115,7 @@ internal static class ReadPortrait
             var question = extent.Question(makeup.Of.Measure, makeup.Dimension).Narrowed(of.DimensionOf(makeup.Of), key);
             if (!(await area.Counter.Table(makeup.Of.Dataset, question, ct)).Try(out var table, out why))
                 return why.ToProblem();
-            var parts = table.Groups.Where(group => group.Cells[0].Rows > 0).Take(MostParts).Select(group => new Part(group.Members[0].Name, group.Cells[0]));
+            var parts = table.Groups.Where(group => group.Cells[0].Rows > 0).Take(MaxParts).Select(group => new Part(group.Members[0].Name, group.Cells[0]));
             makeups.Add(new(makeup.Title, table.Measures[0].Unit, [.. parts]));
         }
         return TypedResults.Ok(

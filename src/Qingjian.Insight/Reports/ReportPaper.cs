@@ -4,7 +4,7 @@ namespace Qingjian.Insight.Reports;
 [Issues("REPORT")]
 internal static class ReportPaper
 {
-    private const int MostRows = 20;
+    private const int MaxRows = 20;
     private const string Red = "C0392B",
         Orange = "D9730D",
         Blue = "2F6FB7",
@@ -67,7 +67,7 @@ internal static class ReportPaper
         if (f.Enterprises.Count == 0)
             yield break;
         yield return new Paragraph(
-            f.Enterprises.Count > MostRows ? $"超标企业（前{MostRows}家，共{f.Enterprises.Count}家）" : "超标企业",
+            f.Enterprises.Count > MaxRows ? $"超标企业（前{MaxRows}家，共{f.Enterprises.Count}家）" : "超标企业",
             ParagraphKind.Caption
         );
         yield return new DataTable(
@@ -75,7 +75,7 @@ internal static class ReportPaper
             [
                 ["企业", "区县", "因子", "小时（次）", "日均（天次）", "最高倍数"],
                 .. f
-                    .Enterprises.Take(MostRows)
+                    .Enterprises.Take(MaxRows)
                     .Select(e =>
                         (string[])
                             [

@@ -6,7 +6,7 @@ namespace Qingjian.Insight.Reports;
 /// <summary>自动报告 on the page 系统设置: the areas whose reports are drafted by themselves.</summary>
 internal static class ReportSettings
 {
-    private const int MostAreas = 200;
+    private const int MaxAreas = 200;
     public static readonly SettingGroup Group = new("reports", "自动报告", "Reports:Divisions");
 
     internal sealed record View(SettingState State, IReadOnlyList<Area> Areas);
@@ -28,8 +28,8 @@ internal static class ReportSettings
     private static async Task<Results<NoContent, ProblemHttpResult>> Set(Choice choice, SettingsStore settingsStore, IDivisions divisions, CancellationToken ct)
     {
         var codes = choice.Divisions.Distinct().Order(StringComparer.Ordinal).ToList();
-        if (codes.Count > MostAreas || codes.Exists(code => code is null || divisions.Find(code) is null))
-            return Refusal.OfField("report-areas", "divisions", $"请从列表中选择区域，最多 {MostAreas} 个。").ToProblem();
+        if (codes.Count > MaxAreas || codes.Exists(code => code is null || divisions.Find(code) is null))
+            return Refusal.OfField("report-areas", "divisions", $"请从列表中选择区域，最多 {MaxAreas} 个。").ToProblem();
         var change = new SettingChange(choice.Version, codes.Count == 0 ? "不自动起草" : string.Join("、", codes.Select(divisions.NameOf)));
         foreach (var (at, code) in codes.Index())
             change.Values[$"Reports:Divisions:{at}"] = code;

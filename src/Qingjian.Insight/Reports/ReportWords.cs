@@ -58,7 +58,7 @@ internal static class ReportWords
             f.Enterprises.Take(5)
                 .Select(e =>
                     $"{e.Name}（{e.DivisionName}）{string.Join("、", e.Factors)}，{Counts(e)}"
-                    + (e.MostMultiple is { } most ? $"，最高超标{most.ToString("0.###", CultureInfo.InvariantCulture)}倍" : "")
+                    + (e.MostMultiple is { } max ? $"，最高超标{max.ToString("0.###", CultureInfo.InvariantCulture)}倍" : "")
                 )
         );
         return $"按因子：{factors}。\n超标较多的企业：{worst}。";

@@ -7,7 +7,7 @@ internal static class RaiseDoubt
     private const int AnswerDays = 5;
 
     /// <summary>Open questions on one enterprise; more would only repeat them and bury the desk.</summary>
-    private const int MostOpen = 20;
+    private const int MaxOpen = 20;
 
     /// <param name="EnterpriseId">Whose figure.</param>
     /// <param name="Figure">Which figure, as the page names it.</param>
@@ -58,8 +58,8 @@ internal static class RaiseDoubt
         await using var scope = scopes.AsSystem();
         var input = scope.ServiceProvider;
         var db = input.GetRequiredService<InsightDb>();
-        if (await db.Doubts.CountAsync(d => d.EnterpriseId == page.Id && d.State == DoubtState.Raised, ct) >= MostOpen)
-            return Refusal.Of("doubt-many", $"对这家企业的数据已有{MostOpen}条质疑正在处理，请过几天再来看答复。").ToProblem();
+        if (await db.Doubts.CountAsync(d => d.EnterpriseId == page.Id && d.State == DoubtState.Raised, ct) >= MaxOpen)
+            return Refusal.Of("doubt-many", $"对这家企业的数据已有{MaxOpen}条质疑正在处理，请过几天再来看答复。").ToProblem();
         var source = (await input.GetRequiredService<ISources>().Enterprise(page.Id, ct))!;
         var doubt = new FigureDoubt
         {

@@ -9,7 +9,7 @@ internal sealed class YearlyInbox(InsightDb db, YearlyLaw law) : IInboxSource
 {
     public IReadOnlyList<string> Kinds { get; } = [YearlyReport.Word];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         var (year, division) = (db.Today.Year - 1, db.Caller.DivisionCode);
         var (since, due) = (BeijingTime.StartOf(new DateOnly(year + 1, 1, 1)), law.DueOn(year));
@@ -32,6 +32,6 @@ internal sealed class YearlyInbox(InsightDb db, YearlyLaw law) : IInboxSource
             "未编制",
             "/yearly-reports"
         );
-        return new(most > 0 ? [item] : [], 1);
+        return new(max > 0 ? [item] : [], 1);
     }
 }

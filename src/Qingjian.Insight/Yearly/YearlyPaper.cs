@@ -3,7 +3,7 @@ namespace Qingjian.Insight.Yearly;
 /// <summary>A yearly report as DOCX: its tables, then its words.</summary>
 internal static class YearlyPaper
 {
-    private const int MostColumns = 8;
+    private const int MaxColumns = 8;
 
     public static byte[] Write(YearlyReport report)
     {
@@ -35,7 +35,7 @@ internal static class YearlyPaper
         yield return new Paragraph("第一部分　行政执法数据表", ParagraphKind.Heading);
         foreach (var (number, table) in report.Tables.Index())
         {
-            var columns = (int)Math.Ceiling(table.Figures.Count / Math.Ceiling(table.Figures.Count / (double)MostColumns));
+            var columns = (int)Math.Ceiling(table.Figures.Count / Math.Ceiling(table.Figures.Count / (double)MaxColumns));
             foreach (var (at, figures) in table.Figures.Chunk(columns).Index())
             {
                 yield return new Paragraph($"表{ChineseNumber.Of(number + 1)}　{table.Title}{(at > 0 ? "（续）" : "")}", ParagraphKind.Caption);

@@ -68,7 +68,7 @@ internal static class MakeYearly
 /// was typed before.</summary>
 internal sealed class FillYearly(CountYear count) : EntityAction<YearlyReport, FillYearly.Request>
 {
-    private const decimal Most = 100_000_000_000;
+    private const decimal Max = 100_000_000_000;
 
     /// <param name="Figures">By key; amounts in yuan.</param>
     internal sealed record Request(long Version, IReadOnlyDictionary<string, decimal> Figures, [FormField<YearlyReport>(Optional = true)] string? TypedNote = null)
@@ -80,7 +80,7 @@ internal sealed class FillYearly(CountYear count) : EntityAction<YearlyReport, F
         foreach (var (key, value) in request.Figures)
             if (!open.TryGetValue(key, out var figure))
                 return Refusal.Of("yearly-figure", "年报里没有这个可以填写的数字，请刷新后重新填写。");
-            else if (value > Most || value + (figure.Counted ?? 0) < 0 || value != Math.Round(value, figure.Money ? 2 : 0))
+            else if (value > Max || value + (figure.Counted ?? 0) < 0 || value != Math.Round(value, figure.Money ? 2 : 0))
                 return Refusal.Of("yearly-figure", $"“{figure.Title}”应当是{(figure.Money ? "精确到分的金额" : "整数")}，增减以后不小于0，请改正。");
         var added = request.Figures.Any(each => each.Value != 0 && open[each.Key].Counted is not null);
         if (added && UserInput.Optional(request.TypedNote) is null)

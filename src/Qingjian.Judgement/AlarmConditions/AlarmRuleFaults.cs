@@ -3,8 +3,8 @@ namespace Qingjian.Judgement;
 /// <summary>What is wrong with an alarm condition as somebody wrote it.</summary>
 public static class AlarmRuleFaults
 {
-    private const int MostLevels = 3,
-        MostLeaves = 12,
+    private const int MaxLevels = 3,
+        MaxLeaves = 12,
         Deepest = 3,
         LongestDays = 7,
         LongestMinutes = LongestDays * 24 * 60;
@@ -13,8 +13,8 @@ public static class AlarmRuleFaults
     public static Refusal? Of(AlarmRule rule)
     {
         ArgumentNullException.ThrowIfNull(rule);
-        if (rule.Levels.Count is < 1 or > MostLevels)
-            return Refusal.OfField("alarm-levels", "levels", $"报警条件要有1到{MostLevels}级，例如提示、预警、报警。");
+        if (rule.Levels.Count is < 1 or > MaxLevels)
+            return Refusal.OfField("alarm-levels", "levels", $"报警条件要有1到{MaxLevels}级，例如提示、预警、报警。");
         if (rule.Levels.Select(level => level.Name.Trim()).Distinct().Count() != rule.Levels.Count)
             return Refusal.OfField("alarm-levels", "levels", "各级的名称不能相同。");
         foreach (var level in rule.Levels)
@@ -36,8 +36,8 @@ public static class AlarmRuleFaults
             return Refusal.OfField("alarm-colour", "levels", $"“{name}”的颜色须为蓝、黄、橙、红之一。");
         if (level.HoldMinutes is < 0 or > LongestMinutes || level.ClearMinutes is < 0 or > LongestMinutes)
             return Refusal.OfField("alarm-duration", "levels", $"“{name}”的持续时间和解除时间为0到{LongestDays}天。");
-        if (Depth(level.When) > Deepest || level.When.Leaves().Count() > MostLeaves)
-            return Refusal.OfField("alarm-tree", "levels", $"“{name}”的条件最多{Deepest}层、{MostLeaves}项，请拆成几个报警条件。");
+        if (Depth(level.When) > Deepest || level.When.Leaves().Count() > MaxLeaves)
+            return Refusal.OfField("alarm-tree", "levels", $"“{name}”的条件最多{Deepest}层、{MaxLeaves}项，请拆成几个报警条件。");
         return level.When.Everything().Select(term => Of(term, name)).FirstOrDefault(fault => fault is not null);
     }
 

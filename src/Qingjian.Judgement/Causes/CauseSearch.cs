@@ -14,12 +14,12 @@ public sealed record CauseHit(Cause Row, bool Sure, bool Outdone = false);
 /// </summary>
 internal sealed partial class CauseSearch
 {
-    private const int Most = 12;
+    private const int Max = 12;
 
     // A hit is sure where it has this score and this multiple of the next one's; one below a share of the first is not offered.
     private const double SureScore = 60,
         SureLead = 1.6,
-        LeastShare = 0.25;
+        MinShare = 0.25;
 
     // What a phrase of the catalogue adds for each character, where the text holds it whole.
     private const double PhraseWeight = 2;
@@ -55,12 +55,12 @@ internal sealed partial class CauseSearch
             .Where(cause => scores.ContainsKey(cause.Key) && cause.Any(allowed))
             .Select(cause => (Rows: cause, Score: Score(cause.First().Entry, scores[cause.Key], text)))
             .OrderByDescending(each => each.Score)
-            .Take(Most)
+            .Take(Max)
             .ToList();
         return
         [
             .. ranked
-                .TakeWhile(each => each.Score >= ranked[0].Score * LeastShare)
+                .TakeWhile(each => each.Score >= ranked[0].Score * MinShare)
                 .Select(
                     (each, at) =>
                         new CauseHit(

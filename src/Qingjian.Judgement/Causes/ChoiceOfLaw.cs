@@ -160,9 +160,9 @@ public static class ChoiceOfLaw
             return Whole(to.Min * fine / from.Min);
         if (to.Min == to.Max)
             return to.Min;
-        if (facts.TablesDiffer || from.Max is not { } most || most == from.Min || to.Max is not { } top)
+        if (facts.TablesDiffer || from.Max is not { } max || max == from.Min || to.Max is not { } top)
             return null;
-        return Whole(to.Min + (top - to.Min) * Math.Min(1, (fine - from.Min) / (most - from.Min)));
+        return Whole(to.Min + (top - to.Min) * Math.Min(1, (fine - from.Min) / (max - from.Min)));
 
         // A difference of less than a yuan comes of the arithmetic.
         decimal Whole(decimal yuan) => Math.Abs(yuan - fine) < 1 ? fine : Math.Round(yuan, 0, MidpointRounding.AwayFromZero);

@@ -82,10 +82,10 @@ public sealed record DiscretionResult(
                 AdjustmentKind.Lighter when Band is { } band => yuan >= band.Min && (yuan < Base.Yuan || yuan == band.Min),
                 _ => yuan >= floor && yuan < Base.Yuan,
             };
-        var least = adjustment == AdjustmentKind.Mitigated ? floor : Math.Max(Base.Yuan - Table.Max * Table.LighterMost / 100m, floor);
+        var min = adjustment == AdjustmentKind.Mitigated ? floor : Math.Max(Base.Yuan - Table.Max * Table.LighterMost / 100m, floor);
         // The suggestion itself is in whole yuan, and may lie half a yuan beyond.
         return (yuan == Final.Yuan && !NeedsCollectiveDiscussion)
-            || (yuan >= least && yuan <= Math.Min(Base.Yuan + Table.Max * Table.HeavierMost / 100m, Table.Max));
+            || (yuan >= min && yuan <= Math.Min(Base.Yuan + Table.Max * Table.HeavierMost / 100m, Table.Max));
     }
 }
 
@@ -194,18 +194,18 @@ public static class Discretion
     {
         if (table.Rounding?.Of(yuan) is not { } rounded)
             return whole;
-        var (least, most) =
+        var (min, max) =
             mitigated ? (0, table.Min)
             : band is { Max: { } top } && yuan >= band.Min ? (band.Min, top)
             : (table.Min, table.Max);
-        var held = Math.Clamp(rounded, least, most);
+        var held = Math.Clamp(rounded, min, max);
         return held == 0 || (mitigated && held == table.Min) ? whole : held;
     }
 
     private static decimal Sum(DiscretionTable table, Dictionary<string, decimal?> weights) => table.Start + (weights.Values.Sum() ?? 0);
 
     // Rounding must not carry a fine over an end of the range that is no whole yuan.
-    private static decimal Whole(decimal yuan, decimal least, decimal most) => Math.Clamp(Math.Round(yuan, 0, MidpointRounding.AwayFromZero), least, most);
+    private static decimal Whole(decimal yuan, decimal min, decimal max) => Math.Clamp(Math.Round(yuan, 0, MidpointRounding.AwayFromZero), min, max);
 
     private static string Considered(DiscretionTable table, IReadOnlyDictionary<string, IReadOnlyList<string>> choices, List<string> unknown)
     {
@@ -271,8 +271,8 @@ public static class Discretion
             unknown.Add(factor.Id);
         var band = (row ?? factor.Mildest).Band!;
         lines.Add($"{factor.Name}：{row?.Text ?? $"未选定，按最轻档“{factor.Mildest.Text}”"}，罚款{band.Said}");
-        var least = band.Least * table.BandUnit;
-        return new(least, Math.Max(least, band.Most * table.BandUnit ?? table.Max));
+        var min = band.Least * table.BandUnit;
+        return new(min, Math.Max(min, band.Most * table.BandUnit ?? table.Max));
     }
 
     private static Outcome<decimal> Computed(DiscretionTable table, Dictionary<string, decimal?> weights, List<string> lines)
@@ -325,18 +325,18 @@ public static class Discretion
             return (0, false, Refusal.OfField("adjustment-percent", "percent", "调整幅度应在0至100%之间，请核对"));
         if (adjustment is { Kind: AdjustmentKind.Lighter, Cut: { } cut })
             return CutBy(table, fine, adjustment.Percent, cut, lines);
-        var most = adjustment.Kind switch
+        var max = adjustment.Kind switch
         {
             AdjustmentKind.Heavier => table.HeavierMost,
             AdjustmentKind.Lighter => table.LighterMost,
             _ => table.MitigatedMost,
         };
         // Between the ends of an interval a person moves freely.
-        var discuss = adjustment.Percent > most && (!table.GivesInterval || adjustment.Kind == AdjustmentKind.Mitigated);
+        var discuss = adjustment.Percent > max && (!table.GivesInterval || adjustment.Kind == AdjustmentKind.Mitigated);
         if (discuss)
         {
             rulings.Add("U11");
-            lines.Add($"调整幅度{Show(adjustment.Percent)}%超出裁量表的{Show(most)}%，须经集体讨论并说明理由");
+            lines.Add($"调整幅度{Show(adjustment.Percent)}%超出裁量表的{Show(max)}%，须经集体讨论并说明理由");
         }
         switch (adjustment.Kind)
         {

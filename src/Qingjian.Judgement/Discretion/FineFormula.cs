@@ -14,16 +14,16 @@ internal static class FineFormula
         High = "HIGH";
 
     private const int Longest = 500,
-        MostExponent = 10,
-        MostPlaces = 8;
+        MaxExponent = 10,
+        MaxPlaces = 8;
 
     private static readonly LogicalExpressionParserOptions Reading = new() { FloatingPointNumberType = FloatingPointNumberType.Decimal };
 
     /// <param name="formula">As the table writes it.</param>
     /// <param name="factors">What each factor counts, by its id in capitals. One that does not apply is null, which counts nought outside a mean.</param>
-    /// <param name="least">The statutory minimum.</param>
-    /// <param name="most">The statutory maximum.</param>
-    public static Outcome<decimal> Compute(string formula, IReadOnlyDictionary<string, decimal?> factors, decimal least, decimal most)
+    /// <param name="min">The statutory minimum.</param>
+    /// <param name="max">The statutory maximum.</param>
+    public static Outcome<decimal> Compute(string formula, IReadOnlyDictionary<string, decimal?> factors, decimal min, decimal max)
     {
         if (formula.Length > Longest)
             return Wrong($"不能超过{Longest}个字符");
@@ -53,8 +53,8 @@ internal static class FineFormula
                 ValueExpression { Value: double number } => number.ToDecimal(),
                 Identifier name => name.Name.ToUpperInvariant() switch
                 {
-                    Low => least,
-                    High => most,
+                    Low => min,
+                    High => max,
                     var id when factors.TryGetValue(id, out var value) => value ?? 0,
                     _ => throw new NotSupportedException($"中的“{name.Name}”不是因素编号，也不是LOW、HIGH"),
                 },
@@ -112,7 +112,7 @@ internal static class FineFormula
             ("floor", [var number]) => Math.Floor(Settled(number)),
             ("ceil", [var number]) => Math.Ceiling(Settled(number)),
             ("round", [var number]) => Math.Round(Settled(number), MidpointRounding.AwayFromZero),
-            ("round", [var number, var places]) => Math.Round(Settled(number), Whole(places, MostPlaces, "保留的小数位数"), MidpointRounding.AwayFromZero),
+            ("round", [var number, var places]) => Math.Round(Settled(number), Whole(places, MaxPlaces, "保留的小数位数"), MidpointRounding.AwayFromZero),
             ("pow" or "floor" or "ceil" or "round", _) => throw new NotSupportedException(
                 "中函数的写法应为pow(数,次数)、floor(数)、ceil(数)、round(数)或者round(数,位数)"
             ),
@@ -123,10 +123,10 @@ internal static class FineFormula
     private static decimal Settled(decimal number) => Math.Round(number, 12);
 
     private static decimal Raised(decimal number, decimal exponent) =>
-        Enumerable.Repeat(number, Whole(exponent, MostExponent, "乘方的次数")).Aggregate(1m, (product, each) => product * each);
+        Enumerable.Repeat(number, Whole(exponent, MaxExponent, "乘方的次数")).Aggregate(1m, (product, each) => product * each);
 
-    private static int Whole(decimal number, int most, string what) =>
-        decimal.IsInteger(number) && number >= 0 && number <= most ? (int)number : throw new NotSupportedException($"中{what}应为0至{most}的整数");
+    private static int Whole(decimal number, int max, string what) =>
+        decimal.IsInteger(number) && number >= 0 && number <= max ? (int)number : throw new NotSupportedException($"中{what}应为0至{max}的整数");
 
     private static NotSupportedException Strange() =>
         new("只能用数字、因素编号、LOW、HIGH、加减乘除、乘方（^）、括号和min、max、mean、pow、floor、ceil、round");

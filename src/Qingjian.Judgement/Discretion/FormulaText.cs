@@ -13,9 +13,9 @@ internal static class FormulaText
 
     /// <param name="formula">One that <see cref="FineFormula"/> has computed.</param>
     /// <param name="factors">What each factor counts, by its id in capitals; null where it does not apply.</param>
-    /// <param name="least">The statutory minimum.</param>
-    /// <param name="most">The statutory maximum.</param>
-    public static string Of(string formula, IReadOnlyDictionary<string, decimal?> factors, decimal least, decimal most)
+    /// <param name="min">The statutory minimum.</param>
+    /// <param name="max">The statutory maximum.</param>
+    public static string Of(string formula, IReadOnlyDictionary<string, decimal?> factors, decimal min, decimal max)
     {
         var parsed = FineFormula.Parse(formula);
         var named = Write(
@@ -35,8 +35,8 @@ internal static class FormulaText
         string Filled(string name) =>
             name switch
             {
-                FineFormula.Low => FineSteps.Yuan(least),
-                FineFormula.High => FineSteps.Yuan(most),
+                FineFormula.Low => FineSteps.Yuan(min),
+                FineFormula.High => FineSteps.Yuan(max),
                 _ => factors[name] is < 0 and var negative ? $"({FineSteps.Number(negative)})" : FineSteps.Number(factors[name] ?? 0),
             };
     }

@@ -28,7 +28,7 @@ public sealed partial record FormQuestion(
 )
 {
     /// <summary>Most entries of a repeat.</summary>
-    public const int MostEntries = 50;
+    public const int MaxEntries = 50;
 
     // [Required] tells the interface document that a field is always written, even as null.
 
@@ -183,7 +183,7 @@ public sealed partial record FormQuestion(
             AnswerType.Time when Clock(answer, "HH:mm") is null => "请填写时刻。",
             AnswerType.Moment when Clock(answer, "yyyy-MM-dd'T'HH:mm") is null => "请填写日期和时刻。",
             AnswerType.Position when Degrees(answer) is null => "请先写经度，再写纬度，如109.94,33.87。",
-            AnswerType.Repeat when answer != "0" && Entries(answer) == 0 => $"请填写0至{MostEntries}的整数。",
+            AnswerType.Repeat when answer != "0" && Entries(answer) == 0 => $"请填写0至{MaxEntries}的整数。",
             _ => null,
         };
 
@@ -194,7 +194,7 @@ public sealed partial record FormQuestion(
     internal static string[] Chosen(string answer) => answer.Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
     internal static int Entries(string answer) =>
-        answer is [not '0', ..] && int.TryParse(answer, NumberStyles.None, CultureInfo.InvariantCulture, out var count) && count <= MostEntries ? count : 0;
+        answer is [not '0', ..] && int.TryParse(answer, NumberStyles.None, CultureInfo.InvariantCulture, out var count) && count <= MaxEntries ? count : 0;
 
     internal bool IsTime() => AnswerType is AnswerType.Day or AnswerType.Time or AnswerType.Moment;
 

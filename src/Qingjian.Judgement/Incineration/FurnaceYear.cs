@@ -93,11 +93,11 @@ public sealed record FurnaceYear(IReadOnlyDictionary<DateTime, FurnaceHour> Hour
             // Too much dust, or no valid value of it: judged, and the account is not used.
             if (marked == 0)
                 continue;
-            if (account.ParticulateThrough is { } most && !(particulate <= most))
+            if (account.ParticulateThrough is { } max && !(particulate <= max))
             {
                 vain = particulate is null
                     ? "没有有效的颗粒物小时均值"
-                    : $"颗粒物小时均值{VerdictJson.Plain(particulate.Value)}超过{VerdictJson.Plain(most)}mg/m³";
+                    : $"颗粒物小时均值{VerdictJson.Plain(particulate.Value)}超过{VerdictJson.Plain(max)}mg/m³";
                 continue;
             }
             var granted = First(marked, Left(account, hour, books));
@@ -181,9 +181,9 @@ public sealed record FurnaceYear(IReadOnlyDictionary<DateTime, FurnaceHour> Hour
     private static int Left(FurnaceAccount account, DateTime hour, Dictionary<(string, DateOnly), AccountUse> books) =>
         account.Minutes - (books.GetValueOrDefault((account.Code, account.PeriodOf(hour)))?.Used ?? 0);
 
-    private static ulong First(ulong minutes, int most)
+    private static ulong First(ulong minutes, int max)
     {
-        while (BitOperations.PopCount(minutes) > Math.Max(0, most))
+        while (BitOperations.PopCount(minutes) > Math.Max(0, max))
             minutes &= ~(1UL << (63 - BitOperations.LeadingZeroCount(minutes)));
         return minutes;
     }

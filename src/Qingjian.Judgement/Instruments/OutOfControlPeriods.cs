@@ -64,8 +64,8 @@ public static class OutOfControlPeriods
                 (open, passed) = (null, check.At);
             }
             var next = at + 1 < checks.Count ? checks[at + 1].At : until;
-            if (open is null && days is { } most && next > check.At.AddDays(most))
-                open = new(check.Factor, check.At.AddDays(most), null, $"{Word(check.Kind, rule)}已满{most}天未做（上次为{check.At:M月d日HH:mm}）", check.Id);
+            if (open is null && days is { } max && next > check.At.AddDays(max))
+                open = new(check.Factor, check.At.AddDays(max), null, $"{Word(check.Kind, rule)}已满{max}天未做（上次为{check.At:M月d日HH:mm}）", check.Id);
         }
         if (open is not null && open.From < until)
             yield return open;

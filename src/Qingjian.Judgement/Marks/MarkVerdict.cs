@@ -57,7 +57,7 @@ public static class MarkVerdict
         }
         if (day.Late.Count > 0)
         {
-            var most = day.Late.Max(mark => Over(mark, day));
+            var max = day.Late.Max(mark => Over(mark, day));
             verdicts.Add(
                 DayFinding.Of(
                     subject,
@@ -65,7 +65,7 @@ public static class MarkVerdict
                     day.Day,
                     VerdictOutcome.Warning,
                     "mark-late",
-                    most,
+                    max,
                     "hours-late",
                     "小时",
                     0,
@@ -83,7 +83,7 @@ public static class MarkVerdict
                     ["M36"],
                     string.Create(
                         CultureInfo.InvariantCulture,
-                        $"{BeijingTime.InChinese(day.Day)}，有{day.Late.Count}项标记在时限{limit}之后作出，最多超过{most:0.#}小时；逾期标记经审核采纳后才生效。"
+                        $"{BeijingTime.InChinese(day.Day)}，有{day.Late.Count}项标记在时限{limit}之后作出，最多超过{max:0.#}小时；逾期标记经审核采纳后才生效。"
                     )
                 )
             );

@@ -4,7 +4,7 @@ namespace Qingjian.Judgement;
 /// neither makes a further analysis (ruling M53).</summary>
 internal static class Analyses
 {
-    private const int LeastStretches = 3;
+    private const int MinStretches = 3;
 
     /// <summary>Places of the hours with an analysis of their own, in order, and how many hours usually lie between two.</summary>
     internal static (IReadOnlyList<int> At, int Apart) Of(IReadOnlyList<SeriesHour> hours)
@@ -12,7 +12,7 @@ internal static class Analyses
         var valued = Enumerable.Range(0, hours.Count).Where(at => hours[at].Value is not null).ToList();
         var stretches = Stretches(hours, valued);
         // Without sampling times the usual length of a stretch of equal values tells how long one is carried on.
-        var carried = stretches.Count < LeastStretches ? 1 : Middle([.. stretches.Select(stretch => stretch.Count)]);
+        var carried = stretches.Count < MinStretches ? 1 : Middle([.. stretches.Select(stretch => stretch.Count)]);
         var own = stretches.SelectMany(stretch => stretch.Where((at, n) => hours[at].Sample is null ? n % carried == 0 : n == 0)).ToList();
         var apart = own.Count < 2 ? 1 : Middle([.. own.Zip(own.Skip(1), (one, next) => (int)(hours[next].Start - hours[one].Start).TotalHours)]);
         return (own, apart);

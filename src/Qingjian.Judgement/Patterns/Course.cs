@@ -82,8 +82,8 @@ internal sealed record Course(FactorSeries Series, DateTime First, double[] Valu
         var steps = new double[Values.Length];
         for (var at = 0; at < Values.Length; at++)
             steps[at] = at > 0 && Values[at] != Values[at - 1] ? Math.Abs(Values[at] - Values[at - 1]) : double.NaN;
-        var least = Robust.Quantile(steps, 0.01);
-        return Math.Max(double.IsNaN(least) ? 0 : least, Math.Max((double)Series.LastDecimal, 1e-9));
+        var min = Robust.Quantile(steps, 0.01);
+        return Math.Max(double.IsNaN(min) ? 0 : min, Math.Max((double)Series.LastDecimal, 1e-9));
     }
 
     /// <summary>Whether two values differ by a share of the greater, or by as many units of pH as count the same.</summary>

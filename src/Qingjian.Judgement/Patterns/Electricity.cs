@@ -128,21 +128,21 @@ public static class Electricity
         return hits;
     }
 
-    private static IEnumerable<List<PowerHour>> Runs(IReadOnlyList<PowerHour> hours, Func<PowerHour, bool> wanted, int least)
+    private static IEnumerable<List<PowerHour>> Runs(IReadOnlyList<PowerHour> hours, Func<PowerHour, bool> wanted, int min)
     {
         var run = new List<PowerHour>();
         foreach (var hour in hours)
         {
             if (run.Count > 0 && (!wanted(hour) || hour.Start != run[^1].Start.AddHours(1)))
             {
-                if (run.Count >= least)
+                if (run.Count >= min)
                     yield return run;
                 run = [];
             }
             if (wanted(hour))
                 run.Add(hour);
         }
-        if (run.Count >= least)
+        if (run.Count >= min)
             yield return run;
     }
 }

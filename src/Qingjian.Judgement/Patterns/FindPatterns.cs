@@ -97,7 +97,7 @@ public static class FindPatterns
     internal static FactorSeries Since(FactorSeries series, DateTime from) => series with { Hours = [.. series.Hours.Skip(Place(series, from))] };
 
     /// <summary>Stretches of successive hours that fulfil a condition, at least so long.</summary>
-    internal static IEnumerable<(int From, int Count)> Runs(IReadOnlyList<SeriesHour> hours, int least, Func<SeriesHour, bool> wanted)
+    internal static IEnumerable<(int From, int Count)> Runs(IReadOnlyList<SeriesHour> hours, int min, Func<SeriesHour, bool> wanted)
     {
         var from = -1;
         for (var at = 0; at <= hours.Count; at++)
@@ -107,7 +107,7 @@ public static class FindPatterns
                 from = at;
             if (goesOn || from < 0)
                 continue;
-            if (at - from >= least)
+            if (at - from >= min)
                 yield return (from, at - from);
             // A gap in time may begin the next run at once.
             from = at < hours.Count && wanted(hours[at]) ? at : -1;

@@ -73,8 +73,8 @@ internal static class Level
         }
         var constant = rule.Patterns["P02"];
         var analysed = series.Medium == Medium.Water && series.Factor != WaterFlow;
-        var least = constant.Count(series.Medium == Medium.Water ? "hours_water" : "hours_air");
-        foreach (var (from, count, range) in analysed ? Equal(series, least) : Narrow(series, least, series.LastDecimal, inclusive: true))
+        var min = constant.Count(series.Medium == Medium.Water ? "hours_water" : "hours_air");
+        foreach (var (from, count, range) in analysed ? Equal(series, min) : Narrow(series, min, series.LastDecimal, inclusive: true))
             if (
                 series.Hours[from].Value > 0m
                 && !AtDetectionLimit(series.Hours.Skip(from).Take(count).Max(hour => hour.Value)!.Value, series.DetectionLimit, series.LastDecimal)
@@ -86,7 +86,7 @@ internal static class Level
                     count,
                     range,
                     series.LastDecimal,
-                    count / (2m * least),
+                    count / (2m * min),
                     $"连续{count}小时{(analysed ? "分析结果" : "数值")}恒定，最大与最小相差{FindPatterns.Show(range)}"
                 );
     }
@@ -105,7 +105,7 @@ internal static class Level
         );
 
     // Stretches of successive analyses that lie within one last decimal, from the first hour to the last.
-    private static IEnumerable<(int From, int Count, decimal Range)> Equal(FactorSeries series, int least)
+    private static IEnumerable<(int From, int Count, decimal Range)> Equal(FactorSeries series, int min)
     {
         var (own, apart) = Analyses.Of(series.Hours);
         for (var from = 0; from < own.Count; )
@@ -118,14 +118,14 @@ internal static class Level
                     break;
                 (low, high) = (Math.Min(low, next), Math.Max(high, next));
             }
-            if (end - from >= least)
+            if (end - from >= min)
                 yield return (own[from], own[end - 1] - own[from] + 1, high - low);
-            from = end - from >= least ? end : from + 1;
+            from = end - from >= min ? end : from + 1;
         }
     }
 
     // Longest stretches whose values lie within a range of one another, at least so long, not overlapping.
-    private static IEnumerable<(int From, int Count, decimal Range)> Narrow(FactorSeries series, int least, decimal width, bool inclusive)
+    private static IEnumerable<(int From, int Count, decimal Range)> Narrow(FactorSeries series, int min, decimal width, bool inclusive)
     {
         var hours = series.Hours;
         for (var from = 0; from < hours.Count; )
@@ -143,7 +143,7 @@ internal static class Level
                     break;
                 (low, high) = (lower, higher);
             }
-            if (end - from >= least)
+            if (end - from >= min)
             {
                 yield return (from, end - from, high - low);
                 from = end;

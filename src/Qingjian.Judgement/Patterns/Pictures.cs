@@ -26,7 +26,7 @@ public sealed record Picture(string Title, string Note, IReadOnlyList<PictureLin
 public static class Pictures
 {
     /// <summary>Days of a long hit that are drawn.</summary>
-    public const int MostDays = 14;
+    public const int MaxDays = 14;
 
     private const int Day = 24;
 
@@ -45,7 +45,7 @@ public static class Pictures
             return null;
         var (from, until) = (course.At(hit.From), course.At(hit.To));
         var room = hit.Code is "P30" or "P32" or "P33" or "P35" or "P36" or "P37" ? 4 * Day : Day + Day / 2;
-        var (first, last) = (Math.Max(0, from - room), Math.Min(course.Values.Length, Math.Min(until + Day, from + MostDays * Day)));
+        var (first, last) = (Math.Max(0, from - room), Math.Min(course.Values.Length, Math.Min(until + Day, from + MaxDays * Day)));
         var measured = Measured(course, first, last);
 
         // Each day by what was known when it ended, as it was judged.
@@ -166,7 +166,7 @@ public static class Pictures
     {
         var course = Course.Of(factors).Single(each => each.Factor == twin.Other.Factor);
         var first = Math.Max(0, course.At(twin.Day) - Day / 2);
-        var own = Measured(course, first, Math.Min(course.Values.Length, Math.Min(course.At(until), first + MostDays * Day)));
+        var own = Measured(course, first, Math.Min(course.Values.Length, Math.Min(course.At(until), first + MaxDays * Day)));
         var other = own.Points.Select(point => new PicturePoint(point.At, Shown(twin.Scale * twin.Other.At(point.At.AddHours(-twin.Lag)) + twin.Offset)));
         return new("两家企业的曲线", "虚线是另一家企业的曲线，已按比例、差值和时差对齐", [own, new(plant, true, [.. other])]);
     }

@@ -59,7 +59,7 @@ internal static class Robust
     }
 
     /// <summary>Pearson's correlation over the hours that both have; 0 where one does not move, or they are too few.</summary>
-    internal static double Correlation(ReadOnlySpan<double> one, ReadOnlySpan<double> other, int least = 0)
+    internal static double Correlation(ReadOnlySpan<double> one, ReadOnlySpan<double> other, int min = 0)
     {
         var (n, x, y, xx, yy, xy) = (0, 0.0, 0.0, 0.0, 0.0, 0.0);
         for (var at = 0; at < one.Length; at++)
@@ -72,7 +72,7 @@ internal static class Robust
             (xx, yy, xy) = (xx + a * a, yy + b * b, xy + a * b);
         }
         var spread = (n * xx - x * x) * (n * yy - y * y);
-        return spread > 0 && n >= least ? (n * xy - x * y) / Math.Sqrt(spread) : 0;
+        return spread > 0 && n >= min ? (n * xy - x * y) / Math.Sqrt(spread) : 0;
     }
 
     /// <summary>Regression with a constant, learnt from the first hours by reweighted least squares with Cauchy weights (Holland and Welsch 1977).</summary>

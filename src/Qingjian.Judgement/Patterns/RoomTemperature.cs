@@ -5,7 +5,7 @@ internal static class RoomTemperature
 {
     private const int Day = 24,
         UsualDays = 14,
-        LeastHours = 3 * Day;
+        MinHours = 3 * Day;
 
     internal static IEnumerable<PatternHit> In(IReadOnlyList<Course> courses, DateTime from, PatternRule rule)
     {
@@ -19,7 +19,7 @@ internal static class RoomTemperature
         {
             var (day, before) = (water.Between(at, at + Day).ToArray(), water.Between(at - UsualDays * Day, at).ToArray());
             // Water that stands takes the temperature of its surroundings by itself; the course has no values for those hours.
-            if (Robust.Known(day) < Day * 3 / 4 || Robust.Known(before) < LeastHours)
+            if (Robust.Known(day) < Day * 3 / 4 || Robust.Known(before) < MinHours)
                 continue;
             var (low, high, usual) = (Robust.Quantile(day, 0), Robust.Quantile(day, 1), Robust.Median(before));
             var apart = Math.Max(low - usual, usual - high);

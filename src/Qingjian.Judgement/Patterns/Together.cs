@@ -10,10 +10,10 @@ internal static class Together
     private static IEnumerable<PatternHit> Flat(IReadOnlyList<FactorSeries> factors, PatternRule rule)
     {
         var pattern = rule.Patterns["P07"];
-        var (least, needed) = (pattern.Count("hours"), pattern.Count("factors"));
+        var (min, needed) = (pattern.Count("hours"), pattern.Count("factors"));
         var begins = new Dictionary<DateTime, List<(string Factor, int Count)>>();
         foreach (var series in factors)
-        foreach (var (from, count) in FlatRuns(series, least))
+        foreach (var (from, count) in FlatRuns(series, min))
         {
             if (!begins.TryGetValue(series.Hours[from].Start, out var list))
                 begins[series.Hours[from].Start] = list = [];
@@ -80,7 +80,7 @@ internal static class Together
         return first == 0 || second == 0 ? null : (both / Math.Sqrt(first * second)).ToDecimal();
     }
 
-    private static IEnumerable<(int From, int Count)> FlatRuns(FactorSeries series, int least)
+    private static IEnumerable<(int From, int Count)> FlatRuns(FactorSeries series, int min)
     {
         for (var from = 0; from < series.Hours.Count; )
         {
@@ -92,7 +92,7 @@ internal static class Together
                 && series.Hours[end].Start == series.Hours[end - 1].Start.AddHours(1)
             )
                 end++;
-            if (end - from >= least)
+            if (end - from >= min)
                 yield return (from, end - from);
             from = end;
         }

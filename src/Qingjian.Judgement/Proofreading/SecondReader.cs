@@ -9,7 +9,7 @@ public sealed class SecondReader(Rulebook book, IStatuteShelf shelf)
     public const int Longest = 30_000;
 
     /// <summary>Violations in one paper.</summary>
-    public const int MostCharges = 20;
+    public const int MaxCharges = 20;
 
     /// <summary>What the text says, or why it is no paper that can be checked.</summary>
     public Outcome<PaperReading> Read(string text)

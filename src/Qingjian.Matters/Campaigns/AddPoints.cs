@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Campaigns;
 internal static partial class AddPoints
 {
     /// <summary>Points that one campaign may have.</summary>
-    public const int Most = 5000;
+    public const int Max = 5000;
 
     public const string Outside = "位置不在管辖范围内，请核对经度和纬度是否填反。";
 
@@ -92,8 +92,8 @@ internal static partial class AddPoints
                 )
                 .ToProblem();
         var fresh = Fresh(found, there);
-        if (there.Count + fresh.Count > Most)
-            return Refusal.Of("campaign-many", $"一次行动最多{Most}个点位，这次会达到{there.Count + fresh.Count}个，请用条件更窄的标签。").ToProblem();
+        if (there.Count + fresh.Count > Max)
+            return Refusal.Of("campaign-many", $"一次行动最多{Max}个点位，这次会达到{there.Count + fresh.Count}个，请用条件更窄的标签。").ToProblem();
         foreach (var point in fresh)
             points.AddNew(point, "add", $"列入{campaign.Title}");
         campaign.Guests = NameList.Of([.. NameList.In(campaign.Guests), .. fresh.Select(point => point.Division[..6])]);

@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Campaigns;
 /// <summary>添加考点, one or a table of them. Whatever operates within their rings becomes a point.</summary>
 internal sealed class AddSites(ExamRings rings, IDivisions divisions) : EntityAction<Campaign, AddSites.Request>
 {
-    private const int Most = 300;
+    private const int Max = 300;
 
     internal sealed record Request(
         long Version,
@@ -35,8 +35,8 @@ internal sealed class AddSites(ExamRings rings, IDivisions divisions) : EntityAc
         )
             return why;
         var there = await rings.Sites(entity.Id, work.Cancellation);
-        if (places.Count == 0 || there.Count + places.Count > Most)
-            return Refusal.OfField("campaign-places", "places", $"一次行动可以有1到{Most}个考点。");
+        if (places.Count == 0 || there.Count + places.Count > Max)
+            return Refusal.OfField("campaign-places", "places", $"一次行动可以有1到{Max}个考点。");
         var names = there.Select(site => UserInput.NameKey(site.Name)).ToHashSet();
         if (places.Find(place => !names.Add(UserInput.NameKey(place.Name))) is { } twice)
             return Refusal.OfField("campaign-places", "places", $"已经有考点“{twice.Name}”；同名的请加上区县或者校区。");

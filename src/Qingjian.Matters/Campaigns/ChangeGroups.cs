@@ -57,7 +57,7 @@ internal sealed class SharePoints(MattersDb db) : EntityAction<Campaign, SharePo
     internal sealed record Request(
         long Version,
         [FormField("调入的检查组", MaxLength = 30)] string To,
-        [FormField("点位数", Min = 1, Max = AddPoints.Most)] int Count,
+        [FormField("点位数", Min = 1, Max = AddPoints.Max)] int Count,
         [FormField("调出的检查组", MaxLength = 30, Optional = true, Hint = "不选为还没有分组的点位")] string? From = null
     ) : IRequest;
 

@@ -9,7 +9,7 @@ internal sealed class ExamInbox(MattersDb db) : IInboxSource
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.HandleTasks))
             return InboxSlice.Empty;
@@ -46,6 +46,6 @@ internal sealed class ExamInbox(MattersDb db) : IInboxSource
                     }
                 );
         }
-        return new([.. rows.OrderBy(row => row.DueAt).Take(most)], rows.Count);
+        return new([.. rows.OrderBy(row => row.DueAt).Take(max)], rows.Count);
     }
 }

@@ -25,8 +25,8 @@ internal sealed class ExamRings(MattersDb db, ISources sources)
             )
             .OfType<CampaignPoint>();
         var fresh = AddPoints.Fresh([.. found], there);
-        if (there.Count + fresh.Count > AddPoints.Most)
-            return Refusal.OfField("campaign-many", "radius", $"一次行动最多{AddPoints.Most}个点位，请缩小半径。");
+        if (there.Count + fresh.Count > AddPoints.Max)
+            return Refusal.OfField("campaign-many", "radius", $"一次行动最多{AddPoints.Max}个点位，请缩小半径。");
         foreach (var point in fresh)
             work.Create(point, "add", $"在{point.Near}周边，列入{campaign.Title}");
         campaign.Guests = NameList.Of([.. NameList.In(campaign.Guests), .. fresh.Select(point => point.Division[..6])]);

@@ -21,8 +21,8 @@ internal sealed class ComplaintProgress(
 {
     private const int EarlierDays = 183,
         NearMetres = 300,
-        MostPhotos = 6,
-        MostDaysShown = 31;
+        MaxPhotos = 6,
+        MaxDaysShown = 31;
 
     /// <param name="MayReview">The caller's reply passes its findings and closes it.</param>
     /// <param name="MaySendBack">He can have the officers go again.</param>
@@ -163,7 +163,7 @@ internal sealed class ComplaintProgress(
             law.Sources(db.Today).Element(one.Kind.Element()),
             feedback,
             open && last is { } due ? timetable.ReplyBy(due, reports > db.Now && seen is null ? reports.Value : db.Now) : null,
-            [.. Enumerable.Range(0, MostDaysShown).Select(BeijingTime.DayOf(one.ReceivedAt).AddDays).Where(day => !timetable.IsWorkday(day))],
+            [.. Enumerable.Range(0, MaxDaysShown).Select(BeijingTime.DayOf(one.ReceivedAt).AddDays).Where(day => !timetable.IsWorkday(day))],
             task is null ? null : await SentOn(task, ct),
             seen,
             problems,
@@ -217,7 +217,7 @@ internal sealed class ComplaintProgress(
             task.Measures ?? "",
             record?.Checklist?.Asked(answers).Count(each => each.Answer is { Answer.Length: > 0 }) ?? 0,
             [.. record?.Checklist?.Findings(answers).Select(each => each.Answer.Note.Length > 0 ? each.Answer.Note : each.Question.Question) ?? []],
-            [.. pictures.Take(MostPhotos).Select(photo => new Photo(photo.ShownFileId ?? photo.FileId, photo.Subject))]
+            [.. pictures.Take(MaxPhotos).Select(photo => new Photo(photo.ShownFileId ?? photo.FileId, photo.Subject))]
         );
 
         static bool Film(string name) => Path.GetExtension(name).ToUpperInvariant() is ".MP4" or ".MOV" or ".WEBM" or ".AVI";

@@ -7,7 +7,7 @@ namespace Qingjian.Matters.Complaints;
 internal static class FollowComplaint
 {
     /// <summary>Pictures and films of one complaint.</summary>
-    private const int MostFiles = 9;
+    private const int MaxFiles = 9;
 
     /// <param name="Seen">Officers have been there.</param>
     /// <param name="ReviewBy">Last day to ask for 复查, after that for 复核.</param>
@@ -45,8 +45,8 @@ internal static class FollowComplaint
             .MapPost("/{code}/files", Add)
             .Open()
             .DisableAntiforgery()
-            .AtMost(SendComplaint.MostAnHour * MostFiles, "这个网络一小时内上传的文件太多，请稍后再传。")
-            .WithMetadata(new FileSizeLimit(FileKinds.Most))
+            .AtMost(SendComplaint.MaxAnHour * MaxFiles, "这个网络一小时内上传的文件太多，请稍后再传。")
+            .WithMetadata(new FileSizeLimit(FileKinds.Max))
             .WithSummary("凭查询码补充投诉举报的附件");
         complaints.MapPost("/{code}/rate", Rate).Open().WithSummary("凭查询码评价答复");
     }
@@ -107,15 +107,15 @@ internal static class FollowComplaint
         var system = scope.ServiceProvider;
         if (await Find(system, code, ct) is not { } found)
             return Problems.NotFound();
-        if (found.FileIds.Count >= MostFiles)
-            return Refusal.Of("complaint-files", $"一件投诉最多附{MostFiles}个文件。").ToProblem();
+        if (found.FileIds.Count >= MaxFiles)
+            return Refusal.Of("complaint-files", $"一件投诉最多附{MaxFiles}个文件。").ToProblem();
         // All that can refuse is asked before.
         var workflow = system.GetRequiredService<Workflow<Complaint>>();
         if ((Unwanted(file.ContentType) ?? await workflow.StateRefusal<AddToComplaint>(found, ct)) is { } said)
             return said.ToProblem();
         await using var content = file.OpenReadStream();
         var name = InformantFiles.PlainName(file.FileName, found.FileIds.Count);
-        var saved = await system.GetRequiredService<FileStore>().Save(content, name, found.Division, null, FileKinds.Most, Unwanted, ct);
+        var saved = await system.GetRequiredService<FileStore>().Save(content, name, found.Division, null, FileKinds.Max, Unwanted, ct);
         if (!saved.Try(out var kept, out var why))
             return why.ToProblem();
         var added = false;

@@ -153,14 +153,14 @@ internal static class ListComplaints
     /// <summary>The first sentence, or as many of its clauses as make a heading.</summary>
     public static string GistOf(string text)
     {
-        const int most = 32;
+        const int max = 32;
         text = ProposeDispatch.WithoutOpening(text);
         var sentence = text.Split(['。', '！', '？', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
             .FirstOrDefault(each => each.Length > 5, text);
-        if (sentence.Length <= most)
+        if (sentence.Length <= max)
             return sentence;
-        var comma = sentence.LastIndexOfAny(['，', '；', ','], most);
-        return comma > most / 2 ? sentence[..comma] : $"{sentence[..(char.IsLowSurrogate(sentence[most]) ? most - 1 : most)]}…";
+        var comma = sentence.LastIndexOfAny(['，', '；', ','], max);
+        return comma > max / 2 ? sentence[..comma] : $"{sentence[..(char.IsLowSurrogate(sentence[max]) ? max - 1 : max)]}…";
     }
 
     public static void Map(RouteGroupBuilder complaints)

@@ -19,7 +19,7 @@ internal sealed partial class ProposeDispatch(
 )
 {
     private const int Metres = 1000,
-        MostSuspects = 3,
+        MaxSuspects = 3,
         ShortName = 4;
 
     /// <summary>Asked for in place of an enterprise where it is left to the visit.</summary>
@@ -148,7 +148,7 @@ internal sealed partial class ProposeDispatch(
         return
         [
             .. found
-                .Take(MostSuspects)
+                .Take(MaxSuspects)
                 .Select((each, at) => new Suspect(each.Firm.Id, each.Firm.Name, each.Why, sure && at == 0, each.Firm.Longitude, each.Firm.Latitude)),
         ];
     }

@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Complaints;
 internal static class SendComplaint
 {
     /// <summary>Complaints from one address in an hour: a family or an office, not a program.</summary>
-    public const int MostAnHour = 20;
+    public const int MaxAnHour = 20;
 
     /// <param name="Division">County; found by the place on the map when it is not given, or without borders the installation's own division.</param>
     /// <param name="Longitude">Degrees; those of a telephone and of the map agree with CGCS2000.</param>
@@ -47,7 +47,7 @@ internal static class SendComplaint
         complaints
             .MapPost("/", Send)
             .Open()
-            .AtMost(MostAnHour, "这个网络一小时内发来的投诉太多，请稍后再发；急的请拨打12369。")
+            .AtMost(MaxAnHour, "这个网络一小时内发来的投诉太多，请稍后再发；急的请拨打12369。")
             .WithSummary("公众提交投诉举报");
     }
 

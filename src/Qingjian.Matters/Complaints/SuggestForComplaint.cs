@@ -7,8 +7,8 @@ namespace Qingjian.Matters.Complaints;
 /// within a complaint can bring about is a wrong choice, which a person sees.</summary>
 internal sealed partial class SuggestForComplaint(MattersDb db, LanguageModel model, ISources sources, IDivisions divisions)
 {
-    private const int MostCandidates = 20,
-        MostShown = 24;
+    private const int MaxCandidates = 20,
+        MaxShown = 24;
 
     private const string Instruction = """
         你协助生态环境局给群众举报分类。根据“事发地点”和“反映内容”，从“可选类别”“可选区县”“可选企业”中各选一项。
@@ -100,7 +100,7 @@ internal sealed partial class SuggestForComplaint(MattersDb db, LanguageModel mo
     private static Choice? Among(List<Choice> offered, string? said) =>
         said is null or "" or "null" or "0" or "无" or "未知" or "不详" ? null
         : offered.FindAll(each => UserInput.NameKey(each.Word) == UserInput.NameKey(said)) is [var only] ? only
-        : new(null, string.Concat(said.EnumerateRunes().Take(MostShown)));
+        : new(null, string.Concat(said.EnumerateRunes().Take(MaxShown)));
 
     // The sources of the caller's area whose names share pairs of characters with the complaint. A rare pair counts for more.
     private async Task<List<Choice>> Candidates(string told, CancellationToken ct)
@@ -117,7 +117,7 @@ internal sealed partial class SuggestForComplaint(MattersDb db, LanguageModel mo
             .. firms
                 .OrderByDescending(each => each.Shared.Sum(pair => 1.0 / bearers[pair]))
                 .ThenBy(each => each.Firm.Name, StringComparer.Ordinal)
-                .Take(MostCandidates)
+                .Take(MaxCandidates)
                 .Select(each => new Choice(each.Firm.Id, each.Firm.Name, divisions.Find(ListComplaints.CountyOf(each.Firm.Division))?.Name)),
         ];
     }

@@ -3,13 +3,13 @@ namespace Qingjian.Matters.Complaints;
 /// <summary>Counts the steps of a complaint back from its last day, in working days.</summary>
 internal sealed class Timetable(Rulebook book)
 {
-    private static readonly TimeSpan LeastForVisit = TimeSpan.FromHours(20);
+    private static readonly TimeSpan MinForVisit = TimeSpan.FromHours(20);
 
     /// <summary>When the officers report: two working days before, or as much later as a visit needs. Null once the last day has passed.</summary>
     public DateTimeOffset? FeedbackBy(DateTimeOffset last, DateTimeOffset now) =>
         last <= now ? null
-        : Before(last, 2) >= now + LeastForVisit ? Before(last, 2)
-        : Before(last, 1) >= now + LeastForVisit ? Before(last, 1)
+        : Before(last, 2) >= now + MinForVisit ? Before(last, 2)
+        : Before(last, 1) >= now + MinForVisit ? Before(last, 1)
         : last;
 
     /// <summary>When the reply should leave: a working day before, unless the officers report later.</summary>

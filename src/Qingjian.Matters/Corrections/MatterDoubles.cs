@@ -9,7 +9,7 @@ namespace Qingjian.Matters.Corrections;
 internal static class MatterDoubles
 {
     private const int RecentDays = 30,
-        Most = 500;
+        Max = 500;
 
     public static IServiceCollection AddDoubles(this IServiceCollection services) =>
         services
@@ -30,7 +30,7 @@ internal static class MatterDoubles
         // Each order of a hotline is entered and answered, also where it repeats another.
         if (UserInput.Text(what.OuterNumber) is { Length: > 0 } number)
             near = near.Where(each => each.OuterNumber == null || each.OuterNumber == number);
-        return (await near.OrderByDescending(each => each.ReceivedAt).Take(Most).ToListAsync(ct)).ConvertAll(each => new LikelyDouble(
+        return (await near.OrderByDescending(each => each.ReceivedAt).Take(Max).ToListAsync(ct)).ConvertAll(each => new LikelyDouble(
             each.Number,
             each.State.InChinese(),
             $"/complaints/{each.Id}",
@@ -46,7 +46,7 @@ internal static class MatterDoubles
             .Clues.AsNoTracking()
             .Where(each => each.Division == what.Division || (what.EnterpriseId != null && each.EnterpriseId == what.EnterpriseId))
             .Where(each => each.RegisteredAt >= since || each.FilingDone == null);
-        return (await near.OrderByDescending(each => each.RegisteredAt).Take(Most).ToListAsync(ct)).ConvertAll(each => new LikelyDouble(
+        return (await near.OrderByDescending(each => each.RegisteredAt).Take(Max).ToListAsync(ct)).ConvertAll(each => new LikelyDouble(
             each.Number,
             each.State.InChinese(),
             $"/clues/{each.Id}",
@@ -62,7 +62,7 @@ internal static class MatterDoubles
             .Tasks.AsNoTracking()
             .Where(each => each.EnterpriseId != null && each.EnterpriseId == what.EnterpriseId)
             .Where(each => each.FeedbackAt == null && each.ArrivedAt == null && each.State != TaskState.Dismissed && each.State != TaskState.Closed);
-        return (await near.OrderByDescending(each => each.InitiatedAt).Take(Most).ToListAsync(ct)).ConvertAll(each => new LikelyDouble(
+        return (await near.OrderByDescending(each => each.InitiatedAt).Take(Max).ToListAsync(ct)).ConvertAll(each => new LikelyDouble(
             each.Number,
             each.State.InChinese(),
             $"/tasks/{each.Id}",
@@ -78,7 +78,7 @@ internal static class MatterDoubles
             .AsNoTracking()
             .Where(each => each.Division == what.Division || (what.EnterpriseId != null && each.EnterpriseId == what.EnterpriseId))
             .Where(each => each.State != ProblemState.Withdrawn && (each.ListedAt >= since || each.State != ProblemState.Closed));
-        return (await near.OrderByDescending(each => each.ListedAt).Take(Most).ToListAsync(ct)).ConvertAll(each => new LikelyDouble(
+        return (await near.OrderByDescending(each => each.ListedAt).Take(Max).ToListAsync(ct)).ConvertAll(each => new LikelyDouble(
             each.Number,
             each.State.InChinese(),
             $"/problems/{each.Id}",

@@ -7,12 +7,12 @@ namespace Qingjian.Matters.Drafting;
 /// its words. Only what is in force on the day is chosen.</summary>
 internal static partial class ArticlesForQuestion
 {
-    private const int Most = 10;
-    private const int MostCauses = 2;
-    private const int MostLetters = 9000;
+    private const int Max = 10;
+    private const int MaxCauses = 2;
+    private const int MaxLetters = 9000;
 
     // An article with less of a question's words is taken to be about something else.
-    private const double LeastWords = 0.12;
+    private const double MinWords = 0.12;
 
     private static readonly (string Said, string Written)[] Spoken =
     [
@@ -35,15 +35,15 @@ internal static partial class ArticlesForQuestion
         var words = Asking.Replace(Spoken.Aggregate(asked.Plain, (text, one) => Regex.Replace(text, one.Said, $" {one.Written} ")), " ").ToLowerInvariant();
         var byWords = SearchStatutes
             .Weigh(words, [.. statutes.All.Where(text => text.HoldsOn(day))], day, statutes, [])
-            .Articles.Where(each => each.Words >= LeastWords)
+            .Articles.Where(each => each.Words >= MinWords)
             // Rules that are all about the matter must not crowd out the one article of the law above them.
             .GroupBy(each => each.Hit.Law)
-            .SelectMany(law => law.OrderByDescending(each => each.Words).Take(Most / 2))
+            .SelectMany(law => law.OrderByDescending(each => each.Words).Take(Max / 2))
             .OrderByDescending(each => each.Words)
-            .Take(Most)
+            .Take(Max)
             .Select(each => new ShownArticle(statutes.On(each.Hit.Law, day)!, each.Hit.Article))
             .ToList();
-        var described = causes.Search(words, "", day).Where(hit => hit.Sure || OfPenalty.IsMatch(question)).Take(MostCauses);
+        var described = causes.Search(words, "", day).Where(hit => hit.Sure || OfPenalty.IsMatch(question)).Take(MaxCauses);
         var named = asked
             .Mentions.OfType<CitedLaw>()
             .SelectMany(cited => cited.Places.Select(place => place.Citation))
@@ -53,8 +53,8 @@ internal static partial class ArticlesForQuestion
             .ToList();
         var (all, letters) = (named.Select(each => each.Article).OfType<ShownArticle>().Concat(byWords).DistinctBy(each => each.Label), 0);
         return (
-            [.. all.Take(Most).TakeWhile(each => (letters += each.Source().Text.Length) <= MostLetters)],
-            [.. named.Where(each => each.Article is null).Select(each => each.Label).Distinct().Take(Most)]
+            [.. all.Take(Max).TakeWhile(each => (letters += each.Source().Text.Length) <= MaxLetters)],
+            [.. named.Where(each => each.Article is null).Select(each => each.Label).Distinct().Take(Max)]
         );
     }
 

@@ -103,17 +103,17 @@ internal sealed class Candidates(
         {
             var all = objects.FindAll(each => each.Class == ratio.Code);
             var done = drawn.Count(each => !each.CalledOff && each.Class == ratio.Code && (each.Year, each.Quarter) == (year, quarter));
-            var least = scope.IsTargeted ? 0 : Math.Max(0, ratio.For(db.Caller.DivisionCode).Least(all.Count, areas.Count) - done);
+            var min = scope.IsTargeted ? 0 : Math.Max(0, ratio.For(db.Caller.DivisionCode).Least(all.Count, areas.Count) - done);
             // Nobody comes twice in a year while enough others are left.
             var again = drawn.Where(each => each.Year == year).Select(each => each.EnterpriseId).ToHashSet();
             var fresh = all.FindAll(each => !again.Contains(each.Id));
-            if (fresh.Count >= least)
+            if (fresh.Count >= min)
             {
                 leftOut.AddRange(all.Except(fresh).Select(each => new LeftOut(each.Name, "本年度已抽中")));
                 objects.RemoveAll(each => each.Class == ratio.Code && again.Contains(each.Id));
                 all = fresh;
             }
-            quotas.Add(new(ratio.Code, ratio.Name, all.Count, Math.Min(least, all.Count), Math.Min(least, all.Count)));
+            quotas.Add(new(ratio.Code, ratio.Name, all.Count, Math.Min(min, all.Count), Math.Min(min, all.Count)));
         }
 
         if (objects.Count(each => each.Class == Bodies) is > 0 and var serving)

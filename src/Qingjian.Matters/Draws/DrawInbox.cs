@@ -12,7 +12,7 @@ internal sealed class DrawInbox(MattersDb db) : IInboxSource
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         var (caller, now, today) = (db.Caller, db.Now, db.Today);
         if (box != InboxBox.Todo || !(caller.May(Permission.HandleTasks) || caller.May(Permission.TriageClues)))
@@ -45,7 +45,7 @@ internal sealed class DrawInbox(MattersDb db) : IInboxSource
             )
             .Where(same => same.Key.Step is not null)
             .ToList();
-        if (most == 0 || steps.Count == 0)
+        if (max == 0 || steps.Count == 0)
             return new([], steps.Count);
         // The officers of a county go for the city's draw too, which is none of their rows.
         var ids = steps.ConvertAll(same => same.Key.Draw);
@@ -67,6 +67,6 @@ internal sealed class DrawInbox(MattersDb db) : IInboxSource
                 OfAnotherPost = group == WorkGroup.Verify && !caller.May(Permission.DispatchTasks),
             };
         });
-        return new([.. rows.OrderBy(row => row.DueAt).Take(most)], rows.Count);
+        return new([.. rows.OrderBy(row => row.DueAt).Take(max)], rows.Count);
     }
 }

@@ -41,8 +41,8 @@ internal sealed record Ratio(decimal? QuarterPercent = null, int? PerInspectorYe
     /// <summary>The least number of several areas together, divided among them by their objects so that none is lost.</summary>
     public List<int> Shares(IReadOnlyList<int> objects, int inspectors)
     {
-        var (least, all) = (Least(objects.Sum(), inspectors), Math.Max(1, objects.Sum()));
-        int Until(int areas) => (int)Math.Round((decimal)least * objects.Take(areas).Sum() / all, MidpointRounding.AwayFromZero);
+        var (min, all) = (Least(objects.Sum(), inspectors), Math.Max(1, objects.Sum()));
+        int Until(int areas) => (int)Math.Round((decimal)min * objects.Take(areas).Sum() / all, MidpointRounding.AwayFromZero);
         return [.. Enumerable.Range(0, objects.Count).Select(at => Until(at + 1) - Until(at))];
     }
 }

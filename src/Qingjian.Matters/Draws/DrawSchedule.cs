@@ -88,7 +88,7 @@ internal sealed class DrawSchedule
             orderby task.Division
             select new VisitDays.Wanted(task.Id, task.DrawnCrew[0], task.DrawnCrew[1], [.. Days.Where(day => Fits(task, day))]),
         ];
-        return perDay is { } most ? VisitDays.Place(wanted, Booked, most) : VisitDays.Spread(wanted, Days, Booked);
+        return perDay is { } max ? VisitDays.Place(wanted, Booked, max) : VisitDays.Spread(wanted, Days, Booked);
     }
 
     /// <summary>The visits that are not sent or cannot take place as sent, by cause; what only waits to be sent comes last.</summary>

@@ -8,7 +8,7 @@ internal sealed record JointPartner(string Department, IReadOnlyList<string> Ins
 /// <summary>Holds the departments of a joint draw against the register, and offers the inspectors whom they brought before.</summary>
 internal sealed class JointPartners(MattersDb db, IUnits units)
 {
-    private const int MostPeople = 2000;
+    private const int MaxPeople = 2000;
     private const int LongestName = 30;
 
     /// <summary>Under the names that the departments have today, those of the latest draw first. A void draw offers nobody.</summary>
@@ -41,7 +41,7 @@ internal sealed class JointPartners(MattersDb db, IUnits units)
             if (book.Find(partner?.Department, db.Caller.DivisionCode) is not { Own: false } unit)
                 return Refusal.OfField("unit-unknown", "jointInspectors", "请从部门名录中选择本局以外的部门；名录里没有的，先把它加入名录。");
             List<string> names = [.. (partner!.Inspectors ?? []).Select(name => UserInput.Line(name)).Where(name => name.Length > 0).DistinctBy(UserInput.NameKey)];
-            if (names.Count is 0 or > MostPeople || names.Exists(name => name.Length > LongestName))
+            if (names.Count is 0 or > MaxPeople || names.Exists(name => name.Length > LongestName))
                 return Refusal.OfField("joint-inspectors", "jointInspectors", $"请逐个选择{unit.Name}的检查人员，每个姓名不超过{LongestName}个字。");
             read.Add(new(unit.Name, names));
         }

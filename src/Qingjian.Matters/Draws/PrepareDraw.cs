@@ -8,7 +8,7 @@ namespace Qingjian.Matters.Draws;
 internal static class PrepareDraw
 {
     /// <summary>More at once would keep the page waiting for minutes.</summary>
-    private const int Most = 2000;
+    private const int Max = 2000;
 
     /// <summary>No draw is planned further ahead.</summary>
     private const int Years = 2;
@@ -269,8 +269,8 @@ internal static class PrepareDraw
                     $"{quota.Name}有{quota.Objects}家，本季度至少抽{quota.Least}家，请把“{quota.Count}”{(quota.Least == quota.Objects ? $"改为{quota.Least}" : "改到这之间")}。"
                 );
         var all = quotas.Sum(quota => quota.Count);
-        if (all is 0 or > Most)
-            return Refusal.OfField("draw-count", "counts", all == 0 ? "本季度没有需要抽查的对象，要加抽请填写数量。" : $"一次最多抽{Most}家，请分县抽取。");
+        if (all is 0 or > Max)
+            return Refusal.OfField("draw-count", "counts", all == 0 ? "本季度没有需要抽查的对象，要加抽请填写数量。" : $"一次最多抽{Max}家，请分县抽取。");
         if (lists.Areas.Count < team)
             return Refusal.OfField(
                 "draw-inspectors",

@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Draws;
 internal static class VisitDays
 {
     /// <summary>More visits of one inspector on a day are never planned unasked.</summary>
-    private const int MostUnasked = 6;
+    private const int MaxUnasked = 6;
 
     /// <param name="Id">The task.</param>
     /// <param name="Days">Those on which both can go there, in order.</param>
@@ -21,15 +21,15 @@ internal static class VisitDays
     public static Plan Spread(IReadOnlyList<Wanted> wanted, IReadOnlyList<DateOnly> days, IReadOnlyList<Booked> booked)
     {
         List<Wanted> unhindered = [.. wanted.Select(each => each with { Days = days })];
-        var most = 1;
-        while (most < MostUnasked && Place(unhindered, booked, most).Placed.Count < wanted.Count)
-            most++;
-        var plan = Place(wanted, booked, most);
-        return most < MostUnasked && Place(wanted, booked, most + 1) is var fuller && fuller.Placed.Count > plan.Placed.Count ? fuller : plan;
+        var max = 1;
+        while (max < MaxUnasked && Place(unhindered, booked, max).Placed.Count < wanted.Count)
+            max++;
+        var plan = Place(wanted, booked, max);
+        return max < MaxUnasked && Place(wanted, booked, max + 1) is var fuller && fuller.Placed.Count > plan.Placed.Count ? fuller : plan;
     }
 
     /// <summary>Pure: the earliest days on which nobody has more than so many visits. Whoever has the fewest days to choose from comes first.</summary>
-    public static Plan Place(IReadOnlyList<Wanted> wanted, IReadOnlyList<Booked> booked, int most)
+    public static Plan Place(IReadOnlyList<Wanted> wanted, IReadOnlyList<Booked> booked, int max)
     {
         var partners = new Dictionary<(string Person, DateOnly Day), List<string>>();
         foreach (var each in booked)
@@ -37,7 +37,7 @@ internal static class VisitDays
         var placed = new List<(string Id, DateOnly Day)>();
         foreach (var one in wanted.OrderBy(each => each.Days.Count))
         {
-            var open = one.Days.Where(day => With(one.Lead, day).Count < most && With(one.Second, day).Count < most).ToList();
+            var open = one.Days.Where(day => With(one.Lead, day).Count < max && With(one.Second, day).Count < max).ToList();
             if (open.Count == 0)
                 continue;
             var day = open.MinBy(each =>
@@ -48,7 +48,7 @@ internal static class VisitDays
             Book(one.Lead, one.Second, day);
             placed.Add((one.Id, day));
         }
-        return new(most, placed);
+        return new(max, placed);
 
         List<string> With(string person, DateOnly day) => partners.GetValueOrDefault((person, day)) ?? (partners[(person, day)] = []);
 

@@ -10,10 +10,10 @@ internal sealed record ChecklistFlaw(string? ItemId, string Message);
 /// <summary>What a checklist must satisfy before officers answer it, however it was written.</summary>
 internal static class ChecklistFlaws
 {
-    public const int MostQuestions = 500;
-    public const int MostChoices = 200;
+    public const int MaxQuestions = 500;
+    public const int MaxChoices = 200;
     public const int LongestName = 64;
-    private const int MostFacts = 20;
+    private const int MaxFacts = 20;
     private const int LongestTitle = 60;
     private const int LongestVersion = 30;
     private const int LongestText = 1000;
@@ -56,12 +56,12 @@ internal static class ChecklistFlaws
             yield return message;
         if (question.FactorFlaw(codes.Factor) is { } unfit)
             yield return unfit;
-        if (question.Choices.Count > MostChoices)
-            yield return $"最多{MostChoices}个选项，更多的请改用文字题";
+        if (question.Choices.Count > MaxChoices)
+            yield return $"最多{MaxChoices}个选项，更多的请改用文字题";
         if (question.Choices.Contains("") || question.Choices.Distinct().Count() < question.Choices.Count)
             yield return "选项不能空着，也不能重复";
-        if (question.Facts?.Count > MostFacts)
-            yield return $"最多{MostFacts}种情况，更多的请分成几道题";
+        if (question.Facts?.Count > MaxFacts)
+            yield return $"最多{MaxFacts}种情况，更多的请分成几道题";
         if (question.Range?.Least > question.Range?.Most)
             yield return "最小值大于最大值，请改正";
         if (question.Default is { } offered && question.Unreadable(offered) is not null)

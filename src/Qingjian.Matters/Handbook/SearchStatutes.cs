@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Handbook;
 /// <summary>Finds articles by their number, by their words, and by what officers call the causes that cite them.</summary>
 internal static partial class SearchStatutes
 {
-    private const int Most = 50;
+    private const int Max = 50;
     private const int Longest = 200;
     private const string Numeral = "[0-9零〇一二两三四五六七八九十百千]{1,8}";
 
@@ -85,7 +85,7 @@ internal static partial class SearchStatutes
             if (found.Count == 0)
                 absent.Add($"{law}第{written}条");
         }
-        return new([.. hits.Take(Most)], hits.Count, absent, [], false);
+        return new([.. hits.Take(Max)], hits.Count, absent, [], false);
     }
 
     private static Found ByWords(string query, IReadOnlyList<Statute> texts, DateOnly day, Statutes statutes, IReadOnlyList<Cause> causes)
@@ -100,7 +100,7 @@ internal static partial class SearchStatutes
                 .ThenByDescending(each => each.Score)
                 .Select(each => each.Hit),
         ];
-        return new([.. hits.Take(Most)], hits.Count, absent, terms, partly && hits.Count > 0);
+        return new([.. hits.Take(Max)], hits.Count, absent, terms, partly && hits.Count > 0);
     }
 
     /// <summary>BM25 over pairs of neighbouring signs, for Chinese has no blanks. A few thousand articles are read faster than an index is built.</summary>

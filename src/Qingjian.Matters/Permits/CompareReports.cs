@@ -96,14 +96,14 @@ internal sealed class CompareReports(MattersDb db, ISources sources, IEmittedAmo
 /// <summary>A report with its understated lines, the largest gap first.</summary>
 internal sealed record ReportGap(SourceEnterprise Firm, string Period, IReadOnlyList<ComparedAmount> Lines) : PermitQuestion(Firm, $"gap-{Period}")
 {
-    private const int MostNamed = 6;
+    private const int MaxNamed = 6;
 
     public override string Basis =>
         PermitKey.Of(Lines.Select(line => $"{line.Place} {line.Factor} {ComparedAmount.Shown(line.Reported)}").Order(StringComparer.Ordinal));
 
     public override string Facts =>
-        $"{Period}排污许可证执行报告的排放量低于自动监测累计值：{string.Join('；', Lines.Take(MostNamed).Select(line => line.InWords()))}"
-        + (Lines.Count > MostNamed ? $"；另有{Lines.Count - MostNamed}项。" : "。");
+        $"{Period}排污许可证执行报告的排放量低于自动监测累计值：{string.Join('；', Lines.Take(MaxNamed).Select(line => line.InWords()))}"
+        + (Lines.Count > MaxNamed ? $"；另有{Lines.Count - MaxNamed}项。" : "。");
 
     public override string Request => "请说明核算方法，并提供计算过程和相关台账。";
 

@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Permits;
 /// <summary>Types, corrects and removes one report as a whole.</summary>
 internal static class EnterPermitReport
 {
-    private const int MostLines = 2000;
+    private const int MaxLines = 2000;
 
     /// <param name="Amount">Tonnes, unless it names another unit; "/" where the report gives no figure.</param>
     internal sealed record Line(string Place, string Pollutant, string Amount);
@@ -106,8 +106,8 @@ internal static class EnterPermitReport
     )
     {
         Dictionary<string, ReportedAmount> lines = [];
-        if (request.Lines.Count > MostLines)
-            return Fault($"一份报告最多{MostLines}行。");
+        if (request.Lines.Count > MaxLines)
+            return Fault($"一份报告最多{MaxLines}行。");
         foreach (var (at, typed) in request.Lines.Index().Where(each => !string.IsNullOrWhiteSpace(each.Item?.Amount)))
         {
             decimal? tonnes = null;

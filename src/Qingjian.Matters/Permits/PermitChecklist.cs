@@ -19,7 +19,7 @@ internal sealed class PermitChecklist(
     private const string General = "每张许可证";
 
     // A cement works has a hundred outlets, and nobody walks to all of them on one visit.
-    private const int MostOfKind = 20;
+    private const int MaxOfKind = 20;
 
     public async Task<FormDefinition?> Extend(FormDefinition? industry, string enterpriseId, CancellationToken ct)
     {
@@ -93,11 +93,11 @@ internal sealed class PermitChecklist(
                     where notes.Of(gap).State != PermitQuestionState.Settled
                     from line in gap.Lines.DistinctBy(each => each.Factor)
                     select Thing($"{gap.Period}执行报告中{line.Place}的{line.FactorName}", line.InWords())
-                ).Take(MostOfKind);
+                ).Take(MaxOfKind);
             case "逾期事项":
                 return (await calendar.Dues(id, ct))
                     .Where(due => due.State == PermitDueState.Missed)
-                    .Take(MostOfKind)
+                    .Take(MaxOfKind)
                     .Select(due => Thing(due.Title, $"期限为{BeijingTime.InChinese(due.DueOn)}"));
             case "排放口":
                 var outlets = await sources.DutiesOf(
@@ -108,21 +108,21 @@ internal sealed class PermitChecklist(
                 return outlets
                     .Values.OrderBy(each => each.Factors.Count == 0)
                     .ThenBy(each => each.Outlet.Code, StringComparer.Ordinal)
-                    .Take(MostOfKind)
+                    .Take(MaxOfKind)
                     .Select(each => Thing($"{each.Outlet.Name}（{each.Outlet.Code}）", null));
             case "治理设施":
                 return (await Entries("treatment"))
                     .Select(entry => entry.Answers)
                     .Where(said => said.GetValueOrDefault("state") != "已拆除")
                     .OrderBy(said => said["code"], StringComparer.Ordinal)
-                    .Take(MostOfKind)
+                    .Take(MaxOfKind)
                     .Select(said => Thing($"{said["name"]}（{said["code"]}）", said.GetValueOrDefault("process")));
             case "手工监测":
                 return (await Entries("self-monitoring"))
                     .Where(PermitDuty.IsManual)
                     .GroupBy(entry => entry.Answers["outlet"], entry => entry.Answers["factor"] + entry.Answers.GetValueOrDefault("frequency"))
                     .OrderBy(same => same.Key, StringComparer.Ordinal)
-                    .Take(MostOfKind)
+                    .Take(MaxOfKind)
                     .Select(same => Thing(same.Key, string.Join('、', same)));
             case "许可证规定的事项":
                 var conditions = file.Entry!.Answers.GetValueOrDefault("conditions", "")
@@ -131,7 +131,7 @@ internal sealed class PermitChecklist(
                     .Where(entry => !entry.SelfReported && PermitDuty.IsNeeded(entry) && entry.Answers["kind"] != PermitDuty.Report)
                     .Select(entry => Thing(entry.Answers["name"], entry.Answers.GetValueOrDefault("wording")))
                     .Concat(conditions.Where(text => UserInput.Filled(text).Length > 0).Select(text => Thing(text.TrimEnd('；'), null)))
-                    .Take(5 * MostOfKind);
+                    .Take(5 * MaxOfKind);
             default:
                 return [];
         }

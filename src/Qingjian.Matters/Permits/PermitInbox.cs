@@ -9,7 +9,7 @@ internal sealed class PermitInbox(MattersDb db, PermitCalendar calendar, PermitL
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || db.Caller.EnterpriseId is null)
             return InboxSlice.Empty;
@@ -20,7 +20,7 @@ internal sealed class PermitInbox(MattersDb db, PermitCalendar calendar, PermitL
         return new(
             [
                 .. dues.OrderBy(due => due.DueOn)
-                    .Take(most)
+                    .Take(max)
                     .Select(due => new InboxItem(
                         Kind,
                         due.Id,

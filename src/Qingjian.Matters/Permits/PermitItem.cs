@@ -28,7 +28,7 @@ internal abstract record PermitQuestion(SourceEnterprise Firm, string Subject) :
 /// <summary>The result of an action on several items. Those that no longer allow it are skipped.</summary>
 internal sealed record PermitTally(int Done, int Skipped)
 {
-    private const int Most = 1000;
+    private const int Max = 1000;
 
     public static Refusal Nothing =>
         Refusal.Of(
@@ -36,5 +36,5 @@ internal sealed record PermitTally(int Done, int Skipped)
             "所选事项已经办过，或者时间未到（未开始的不提醒，报告期未结束的不能记为完成，期限未过的不能记为逾期），请刷新后查看它们的状态。"
         );
 
-    public static Refusal? Fault(IReadOnlyList<string> ids) => ids.Count is 0 or > Most ? Refusal.Of("permit-choose", $"请选择1至{Most}项。") : null;
+    public static Refusal? Fault(IReadOnlyList<string> ids) => ids.Count is 0 or > Max ? Refusal.Of("permit-choose", $"请选择1至{Max}项。") : null;
 }

@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Permits;
 internal sealed partial class ReportLines(MattersDb db, FactorWords words, ISourceRules rules)
 {
     private const int LongestName = 60;
-    private const decimal MostTonnes = 1_000_000_000;
+    private const decimal MaxTonnes = 1_000_000_000;
 
     /// <summary>Outlets and pollutants that are not on file are kept too: a report names many that have no logger.</summary>
     public Outcome<ReportedAmount> Read(
@@ -22,7 +22,7 @@ internal sealed partial class ReportLines(MattersDb db, FactorWords words, ISour
         var name = UserInput.Line(UserInput.Filled(pollutant));
         if (name.Length is 0 or > LongestName)
             return Refusal.OfField("permit-pollutant", "pollutant", $"请填写污染物，不超过{LongestName}个字。");
-        if (tonnes is < 0 or > MostTonnes)
+        if (tonnes is < 0 or > MaxTonnes)
             return Refusal.OfField("permit-amount", "amount", "排放量是负数或者过大，请核对数值和单位。");
         var factor = CodeOf(name, where);
         return new ReportedAmount

@@ -27,7 +27,7 @@ internal static class AddRecording
             return Problems.NotFound();
         if (record.NothingBeside(db.Caller) is { } closed)
             return closed.ToProblem();
-        if (SendRecordingPart.UploadOf(id, db.Caller, request.Sha256) is not { } upload || request.Parts is < 1 or > SendRecordingPart.MostParts)
+        if (SendRecordingPart.UploadOf(id, db.Caller, request.Sha256) is not { } upload || request.Parts is < 1 or > SendRecordingPart.MaxParts)
             return SendRecordingPart.Misnamed.ToProblem();
         if (await Same(db, id, request.Sha256, ct) is { } before)
             return TypedResults.Ok(new Answer(before.Id));

@@ -9,7 +9,7 @@ internal sealed class RecordingInbox(MattersDb db, RecordingLaw law) : IInboxSou
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.Inspect))
             return InboxSlice.Empty;
@@ -27,7 +27,7 @@ internal sealed class RecordingInbox(MattersDb db, RecordingLaw law) : IInboxSou
             record.EndedAt,
             record.SealedAt,
         });
-        var first = most > 0 ? await heads.OrderBy(record => record.EndedAt).Take(most).ToListAsync(ct) : [];
+        var first = max > 0 ? await heads.OrderBy(record => record.EndedAt).Take(max).ToListAsync(ct) : [];
         var lines = first.Select(record => new InboxItem(
             Kind,
             record.Id,
@@ -44,6 +44,6 @@ internal sealed class RecordingInbox(MattersDb db, RecordingLaw law) : IInboxSou
             EnterpriseId = record.EnterpriseId,
             Matter = "现场检查还没有上传录像",
         });
-        return new([.. lines], first.Count < most ? first.Count : await waiting.CountAsync(ct));
+        return new([.. lines], first.Count < max ? first.Count : await waiting.CountAsync(ct));
     }
 }

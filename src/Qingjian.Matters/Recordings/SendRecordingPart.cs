@@ -5,7 +5,7 @@ internal static class SendRecordingPart
 {
     /// <summary>Bytes of every part but the last.</summary>
     public const int PartSize = 4 << 20;
-    public const int MostParts = (int)(FileKinds.MostInParts / PartSize);
+    public const int MaxParts = (int)(FileKinds.MaxInParts / PartSize);
 
     /// <param name="PartSize">Bytes of every part but the last.</param>
     /// <param name="Have">Indexes, from 0, of the parts that need not be sent again.</param>
@@ -51,7 +51,7 @@ internal static class SendRecordingPart
             return Problems.NotFound();
         if (record.NothingBeside(db.Caller) is { } why)
             return why.ToProblem();
-        if (UploadOf(id, db.Caller, sha256) is not { } upload || index is < 0 or >= MostParts)
+        if (UploadOf(id, db.Caller, sha256) is not { } upload || index is < 0 or >= MaxParts)
             return Misnamed.ToProblem();
         var bytes = new byte[PartSize + 1];
         var read = await request.Body.ReadAtLeastAsync(bytes, bytes.Length, throwOnEndOfStream: false, ct);

@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Samples;
 internal static class ListSamples
 {
     /// <summary>More samples than this under one code: the code says nothing any more, and the latest are enough.</summary>
-    private const int MostOfOneBottle = 20;
+    private const int MaxOfOneBottle = 20;
 
     internal sealed record Row(
         string Id,
@@ -56,7 +56,7 @@ internal static class ListSamples
     {
         var bottle = BottleCode.Of(code);
         var bearers = db.Set<FieldSample>().AsNoTracking().Where(sample => sample.Bottle == bottle).OrderByDescending(sample => sample.TakenAt);
-        return TypedResults.Ok(await bearers.Take(MostOfOneBottle).Select(Definition.View).ToListAsync(ct));
+        return TypedResults.Ok(await bearers.Take(MaxOfOneBottle).Select(Definition.View).ToListAsync(ct));
     }
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Show(

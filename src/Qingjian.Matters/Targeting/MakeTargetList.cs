@@ -5,8 +5,8 @@ namespace Qingjian.Matters.Targeting;
 /// <summary>生成检查名单. The lot comes first and falls on all who may be visited alike, so what it finds is a fair measure for the ranking.</summary>
 internal static class MakeTargetList
 {
-    private const int Least = 2,
-        Most = 200;
+    private const int Min = 2,
+        Max = 200;
 
     /// <param name="Division">A part of the caller's area; all of it where none is asked.</param>
     internal sealed record Request([FormField("检查家数", Hint = "其中一部分随机抽取，其余按排序")] int Size, string? Division = null);
@@ -25,8 +25,8 @@ internal static class MakeTargetList
     )
     {
         var (division, today) = (string.IsNullOrEmpty(request.Division) ? db.Caller.DivisionCode : request.Division, db.Today);
-        if (request.Size is < Least or > Most)
-            return Refusal.OfField("target-size", "size", $"一份名单应有{Least}至{Most}家，请改正。").ToProblem();
+        if (request.Size is < Min or > Max)
+            return Refusal.OfField("target-size", "size", $"一份名单应有{Min}至{Max}家，请改正。").ToProblem();
         if (divisions.Find(division) is null || !DivisionScope.Prefix(division).StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.Of("target-area", "请在页面上方选择本岗位管辖范围内的地区。").ToProblem();
         // Nobody draws again and again until he likes the lot: the list before has to be voided, with a reason that stays.

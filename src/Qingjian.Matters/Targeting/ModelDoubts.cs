@@ -16,7 +16,7 @@ internal sealed class ModelDoubts(MattersDb db, IModelHits hits, ModelClues mode
             .ToListAsync(ct);
         var since = db.Now.AddDays(-models.Rule.OpenHitDays);
         var visited = await db.Tasks.Where(task => task.EnterpriseId == enterpriseId && task.InspectionId != null).MaxAsync(task => task.FeedbackAt, ct);
-        var open = (await hits.Unvisited(since, _ => visited, ct, enterpriseId)).Where(matter => matter.Score >= DailyList.LeastPriority).ToList();
+        var open = (await hits.Unvisited(since, _ => visited, ct, enterpriseId)).Where(matter => matter.Score >= DailyList.MinPriority).ToList();
         var inClues = open.Count == 0 ? [] : (await models.Among(clues.Where(clue => clue.RegisteredAt > since), ct)).SelectMany(clue => clue.Hits).ToList();
         foreach (var matter in open.Where(matter => !inClues.Exists(hit => hit.HitId == matter.HitId)).OrderByDescending(matter => matter.Score))
             if (await hits.Find(matter.HitId, ct) is { } hit)

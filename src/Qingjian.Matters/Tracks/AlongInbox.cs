@@ -7,7 +7,7 @@ internal sealed class AlongInbox(MattersDb db) : IInboxSource
 {
     public IReadOnlyList<string> Kinds { get; } = ["顺路申请"];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.DispatchTasks))
             return InboxSlice.Empty;
@@ -32,7 +32,7 @@ internal sealed class AlongInbox(MattersDb db) : IInboxSource
         ).ToListAsync(ct);
         return new(
             [
-                .. open.Take(most)
+                .. open.Take(max)
                     .Select(each => new InboxItem(
                         Kinds[0],
                         each.Id,

@@ -8,7 +8,7 @@ namespace Qingjian.Matters.Tracks;
 /// <see cref="Permission.WatchCrews"/>; a look that shows a place is logged.</summary>
 internal static class ListOutings
 {
-    private const int Most = 300;
+    private const int Max = 300;
 
     /// <summary>Stretches read for a last place: a jump shows only against the points before it.</summary>
     private const int LastStretches = 5;
@@ -65,10 +65,10 @@ internal static class ListOutings
             .Tasks.AsNoTracking()
             .Where(t => t.Division.StartsWith(area))
             .Where(t => t.State == TaskState.OnSite || (t.VisitOn == today && TaskTime.Out.Contains(t.State)) || moving.Contains(t.Id));
-        var tasks = await all.OrderByDescending(t => t.State == TaskState.OnSite).ThenByDescending(t => t.StepSince).Take(Most).ToListAsync(ct);
+        var tasks = await all.OrderByDescending(t => t.State == TaskState.OnSite).ThenByDescending(t => t.StepSince).Take(Max).ToListAsync(ct);
         var coming = await outing.OnTheWay(db.Tasks.AsNoTracking().Where(t => t.State == TaskState.Accepted && t.VisitOn == today), ct);
-        var count = coming.Count + (tasks.Count < Most ? tasks.Count : await all.CountAsync(ct));
-        tasks.AddRange(coming.Take(Most - tasks.Count));
+        var count = coming.Count + (tasks.Count < Max ? tasks.Count : await all.CountAsync(ct));
+        tasks.AddRange(coming.Take(Max - tasks.Count));
         var ids = tasks.ConvertAll(task => task.Id);
         var fenced = await fences.Of(tasks, ct);
         var streams = await db.Set<TaskStream>().AsNoTracking().Where(stream => ids.Contains(stream.TaskId)).ToDictionaryAsync(stream => stream.TaskId, ct);

@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Tracks;
 /// <summary>Messages, stream and times of a task's crew. It holds no place, so reading it is not logged.</summary>
 internal static class ReadOuting
 {
-    private const int MostMessages = 200;
+    private const int MaxMessages = 200;
 
     internal sealed record Message(
         string Id,
@@ -65,7 +65,7 @@ internal static class ReadOuting
         var all = db.Set<CrewMessage>().AsNoTracking().Where(message => message.TaskId == id);
         var messages = await all.OrderByDescending(message => message.ReceivedAt)
             .ThenByDescending(message => message.WrittenAt)
-            .Take(MostMessages)
+            .Take(MaxMessages)
             .ToListAsync(ct);
         var record = await db
             .Inspections.Where(each => each.TaskId == id && each.State != InspectionState.Discarded)

@@ -5,8 +5,8 @@ namespace Qingjian.Matters.Tracks;
 /// <summary>What an officer's phone keeps of his trips: each task he is out on with its fence and what lies near. The phone tells no place to get it.</summary>
 internal static class ReadTrips
 {
-    private const int MostTrips = 100,
-        MostNear = 20;
+    private const int MaxTrips = 100,
+        MaxNear = 20;
 
     internal sealed record NearSource(string Id, string Name, string Industry, string Address, double Longitude, double Latitude, int Metres);
 
@@ -51,7 +51,7 @@ internal static class ReadTrips
             .Where(t => (t.LeadPersonId == me || t.SecondPersonId == me) && (TaskTime.Out.Contains(t.State) || t.FeedbackAt > lately))
             .OrderBy(t => t.VisitOn)
             .ThenBy(t => t.InitiatedAt)
-            .Take(MostTrips)
+            .Take(MaxTrips)
             .ToListAsync(ct);
         var fenced = await fences.Of(mine, ct);
         var trips = new List<Trip>();
@@ -71,7 +71,7 @@ internal static class ReadTrips
                     isOut ? null : task.FeedbackAt?.AddHours(rules.ReturnHours),
                     fence,
                     (await RecordCall.OfficeOf(task, officers, ct))?.Phone ?? "",
-                    [.. near.Where(source => source.Id != task.EnterpriseId).Take(MostNear)],
+                    [.. near.Where(source => source.Id != task.EnterpriseId).Take(MaxNear)],
                     isOut ? await Unsent(db, near, ct) : []
                 )
             );
@@ -100,6 +100,6 @@ internal static class ReadTrips
             .Where(t => t.ClueId != null && t.CaseId == null && t.VisitOn == null)
             .Where(t => AskAlong.Unsent.Contains(t.State) && ids.Contains(t.EnterpriseId!))
             .ToListAsync(ct);
-        return [.. tasks.Select(t => new NearTask(t.Id, t.Number, t.Title, t.Target, t.State, metres[t.EnterpriseId!])).OrderBy(t => t.Metres).Take(MostNear)];
+        return [.. tasks.Select(t => new NearTask(t.Id, t.Number, t.Title, t.Target, t.State, metres[t.EnterpriseId!])).OrderBy(t => t.Metres).Take(MaxNear)];
     }
 }

@@ -5,10 +5,10 @@ namespace Qingjian.Matters.Tracks;
 /// <summary>An officer's phone hands over a stretch of his track. It is no step of the task, so nothing of it reaches the evidence log.</summary>
 internal static class SendStretch
 {
-    private const int MostPoints = 500;
+    private const int MaxPoints = 500;
 
     /// <summary>Of one officer on one task: some days of driving.</summary>
-    private const int MostOnTask = 50_000;
+    private const int MaxOnTask = 50_000;
 
     /// <param name="Id">Made by the phone; a stretch sent again under it changes nothing.</param>
     /// <param name="SentAt">The phone's clock now; the points are moved by what it is wrong.</param>
@@ -51,8 +51,8 @@ internal static class SendStretch
                 points.Add(point with { At = at });
         if (points.Count == 0)
             return Took(0);
-        if (await mine.Where(stretch => stretch.TaskId == id).SumAsync(stretch => stretch.Taken, ct) + points.Count > MostOnTask)
-            return Refusal.Of("track-full", $"一项任务每人最多记录{MostOnTask}个位置，已经记满，请关闭轨迹。").ToProblem();
+        if (await mine.Where(stretch => stretch.TaskId == id).SumAsync(stretch => stretch.Taken, ct) + points.Count > MaxOnTask)
+            return Refusal.Of("track-full", $"一项任务每人最多记录{MaxOnTask}个位置，已经记满，请关闭轨迹。").ToProblem();
         db.Add(
             new TrackStretch
             {
@@ -83,7 +83,7 @@ internal static class SendStretch
     }
 
     private static Refusal? Unfit(IReadOnlyList<TrackPoint> points) =>
-        points.Count is 0 or > MostPoints ? Refusal.OfField("track-size", "points", $"一段轨迹应有1到{MostPoints}个点，请分段发送。")
+        points.Count is 0 or > MaxPoints ? Refusal.OfField("track-size", "points", $"一段轨迹应有1到{MaxPoints}个点，请分段发送。")
         : points.All(point => point is { Longitude: >= -180 and <= 180, Latitude: >= -90 and <= 90, Accuracy: >= 0 and <= Coordinates.EarthRadius }) ? null
         : Refusal.OfField("track-point", "points", "轨迹中有不可能的经纬度或者精度，请检查手机的定位。");
 }

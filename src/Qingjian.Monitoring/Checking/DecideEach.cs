@@ -3,7 +3,7 @@ namespace Qingjian.Monitoring.Checking;
 /// <summary>One decision for many findings or matters, which have no state machine. Each has its own commit, and a refusal leaves the others alone.</summary>
 internal static class DecideEach
 {
-    public const int Most = 200;
+    public const int Max = 200;
 
     /// <summary>For a thing that is gone, or that the caller may not see.</summary>
     public static readonly Refusal Missing = Refusal.Of("not-found", "这一项已经不在列表中，请刷新后再看。");
@@ -19,8 +19,8 @@ internal static class DecideEach
     /// <summary>Where none could be decided, the answer is the refusal of the first.</summary>
     public static async Task<Results<Ok<Answer>, ProblemHttpResult>> Of(IReadOnlyList<string>? keys, Func<string, Task<Refusal?>> decide)
     {
-        if (keys is not { Count: > 0 and <= Most } || keys.Any(string.IsNullOrEmpty))
-            return Refusal.Of("too-many-things", $"请选择1至{Most}项；更多的请分几次办理。").ToProblem();
+        if (keys is not { Count: > 0 and <= Max } || keys.Any(string.IsNullOrEmpty))
+            return Refusal.Of("too-many-things", $"请选择1至{Max}项；更多的请分几次办理。").ToProblem();
         var (done, refused) = (0, new List<(string Key, Refusal Why)>());
         foreach (var key in keys.Distinct())
             if (await decide(key) is { } why)

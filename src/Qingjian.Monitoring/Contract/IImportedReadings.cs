@@ -9,7 +9,7 @@ public interface IImportedReadings
         PeriodKind kind,
         DateTimeOffset from,
         DateTimeOffset until,
-        int most,
+        int max,
         bool newestFirst,
         CancellationToken ct
     );

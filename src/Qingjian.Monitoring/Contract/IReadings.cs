@@ -15,7 +15,7 @@ public interface IReadings
     IReadOnlyList<Reading> Of(string mn, PeriodKind kind, DateTimeOffset from, DateTimeOffset until);
 
     /// <summary>The oldest or the newest few of them, in that order. What lies beyond them is not read.</summary>
-    IReadOnlyList<Reading> Take(string mn, PeriodKind kind, DateTimeOffset from, DateTimeOffset until, int most, bool newestFirst);
+    IReadOnlyList<Reading> Take(string mn, PeriodKind kind, DateTimeOffset from, DateTimeOffset until, int max, bool newestFirst);
 
     /// <summary>Readings of all loggers in a stretch of time, in no particular order.</summary>
     IReadOnlyList<Reading> All(PeriodKind kind, DateTimeOffset from, DateTimeOffset until);

@@ -8,7 +8,7 @@ namespace Qingjian.Monitoring.Importing;
 /// no converted values. Nothing is changed. A period leaves the list when it is imported again or its import is taken back.</summary>
 internal sealed class FindSuspects(GatewayDb db, ISources sources, ISourceRules rules, FactorWords words)
 {
-    private const int MostShown = 500;
+    private const int MaxShown = 500;
 
     /// <inheritdoc cref="IExportKind.Suspects"/>
     public async Task<IReadOnlyList<SuspectRows>> Of(IReadOnlyList<(string Heading, string Column)> chosen, CancellationToken ct)
@@ -56,7 +56,7 @@ internal sealed class FindSuspects(GatewayDb db, ISources sources, ISourceRules 
                     each.Key.Why,
                     $"/readings?outlets={outlet.Id}&period={days.First:yyyy-MM-dd}T00:00~{days.Last.AddDays(1):yyyy-MM-dd}T00:00"
                 )
-            ).Take(MostShown),
+            ).Take(MaxShown),
         ];
     }
 

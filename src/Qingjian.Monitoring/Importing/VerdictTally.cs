@@ -12,8 +12,8 @@ internal sealed record ValueSaid(string Title, ValueVerdict Verdict, string Text
 /// <summary>Counts what the values of a file would be judged as, and keeps as much in words as a page shows.</summary>
 internal sealed class VerdictTally
 {
-    private const int MostRows = 2_000,
-        MostSentences = 20;
+    private const int MaxRows = 2_000,
+        MaxSentences = 20;
 
     private readonly List<RowVerdict> rows = [];
     private readonly List<string> sentences = [];
@@ -25,7 +25,7 @@ internal sealed class VerdictTally
 
     public void Remark(string text)
     {
-        if (remarks.Count < MostSentences && !remarks.Contains(text))
+        if (remarks.Count < MaxSentences && !remarks.Contains(text))
             remarks.Add(text);
     }
 
@@ -81,7 +81,7 @@ internal sealed class VerdictTally
 
     public void Row(int number, string? sheet, List<ValueSaid> said)
     {
-        if (said.Count == 0 || rows.Count >= MostRows)
+        if (said.Count == 0 || rows.Count >= MaxRows)
             return;
         var odd = said.FindAll(each => each.Verdict != ValueVerdict.Compliant);
         var text = string.Join('，', (odd.Count > 0 ? odd.OrderByDescending(each => each.Verdict) : said.AsEnumerable()).Select(each => each.Text).Distinct());
@@ -130,7 +130,7 @@ internal sealed class VerdictTally
 
     private Verdict Told(Verdict verdict, string outlet)
     {
-        if (sentences.Count < MostSentences)
+        if (sentences.Count < MaxSentences)
             sentences.Add($"{outlet}：{verdict.Sentence}");
         return verdict;
     }

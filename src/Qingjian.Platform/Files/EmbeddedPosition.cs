@@ -8,7 +8,7 @@ internal static partial class EmbeddedPosition
 {
     private const int Window = 1 << 20,
         Overlap = 1 << 17,
-        MostFinds = 200,
+        MaxFinds = 200,
         EntryBytes = 12;
 
     private const ushort GpsDirectory = 0x8825;
@@ -24,7 +24,7 @@ internal static partial class EmbeddedPosition
     {
         var (blanks, finds) = (new HashSet<Blank>(), 0);
         for (var from = 0L; from < content.Length; from += Window - Overlap)
-            foreach (var found in Marks().Matches(Encoding.Latin1.GetString(Read(content, from, Window))).TakeWhile(_ => finds++ < MostFinds))
+            foreach (var found in Marks().Matches(Encoding.Latin1.GetString(Read(content, from, Window))).TakeWhile(_ => finds++ < MaxFinds))
             {
                 var at = from + found.Index;
                 if (found.Groups["tiff"].Success)
@@ -81,9 +81,9 @@ internal static partial class EmbeddedPosition
                 : new(at + 8, 4, 0);
     }
 
-    private static byte[] Read(Stream content, long at, int most)
+    private static byte[] Read(Stream content, long at, int max)
     {
-        var bytes = new byte[Math.Clamp(content.Length - at, 0, most)];
+        var bytes = new byte[Math.Clamp(content.Length - at, 0, max)];
         if (bytes.Length > 0)
         {
             content.Position = at;

@@ -16,7 +16,7 @@ internal static class FileEndpoints
     {
         var files = app.MapGroup("/api/files").WithTags("files");
         // Beside the file a form has its borders.
-        files.MapPost("/", Save).Requires(Permission.SignedIn).DisableAntiforgery().WithMetadata(new FileSizeLimit(FileKinds.Most)).WithSummary("上传文件");
+        files.MapPost("/", Save).Requires(Permission.SignedIn).DisableAntiforgery().WithMetadata(new FileSizeLimit(FileKinds.Max)).WithSummary("上传文件");
         files.MapGet("/{id}", Open).Requires(Permission.SignedIn).WithSummary("下载文件");
         files.MapGet("/{id}/about", About).Requires(Permission.SignedIn).WithSummary("文件的名称、大小和摘要");
     }
@@ -28,7 +28,7 @@ internal static class FileEndpoints
             return Problems.ChooseEnterprise();
         await using var content = file.OpenReadStream();
         var division = who.DivisionCode;
-        var saved = await store.Save(content, file.FileName, division, who.EnterpriseId, FileKinds.Most, ct);
+        var saved = await store.Save(content, file.FileName, division, who.EnterpriseId, FileKinds.Max, ct);
         return saved.Try(out var kept, out var why) ? TypedResults.Ok(FileView.Of(kept)) : why.ToProblem();
     }
 

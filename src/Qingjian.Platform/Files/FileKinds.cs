@@ -5,10 +5,10 @@ namespace Qingjian.Platform.Files;
 public static class FileKinds
 {
     /// <summary>Largest attachment in bytes: about a minute of film of a telephone.</summary>
-    public const long Most = 100L << 20;
+    public const long Max = 100L << 20;
 
     /// <summary>Largest file in bytes that comes in parts: the most that the card of a recorder holds in one.</summary>
-    public const long MostInParts = 4L << 30;
+    public const long MaxInParts = 4L << 30;
 
     /// <summary>Media type of a file that was kept although it is of no known kind.</summary>
     public const string Unknown = "application/octet-stream";

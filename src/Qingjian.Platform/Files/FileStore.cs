@@ -59,16 +59,16 @@ public sealed class FileStore
         Directory.CreateDirectory(folder);
     }
 
-    /// <summary>Stores the bytes durably and records the file in one audited act. Refuses unknown kinds and anything over <paramref name="most"/>
+    /// <summary>Stores the bytes durably and records the file in one audited act. Refuses unknown kinds and anything over <paramref name="max"/>
     /// bytes.</summary>
     /// <param name="content">The bytes, read once.</param>
     /// <param name="name">Name as sent.</param>
     /// <param name="division">Division of the object it belongs to.</param>
     /// <param name="enterpriseId">Enterprise whose users may see it; null for the office only.</param>
-    /// <param name="most">Size limit in bytes.</param>
+    /// <param name="max">Size limit in bytes.</param>
     /// <param name="ct">Cancels.</param>
-    public Task<Outcome<StoredFile>> Save(Stream content, string name, string division, string? enterpriseId, long most, CancellationToken ct) =>
-        Save(content, name, division, enterpriseId, most, static _ => null, ct);
+    public Task<Outcome<StoredFile>> Save(Stream content, string name, string division, string? enterpriseId, long max, CancellationToken ct) =>
+        Save(content, name, division, enterpriseId, max, static _ => null, ct);
 
     /// <summary>The same for a place that takes only some kinds: <paramref name="unwanted"/> is asked with the media type that the content has, and of what it
     /// refuses nothing is kept.</summary>
@@ -77,7 +77,7 @@ public sealed class FileStore
         string name,
         string division,
         string? enterpriseId,
-        long most,
+        long max,
         Func<string, Refusal?> unwanted,
         CancellationToken ct
     ) =>
@@ -86,7 +86,7 @@ public sealed class FileStore
             name,
             division,
             enterpriseId,
-            most,
+            max,
             file =>
                 file.Size == 0 ? Refusal.Of("file-empty", "文件是空的，请重新选择。")
                 : file.Type == FileKinds.Unknown ? Refusal.Of("file-kind", Unknown(name))
@@ -94,7 +94,7 @@ public sealed class FileStore
             ct
         );
 
-    /// <summary>Stores what an officer brings, for the office only, up to <see cref="FileKinds.MostInParts"/> bytes. No kind is refused: an unknown one is kept
+    /// <summary>Stores what an officer brings, for the office only, up to <see cref="FileKinds.MaxInParts"/> bytes. No kind is refused: an unknown one is kept
     /// as <see cref="FileKinds.Unknown"/>. Bytes with another digest are refused as <c>file-digest</c>, and nothing is recorded.</summary>
     /// <param name="content">The bytes, read once.</param>
     /// <param name="name">Name as sent.</param>
@@ -107,7 +107,7 @@ public sealed class FileStore
             name,
             division,
             null,
-            FileKinds.MostInParts,
+            FileKinds.MaxInParts,
             file =>
                 sha256 is null || file.Sha256.Equals(sha256, StringComparison.OrdinalIgnoreCase)
                     ? null
@@ -225,7 +225,7 @@ public sealed class FileStore
         string name,
         string division,
         string? enterpriseId,
-        long most,
+        long max,
         Func<StoredFile, Refusal?> objection,
         CancellationToken ct
     )
@@ -233,8 +233,8 @@ public sealed class FileStore
         var part = Path.Combine(folder, $".{NewId.Make()}.part");
         try
         {
-            if (await WrittenFile.Of(content, part, most, ct) is not { } written)
-                return Refusal.Of("file-too-large", $"文件超过 {most / 1024 / 1024} MB 上限，请压缩或分开上传。");
+            if (await WrittenFile.Of(content, part, max, ct) is not { } written)
+                return Refusal.Of("file-too-large", $"文件超过 {max / 1024 / 1024} MB 上限，请压缩或分开上传。");
             var stored = new StoredFile
             {
                 Id = NewId.Make(),

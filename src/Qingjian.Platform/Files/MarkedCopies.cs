@@ -10,9 +10,9 @@ public sealed class MarkedCopies(FileStore files)
     public const int LongestSide = 1600;
 
     // A small picture is not blown up, but its marks need room.
-    private const int LeastWidth = 640;
-    private const int MostLines = 6,
-        MostRowsOfLine = 3;
+    private const int MinWidth = 640;
+    private const int MaxLines = 6,
+        MaxRowsOfLine = 3;
 
     // The house's own, so that a machine without fonts writes Chinese too.
     private static readonly string Font = Path.Combine(AppContext.BaseDirectory, "fonts", "NotoSansSC-marks.ttf");
@@ -38,7 +38,7 @@ public sealed class MarkedCopies(FileStore files)
         }
         using var copy = new MemoryStream(marked);
         var name = $"{Path.GetFileNameWithoutExtension(original.Name)}-标注.jpg";
-        return await files.Save(copy, name, division, original.EnterpriseId, FileKinds.Most, ct);
+        return await files.Save(copy, name, division, original.EnterpriseId, FileKinds.Max, ct);
     }
 
     internal static byte[] Draw(Stream content, string type, IReadOnlyList<string> lines) => Photo.Decode(content, type, LongestSide, (picture, _) =>
@@ -46,9 +46,9 @@ public sealed class MarkedCopies(FileStore files)
             picture.Resize(new MagickGeometry(LongestSide, LongestSide) { Greater = true });
             Photo.Flatten(picture);
 
-            var width = Math.Max(picture.Width, LeastWidth);
+            var width = Math.Max(picture.Width, MinWidth);
             var letter = width / 40;
-            var rows = lines.Where(static line => !string.IsNullOrWhiteSpace(line)).Take(MostLines).SelectMany(Rows).ToList();
+            var rows = lines.Where(static line => !string.IsNullOrWhiteSpace(line)).Take(MaxLines).SelectMany(Rows).ToList();
             var pitch = letter * 3 / 2;
             var band = rows.Count == 0 ? 0 : ((uint)rows.Count * pitch) + letter;
             picture.Resize(new MagickGeometry(width, LongestSide - band) { Greater = true });
@@ -73,7 +73,7 @@ public sealed class MarkedCopies(FileStore files)
             var wide = rune.IsAscii && rune.Value is not ((>= '@' and <= 'Z') or 'm' or 'w' or '%') ? 0.6 : 1;
             if (filled + wide > 37)
             {
-                if (rows++ == MostRowsOfLine)
+                if (rows++ == MaxRowsOfLine)
                 {
                     row.Append('…');
                     break;

@@ -7,10 +7,10 @@ namespace Qingjian.Platform.Files;
 internal static class Photo
 {
     /// <summary>The largest sensors of telephones have 200 million.</summary>
-    public const long MostPixels = 210_000_000;
+    public const long MaxPixels = 210_000_000;
 
     // Deflate packs 1,032 to 1 at best, and a pixel takes at least one bit.
-    private const long MostPixelsInByte = 1032 * 8;
+    private const long MaxPixelsInByte = 1032 * 8;
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
@@ -65,7 +65,7 @@ internal static class Photo
         var (format, codec) = FormatOf(type);
         if (!CanDecode(type))
             throw new UnopenableException("picture-no-decoder", $"这台服务器不能解码 {codec} 照片。请换一种格式上传，或者请系统管理员重新安装清鉴。");
-        if (content.Length > FileKinds.Most)
+        if (content.Length > FileKinds.Max)
             throw TooLarge();
         Turns.Wait();
         try
@@ -80,10 +80,10 @@ internal static class Photo
             };
             image.Ping(content, settings);
             var (width, height) = ((int)image.Width, (int)image.Height);
-            if ((long)width * height > MostPixels)
+            if ((long)width * height > MaxPixels)
                 throw TooLarge();
             // The library makes room for all that a head claims before it finds the pixels missing.
-            if (format == MagickFormat.Png && (long)width * height > content.Length * MostPixelsInByte)
+            if (format == MagickFormat.Png && (long)width * height > content.Length * MaxPixelsInByte)
                 throw UnopenableException.Cut();
             if (format == MagickFormat.Jpeg && Math.Min(width, height) > side)
                 settings.SetDefine(MagickFormat.Jpeg, "size", FormattableString.Invariant($"{side}x{side}"));

@@ -5,11 +5,11 @@ public static class SentName
 {
     /// <summary>What follows the last slash of either kind, in at most so many characters, none of them half. A sign that no database keeps, or that
     /// turns the writing so that <c>gpj.exe</c> reads as a picture, becomes <c>_</c>.</summary>
-    public static string Kept(string sent, int most = 200)
+    public static string Kept(string sent, int max = 200)
     {
         ArgumentNullException.ThrowIfNull(sent);
         var kept = new StringBuilder();
-        foreach (var sign in sent[(sent.LastIndexOfAny(['/', '\\']) + 1)..].EnumerateRunes().TakeWhile(sign => kept.Length + sign.Utf16SequenceLength <= most))
+        foreach (var sign in sent[(sent.LastIndexOfAny(['/', '\\']) + 1)..].EnumerateRunes().TakeWhile(sign => kept.Length + sign.Utf16SequenceLength <= max))
             kept.Append(Rune.IsControl(sign) || sign.Value is (>= 0x202A and <= 0x202E) or (>= 0x2066 and <= 0x2069) ? "_" : sign.ToString());
         return kept.ToString() is var name && name.Trim('.', ' ').Length > 0 ? name : "未命名";
     }

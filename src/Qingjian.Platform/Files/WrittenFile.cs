@@ -6,8 +6,8 @@ namespace Qingjian.Platform.Files;
 /// <summary>What is learnt of bytes while they go to the disk. Digests are lower-case hexadecimal.</summary>
 internal sealed record WrittenFile(long Size, string Sha256, string Sm3, byte[] Head)
 {
-    /// <summary>Writes and syncs a new file; null as soon as it grows over <paramref name="most"/> bytes.</summary>
-    public static async Task<WrittenFile?> Of(Stream content, string path, long most, CancellationToken ct)
+    /// <summary>Writes and syncs a new file; null as soon as it grows over <paramref name="max"/> bytes.</summary>
+    public static async Task<WrittenFile?> Of(Stream content, string path, long max, CancellationToken ct)
     {
         var room = new DiskReserve.Watch(Path.GetDirectoryName(path)!);
         using var sha256 = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
@@ -19,7 +19,7 @@ internal sealed record WrittenFile(long Size, string Sha256, string Sm3, byte[] 
         {
             if (size == 0)
                 head = buffer[..Math.Min(read, FileKinds.Head)];
-            if ((size += read) > most)
+            if ((size += read) > max)
                 return null;
             room.Before(read);
             sha256.AppendData(buffer, 0, read);

@@ -11,7 +11,7 @@ internal sealed class CutClips(RegistryDb db, MediaServer media, FileStore files
 {
     /// <summary>The days over which the size of automatic clips is limited.</summary>
     private const int BudgetDays = 30;
-    private const int MostADay = 6;
+    private const int MaxADay = 6;
     private const long Largest = 500L << 20;
     private const string NoRecording = "这段时间没有录像：当时没有接到视频，或者循环录像已被覆盖";
 
@@ -75,8 +75,8 @@ internal sealed class CutClips(RegistryDb db, MediaServer media, FileStore files
         var next = day.AddDays(1);
         var kept = db.CameraClips.Where(c => c.FileId != null && c.Cause != ClipCause.Chosen);
         // Counted by cause, so that an enterprise cannot use up the day's clips with marks.
-        if (await kept.CountAsync(c => c.CameraId == clip.CameraId && c.Cause == clip.Cause && c.At >= day && c.At < next, ct) >= MostADay)
-            return $"当天已自动留存 {MostADay} 段同类录像；还需要这一段的，请及时人工留存";
+        if (await kept.CountAsync(c => c.CameraId == clip.CameraId && c.Cause == clip.Cause && c.At >= day && c.At < next, ct) >= MaxADay)
+            return $"当天已自动留存 {MaxADay} 段同类录像；还需要这一段的，请及时人工留存";
         var sizes = await kept.Where(c => c.DoneAt >= month).Select(c => c.Size).ToListAsync(ct);
         return sizes.Sum() >= (long)options.Value.ClipGigabytes << 30
             ? $"近 {BudgetDays} 天自动留存的录像已达 {options.Value.ClipGigabytes} GB 上限；请及时人工留存，或者请系统管理员调高上限"

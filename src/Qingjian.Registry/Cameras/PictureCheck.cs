@@ -21,8 +21,8 @@ internal static class PictureCheck
     public const int Width = 96,
         Height = 54;
     private const int Black = 24,
-        LeastContrast = 8,
-        LeastChange = 3;
+        MinContrast = 8,
+        MinChange = 3;
     private static readonly TimeSpan Lasting = TimeSpan.FromHours(2);
 
     public static byte[]? Reduce(byte[] picture) => GreyThumbnail.Of(picture, Width, Height);
@@ -55,8 +55,8 @@ internal static class PictureCheck
         var sorted = grey.Order().ToArray();
         var (low, high) = (sorted[sorted.Length / 20], sorted[^(sorted.Length / 20)]);
         return high < Black ? PictureKind.Dark
-            : high - low < LeastContrast ? PictureKind.Blank
-            : before is not null && grey.Zip(before).All(cell => Math.Abs(cell.First - cell.Second) < LeastChange) ? PictureKind.Frozen
+            : high - low < MinContrast ? PictureKind.Blank
+            : before is not null && grey.Zip(before).All(cell => Math.Abs(cell.First - cell.Second) < MinChange) ? PictureKind.Frozen
             : PictureKind.Normal;
     }
 }

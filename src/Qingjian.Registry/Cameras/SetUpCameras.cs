@@ -5,7 +5,7 @@ namespace Qingjian.Registry.Cameras;
 /// <summary>What the monitoring centre does to one camera or to many. Each camera that changes has its own audit record.</summary>
 internal static class SetUpCameras
 {
-    private const int Most = 1000;
+    private const int Max = 1000;
 
     /// <param name="Stamp">As the list gave it.</param>
     internal sealed record Shown(string Id, string Stamp);
@@ -210,7 +210,7 @@ internal static class SetUpCameras
     private static async Task<List<Camera>?> Chosen(IReadOnlyList<string> ids, FindCameras find, CancellationToken ct)
     {
         var known = (await find.Of(null, ct)).ToDictionary(camera => camera.Id);
-        return ids.Count is > 0 and <= Most && ids.All(id => id is not null && known.ContainsKey(id)) ? [.. ids.Distinct().Select(id => known[id])] : null;
+        return ids.Count is > 0 and <= Max && ids.All(id => id is not null && known.ContainsKey(id)) ? [.. ids.Distinct().Select(id => known[id])] : null;
     }
 
     private static async Task<CameraSetup> SetupOf(Camera camera, RegistryDb db, CancellationToken ct) =>

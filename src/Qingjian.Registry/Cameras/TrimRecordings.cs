@@ -20,6 +20,6 @@ internal sealed class TrimRecordings(MediaServer media, IOptions<CameraOptions> 
         return Task.CompletedTask;
     }
 
-    internal static void Trim(string folder, DateTimeOffset oldest, long mostBytes, Func<bool> diskHasRoom) =>
-        RecordingFiles.Trim(folder, Camera.PathPrefix, (written, total) => total <= mostBytes && written >= oldest && diskHasRoom());
+    internal static void Trim(string folder, DateTimeOffset oldest, long maxBytes, Func<bool> diskHasRoom) =>
+        RecordingFiles.Trim(folder, Camera.PathPrefix, (written, total) => total <= maxBytes && written >= oldest && diskHasRoom());
 }

@@ -6,7 +6,7 @@ namespace Qingjian.Registry.Cameras;
 internal sealed class WantClips(RegistryDb db, FindCameras find, IOptions<CameraOptions> options, LiveSignals live) : IClips
 {
     // A decision lists every piece of evidence.
-    private const int MostForCase = 12;
+    private const int MaxForCase = 12;
     private static readonly TimeSpan Around = TimeSpan.FromMinutes(1);
 
     public async Task<IReadOnlyList<RecordedOutlet>> Outlets(CancellationToken ct)
@@ -90,7 +90,7 @@ internal sealed class WantClips(RegistryDb db, FindCameras find, IOptions<Camera
                 .OrderBy(clip => clip.Cause != ClipCause.Chosen)
                 .ThenBy(clip => clip.At)
                 .DistinctBy(clip => (clip.Cause == ClipCause.Chosen ? clip.Id : clip.CameraId, clip.Cause, BeijingTime.DayOf(clip.At)))
-                .Take(MostForCase)
+                .Take(MaxForCase)
                 .OrderBy(clip => clip.At)
                 .Select(clip => new KeptClip(clip.Camera, clip.FileId!, clip.Sha256!, clip.FromAt, clip.Period())),
         ];

@@ -5,7 +5,7 @@ namespace Qingjian.Registry.Cameras;
 /// <summary>截图留存: notes which cameras are to hand over a picture of what happened; <see cref="TakePictures"/> fetches them.</summary>
 internal sealed class WantPictures(RegistryDb db, FindCameras find, IOptions<CameraOptions> options) : ICameras
 {
-    private const int Most = 3;
+    private const int Max = 3;
 
     public async Task Want(string objectId, string outletId, CancellationToken ct)
     {
@@ -14,7 +14,7 @@ internal sealed class WantPictures(RegistryDb db, FindCameras find, IOptions<Cam
         var cameras = (await find.At(outletId, ct))
             .Where(camera => camera.PictureAddress is not null)
             .OrderBy(camera => camera.Snapshot is null)
-            .Take(Most)
+            .Take(Max)
             .ToList();
         if (cameras.Count == 0)
             return;

@@ -11,12 +11,12 @@ public interface ISourceHappenings
     /// these on the pages of the things, which know what is not told to them yet.</summary>
     IReadOnlyDictionary<string, Permission> Stepwise { get; }
 
-    /// <summary>At most <paramref name="most"/> lines, the latest, scoped to the caller and to what his post may read.</summary>
+    /// <summary>At most <paramref name="max"/> lines, the latest, scoped to the caller and to what his post may read.</summary>
     /// <param name="enterpriseId">The enterprise.</param>
     /// <param name="until">Only what had happened by then, without what became of it later; null for everything.</param>
-    /// <param name="most">Most lines.</param>
+    /// <param name="max">Most lines.</param>
     /// <param name="ct">Cancels.</param>
-    Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int most, CancellationToken ct);
+    Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int max, CancellationToken ct);
 }
 
 /// <summary>One line of the time line of an enterprise.</summary>

@@ -10,8 +10,8 @@ public interface ISourceSearch
     /// <summary>It finds matters, which the pages get from <c>GET /api/search/matters</c>.</summary>
     bool FindsMatters => false;
 
-    /// <summary>At most <paramref name="most"/> hits for the trimmed text, scoped to the caller. Must be quick (well under 0.1 s).</summary>
-    Task<IReadOnlyList<SearchHit>> Find(string text, int most, CancellationToken ct);
+    /// <summary>At most <paramref name="max"/> hits for the trimmed text, scoped to the caller. Must be quick (well under 0.1 s).</summary>
+    Task<IReadOnlyList<SearchHit>> Find(string text, int max, CancellationToken ct);
 }
 
 /// <summary>One line under the search box.</summary>

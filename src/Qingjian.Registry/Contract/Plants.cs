@@ -27,7 +27,7 @@ public static partial class Plants
 {
     /// <summary>Two readings of one site differ by less than this many metres.</summary>
     private const int SameSite = 200;
-    private const int MostNamed = 6;
+    private const int MaxNamed = 6;
 
     /// <summary>A credit code as lists write it, normalised and without the number of a site in brackets behind it: …821(01).</summary>
     public static string CodeOf(string? typed) => SiteMark().Replace(CodeText.Normalise(typed, out _), "");
@@ -80,8 +80,8 @@ public static partial class Plants
     public static string Named(IEnumerable<IPlant> plants)
     {
         var all = plants.OrderBy(plant => plant.Name, StringComparer.Ordinal).ToList();
-        var named = all.Take(MostNamed).Select(plant => plant.PermitNo is null ? $"“{plant.Name}”" : $"“{plant.Name}”（{plant.PermitNo}）");
-        return string.Join('、', named) + (all.Count > MostNamed ? "等" : "");
+        var named = all.Take(MaxNamed).Select(plant => plant.PermitNo is null ? $"“{plant.Name}”" : $"“{plant.Name}”（{plant.PermitNo}）");
+        return string.Join('、', named) + (all.Count > MaxNamed ? "等" : "");
     }
 
     [GeneratedRegex(@"(?<=^[0-9A-Z]{18})\([0-9_]{0,3}\)$")]

@@ -8,7 +8,7 @@ namespace Qingjian.Registry.Credit;
 internal static class RateEnterprises
 {
     /// <summary>More at once would keep the page waiting for minutes.</summary>
-    public const int Most = 500;
+    public const int Max = 500;
 
     /// <param name="Year">Calendar year that is over.</param>
     /// <param name="EnterpriseId">One enterprise; null for all key units.</param>
@@ -49,7 +49,7 @@ internal static class RateEnterprises
                         : $"这家企业{request.Year}年度已经评价过，或者不在管辖范围内。"
                 )
                 .ToProblem();
-        var firms = await due.OrderBy(e => e.Id).Take(Most).ToListAsync(ct);
+        var firms = await due.OrderBy(e => e.Id).Take(Max).ToListAsync(ct);
         var last = Rate.LastDay(request.Year);
         var deductions = await rate.Deductions([.. firms.Select(e => e.Id)], new(request.Year, 1, 1), last, ct);
         var table = law.On(last);

@@ -45,7 +45,7 @@ internal sealed class RenewalInbox(RegistryDb db, EntryLaw law, Renewals renewal
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         var (own, office) = (db.Caller.EnterpriseId is not null, db.Caller.May(Permission.EditSources));
         if (box != InboxBox.Todo || !own && !office)
@@ -54,7 +54,7 @@ internal sealed class RenewalInbox(RegistryDb db, EntryLaw law, Renewals renewal
         var open = db.Entries.AsNoTracking().Where(e => !EF.Parameter(settled).Contains(e.Id));
         var late = open.Where(renewals.Late());
         var due = own ? late.Concat(open.Where(renewals.Soon())) : late;
-        var rows = await due.OrderBy(e => e.RenewBy).Take(most).ToListAsync(ct);
+        var rows = await due.OrderBy(e => e.RenewBy).Take(max).ToListAsync(ct);
         var ids = rows.ConvertAll(e => e.EnterpriseId);
         var names = await db.Enterprises.Where(e => ids.Contains(e.Id)).ToDictionaryAsync(e => e.Id, e => e.Name, ct);
         return new(

@@ -102,8 +102,8 @@ internal static class GridBorders
         if (layer.Shapes.Any(shape => shape.Geometry is null))
             return ([], unreadable);
         var drawn = NetTopologySuite.Geometries.GeometryFactory.Default.BuildGeometry(layer.Shapes.Select(shape => shape.Geometry!));
-        if (drawn.NumPoints > Outline.MostCorners)
-            return ([], $"边界超过{Outline.MostCorners}个点，请先简化再导入。");
+        if (drawn.NumPoints > Outline.MaxCorners)
+            return ([], $"边界超过{Outline.MaxCorners}个点，请先简化再导入。");
         return Outlines.Area(drawn).Try(out var area, out why) ? (Outline.Rings(Outline.Of(area, form.Datum)), null) : ([], why.Message);
     }
 }

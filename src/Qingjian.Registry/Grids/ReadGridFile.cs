@@ -8,7 +8,7 @@ namespace Qingjian.Registry.Grids;
 /// <summary>The areas of a map file or of a table of corners, from which the border of a grid is chosen. Nothing is stored.</summary>
 internal static class ReadGridFile
 {
-    private const int MostAreas = 500;
+    private const int MaxAreas = 500;
     private const string Name = "名称";
 
     private static readonly TemplateColumn[] Columns =
@@ -26,11 +26,11 @@ internal static class ReadGridFile
         if (!(await ImportColumns.Tables([file], Columns, ct)).Try(out var tables, out var why))
             return why.ToProblem();
         List<ImportRow> rows = [.. tables.SelectMany(Rows)];
-        if (rows.Count is 0 or > MostAreas)
+        if (rows.Count is 0 or > MaxAreas)
             return Refusal
                 .Of(
                     "grid-border",
-                    rows.Count == 0 ? "文件里没有面，也没有“经度”“纬度”或者“X”“Y”两列拐点，请核对文件。" : $"文件里超过{MostAreas}个图形，请只导出要用的网格。"
+                    rows.Count == 0 ? "文件里没有面，也没有“经度”“纬度”或者“X”“Y”两列拐点，请核对文件。" : $"文件里超过{MaxAreas}个图形，请只导出要用的网格。"
                 )
                 .ToProblem();
         return TypedResults.Ok(rows.ConvertAll(row => Read(row, divisions, db.Caller.Division)));
@@ -59,8 +59,8 @@ internal static class ReadGridFile
         var read = cells.Close(new Dictionary<string, string>(), () => Task.FromResult<Platform.Storage.AuditRecord?>(null));
         if (area is null)
             return new(name, [], read.Doubts.Count > 0 ? "平面坐标没有带号，请在表的标题里写明中央经线，如“中央经线111°”。" : read.Faults[0].Message);
-        var thinned = area.NumPoints > Outline.MostCorners ? $"已抽稀到{Outline.MostCorners}个点以内。" : "";
+        var thinned = area.NumPoints > Outline.MaxCorners ? $"已抽稀到{Outline.MaxCorners}个点以内。" : "";
         var said = string.Concat(read.Stored.Select(value => $"{value.Value}。{value.Why}"));
-        return new(name, Outline.Polygons(Outline.Thinned(area, Outline.MostCorners)), said + thinned);
+        return new(name, Outline.Polygons(Outline.Thinned(area, Outline.MaxCorners)), said + thinned);
     }
 }

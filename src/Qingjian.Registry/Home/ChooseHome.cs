@@ -6,7 +6,7 @@ namespace Qingjian.Registry.Home;
 /// <summary>Finds a division by its name and makes it that of the installation. A later choice corrects it and changes no other row.</summary>
 internal static class ChooseHome
 {
-    private const int MostOffers = 30;
+    private const int MaxOffers = 30;
 
     public static Refusal NotYet { get; } = Refusal.Of("home-unchosen", "请先选定本系统的行政区划。");
 
@@ -34,7 +34,7 @@ internal static class ChooseHome
                     || one.Offer.Code.StartsWith(typed, StringComparison.Ordinal)
                 )
                 .OrderByDescending(one => called.Contains(one.Offer.Code) || one.Own.StartsWith(typed, StringComparison.Ordinal))
-                .Take(MostOffers)
+                .Take(MaxOffers)
                 .Select(one => one.Offer)
                 .ToList()
         );

@@ -30,8 +30,8 @@ internal static class KeepBorders
             return fault.ToProblem();
         if (await home.Division(ct) is not { } seat)
             return ChooseHome.NotYet.ToProblem();
-        if (request.Pieces.Count is 0 or > PreviewBorders.MostShapes)
-            return Refuse($"请给1至{PreviewBorders.MostShapes}个图形选定对应的区域。");
+        if (request.Pieces.Count is 0 or > PreviewBorders.MaxShapes)
+            return Refuse($"请给1至{PreviewBorders.MaxShapes}个图形选定对应的区域。");
         await own.Look(ct);
         var known = divisions.Within(seat).Where(one => DivisionPaths.Holds(db.Caller.DivisionCode, one.Code)).ToDictionary(one => one.Code);
         List<DivisionBorder> made = [];
@@ -44,10 +44,10 @@ internal static class KeepBorders
             var areas = pieces.Select(piece => Outline.Of(piece.Polygons)).ToList();
             if (areas.Select(Outline.Abroad).OfType<string>().FirstOrDefault() is { } abroad)
                 return Refuse($"{division.Name}的{abroad}");
-            var whole = OverlayNGRobust.Union(areas.ConvertAll<Geometry>(area => Outline.Thinned(area, Outline.MostCorners)));
-            whole = Outline.Thinned(whole, Outline.MostCorners);
-            if (whole.IsEmpty || whole.NumPoints > Outline.MostCorners)
-                return Refuse($"{division.Name}的边界围不成面，或者超过{Outline.MostCorners}个点，请先简化再导入。");
+            var whole = OverlayNGRobust.Union(areas.ConvertAll<Geometry>(area => Outline.Thinned(area, Outline.MaxCorners)));
+            whole = Outline.Thinned(whole, Outline.MaxCorners);
+            if (whole.IsEmpty || whole.NumPoints > Outline.MaxCorners)
+                return Refuse($"{division.Name}的边界围不成面，或者超过{Outline.MaxCorners}个点，请先简化再导入。");
             made.Add(
                 new()
                 {

@@ -8,7 +8,7 @@ namespace Qingjian.Registry.Home;
 /// <summary>Shows what a file or 天地图 holds, as it would be stored, with the division proposed for each shape. It keeps nothing.</summary>
 internal static class PreviewBorders
 {
-    public const int MostShapes = 400;
+    public const int MaxShapes = 400;
 
     // What a telephone is sent for one map.
     private const int CornersOfAll = 60_000;
@@ -78,12 +78,12 @@ internal static class PreviewBorders
         if (layer.Shapes.Count - shapes.Count is > 0 and var others)
             notes.Add($"另有{others}个图形不是面或者已损坏，没有列出。");
         var all = shapes.Zip(new MatchShapes(divisions.Within(seat)).Of(shapes), (shape, division) => (Shape: shape, Division: division)).ToList();
-        if (all.Count > MostShapes)
+        if (all.Count > MaxShapes)
         {
             var left = all.RemoveAll(one => one.Division is null);
-            if (all.Count is 0 or > MostShapes)
+            if (all.Count is 0 or > MaxShapes)
                 return Refusal
-                    .Of("border-too-many", $"文件里有{shapes.Count}个面，一次最多{MostShapes}个。请只导出{divisions.NameOf(seat)}的县区这一级。")
+                    .Of("border-too-many", $"文件里有{shapes.Count}个面，一次最多{MaxShapes}个。请只导出{divisions.NameOf(seat)}的县区这一级。")
                     .ToProblem();
             notes.Add($"另有{left}个面对不上{divisions.NameOf(seat)}的区划，没有列出。");
         }

@@ -4,7 +4,7 @@ namespace Qingjian.Registry.Imports;
 
 /// <summary>What checking a batch came to.</summary>
 /// <param name="Columns">Columns of the template.</param>
-/// <param name="Rows">Rows to show, at most <see cref="CheckImport.MostShown"/>: all in their order, or faulty ones first where there are more.</param>
+/// <param name="Rows">Rows to show, at most <see cref="CheckImport.MaxShown"/>: all in their order, or faulty ones first where there are more.</param>
 /// <param name="Good">Rows that can be taken.</param>
 /// <param name="Bad">Rows with faults.</param>
 internal sealed record CheckedImport(IReadOnlyList<TemplateColumn> Columns, IReadOnlyList<CheckedRow> Rows, int Good, int Bad)
@@ -18,7 +18,7 @@ internal sealed record CheckedImport(IReadOnlyList<TemplateColumn> Columns, IRea
 /// <summary>检查: holds every row of an uploaded list against what is stored and against the rows before it.</summary>
 internal sealed class CheckImport(RegistryDb db)
 {
-    public const int MostShown = 5_000;
+    public const int MaxShown = 5_000;
 
     public async Task<CheckedImport> Run(ImportBatch batch, IImportKind kind, CancellationToken ct)
     {

@@ -7,7 +7,7 @@ namespace Qingjian.Registry.Imports;
 /// each part.</summary>
 internal static partial class CornerTables
 {
-    private const int MostAbove = 10;
+    private const int MaxAbove = 10;
 
     /// <summary>The sheets with one row for each shape. Those of other kinds of list, and those that have a column of shapes, stay as they are.</summary>
     public static List<SheetTable> Folded(List<SheetTable> tables, IReadOnlyList<TemplateColumn> columns) =>
@@ -42,7 +42,7 @@ internal static partial class CornerTables
 
     private static SheetTable? Fold(SheetTable table, IReadOnlyList<TemplateColumn> columns, TemplateColumn shape)
     {
-        foreach (var (line, head) in table.Rows.Take(MostAbove).Index())
+        foreach (var (line, head) in table.Rows.Take(MaxAbove).Index())
         {
             var upper = line > 0 && table.Rows[line - 1].Cells.Count(cell => cell.Length > 0) > 1 ? table.Rows[line - 1] : new(0, []);
             var width = Math.Max(head.Cells.Count, upper.Cells.Count);

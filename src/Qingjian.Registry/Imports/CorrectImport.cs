@@ -60,7 +60,7 @@ internal static class CorrectImport
         if (parts is not [var only])
             return parts.Count == 0
                 ? Refusal.Of("import-taken", "这份表格已经收下或者放弃了，请刷新页面。")
-                : Refusal.Of("import-too-many", $"超过{ImportPart.Most}行的表格请在文件里改好，再上传。");
+                : Refusal.Of("import-too-many", $"超过{ImportPart.Max}行的表格请在文件里改好，再上传。");
         // A row that was handed back as a double stays so until it is changed. What was settled for it holds while the word stands there.
         var kept = rows.ConvertAll(row =>
             only.Rows.FirstOrDefault(was => (was.Number, was.Sheet) == (row.Number, row.Sheet) && was.Cells.SequenceEqual(row.Cells))
@@ -80,8 +80,8 @@ internal static class CorrectImport
     {
         if (request is { BatchId: null, Rows.Count: 0 })
             return Refusal.Of("import-empty", "表格里还没有内容，请先加一行。");
-        if (request.Rows.Count > ImportPart.Most)
-            return Refusal.Of("import-too-many", $"在页面上最多填写{ImportPart.Most}行，请先导入已有的行。");
+        if (request.Rows.Count > ImportPart.Max)
+            return Refusal.Of("import-too-many", $"在页面上最多填写{ImportPart.Max}行，请先导入已有的行。");
         if (request.Rows.Any(row => row?.Cells.Count != width || row.Cells.Contains(null!) || row.Sheet?.Length > LongestCell))
             return Refusal.OfField("import-rows", "rows", $"每一行应有{width}格，请刷新页面后再改。");
         return request.Rows.FirstOrDefault(row => row.Cells.Any(cell => cell.Length > LongestCell)) is { } wide

@@ -17,7 +17,7 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
         PermitClassTitle = "排污许可管理类别",
         LeaveOpen = "先空着";
 
-    private const int MostSuggested = 4;
+    private const int MaxSuggested = 4;
 
     private static readonly string[] PermitClasses = ["重点", "简化", "登记"];
 
@@ -214,7 +214,7 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
         if (word.Length == 0 || UserInput.Narrow(word).Count(char.IsAsciiDigit) > 1 || divisions.Industries.Named(word).Count > 0)
             return form;
         if (!suggested.TryGetValue(word, out var options))
-            suggested[word] = options = [.. divisions.Industries.Resembling(word, MostSuggested).Select(each => $"{each.Code} {each.Name}"), LeaveOpen];
+            suggested[word] = options = [.. divisions.Industries.Resembling(word, MaxSuggested).Select(each => $"{each.Code} {each.Name}"), LeaveOpen];
         var chosen = cells.Doubt("行业代码", word, options, "不是国民经济行业分类里的名称；先空着的，原词存为标签。");
         if (chosen == LeaveOpen)
             kept.Add(word);

@@ -6,13 +6,13 @@ namespace Qingjian.Registry.Imports;
 internal static partial class HeadingLevels
 {
     /// <summary>Most rows of headings.</summary>
-    public const int Most = 4;
+    public const int Max = 4;
 
     /// <summary>The rows of headings that end with a row of a table: that one, and those above it that belong to it.</summary>
     public static List<SheetRow> EndingAt(IReadOnlyList<SheetRow> table, int last)
     {
         var first = last;
-        while (first > 0 && last - first + 1 < Most && StandsOver(table[first - 1], table[first]))
+        while (first > 0 && last - first + 1 < Max && StandsOver(table[first - 1], table[first]))
             first--;
         return [.. table.Skip(first).Take(last - first + 1)];
     }

@@ -54,7 +54,7 @@ internal sealed class ImportBatch : IScoped, IVersioned
 internal sealed class ImportPart
 {
     /// <summary>Rows of a part; those of one part are taken in together.</summary>
-    public const int Most = 200;
+    public const int Max = 200;
 
     public required string ImportId { get; init; }
     public int Number { get; init; }

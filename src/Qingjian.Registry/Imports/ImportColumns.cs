@@ -149,8 +149,8 @@ internal static class ImportColumns
             {
                 if (!one.Content.Try(out var bytes, out var why) || !SheetReader.ReadAll(new MemoryStream(bytes)).Try(out var tables, out why))
                     return files.Count == 1 && one.Name == file.FileName ? why : Refusal.Of(why.Code, $"“{SentName.Kept(one.Name)}”：{why.Message}");
-                if (read.Count > 0 && (rows += tables.Sum(table => table.Rows.Count)) > SheetReader.MostRows)
-                    return Refusal.Of("import-too-many", $"这些文件合起来超过{SheetReader.MostRows}行，请分几次上传。");
+                if (read.Count > 0 && (rows += tables.Sum(table => table.Rows.Count)) > SheetReader.MaxRows)
+                    return Refusal.Of("import-too-many", $"这些文件合起来超过{SheetReader.MaxRows}行，请分几次上传。");
                 read.Add((SentName.Kept(one.Name), tables));
             }
         }

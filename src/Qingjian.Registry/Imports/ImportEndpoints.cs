@@ -85,7 +85,7 @@ internal static class ImportEndpoints
                 Whole = kind is IWholeImport,
                 Version = batch.Version,
                 Counts = found.Counts,
-                Doubts = [.. found.Doubts.OrderBy(doubt => found.Doubts.Count > MostDoubts && doubt.Waiting == 0).Take(MostDoubts)],
+                Doubts = [.. found.Doubts.OrderBy(doubt => found.Doubts.Count > MaxDoubts && doubt.Waiting == 0).Take(MaxDoubts)],
                 Effects = found.Effects,
                 Verdicts = found.Verdicts,
             };
@@ -134,8 +134,8 @@ internal static class ImportEndpoints
     /// <summary>A batch of which rows are left.</summary>
     internal sealed record Unfinished(string Id, string Kind, string FileName, DateTimeOffset At, int Rows);
 
-    private const int MostDoubts = 200,
-        MostUnfinished = 10;
+    private const int MaxDoubts = 200,
+        MaxUnfinished = 10;
 
     /// <param name="CanBeUndone">The whole import can still be taken back.</param>
     /// <param name="By">Who imported it.</param>
@@ -165,7 +165,7 @@ internal static class ImportEndpoints
     }
 
     // Above this many rows an import takes longer than people wait for an answer.
-    private const int MostAtOnce = 5_000;
+    private const int MaxAtOnce = 5_000;
 
     /// <param name="Key">Key in addresses.</param>
     /// <param name="Name">Chinese name.</param>
@@ -217,7 +217,7 @@ internal static class ImportEndpoints
                 .Imports.Where(b => b.PersonId == person && db.ImportParts.Any(part => part.ImportId == b.Id))
                 .OrderByDescending(b => b.At)
                 .ThenByDescending(b => b.Id)
-                .Take(MostUnfinished)
+                .Take(MaxUnfinished)
                 .Select(b => new Unfinished(b.Id, b.Kind, b.FileName, b.At, db.ImportParts.Where(part => part.ImportId == b.Id).Sum(part => part.Count)))
                 .ToListAsync(ct)
         );
@@ -267,7 +267,7 @@ internal static class ImportEndpoints
                     }
                 )
                 : no.ToProblem();
-        if (await Waiting(id, db, ct) > MostAtOnce || (kind is not IAccountImport && await take.IsAnotherRunning(kind, ct)))
+        if (await Waiting(id, db, ct) > MaxAtOnce || (kind is not IAccountImport && await take.IsAnotherRunning(kind, ct)))
         {
             line.Add(id, db.Caller, (services, end) => services.GetRequiredService<TakeImport>().Run(id, judge == true, end));
             return TypedResults.Ok(await AtWork(batch, kind, db, ct));

@@ -68,8 +68,8 @@ internal sealed partial record ImportTable(IReadOnlyList<ImportRow> Rows, IReadO
                 "import-empty",
                 hidden > 0 ? "表头下面的行在文件中都是隐藏的，请取消隐藏或者清除筛选后再上传。" : "表头下面没有数据行，请填写后再上传。"
             );
-        if (rows.Count > SheetReader.MostRows)
-            return Refusal.Of("import-too-many", $"一次最多导入{SheetReader.MostRows}行，现为{rows.Count}行，请分成几个文件。");
+        if (rows.Count > SheetReader.MaxRows)
+            return Refusal.Of("import-too-many", $"一次最多导入{SheetReader.MaxRows}行，现为{rows.Count}行，请分成几个文件。");
         return new ImportTable(CornerTables.Joined(rows, columns), left);
     }
 

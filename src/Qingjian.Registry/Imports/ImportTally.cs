@@ -83,7 +83,7 @@ internal sealed class ImportTally
 
     public CheckedImport Result(IReadOnlyList<TemplateColumn> columns)
     {
-        var rows = shown.UnorderedItems.Select(item => item.Element).OrderBy(one => all > CheckImport.MostShown && one.Row.IsGood).ThenBy(one => one.At);
+        var rows = shown.UnorderedItems.Select(item => item.Element).OrderBy(one => all > CheckImport.MaxShown && one.Row.IsGood).ThenBy(one => one.At);
         return new(columns, [.. rows.Select(one => one.Row)], good, all - good)
         {
             Counts = new(
@@ -134,7 +134,7 @@ internal sealed class ImportTally
         }
         // The queue gives up its smallest first.
         shown.Enqueue((row, all), (-tier, -rank, -all));
-        if (++all > CheckImport.MostShown)
+        if (++all > CheckImport.MaxShown)
             shown.Dequeue();
     }
 }

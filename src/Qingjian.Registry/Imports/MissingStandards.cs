@@ -7,7 +7,7 @@ namespace Qingjian.Registry.Imports;
 /// those stand in the rows of the last list of outlets that were handed back.</summary>
 internal sealed class MissingStandards(RegistryDb db, ISourceRules rules) : IOpeningSource
 {
-    private const int MostNamed = 6;
+    private const int MaxNamed = 6;
 
     public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken ct)
     {
@@ -28,7 +28,7 @@ internal sealed class MissingStandards(RegistryDb db, ISourceRules rules) : IOpe
         [
             new(
                 $"缺少{missing.Count}项排放标准",
-                $"排放口清单写了{string.Join('、', missing.Take(MostNamed))}{(missing.Count > MostNamed ? "等" : "")}，本系统还没有它们的限值，执行这些标准的排放口不能判定。",
+                $"排放口清单写了{string.Join('、', missing.Take(MaxNamed))}{(missing.Count > MaxNamed ? "等" : "")}，本系统还没有它们的限值，执行这些标准的排放口不能判定。",
                 "导入排放标准",
                 "/rules/import?kind=emission-standard",
                 Permission.EditSources

@@ -5,10 +5,10 @@ namespace Qingjian.Registry.Imports;
 /// <summary>选定写法: the sender says what doubtful words mean, once for all rows of a batch that have them.</summary>
 internal static class SettleImport
 {
-    private const int MostAnswers = 1000;
+    private const int MaxAnswers = 1000;
 
     // An answer may bring up another question in the same row.
-    private const int MostRounds = 3;
+    private const int MaxRounds = 3;
 
     /// <param name="Answers">May be empty where only <paramref name="Remember"/> changes.</param>
     /// <param name="Remember">True keeps all settled words of the batch for the bureau's next imports of the kind; false forgets them.</param>
@@ -35,8 +35,8 @@ internal static class SettleImport
             return Problems.NotFound();
         if (!allowed.Try(out var kind, out var why))
             return why.ToProblem(403);
-        if (request.Answers.Count > MostAnswers)
-            return Refusal.OfField("import-answer", "answers", $"一次最多选定{MostAnswers}种写法，请分几次选。").ToProblem();
+        if (request.Answers.Count > MaxAnswers)
+            return Refusal.OfField("import-answer", "answers", $"一次最多选定{MaxAnswers}种写法，请分几次选。").ToProblem();
         if (request.Answers.Any(answer => answer is null || (answer.Chosen is { } chosen && !answer.Options.Contains(chosen))))
             return Refusal.OfField("import-answer", "answers", "请从列出的选项中选择。").ToProblem();
         // Rows that are being taken must not be written back.
@@ -59,7 +59,7 @@ internal static class SettleImport
     public static async Task<CheckedImport> AsRemembered(ImportBatch batch, IImportKind kind, RegistryDb db, CheckImport check, CancellationToken ct)
     {
         var found = await check.Run(batch, kind, ct);
-        for (var round = 0; round < MostRounds && found.Counts.OpenWords > 0; round++)
+        for (var round = 0; round < MaxRounds && found.Counts.OpenWords > 0; round++)
         {
             var memory = await WordMemory.Of(db, kind.Key, found.Columns, ct);
             List<Answer> answers =

@@ -34,10 +34,10 @@ internal static class ShowImportShapes
         var columns = await kind.Columns(ct);
         if (CornerTables.ShapeColumn(columns) < 0 && columns.All(column => column.Title != "经度"))
             return TypedResults.Ok(new View(batch.Division, [], 0, 0));
-        var rows = await check.Rows(batch, kind, columns, ct).Take(CheckImport.MostShown).ToListAsync(ct);
+        var rows = await check.Rows(batch, kind, columns, ct).Take(CheckImport.MaxShown).ToListAsync(ct);
         var placed = rows.FindAll(row => row.Drawn is not null);
-        var most = Math.Max(50, CornersOfAll / Math.Max(1, placed.Count));
-        var shapes = placed.ConvertAll(row => Of(new(row.Row.Place(), row.Drawn!.Name, row.IsGood, null, null, null), row.Drawn.Geometry, most));
+        var max = Math.Max(50, CornersOfAll / Math.Max(1, placed.Count));
+        var shapes = placed.ConvertAll(row => Of(new(row.Row.Place(), row.Drawn!.Name, row.IsGood, null, null, null), row.Drawn.Geometry, max));
         return TypedResults.Ok(new View(batch.Division, shapes, rows.Count - placed.Count, rows.Count));
     }
 

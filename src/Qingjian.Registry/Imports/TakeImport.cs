@@ -34,7 +34,7 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
             await Keep(part, rest, ct);
             var until = db.Now + Patience;
             await db.Imports.Where(b => b.Id == id).ExecuteUpdateAsync(set => set.SetProperty(b => b.WorkingUntil, until), ct);
-            if (part.Count == ImportPart.Most)
+            if (part.Count == ImportPart.Max)
                 live.Raise("imports");
         }
         await End(id, kind, judge, $"收下{taken}行，退回{left}行", ct);

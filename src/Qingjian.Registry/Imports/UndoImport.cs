@@ -49,7 +49,7 @@ internal static class UndoImport
         if (kind is IUndoingKind own && !await IsTraced(id, kind, db, ct))
             await own.Undo(id, null, report, ct);
         else
-            await new UndoTraces(kind.Db, rules).Run(id, null, CheckImport.MostShown, null, report, ct);
+            await new UndoTraces(kind.Db, rules).Run(id, null, CheckImport.MaxShown, null, report, ct);
         await kind.Db.DiscardChanges();
         return TypedResults.Ok(Undone.Of(report));
     }

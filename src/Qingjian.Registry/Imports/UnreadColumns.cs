@@ -23,10 +23,10 @@ internal static class UnreadColumns
 
     // Where most figures of a column are impossible in its unit, the few possible ones are in the other unit too.
     private static bool IsInOtherUnit(SheetLayout sheet, Heading heading, TemplateColumn column) =>
-        column.Most is { } most
+        column.Most is { } max
         && Amounts.UnitOf(heading.Title).Length == 0
         && sheet.Below.Select(row => UserInput.Number(row.Cell(heading.At)).Try(out var number, out _) ? number : 0).Where(number => number > 0).ToList() is var all
-        && all.FindAll(number => number > most) is var beyond
+        && all.FindAll(number => number > max) is var beyond
         && beyond.Count < all.Count
         && 2 * beyond.Count > all.Count
         && beyond.Distinct().Skip(2).Any();

@@ -53,8 +53,8 @@ internal static class UploadImport
             || !ImportTable.Read(sheets, found, columns, common).Try(out var table, out why)
         )
             return why.ToProblem();
-        if (found is IAccountImport && table.Rows.Count > ImportPart.Most)
-            return Refusal.Of("import-too-many", $"一次最多导入{ImportPart.Most}人，现为{table.Rows.Count}行。请按单位分成几个文件。").ToProblem();
+        if (found is IAccountImport && table.Rows.Count > ImportPart.Max)
+            return Refusal.Of("import-too-many", $"一次最多导入{ImportPart.Max}人，现为{table.Rows.Count}行。请按单位分成几个文件。").ToProblem();
         StoredFile? kept = null;
         await using var content = file.OpenReadStream();
         if (found is IExportKind && !(await store.Keep(content, file.FileName, db.Caller.DivisionCode, null, ct)).Try(out kept, out why))
@@ -103,7 +103,7 @@ internal static class UploadImport
         };
         db.Imports.Add(batch);
         db.ImportParts.AddRange(
-            rows.Chunk(ImportPart.Most)
+            rows.Chunk(ImportPart.Max)
                 .Select(
                     (some, number) =>
                         new ImportPart

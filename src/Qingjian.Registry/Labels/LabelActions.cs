@@ -7,7 +7,7 @@ namespace Qingjian.Registry.Labels;
 internal static class LabelActions
 {
     /// <summary>More would make the hourly look at all sources long.</summary>
-    private const int Most = 200;
+    private const int Max = 200;
 
     /// <param name="Sources">How many the caller may see that bear it now.</param>
     internal sealed record Row(string Id, string Name, string Note, LabelRule Rule, int Sources, string MadeBy, DateTimeOffset MadeAt, long Version);
@@ -53,8 +53,8 @@ internal static class LabelActions
     {
         if (await Fault(form, null, db, ct) is { } fault)
             return fault.ToProblem();
-        if (await db.Labels.CountAsync(ct) >= Most)
-            return Refusal.Of("label-many", $"标签已有{Most}个，请先删除不用的。").ToProblem();
+        if (await db.Labels.CountAsync(ct) >= Max)
+            return Refusal.Of("label-many", $"标签已有{Max}个，请先删除不用的。").ToProblem();
         var label = new Label
         {
             Id = NewId.Make(),

@@ -82,7 +82,7 @@ internal sealed record EntryKind(string Code, string Name, string Group, IReadOn
     /// <summary>What an edit changes, for the time line: 姓名由甲改为乙、电话已更改. Empty when no answer changed.</summary>
     public string Changes(IReadOnlyDictionary<string, string> before, IReadOnlyDictionary<string, string> after)
     {
-        const int most = 3;
+        const int max = 3;
         List<string> said =
         [
             .. from field in Fields
@@ -94,7 +94,7 @@ internal sealed record EntryKind(string Code, string Name, string Group, IReadOn
             : now.Length == 0 ? $"清空{field.Name}{was}{field.Unit}"
             : $"{field.Name}由{was}改为{now}{field.Unit}",
         ];
-        return string.Join('、', said.Take(most)) + (said.Count > most ? $"等{said.Count}项" : "");
+        return string.Join('、', said.Take(max)) + (said.Count > max ? $"等{said.Count}项" : "");
     }
 
     /// <summary>The answers as one line, without what is its name.</summary>

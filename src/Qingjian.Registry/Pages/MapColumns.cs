@@ -8,7 +8,7 @@ namespace Qingjian.Registry.Pages;
 /// <summary>The sources of <see cref="MapSources"/> in columns, and of many thousand only some by name: what 一张图 reads, be it of a whole province.</summary>
 internal static class MapColumns
 {
-    private const int Most = 300_000;
+    private const int Max = 300_000;
 
     /// <summary>Up to so many sources all are named; of more, in each group as many as the list beside the map shows.</summary>
     private const int AllNamed = 5_000,
@@ -64,22 +64,22 @@ internal static class MapColumns
         var found = await sources
             .Select(e => new Row(e.Id, e.Name, e.Longitude, e.Latitude, e.Division, e.State, e.Kind))
             .AsAsyncEnumerable()
-            .Take(Most + 1)
+            .Take(Max + 1)
             .ToListAsync(ct);
-        if (found.Count > Most)
+        if (found.Count > Max)
             return Refusal.Of("too-many-for-map", "一张图一次最多显示 30 万家。请先在页面上方选择一个地区。").ToProblem();
 
         var condition = await conditions.Of([.. found.Select(row => row.Id)], ct);
         var codes = found.Select(row => row.Division).Distinct().ToList();
         var numbers = codes.Index().ToDictionary(each => each.Item, each => each.Index);
-        var mostNamed = box is null && found.Count > AllNamed ? Listed : Most;
+        var maxNamed = box is null && found.Count > AllNamed ? Listed : Max;
         var groups = found
             .GroupBy(row => condition(row.Id, row.State, row.Kind))
             .OrderByDescending(group => group.Key.Weight)
             .ThenBy(group => group.Key.Word, StringComparer.Ordinal)
             .Select(group =>
             {
-                var named = group.OrderBy(row => !row.IsPlaced).ThenBy(row => row.Name, StringComparer.Ordinal).Take(mostNamed).ToList();
+                var named = group.OrderBy(row => !row.IsPlaced).ThenBy(row => row.Name, StringComparer.Ordinal).Take(maxNamed).ToList();
                 var ids = named.Select(row => row.Id).ToHashSet();
                 var others = group.Where(row => !ids.Contains(row.Id)).ToLookup(row => row.IsPlaced);
                 Row[] rows = [.. named, .. others[true], .. others[false]];

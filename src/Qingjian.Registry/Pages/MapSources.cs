@@ -7,7 +7,7 @@ namespace Qingjian.Registry.Pages;
 /// <summary>一张图: every source with a coordinate, and how it stands.</summary>
 internal static class MapSources
 {
-    private const int Most = 100_000;
+    private const int Max = 100_000;
 
     internal sealed record Spot(
         string Id,
@@ -53,7 +53,7 @@ internal static class MapSources
         var found = await filter
             .Of(query, db, divisions)
             .OrderBy(e => e.Name)
-            .Take(Most)
+            .Take(Max)
             .Select(e => new
             {
                 e.Id,

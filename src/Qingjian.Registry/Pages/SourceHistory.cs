@@ -8,8 +8,8 @@ namespace Qingjian.Registry.Pages;
 /// <summary>企业的经过: changes of the record with what every other room knows of the enterprise, latest first.</summary>
 internal static class SourceHistory
 {
-    private const int MostOfARoom = 100,
-        Most = 200;
+    private const int MaxOfARoom = 100,
+        Max = 200;
 
     private static readonly Dictionary<string, Permission> Stepwise = new() { ["listing"] = Permission.ReadSources, ["credit-rating"] = Permission.ReadSources };
 
@@ -34,9 +34,9 @@ internal static class SourceHistory
         DateTimeOffset? until = on is { } day ? BeijingTime.EndOf(day) : null;
         var lines = await Changes(enterprise, until, db, ct);
         foreach (var room in rooms)
-            lines.AddRange(await room.Of(id, until, MostOfARoom, ct));
+            lines.AddRange(await room.Of(id, until, MaxOfARoom, ct));
         List<string> types = [.. rooms.SelectMany(room => room.Stepwise).Concat(Stepwise).Where(kind => db.Caller.May(kind.Value)).Select(kind => kind.Key)];
-        foreach (var (step, kind, title, path) in await db.StepsOf(id, types, until, MostOfARoom, ct))
+        foreach (var (step, kind, title, path) in await db.StepsOf(id, types, until, MaxOfARoom, ct))
         {
             var thing = title.Replace(enterprise.Name, "", StringComparison.Ordinal).Trim(' ', '：') is { Length: > 0 } own ? own : kind;
             var line = KeptLines.Shown(step.ObjectType, step.Kind, step.Title);
@@ -53,7 +53,7 @@ internal static class SourceHistory
                 )
             );
         }
-        return TypedResults.Ok(lines.OrderByDescending(line => line.At).Take(Most).ToList());
+        return TypedResults.Ok(lines.OrderByDescending(line => line.At).Take(Max).ToList());
     }
 
     /// <summary>未办结: what waits for somebody, today or at the end of a past day.</summary>
@@ -88,7 +88,7 @@ internal static class SourceHistory
                 && (until == null || r.At <= until)
             )
             .OrderByDescending(r => r.Position)
-            .Take(MostOfARoom)
+            .Take(MaxOfARoom)
             .ToListAsync(ct);
         var lines = rows.Select(r => new SourceHappening(
                 r.Position.ToString(CultureInfo.InvariantCulture),
@@ -102,7 +102,7 @@ internal static class SourceHistory
             ))
             .ToList();
         // Enterprises that came in one piece with others have no act of their own.
-        if (rows.All(r => r.Kind is not ("source.register" or "source.import")) && rows.Count < MostOfARoom)
+        if (rows.All(r => r.Kind is not ("source.register" or "source.import")) && rows.Count < MaxOfARoom)
             lines.Add(new($"{id}-made", "档案", enterprise.CreatedAt, $"建立{enterprise.Name}的档案", null, null, null, null));
         return lines;
     }

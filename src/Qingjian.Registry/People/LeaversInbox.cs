@@ -15,14 +15,14 @@ internal sealed class LeaversInbox(RegistryDb db, SignInDb signIn) : IInboxSourc
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         var lines =
             box != InboxBox.Todo ? []
             : db.Caller.May(Permission.ManagePeople) ? await Accounts(ct)
             : db.Caller.May(Permission.DispatchTasks) || db.Caller.May(Permission.DecideCases) ? await Work(ct)
             : [];
-        return new([.. lines.Take(most)], lines.Count);
+        return new([.. lines.Take(max)], lines.Count);
     }
 
     private async Task<List<InboxItem>> Accounts(CancellationToken ct)

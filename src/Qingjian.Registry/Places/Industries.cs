@@ -66,7 +66,7 @@ internal sealed class Industries
     public IReadOnlyList<Industry> Named(string typed) => [.. byName[Key(typed)]];
 
     /// <summary>The classes that an everyday word may mean, first those that offices mean by it, then those whose names share most of it.</summary>
-    public IReadOnlyList<Industry> Resembling(string typed, int most)
+    public IReadOnlyList<Industry> Resembling(string typed, int max)
     {
         var word = Key(typed);
         var pairs = Enumerable.Range(0, Math.Max(0, word.Length - 1)).Select(at => word.Substring(at, 2)).Except(Vague).ToList();
@@ -79,7 +79,7 @@ internal sealed class Industries
             where shared > 0
             orderby shared descending, name.StartsWith(word, StringComparison.Ordinal) descending, name.Length, industry.Code
             select industry;
-        return [.. usual.Concat(alike).Distinct().Take(most)];
+        return [.. usual.Concat(alike).Distinct().Take(max)];
     }
 
     // Editions and lists differ in their word for “and”.

@@ -12,7 +12,7 @@ namespace Qingjian.Registry.Places;
 internal static class Outline
 {
     /// <summary>Of one stored border.</summary>
-    public const int MostCorners = 20_000;
+    public const int MaxCorners = 20_000;
 
     /// <summary>The polygons of a geometry in CGCS2000; empty where it has none.</summary>
     public static Geometry Of(Geometry? geometry, Datum datum) =>

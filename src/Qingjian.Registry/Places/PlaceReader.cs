@@ -7,7 +7,7 @@ namespace Qingjian.Registry.Places;
 internal sealed partial class PlaceReader(Divisions divisions, IEnumerable<(string Name, Division Division)> listed, IEnumerable<Division> towns)
 {
     private const int LongestName = 20,
-        MostOptions = 30;
+        MaxOptions = 30;
 
     private static readonly string[] TownEndings = ["街道办事处", "街道办", "办事处", "街道", "镇", "乡"];
     private static readonly string[] Endings = ["特别行政区", "地区", "新区", "省", "市", "县", "区", "盟", "旗"];
@@ -79,7 +79,7 @@ internal sealed partial class PlaceReader(Divisions divisions, IEnumerable<(stri
             return Outside(best[0].Division);
         var fitting = mine.ConvertAll(match => match.Division);
         if (fitting.Count > 1)
-            return new([.. fitting.Take(MostOptions)], "有几个同名的地方。");
+            return new([.. fitting.Take(MaxOptions)], "有几个同名的地方。");
         var found = fitting[0];
         if (rest.Length == 0 || rest is "本级" or "市本级" or "市直" or "市辖区")
             return new(fitting, mine[0].Form == Form.Former ? $"是{found.Name}的旧称或者别称。" : null);

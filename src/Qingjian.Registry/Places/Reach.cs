@@ -5,7 +5,7 @@ namespace Qingjian.Registry.Places;
 internal sealed class Reach
 {
     private const double WidestRing = 100;
-    private const int MostCorners = 300;
+    private const int MaxCorners = 300;
 
     private readonly Func<Coordinates, bool> holds;
 
@@ -54,7 +54,7 @@ internal sealed class Reach
         {
             [[var longitude, var latitude, > 0 and <= WidestRing and var kilometres]]
                 when new Coordinates(longitude, latitude) is { AreInChina: true } middle => new(middle, kilometres),
-            { Count: >= 3 and <= MostCorners } when numbers.TrueForAll(corner => corner is [var x, var y] && new Coordinates(x, y).AreInChina) => new(
+            { Count: >= 3 and <= MaxCorners } when numbers.TrueForAll(corner => corner is [var x, var y] && new Coordinates(x, y).AreInChina) => new(
                 new Area([
                     [.. numbers],
                 ])

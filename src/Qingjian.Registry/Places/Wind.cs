@@ -4,7 +4,7 @@ namespace Qingjian.Registry.Places;
 /// <c>315,300,290</c>.</summary>
 internal sealed class Wind
 {
-    private const int MostHours = 72;
+    private const int MaxHours = 72;
 
     /// <summary>To each side of the wind: one of the eight directions in all.</summary>
     private const double HalfSector = 22.5;
@@ -23,6 +23,6 @@ internal sealed class Wind
         var hours = text.Split(',')
             .Select(one => double.TryParse(one, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var read) ? read : double.NaN)
             .ToList();
-        return hours.Count <= MostHours && hours.TrueForAll(hour => hour is >= 0 and <= 360) ? new(hours) : null;
+        return hours.Count <= MaxHours && hours.TrueForAll(hour => hour is >= 0 and <= 360) ? new(hours) : null;
     }
 }

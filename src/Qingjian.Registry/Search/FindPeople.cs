@@ -7,7 +7,7 @@ internal sealed class FindPeople(RegistryDb db) : ISourceSearch
 {
     public int Order => 30;
 
-    public async Task<IReadOnlyList<SearchHit>> Find(string text, int most, CancellationToken ct)
+    public async Task<IReadOnlyList<SearchHit>> Find(string text, int max, CancellationToken ct)
     {
         if (!db.Caller.May(Permission.ReadPeople) || text.Length < 2)
             return [];
@@ -29,10 +29,10 @@ internal sealed class FindPeople(RegistryDb db) : ISourceSearch
                 Organisation = o.ShortName,
             }
         )
-            .Take(most)
+            .Take(max)
             .ToListAsync(ct);
         var offices = FindSources.PhoneOf(text) is { } digits
-            ? await db.Organisations.AsNoTracking().Where(o => o.Phone.Replace("-", "").EndsWith(digits)).OrderBy(o => o.Name).Take(most).ToListAsync(ct)
+            ? await db.Organisations.AsNoTracking().Where(o => o.Phone.Replace("-", "").EndsWith(digits)).OrderBy(o => o.Name).Take(max).ToListAsync(ct)
             : [];
         return
         [

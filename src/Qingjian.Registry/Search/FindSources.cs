@@ -16,20 +16,20 @@ internal sealed class FindSources(RegistryDb db, IDivisions divisions) : ISource
             ? digits
             : null;
 
-    public async Task<IReadOnlyList<SearchHit>> Find(string text, int most, CancellationToken ct)
+    public async Task<IReadOnlyList<SearchHit>> Find(string text, int max, CancellationToken ct)
     {
         if (!db.Caller.May(Permission.ReadSources))
             return [];
         var lower = text.ToLowerInvariant();
-        var enterprises = await Enterprises(lower, most, ct);
+        var enterprises = await Enterprises(lower, max, ct);
         // 山阳水泥 and 山阳县水泥厂 for 山阳同济水泥有限公司.
         var name = lower.TrimEnd('厂');
         if (enterprises.Count == 0 && name.Length is >= 4 and <= 12 && name.All(sign => sign is >= '\u3400' and <= '\u9fff'))
-            enterprises = await Enterprises($"{name[..2]} {name[2..^2].TrimStart('县', '区', '市')} {name[^2..]}", most, ct);
+            enterprises = await Enterprises($"{name[..2]} {name[2..^2].TrimStart('县', '区', '市')} {name[^2..]}", max, ct);
         if (enterprises.Count == 0 && PhoneOf(text) is { } digits)
             enterprises = await Named(
                 db.Enterprises.Where(e => e.MergedInto == null && e.ContactPhone.Replace("-", "").EndsWith(digits)).OrderBy(e => e.Name),
-                most,
+                max,
                 ct
             );
         var hits = enterprises.Select(e => new SearchHit("企业", e.Id, e.Name, $"{divisions.NameOf(e.Division)} {e.Code}", $"/sources/{e.Id}")).ToList();
@@ -53,7 +53,7 @@ internal sealed class FindSources(RegistryDb db, IDivisions divisions) : ISource
                     EnterpriseId = e.Id,
                 }
             )
-                .Take(most)
+                .Take(max)
                 .ToListAsync(ct);
         hits.AddRange(monitors.Select(m => new SearchHit("设备", m.Id, m.Mn, $"{m.Enterprise} {m.Name}", $"/sources/{m.EnterpriseId}")));
 
@@ -73,7 +73,7 @@ internal sealed class FindSources(RegistryDb db, IDivisions divisions) : ISource
                 EnterpriseId = e.Id,
             }
         )
-            .Take(most)
+            .Take(max)
             .ToListAsync(ct);
         hits.AddRange(outlets.Select(o => new SearchHit("排放口", o.Id, $"{o.Code} {o.Name}", o.Enterprise, $"/sources/{o.EnterpriseId}")));
         return hits;
@@ -82,7 +82,7 @@ internal sealed class FindSources(RegistryDb db, IDivisions divisions) : ISource
     private sealed record Firm(string Id, string Name, string Code, string Division);
 
     // What begins with the text comes first; a search line begins with the name.
-    private Task<List<Firm>> Enterprises(string lower, int most, CancellationToken ct)
+    private Task<List<Firm>> Enterprises(string lower, int max, CancellationToken ct)
     {
         var (pattern, typed) = (Listing.Contains(lower), Listing.ContainsAsTyped(lower));
         var begins = pattern[1..];
@@ -91,9 +91,9 @@ internal sealed class FindSources(RegistryDb db, IDivisions divisions) : ISource
             .Where(e =>
                 e.MergedInto == null && (EF.Functions.Like(e.SearchText, pattern, "\\") || (typed != pattern && EF.Functions.Like(e.SearchText, typed, "\\")))
             );
-        return Named(found.OrderByDescending(e => EF.Functions.Like(e.SearchText, begins, "\\")).ThenBy(e => e.Name), most, ct);
+        return Named(found.OrderByDescending(e => EF.Functions.Like(e.SearchText, begins, "\\")).ThenBy(e => e.Name), max, ct);
     }
 
-    private static Task<List<Firm>> Named(IQueryable<Sources.Enterprise> found, int most, CancellationToken ct) =>
-        found.Take(most).Select(e => new Firm(e.Id, e.Name, e.CreditCode ?? (e.CreditCodeUnknown ? "代码未登记" : "无代码"), e.Division)).ToListAsync(ct);
+    private static Task<List<Firm>> Named(IQueryable<Sources.Enterprise> found, int max, CancellationToken ct) =>
+        found.Take(max).Select(e => new Firm(e.Id, e.Name, e.CreditCode ?? (e.CreditCodeUnknown ? "代码未登记" : "无代码"), e.Division)).ToListAsync(ct);
 }

@@ -8,7 +8,7 @@ internal static class Pinyin
 {
     // A query of initials rarely spans more than this many characters around a heteronym.
     private const int Reach = 6;
-    private const int MostForms = 40;
+    private const int MaxForms = 40;
 
     private static readonly Lazy<FrozenDictionary<char, string>> Table = new(() =>
     {
@@ -39,8 +39,8 @@ internal static class Pinyin
         var main = string.Concat(readings.Select(l => l[0]));
         var forms = new StringBuilder(main);
         var count = 1;
-        for (var at = 0; at < readings.Length && count < MostForms; at++)
-        for (var other = 1; other < readings[at].Length && count < MostForms; other++, count++)
+        for (var at = 0; at < readings.Length && count < MaxForms; at++)
+        for (var other = 1; other < readings[at].Length && count < MaxForms; other++, count++)
         {
             var from = Math.Max(0, at - Reach);
             var to = Math.Min(main.Length, at + Reach + 1);

@@ -6,7 +6,7 @@ namespace Qingjian.Registry.Search;
 internal static class SearchEndpoint
 {
     private const int UsualOfARoom = 8,
-        MostOfARoom = 100,
+        MaxOfARoom = 100,
         LongestText = 60;
 
     public static void Map(IEndpointRouteBuilder app) => app.MapGet("/api/search", Handle).Requires(Permission.SignedIn).WithTags("search").WithSummary("全局搜索");
@@ -20,7 +20,7 @@ internal static class SearchEndpoint
         if (text.Length == 0)
             return TypedResults.Ok(hits);
         foreach (var room in rooms.Where(r => matters != false || !r.FindsMatters).OrderBy(r => r.Order))
-            hits.AddRange(await room.Find(text, Math.Clamp(most ?? UsualOfARoom, 1, MostOfARoom), ct));
+            hits.AddRange(await room.Find(text, Math.Clamp(most ?? UsualOfARoom, 1, MaxOfARoom), ct));
         return TypedResults.Ok(hits);
     }
 }

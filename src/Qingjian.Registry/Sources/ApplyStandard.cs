@@ -6,7 +6,7 @@ namespace Qingjian.Registry.Sources;
 /// <summary>指定执行标准: puts several outlets under one standard. Where it holds already from a later day, it begins earlier.</summary>
 internal static class ApplyStandard
 {
-    private const int Most = 500;
+    private const int Max = 500;
 
     /// <param name="OutletIds">Outlets of one medium.</param>
     /// <param name="StandardNo">E.g. GB 18918-2002.</param>
@@ -27,8 +27,8 @@ internal static class ApplyStandard
     )
     {
         var ids = request.OutletIds.Distinct().ToList();
-        if (ids.Count is 0 or > Most)
-            return Refusal.OfField("standard-outlets", "outletIds", $"请选择1至{Most}个排放口。").ToProblem();
+        if (ids.Count is 0 or > Max)
+            return Refusal.OfField("standard-outlets", "outletIds", $"请选择1至{Max}个排放口。").ToProblem();
         var outlets = await db.Outlets.Where(o => ids.Contains(o.Id)).OrderBy(o => o.Id).ToListAsync(ct);
         if (outlets.Count < ids.Count)
             return Problems.NotFound();

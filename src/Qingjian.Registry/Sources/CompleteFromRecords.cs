@@ -5,7 +5,7 @@ namespace Qingjian.Registry.Sources;
 /// <summary>按笔录补全: address and legal representative go from a sealed inspection record into a file that lacks them. Nothing is overwritten.</summary>
 internal static class CompleteFromRecords
 {
-    private const int Most = 200;
+    private const int Max = 200;
 
     /// <summary>What one record has that the file lacks; null for what is not offered.</summary>
     /// <param name="Record">Number of the record.</param>
@@ -61,8 +61,8 @@ internal static class CompleteFromRecords
         CancellationToken ct
     )
     {
-        if (request.Ids.Count is 0 or > Most)
-            return Refusal.OfField("ids", "ids", $"一次请选 1 到 {Most} 家企业。").ToProblem();
+        if (request.Ids.Count is 0 or > Max)
+            return Refusal.OfField("ids", "ids", $"一次请选 1 到 {Max} 家企业。").ToProblem();
         var sources = await db.Enterprises.Where(source => request.Ids.Contains(source.Id) && source.MergedInto == null).ToListAsync(ct);
         var offers = await Offers(sources, records, ct);
         if (offers.Count == 0)

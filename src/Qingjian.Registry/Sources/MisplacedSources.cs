@@ -7,7 +7,7 @@ namespace Qingjian.Registry.Sources;
 /// <summary>区划待核对: sources whose position lies in another county than their file says, as happens when borders are loaded or replaced after them.</summary>
 internal sealed class MisplacedSources(RegistryDb db, Divisions divisions)
 {
-    private const int Most = 200;
+    private const int Max = 200;
 
     // Stands in the note of a source that stays where it is registered.
     private const string Confirmed = "坐标已核实";
@@ -84,8 +84,8 @@ internal sealed class MisplacedSources(RegistryDb db, Divisions divisions)
         CancellationToken ct
     )
     {
-        if (request.Ids.Count is 0 or > Most)
-            return Refusal.OfField("ids", "ids", $"一次请选 1 到 {Most} 家企业。").ToProblem();
+        if (request.Ids.Count is 0 or > Max)
+            return Refusal.OfField("ids", "ids", $"一次请选 1 到 {Max} 家企业。").ToProblem();
         var rows = (await misplaced.All(new(), ct)).FindAll(row => request.Ids.Contains(row.Id));
         if (rows.Count == 0)
             return Refusal.Of("none-misplaced", "所选企业已经不用核对，请刷新列表。").ToProblem();

@@ -55,8 +55,8 @@ internal static class InviteEnterprises
     )
     {
         var ids = request.EnterpriseIds.Distinct().ToList();
-        if (ids.Count is 0 or > FirstPasswords.Most)
-            return Refusal.OfField("slips-count", "enterpriseIds", $"请选择1至{FirstPasswords.Most}家企业。").ToProblem();
+        if (ids.Count is 0 or > FirstPasswords.Max)
+            return Refusal.OfField("slips-count", "enterpriseIds", $"请选择1至{FirstPasswords.Max}家企业。").ToProblem();
         var firms = await Open(db).Where(e => ids.Contains(e.Id)).OrderBy(e => e.Division).ThenBy(e => e.Name).ToListAsync(ct);
         if (firms.Count < ids.Count)
             return Problems.NotFound();

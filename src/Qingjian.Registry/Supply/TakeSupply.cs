@@ -10,7 +10,7 @@ namespace Qingjian.Registry.Supply;
 internal static class TakeSupply
 {
     /// <summary>Entries of one call.</summary>
-    private const int Most = 500;
+    private const int Max = 500;
 
     /// <param name="CreditCode">统一社会信用代码 of the source.</param>
     /// <param name="Kind">Code of the kind of entry.</param>
@@ -65,8 +65,8 @@ internal static class TakeSupply
     {
         if (!(await Known(http, caller, db, ct)).Try(out var supplier, out var who))
             return who.ToProblem(StatusCodes.Status401Unauthorized);
-        if (sent.Count is 0 or > Most)
-            return Refusal.Of("supply-size", $"每次发送1至{Most}条，现为{sent.Count}条。").ToProblem();
+        if (sent.Count is 0 or > Max)
+            return Refusal.Of("supply-size", $"每次发送1至{Max}条，现为{sent.Count}条。").ToProblem();
         if (sent.Any(one => one is null))
             return Refusal.Of("supply-empty", "列表里有空的条目，请删去后再发送。").ToProblem();
         var table = law.Now;

@@ -11,7 +11,7 @@ internal static class ListCustomers
     private const int HitDays = 90;
 
     // Beyond so many customers it is quicker to ask about all sources than to name them in each query.
-    private const int MostNamed = 10_000;
+    private const int MaxNamed = 10_000;
 
     /// <summary>The hits of one model at a customer.</summary>
     /// <param name="Path">Console address of exactly these.</param>
@@ -51,7 +51,7 @@ internal static class ListCustomers
                 })
                 .ToListAsync(ct)
         ).Where(e => named.Exists(each => each.Kind.Code == e.Kind && IsItsName(e.Answers.GetValueOrDefault(each.Code, "")))).ToLookup(e => e.EnterpriseId!, e => e.Answers.GetValueOrDefault("service") ?? law.Now.Find(e.Kind)!.Name);
-        List<string>? ids = services.Count > MostNamed ? null : [.. services.Select(each => each.Key)];
+        List<string>? ids = services.Count > MaxNamed ? null : [.. services.Select(each => each.Key)];
         var today = db.Today;
         var deeds = new List<Deed>();
         foreach (var kind in Kinds)

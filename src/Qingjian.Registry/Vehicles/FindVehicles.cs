@@ -7,10 +7,10 @@ internal sealed class FindVehicles(RegistryDb db) : ISourceSearch
 {
     public int Order => 40;
 
-    public async Task<IReadOnlyList<SearchHit>> Find(string text, int most, CancellationToken ct) =>
+    public async Task<IReadOnlyList<SearchHit>> Find(string text, int max, CancellationToken ct) =>
         !db.Caller.May(Permission.ReadClues) || PlateText.Normalise(text).Length < 4
             ? []
-            : (await ListVehicles.Asked(new ListQuery(text), db).Take(most).ToListAsync(ct)).ConvertAll(v => new SearchHit(
+            : (await ListVehicles.Asked(new ListQuery(text), db).Take(max).ToListAsync(ct)).ConvertAll(v => new SearchHit(
                 "移动源",
                 v.Plate,
                 v.Plate,

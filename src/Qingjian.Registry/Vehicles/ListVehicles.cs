@@ -6,7 +6,7 @@ namespace Qingjian.Registry.Vehicles;
 internal static class ListVehicles
 {
     /// <summary>Beyond this nobody turns pages, and counting millions would take seconds.</summary>
-    private const int MostCounted = 1_000;
+    private const int MaxCounted = 1_000;
 
     /// <param name="Owner">The first letter of a person's name; organisations whole.</param>
     internal sealed record Row(
@@ -49,8 +49,8 @@ internal static class ListVehicles
     private static async Task<Ok<Page<Row>>> Handle([AsParameters] ListQuery query, bool? every, RegistryDb db, Divisions divisions, CancellationToken ct)
     {
         var rows = Asked(query, db, every == true);
-        var (page, size) = (Math.Clamp(query.Page, 1, MostCounted), Math.Clamp(query.Size, 1, 200));
-        var total = await rows.Take(MostCounted).CountAsync(ct);
+        var (page, size) = (Math.Clamp(query.Page, 1, MaxCounted), Math.Clamp(query.Size, 1, 200));
+        var total = await rows.Take(MaxCounted).CountAsync(ct);
         var found = await rows.Skip((page - 1) * size).Take(size).ToListAsync(ct);
         return TypedResults.Ok(new Page<Row>(found.ConvertAll(v => Show(v, divisions)), total, page, size));
     }

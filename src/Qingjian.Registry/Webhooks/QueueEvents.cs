@@ -6,7 +6,7 @@ namespace Qingjian.Registry.Webhooks;
 /// <summary>Makes deliveries of what happened. The trail says for whom, and how many.</summary>
 internal sealed class QueueEvents(RegistryDb db, StepFeed feed, IServiceScopeFactory scopes, IConfiguration settings) : IWebhooks
 {
-    private const int MostLookedAt = 1_000;
+    private const int MaxLookedAt = 1_000;
 
     public async Task TellAll(IReadOnlyList<WebhookEvent> events, CancellationToken ct)
     {
@@ -23,7 +23,7 @@ internal sealed class QueueEvents(RegistryDb db, StepFeed feed, IServiceScopeFac
     /// <returns>Whether there was anything to look at.</returns>
     public async Task<bool> Steps(Webhook hook, CancellationToken ct)
     {
-        var until = Math.Min(hook.ReadUpTo + MostLookedAt, await feed.Length(ct));
+        var until = Math.Min(hook.ReadUpTo + MaxLookedAt, await feed.Length(ct));
         if (until <= hook.ReadUpTo)
             return false;
         // Read as its key would: within the area, and bound by seals.

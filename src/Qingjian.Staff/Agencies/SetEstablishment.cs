@@ -3,7 +3,7 @@ namespace Qingjian.Staff.Agencies;
 /// <summary>登记编制 of an organisation.</summary>
 internal static class SetEstablishment
 {
-    private const int MostPosts = 9999;
+    private const int MaxPosts = 9999;
 
     /// <param name="Version">0 where nothing is registered yet.</param>
     internal sealed record Request(
@@ -26,8 +26,8 @@ internal static class SetEstablishment
     {
         if ((await personnel.Employers(ct)).FirstOrDefault(each => each.Card.Id == id) is not { Card: var unit })
             return Problems.NotFound();
-        if (request.Quota is < 0 or > MostPosts)
-            return Refusal.OfField("quota-unfit", "quota", $"编制数须是0到{MostPosts}的整数。").ToProblem();
+        if (request.Quota is < 0 or > MaxPosts)
+            return Refusal.OfField("quota-unfit", "quota", $"编制数须是0到{MaxPosts}的整数。").ToProblem();
         if (request.Combined && !MayCombine(unit))
             return Refusal.OfField("combined-unfit", "combined", "只有县级的局或者分局可以登记为局队站合一。").ToProblem();
         var plan = await db.Establishments.SingleOrDefaultAsync(each => each.Id == id, ct);

@@ -6,7 +6,7 @@ namespace Qingjian.Staff.Equipment;
 /// accessory (打印机硒鼓) nor one part of a kit (安全帽) passes for the thing.</summary>
 internal static class KindNames
 {
-    private const int MostNamed = 3;
+    private const int MaxNamed = 3;
 
     /// <summary>What people say, by the name of the standard without its brackets. A word that stands twice is asked back.</summary>
     private static readonly Dictionary<string, string[]> Everyday = new()
@@ -40,16 +40,16 @@ internal static class KindNames
     {
         var key = UserInput.NameKey(typed);
         if (Fitting(key, kinds) is { Count: > 0 } fitting)
-            return [.. fitting.Take(MostNamed)];
+            return [.. fitting.Take(MaxNamed)];
         // Two signs in a row that few kinds share (油烟) say more than those that many do (检测).
         var shares = (
             from pair in key.Zip(key.Skip(1), (first, second) => $"{first}{second}").Distinct()
             let sharing = kinds.Where(kind => Name(kind).Contains(pair, StringComparison.Ordinal)).ToList()
-            where sharing.Count <= MostNamed
+            where sharing.Count <= MaxNamed
             from kind in sharing
             group 1m / sharing.Count by kind
         ).ToList();
-        return [.. shares.OrderByDescending(share => share.Sum()).Take(MostNamed).Select(share => share.Key)];
+        return [.. shares.OrderByDescending(share => share.Sum()).Take(MaxNamed).Select(share => share.Key)];
     }
 
     private static List<EquipmentKind> Fitting(string key, IReadOnlyList<EquipmentKind> kinds)

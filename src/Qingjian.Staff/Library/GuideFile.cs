@@ -5,14 +5,14 @@ internal sealed record GuideFile(string Id, string Name, long Size, string Sha25
 
 internal sealed class GuideFiles(FileStore store, CallerContext caller)
 {
-    private const int Most = 20;
+    private const int Max = 20;
 
     /// <summary>Keeps what was enclosed before and adds the caller's own uploads: the id of somebody else's file must not open it to more readers.</summary>
     public async Task<Outcome<List<GuideFile>>> Take(IReadOnlyList<string>? ids, IReadOnlyList<GuideFile> before, string field, CancellationToken ct)
     {
         List<string> asked = [.. (ids ?? []).Distinct()];
-        if (asked.Count > Most)
-            return Refusal.OfField("guide-files-many", field, $"一处最多放{Most}个文件，请去掉一些。");
+        if (asked.Count > Max)
+            return Refusal.OfField("guide-files-many", field, $"一处最多放{Max}个文件，请去掉一些。");
         var own = (await store.Find(asked, ct)).Where(file => file.By == caller.Current.PersonId);
         List<GuideFile> known = [.. before, .. own.Select(file => new GuideFile(file.Id, file.Name, file.Size, file.Sha256, file.Type))];
         List<GuideFile> taken = [.. asked.Select(id => known.Find(file => file.Id == id)).OfType<GuideFile>()];

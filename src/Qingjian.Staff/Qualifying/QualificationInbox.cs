@@ -9,7 +9,7 @@ internal sealed class QualificationInbox(StaffDb db, IPersonnel personnel, Quali
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.ReadPeople))
             return InboxSlice.Empty;
@@ -26,7 +26,7 @@ internal sealed class QualificationInbox(StaffDb db, IPersonnel personnel, Quali
             .OrderBy(line => line.OfAnotherPost)
             .ThenBy(line => line.DueAt)
             .ToList();
-        return new([.. due.Take(most)], due.Count);
+        return new([.. due.Take(max)], due.Count);
     }
 
     // Every open page asks at each change, so the database first says whether anybody is near an end.

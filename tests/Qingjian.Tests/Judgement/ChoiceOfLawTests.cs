@@ -57,7 +57,7 @@ public sealed class ChoiceOfLawTests
 
     private static decimal? At(Provision one, decimal place) =>
         one.Tier.Fine is not { } fine ? 0
-        : fine.Range(Base) is { Max: { } most } range ? range.Min + (most - range.Min) * place
+        : fine.Range(Base) is { Max: { } max } range ? range.Min + (max - range.Min) * place
         : null;
 
     private static bool Paired(Provision newer, Provision older) =>

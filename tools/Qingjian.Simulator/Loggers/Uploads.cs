@@ -59,22 +59,22 @@ internal sealed class Uploads(Plant plant, int place)
                 sum += value;
             }
             var code = CodeOf(factor);
-            decimal least = Round(low, factor),
+            decimal min = Round(low, factor),
                 mean = Round(sum / samples, factor),
-                most = Round(high, factor);
+                max = Round(high, factor);
             if (factor.Code is "w00000" or "a00000")
                 area.Value(code, Suffix.Cou, Math.Round(mean * (decimal)length.TotalSeconds / (factor.Code == "w00000" ? 1000 : 1), 1));
             if (Amount(factor, mean, start, length, samples) is { } amount)
                 area.Value(code, Suffix.Cou, amount);
-            area.Value(code, Suffix.Min, least).Value(code, Suffix.Avg, mean).Value(code, Suffix.Max, most);
+            area.Value(code, Suffix.Min, min).Value(code, Suffix.Avg, mean).Value(code, Suffix.Max, max);
             // A day's converted mean is the mean of its converted hours, not the day's mean converted once.
             if (factor.Converted && Convert(mean, start) is { } atOnce)
             {
                 var converted = command == 2031 ? convertedSum / samples : atOnce;
                 var ratio = mean == 0 ? 1 : converted / mean;
-                area.Value(code, Suffix.ZsMin, Math.Round(least * ratio, factor.Decimals))
+                area.Value(code, Suffix.ZsMin, Math.Round(min * ratio, factor.Decimals))
                     .Value(code, Suffix.ZsAvg, Math.Round(converted, factor.Decimals))
-                    .Value(code, Suffix.ZsMax, Math.Round(most * ratio, factor.Decimals));
+                    .Value(code, Suffix.ZsMax, Math.Round(max * ratio, factor.Decimals));
             }
             area.Flag(code, command == 2061 && Script.OverRange(plant, factor, start) ? 'T' : flag);
         }

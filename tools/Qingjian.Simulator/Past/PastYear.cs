@@ -115,9 +115,9 @@ internal sealed class PastYear(DateOnly today, IReadOnlyList<Party> parties, Wor
         var filed = workdays.After(found, chance.Next(1, 5));
         var decided = workdays.After(filed, chance.Next(18, 40));
         var closed = workdays.After(decided, chance.Next(5, 11));
-        var (article, least, most) = law(violation.Cause, found);
+        var (article, min, max) = law(violation.Cause, found);
         // Most fines lie near the bottom of their range.
-        var fine = Math.Max(least, most / 10) + (int)((most - least) * 0.3 * Math.Pow(chance.NextDouble(), 2) / 1000) * 1000;
+        var fine = Math.Max(min, max / 10) + (int)((max - min) * 0.3 * Math.Pow(chance.NextDouble(), 2) / 1000) * 1000;
         if (closed < today)
             Decisions.Add(party, decided, party.Kind, violation.Cause, violation.Facts, found, filed, closed, fine, article, origin, party.Crew);
     }

@@ -6,7 +6,7 @@ namespace Qingjian.Ambient.Appraisal.Rounds;
 internal static class SendBlindSamples
 {
     // Errors are divided by true value and standard deviation.
-    private const decimal Least = 1 / Concentration.Most;
+    private const decimal Min = 1 / Concentration.Max;
 
     internal sealed record Request(
         [FormField<BlindRound>(Example = "例如：第四季度氨氮盲样考核")] string Title,
@@ -56,8 +56,8 @@ internal static class SendBlindSamples
     }
 
     private static Refusal? Fault(Request request, DateOnly today) =>
-        request.TrueValue is < Least or > Concentration.Most ? Refusal.OfField("blind-value", "trueValue", "标准值应为正数，请对照证书填写。")
-        : request is not ({ Tolerance: > 0 and <= 100, Sigma: null } or { Tolerance: null, Sigma: >= Least })
+        request.TrueValue is < Min or > Concentration.Max ? Refusal.OfField("blind-value", "trueValue", "标准值应为正数，请对照证书填写。")
+        : request is not ({ Tolerance: > 0 and <= 100, Sigma: null } or { Tolerance: null, Sigma: >= Min })
             ? Refusal.OfField("blind-rule", "tolerance", "允许相对误差（100以内）和标准差请只填一个，并且大于0。")
         : request.Due < today || request.Due > today.AddYears(1) ? Refusal.OfField("blind-due", "due", "截止日期应在今天起的一年之内，请改正。")
         : null;

@@ -54,8 +54,8 @@ internal sealed class EmissionCut : IScoped, IVersioned
         if (Orange < Yellow || Red < Orange)
             return Refusal.OfField("cut-order", Orange < Yellow ? "orange" : "red", "高级别预警的措施不能比低级别的宽松，请核对。");
         foreach (var (field, kg) in new[] { ("dust", Daily.Dust), ("sulphur", Daily.Sulphur), ("nitrogen", Daily.Nitrogen), ("organics", Daily.Organics) })
-            if (kg is < 0 or > AirMasses.MostOfPlant)
-                return Refusal.OfField("cut-mass", field, $"日排放量应在0至{AirMasses.MostOfPlant}千克之间，请核对数值和单位。");
+            if (kg is < 0 or > AirMasses.MaxOfPlant)
+                return Refusal.OfField("cut-mass", field, $"日排放量应在0至{AirMasses.MaxOfPlant}千克之间，请核对数值和单位。");
         return null;
     }
 }
@@ -63,7 +63,7 @@ internal sealed class EmissionCut : IScoped, IVersioned
 /// <summary>Kilograms of particles, SO2, NOx and VOCs; null where not known.</summary>
 internal sealed record AirMasses(decimal? Dust, decimal? Sulphur, decimal? Nitrogen, decimal? Organics)
 {
-    public const decimal MostOfPlant = 1_000_000;
+    public const decimal MaxOfPlant = 1_000_000;
 
     public AirMasses Times(decimal share) => new(Dust * share, Sulphur * share, Nitrogen * share, Organics * share);
 

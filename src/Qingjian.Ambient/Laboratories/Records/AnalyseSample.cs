@@ -8,7 +8,7 @@ internal sealed class AnalyseSample(AmbientDb db, LaboratoryLaw law, IInstrument
     : EntityAction<LabSample, AnalyseSample.Request>
 {
     // Recoveries are divided by it.
-    private const decimal LeastSpike = 1 / Concentration.Most;
+    private const decimal MinSpike = 1 / Concentration.Max;
 
     internal sealed record Request(
         long Version,
@@ -74,7 +74,7 @@ internal sealed class AnalyseSample(AmbientDb db, LaboratoryLaw law, IInstrument
     {
         if (request.At > now + ReceiveLabSample.Slack || request.At < sample.ReceivedAt - ReceiveLabSample.Slack)
             return Refusal.OfField("lab-time", "at", "分析时间应在接收样品之后、现在之前，请核对。");
-        if (request.SpikeAdded is null != request.SpikeFound is null || request.SpikeAdded < LeastSpike)
+        if (request.SpikeAdded is null != request.SpikeFound is null || request.SpikeAdded < MinSpike)
             return Refusal.OfField("lab-spike", "spikeAdded", "加标量应大于0，并且和加标后测定值一起填写。");
         if (UserInput.Text(request.Why).Length == 0 && sample.Counting().Exists(each => ItemName.Same(each.Item, request.Item)))
             return Refusal.OfField("lab-again", "why", "这个项目已有结果，请写明重新录入的原因。");

@@ -29,7 +29,7 @@ internal sealed class LabAnalysisSet(AmbientDb db) : IDataset
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct)
     {
         var samples = db.Set<LabSample>().AsNoTracking().InDivision(slice.Division).Between(slice, sample => sample.ReceivedAt);
-        var found = await samples.Where(sample => sample.State != LabSampleState.Void).OrderBy(sample => sample.Id).Take(IDataset.Most + 1).ToListAsync(ct);
+        var found = await samples.Where(sample => sample.State != LabSampleState.Void).OrderBy(sample => sample.Id).Take(IDataset.Max + 1).ToListAsync(ct);
         return [.. found.SelectMany(sample => sample.Analyses.Select(each => new Row(sample, each)))];
     }
 }

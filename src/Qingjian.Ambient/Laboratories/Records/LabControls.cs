@@ -33,7 +33,7 @@ internal sealed class LabControls(ControlLimits limits, AccreditedItem item)
     }
 
     public LabControl Blank(decimal blank) =>
-        item.DetectionLimit * limits.BlankTimes is { } most ? new("空白", $"{blank}，应低于{most}", blank < most) : new("空白", $"{blank}，没有检出限", null);
+        item.DetectionLimit * limits.BlankTimes is { } max ? new("空白", $"{blank}，应低于{max}", blank < max) : new("空白", $"{blank}，没有检出限", null);
 
     public LabControl Duplicate(decimal value, decimal other)
     {
@@ -41,9 +41,9 @@ internal sealed class LabControls(ControlLimits limits, AccreditedItem item)
             return new("平行样", $"{value}和{other}，均未检出", null);
         var mean = Concentration.In("mg/L", (value + other) / 2, item.Unit);
         var bands = own?.Duplicates ?? limits.OtherItems.Duplicates;
-        var most = (bands.FirstOrDefault(band => mean <= band.UpTo) ?? bands[^1]).Percent;
+        var max = (bands.FirstOrDefault(band => mean <= band.UpTo) ?? bands[^1]).Percent;
         var deviation = 100 * Math.Abs(value - other) / (value + other);
-        return new("平行样", $"{value}和{other}，相对偏差{deviation:0.0#}%，不超过{most}%", deviation <= most);
+        return new("平行样", $"{value}和{other}，相对偏差{deviation:0.0#}%，不超过{max}%", deviation <= max);
     }
 
     /// <param name="added">By how much the spike raises the concentration.</param>

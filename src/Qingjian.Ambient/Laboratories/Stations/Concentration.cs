@@ -4,7 +4,7 @@ namespace Qingjian.Ambient.Laboratories.Stations;
 internal static class Concentration
 {
     /// <summary>No result is larger; what is, is a slip of the finger.</summary>
-    public const decimal Most = 1_000_000_000m;
+    public const decimal Max = 1_000_000_000m;
 
     private static readonly (string Sign, decimal Times)[] Masses = [("mg/", 1m), ("ug/", 0.001m), ("ng/", 0.000001m)];
 
@@ -17,7 +17,7 @@ internal static class Concentration
 
     /// <summary>Refuses a value that nobody can have measured.</summary>
     public static Refusal? Fault(string field, decimal? value) =>
-        value is < 0 or > Most ? Refusal.OfField("laboratory-value", field, "数值不能是负数，也不应这样大，请对照原始记录填写；没有读数的填0。") : null;
+        value is < 0 or > Max ? Refusal.OfField("laboratory-value", field, "数值不能是负数，也不应这样大，请对照原始记录填写；没有读数的填0。") : null;
 
     private static (decimal Times, string Per) Parts(string unit)
     {

@@ -122,8 +122,8 @@ internal sealed class ImportAccreditation(AmbientDb db, LiveSignals live) : IImp
         var matrix = Signs.Where(each => UserInput.Mention(cells.Text(Matrix), each.Sign) >= 0).Select(SampleMatrix? (each) => each.Matrix).FirstOrDefault()
             ?? cells.Choice(Matrix, Matrices, SampleMatrix.Water);
         cells.Stores(Matrix, matrix.InChinese());
-        if (limit is { } least)
-            cells.Stores(Limit, $"{least}");
+        if (limit is { } min)
+            cells.Stores(Limit, $"{min}");
         cells.Fills(Unit, unit, "取自检出限一格。");
         var from = cells.Day(From);
         return new(matrix, cells.Text(Item), cells.Text(Method), cells.EndOfTerm(Until, from) ?? default, from, unit, limit, cells.Whole(Holding));

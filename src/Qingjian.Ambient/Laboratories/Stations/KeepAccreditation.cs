@@ -7,7 +7,7 @@ internal static class KeepAccreditation
     private const int LongestYears = 10;
 
     // A year.
-    private const int MostHours = 366 * 24;
+    private const int MaxHours = 366 * 24;
 
     internal sealed record Request(
         [FormField("类别")] SampleMatrix Matrix,
@@ -49,11 +49,11 @@ internal static class KeepAccreditation
             !request.Name.Any(char.IsLetter) ? Refusal.OfField("accredited-name", "name", "请填写项目的名称，而不是它的序号。")
             : request.ValidUntil < request.ValidFrom || Math.Abs(request.ValidUntil.Year - today.Year) > LongestYears
                 ? Refusal.OfField("accredited-until", "validUntil", "有效期早于批准日期，或者年份不对，请按证书填写。")
-            : request.DetectionLimit is <= 0 or > Concentration.Most
+            : request.DetectionLimit is <= 0 or > Concentration.Max
                 ? Refusal.OfField("accredited-limit", "detectionLimit", "检出限应为方法给出的正数；没有检出限的请留空。")
             : request.DetectionLimit is not null && UserInput.Filled(request.Unit).Length == 0 ? Refusal.OfField("accredited-unit", "unit", "请填写检出限的单位。")
-            : request.HoldingHours is < 1 or > MostHours
-                ? Refusal.OfField("accredited-holding", "holdingHours", $"保存期应在1到{MostHours}小时之间；方法没有规定的请留空。")
+            : request.HoldingHours is < 1 or > MaxHours
+                ? Refusal.OfField("accredited-holding", "holdingHours", $"保存期应在1到{MaxHours}小时之间；方法没有规定的请留空。")
             : null
         );
 

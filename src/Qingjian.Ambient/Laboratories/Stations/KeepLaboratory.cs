@@ -3,7 +3,7 @@ namespace Qingjian.Ambient.Laboratories.Stations;
 /// <summary>登记监测站, and what is changed of it later.</summary>
 internal static class KeepLaboratory
 {
-    private const int MostArea = 100_000;
+    private const int MaxArea = 100_000;
 
     internal sealed record Request(
         [FormField("所属机构", Hint = "人员和仪器取自这个机构的人员名单和装备台账。")] string OrganisationId,
@@ -63,5 +63,5 @@ internal static class KeepLaboratory
     }
 
     private static Refusal? Fault(decimal? area) =>
-        area is < 0 or > MostArea ? Refusal.OfField("laboratory-area", "area", $"实验室面积应在0到{MostArea}平方米之间；不知道的请留空。") : null;
+        area is < 0 or > MaxArea ? Refusal.OfField("laboratory-area", "area", $"实验室面积应在0到{MaxArea}平方米之间；不知道的请留空。") : null;
 }

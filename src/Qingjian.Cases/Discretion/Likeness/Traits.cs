@@ -13,7 +13,7 @@ internal sealed record Traits(decimal? Multiple, int? Days, int? Repeats, string
     public const string Formula = "距离 = Σ（权重 × 差异）÷ Σ权重，0为完全相同，1为完全不同。本案没有的项不计，对方不详的项差异记0.5。";
 
     private const double Unknown = 0.5;
-    private const int MostLetters = 300;
+    private const int MaxLetters = 300;
 
     /// <summary>The terms of the distance, in the order of <see cref="Apart"/>.</summary>
     public static readonly IReadOnlyList<DistanceTerm> Terms =
@@ -56,7 +56,7 @@ internal sealed record Traits(decimal? Multiple, int? Days, int? Repeats, string
 
     private static HashSet<int> PairsOf(string text)
     {
-        var letters = text.Where(symbol => symbol is >= '\u4E00' and <= '\u9FFF').Take(MostLetters).ToList();
+        var letters = text.Where(symbol => symbol is >= '\u4E00' and <= '\u9FFF').Take(MaxLetters).ToList();
         return [.. letters.Zip(letters.Skip(1), (one, next) => one << 16 | next)];
     }
 }

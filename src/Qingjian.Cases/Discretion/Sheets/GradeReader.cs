@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Discretion.Sheets;
 /// <summary>Reads a sheet whose factors have grades such as 1 to 5, in a column of their own or as headings. A formula makes them a fine.</summary>
 internal static class GradeReader
 {
-    private const int MostFactors = 20,
+    private const int MaxFactors = 20,
         FewestAcross = 3;
 
     private sealed record Row(SheetLine Line, string Factor, string Text, string Grade);
@@ -30,10 +30,10 @@ internal static class GradeReader
             else
                 factors[^1].Grades.Add((text, grade));
         }
-        if (faults.Count == 0 && factors.Count is 0 or > MostFactors)
-            faults.Add($"{sheet.Head!.Place}：表头下面应有1至{MostFactors}个裁量因素。");
+        if (faults.Count == 0 && factors.Count is 0 or > MaxFactors)
+            faults.Add($"{sheet.Head!.Place}：表头下面应有1至{MaxFactors}个裁量因素。");
         if (faults.Count > 0)
-            return whole with { Faults = [.. faults.Distinct().Take(GridReader.MostFaults)] };
+            return whole with { Faults = [.. faults.Distinct().Take(GridReader.MaxFaults)] };
         var leading = factors.Count(each => each.Leads) == 1 ? factors.FindIndex(each => each.Leads) : -1;
         var own = GradeFormula.In(sheet.Remark);
         var written = own is not null && (formula is null || GradeFormula.Fault(own) is null) ? own : formula;

@@ -8,8 +8,8 @@ namespace Qingjian.Cases.Discretion.Sheets;
 /// </summary>
 internal sealed partial class GridReader
 {
-    public const int MostRows = 200,
-        MostFaults = 10;
+    public const int MaxRows = 200,
+        MaxFaults = 10;
 
     private const int LongestText = 300;
 
@@ -47,7 +47,7 @@ internal sealed partial class GridReader
         var graded = head.Column("权重", "百分值", "百分比", "罚款", "处罚幅度", "处罚标准") < 0 && GradeReader.Takes(sheet);
         var columns = !reader.Bounded() || graded ? [] : reader.Columns();
         if (reader.faults.Count > 0)
-            return [whole with { Faults = [.. reader.faults.Distinct().Take(MostFaults)] }];
+            return [whole with { Faults = [.. reader.faults.Distinct().Take(MaxFaults)] }];
         if (graded)
             return [GradeReader.Read(sheet, whole, formula)];
         return columns.ConvertAll(column =>
@@ -64,8 +64,8 @@ internal sealed partial class GridReader
 
     private bool Bounded()
     {
-        if (sheet.Grid.Count is 0 or > MostRows)
-            Fault(head, $"表头下面应有1至{MostRows}行。");
+        if (sheet.Grid.Count is 0 or > MaxRows)
+            Fault(head, $"表头下面应有1至{MaxRows}行。");
         else if (sheet.Grid.Find(line => line.Cells.Where((_, at) => at != act).Any(cell => cell.Length > LongestText)) is { } wordy)
             Fault(wordy, $"一格不能超过{LongestText}个字。");
         else

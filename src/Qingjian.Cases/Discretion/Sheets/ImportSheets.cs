@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Discretion.Sheets;
 /// <summary>A province's table or list, laid out as it is printed, becomes a draft for each sheet or item. One that cannot be read stops no other.</summary>
 internal static class ImportSheets
 {
-    private const int MostSheets = 1_000,
+    private const int MaxSheets = 1_000,
         LongestPaste = 2_000_000;
 
     /// <param name="Title">Name of the province's table or list, as papers cite it.</param>
@@ -163,8 +163,8 @@ internal static class ImportSheets
             .. ProvinceSheet.Split(lists[false], items.Count > 0).SelectMany(sheet => GridReader.Read(sheet, formula)),
             .. ListReader.Read(lists[true]),
         ];
-        if (sheets.Count > MostSheets)
-            return Refusal.Of("table-too-many", $"一次最多导入{MostSheets}张表，请分成几个文件。");
+        if (sheets.Count > MaxSheets)
+            return Refusal.Of("table-too-many", $"一次最多导入{MaxSheets}张表，请分成几个文件。");
         if (sheets.Count > 0)
             return sheets;
         return Refusal.Of(

@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Discretion.Sheets;
 /// <summary>Reads a province's list of slight violations (不予处罚目录): a row for each act, with the duty and the numbered conditions.</summary>
 internal static partial class ListReader
 {
-    private const int MostConditions = 12,
+    private const int MaxConditions = 12,
         LongestText = 2_000;
 
     private const string Proof = "现场检查笔录、询问笔录、整改和复查材料";
@@ -65,7 +65,7 @@ internal static partial class ListReader
         var effects = Effects(parts[0]) ?? Effects(columns.Heading);
         var fault =
             number.Length is 0 or > 4 || read.Name.Length is 0 or > 200 ? "请填写序号和违法行为（200字以内）。"
-            : conditions.Count is 0 or > MostConditions || said.Length > LongestText ? $"请写明1至{MostConditions}项条件，以（1）（2）编号。"
+            : conditions.Count is 0 or > MaxConditions || said.Length > LongestText ? $"请写明1至{MaxConditions}项条件，以（1）（2）编号。"
             : parts.Count > 1 && parts[0].Contains("之一", StringComparison.Ordinal) ? "条件是“之一”即可的，请每种情形各写一行。"
             : effects is null ? "看不出符合条件以后怎样处理，请写明不予处罚、可以不予处罚、从轻、减轻或者不予行政强制。"
             : read.Duty.Count == 0 && duty != "全部" ? "“违反条款”中没有读到条款，请写成《法规名称》第×条；适用于各种违法行为的填“全部”。"

@@ -30,7 +30,7 @@ internal sealed partial record SheetLine(string Place, IReadOnlyList<string> Cel
 /// <summary>One sheet of a province's table as it is printed: its number, the articles, the grid of circumstances, and the remark below.</summary>
 internal sealed partial class ProvinceSheet(string name, string place)
 {
-    private const int MostTitles = 4;
+    private const int MaxTitles = 4;
 
     private string? open;
     private bool ended;
@@ -139,7 +139,7 @@ internal sealed partial class ProvinceSheet(string name, string place)
     {
         var titles = lines
             .Skip(at)
-            .Take(MostTitles)
+            .Take(MaxTitles)
             .TakeWhile(line => line.First == string.Concat(line.Cells) && LabelOf(line) is null && !Number.IsMatch(line.First))
             .Select(line => line.First)
             .TakeWhile(text => at == 0 || text.AsSpan().IndexOfAny("。=＝×") < 0)

@@ -61,7 +61,7 @@ internal static class RegisterReader
         var fault =
             item.Act.Length == 0 ? "没有写明违法行为。被分页拆开的行请合成一行。"
             : part.Penalty.Count == 0 ? "法律依据中没有读到条款，请写成《法规名称》第×条第×款第×项。"
-            : part.Lines.Count > GridReader.MostRows ? $"一项违法行为不能超过{GridReader.MostRows}行。"
+            : part.Lines.Count > GridReader.MaxRows ? $"一项违法行为不能超过{GridReader.MaxRows}行。"
             : null;
         if (fault is not null)
             return [whole with { Faults = [$"{part.Lines[0].Place}：{fault}"] }];
@@ -132,7 +132,7 @@ internal static class RegisterReader
                     : null
                 )
                 .OfType<string>()
-                .Take(GridReader.MostFaults),
+                .Take(GridReader.MaxFaults),
         ];
 
     private static ReadSheet Table(RegisterItem item, ReadSheet sheet, List<Grade> grades)

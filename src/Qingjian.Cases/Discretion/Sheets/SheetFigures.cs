@@ -143,8 +143,8 @@ internal static partial class SheetFigures
             return null;
         if (match.Groups["law"].Success)
             return new(null, null, false);
-        var (most, figures) = Amount(Number(match, "a"), match.Groups["u"].Value);
-        return new(figures, most, false);
+        var (max, figures) = Amount(Number(match, "a"), match.Groups["u"].Value);
+        return new(figures, max, false);
     }
 
     private static decimal Number(Match match, string group) => decimal.Parse(match.Groups[group].ValueSpan, CultureInfo.InvariantCulture);

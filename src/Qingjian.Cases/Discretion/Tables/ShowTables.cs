@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Discretion.Tables;
 internal static class ShowTables
 {
     private const string NoTier = "还没有对应到案由";
-    private const int MostTiers = 60;
+    private const int MaxTiers = 60;
 
     internal sealed record Row(
         string Id,
@@ -117,7 +117,7 @@ internal static class ShowTables
             words.Length > 0 ? all.FindAll(tier => words.All(word => $"{tier.Key}{tier.Said}".Contains(word, StringComparison.OrdinalIgnoreCase)))
             : own.IsItem ? TierChoice.OfDuty(all, cited)
             : all.FindAll(tier => tier.Punishes(cited) || own.Causes.Split('、').Contains(tier.Basis.Code));
-        var shown = all.Where(tier => keys.Contains(tier.Key)).Union(found.Where(tier => table is null || tier.Takes(table)).Take(MostTiers));
+        var shown = all.Where(tier => keys.Contains(tier.Key)).Union(found.Where(tier => table is null || tier.Takes(table)).Take(MaxTiers));
         return TypedResults.Ok(shown.Select(tier => new Tier(tier.Key, tier.Said, keys.Contains(tier.Key))).ToList());
     }
 

@@ -9,14 +9,14 @@ namespace Qingjian.Cases.Discretion.Tables;
 /// </summary>
 internal sealed partial class TableReader
 {
-    private const int MostFactors = 20,
-        MostGrades = 12,
+    private const int MaxFactors = 20,
+        MaxGrades = 12,
         FewestVectors = 2,
-        MostVectors = 200,
+        MaxVectors = 200,
         LongestText = 300,
-        MostFaults = 50;
+        MaxFaults = 50;
 
-    private const decimal MostYuan = 10_000_000_000;
+    private const decimal MaxYuan = 10_000_000_000;
 
     private readonly Dictionary<string, Line> heads = [];
     private readonly List<Line> grades = [],
@@ -73,7 +73,7 @@ internal sealed partial class TableReader
         new(
             code,
             message,
-            faults.Take(MostFaults).GroupBy(each => each.Place).ToDictionary(same => same.Key, same => same.Select(each => each.What).ToArray())
+            faults.Take(MaxFaults).GroupBy(each => each.Place).ToDictionary(same => same.Key, same => same.Select(each => each.What).ToArray())
         );
 
     // A heading is the same with or without its unit, and in either width.
@@ -131,8 +131,8 @@ internal sealed partial class TableReader
                         : $"请填写因素表，表头为{string.Join('、', FactorColumns)}。"
                 )
             );
-        if (vectors.Count is < FewestVectors or > MostVectors)
-            faults.Add(("测试向量", $"请填写{FewestVectors}至{MostVectors}个测试向量，表头为{string.Join('、', VectorColumns)}。"));
+        if (vectors.Count is < FewestVectors or > MaxVectors)
+            faults.Add(("测试向量", $"请填写{FewestVectors}至{MaxVectors}个测试向量，表头为{string.Join('、', VectorColumns)}。"));
         return new()
         {
             ["kind"] = "discretion",
@@ -160,7 +160,7 @@ internal sealed partial class TableReader
                 ["lighter"] = new JsonObject { ["max_percent_of_statutory_max"] = Bound(LighterMost) },
                 ["mitigated"] = new JsonObject { ["max_percent_of_statutory_min"] = Bound(MitigatedMost) },
             },
-            ["examples"] = new JsonArray([.. vectors.Take(MostVectors).Select(Vector)]),
+            ["examples"] = new JsonArray([.. vectors.Take(MaxVectors).Select(Vector)]),
         };
     }
 
@@ -198,9 +198,9 @@ internal sealed partial class TableReader
             else
                 factors.Add((id, [line]));
         }
-        if (factors.Count > MostFactors || factors.Exists(each => each.Lines.Count > MostGrades))
+        if (factors.Count > MaxFactors || factors.Exists(each => each.Lines.Count > MaxGrades))
         {
-            faults.Add(("因素", $"一张表最多{MostFactors}个因素，每个因素最多{MostGrades}个档次，请分成几张表。"));
+            faults.Add(("因素", $"一张表最多{MaxFactors}个因素，每个因素最多{MaxGrades}个档次，请分成几张表。"));
             factors = [(factors[0].Id, [factors[0].Lines[0]])];
         }
         return new([.. factors.Select(each => FactorOf(each.Id, each.Lines, graded))]);
@@ -215,7 +215,7 @@ internal sealed partial class TableReader
         {
             if (Text(line, FactorName) is { Length: > 0 } other && other != name)
                 faults.Add((line.Place, $"因素{id}在上面叫“{name}”，这里叫“{other}”。是另一个因素的，请填写它的编号。"));
-            var from = Parts(Text(line, From)).Select(part => Number(line, From, part, 0, MostYuan) ?? 0).ToList();
+            var from = Parts(Text(line, From)).Select(part => Number(line, From, part, 0, MaxYuan) ?? 0).ToList();
             if (from.Count > 0 && (from.Count != facts.Count || from.Zip(before).Any(pair => pair.First <= pair.Second)))
                 faults.Add((line.Place, "每一项自动取值要有一个起点，并且大于上一档的起点。"));
             before = from.Count > 0 ? from : before;
@@ -249,17 +249,17 @@ internal sealed partial class TableReader
             choices[choice.Groups["id"].Value] = choice.Groups["grade"].Success ? choice.Groups["grade"].Value : DiscretionFactor.NotApplicable;
         if (Choice.Replace(typed, "").Length > 0)
             faults.Add((line.Place, $"{Chosen}应写成“F1=2；F2=1；F3={NotApplicable}”的样子。"));
-        var (least, most) = (Number(line, Least, 0, MostYuan, true), Number(line, Most, 1, MostYuan, true));
-        if (least > most)
+        var (min, max) = (Number(line, Least, 0, MaxYuan, true), Number(line, Most, 1, MaxYuan, true));
+        if (min > max)
             faults.Add((line.Place, "法定最低额不能大于最高额。"));
         return new()
         {
-            ["statutory"] = new JsonObject { ["min"] = least, ["max"] = most },
+            ["statutory"] = new JsonObject { ["min"] = min, ["max"] = max },
             ["choices"] = choices,
             ["adjust"] = OneOf(line, Adjusted, Adjustments) is { } kind
                 ? new JsonObject { ["kind"] = kind, ["percent"] = Number(line, Percent, 0, 100, true) }
                 : null,
-            ["final_fine"] = Number(line, Expected, 0, MostYuan, true),
+            ["final_fine"] = Number(line, Expected, 0, MaxYuan, true),
         };
     }
 
@@ -280,15 +280,15 @@ internal sealed partial class TableReader
         return fault is null ? text : "";
     }
 
-    private decimal? Number(Line line, string title, decimal least, decimal most, bool required = false) =>
-        Text(line, title, required) is { Length: > 0 } text ? Number(line, title, text, least, most) : null;
+    private decimal? Number(Line line, string title, decimal min, decimal max, bool required = false) =>
+        Text(line, title, required) is { Length: > 0 } text ? Number(line, title, text, min, max) : null;
 
-    private decimal? Number(Line line, string title, string text, decimal least, decimal most)
+    private decimal? Number(Line line, string title, string text, decimal min, decimal max)
     {
         if (!UserInput.Number(text).Try(out var number, out var why))
             faults.Add((line.Place, $"{title}：{why.Message}"));
-        else if (number < least || number > most || (title == From && UserInput.Narrow(text).EndsWith('%')))
-            faults.Add((line.Place, $"{title}应为{least}至{most}之间的数，现在是“{text}”。"));
+        else if (number < min || number > max || (title == From && UserInput.Narrow(text).EndsWith('%')))
+            faults.Add((line.Place, $"{title}应为{min}至{max}之间的数，现在是“{text}”。"));
         else
             return UserInput.Trimmed(number);
         return null;

@@ -64,7 +64,7 @@ internal sealed class TierChoice(LawCandidate basis)
         if (fine.Min != fine.Max && bands.TrueForAll(band => band.Least >= fine.Max) && bands.Exists(band => band.Most > fine.Max))
             return false;
         return aim.Figures == figures
-            && (aim.Most is { } most ? most == fine.Max : bands.Exists(band => band.Inside(fine) && (band.Most != fine.Min || fine.Min == fine.Max)));
+            && (aim.Most is { } max ? max == fine.Max : bands.Exists(band => band.Inside(fine) && (band.Most != fine.Min || fine.Min == fine.Max)));
     }
 
     private bool OfPersons() => basis.Responsible is not null || (basis.Terms().Parties.Count > 0 && basis.Terms().Fits(PartyForm.NaturalPerson));

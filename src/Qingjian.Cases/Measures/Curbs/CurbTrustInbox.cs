@@ -13,7 +13,7 @@ internal sealed class CurbTrustInbox(MattersDb db, MeasureLaw law, IRuleConfirma
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.ConfirmRules) || await confirmations.Missing([law.Digest(db.Today)], ct) is not [var rule, ..])
             return InboxSlice.Empty;
@@ -24,6 +24,6 @@ internal sealed class CurbTrustInbox(MattersDb db, MeasureLaw law, IRuleConfirma
             return InboxSlice.Empty;
         var title = $"{rule.Title}：确认后，{first.Number}{(cases.Count > 1 ? $"等{cases.Count}件案件" : "")}才能制作限产停产的文书";
         var line = new InboxItem(Kind, rule.Digest, title, "核对原文并确认", first.Title, first.ActedAt, null, "待法制确认", $"/rules/{rule.Digest}");
-        return new(most > 0 ? [line] : [], 1);
+        return new(max > 0 ? [line] : [], 1);
     }
 }

@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Measures.Seizures;
 [Issues("DOC30", "DOC31")]
 internal sealed class Seize(CaseServices services, MeasureLaw law) : SubProcedureAction<Seizure, Seize.Request>(services)
 {
-    private const int MostWords = 4000;
+    private const int MaxWords = 4000;
 
     /// <param name="At">When it began on the spot.</param>
     /// <param name="Until">When it was done.</param>
@@ -30,8 +30,8 @@ internal sealed class Seize(CaseServices services, MeasureLaw law) : SubProcedur
         long Version,
         [FormField("到场的当事人", Optional = true)] string? Attendee = null,
         [FormField("见证人", Optional = true, Hint = "当事人不到场或者拒绝签名的必填")] string? Witness = null,
-        [FormField("当事人的陈述申辩", MaxLength = MostWords, Optional = true)] string? Statement = null,
-        [FormField("紧急情况", MaxLength = MostWords, Optional = true, Hint = "批准以前就已实施的才填")] string? Urgency = null
+        [FormField("当事人的陈述申辩", MaxLength = MaxWords, Optional = true)] string? Statement = null,
+        [FormField("紧急情况", MaxLength = MaxWords, Optional = true, Hint = "批准以前就已实施的才填")] string? Urgency = null
     ) : IRequest;
 
     protected override Task<Refusal?> Guard(Seizure procedure, CaseWork work) => work.Uncertified();
@@ -63,8 +63,8 @@ internal sealed class Seize(CaseServices services, MeasureLaw law) : SubProcedur
             return untimely;
         if (request.Until < request.At || request.Until > work.Now)
             return Refusal.OfField("measure-time", "until", "结束时间应在开始时间之后、现在之前，请核对。");
-        if (request.Seals.Concat([request.Attendee, request.Witness, request.Statement, request.Urgency]).Any(text => text?.Length > MostWords))
-            return Refusal.Of("field-unfit", $"每项内容不超过{MostWords}个字，请写得简短些。");
+        if (request.Seals.Concat([request.Attendee, request.Witness, request.Statement, request.Urgency]).Any(text => text?.Length > MaxWords))
+            return Refusal.Of("field-unfit", $"每项内容不超过{MaxWords}个字，请写得简短些。");
         if (OnSite.Early(request.At, procedure.ApprovedAt) && string.IsNullOrWhiteSpace(request.Urgency))
             return Refusal.OfField("not-approved", "urgency", "查封、扣押须先经负责人批准；情况紧急的才可以当场实施（查封扣押办法第十三条），请写明紧急情况。");
         if (request.Seals.Count != procedure.Things.Count || request.Seals.Any(string.IsNullOrWhiteSpace))

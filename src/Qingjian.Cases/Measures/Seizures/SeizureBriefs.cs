@@ -3,7 +3,7 @@ namespace Qingjian.Cases.Measures.Seizures;
 /// <summary>What the head of the agency reads before he opens a seizure to decide on it.</summary>
 internal sealed class SeizureBriefs(MattersDb db) : IBriefs
 {
-    private const int MostNamed = 3;
+    private const int MaxNamed = 3;
 
     public string Type => "seizure";
 
@@ -14,7 +14,7 @@ internal sealed class SeizureBriefs(MattersDb db) : IBriefs
     {
         var left = seizure.Left();
         var things =
-            string.Join("、", left.Take(MostNamed).Select(thing => $"{thing.Name} {thing.Quantity}")) + (left.Count > MostNamed ? $"等 {left.Count} 项" : "");
+            string.Join("、", left.Take(MaxNamed).Select(thing => $"{thing.Name} {thing.Quantity}")) + (left.Count > MaxNamed ? $"等 {left.Count} 项" : "");
         var (asked, rest) = seizure.State switch
         {
             SeizureState.Proposed => ($"批准{seizure.Word}", SigningBrief.Quote($"法定情形：{seizure.Ground}")),

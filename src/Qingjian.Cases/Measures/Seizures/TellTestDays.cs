@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Measures.Seizures;
 [Issues("DOC32T")]
 internal sealed class TellTestDays(CaseServices services) : SubProcedureAction<Seizure, TellTestDays.Request>(services)
 {
-    private const int MostDays = 180;
+    private const int MaxDays = 180;
 
     internal sealed record Request(
         [FormField("检测、检验、检疫或者鉴定事项")] string Subject,
@@ -25,8 +25,8 @@ internal sealed class TellTestDays(CaseServices services) : SubProcedureAction<S
     {
         if (request.From < BeijingTime.DayOf(procedure.InEffectAt!.Value) || request.From > procedure.EndsOn || request.To < request.From)
             return Refusal.OfField("test-days", "from", "检测、鉴定的期间应当明确，并在查封、扣押期间内开始（行政强制法第二十五条），请核对起止日期。");
-        if (request.To.DayNumber - request.From.DayNumber >= MostDays)
-            return Refusal.OfField("test-days", "to", $"一次告知的期间不超过{MostDays}日，请核对结束日期。");
+        if (request.To.DayNumber - request.From.DayNumber >= MaxDays)
+            return Refusal.OfField("test-days", "to", $"一次告知的期间不超过{MaxDays}日，请核对结束日期。");
         var paper = await procedure.Issued(work.Issue("DOC32T", head => SeizurePapers.Test(work.Case, procedure, request, head)));
         procedure.Tests = [.. procedure.Tests, new(paper.Id, request.From, request.To, false)];
         work.AddHistory($"告知检测期间：{BeijingTime.InChinese(request.From)}至{BeijingTime.InChinese(request.To)}", request.Subject.Trim());

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Ordinary.Approving;
 internal sealed class Approvals(MattersDb db, ApprovalLaw law)
 {
     /// <summary>Most characters of a note.</summary>
-    public const int MostWords = 200;
+    public const int MaxWords = 200;
 
     public static readonly Rule<Ticking>[] Rules =
     [
@@ -42,8 +42,8 @@ internal sealed class Approvals(MattersDb db, ApprovalLaw law)
         {
             Field = "items",
         },
-        new("review-note-long", $"每项说明不超过{MostWords}个字", "", it =>
-            it.Lines.FirstOrDefault(each => each.Note.Length > MostWords) is { } line ? $"{line.Named}的说明不超过{MostWords}个字，请写得简短些。" : null
+        new("review-note-long", $"每项说明不超过{MaxWords}个字", "", it =>
+            it.Lines.FirstOrDefault(each => each.Note.Length > MaxWords) is { } line ? $"{line.Named}的说明不超过{MaxWords}个字，请写得简短些。" : null
         )
         {
             Field = "items",

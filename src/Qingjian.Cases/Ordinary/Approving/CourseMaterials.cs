@@ -45,8 +45,8 @@ internal static class CourseMaterials
     {
         yield return CaseText.Violated([one]) is { Length: > 0 } violated ? $"违反{violated}" : "未注明违反条款";
         yield return CaseText.Basis([one]) is { Length: > 0 } basis ? $"依据{basis}" : "未选定处罚依据";
-        if (caseFile.Daily is null && one.Law?.Range() is { Max: { } most } range)
-            yield return $"法定{Yuan(new Money(range.Min))}至{Yuan(new Money(most))}";
+        if (caseFile.Daily is null && one.Law?.Range() is { Max: { } max } range)
+            yield return $"法定{Yuan(new Money(range.Min))}至{Yuan(new Money(max))}";
         var part = (caseFile.Notice?.Penalty ?? caseFile.Report?.Proposed)?.Parts?.ElementAtOrDefault(one.Number - 1);
         if (part?.Pardon is { } pardon)
             yield return $"不予处罚：{pardon}";

@@ -43,7 +43,7 @@ internal sealed record TierOffer(
 internal static class FindCauses
 {
     private const int Longest = 4000,
-        MostKept = 10;
+        MaxKept = 10;
 
     /// <param name="ActDay">Last Beijing day of the act.</param>
     internal sealed record Request(DateOnly ActDay)
@@ -70,7 +70,7 @@ internal static class FindCauses
         var (day, catalogue) = (request.ActDay, book.Causes(request.ActDay).In(caller.Current.Division));
         var (text, element) = UserInput.Text(request.Words) is { Length: > 0 } words ? (words, "") : (UserInput.Text(request.Facts), request.Element ?? "");
         var hits = text.Length == 0 ? [] : catalogue.Search(text[..Math.Min(text.Length, Longest)], element, day);
-        var kept = (request.Keep ?? []).Except(hits.Select(hit => hit.Row.Code)).Take(MostKept).Select(code => law.Cause(code ?? "", day)).OfType<Cause>();
+        var kept = (request.Keep ?? []).Except(hits.Select(hit => hit.Row.Code)).Take(MaxKept).Select(code => law.Cause(code ?? "", day)).OfType<Cause>();
         return TypedResults.Ok(new Answer([.. hits.Select(hit => Offer(hit.Row, hit.Sure))], [.. kept.Where(Here).Select(row => Offer(row, false))]));
 
         bool Here(Cause row) => row.HoldsIn(caller.Current.Division);

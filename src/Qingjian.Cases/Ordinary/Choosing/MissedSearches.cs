@@ -18,7 +18,7 @@ internal sealed partial class MissedSearches(MattersDb db, Rulebook book) : IRec
     public const int KeptDays = 30;
 
     private const int Longest = 30,
-        Most = 5000;
+        Max = 5000;
 
     internal sealed record Request(string Words);
 
@@ -67,7 +67,7 @@ internal sealed partial class MissedSearches(MattersDb db, Rulebook book) : IRec
     private async Task Keep(string typed, CancellationToken ct)
     {
         var words = UserInput.Narrow(UserInput.Line(typed));
-        if (words.Length is < 2 or > Longest || LongNumber.IsMatch(words) || Finds(words) || await db.Set<MissedSearch>().CountAsync(ct) >= Most)
+        if (words.Length is < 2 or > Longest || LongNumber.IsMatch(words) || Finds(words) || await db.Set<MissedSearch>().CountAsync(ct) >= Max)
             return;
         db.Add(
             new MissedSearch

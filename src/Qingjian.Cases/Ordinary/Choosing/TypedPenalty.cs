@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Ordinary.Choosing;
 /// <param name="May">Those that it allows.</param>
 internal sealed record TypedPenalty(Money? FineMin = null, Money? FineMax = null, IReadOnlyList<string>? Shall = null, IReadOnlyList<string>? May = null)
 {
-    private const decimal MostFine = 1_000_000_000;
+    private const decimal MaxFine = 1_000_000_000;
 
     /// <summary>It as a tier. Its faults are named below the field that holds it.</summary>
     public FineTier Read(List<Refusal> faults, string field)
@@ -19,7 +19,7 @@ internal sealed record TypedPenalty(Money? FineMin = null, Money? FineMax = null
         ];
         if (further.Exists(each => !FurtherPenalty.Known.Contains(each.Kinds[0])))
             faults.Add($"{field}.shall", "其他处罚请从列出的种类中选择。");
-        if (FineMax is null ? FineMin is not null || further.Count == 0 : FineMax is { Yuan: <= 0 or > MostFine } || FineMin < Money.Zero || FineMin > FineMax)
+        if (FineMax is null ? FineMin is not null || further.Count == 0 : FineMax is { Yuan: <= 0 or > MaxFine } || FineMin < Money.Zero || FineMin > FineMax)
             faults.Add($"{field}.fineMax", "请按条文填写罚款的最高额（元），最低额不能高于它；条文没有罚款的，请选择它规定的其他处罚。");
         return new() { Fine = Fine(), Further = further };
     }

@@ -56,7 +56,7 @@ internal sealed class DiscussionLaw(Heads heads, CaseLaw law, IOptions<Discussio
             return new(demanded);
         var own =
             rule.From == DiscussionFrom.Hearing ? law.Threshold(caseFile.Division, day).Heavy(party, penalty with { Referred = null })
-            : OwnAmount(rule, party) is { } least ? Reaching(penalty, least)
+            : OwnAmount(rule, party) is { } min ? Reaching(penalty, min)
             : null;
         return own is not null ? new(own) { OwnRule = true }
             : penalty.Referred is [_, ..] referred ? new($"拟{string.Join("、", referred.Select(each => each.Step))}") { OnlyReferred = true }
@@ -76,7 +76,7 @@ internal sealed class DiscussionLaw(Heads heads, CaseLaw law, IOptions<Discussio
             ? $"拟没收的数额没有载明，不能排除达到 {new Money(rule.DiscussedFrom)} 元"
         : null;
 
-    private static string? Reaching(Penalty penalty, decimal least)
+    private static string? Reaching(Penalty penalty, decimal min)
     {
         var sum = (penalty.Fine ?? Money.Zero) + (penalty.Confiscated ?? Money.Zero);
         var said = penalty switch
@@ -85,6 +85,6 @@ internal sealed class DiscussionLaw(Heads heads, CaseLaw law, IOptions<Discussio
             { Fine: not null } => $"{penalty.FineWord()} {sum} 元",
             _ => $"没收违法所得 {sum} 元",
         };
-        return sum > Money.Zero && sum.Yuan >= least ? $"{said}，达到 {new Money(least)} 元" : null;
+        return sum > Money.Zero && sum.Yuan >= min ? $"{said}，达到 {new Money(min)} 元" : null;
     }
 }

@@ -32,13 +32,13 @@ internal static class DiscussionSettings
     {
         if (!Enum.IsDefined(choice.From))
             return Refusal.OfField("discussion-from", "from", "请从列表中选择。").ToProblem();
-        var most = heads.On(db.Today).DiscussedFrom;
+        var max = heads.On(db.Today).DiscussedFrom;
         (string Field, string Word, decimal? Yuan)[] amounts =
             choice.From == DiscussionFrom.Amounts
                 ? [("person", "个人", choice.Person?.Yuan), ("organisation", "法人和其他组织", choice.Organisation?.Yuan)]
                 : [];
-        if (Array.Find(amounts, each => !(each.Yuan > 0 && each.Yuan <= most)) is { Field: not null } unfit)
-            return Refusal.OfField("discussion-from", unfit.Field, $"请填写{unfit.Word}的数额，须大于零，不高于法定的 {new Money(most)} 元。").ToProblem();
+        if (Array.Find(amounts, each => !(each.Yuan > 0 && each.Yuan <= max)) is { Field: not null } unfit)
+            return Refusal.OfField("discussion-from", unfit.Field, $"请填写{unfit.Word}的数额，须大于零，不高于法定的 {new Money(max)} 元。").ToProblem();
         var change = new SettingChange(choice.Version, choice.From.InChinese() + string.Concat(amounts.Select(each => $"，{each.Word} {each.Yuan} 元")));
         change.Values[$"{Section}:From"] = $"{choice.From}";
         foreach (var (field, _, yuan) in amounts)

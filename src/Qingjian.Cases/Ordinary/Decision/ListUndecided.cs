@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Ordinary;
 /// <summary>For the workbench: filed cases without a decision, the one whose time ends first on top.</summary>
 internal static class ListUndecided
 {
-    private const int Most = 200;
+    private const int Max = 200;
 
     /// <param name="DueOn">The last day to decide; where none runs, the first statutory limit that the bureau has to keep.</param>
     internal sealed record Line(string Id, string Party, string Cause, string Stage, IReadOnlyList<string> Officers, DateOnly? FiledOn, DateOnly? DueOn);
@@ -40,6 +40,6 @@ internal static class ListUndecided
             orderby row.DueOn ?? DateOnly.MaxValue, row.Title
             select new Line(row.Id, row.Party.Name, row.CauseName, row.State.InChinese(), officers.ConvertAll(role => role.Name), row.FiledOn, row.DueOn)
         ).ToList();
-        return TypedResults.Ok(new Undecided([.. lines.Take(Most)], lines.Count));
+        return TypedResults.Ok(new Undecided([.. lines.Take(Max)], lines.Count));
     }
 }

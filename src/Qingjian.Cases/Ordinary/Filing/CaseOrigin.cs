@@ -83,7 +83,7 @@ internal sealed partial class CaseOrigin(
     IssuingPowers powers
 )
 {
-    private const int MostSuggested = 5;
+    private const int MaxSuggested = 5;
     private static readonly Func<Clue, bool> IsHearsay = Clue.IsHearsay.Compile();
 
     public Task<CaseDraft> Draft(Clue clue, CancellationToken ct) => Draft(clue, [], ct);
@@ -448,7 +448,7 @@ internal sealed partial class CaseOrigin(
         var codes = hits.Where(hit => hit.Sure).Select(hit => hit.Row.Code).Append(Exceeded(clue)).OfType<string>().ToList();
         if (record?.Checklist is { } list)
             codes.AddRange(list.Findings(record.Content.Answers).SelectMany(each => each.Question.ViolationCodes));
-        codes.AddRange(hits.Take(MostSuggested).Select(hit => hit.Row.Code));
+        codes.AddRange(hits.Take(MaxSuggested).Select(hit => hit.Row.Code));
         return [.. codes.Distinct().Where(code => law.Cause(code, actDay) is not null)];
     }
 

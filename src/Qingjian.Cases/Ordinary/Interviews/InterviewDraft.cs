@@ -3,7 +3,7 @@ namespace Qingjian.Cases.Ordinary.Interviews;
 /// <summary>The text of an interview while it is typed. Saving it is recorded, and is no step of the case.</summary>
 internal static class InterviewDraft
 {
-    private const int MostRows = 300,
+    private const int MaxRows = 300,
         LongestLine = 200,
         LongestAnswer = 5000;
 
@@ -47,7 +47,7 @@ internal static class InterviewDraft
         interview.State != InterviewState.Draft ? Refusal.Of("interview-fixed", "笔录已经定稿。还没有入卷的，可以先“退回修改”。")
         : new[] { text.Person, text.Identity, text.Employer, text.Duty, text.Address, text.Phone, text.Place }.Any(line => line.Length > LongestLine)
             ? Refusal.Of("field-unfit", $"被询问人的情况和地点，每项不超过{LongestLine}个字。")
-        : text.Rows.Count > MostRows || text.Rows.Any(row => Math.Max(row.Asked.Length, row.Answered.Length) > LongestAnswer)
-            ? Refusal.Of("field-unfit", $"一份笔录不超过{MostRows}问，每问、每答不超过{LongestAnswer}个字。更长的请分开记录。")
+        : text.Rows.Count > MaxRows || text.Rows.Any(row => Math.Max(row.Asked.Length, row.Answered.Length) > LongestAnswer)
+            ? Refusal.Of("field-unfit", $"一份笔录不超过{MaxRows}问，每问、每答不超过{LongestAnswer}个字。更长的请分开记录。")
         : null;
 }

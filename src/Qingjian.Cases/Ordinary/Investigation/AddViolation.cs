@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Ordinary;
 /// <summary>增列违法行为 (办法30 art 55): a further violation of the same party, to be told and decided together with the others.</summary>
 internal sealed class AddViolation(CaseServices services, CaseLaw law, CausePicks picks) : CaseAction<AddViolation.Request>(services)
 {
-    private const int Most = 10;
+    private const int Max = 10;
 
     /// <param name="CauseCode">V-code of the catalogue.</param>
     /// <param name="ActFrom">First Beijing day of the act.</param>
@@ -35,10 +35,10 @@ internal sealed class AddViolation(CaseServices services, CaseLaw law, CausePick
             .. CaseRules.Officers,
             new(
                 "too-many",
-                $"一个案件最多列{Most}项违法行为",
+                $"一个案件最多列{Max}项违法行为",
                 "",
-                it => it.Case.Violations().Count >= Most,
-                $"一个案件最多列{Most}项违法行为，其余的请另行立案。"
+                it => it.Case.Violations().Count >= Max,
+                $"一个案件最多列{Max}项违法行为，其余的请另行立案。"
             ),
         ];
 

@@ -4,8 +4,8 @@ namespace Qingjian.Cases.Ordinary.Labels;
 internal static class CaseLabelActions
 {
     /// <summary>More would make the hourly look at all cases long, and a case hard to read.</summary>
-    private const int Most = 200,
-        MostOfCase = 20,
+    private const int Max = 200,
+        MaxOfCase = 20,
         Longest = 20;
 
     /// <param name="Cases">How many the caller may see that bear it now.</param>
@@ -88,7 +88,7 @@ internal static class CaseLabelActions
             : form.Rule.Q?.Length > 200 ? Refusal.OfField("label-words", "rule", "条件中的关键词太长，请只写几个词。")
             : form.Rule.Label?.Split(',').Contains(name) == true ? Refusal.OfField("label-self", "rule", "条件中不能有这个标签自己。")
             : await db.Set<CaseLabel>().AnyAsync(l => l.Name == name, ct) ? Refusal.OfField("label-double", "name", $"已有标签“{name}”，请换一个名称。")
-            : await db.Set<CaseLabel>().CountAsync(ct) >= Most ? Refusal.Of("label-many", $"标签最多{Most}个，请先删除不用的。")
+            : await db.Set<CaseLabel>().CountAsync(ct) >= Max ? Refusal.Of("label-many", $"标签最多{Max}个，请先删除不用的。")
             : null;
         if (fault is not null)
             return fault.ToProblem();
@@ -123,8 +123,8 @@ internal static class CaseLabelActions
         if (!await db.Set<Case>().AnyAsync(c => c.Id == id, ct))
             return Problems.NotFound();
         var names = chosen.Labels.Select(name => name.Trim()).Where(name => name.Length > 0).ToHashSet();
-        if (names.Count > MostOfCase || names.Any(name => name.Length > Longest || name.Contains(',')))
-            return Refusal.OfField("label-form", "labels", $"每件案件最多{MostOfCase}个标签，每个不超过{Longest}字，不能有逗号。").ToProblem();
+        if (names.Count > MaxOfCase || names.Any(name => name.Length > Longest || name.Contains(',')))
+            return Refusal.OfField("label-form", "labels", $"每件案件最多{MaxOfCase}个标签，每个不超过{Longest}字，不能有逗号。").ToProblem();
         var borne = await db.Set<CaseLabelled>().Where(l => l.CaseId == id).ToListAsync(ct);
         db.RemoveRange(borne.Where(l => l.LabelId is null && !names.Contains(l.Name)));
         names.ExceptWith(borne.Select(l => l.Name));

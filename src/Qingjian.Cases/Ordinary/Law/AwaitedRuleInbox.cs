@@ -9,7 +9,7 @@ internal sealed class AwaitedRuleInbox(MattersDb db, IRuleConfirmations confirma
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.ConfirmRules))
             return InboxSlice.Empty;
@@ -47,6 +47,6 @@ internal sealed class AwaitedRuleInbox(MattersDb db, IRuleConfirmations confirma
                 $"/rules/{rule.Digest}"
             )
         ).ToList();
-        return new([.. lines.Take(most)], lines.Count);
+        return new([.. lines.Take(max)], lines.Count);
     }
 }

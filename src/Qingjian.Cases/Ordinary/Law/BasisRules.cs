@@ -31,7 +31,7 @@ internal sealed record AppliedBasis(LawChoice Choice, Party Party, LawComparison
 /// spot each take those that they can know.</summary>
 internal static class BasisRules
 {
-    private const decimal MostCounted = 1_000_000_000_000;
+    private const decimal MaxCounted = 1_000_000_000_000;
 
     public static readonly Rule<AppliedBasis> OurPower = new("not-our-power", "本机关有权依据该条款处罚", "行政处罚法第十七条", it => it.Foreign)
     {
@@ -119,7 +119,7 @@ internal static class BasisRules
             "罚款基数大于零，次数、辆数是整数",
             "",
             it =>
-                it.Choice.Counted is <= 0 or > MostCounted
+                it.Choice.Counted is <= 0 or > MaxCounted
                 || (it.Chosen.Terms().Fine?.UnitName() is "次" or "辆" or "辆（艘）" or "台" && it.Choice.Counted % 1 > 0),
             "金额应大于零、不超过一万亿元，次数、辆数应为整数，请核对。"
         )

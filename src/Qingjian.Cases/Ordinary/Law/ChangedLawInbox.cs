@@ -10,7 +10,7 @@ internal sealed class ChangedLawInbox(MattersDb db, CaseLaw law, IWeighing weigh
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         var (investigates, returnable) = (db.Caller.May(Permission.InvestigateCases), CaseStateMachine.Undecided.Where(MayReturn).ToList());
         if (box != InboxBox.Todo || (!investigates && returnable.Count == 0))
@@ -29,7 +29,7 @@ internal sealed class ChangedLawInbox(MattersDb db, CaseLaw law, IWeighing weigh
             if (step is not null)
                 lines.Add(new(Kind, each.Id, $"{each.Number} {each.Title}".Trim(), step, "法规与裁量", arrived, null, "待处理", $"/cases/{each.Id}"));
         }
-        return new([.. lines.OrderBy(line => line.ArrivedAt).Take(most)], lines.Count);
+        return new([.. lines.OrderBy(line => line.ArrivedAt).Take(max)], lines.Count);
     }
 
     private async Task<(string? Step, DateOnly? Since)> StepOf(Case caseFile, CancellationToken ct)

@@ -5,7 +5,7 @@ internal static class HighestFine
 {
     // The top tenth counts, so that a yuan less makes no difference. This project set both numbers.
     private const decimal Top = 0.9m;
-    private const int LeastCircumstances = 2;
+    private const int MinCircumstances = 2;
 
     // The circumstances of 生态环境行政处罚办法 art 41, each with words by which a reason speaks of it.
     private static readonly (string Name, string[] Words)[] Circumstances =
@@ -24,7 +24,7 @@ internal static class HighestFine
         "highest-unreasoned",
         "罚款达到或者接近法定最高额的，裁量理由写明至少两种具体情节",
         "生态环境行政处罚办法第四十一条",
-        it => Is(it.Law, it.Fine) && it.Reason is { } reason && Circumstances.Count(each => each.Words.Any(reason.Contains)) < LeastCircumstances,
+        it => Is(it.Law, it.Fine) && it.Reason is { } reason && Circumstances.Count(each => each.Words.Any(reason.Contains)) < MinCircumstances,
         $"罚款达到或者接近法定最高额，裁量理由没有写明具体情节。请就下列情节中的至少两种写明本案的事实：{string.Join('、', Circumstances.Select(each => each.Name))}。"
     )
     {
@@ -33,5 +33,5 @@ internal static class HighestFine
 
     /// <summary>Whether a fine lies at the top of a range that leaves a choice.</summary>
     public static bool Is(LawChoice law, Money? fine) =>
-        law.Most() is { } most && law.Range() is { } range && range.Min < most && fine?.Yuan >= range.Min + (most - range.Min) * Top;
+        law.Most() is { } max && law.Range() is { } range && range.Min < max && fine?.Yuan >= range.Min + (max - range.Min) * Top;
 }

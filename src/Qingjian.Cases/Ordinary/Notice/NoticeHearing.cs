@@ -8,7 +8,7 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed class NoticeHearing(CaseServices services, Rulebook book, IOfficers people) : CaseAction<NoticeHearing.Request>(services)
 {
     // The house's own limit.
-    private const int MostAssessors = 4;
+    private const int MaxAssessors = 4;
 
     /// <param name="ChairId">主持人; may not have investigated the case.</param>
     /// <param name="RecorderName">记录员; may not have investigated the case.</param>
@@ -67,10 +67,10 @@ internal sealed class NoticeHearing(CaseServices services, Rulebook book, IOffic
             ),
             new(
                 "hearing-bench",
-                $"听证员最多{MostAssessors}名，不重复，也不是主持人",
+                $"听证员最多{MaxAssessors}名，不重复，也不是主持人",
                 "",
-                it => it.Request.AssessorIds is { } ids && (ids.Count > MostAssessors || ids.Append(it.Request.ChairId).Distinct().Count() <= ids.Count),
-                $"听证员最多{MostAssessors}名，不能重复，也不能是主持人，请重新选择。"
+                it => it.Request.AssessorIds is { } ids && (ids.Count > MaxAssessors || ids.Append(it.Request.ChairId).Distinct().Count() <= ids.Count),
+                $"听证员最多{MaxAssessors}名，不能重复，也不能是主持人，请重新选择。"
             )
             {
                 Field = "assessorIds",

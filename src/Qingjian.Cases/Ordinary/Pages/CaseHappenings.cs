@@ -12,7 +12,7 @@ internal sealed class CaseHappenings(MattersDb db, IEnumerable<TrackKind> tracks
     public IReadOnlyDictionary<string, Permission> Stepwise { get; } =
         tracks.Select(kind => kind.Type).Append("site-order").ToDictionary(type => type, _ => Permission.ReadCases);
 
-    public async Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int most, CancellationToken ct)
+    public async Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int max, CancellationToken ct)
     {
         if (!db.Caller.May(Permission.ReadCases))
             return [];
@@ -20,7 +20,7 @@ internal sealed class CaseHappenings(MattersDb db, IEnumerable<TrackKind> tracks
             .AsNoTracking()
             .Where(c => c.EnterpriseId == enterpriseId && (until == null || c.CreatedAt <= until))
             .OrderByDescending(c => c.CreatedAt)
-            .Take(most)
+            .Take(max)
             .Select(c => new
             {
                 c.Id,

@@ -8,7 +8,7 @@ internal sealed class FindCases(MattersDb db, IIndexedIds index) : ISourceSearch
     public int Order => 50;
     public bool FindsMatters => true;
 
-    public async Task<IReadOnlyList<SearchHit>> Find(string text, int most, CancellationToken ct)
+    public async Task<IReadOnlyList<SearchHit>> Find(string text, int max, CancellationToken ct)
     {
         if (!db.Caller.May(Permission.ReadCases))
             return [];
@@ -17,7 +17,7 @@ internal sealed class FindCases(MattersDb db, IIndexedIds index) : ISourceSearch
             .Where(c => ids.Contains(c.Id))
             .WhereContains(new ListQuery(text), c => c.Title, c => c.Number)
             .OrderByDescending(c => c.CreatedAt)
-            .Take(most)
+            .Take(max)
             .Select(c => new
             {
                 c.Id,

@@ -103,8 +103,8 @@ internal sealed class LaterSteps(MattersDb db, CaseLaw law, DiscussionLaw discus
         var few = staff.Voters.Count < 2 ? $"{heads}，请管理员补登副局长，不必开账号。" : "";
         if (Expected(caseFile) is not { } penalty || discussion.Of(caseFile, penalty, db.Today) is not { Why: { } why } need)
         {
-            var (least, ownRule) = discussion.Least(caseFile, db.Today);
-            var from = caseFile.Notice is null ? $"罚款和没收合计 {Yuan(least)}以上等情形须讨论。{few}" : "告知的处罚没有达到须讨论的标准。";
+            var (min, ownRule) = discussion.Least(caseFile, db.Today);
+            var from = caseFile.Notice is null ? $"罚款和没收合计 {Yuan(min)}以上等情形须讨论。{few}" : "告知的处罚没有达到须讨论的标准。";
             return new("集体讨论", "集体讨论暂不需要", from, ownRule ? own : DiscussionLaw.Article);
         }
         return new("集体讨论", few.Length > 0 ? "集体讨论须有 2 名负责人" : "须经集体讨论", $"{why}。{few}", need.OwnRule ? own : DiscussionLaw.Article)

@@ -89,9 +89,9 @@ internal static class SuggestFine
         if (Known.Grade(factor, known) is not var (grade, by) || by.Fact is KnownFact.Correction or KnownFact.Permit or KnownFact.Harm)
             return null;
         var at = sway.Steps.ToList().FindIndex(step => step.Chosen && step.OptionId == grade.Id);
-        if (at < 1 || factor.Least(grade, by.Fact) is not (> 0 and var least) || sway.Steps[at - 1].Yuan == sway.Steps[at].Yuan)
+        if (at < 1 || factor.Least(grade, by.Fact) is not (> 0 and var min) || sway.Steps[at - 1].Yuan == sway.Steps[at].Yuan)
             return null;
-        var less = by.Fact is KnownFact.Days or KnownFact.Repeats or KnownFact.Complaints ? $"是{Math.Ceiling(least) - 1}" : $"不足{least}";
+        var less = by.Fact is KnownFact.Days or KnownFact.Repeats or KnownFact.Complaints ? $"是{Math.Ceiling(min) - 1}" : $"不足{min}";
         var (milder, now) = (sway.Steps[at - 1].Yuan, sway.Steps[at].Yuan);
         return $"{by.Fact.InChinese()}如果{less}而不是{by.Value:0.##}，罚款为 {milder:#,0.##} 元，少 {now - milder:#,0.##} 元";
     }

@@ -6,8 +6,8 @@ namespace Qingjian.Cases.Ordinary.Pages;
 internal static class UsualDays
 {
     // Fewer say nothing about what is usual.
-    private const int Least = 3;
-    private const int Most = 60;
+    private const int Min = 3;
+    private const int Max = 60;
 
     private static readonly CaseState[] Decided =
     [
@@ -30,9 +30,9 @@ internal static class UsualDays
             .AsNoTracking()
             .Where(caseFile => Decided.Contains(caseFile.State) && caseFile.CreatedAt > since && caseFile.ImportedOn == null)
             .OrderByDescending(caseFile => caseFile.CreatedAt)
-            .Take(Most)
+            .Take(Max)
             .ToListAsync(ct);
-        if (files.Count < Least)
+        if (files.Count < Min)
             return new Dictionary<string, int>();
         var ids = files.Select(caseFile => caseFile.Id).ToList();
         var heard = (
@@ -42,7 +42,7 @@ internal static class UsualDays
             .Where(caseFile => caseFile is { Decision: not null, Undone: [] })
             .SelectMany(caseFile => Procedure.Took(caseFile, heard[caseFile.Id].LastOrDefault()))
             .GroupBy(each => each.Stage, each => each.Days)
-            .Where(each => each.Count() >= Least)
+            .Where(each => each.Count() >= Min)
             .ToDictionary(each => each.Key, each => each.Order().ElementAt(each.Count() / 2));
     }
 }

@@ -17,13 +17,13 @@ internal static partial class BasisText
         var when = tier.When is null or Ordinary ? "该行为" : $"该行为适用“{tier.When}”一档，";
         var whose = law.Chosen.Responsible is null ? when : $"{(tier.When is null or Ordinary ? "" : when)}对责任人员";
         var said = $"{whose}{(fine.Order == Ordered.May ? "依法可以处罚款，" : "")}法定罚款{(fine.Min == fine.Max ? "数额" : "幅度")}为{fine.InWords()}";
-        if (law.Counted is not { } counted || (fine.BaseName() ?? fine.UnitName()) is null || law.Range() is not { Max: { } most } range)
+        if (law.Counted is not { } counted || (fine.BaseName() ?? fine.UnitName()) is null || law.Range() is not { Max: { } max } range)
             return $"{said}。";
         var from = fine.BaseName() is { } name ? $"{name}为{Yuan(counted)}" : $"共{UserInput.Trimmed(counted)}{fine.UnitName()}";
         var result =
-            range.Min == most ? Yuan(most)
-            : range.Min > 0 ? $"{Yuan(range.Min)}至{Yuan(most)}"
-            : $"{Yuan(most)}以下";
+            range.Min == max ? Yuan(max)
+            : range.Min > 0 ? $"{Yuan(range.Min)}至{Yuan(max)}"
+            : $"{Yuan(max)}以下";
         return $"{said}；本案{from}，据此计算为{result}。";
     }
 

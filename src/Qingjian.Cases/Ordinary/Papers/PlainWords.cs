@@ -160,8 +160,8 @@ internal static partial class PlainWords
 
     private static IEnumerable<string> Weighing(Violation one)
     {
-        if (one.Law?.Range() is { Min: > 0 and var least, Max: > 0 and var most })
-            yield return $"{Basis([one])}规定的罚款是{PaperWords.Figures(new(least))}元到{PaperWords.Figures(new(most))}元。";
+        if (one.Law?.Range() is { Min: > 0 and var min, Max: > 0 and var max })
+            yield return $"{Basis([one])}规定的罚款是{PaperWords.Figures(new(min))}元到{PaperWords.Figures(new(max))}元。";
         if (one.Assessment is not { } weighed)
             yield break;
         if (weighed is { ExampleOnly: false, Choices.Count: > 0 })

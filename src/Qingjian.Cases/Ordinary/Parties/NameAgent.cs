@@ -3,7 +3,7 @@ namespace Qingjian.Cases.Ordinary;
 /// <summary>委托听证代理人 (处罚法 art 64 item 5): one or two, each with a power of attorney; by the party in its own account, or entered by an officer.</summary>
 internal sealed class NameAgent(CaseServices services, FileStore files) : CaseAction<NameAgent.Request>(services)
 {
-    private const int Most = 2;
+    private const int Max = 2;
 
     internal sealed record Request(
         long Version,
@@ -38,7 +38,7 @@ internal sealed class NameAgent(CaseServices services, FileStore files) : CaseAc
                 Field = "replaces",
             },
             new("agents-too-many", "最多委托二人", "行政处罚法第六十四条", it =>
-                Staying(it.Case.Defence!, it.Request) is { Count: >= Most } staying
+                Staying(it.Case.Defence!, it.Request) is { Count: >= Max } staying
                     ? $"最多委托二人代理，已经委托{string.Join("、", staying.Select(agent => agent.Name))}。更换的，请写明不再委托哪一位。"
                     : null
             )

@@ -12,7 +12,7 @@ internal sealed class LinkedCases(MattersDb db, CaseLaw law, Clocks clocks)
     /// <summary>The step, as <see cref="Mandate"/> and <see cref="Forgone"/> name it.</summary>
     public const string Step = "处罚责任人员";
 
-    private const int Most = 10;
+    private const int Max = 10;
 
     /// <summary>With a filing: call it once the new case and its evidence are added to the context, and before the case's own first line is written.</summary>
     /// <returns>Why not; faults name their field as <c>responsible.persons.0.name</c>.</returns>
@@ -72,8 +72,8 @@ internal sealed class LinkedCases(MattersDb db, CaseLaw law, Clocks clocks)
 
     private Outcome<List<Party>> Read(Case caseFile, IReadOnlyList<ResponsibleInput> typed, string at)
     {
-        if (typed.Count is 0 or > Most)
-            return Refusal.OfField("no-responsible", $"{at}persons", $"请填写责任人员，一次最多{Most}人。");
+        if (typed.Count is 0 or > Max)
+            return Refusal.OfField("no-responsible", $"{at}persons", $"请填写责任人员，一次最多{Max}人。");
         if (Liable(caseFile).Count == 0)
             return Refusal.OfField("no-persons-fine", $"{at}persons", "所选案由和档次的条文没有规定对责任人员罚款，不能对责任人员立案。");
         if (caseFile.Party is { Kind: PartyKind.Person, Post: null, Form: not null })

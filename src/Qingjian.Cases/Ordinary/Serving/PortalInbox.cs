@@ -21,7 +21,7 @@ internal sealed class PortalInbox(MattersDb db) : IInboxSource
                     )
             );
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || db.Caller.EnterpriseId is null)
             return InboxSlice.Empty;
@@ -48,7 +48,7 @@ internal sealed class PortalInbox(MattersDb db) : IInboxSource
             foreach (var paper in (await papers.ToListAsync(ct)).Where(each => each.Service?.Portal is { AcknowledgedAt: null }))
                 items.Add(Item(caseFile, paper.Id, $"{paper.Title}{paper.Number}", "查收文书", paper.Service!.RecordedAt));
         }
-        return new([.. items.Take(most)], items.Count);
+        return new([.. items.Take(max)], items.Count);
     }
 
     private InboxItem Item(Case caseFile, string id, string title, string step, DateTimeOffset since) =>

@@ -27,7 +27,7 @@ internal sealed record SignedReceipt(
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{personId}:{sentId}")))[..32];
 
     /// <summary>Whether each text is there and has at most so many characters.</summary>
-    public static bool Filled(int most, params IEnumerable<string?> texts) => texts.All(text => !string.IsNullOrWhiteSpace(text) && text.Length <= most);
+    public static bool Filled(int max, params IEnumerable<string?> texts) => texts.All(text => !string.IsNullOrWhiteSpace(text) && text.Length <= max);
 
     /// <summary>Stores the sheet, or says what the receipt lacks.</summary>
     public async Task<Outcome<StoredFile>> Store(FileStore files, string? number, string division, CancellationToken ct)

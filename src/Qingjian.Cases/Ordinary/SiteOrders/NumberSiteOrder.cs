@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Ordinary.SiteOrders;
 /// <summary>Gives a phone that is online the next number of the bureau's series for the order that it is making. Asking twice gives the same.</summary>
 internal sealed class NumberSiteOrder(MattersDb db, IAgencies agencies, NumberBook numbers)
 {
-    private const int MostOfVisit = 5;
+    private const int MaxOfVisit = 5;
 
     /// <param name="NotebookId">Of the visit.</param>
     /// <param name="Served">How many orders of this visit the phone has served before.</param>
@@ -19,8 +19,8 @@ internal sealed class NumberSiteOrder(MattersDb db, IAgencies agencies, NumberBo
         var me = db.Caller.PersonId;
         if (await db.Set<Notebook>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.NotebookId && each.PersonId == me, ct) is not { } visit)
             return Problems.NotFound();
-        if (request.Served is < 0 or >= MostOfVisit)
-            return Refusal.Of("order-numbers", $"一次检查最多取{MostOfVisit}个文号。").ToProblem();
+        if (request.Served is < 0 or >= MaxOfVisit)
+            return Refusal.Of("order-numbers", $"一次检查最多取{MaxOfVisit}个文号。").ToProblem();
         var paperId = PaperId(visit, request.Served);
         if (await db.Set<PaperNumber>().AsNoTracking().FirstOrDefaultAsync(each => each.PaperId == paperId, ct) is { } taken)
             return TypedResults.Ok(new Given(taken.Number));
@@ -34,7 +34,7 @@ internal sealed class NumberSiteOrder(MattersDb db, IAgencies agencies, NumberBo
     /// <summary>The row of a number that was given for a visit and has no paper yet; null for any other number.</summary>
     public static async Task<PaperNumber?> Reserved(MattersDb db, Notebook visit, string number, CancellationToken ct)
     {
-        var ids = Enumerable.Range(0, MostOfVisit).Select(served => PaperId(visit, served)).ToList();
+        var ids = Enumerable.Range(0, MaxOfVisit).Select(served => PaperId(visit, served)).ToList();
         return
             await db.Set<PaperNumber>().FirstOrDefaultAsync(each => each.Number == number && ids.Contains(each.PaperId), ct) is { } row
             && !await db.Set<Paper>().IgnoreQueryFilters().AnyAsync(paper => paper.Id == row.PaperId, ct)

@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Ordinary.Timing;
 /// <summary>假如某日送达: what follows from an event on a day that is only supposed. Keeps nothing, and knows no case.</summary>
 internal static class WhatIf
 {
-    private const int MostPausedDays = 3_650;
+    private const int MaxPausedDays = 3_650;
 
     /// <summary>A limit that counts days.</summary>
     /// <param name="Key">Key of <c>law/deadlines</c>.</param>
@@ -52,7 +52,7 @@ internal static class WhatIf
             return Refusal
                 .OfField("extension-not-listed", "extensions", $"“{limit.Name}”依法最多延长{Steps(limit).Count}次（{limit.Source}），请改正次数。")
                 .ToProblem();
-        if (asked.PausedDays < 0 || asked.PausedDays > (limit.Pauses.Count > 0 ? MostPausedDays : 0))
+        if (asked.PausedDays < 0 || asked.PausedDays > (limit.Pauses.Count > 0 ? MaxPausedDays : 0))
             return Refusal.OfField("pause-not-listed", "pausedDays", $"“{limit.Name}”不能扣除{asked.PausedDays}日（{limit.Source}），请改正天数。").ToProblem();
         var own = new DeadlineRequest(limit.Key, asked.On)
         {

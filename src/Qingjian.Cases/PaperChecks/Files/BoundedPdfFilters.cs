@@ -8,9 +8,9 @@ namespace Qingjian.Cases.PaperChecks;
 internal sealed class BoundedPdfFilters : IFilter, IFilterProvider
 {
     // A whole Chinese font has some 20 MB. The content of a page has far less, and PdfPig makes an object of each of its operators.
-    private const long MostInAll = 80L << 20;
-    private const long MostInContent = 4L << 20;
-    private const int MostStreams = 20_000;
+    private const long MaxInAll = 80L << 20;
+    private const long MaxInContent = 4L << 20;
+    private const int MaxStreams = 20_000;
 
     private long unpacked;
     private int streams;
@@ -29,15 +29,15 @@ internal sealed class BoundedPdfFilters : IFilter, IFilterProvider
     public Memory<byte> Decode(Memory<byte> input, DictionaryToken streamDictionary, IFilterProvider filterProvider, int filterIndex)
     {
         var isFont = streamDictionary.ContainsKey(NameToken.Length1) || streamDictionary.Data.GetValueOrDefault("Subtype") is NameToken { Data: not "Form" };
-        var length = UnpackedLength(input, isFont ? MostInAll : MostInContent);
-        Demand((unpacked += length) <= MostInAll && (isFont || length <= MostInContent));
+        var length = UnpackedLength(input, isFont ? MaxInAll : MaxInContent);
+        Demand((unpacked += length) <= MaxInAll && (isFont || length <= MaxInContent));
         return new FlateFilter().Decode(input, streamDictionary, filterProvider, filterIndex);
     }
 
     // LZW and run lengths cannot be measured beforehand, and no office program of this century packs text with them.
     private List<IFilter> Bounded(IEnumerable<IFilter> filters)
     {
-        Demand(++streams <= MostStreams);
+        Demand(++streams <= MaxStreams);
         return [.. filters.Where(filter => filter is not (LzwFilter or RunLengthFilter)).Select(filter => filter is FlateFilter ? this : filter)];
     }
 
@@ -47,13 +47,13 @@ internal sealed class BoundedPdfFilters : IFilter, IFilterProvider
             throw new InvalidDataException("The PDF unpacks to more than a paper does.");
     }
 
-    private static long UnpackedLength(Memory<byte> input, long most)
+    private static long UnpackedLength(Memory<byte> input, long max)
     {
         var (length, buffer) = (0L, new byte[16 << 10]);
         using var plain = new DeflateStream(new MemoryStream(input[Math.Min(2, input.Length)..].ToArray()), CompressionMode.Decompress);
         try
         {
-            for (int read; length <= most && (read = plain.Read(buffer)) > 0; )
+            for (int read; length <= max && (read = plain.Read(buffer)) > 0; )
                 length += read;
         }
         catch (InvalidDataException)

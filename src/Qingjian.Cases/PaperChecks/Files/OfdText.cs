@@ -6,13 +6,13 @@ namespace Qingjian.Cases.PaperChecks;
 /// <summary>The text objects of an OFD (GB/T 33190, 7.4 to 7.7 and 11.2), read as a stream so that no tree is made of what somebody uploaded.</summary>
 internal static class OfdText
 {
-    private const long MostUnpacked = 40L << 20;
+    private const long MaxUnpacked = 40L << 20;
 
     /// <exception cref="InvalidDataException">A part that the document names is missing.</exception>
     /// <exception cref="XmlException">A part is no XML.</exception>
     public static Outcome<string> Read(ZipArchive package)
     {
-        if (package.Entries.Where(entry => entry.Name.EndsWith(".xml", StringComparison.OrdinalIgnoreCase)).Sum(entry => (double)entry.Length) > MostUnpacked)
+        if (package.Entries.Where(entry => entry.Name.EndsWith(".xml", StringComparison.OrdinalIgnoreCase)).Sum(entry => (double)entry.Length) > MaxUnpacked)
             return PaperFileText.TooLarge;
         var root = Elements(package, "OFD.xml").Where(xml => xml.LocalName == "DocRoot").Select(Content).FirstOrDefault() ?? "";
         var folder = root[..(root.LastIndexOf('/') + 1)];
@@ -20,16 +20,16 @@ internal static class OfdText
             .Where(xml => xml.LocalName == "Page")
             .Select(xml => xml.GetAttribute("BaseLoc"))
             .OfType<string>()
-            .Take(PaperFileText.MostPages + 1)
+            .Take(PaperFileText.MaxPages + 1)
             .Distinct()
             .ToList();
-        if (paths.Count > PaperFileText.MostPages)
+        if (paths.Count > PaperFileText.MaxPages)
             return PaperFileText.TooLarge;
         List<List<PrintedWords>> pages = [];
         foreach (var path in paths)
         {
-            pages.Add([.. Words(package, path.StartsWith('/') ? path : folder + path).Take(PrintedLines.MostPieces + 1)]);
-            if (pages.Sum(page => page.Sum(piece => piece.Text.Length + 1L)) > PrintedLines.MostPieces)
+            pages.Add([.. Words(package, path.StartsWith('/') ? path : folder + path).Take(PrintedLines.MaxPieces + 1)]);
+            if (pages.Sum(page => page.Sum(piece => piece.Text.Length + 1L)) > PrintedLines.MaxPieces)
                 return PaperFileText.TooLarge;
         }
         return PrintedLines.Text(pages);
@@ -76,7 +76,7 @@ internal static class OfdText
         {
             DtdProcessing = DtdProcessing.Prohibit,
             CloseInput = true,
-            MaxCharactersInDocument = MostUnpacked / 4,
+            MaxCharactersInDocument = MaxUnpacked / 4,
         };
         using var xml = XmlReader.Create(part?.Open() ?? throw new InvalidDataException("The OFD lacks a part."), settings);
         while (xml.Read())

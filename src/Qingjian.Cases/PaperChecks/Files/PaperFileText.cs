@@ -10,14 +10,14 @@ internal static class PaperFileText
     /// <summary>Bytes of a file.</summary>
     public const int Largest = 20 << 20;
 
-    public const int MostPages = 60;
+    public const int MaxPages = 60;
 
     // The stamp and the page numbers of a scan may be text, but no paper is as short as they are.
     private const int FewestCharacters = 60;
     private const string Instead = "请上传办案系统导出的 Word、PDF 或者 OFD，或者把文字粘贴进来。";
 
     public static Refusal TooLarge { get; } =
-        Refusal.Of("paper-too-large", $"一个文件不能超过{Largest >> 20} MB、{MostPages}页。请只上传文书本身，不带案卷的其他材料；扫描件不能核查。");
+        Refusal.Of("paper-too-large", $"一个文件不能超过{Largest >> 20} MB、{MaxPages}页。请只上传文书本身，不带案卷的其他材料；扫描件不能核查。");
 
     public static Refusal Locked { get; } = Refusal.Of("paper-locked", "这个文件加了密码，读不出文字。请打开后另存一份不带密码的再上传。");
 

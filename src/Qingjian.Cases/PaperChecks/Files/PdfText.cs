@@ -13,13 +13,13 @@ internal static class PdfText
         try
         {
             using var document = PdfDocument.Open(bytes, new ParsingOptions { SkipMissingFonts = true, FilterProvider = filters });
-            if (document.NumberOfPages > PaperFileText.MostPages)
+            if (document.NumberOfPages > PaperFileText.MaxPages)
                 return PaperFileText.TooLarge;
             List<List<PrintedWords>> pages = [];
             foreach (var page in document.GetPages())
             {
                 pages.Add([.. page.Letters.Where(letter => letter.TextOrientation == TextOrientation.Horizontal).Select(Printed)]);
-                if (filters.Spent || pages.Sum(each => each.Count) > PrintedLines.MostPieces)
+                if (filters.Spent || pages.Sum(each => each.Count) > PrintedLines.MaxPieces)
                     return PaperFileText.TooLarge;
             }
             return PrintedLines.Text(pages);

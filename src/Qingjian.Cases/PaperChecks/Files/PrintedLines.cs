@@ -9,7 +9,7 @@ internal readonly record struct PrintedWords(string Text, double Left, double Ri
 internal static partial class PrintedLines
 {
     /// <summary>More pieces than this are not one paper.</summary>
-    public const int MostPieces = 120_000;
+    public const int MaxPieces = 120_000;
 
     [GeneratedRegex(@"^[—–\-－\s]*[0-9]{1,3}[—–\-－\s]*$|^第\s*[0-9]+\s*页|^共\s*[0-9]+\s*页|^[0-9]+\s*/\s*[0-9]+$")]
     private static partial Regex PageNumber { get; }

@@ -80,12 +80,12 @@ internal sealed class ScoreFile(FileReader reader, ScoringLaw law) : EntityActio
         var item = held.Item;
         if (mark is null)
             return fatal || item.Bonus || !held.Present && item.Absent == WhenAbsent.Zero ? null : "还没有评分。";
-        var most = item.Worth - mark.Waived;
+        var max = item.Worth - mark.Waived;
         return mark switch
         {
             _ when mark.Waived < 0
                     || mark.Points < 0
-                    || mark.Points > most
+                    || mark.Points > max
                     || Math.Round(mark.Points, 1) != mark.Points
                     || Math.Round(mark.Waived, 1) != mark.Waived => FormattableString.Invariant(
                 $"的得分与不涉及的分值合计应在0至{item.Worth:0.#}之间，最多一位小数。"
@@ -93,7 +93,7 @@ internal sealed class ScoreFile(FileReader reader, ScoringLaw law) : EntityActio
             _ when mark.Note.Length > LongestText => $"的说明不超过{LongestText}个字。",
             _ when item.Bonus => mark.Waived == 0 && (mark.Points == 0 || mark.Points == item.Worth) ? null : "只能全得或者不得。",
             { Points: > 0 } when !held.Present => "在案卷中没有，不能得分（评查细则）。",
-            { Waived: > 0 } when item.Absent == WhenAbsent.Zero && (!held.Present || most == 0) => "是必须有的，不能记为不涉及（评查细则）。",
+            { Waived: > 0 } when item.Absent == WhenAbsent.Zero && (!held.Present || max == 0) => "是必须有的，不能记为不涉及（评查细则）。",
             _ when mark.Points < item.Worth && (held.Present || mark.Waived > 0) && string.IsNullOrWhiteSpace(mark.Note) => "没有得满分，请说明原因。",
             _ => null,
         };

@@ -8,8 +8,8 @@ namespace Qingjian.Cases.Quality.Scoring;
 /// <summary>发起评查: lists the closed cases of the caller's area and seals the list with a secret.</summary>
 internal static class SealRound
 {
-    private const int MostListed = 50_000;
-    private const int MostPicked = 500;
+    private const int MaxListed = 50_000;
+    private const int MaxPicked = 500;
 
     internal sealed record Request(
         [FormField("案卷类型")] DossierKind Kind,
@@ -44,7 +44,7 @@ internal static class SealRound
                 each.Division,
                 each.Number,
             })
-            .Take(MostListed + 1)
+            .Take(MaxListed + 1)
             .ToListAsync(ct);
         var objects = cases.ConvertAll(each => new DrawObject(each.Division[..6], each.Id, each.Division, each.Number));
         var classes = objects
@@ -55,8 +55,8 @@ internal static class SealRound
         var picked = classes.Sum(each => each.Count);
         if (picked == 0)
             return Refusal.OfField("round-empty", "closedFrom", $"这段时间没有结案的{request.Kind.InChinese()}案卷，请换一个时段或者类型。").ToProblem();
-        if (cases.Count > MostListed || picked > MostPicked)
-            return Refusal.Of("round-large", $"一个批次最多从{MostListed}卷中抽取{MostPicked}卷，请缩短时段或者减少卷数。").ToProblem();
+        if (cases.Count > MaxListed || picked > MaxPicked)
+            return Refusal.Of("round-large", $"一个批次最多从{MaxListed}卷中抽取{MaxPicked}卷，请缩短时段或者减少卷数。").ToProblem();
 
         var (id, secret) = (NewId.Make(), RandomNumberGenerator.GetBytes(Drawing.SecretBytes));
         var pool = new DrawPool(id, Team: 0, MostVisits: 0, classes, objects, [], []).Write();

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Transfers.Detention;
 internal sealed class Detain(CaseServices services, FileStore files) : ReplyAction<DetentionTransfer, Detain.Request>(services, files)
 {
     // No article that leads here allows more.
-    private const int MostDays = 15;
+    private const int MaxDays = 15;
 
     /// <param name="Text">Needed where no person is named.</param>
     internal sealed record Request(
@@ -30,8 +30,8 @@ internal sealed class Detain(CaseServices services, FileStore files) : ReplyActi
         var detainees = UserInput.Optional(request.Detainees);
         if (detainees is null && (request.Days is not null || reply.Text.Length == 0))
             return Refusal.OfField("required", "detainees", "请填写被拘留人。");
-        if (detainees is not null && request.Days is not (>= 1 and <= MostDays))
-            return Refusal.OfField("detention-days", "days", $"拘留日数应为1至{MostDays}的整数，请按决定书填写。");
+        if (detainees is not null && request.Days is not (>= 1 and <= MaxDays))
+            return Refusal.OfField("detention-days", "days", $"拘留日数应为1至{MaxDays}的整数，请按决定书填写。");
         (procedure.Detainees, procedure.Days) = (detainees, request.Days);
         await work.EndClock("detention_supplement", "未要求补证", reply.On);
         await work.EndClock("detention_return", "已决定拘留，未退回", reply.On);

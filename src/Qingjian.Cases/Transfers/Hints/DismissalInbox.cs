@@ -10,7 +10,7 @@ internal sealed class DismissalInbox(MattersDb db, HintsOfCase hints) : IInboxSo
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.DecideCases))
             return InboxSlice.Empty;
@@ -35,6 +35,6 @@ internal sealed class DismissalInbox(MattersDb db, HintsOfCase hints) : IInboxSo
                         $"/cases/{caseFile.Id}"
                     )
                 );
-        return new([.. lines.Take(most)], lines.Count);
+        return new([.. lines.Take(max)], lines.Count);
     }
 }

@@ -5,8 +5,8 @@ namespace Qingjian.Cases.Transfers.Hints;
 /// <summary>An officer enters what the file does not know in figures. Other figures are judged anew.</summary>
 internal sealed class EnterCrimeFigures(CaseServices services, HintsOfCase hints) : CaseAction<EnterCrimeFigures.Request>(services)
 {
-    private const decimal Least = 0.000001m,
-        Most = 1_000_000_000_000m;
+    private const decimal Min = 0.000001m,
+        Max = 1_000_000_000_000m;
 
     internal sealed record Request(
         long Version,
@@ -34,7 +34,7 @@ internal sealed class EnterCrimeFigures(CaseServices services, HintsOfCase hints
                 "metal-figures",
                 "重金属的种类、浓度和排放限值一并填写",
                 "",
-                it => it.Request is not ({ Metal: null, Value: null, Limit: null } or { Metal: not null, Value: not null, Limit: >= Least }),
+                it => it.Request is not ({ Metal: null, Value: null, Limit: null } or { Metal: not null, Value: not null, Limit: >= Min }),
                 "重金属的种类、浓度和排放限值须一并填写，限值须大于零。"
             )
             {
@@ -53,7 +53,7 @@ internal sealed class EnterCrimeFigures(CaseServices services, HintsOfCase hints
             ("loss", request.Loss?.Yuan),
             ("intakeHours", request.IntakeHours),
         ];
-        if (Array.Find(numbers, each => each.Figure is < 0 or > Most).Field is { } field)
+        if (Array.Find(numbers, each => each.Figure is < 0 or > Max).Field is { } field)
             return Refusal.OfField("figure-range", field, "数值不能为负数，也不能超过一万亿，请核对。");
         var figures = new CrimeFigures
         {

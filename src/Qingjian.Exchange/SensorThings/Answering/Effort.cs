@@ -6,8 +6,8 @@ namespace Qingjian.Exchange.SensorThings.Answering;
 /// <summary>What one request has cost. Beyond a limit it is refused: nothing is left out of an answer unsaid.</summary>
 internal sealed class Effort(SensorThingsOptions limits, CancellationToken ct) : IDisposable
 {
-    private const int MostSeries = 5_000,
-        MostEntities = 20_000;
+    private const int MaxSeries = 5_000,
+        MaxEntities = 20_000;
 
     // Each keeps a core busy for as long as it runs.
     private static readonly SemaphoreSlim LongRequests = new(Math.Max(1, Environment.ProcessorCount / 2));
@@ -29,8 +29,8 @@ internal sealed class Effort(SensorThingsOptions limits, CancellationToken ct) :
     /// <summary>So many series are about to be read.</summary>
     public void ExpectSeries(int more)
     {
-        if (series + more > MostSeries)
-            throw UnansweredException.TooMuch($"要读取{MostSeries}个以上的序列（一个地点的一种时段算一个）");
+        if (series + more > MaxSeries)
+            throw UnansweredException.TooMuch($"要读取{MaxSeries}个以上的序列（一个地点的一种时段算一个）");
     }
 
     /// <summary>So many values are still to be unpacked.</summary>
@@ -58,8 +58,8 @@ internal sealed class Effort(SensorThingsOptions limits, CancellationToken ct) :
 
     public void Show()
     {
-        if (++entities > MostEntities)
-            throw UnansweredException.TooMuch($"的回答超过{MostEntities}个实体，须减小 $top");
+        if (++entities > MaxEntities)
+            throw UnansweredException.TooMuch($"的回答超过{MaxEntities}个实体，须减小 $top");
     }
 
     public void Step()

@@ -6,7 +6,7 @@ namespace Qingjian.Exchange.SensorThings.Answering;
 /// <summary>The first entities in the order of a query, up to one behind its page. However many are offered, no others are held.</summary>
 internal sealed class Leaders
 {
-    private const int MostHeld = 200_000;
+    private const int MaxHeld = 200_000;
 
     private readonly Query query;
     private readonly Network network;
@@ -35,8 +35,8 @@ internal sealed class Leaders
             lastFirst.EnqueueDequeue(entity, rank);
         else
             lastFirst.Enqueue(entity, rank);
-        if (Count > MostHeld)
-            throw UnansweredException.TooMuch($"的 $skip 与 $top 合计超过{MostHeld}");
+        if (Count > MaxHeld)
+            throw UnansweredException.TooMuch($"的 $skip 与 $top 合计超过{MaxHeld}");
     }
 
     public List<object> Page() =>

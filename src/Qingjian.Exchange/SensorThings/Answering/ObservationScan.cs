@@ -7,7 +7,7 @@ namespace Qingjian.Exchange.SensorThings.Answering;
 internal sealed class ObservationScan(SeriesReader reader, Effort effort)
 {
     private const int LongestPage = 1_000,
-        MostHeld = 200_000;
+        MaxHeld = 200_000;
 
     // The streams of a place are expanded one after the other, and all ask for the same first page.
     private readonly Dictionary<Cadence, ((string, Stretch, int, bool) Asked, Portion Portion)> last = [];
@@ -46,11 +46,11 @@ internal sealed class ObservationScan(SeriesReader reader, Effort effort)
             var (key, factors) = ((series[0].Place.Id, series[0].Cadence, stretch), new HashSet<string>());
             if (factorsOf.TryGetValue(key, out var known) && !Array.Exists(series, stream => known.Contains(stream.Factor.Code)))
                 yield break;
-            var (most, longest) = (wanted / streams.Count + 1, Math.Clamp(MostHeld / streams.Count, 1, LongestPage));
-            for (Stretch? rest = stretch; rest is { IsEmpty: false } left; most *= 2)
+            var (max, longest) = (wanted / streams.Count + 1, Math.Clamp(MaxHeld / streams.Count, 1, LongestPage));
+            for (Stretch? rest = stretch; rest is { IsEmpty: false } left; max *= 2)
             {
-                most = Math.Min(most, longest);
-                (var page, rest) = await Page(series, left, newestFirst, most, left == stretch);
+                max = Math.Min(max, longest);
+                (var page, rest) = await Page(series, left, newestFirst, max, left == stretch);
                 factors.UnionWith(last[key.Cadence].Portion.Values.Select(value => value.Code));
                 page.Sort(order);
                 foreach (var seen in page)
@@ -101,13 +101,13 @@ internal sealed class ObservationScan(SeriesReader reader, Effort effort)
         }
     }
 
-    private async Task<(List<Observation>, Stretch?)> Page(Datastream[] streams, Stretch stretch, bool newestFirst, int most, bool first)
+    private async Task<(List<Observation>, Stretch?)> Page(Datastream[] streams, Stretch stretch, bool newestFirst, int max, bool first)
     {
         var (place, cadence) = (streams[0].Place, streams[0].Cadence);
-        var asked = (place.Id, stretch, most, newestFirst);
+        var asked = (place.Id, stretch, max, newestFirst);
         if (!last.TryGetValue(cadence, out var known) || known.Asked != asked)
         {
-            known = last[cadence] = (asked, await reader.Take(place, cadence, stretch, most, newestFirst, effort.Stop));
+            known = last[cadence] = (asked, await reader.Take(place, cadence, stretch, max, newestFirst, effort.Stop));
             await effort.Read(known.Portion.Values.Count, first);
         }
         var page = known.Portion.Values.Join(streams, value => value.Code, stream => stream.Factor.Code, (value, stream) => new Observation(stream, value));

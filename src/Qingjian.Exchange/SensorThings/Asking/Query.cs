@@ -8,7 +8,7 @@ internal sealed record Ordering(Term By, bool Descending);
 internal sealed class Query
 {
     public const int UsualTop = 100,
-        MostTop = 10_000;
+        MaxTop = 10_000;
 
     private const int Deepest = 6;
 
@@ -80,7 +80,7 @@ internal sealed class Query
                 Order = [.. Tokens.Split(text, ',').Select(OrderingOf).SelectMany(Spelt)];
                 break;
             case "$top":
-                Top = Math.Min(Number(name, text), MostTop);
+                Top = Math.Min(Number(name, text), MaxTop);
                 break;
             case "$skip":
                 Skip = Number(name, text);

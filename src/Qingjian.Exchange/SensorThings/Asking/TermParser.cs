@@ -6,7 +6,7 @@ namespace Qingjian.Exchange.SensorThings.Asking;
 internal sealed class TermParser(string text, EntitySet set, DateTimeOffset now)
 {
     private const int Deepest = 40,
-        MostJoins = 8;
+        MaxJoins = 8;
 
     private readonly Queue<Token> tokens = Tokens.Of(text);
     private int depth;
@@ -90,9 +90,9 @@ internal sealed class TermParser(string text, EntitySet set, DateTimeOffset now)
     {
         if (!Joins.Exists(known => known.Path == join.Path))
             Joins.Add(join);
-        return Joins.Count <= MostJoins
+        return Joins.Count <= MaxJoins
             ? Joins.FindIndex(known => known.Path == join.Path) + 1
-            : throw UnansweredException.Wrong($"一个条件最多经过{MostJoins}个集合");
+            : throw UnansweredException.Wrong($"一个条件最多经过{MaxJoins}个集合");
     }
 
     private static Term Settled(Call call) =>

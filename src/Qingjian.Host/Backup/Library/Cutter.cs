@@ -6,18 +6,18 @@ namespace Qingjian.Host.Backup.Library;
 /// around it.</summary>
 internal sealed class Cutter(Envelope envelope)
 {
-    private const int Least = 1 << 16,
-        Most = 1 << 19;
+    private const int Min = 1 << 16,
+        Max = 1 << 19;
 
     // From the key, so that the sizes of pieces do not give a known file away.
     private readonly ulong[] gear = [.. Enumerable.Range(0, 256).Select(value => BinaryPrimitives.ReadUInt64LittleEndian(envelope.Digest([(byte)value])))];
-    private readonly byte[] buffer = new byte[Most];
+    private readonly byte[] buffer = new byte[Max];
 
     /// <summary>Each piece holds until the next is asked for.</summary>
     public IEnumerable<ReadOnlyMemory<byte>> Cut(Stream content)
     {
         var filled = 0;
-        while ((filled += content.ReadAtLeast(buffer.AsSpan(filled), Most - filled, throwOnEndOfStream: false)) > 0)
+        while ((filled += content.ReadAtLeast(buffer.AsSpan(filled), Max - filled, throwOnEndOfStream: false)) > 0)
         {
             var length = EndOf(buffer.AsSpan(0, filled));
             yield return buffer.AsMemory(0, length);
@@ -29,7 +29,7 @@ internal sealed class Cutter(Envelope envelope)
     private int EndOf(ReadOnlySpan<byte> bytes)
     {
         var hash = 0UL;
-        for (var at = Least; at < bytes.Length; at++)
+        for (var at = Min; at < bytes.Length; at++)
         {
             hash = (hash << 1) + gear[bytes[at]];
             if (hash >> 48 == 0)

@@ -6,7 +6,7 @@ namespace Qingjian.Host.Backup.Library;
 internal static class Disk
 {
     // The house itself may live on the same disk.
-    private const long LeastReserve = 256 << 20;
+    private const long MinReserve = 256 << 20;
 
     /// <exception cref="DataFolderException">It is not there, as when a disk is not mounted.</exception>
     public static void DemandFolder(string folder)
@@ -19,7 +19,7 @@ internal static class Disk
     public static void DemandRoom(string folder, long bytes, int reserves = 1)
     {
         var disk = new DriveInfo(folder);
-        var (free, reserve) = (disk.AvailableFreeSpace, Math.Max(LeastReserve, reserves * DiskReserve.Of(disk)));
+        var (free, reserve) = (disk.AvailableFreeSpace, Math.Max(MinReserve, reserves * DiskReserve.Of(disk)));
         if (free < bytes + reserve)
             throw new DataFolderException(
                 $"{folder} 所在的磁盘只剩 {HealthPart.Size(free)}，约需 {HealthPart.Size(bytes + reserve)}。请腾出空间或者换一块磁盘。"

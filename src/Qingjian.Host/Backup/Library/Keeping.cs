@@ -22,6 +22,6 @@ internal static class Keeping
             .. LastOfEach(day => day.Year * 12 + day.Month, Months),
         ];
 
-        IEnumerable<T> LastOfEach(Func<DateOnly, int> period, int most) => newest.DistinctBy(point => period(dayOf(point))).Take(most);
+        IEnumerable<T> LastOfEach(Func<DateOnly, int> period, int max) => newest.DistinctBy(point => period(dayOf(point))).Take(max);
     }
 }

@@ -50,7 +50,7 @@ public static class DailyList
     public const int Size = 10;
 
     /// <summary>What weighs less is a trifle, such as a single gap. A quiet day is not filled up with those.</summary>
-    public const decimal LeastPriority = 0.25m;
+    public const decimal MinPriority = 0.25m;
 
     /// <summary>Whether the next step is the bureau's.</summary>
     public static bool NeedsDecision(this MorningStage stage) =>
@@ -80,7 +80,7 @@ public static class DailyList
                         // A fault that the plant has explained, and that has not gone on, takes no second place.
                         .Where(matter => matter.MayBeClue || matter.Stage != MorningStage.Answered)
                         .Select(matter => (matter.Key, Priority: Priority(matter.Score, matter.MayBeClue, matter.Stage)))
-                        .Where(matter => matter.Priority >= LeastPriority)
+                        .Where(matter => matter.Priority >= MinPriority)
                         .OrderByDescending(matter => matter.Priority)
                         .ThenBy(matter => matter.Key, StringComparer.Ordinal)
                         .Select(matter => matter.Key)

@@ -42,7 +42,7 @@ internal static class AlteredCopies
             if (!double.IsNaN(level))
                 (last, second) = (level, last);
         }
-        var most = Robust.Within(bends, 0.6);
-        return Array.ConvertAll(bends, bend => Math.Clamp(bend, -most, most));
+        var max = Robust.Within(bends, 0.6);
+        return Array.ConvertAll(bends, bend => Math.Clamp(bend, -max, max));
     }
 }

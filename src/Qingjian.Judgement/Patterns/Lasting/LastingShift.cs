@@ -92,12 +92,12 @@ internal sealed class LastingShift
     }
 
     // Steps that last or have ended on the judged day, and slopes that take some days to reach their level.
-    private IEnumerable<(int From, int Until, int Slope)> Shapes(int side, int least)
+    private IEnumerable<(int From, int Until, int Slope)> Shapes(int side, int min)
     {
         var end = errors.Length;
-        for (var from = baseline.Learnt; from <= end - least; from++)
+        for (var from = baseline.Learnt; from <= end - min; from++)
         {
-            for (var until = Math.Max(from + least, baseline.Habit.Today + 1); until <= end && side * errors[from] > noise / 2; until++)
+            for (var until = Math.Max(from + min, baseline.Habit.Today + 1); until <= end && side * errors[from] > noise / 2; until++)
                 if (until == end || -side * errors[until] > noise)
                     yield return (from, until, 1);
             for (var slope = 2 * Day; from % SlopeEvery == 0 && from + slope <= end; slope += Day)

@@ -4,7 +4,7 @@ namespace Qingjian.Judgement;
 internal static class LostPeaks
 {
     private const int Every = 12,
-        LeastWindows = 20;
+        MinWindows = 20;
 
     private const double Middle = 0.55,
         High = 0.97;
@@ -20,9 +20,9 @@ internal static class LostPeaks
             return null;
         // Hours that stand still are the matter of P02 and P26.
         double[] values = [.. course.Values.Zip(habit.Levels, (value, level) => double.IsNaN(level) ? level : value)];
-        var least = Math.Max(Every, 0.75 * hours * Robust.Known(values) / end);
+        var min = Math.Max(Every, 0.75 * hours * Robust.Known(values) / end);
         double At(int until, double share) =>
-            until >= hours && values.AsSpan(until - hours, hours) is var window && Robust.Known(window) >= least ? Robust.Quantile(window, share) : double.NaN;
+            until >= hours && values.AsSpan(until - hours, hours) is var window && Robust.Known(window) >= min ? Robust.Quantile(window, share) : double.NaN;
         double Height(int until)
         {
             var middle = At(until, Middle);
@@ -34,7 +34,7 @@ internal static class LostPeaks
         var z = (usual - Height(until)) / double.Hypot(usual - Robust.Quantile(past, 0.16), Narrowest);
         // Calm days that the outlet has had before are usual, however rare.
         z = Math.Min(z, 2 + (Robust.Quantile(past, 0.05) - Height(until)) / Narrowest / 2);
-        return Robust.Known(past) >= LeastWindows && z >= (double)pattern["z"]
+        return Robust.Known(past) >= MinWindows && z >= (double)pattern["z"]
             ? course.Hit(
                 pattern,
                 until - hours,

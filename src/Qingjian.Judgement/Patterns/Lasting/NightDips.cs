@@ -26,14 +26,14 @@ internal static class NightDips
     private static PatternHit? Plainest(Baseline baseline, double[] residuals, int reach, Pattern pattern)
     {
         var (habit, course, first) = (baseline.Habit, baseline.Habit.Course, pattern.Count("night_from") - Day);
-        var (nights, learnt, least) = (habit.Today / Day + 1, baseline.Learnt / Day, pattern.Count("days"));
+        var (nights, learnt, min) = (habit.Today / Day + 1, baseline.Learnt / Day, pattern.Count("days"));
         var means = Robust.MeansBefore(residuals, reach, 1);
         var edges = Enumerable.Range(first, pattern.Count("night_until") + 1 - first).Select(hour => Edges(means, hour, reach, nights, learnt)).ToList();
         var widths = Widths(edges, learnt);
         var (best, wander, hit) = ((double)pattern["z"], (double)pattern["wander"], (PatternHit?)null);
-        for (var count = least; count <= nights - learnt; count++)
+        for (var count = min; count <= nights - learnt; count++)
         {
-            var last = edges.Select((edge, n) => Mean(edge, count, learnt, widths[n], least)).ToList();
+            var last = edges.Select((edge, n) => Mean(edge, count, learnt, widths[n], min)).ToList();
             for (var fall = 0; fall < last.Count; fall++)
             for (var rise = fall + Shortest; rise < last.Count; rise++)
             {
@@ -99,10 +99,10 @@ internal static class NightDips
     }
 
     // No night counts as more than one width from their median. The variance includes that of the usual edge.
-    private static (double Size, double Variance) Mean(double[] edge, int count, int learnt, double width, int least)
+    private static (double Size, double Variance) Mean(double[] edge, int count, int learnt, double width, int min)
     {
         var known = Array.FindAll(edge[^count..], each => !double.IsNaN(each));
-        if (known.Length < least)
+        if (known.Length < min)
             return (double.NaN, double.NaN);
         var (middle, taught) = (Robust.Median(known), Robust.Known(edge.AsSpan(Math.Max(0, learnt - UsualNights)..learnt)));
         return (known.Average(each => Math.Clamp(each, middle - width, middle + width)), width * width * (1.0 / known.Length + 1.5 / taught));

@@ -4,7 +4,7 @@ namespace Qingjian.Judgement;
 internal static class RandomNumbers
 {
     private const int Every = 12,
-        LeastWindows = 20;
+        MinWindows = 20;
 
     // About the standard error of a correlation of some dozens of pairs.
     private const double Narrowest = 0.15;
@@ -19,7 +19,7 @@ internal static class RandomNumbers
         double[] past = [.. Enumerable.Range(1, learnt / Every).Select(n => Until(n * Every))];
         var usual = Robust.Median(past);
         var z = (usual - now) / double.Hypot(usual - Robust.Quantile(past, 0.16), Narrowest);
-        return Robust.Known(past) >= LeastWindows && z >= (double)pattern["z"]
+        return Robust.Known(past) >= MinWindows && z >= (double)pattern["z"]
             ? course.Hit(pattern, end - hours, end, z, pattern["z"], $"{hours}小时内前后两个数值的相关系数只有{Show(now)}，以往一般为{Show(usual)}")
             : null;
     }

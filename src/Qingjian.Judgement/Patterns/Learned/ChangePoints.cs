@@ -8,8 +8,8 @@ internal static class ChangePoints
         DaysBeside = 3;
 
     // The lower side speaks for an edge, or against it, by no more widths.
-    private const double MostFor = 5,
-        MostAgainst = -2;
+    private const double MaxFor = 5,
+        MaxAgainst = -2;
 
     internal static IEnumerable<PatternHit> In(Forecast forecast, Relation relation, PatternRule rule)
     {
@@ -74,6 +74,6 @@ internal static class ChangePoints
         var (at, falls) = (shift.From, shift.Size < 0);
         double Side(bool after, int length) => after ? Robust.Median(relation.Residuals, at, at + length) : Robust.Median(relation.Residuals, at - length, at);
         var widths = (Math.Min(0, Side(!falls, DaysBeside * hours)) - Side(falls, hours)) / relation.Width;
-        return double.IsNaN(widths) ? 0 : Math.Clamp(widths, MostAgainst, MostFor);
+        return double.IsNaN(widths) ? 0 : Math.Clamp(widths, MaxAgainst, MaxFor);
     }
 }

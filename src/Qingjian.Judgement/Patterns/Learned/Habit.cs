@@ -9,7 +9,7 @@ internal sealed class Habit
 
     private const int Day = 24,
         Frozen = 4,
-        MostPeers = 4;
+        MaxPeers = 4;
 
     private readonly double[] daily = new double[Day];
 
@@ -76,7 +76,7 @@ internal sealed class Habit
                 // One signal under two names explains nothing.
                 .Where(each => each.Close < 0.9999)
                 .OrderByDescending(each => each.Close)
-                .Take(MostPeers)
+                .Take(MaxPeers)
                 .Select(each => each.Other),
         ];
 

@@ -39,8 +39,8 @@ internal sealed class Lows
         if (rule.Find("P32") is not { } pattern)
             yield break;
         var (lows, course) = (new Lows(habit, pattern), habit.Course);
-        var (low, least) = (Robust.Quantile(course.Values.AsSpan(habit.Today), (double)pattern["share"]), lows.Below((double)pattern["z"]));
-        var hours = Enumerable.Range(habit.Today, course.Values.Length - habit.Today).Where(at => course.Values[at] <= least).ToList();
+        var (low, min) = (Robust.Quantile(course.Values.AsSpan(habit.Today), (double)pattern["share"]), lows.Below((double)pattern["z"]));
+        var hours = Enumerable.Range(habit.Today, course.Values.Length - habit.Today).Where(at => course.Values[at] <= min).ToList();
         // Zeros of a concentration are the matter of P01.
         if (low <= 0 && course.Factor != Course.WaterFlow)
             yield break;

@@ -10,7 +10,7 @@ internal static class OutOfStep
     private const double Calmest = 0.6;
 
     // No single hour decides.
-    private const double MostOfHour = 2;
+    private const double MaxOfHour = 2;
 
     // Share of an expected move by which it may well be wrong.
     private const double Slack = 0.3;
@@ -84,7 +84,7 @@ internal static class OutOfStep
     private static double Likelier(double error, double width, double other, double otherWidth)
     {
         var ratio = Robust.Surprise(other / otherWidth) - Robust.Surprise(error / width) + Math.Log(otherWidth / width);
-        return double.IsNaN(ratio) ? 0 : Math.Clamp(ratio, -MostOfHour, MostOfHour);
+        return double.IsNaN(ratio) ? 0 : Math.Clamp(ratio, -MaxOfHour, MaxOfHour);
     }
 
     // From each value of a factor to its next, which may be some hours later.

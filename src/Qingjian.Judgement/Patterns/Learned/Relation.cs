@@ -48,12 +48,12 @@ internal sealed class Relation
     /// <summary>The hour, of those up to one, from which on the residuals lay nearer to their median than to what is expected.</summary>
     internal int Onset(int at)
     {
-        var (onset, sum, most, off) = (at, 0.0, double.NegativeInfinity, Off(at));
+        var (onset, sum, max, off) = (at, 0.0, double.NegativeInfinity, Off(at));
         for (var hour = at; hour > at - Hours; hour--)
         {
             sum += double.IsNaN(Residuals[hour]) ? 0 : Residuals[hour] / off - 0.5;
-            if (sum > most)
-                (onset, most) = (hour, sum);
+            if (sum > max)
+                (onset, max) = (hour, sum);
         }
         return onset;
     }

@@ -43,7 +43,7 @@ public sealed record BesideCurve(
 internal sealed class Witnesses(IReadOnlyList<FactorSeries> factors, HashSet<DateTime> stopped, PatternRule rule)
 {
     private const int DaysBefore = 14,
-        LeastHours = 48;
+        MinHours = 48;
 
     private const double Low = 0.25,
         Lowest = 0.02,
@@ -76,7 +76,7 @@ internal sealed class Witnesses(IReadOnlyList<FactorSeries> factors, HashSet<Dat
         {
             var now = During(load);
             double[] alike = [.. past.Zip(load.Between(since, hit.From), (value, then) => Math.Abs(then - now) <= LikeLoad * now ? value : double.NaN)];
-            return Robust.Known(alike) >= LeastHours && level < Robust.Quantile(alike, Lowest);
+            return Robust.Known(alike) >= MinHours && level < Robust.Quantile(alike, Lowest);
         }
 
         double During(Signal signal) => Robust.Median(Running(signal, hit.From, hit.To));

@@ -42,7 +42,7 @@ internal static partial class FineCheck
     {
         var twice = proof.Scan.Amounts.FindAll(each => each.Value.InWords is not null);
         var differing = twice.FindAll(each => each.Value.InWords != each.Value.Yuan);
-        foreach (var each in differing.Take(SecondReader.MostCharges))
+        foreach (var each in differing.Take(SecondReader.MaxCharges))
             proof.Add(
                 new(
                     "capitals-differ",

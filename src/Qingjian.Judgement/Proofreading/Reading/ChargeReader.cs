@@ -84,7 +84,7 @@ internal sealed partial class ChargeReader(FlatText text, IReadOnlyList<CitedPla
                 (charge, at) => oneEach || charge.Fine is not null || !charges.Where((other, place) => place != at && Repeats(charge, other, place > at)).Any()
             )
             .ToList();
-        return distinct is [var only] ? [only with { Fine = null }] : [.. distinct.Take(SecondReader.MostCharges)];
+        return distinct is [var only] ? [only with { Fine = null }] : [.. distinct.Take(SecondReader.MaxCharges)];
     }
 
     private static bool Repeats(ReadCharge charge, ReadCharge other, bool otherIsLater) =>

@@ -88,16 +88,16 @@ internal sealed partial class FlatText
     }
 
     /// <summary>At most so many characters before a position, back to the last of some signs.</summary>
-    public string Before(int position, int most, string stops = "。\n")
+    public string Before(int position, int max, string stops = "。\n")
     {
-        var words = Plain.AsSpan(Math.Max(0, position - most)..position);
+        var words = Plain.AsSpan(Math.Max(0, position - max)..position);
         return words[(words.LastIndexOfAny(stops) + 1)..].ToString();
     }
 
     /// <summary>At most so many characters from a position, up to the first of some signs.</summary>
-    public string After(int position, int most, string stops = "。\n")
+    public string After(int position, int max, string stops = "。\n")
     {
-        var words = Plain.AsSpan(position, Math.Min(most, Plain.Length - position));
+        var words = Plain.AsSpan(position, Math.Min(max, Plain.Length - position));
         return (words.IndexOfAny(stops) is >= 0 and var stop ? words[..stop] : words).ToString();
     }
 

@@ -109,7 +109,7 @@ internal sealed partial class PaperScan
             FoundOn = inspected?.Value,
             Charges = charges,
             Fine = total?.Value.Yuan ?? (parts.Count > 0 ? parts.Sum() : null),
-            Parts = parts.Count > 1 && parts != own ? [.. parts.Take(SecondReader.MostCharges)] : [],
+            Parts = parts.Count > 1 && parts != own ? [.. parts.Take(SecondReader.MaxCharges)] : [],
         };
     }
 

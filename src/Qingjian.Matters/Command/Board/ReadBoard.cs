@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Command.Board;
 /// <summary>Beside the crews that are out: the tasks that wait for one, and who is free.</summary>
 internal static class ReadBoard
 {
-    private const int Most = 100;
+    private const int Max = 100;
 
     internal sealed record Waiting(
         string Id,
@@ -39,7 +39,7 @@ internal static class ReadBoard
             .ThenBy(t => t.StepDue == null)
             .ThenBy(t => t.StepDue)
             .ThenBy(t => t.Id)
-            .Take(Most)
+            .Take(Max)
             .ToListAsync(ct);
         var siteOf = await sites.Of(tasks.Select(t => (t.EnterpriseId, t.ClueId)), ct);
         var units = (await personnel.Employers(ct))
@@ -61,7 +61,7 @@ internal static class ReadBoard
                     t.EnterpriseId,
                     siteOf(t.EnterpriseId, t.ClueId)
                 )),
-                tasks.Count < Most ? tasks.Count : await all.CountAsync(ct),
+                tasks.Count < Max ? tasks.Count : await all.CountAsync(ct),
                 [.. units.Where(unit => officers.Contains(unit.Id)).Select(unit => new Unit(unit.Id, unit.ShortName, unit.Division, [.. officers[unit.Id]]))]
             )
         );

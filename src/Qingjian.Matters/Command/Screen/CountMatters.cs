@@ -7,7 +7,7 @@ namespace Qingjian.Matters.Command.Screen;
 /// <summary>Tasks, complaints and crews for the command screen. A crew stands at the site of its task: no telephone's place comes on a wall.</summary>
 internal static class CountMatters
 {
-    private const int MostCrews = 300;
+    private const int MaxCrews = 300;
 
     internal sealed record Party(string TaskId, string Target, IReadOnlyList<string> Names, bool OnSite, Whereabouts? Site);
 
@@ -19,7 +19,7 @@ internal static class CountMatters
     {
         var (now, month) = (db.Now, StageSpan.MonthTo(db.Today));
         var (from, away) = (BeijingTime.StartOf(month.From), db.Tasks.AsNoTracking().Where(Crew.IsOutOn(month.To)));
-        var crews = await away.OrderByDescending(t => t.StepSince).Take(MostCrews).ToListAsync(ct);
+        var crews = await away.OrderByDescending(t => t.StepSince).Take(MaxCrews).ToListAsync(ct);
         var siteOf = await sites.Of(crews.Select(t => (t.EnterpriseId, t.ClueId)), ct);
         return TypedResults.Ok(
             new Answer(

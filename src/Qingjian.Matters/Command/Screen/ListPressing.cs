@@ -8,8 +8,8 @@ namespace Qingjian.Matters.Command.Screen;
 /// <summary>What needs a person: emergencies, unanswered alarms, urgent and late tasks, overdue complaints. A source is one matter.</summary>
 internal static class ListPressing
 {
-    private const int MostOfDivision = 20,
-        MostOfKind = 1_000;
+    private const int MaxOfDivision = 20,
+        MaxOfKind = 1_000;
 
     /// <param name="Matters">In their order; at most 20 of a division.</param>
     /// <param name="Counts">How many there are, by division code.</param>
@@ -25,14 +25,14 @@ internal static class ListPressing
             .AsNoTracking()
             .Where(c => (c.State == ComplaintState.Received || c.State == ComplaintState.Accepted) && c.DueAt < now)
             .OrderBy(c => c.DueAt)
-            .Take(MostOfKind)
+            .Take(MaxOfKind)
             .ToListAsync(ct);
         var all = InOrder([
             .. emergencies.Select(e => Pressing.Of(e, now)),
             .. await AtSources(db, await desk.Lately(ct), ct),
             .. complaints.Select(Pressing.Of),
         ]);
-        var shown = InOrder(all.GroupBy(each => each.Division).SelectMany(same => same.Take(MostOfDivision)));
+        var shown = InOrder(all.GroupBy(each => each.Division).SelectMany(same => same.Take(MaxOfDivision)));
 
         var siteOf = await sites.Of(shown.Select(each => (each.EnterpriseId, each.ClueId)), ct);
         var bare = shown.Where(each => each.TaskId is null).Select(each => each.OutletId).OfType<string>().ToList();
@@ -84,7 +84,7 @@ internal static class ListPressing
             .Where(t => t.Alert || t.Priority != TaskPriority.Normal || (t.StepDue < now && t.State != TaskState.OnSite))
             .OrderByDescending(t => t.Alert || t.Priority != TaskPriority.Normal)
             .ThenBy(t => t.StepSince)
-            .Take(MostOfKind)
+            .Take(MaxOfKind)
             .ToListAsync(ct);
         // A routine visit that only waits at the same source answers no alarm.
         var answering = (

@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Command.Sessions;
 /// <summary>Who can take part in a session of the caller's, and who can be given one of its decisions.</summary>
 internal sealed class Attendees(MattersDb db, IOfficers officers, IPostHolders holders)
 {
-    private const int Most = 100;
+    private const int Max = 100;
 
     /// <param name="Post">Division code of the post in whose inbox a decision would lie; null for somebody who would never see it.</param>
     internal sealed record Choice(string PersonId, string Name, string Unit, string? Post);
@@ -20,8 +20,8 @@ internal sealed class Attendees(MattersDb db, IOfficers officers, IPostHolders h
     {
         var wanted = people.Where(id => id != session.ChairId).ToHashSet();
         var found = (await All(ct)).FindAll(each => wanted.Contains(each.PersonId));
-        if (found.Count < wanted.Count || found.Count > Most)
-            return Refusal.OfField("session-people", "people", $"请从名单里选择参加人员，最多{Most}人。");
+        if (found.Count < wanted.Count || found.Count > Max)
+            return Refusal.OfField("session-people", "people", $"请从名单里选择参加人员，最多{Max}人。");
         session.Others = UserInput.Text(others) is { Length: > 0 } typed ? typed : null;
         if (found.Count == 0 && session.Others is null)
             return Refusal.OfField("session-people", "people", "会商至少有两方，请选择参加人员，或者填写其他单位的人员。");

@@ -45,11 +45,11 @@ internal sealed class RewardSheet : IRuleSheet
             var grade = cells.Choice(Grade, Grades, null);
             if (cells.Text(Grade).Length == 0 || grades.Exists(each => each.Grade == grade))
                 cells.Fault(Grade, "请填写等级，每个等级只填一行。");
-            var (percent, most, without) = (cells.Percent(Percent, 0.1m), Yuan(cells, Most), Yuan(cells, WithoutFine));
+            var (percent, max, without) = (cells.Percent(Percent, 0.1m), Yuan(cells, Most), Yuan(cells, WithoutFine));
             if (percent is not (> 0 and <= 100))
                 cells.Fault(Percent, "请填写大于0、不超过100的比例。");
             if (grade is { } known)
-                grades.Add(new(known, percent ?? 0, new(most), new(without)));
+                grades.Add(new(known, percent ?? 0, new(max), new(without)));
         }
 
         private static decimal Yuan(Cells cells, string column)

@@ -26,11 +26,11 @@ internal sealed record FoundHit(
 internal static class FindHits
 {
     /// <summary>More than this means a wrong tolerance or a wrong table, and nobody could look at them.</summary>
-    public const int MostHits = 2_000,
-        MostRows = 300_000;
+    public const int MaxHits = 2_000,
+        MaxRows = 300_000;
 
     /// <summary>Most rows that one hit names.</summary>
-    public const int MostKept = 20_000;
+    public const int MaxKept = 20_000;
 
     internal sealed record Found(List<FoundHit> Hits, int Unjudged);
 
@@ -59,11 +59,11 @@ internal static class FindHits
         foreach (var finding in check.Findings)
         {
             var rows = compared.Of(finding.From);
-            if (await store.Count(rows.Sql) > MostRows)
+            if (await store.Count(rows.Sql) > MaxRows)
                 return TooMany;
             var fields = rows.Kinds.Select(each => (Name: each.Key, Kind: each.Value)).ToList();
             var (party, period) = (At("单位"), At(check.Per ?? ""));
-            var least = check.Tolerances.FirstOrDefault(each => each.Name == finding.Least)?.Value ?? 1;
+            var min = check.Tolerances.FirstOrDefault(each => each.Name == finding.Least)?.Value ?? 1;
             // SQLite may have kept a whole number as an integer.
             var columns = fields.Select(field =>
                 field.Kind is CrossKind.Number or CrossKind.Day ? $"CAST({compared.Column(field.Name)} AS DOUBLE PRECISION)" : compared.Column(field.Name)
@@ -75,14 +75,14 @@ internal static class FindHits
                 orderby row[day], row[key], row[partner]
                 group row by ((long)row[party]!, period < 0 ? "" : PeriodOf(row[period])) into same
                 let words = new HitWords(check, finding, fields, [.. same])
-                where words.Keys.Count() >= least
+                where words.Keys.Count() >= min
                 select (same.Key.Item1, same.Key.Item2, words)
             );
 
             int At(string name) => fields.FindIndex(field => field.Name == name);
         }
         var hits = found.GroupBy(each => (each.Party, each.Period), each => each.Words).ToList();
-        return hits.Count > MostHits ? TooMany : new Found(hits.ConvertAll(same => Hit(same.Key.Party, same.Key.Period, [.. same])), compared.Unjudged);
+        return hits.Count > MaxHits ? TooMany : new Found(hits.ConvertAll(same => Hit(same.Key.Party, same.Key.Period, [.. same])), compared.Unjudged);
 
         string PeriodOf(object? value) =>
             value is not double number ? ""
@@ -92,7 +92,7 @@ internal static class FindHits
         FoundHit Hit(long party, string period, List<HitWords> all)
         {
             var (first, keys, whose) = (all[0], all.SelectMany(each => each.Keys).Distinct().ToList(), store.Parties[all[0].Name]);
-            List<long> kept = [.. keys.Concat(all.SelectMany(each => each.PartnerKeys)).Distinct().Take(MostKept)];
+            List<long> kept = [.. keys.Concat(all.SelectMany(each => each.PartnerKeys)).Distinct().Take(MaxKept)];
             return new(
                 $"{check.Id}-{CrossRow.Digest($"{party} {period}"):x16}",
                 whose,
@@ -107,5 +107,5 @@ internal static class FindHits
         }
     }
 
-    private static Refusal TooMany => Refusal.Of("cross-too-many", $"对不上的超过{MostHits}家次或者{MostRows}行，多半是容差过严或者表格不全，请核对后再比对。");
+    private static Refusal TooMany => Refusal.Of("cross-too-many", $"对不上的超过{MaxHits}家次或者{MaxRows}行，多半是容差过严或者表格不全，请核对后再比对。");
 }

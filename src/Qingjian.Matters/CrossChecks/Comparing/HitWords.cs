@@ -6,7 +6,7 @@ namespace Qingjian.Matters.CrossChecks.Comparing;
 /// <param name="fields">What the rows hold, in their order.</param>
 internal sealed partial class HitWords(CrossCheck check, CrossFinding finding, List<(string Name, CrossKind Kind)> fields, List<object?[]> rows)
 {
-    private const int MostBars = 24;
+    private const int MaxBars = 24;
 
     public CrossFinding Finding => finding;
     public IEnumerable<long> Keys => Values("本行").Cast<long>().Distinct();
@@ -45,7 +45,7 @@ internal sealed partial class HitWords(CrossCheck check, CrossFinding finding, L
         [
             .. rows.Where(row => row[At("月份")] is not null)
                 .GroupBy(row => (int)(double)row[At("月份")]!)
-                .TakeLast(MostBars)
+                .TakeLast(MaxBars)
                 .Select(month => new CrossBar(
                     $"{month.Key / 12}-{(month.Key % 12) + 1:00}",
                     finding.Chart.Count == 0

@@ -27,7 +27,7 @@ internal sealed class HitRows(MattersDb db, CrossParties parties)
                 ["比对项目", $"{hit.CheckCode} {hit.Title}"],
                 ["结果", hit.Sentence],
                 ["规则", hit.RuleText],
-                ["说明", $"各行抄自导入的表格，至多{FindHits.MostKept}行。数据不符只是线索，定案须向出具单位调取原件。"],
+                ["说明", $"各行抄自导入的表格，至多{FindHits.MaxKept}行。数据不符只是线索，定案须向出具单位调取原件。"],
             ];
             book.Add(new("比对结果", [12, 120]), about.Select(Cells));
             foreach (var sheet in read.Sheets)
@@ -41,11 +41,11 @@ internal sealed class HitRows(MattersDb db, CrossParties parties)
         static IReadOnlyList<SheetCell> Cells(string[] texts) => [.. texts.Select(text => new SheetCell(text))];
     }
 
-    /// <param name="most">Of a longer list, half are its first rows and half its last, among which are those that they were held against.</param>
-    public async Task<Read> Of(CrossHit hit, int most, CancellationToken ct)
+    /// <param name="max">Of a longer list, half are its first rows and half its last, among which are those that they were held against.</param>
+    public async Task<Read> Of(CrossHit hit, int max, CancellationToken ct)
     {
         var all = hit.Proof.Rows;
-        List<long> keys = all.Count <= most ? [.. all] : [.. all.Take(most / 2), .. all.TakeLast(most / 2)];
+        List<long> keys = all.Count <= max ? [.. all] : [.. all.Take(max / 2), .. all.TakeLast(max / 2)];
         var rows = await db.Set<CrossRow>().AsNoTracking().Where(row => keys.Contains(row.RowKey) && row.Part == 0 && !row.Outdated).ToListAsync(ct);
         if (rows.Count < keys.Count)
             rows.AddRange((await parties.Registered(new(null), ct)).Where(row => keys.Contains(row.RowKey)));

@@ -29,7 +29,7 @@ internal enum CrossRunState
 /// <summary>Each check with its tables, its open hits, and how many of its clues were confirmed.</summary>
 internal static class ListCrossChecks
 {
-    private const int MostListed = 30;
+    private const int MaxListed = 30;
 
     /// <param name="Kind">Key of its import.</param>
     /// <param name="ExportedOn">Null where it was never imported.</param>
@@ -113,7 +113,7 @@ internal static class ListCrossChecks
                     select new Table(table.Name, $"cross-{table.Key}", own.ExportedOn(table), !tables.Exists(own.IsFresh)),
                 ],
                 state == CrossRunState.Ran || open[check.Id].Any() ? open[check.Id].Count() : null,
-                [.. open[check.Id].Take(MostListed)],
+                [.. open[check.Id].Take(MaxListed)],
                 state == CrossRunState.Ran ? run!.Unjudged : 0,
                 clues[check.Id].Count(),
                 clues[check.Id].Count(each => each is ClueState.Confirmed or ClueState.Filed or ClueState.Punished),

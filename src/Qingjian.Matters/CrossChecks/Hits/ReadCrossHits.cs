@@ -9,8 +9,8 @@ namespace Qingjian.Matters.CrossChecks.Hits;
 /// <summary>The hits, and what is shown of one: its rows, the lists that were searched, the law of its day, and what lies around a place.</summary>
 internal sealed class ReadCrossHits(MattersDb db, CrossLaw law, HitRows rows, ISources sources, Rulebook book, IDivisions divisions) : ISourceDoubts
 {
-    private const int MostShown = 200,
-        MostNamed = 8,
+    private const int MaxShown = 200,
+        MaxNamed = 8,
         AroundMetres = 3_000;
 
     internal sealed record Row(
@@ -106,7 +106,7 @@ internal sealed class ReadCrossHits(MattersDb db, CrossLaw law, HitRows rows, IS
     {
         if (await db.Set<CrossHit>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } hit)
             return Problems.NotFound();
-        var (check, read) = ((await law.InForce(db, ct)).Find(each => each.Check.Id == hit.CheckCode)?.Check, await rows.Of(hit, MostShown, ct));
+        var (check, read) = ((await law.InForce(db, ct)).Find(each => each.Check.Id == hit.CheckCode)?.Check, await rows.Of(hit, MaxShown, ct));
         var batches = (await Coverage.Read(db, ct)).In(DivisionScope.Prefix(hit.Division)).Batches;
         var searched =
             from table in (check?.Tables ?? []).SelectMany(some => some).Select(CrossTables.Named)
@@ -164,6 +164,6 @@ internal sealed class ReadCrossHits(MattersDb db, CrossLaw law, HitRows rows, IS
                 where metres <= AroundMetres
                 orderby metres
                 select new Neighbour(firm.Id, firm.Name, firm.IndustryName, metres, firm.Longitude!.Value, firm.Latitude!.Value)
-            ).Take(MostNamed),
+            ).Take(MaxNamed),
         ];
 }

@@ -6,8 +6,8 @@ namespace Qingjian.Matters.CrossChecks.Settings;
 /// <summary>Tolerances and checks of the bureau's own, and a trial run of either that keeps nothing.</summary>
 internal static class ChangeChecks
 {
-    private const int MostOwn = 50,
-        MostShown = 20;
+    private const int MaxOwn = 50,
+        MaxShown = 20;
 
     /// <param name="Code">Null for a new check of the bureau.</param>
     /// <param name="Tolerances">Of a shipped check, by name; one that is left out is that of the file.</param>
@@ -56,7 +56,7 @@ internal static class ChangeChecks
             return why.ToProblem();
         var own = found.Hits.FindAll(hit => hit.Party.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal));
         return TypedResults.Ok(
-            new Tried(own.Count, found.Unjudged, [.. own.Take(MostShown).Select(hit => new Sample(hit.Party.Name, hit.Period, hit.Sentence))])
+            new Tried(own.Count, found.Unjudged, [.. own.Take(MaxShown).Select(hit => new Sample(hit.Party.Name, hit.Period, hit.Sentence))])
         );
     }
 
@@ -115,8 +115,8 @@ internal static class ChangeChecks
                 : CheckInForce.With(shipped, request.Tolerances);
         if (request.Own is null)
             return known!.Check;
-        if (known is null && own >= MostOwn)
-            return Refusal.Of("cross-too-many", $"自建的比对最多{MostOwn}项，请改用一项已经停用的。");
+        if (known is null && own >= MaxOwn)
+            return Refusal.Of("cross-too-many", $"自建的比对最多{MaxOwn}项，请改用一项已经停用的。");
         if (FormFields.Validate(request.Own) is { } fault)
             return fault;
         try

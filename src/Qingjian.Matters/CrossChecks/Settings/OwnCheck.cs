@@ -53,7 +53,7 @@ internal sealed record OwnCheck(
 )
 {
     public const string Figure = "统计值";
-    private const int MostConditions = 10;
+    private const int MaxConditions = 10;
 
     private bool Groups => Shape is CrossShape.Sums or CrossShape.Repeats or CrossShape.Peers;
     private string? Second => Shape is CrossShape.Missing or CrossShape.Near or CrossShape.Period ? UserInput.Optional(With) : null;
@@ -69,8 +69,8 @@ internal sealed record OwnCheck(
     public CrossCheck AsCheck(string id)
     {
         var (own, other) = (Fields(Table), Second is null ? null : Fields(Second));
-        if (!Enum.IsDefined(Shape) || Where.Count + By.Count + Keep.Count > MostConditions || By.Any(name => !own.ContainsKey(name ?? "")))
-            throw new FormatException($"请从列表中选择，条件一共不超过{MostConditions}个。");
+        if (!Enum.IsDefined(Shape) || Where.Count + By.Count + Keep.Count > MaxConditions || By.Any(name => !own.ContainsKey(name ?? "")))
+            throw new FormatException($"请从列表中选择，条件一共不超过{MaxConditions}个。");
         if (Shape is CrossShape.Missing or CrossShape.Near && other is null)
             throw new FormatException("请选择对照的表。");
         if (By.Count == 0 && Shape != CrossShape.Near && (other is not null || Shape == CrossShape.Places))

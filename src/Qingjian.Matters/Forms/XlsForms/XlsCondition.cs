@@ -8,8 +8,8 @@ internal sealed record XlsKnown(FormQuestion Question, XlsChoices? Choices);
 /// <summary>Reads an expression of XLSForm: comparisons and <c>selected()</c>, joined by and, or, not and brackets. It reads all of it or nothing.</summary>
 internal sealed partial class XlsCondition
 {
-    private const int MostTests = 200;
-    private const int MostWords = 1500;
+    private const int MaxTests = 200;
+    private const int MaxWords = 1500;
     private const int Deepest = 20;
     private const string Unknown = "不认识这种写法";
     private const string TooLong = "条件太复杂";
@@ -33,7 +33,7 @@ internal sealed partial class XlsCondition
         Tried(() =>
         {
             var reader = new XlsCondition(text, find);
-            var lists = reader.words.Count > MostWords ? throw new FormatException(TooLong) : reader.Or(0);
+            var lists = reader.words.Count > MaxWords ? throw new FormatException(TooLong) : reader.Or(0);
             return reader.words.Count == 0 ? lists : throw new FormatException(Unknown);
         });
 
@@ -174,7 +174,7 @@ internal sealed partial class XlsCondition
             (all, tests) => And(all, tests.ConvertAll<List<FormTest>>(test => [test with { Negated = !test.Negated }]))
         );
 
-    private static Lists Bounded(Lists lists) => lists.Sum(tests => Math.Max(tests.Count, 1)) > MostTests ? throw new FormatException(TooLong) : lists;
+    private static Lists Bounded(Lists lists) => lists.Sum(tests => Math.Max(tests.Count, 1)) > MaxTests ? throw new FormatException(TooLong) : lists;
 
     private bool Took(string word) => words.TryPeek(out var next) && next.Equals(word, StringComparison.OrdinalIgnoreCase) && words.TryDequeue(out _);
 

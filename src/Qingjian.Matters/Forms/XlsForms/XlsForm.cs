@@ -8,9 +8,9 @@ namespace Qingjian.Matters.Forms.XlsForms;
 internal sealed record XlsForm(FormDefinition Form, IReadOnlyList<string> Remarks)
 {
     /// <summary>Most rows of one sheet, the headings not counted.</summary>
-    public const int MostRows = 5000;
+    public const int MaxRows = 5000;
 
-    private const int MostRemarks = 500;
+    private const int MaxRemarks = 500;
 
     /// <summary>Reads a workbook. Only one without questions or with too many is refused. The stream must be able to seek.</summary>
     public static Outcome<XlsForm> Read(Stream content, KnownCodes codes)
@@ -23,15 +23,15 @@ internal sealed record XlsForm(FormDefinition Form, IReadOnlyList<string> Remark
         if (survey is null)
             return Refusal.Of("xlsform-sheets", "文件里没有写着问题的survey工作表。请下载一份现有的清单，在它上面修改，或者直接在页面上新建清单。");
         SheetTable?[] read = [survey, choices, settings];
-        var tooLarge = Refusal.Of("xlsform-too-large", $"一份清单最多{ChecklistFlaws.MostQuestions}题，每个工作表最多{MostRows}行。请按行业分成几份清单。");
-        if (read.Any(table => table?.Rows.Count > MostRows + 1))
+        var tooLarge = Refusal.Of("xlsform-too-large", $"一份清单最多{ChecklistFlaws.MaxQuestions}题，每个工作表最多{MaxRows}行。请按行业分成几份清单。");
+        if (read.Any(table => table?.Rows.Count > MaxRows + 1))
             return tooLarge;
 
         List<string> remarks = [.. tables.Where(table => !read.Contains(table)).Select(other => $"工作表“{other.Name}”：不是清单的一部分，没有读取。")];
         var lists = XlsChoices.Read(choices is null ? [] : new XlsSheet(choices, XlsWords.Choices, remarks).Rows);
         var sheet = new XlsSheet(survey, [.. XlsWords.Survey.Select(each => each.Name), "parameters"], remarks);
         var questions = new XlsSurvey(lists).Read(sheet.Rows);
-        if (questions.Count > ChecklistFlaws.MostQuestions)
+        if (questions.Count > ChecklistFlaws.MaxQuestions)
             return tooLarge;
         if (questions.Count == 0)
             return Refusal.Of("xlsform-empty", "表格里没有可以导入的问题。请核对type列的题型，或者直接在页面上新建清单。");
@@ -41,7 +41,7 @@ internal sealed record XlsForm(FormDefinition Form, IReadOnlyList<string> Remark
         remarks = [.. remarks.Distinct()];
         return new XlsForm(
             NormalForm.Of(form),
-            remarks.Count > MostRemarks ? [.. remarks.Take(MostRemarks), $"另有{remarks.Count - MostRemarks}条说明没有列出，请逐题核对。"] : remarks
+            remarks.Count > MaxRemarks ? [.. remarks.Take(MaxRemarks), $"另有{remarks.Count - MaxRemarks}条说明没有列出，请逐题核对。"] : remarks
         );
     }
 

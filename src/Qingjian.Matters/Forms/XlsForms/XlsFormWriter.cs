@@ -102,8 +102,8 @@ internal static class XlsFormWriter
     {
         string?[] parts =
         [
-            question.Range?.Least is { } least ? FormattableString.Invariant($". >= {least}") : null,
-            question.Range?.Most is { } most ? FormattableString.Invariant($". <= {most}") : null,
+            question.Range?.Least is { } min ? FormattableString.Invariant($". >= {min}") : null,
+            question.Range?.Most is { } max ? FormattableString.Invariant($". <= {max}") : null,
             question.Constraint is { } constraint ? $"({Expression(constraint, form, question.Id)})" : null,
         ];
         return string.Join(" and ", parts.OfType<string>());

@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Forms.XlsForms;
 /// <summary>One sheet of an XLSForm by the names of its columns. Every filled column is read or remarked on.</summary>
 internal sealed partial class XlsSheet
 {
-    private const int MostRowsNamed = 10;
+    private const int MaxRowsNamed = 10;
 
     // For each name its columns, the best language first.
     private readonly Dictionary<string, List<int>> columns = [];
@@ -33,7 +33,7 @@ internal sealed partial class XlsSheet
             var read = known.Contains(head.Name) && (head.Language.Length == 0 || worded);
             if ((read && columns.TryAdd(head.Name, [at])) || filled.Count == 0)
                 continue;
-            var place = Place(string.Join('、', filled.Take(MostRowsNamed)) + (filled.Count > MostRowsNamed ? "等" : ""), at, heads.Cell(at));
+            var place = Place(string.Join('、', filled.Take(MaxRowsNamed)) + (filled.Count > MaxRowsNamed ? "等" : ""), at, heads.Cell(at));
             if (read && worded)
                 columns[head.Name].Add(at);
             remarks.Add(

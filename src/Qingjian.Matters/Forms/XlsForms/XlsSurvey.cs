@@ -85,9 +85,9 @@ internal sealed partial class XlsSurvey(IReadOnlyDictionary<string, XlsChoices> 
 
     private void Select(XlsRow row, string name, bool several, bool orOther)
     {
-        if (!lists.TryGetValue(name, out var list) || list.Options.Count >= ChecklistFlaws.MostChoices + (orOther ? 0 : 1))
+        if (!lists.TryGetValue(name, out var list) || list.Options.Count >= ChecklistFlaws.MaxChoices + (orOther ? 0 : 1))
         {
-            row.Remark("type", $"{(list is null ? $"文件里没有名为“{name}”的选项列表" : $"选项超过{ChecklistFlaws.MostChoices}个")}，按文字题导入。");
+            row.Remark("type", $"{(list is null ? $"文件里没有名为“{name}”的选项列表" : $"选项超过{ChecklistFlaws.MaxChoices}个")}，按文字题导入。");
             // Conditions know its answers by names that nobody will type, so none of them is understood.
             var text = Ask(row, "", AnswerType.Text, null);
             known[UserInput.Narrow(row.Text("name"))] = text with { Choices = new([]) };

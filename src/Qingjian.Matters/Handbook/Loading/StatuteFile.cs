@@ -15,7 +15,7 @@ internal static partial class StatuteFile
     /// <summary>Signs of its text: some six times the 生态环境法典.</summary>
     public const int Longest = 1_000_000;
 
-    private const int MostLines = 100_000;
+    private const int MaxLines = 100_000;
     private const string Instead = "请从国家法律法规数据库下载 Word 版，或者用 Word、WPS 另存为 .docx 后再导入。";
 
     public static Refusal TooLarge { get; } =
@@ -29,7 +29,7 @@ internal static partial class StatuteFile
         if (!TextOf(bytes).Try(out var text, out var why))
             return why;
         var lines = text.Length > Longest ? null : text.ReplaceLineEndings("\n").Split('\n');
-        if (lines is null || lines.Length > MostLines)
+        if (lines is null || lines.Length > MaxLines)
             return TooLarge;
         var read = ArticleSplitter.Split(lines);
         if (read.Articles.Count == 0)

@@ -9,9 +9,9 @@ namespace Qingjian.Matters.Handbook.Loading;
 /// (17.17.2.1) is read in its place.</summary>
 internal sealed class WordText
 {
-    private const long MostUnpacked = 40L << 20;
-    private const int MostDepth = 100;
-    private const int MostInOne = 200_000;
+    private const long MaxUnpacked = 40L << 20;
+    private const int MaxDepth = 100;
+    private const int MaxInOne = 200_000;
 
     private readonly Dictionary<string, XElement> styles = [];
     private readonly Dictionary<string, XElement> lists = [];
@@ -29,7 +29,7 @@ internal sealed class WordText
         var (body, numbering, styling) = (Part("document"), Part("numbering"), Part("styles"));
         if (body is null)
             throw new InvalidDataException("The package holds no document.");
-        if (body.Length > MostUnpacked || numbering?.Length > MostUnpacked / 10 || styling?.Length > MostUnpacked / 10)
+        if (body.Length > MaxUnpacked || numbering?.Length > MaxUnpacked / 10 || styling?.Length > MaxUnpacked / 10)
             return null;
         var word = new WordText();
         foreach (var style in Elements(styling, "style"))
@@ -39,8 +39,8 @@ internal sealed class WordText
         foreach (var list in Elements(numbering, "num"))
             word.lists[Value(list, "numId") ?? ""] = list;
         var text = new StringBuilder();
-        var (targets, left) = (new Dictionary<string, string>(), MostUnpacked);
-        if (!wrapped && Entry("word/_rels/document.xml.rels") is { Length: < MostUnpacked / 10 } relations)
+        var (targets, left) = (new Dictionary<string, string>(), MaxUnpacked);
+        if (!wrapped && Entry("word/_rels/document.xml.rels") is { Length: < MaxUnpacked / 10 } relations)
             foreach (var relation in Elements(relations, "Relationship"))
                 targets[Value(relation, "Id") ?? ""] = Value(relation, "Target") ?? "";
         foreach (var block in Elements(body, "p", "altChunk"))
@@ -51,7 +51,7 @@ internal sealed class WordText
             {
                 var chunk = Entry(target is ['/', .. var rooted] ? rooted : $"word/{target}") ?? throw new InvalidDataException("A wrapped part is missing.");
                 // An empty part counts too, or a file could name it without end.
-                if ((left -= Math.Max(chunk.Length, MostUnpacked / 200)) < 0 || Wrapped(chunk) is not { } page)
+                if ((left -= Math.Max(chunk.Length, MaxUnpacked / 200)) < 0 || Wrapped(chunk) is not { } page)
                     return null;
                 text.Append(page);
             }
@@ -85,14 +85,14 @@ internal sealed class WordText
         {
             DtdProcessing = DtdProcessing.Prohibit,
             CloseInput = true,
-            MaxCharactersInDocument = MostUnpacked,
+            MaxCharactersInDocument = MaxUnpacked,
         };
         using (var look = XmlReader.Create(part.Open(), settings))
             for (var (within, depth) = (0, int.MaxValue); look.Read(); )
             {
                 if (look.Depth <= depth)
                     (within, depth) = (0, names.Contains(look.LocalName) ? look.Depth : int.MaxValue);
-                if (look.Depth > MostDepth || ++within > MostInOne)
+                if (look.Depth > MaxDepth || ++within > MaxInOne)
                     throw new XmlException("Deeper or larger than Word writes.");
             }
         using var xml = XmlReader.Create(part.Open(), settings);

@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Help.Lessons;
 internal static class PublishLesson
 {
     /// <summary>More at once would keep the page waiting for minutes.</summary>
-    private const int Most = 500;
+    private const int Max = 500;
 
     /// <param name="Industries">First digits of classes of GB/T 4754; empty for all.</param>
     /// <param name="Label">Label of sources; null for all.</param>
@@ -47,14 +47,14 @@ internal static class PublishLesson
             .Where(firm => firm.State == EnterpriseState.Operating && bearing?.Contains(firm.Id) != false)
             .Where(firm => request.Industries.Count == 0 || request.Industries.Any(code => firm.Industry.StartsWith(code, StringComparison.Ordinal)))
             .ToList();
-        if (firms.Count is 0 or > Most)
+        if (firms.Count is 0 or > Max)
             return Refusal
                 .OfField(
                     "lesson-for",
                     "industries",
                     firms.Count == 0
                         ? "管辖范围内没有符合条件的在产企业，请改选行业或者标签。"
-                        : $"符合条件的在产企业有{firms.Count}家，一次最多{Most}家，请按行业或者标签分批发布。"
+                        : $"符合条件的在产企业有{firms.Count}家，一次最多{Max}家，请按行业或者标签分批发布。"
                 )
                 .ToProblem();
         var lessons = firms.ConvertAll(firm => new Lesson

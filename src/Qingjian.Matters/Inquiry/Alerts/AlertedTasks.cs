@@ -58,7 +58,7 @@ internal sealed class AlertClock(TaskClock clock, InquiryLaw law)
 /// <summary>The open tasks that an alert is about.</summary>
 internal static class AlertedTasks
 {
-    private const int Most = 200;
+    private const int Max = 200;
 
     /// <param name="Own">Its priority in ordinary times.</param>
     internal sealed record Row(string Id, string Number, string Target, TaskState State, TaskPriority Own, TaskPriority Priority, DateTimeOffset? StepDue);
@@ -100,7 +100,7 @@ internal static class AlertedTasks
         if (alert.State != AlertState.On)
             return TypedResults.Ok(new Found(0, []));
         var tasks = Among(db.Tasks.AsNoTracking(), db, new(alert.Title, alert.Division, alert.Element, alert.Label));
-        var first = await tasks.OrderBy(task => task.StepDue == null).ThenBy(task => task.StepDue).ThenBy(task => task.Id).Take(Most).ToListAsync(ct);
+        var first = await tasks.OrderBy(task => task.StepDue == null).ThenBy(task => task.StepDue).ThenBy(task => task.Id).Take(Max).ToListAsync(ct);
         var rows = first.ConvertAll(t => new Row(t.Id, t.Number, t.Target, t.State, t.Priority, t.Priority.Raised(t.Alert), t.StepDue));
         return TypedResults.Ok(new Found(await tasks.CountAsync(ct), rows));
     }

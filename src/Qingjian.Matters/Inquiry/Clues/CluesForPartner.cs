@@ -75,7 +75,7 @@ internal sealed class CluesForPartner(
 
     private async Task<MatterFields> Hand(Clue clue, CancellationToken ct)
     {
-        var (leaving, staying, room) = (new List<StoredFile>(), clue.FileIds.Count, (long)IPartnerRows.MostAttached);
+        var (leaving, staying, room) = (new List<StoredFile>(), clue.FileIds.Count, (long)IPartnerRows.MaxAttached);
         foreach (var file in clue.SourceCode == InformantMasks.FromPublic ? [] : await files.Unsealed(clue.FileIds, ct))
             if (file.Size <= room)
             {

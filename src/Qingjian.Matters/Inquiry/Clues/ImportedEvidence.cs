@@ -6,7 +6,7 @@ internal sealed class ImportedEvidence(IExceedances exceedances, IImportedReadin
     /// <summary>Begins the sentence that names the files.</summary>
     public const string Named = "数据取自监控平台导出的";
 
-    private const int MostNamed = 3;
+    private const int MaxNamed = 3;
 
     public async Task<NewClue> With(NewClue clue, CancellationToken ct)
     {
@@ -17,7 +17,7 @@ internal sealed class ImportedEvidence(IExceedances exceedances, IImportedReadin
             : [];
         if (ids.Count == 0 || await files.FindNamed(ids, ct) is not [_, ..] kept)
             return clue;
-        var names = string.Concat(kept.Take(MostNamed).Select(file => $"“{file.Name}”")) + (kept.Count > MostNamed ? $"等{kept.Count}个文件" : "");
+        var names = string.Concat(kept.Take(MaxNamed).Select(file => $"“{file.Name}”")) + (kept.Count > MaxNamed ? $"等{kept.Count}个文件" : "");
         return clue with { Content = $"{clue.Content}{Named}{names}。", FileIds = [.. clue.FileIds, .. kept.Select(file => file.Id)] };
     }
 }

@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Inquiry.Clues;
 /// <summary>转为线索: exceedances that were judged too late for an order, as those of an imported month are, become one clue for each outlet and factor.</summary>
 internal static class RaiseFromVerdicts
 {
-    private const int Most = 1_000;
+    private const int Max = 1_000;
 
     internal sealed record Request(IReadOnlyList<string> VerdictIds);
 
@@ -25,8 +25,8 @@ internal static class RaiseFromVerdicts
         CancellationToken ct
     )
     {
-        if (request.VerdictIds.Count is 0 or > Most)
-            return Refusal.OfField("verdicts-many", "verdictIds", $"请选择1至{Most}项判定。").ToProblem();
+        if (request.VerdictIds.Count is 0 or > Max)
+            return Refusal.OfField("verdicts-many", "verdictIds", $"请选择1至{Max}项判定。").ToProblem();
         var cards = await exceedances.Of(request.VerdictIds, ct);
         var outlets = cards.Select(card => card.OutletId).Distinct().ToList();
         var taken = (

@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Inquiry.Clues;
 internal static class RegisterForLabel
 {
     /// <summary>More at once nobody verifies.</summary>
-    private const int Most = 200;
+    private const int Max = 200;
 
     /// <param name="Label">Label of sources.</param>
     /// <param name="SourceCode">Where the clues come from.</param>
@@ -30,14 +30,14 @@ internal static class RegisterForLabel
     {
         var bearing = await db.Segments.Where(m => m.Name == request.Label).Select(m => m.EnterpriseId).ToHashSetAsync(ct);
         var found = (await sources.AllEnterprises(ct)).Where(e => bearing.Contains(e.Id) && e.State == EnterpriseState.Operating).ToList();
-        if (found.Count is 0 or > Most)
+        if (found.Count is 0 or > Max)
             return Refusal
                 .OfField(
                     "label-sources",
                     "label",
                     found.Count == 0
                         ? "管辖范围内没有在产企业带这个标签，请选择其他标签。"
-                        : $"带这个标签的在产企业有{found.Count}家，一次最多{Most}家，请用条件更窄的标签。"
+                        : $"带这个标签的在产企业有{found.Count}家，一次最多{Max}家，请用条件更窄的标签。"
                 )
                 .ToProblem();
 

@@ -7,7 +7,7 @@ internal sealed record HandedMaterial(string Id, int Copies);
 /// <summary>Keeps which materials went out on a visit.</summary>
 internal static class Handouts
 {
-    private const int MostCopies = 10_000;
+    private const int MaxCopies = 10_000;
 
     /// <summary>Puts these in the place of what was entered for the task; with the next commit.</summary>
     /// <returns>The materials in words, for the time line.</returns>
@@ -16,8 +16,8 @@ internal static class Handouts
         var ids = handed.Select(each => each.Id).Distinct().ToList();
         var old = await db.Set<OutreachHandout>().Where(each => each.TaskId == taskId).ToListAsync(ct);
         var known = await db.Set<OutreachMaterial>().AsNoTracking().Where(each => ids.Contains(each.Id)).ToDictionaryAsync(each => each.Id, ct);
-        if (known.Count < handed.Count || handed.Any(each => each.Copies is < 0 or > MostCopies))
-            return Refusal.OfField("outreach-materials", "materials", $"请从材料库中选择材料，每种一次，份数不超过{MostCopies}。");
+        if (known.Count < handed.Count || handed.Any(each => each.Copies is < 0 or > MaxCopies))
+            return Refusal.OfField("outreach-materials", "materials", $"请从材料库中选择材料，每种一次，份数不超过{MaxCopies}。");
         if (known.Values.FirstOrDefault(each => each.State != OutreachMaterialState.InUse && !old.Exists(one => one.MaterialId == each.Id)) is { } retired)
             return Refusal.OfField("outreach-materials", "materials", $"《{retired.Title}》已经停用，请另选材料。");
         db.RemoveRange(old);

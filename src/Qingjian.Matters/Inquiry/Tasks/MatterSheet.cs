@@ -16,7 +16,7 @@ internal sealed class MatterSheet(InquiryLaw law, IDivisions divisions, TimeProv
         Percent = "每年检查比例（%）",
         Questions = "现场检查内容";
 
-    private const int MostQuestions = 50;
+    private const int MaxQuestions = 50;
 
     private DateOnly Today => BeijingTime.DayOf(clock.GetUtcNow());
     private List<(string Word, string Value)> Elements => [.. law.Sources(Today).Elements.Select(each => (each.Name, each.Code))];
@@ -69,8 +69,8 @@ internal sealed class MatterSheet(InquiryLaw law, IDivisions divisions, TimeProv
             foreach (var strange in codes.Where(each => !industries.Contains(each)))
                 cells.Fault(Industries, $"没有“{strange}”这个行业代码，请填写两位到四位数字，如26、3011。");
             var questions = Parts(cells.Text(Questions), '；', ';', '\n');
-            if (questions.Count > MostQuestions || questions.Exists(each => each.Length > 200))
-                cells.Fault(Questions, $"最多{MostQuestions}项，每项不超过200字，请用分号隔开。");
+            if (questions.Count > MaxQuestions || questions.Exists(each => each.Length > 200))
+                cells.Fault(Questions, $"最多{MaxQuestions}项，每项不超过200字，请用分号隔开。");
             matters.Add(
                 new(
                     code,

@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>排班日历: who goes where in one week, how much each has on his hands, and what waits for officers.</summary>
 internal static class ReadWeek
 {
-    private const int MostWaiting = 100;
+    private const int MaxWaiting = 100;
 
     /// <param name="Open">Tasks of his that have not ended, of any week.</param>
     /// <param name="Off">Days of the week on which he cannot be sent.</param>
@@ -112,7 +112,7 @@ internal static class ReadWeek
                 days,
                 [.. people],
                 planned.ConvertAll(View),
-                (await waiting.OrderBy(task => task.StepDue).Take(MostWaiting).ToListAsync(ct)).ConvertAll(View),
+                (await waiting.OrderBy(task => task.StepDue).Take(MaxWaiting).ToListAsync(ct)).ConvertAll(View),
                 await waiting.CountAsync(ct),
                 made.ConvertAll(each => new Hours(View(each.Task), each.StartedAt, each.EndedAt))
             )

@@ -10,7 +10,7 @@ internal sealed class RecusalInbox(MattersDb db) : IInboxSource
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.DispatchTasks) || await db.StandingRecusals(enterpriseId: null, ct) is not { Count: > 0 } standing)
             return InboxSlice.Empty;
@@ -39,6 +39,6 @@ internal sealed class RecusalInbox(MattersDb db) : IInboxSource
                 $"/tasks/{task.Id}?act=reassign"
             ),
         ];
-        return new([.. lines.Take(most)], lines.Count);
+        return new([.. lines.Take(max)], lines.Count);
     }
 }

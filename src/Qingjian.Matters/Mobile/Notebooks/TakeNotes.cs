@@ -6,11 +6,11 @@ namespace Qingjian.Matters.Mobile.Notebooks;
 /// <summary>Takes notes of a phone in their order, each into the evidence log. Sending twice is harmless.</summary>
 internal static class TakeNotes
 {
-    private const int MostAtOnce = 200,
-        MostNotes = 20_000;
+    private const int MaxAtOnce = 200,
+        MaxNotes = 20_000;
 
     /// <summary>Of one file.</summary>
-    public const int MostParts = 50_000;
+    public const int MaxParts = 50_000;
 
     /// <param name="Sealed">The note's JSON, sealed for the place <c>notebook:n</c>.</param>
     internal sealed record Sent(int N, byte[] Sealed);
@@ -46,8 +46,8 @@ internal static class TakeNotes
     {
         if (await intake.Find(id, ct) is not { } book)
             return Problems.NotFound();
-        if (request.Notes.Count > MostAtOnce)
-            return Refusal.OfField("notes-many", "notes", $"一次最多传 {MostAtOnce} 条记录，请分批。").ToProblem();
+        if (request.Notes.Count > MaxAtOnce)
+            return Refusal.OfField("notes-many", "notes", $"一次最多传 {MaxAtOnce} 条记录，请分批。").ToProblem();
         using var key = await intake.KeyOf(book, ct);
         var numbers = request.Notes.Select(note => note.N).ToList();
         var here = await db.Set<NotebookNote>()
@@ -73,8 +73,8 @@ internal static class TakeNotes
                 return here.GetValueOrDefault(sent.N) == digest ? new(sent.N, Fate.Have) : new(sent.N, Fate.Refused, "服务器上的这一条内容不同。");
             if (sent.N > book.Count + 1)
                 return new(sent.N, Fate.Held);
-            if (book.Closed || sent.N > MostNotes)
-                return new(sent.N, Fate.Refused, book.Closed ? "这份记录已经结束。" : $"一份记录最多 {MostNotes} 条。");
+            if (book.Closed || sent.N > MaxNotes)
+                return new(sent.N, Fate.Refused, book.Closed ? "这份记录已经结束。" : $"一份记录最多 {MaxNotes} 条。");
             if (!text.StartsWith($"{{\"n\":{sent.N},\"prev\":\"{book.Head}\"", StringComparison.Ordinal))
                 return new(sent.N, Fate.Refused, "这一条接不上前一条。");
             db.Add(
@@ -88,7 +88,7 @@ internal static class TakeNotes
                     CarriedBy = db.Caller.Is(book.PersonId) ? null : db.Caller.Name,
                 }
             );
-            if (FieldNote.Of(text)?.Exhibit is { Parts: > 0 and <= MostParts } file && OpenNotebook.IsId(file.FileId) && files.Add(file.FileId))
+            if (FieldNote.Of(text)?.Exhibit is { Parts: > 0 and <= MaxParts } file && OpenNotebook.IsId(file.FileId) && files.Add(file.FileId))
                 db.Add(
                     new NotebookFile
                     {

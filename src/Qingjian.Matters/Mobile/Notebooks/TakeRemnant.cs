@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Mobile.Notebooks;
 /// any file. Announcing it again changes nothing.</summary>
 internal static class TakeRemnant
 {
-    private const int MostFiles = 20_000,
+    private const int MaxFiles = 20_000,
         LongestAbout = 4096;
 
     /// <param name="About">What the phone knew of it before its first byte, sealed for the place <c>notebook:file:about</c>.</param>
@@ -30,11 +30,11 @@ internal static class TakeRemnant
         var noted = await Noted.Of(db, book, ct);
         if (noted.Files.ContainsKey(file))
             return TypedResults.NoContent();
-        if (noted.Notes is [.., { Closed: true }] || noted.Files.Count >= MostFiles)
+        if (noted.Notes is [.., { Closed: true }] || noted.Files.Count >= MaxFiles)
             return Refusal.Of("notebook-closed", "这份记录已经结束，不能再加文件。请保留手机里的数据，并联系系统管理员。").ToProblem();
         using var key = await intake.KeyOf(book, ct);
         if (
-            request.Parts is < 1 or > TakeNotes.MostParts
+            request.Parts is < 1 or > TakeNotes.MaxParts
             || PhoneSeal.Open(key, request.About, $"{id}:{file}:about") is not { Length: <= LongestAbout } about
             || Remnant.Of(Encoding.UTF8.GetString(about)) is not { } remnant
         )

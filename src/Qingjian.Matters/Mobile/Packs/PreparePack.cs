@@ -22,7 +22,7 @@ internal sealed class PreparePack(
     VisitApproval approval
 )
 {
-    private const int MostTasks = 1000;
+    private const int MaxTasks = 1000;
 
     // More than a week's work; the rest come with their data once they move up.
     private const int WithData = 30;
@@ -119,7 +119,7 @@ internal sealed class PreparePack(
         var (me, today) = (db.Caller.PersonId, db.Today);
         TaskState[] open = [TaskState.Dispatched, TaskState.Accepted, TaskState.OnSite, TaskState.Rework];
         var mine = db.Tasks.AsNoTracking().Where(task => (task.LeadPersonId == me || task.SecondPersonId == me) && open.Contains(task.State));
-        var tasks = await mine.OrderBy(task => task.VisitOn).ThenBy(task => task.StepDue).ThenBy(task => task.Id).Take(MostTasks).ToListAsync(ct);
+        var tasks = await mine.OrderBy(task => task.VisitOn).ThenBy(task => task.StepDue).ThenBy(task => task.Id).Take(MaxTasks).ToListAsync(ct);
         var ids = tasks.ConvertAll(task => task.Id);
         var firms = await sources.Enterprises([.. tasks.Select(task => task.EnterpriseId).OfType<string>().Distinct()], ct);
         // A patch has a place and no file. The place of a complaint may be the home of its informant.
@@ -199,7 +199,7 @@ internal sealed class PreparePack(
             await Cards(tasks, ct),
             forms,
             jobs,
-            tasks.Count < MostTasks ? 0 : await mine.CountAsync(ct) - MostTasks
+            tasks.Count < MaxTasks ? 0 : await mine.CountAsync(ct) - MaxTasks
         );
     }
 

@@ -7,7 +7,7 @@ namespace Qingjian.Matters.Mobile.Sightings;
 internal static class Surroundings
 {
     // The county is only proposed, so a coarse border will do.
-    private const int MostCorners = 300;
+    private const int MaxCorners = 300;
 
     /// <param name="ReportsOnly">The caller is a grid worker.</param>
     internal sealed record Area(
@@ -45,5 +45,5 @@ internal static class Surroundings
         return TypedResults.Ok(new Area(db.Now, db.Caller.PersonId, db.Caller.OnlyReports, law.Sources(db.Today).Elements, counties, [.. all]));
     }
 
-    private static double[][] Coarse(double[][] ring) => [.. ring.Where((_, at) => at % (ring.Length / MostCorners + 1) == 0)];
+    private static double[][] Coarse(double[][] ring) => [.. ring.Where((_, at) => at % (ring.Length / MaxCorners + 1) == 0)];
 }

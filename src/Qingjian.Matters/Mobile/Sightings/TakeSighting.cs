@@ -163,6 +163,6 @@ internal sealed class TakeSighting(
 
     private static int Most(string property) => FormFieldAttribute.Of(typeof(Sighting), property).MaxLength;
 
-    private static string Cut(string? typed, int most, string absent = "") =>
-        UserInput.Text(typed) is { Length: > 0 } text ? string.Concat(text.EnumerateRunes().Take(most)) : absent;
+    private static string Cut(string? typed, int max, string absent = "") =>
+        UserInput.Text(typed) is { Length: > 0 } text ? string.Concat(text.EnumerateRunes().Take(max)) : absent;
 }

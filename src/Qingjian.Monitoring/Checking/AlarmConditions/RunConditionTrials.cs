@@ -11,7 +11,7 @@ internal sealed class RunConditionTrials(ConditionTrials trials, IServiceScopeFa
 {
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan NoteEvery = TimeSpan.FromMilliseconds(500);
-    private const int MostShown = 500;
+    private const int MaxShown = 500;
 
     public async Task Run(CancellationToken ct)
     {
@@ -64,7 +64,7 @@ internal sealed class RunConditionTrials(ConditionTrials trials, IServiceScopeFa
                 states[outlet.Id] = withData.Contains(outlet.Id) ? Follow(outlet, states[outlet.Id], feed, until) : AlarmState.New(until);
                 done++;
             }
-            steps = [.. steps.OrderByDescending(step => step.At).Take(MostShown)];
+            steps = [.. steps.OrderByDescending(step => step.At).Take(MaxShown)];
         }
         var (first, last) = (BeijingTime.InstantOf(trial.From), BeijingTime.InstantOf(trial.Until));
         await trials.Note(trial.Id, new(done, total, new(first, last, outlets.Count, withData.Count, raised.Count, times, steps), null), ct);

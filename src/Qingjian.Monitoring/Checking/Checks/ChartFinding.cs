@@ -20,8 +20,8 @@ internal sealed class ChartFinding(
 {
     private const string DoorState = "i32001",
         DoorLog = "i31001";
-    private static readonly TimeSpan LeastRoom = TimeSpan.FromDays(1),
-        MostRoom = TimeSpan.FromDays(4),
+    private static readonly TimeSpan MinRoom = TimeSpan.FromDays(1),
+        MaxRoom = TimeSpan.FromDays(4),
         Longest = TimeSpan.FromDays(16),
         Fine = TimeSpan.FromDays(3);
 
@@ -61,8 +61,8 @@ internal sealed class ChartFinding(
     {
         var room = finding.ToAt - finding.FromAt;
         room =
-            room < LeastRoom ? LeastRoom
-            : room > MostRoom ? MostRoom
+            room < MinRoom ? MinRoom
+            : room > MaxRoom ? MaxRoom
             : room;
         var until = finding.ToAt + room < db.Now ? finding.ToAt + room : db.Now;
         var from = finding.FromAt - room > until - Longest ? finding.FromAt - room : until - Longest;

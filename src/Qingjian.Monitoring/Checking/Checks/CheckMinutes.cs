@@ -21,7 +21,7 @@ internal sealed class CheckMinutes(
     /// <summary>Last hour checked, in hours since 1970 UTC.</summary>
     public const string CheckedHour = "checks-minutes";
 
-    private const int MostHours = 48;
+    private const int MaxHours = 48;
     private const int LookBackHours = 3;
     private const int StationsAtOnce = 500;
     private static readonly TimeSpan AfterTheHour = TimeSpan.FromMinutes(15);
@@ -30,7 +30,7 @@ internal sealed class CheckMinutes(
     {
         var last = (clock.GetUtcNow() - AfterTheHour).ToUnixTimeSeconds() / 3600 - 1;
         var known = await db.States.AsNoTracking().FirstOrDefaultAsync(state => state.Key == CheckedHour, ct);
-        for (var hour = Math.Max(known?.Value + 1 ?? last, last - MostHours); hour <= last; hour++)
+        for (var hour = Math.Max(known?.Value + 1 ?? last, last - MaxHours); hour <= last; hour++)
         {
             await Check(BeijingTime.ClockOf(DateTimeOffset.FromUnixTimeSeconds(hour * 3600)), ct);
             await db.MoveTo(CheckedHour, hour, ct);

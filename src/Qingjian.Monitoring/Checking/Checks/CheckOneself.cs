@@ -7,7 +7,7 @@ namespace Qingjian.Monitoring.Checking.Checks;
 /// <summary>企业自查: the same checks over one's own outlet and period, before an order is answered or marks are filed. Keeps nothing and tells nobody.</summary>
 internal static class CheckOneself
 {
-    private const int MostDays = 31;
+    private const int MaxDays = 31;
 
     /// <param name="Statistic">Null, as are threshold and score, for an enterprise, which reads what the check means instead.</param>
     internal sealed record Line(
@@ -56,8 +56,8 @@ internal static class CheckOneself
     {
         if (to < from)
             return Refusal.OfField("period-reversed", "to", "结束日期早于开始日期，请调换。").ToProblem();
-        if (to.DayNumber - from.DayNumber >= MostDays)
-            return Refusal.OfField("period-too-long", "to", $"一次最多自查{MostDays}天，请缩短时段。").ToProblem();
+        if (to.DayNumber - from.DayNumber >= MaxDays)
+            return Refusal.OfField("period-too-long", "to", $"一次最多自查{MaxDays}天，请缩短时段。").ToProblem();
         if (await sources.DutiesOf(outletId, to, ct) is not { } duties)
             return Problems.NotFound();
         if (book.PatternsOn(to) is not { } rule)

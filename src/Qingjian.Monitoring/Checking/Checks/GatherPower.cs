@@ -56,7 +56,7 @@ internal sealed record OutletPower(IReadOnlyDictionary<DateTime, decimal> Treatm
 /// <summary>Reads the meters that speak for an outlet: those registered for it, and all of an enterprise that has one outlet only.</summary>
 internal sealed class GatherPower(MonitoringDb db, MeterPower power, ISources sources, Rulebook book)
 {
-    private const int MostDays = 31,
+    private const int MaxDays = 31,
         BaselineDays = 31;
 
     public async Task<OutletPower> Of(SourceOutlet outlet, DateTime from, DateTime until, CancellationToken ct)
@@ -67,7 +67,7 @@ internal sealed class GatherPower(MonitoringDb db, MeterPower power, ISources so
         if (treatment.Count == 0)
             return OutletPower.None;
 
-        var first = from > until.AddDays(-MostDays) ? from : until.AddDays(-MostDays);
+        var first = from > until.AddDays(-MaxDays) ? from : until.AddDays(-MaxDays);
         var history = power.Of(treatment, BeijingTime.InstantOf(first.AddDays(-BaselineDays)), BeijingTime.InstantOf(until), rule);
         return new(TogetherPower.Hours([.. treatment.Select(meter => history[meter.Id])], BeijingTime.ClockOf, rule), Linked(groups, first, until, rule));
     }

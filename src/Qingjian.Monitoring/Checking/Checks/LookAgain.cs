@@ -8,7 +8,7 @@ namespace Qingjian.Monitoring.Checking.Checks;
 internal sealed class LookAgain(MonitoringDb db, ISources sources, GatherSeries gather, LookAtOutlet look, LookAcross across, Rulebook book)
 {
     /// <summary>Days that one look covers: before them the history that is read would be too short to learn from.</summary>
-    public const int MostDays = 31;
+    public const int MaxDays = 31;
 
     /// <summary>The version that found it; null when that is no longer in the house.</summary>
     public static PatternRule? RuleOf(CheckFinding finding, Rulebook book) =>
@@ -32,7 +32,7 @@ internal sealed class LookAgain(MonitoringDb db, ISources sources, GatherSeries 
     {
         var was = finding.AsHit();
         var until = was.To.AddTicks(-1).Date.AddDays(1);
-        var from = new[] { was.From.Date, until.AddDays(-MostDays) }.Max();
+        var from = new[] { was.From.Date, until.AddDays(-MaxDays) }.Max();
         return await DutiesOf(finding, until, ct) is { } duties && await Hits(duties, from, until, rule, [finding.Code], ct) is { } hits
             ? hits.FindAll(hit => Meet(hit, was))
             : [];
@@ -62,7 +62,7 @@ internal sealed class LookAgain(MonitoringDb db, ISources sources, GatherSeries 
     public async Task<Picture?> Picture(CheckFinding finding, ISources readers, CancellationToken ct)
     {
         var (hit, now) = (finding.AsHit(), BeijingTime.ClockOf(db.Now));
-        var until = new[] { hit.To.Date.AddDays(2), hit.From.Date.AddDays(Pictures.MostDays), now.Date.AddHours(now.Hour) }.Min();
+        var until = new[] { hit.To.Date.AddDays(2), hit.From.Date.AddDays(Pictures.MaxDays), now.Date.AddHours(now.Hour) }.Min();
         if (RuleOf(finding, book) is not { } rule || await DutiesOf(finding, until, ct) is not { } duties)
             return null;
         var gathered = gather.Of(duties, hit.From, until, await CheckHours.StopsOf(db, [finding.OutletId], until, ct));

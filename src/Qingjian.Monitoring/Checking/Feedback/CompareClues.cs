@@ -36,7 +36,7 @@ internal sealed class CompareClues(ModelHits hits, LookTwice twice, ISources sou
     private async Task<List<DraftDifference?>> Hits(DraftTrial trial, PatternRule present, PatternRule drafted, CancellationToken ct)
     {
         var codes = OwnThresholds.Changed(present, drafted).Select(change => change.Check.Code).ToHashSet();
-        var (first, last) = twice.Days(trial.From, trial.To, LookAgain.MostDays);
+        var (first, last) = twice.Days(trial.From, trial.To, LookAgain.MaxDays);
         var (compared, days) = (new List<DraftDifference?>(), trial.To.DayNumber - trial.From.DayNumber + 1);
         var outlets = codes.Count == 0 || first > last ? [] : await LookTwice.Outlets(sources, trial.Division, last, ct);
         foreach (var (at, duties) in outlets.Index())

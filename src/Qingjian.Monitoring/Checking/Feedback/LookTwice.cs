@@ -22,10 +22,10 @@ internal sealed class LookTwice(LookAgain again, TimeProvider clock)
         ];
 
     /// <summary>The last so many days of a stretch that are over; the first lies after the last where none is.</summary>
-    public (DateOnly First, DateOnly Last) Days(DateOnly from, DateOnly to, int most)
+    public (DateOnly First, DateOnly Last) Days(DateOnly from, DateOnly to, int max)
     {
         var last = new[] { to, BeijingTime.DayOf(clock.GetUtcNow()).AddDays(-1) }.Min();
-        return (new[] { from, last.AddDays(1 - most) }.Max(), last);
+        return (new[] { from, last.AddDays(1 - max) }.Max(), last);
     }
 
     /// <summary>The hits of some checks under either rule. One whose window only grows or shrinks is kept.</summary>

@@ -48,8 +48,8 @@ internal sealed class ModelHits(MonitoringDb db, ISources sources, UnvisitedMatt
 
     public async Task<Outcome<IReadOnlyList<OutletPast>>> Past(string division, DateOnly from, DateOnly to, PatternRule rule, CancellationToken ct)
     {
-        if (await Around(division, from, to, rule).CountAsync(ct) > IDataset.Most)
-            return Refusal.Of("dataset-too-many", $"这个范围内的异常发现超过 {IDataset.Most / 10_000} 万条，请缩短时间或者选一个地区。");
+        if (await Around(division, from, to, rule).CountAsync(ct) > IDataset.Max)
+            return Refusal.Of("dataset-too-many", $"这个范围内的异常发现超过 {IDataset.Max / 10_000} 万条，请缩短时间或者选一个地区。");
         return await WholePast(division, from, to, rule, ct);
     }
 

@@ -5,9 +5,9 @@ namespace Qingjian.Monitoring.Checking.Feedback;
 /// <summary>A trial of thresholds keeps a core busy for many seconds, so one runs at a time and few wait. Each process counts for itself.</summary>
 internal sealed class TrialLimiter : IDisposable
 {
-    public const int MostWaiting = 3;
+    public const int MaxWaiting = 3;
 
-    private readonly ConcurrencyLimiter turns = new(new() { PermitLimit = 1, QueueLimit = MostWaiting });
+    private readonly ConcurrencyLimiter turns = new(new() { PermitLimit = 1, QueueLimit = MaxWaiting });
 
     /// <summary>Waits for the turn; it is not acquired where too many wait already.</summary>
     public ValueTask<RateLimitLease> Take(CancellationToken ct) => turns.AcquireAsync(1, ct);

@@ -10,9 +10,9 @@ namespace Qingjian.Monitoring.Checking.Feedback;
 internal sealed class TryThresholds(MonitoringDb db, ISources sources, Rulebook book, TrialLimiter turns, IServiceScopeFactory scopes) : IModelThresholds
 {
     // Somebody waits for the answer. The trial of a draft looks at every outlet.
-    private const int MostFindings = 50,
-        MostOutlets = 60,
-        MostOutletsDayByDay = 15,
+    private const int MaxFindings = 50,
+        MaxOutlets = 60,
+        MaxOutletsDayByDay = 15,
         SampleDays = 7;
 
     public IReadOnlyList<ModelThreshold> Of(Pattern check) => [.. OwnThresholds.Of(check).Select(own => own.Threshold)];
@@ -48,7 +48,7 @@ internal sealed class TryThresholds(MonitoringDb db, ISources sources, Rulebook 
 
         var (first, last) = twice.Days(from, to, SampleDays);
         var all = await LookTwice.Outlets(sources, division, last, ct);
-        var size = first > last ? 0 : Math.Min(LookTwice.DayByDay(code) ? MostOutletsDayByDay : MostOutlets, all.Count);
+        var size = first > last ? 0 : Math.Min(LookTwice.DayByDay(code) ? MaxOutletsDayByDay : MaxOutlets, all.Count);
         var (sampled, looked) = (new List<TriedHit>(), 0);
         for (var at = 0; at < size; at++)
         {
@@ -79,11 +79,11 @@ internal sealed class TryThresholds(MonitoringDb db, ISources sources, Rulebook 
             .Select(finding => finding.Id)
             .ToListAsync(ct);
         var chosen = new List<CheckFinding>();
-        foreach (var some in ids.OrderByDescending(answered.Contains).Chunk(MostFindings).TakeWhile(_ => chosen.Count < MostFindings))
+        foreach (var some in ids.OrderByDescending(answered.Contains).Chunk(MaxFindings).TakeWhile(_ => chosen.Count < MaxFindings))
         {
             var read = await db.Findings.AsNoTracking().Where(finding => EF.Parameter(some).Contains(finding.Id)).ToListAsync(ct);
             chosen.AddRange(read.Where(finding => LookAgain.CanReplay(finding, book)).OrderBy(finding => Array.IndexOf(some, finding.Id)));
         }
-        return (ids.Count, [.. chosen.Take(MostFindings)]);
+        return (ids.Count, [.. chosen.Take(MaxFindings)]);
     }
 }

@@ -4,7 +4,7 @@ namespace Qingjian.Monitoring.Checking.Interventions;
 internal static class ListInterventions
 {
     private const int UsualDays = 30;
-    private const int MostDays = 400;
+    private const int MaxDays = 400;
 
     /// <param name="Kind">Kind of trace.</param>
     /// <param name="EnterpriseId">One enterprise.</param>
@@ -74,7 +74,7 @@ internal static class ListInterventions
     {
         var until = query.Until ?? BeijingTime.StartOf(BeijingTime.DayOf(clock.GetUtcNow()).AddDays(1));
         var from = query.Since ?? until.AddDays(-UsualDays);
-        return new(from < until.AddDays(-MostDays) ? until.AddDays(-MostDays) : from, until);
+        return new(from < until.AddDays(-MaxDays) ? until.AddDays(-MaxDays) : from, until);
     }
 
     private static async Task<List<Intervention>> Found(

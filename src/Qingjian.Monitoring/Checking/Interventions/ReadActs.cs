@@ -7,7 +7,7 @@ namespace Qingjian.Monitoring.Checking.Interventions;
 /// <summary>Hands on data that the audit trail keeps: releases, rules, settings, commands. Who may see an act follows from its object.</summary>
 internal sealed class ReadActs(MonitoringDb db, VisibleStations stations, ISources sources)
 {
-    private const int Most = 50_000;
+    private const int Max = 50_000;
 
     /// <summary>What an act is about, as far as the caller may see it.</summary>
     private sealed record About(string? EnterpriseId, string? EnterpriseName, string Division, string? OutletId, string? OutletName, string? Path);
@@ -20,7 +20,7 @@ internal sealed class ReadActs(MonitoringDb db, VisibleStations stations, ISourc
             .Where(row => row.At >= from && row.At < until && row.Result == "done" && kinds.Contains(row.Kind) && row.PersonId != "system")
             .OrderByDescending(row => row.At)
             .ThenByDescending(row => row.Position)
-            .Take(Most)
+            .Take(Max)
             .ToListAsync(ct);
         var monitors = stations.All.ToDictionary(station => station.MonitorId);
         List<string> Ids(string type) => [.. rows.Where(row => row.ObjectType == type).Select(row => row.ObjectId).Distinct()];

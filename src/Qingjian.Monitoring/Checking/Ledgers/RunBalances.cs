@@ -29,7 +29,7 @@ internal sealed class RunBalances(
     public const string Cursor = "balances-cursor";
 
     private const int ChangesAtOnce = 20_000,
-        MostDaysBack = 400;
+        MaxDaysBack = 400;
 
     // What was committed while the last run looked is found all the same; looking twice changes nothing.
     private static readonly TimeSpan Overlap = TimeSpan.FromMinutes(10);
@@ -63,7 +63,7 @@ internal sealed class RunBalances(
     private async Task<Dictionary<DateOnly, HashSet<string>>> Touched(DateTimeOffset after, DateOnly closed, CancellationToken ct)
     {
         var wanted = new Dictionary<DateOnly, HashSet<string>>();
-        var first = closed.AddDays(-MostDaysBack);
+        var first = closed.AddDays(-MaxDaysBack);
         // Most outlets have neither, and nothing to balance.
         var balanced = db
             .DayAmounts.AsNoTracking()

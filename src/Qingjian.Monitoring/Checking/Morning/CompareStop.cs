@@ -8,7 +8,7 @@ namespace Qingjian.Monitoring.Checking.Morning;
 internal sealed class CompareStop(ISources sources, GatherSeries series, GatherPower power)
 {
     private const int DaysBefore = 7,
-        LeastUsualHours = 24,
+        MinUsualHours = 24,
         NightFrom = 22,
         NightUntil = 6;
     private const decimal UnchangedPercent = 90;
@@ -53,7 +53,7 @@ internal sealed class CompareStop(ISources sources, GatherSeries series, GatherP
 
     private static MorningCheck? Ratio(string what, string period, List<decimal> values, string usualPeriod, List<decimal> usual)
     {
-        if (values.Count == 0 || usual.Count < LeastUsualHours || usual.Average() <= 0)
+        if (values.Count == 0 || usual.Count < MinUsualHours || usual.Average() <= 0)
             return null;
         var percent = Math.Round(100 * values.Average() / usual.Average(), MidpointRounding.ToEven);
         return new(percent < UnchangedPercent, what, $"{period}测得{values.Count}小时，均值是{usualPeriod}{usual.Count}小时的{percent:0}%");

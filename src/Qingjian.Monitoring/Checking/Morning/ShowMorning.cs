@@ -64,7 +64,7 @@ internal static class ShowMorning
         return TypedResults.Ok(
             new Answer(
                 asked,
-                [.. found.Take(DecideEach.Most).Select(matter => Shown(matter, DraftQuestion.Of(matter)))],
+                [.. found.Take(DecideEach.Max).Select(matter => Shown(matter, DraftQuestion.Of(matter)))],
                 found.Count,
                 [.. Enum.GetValues<MorningPart>().Select(each => new PartSize(each, In(each).Count()))],
                 all.Count,

@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Counting.Amounts;
 /// <summary>Each outlet is held against its own hours before. An hour marked as a standstill is known, and emits nothing.</summary>
 internal sealed class EmissionChanges(MonitoringDb db) : IEmissionChanges
 {
-    private const int LeastBaselineHours = 24;
+    private const int MinBaselineHours = 24;
 
     public async Task<IReadOnlyList<EmissionChange>> Of(
         IReadOnlyCollection<string> enterpriseIds,
@@ -29,7 +29,7 @@ internal sealed class EmissionChanges(MonitoringDb db) : IEmissionChanges
             var hours = series.SelectMany(Known).ToList();
             var before = hours.FindAll(hour => hour.At.AddHours(1) <= from);
             var during = hours.FindAll(hour => hour.At >= from && hour.At.AddHours(1) <= until);
-            if (before.Count >= LeastBaselineHours && during.Count > 0)
+            if (before.Count >= MinBaselineHours && during.Count > 0)
                 outlets.Add(new(series.Key.EnterpriseId!, series.Key.Factor, before.Average(hour => hour.Kg) * during.Count, during.Sum(hour => hour.Kg)));
         }
         return

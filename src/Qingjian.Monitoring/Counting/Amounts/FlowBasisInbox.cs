@@ -9,7 +9,7 @@ internal sealed class FlowBasisInbox(MonitoringDb db, FlowBases bases) : IInboxS
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.EditSources))
             return InboxSlice.Empty;
@@ -17,6 +17,6 @@ internal sealed class FlowBasisInbox(MonitoringDb db, FlowBases bases) : IInboxS
         if (open == 0)
             return InboxSlice.Empty;
         var title = $"{open}个废气排放口未登记流量基准，暂不计算排气量";
-        return new(most == 0 ? [] : [new(Kind, "flow-bases", title, "登记流量基准", "自动监测", db.Now, null, "待登记", "/flow-bases?state=open")], 1);
+        return new(max == 0 ? [] : [new(Kind, "flow-bases", title, "登记流量基准", "自动监测", db.Now, null, "待登记", "/flow-bases?state=open")], 1);
     }
 }

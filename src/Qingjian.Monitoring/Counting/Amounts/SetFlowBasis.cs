@@ -8,8 +8,8 @@ namespace Qingjian.Monitoring.Counting.Amounts;
 /// <summary>登记流量基准: in what state a gas outlet's flow is given, from a day on. Amounts from that day are counted anew; earlier results are kept.</summary>
 internal static class SetFlowBasis
 {
-    private const decimal LeastPa = 50_000m,
-        MostPa = 110_000m;
+    private const decimal MinPa = 50_000m,
+        MaxPa = 110_000m;
 
     /// <param name="OutletId">Gas outlet.</param>
     /// <param name="State">State of the flow as sent.</param>
@@ -132,7 +132,7 @@ internal static class SetFlowBasis
             return Refusal.OfField("basis-state", "state", "请选择标准状态干基、标准状态湿基或者工况湿基。");
         if (request.FromOn < FlowBasis.Earliest || request.FromOn > today.AddDays(366))
             return Refusal.OfField("basis-day", "fromOn", "起始日期应在2017年以后、一年之内。");
-        if (request.AtmosphericPa is < LeastPa or > MostPa)
+        if (request.AtmosphericPa is < MinPa or > MaxPa)
             return Refusal.OfField("basis-pressure", "atmosphericPa", "大气压以帕（Pa）填写，在50000至110000之间，例如101325。");
         return request.Note?.Length > 200 ? Refusal.OfField("basis-note", "note", "依据不超过200字。") : null;
     }

@@ -10,9 +10,9 @@ namespace Qingjian.Monitoring.Counting.Means;
 /// day.</summary>
 internal static class ShowMeans
 {
-    private const int MostDays = 92,
-        MostFresh = 8,
-        MostMinuteHours = 24;
+    private const int MaxDays = 92,
+        MaxFresh = 8,
+        MaxMinuteHours = 24;
 
     /// <param name="Value">Mean worked out.</param>
     /// <param name="Converted">Its converted value.</param>
@@ -121,7 +121,7 @@ internal static class ShowMeans
     )
     {
         var until = BeijingTime.ClockOf(to);
-        var start = BeijingTime.ClockOf(from) is var wanted && wanted < until.AddHours(-MostMinuteHours) ? until.AddHours(-MostMinuteHours) : wanted;
+        var start = BeijingTime.ClockOf(from) is var wanted && wanted < until.AddHours(-MaxMinuteHours) ? until.AddHours(-MaxMinuteHours) : wanted;
         (start, until) = (start.Date.AddHours(start.Hour), until.Date.AddHours(until.Hour + (until.Minute > 0 ? 1 : 0)));
         var points = new Dictionary<string, List<Point>>(StringComparer.Ordinal);
         foreach (var station in gather.StationsOf(duty.Outlet.Id, duty.Day).Take(1))
@@ -173,7 +173,7 @@ internal static class ShowMeans
     )
     {
         var last = duty.Day;
-        var first = BeijingTime.DayOf(from) is var wanted && wanted < last.AddDays(1 - MostDays) ? last.AddDays(1 - MostDays) : wanted;
+        var first = BeijingTime.DayOf(from) is var wanted && wanted < last.AddDays(1 - MaxDays) ? last.AddDays(1 - MaxDays) : wanted;
         var rows = await db
             .DayMeans.AsNoTracking()
             .Where(row => row.OutletId == duty.Outlet.Id && row.SupersededAt == null && row.Day >= first && row.Day <= last)
@@ -193,7 +193,7 @@ internal static class ShowMeans
         // Days that are not closed yet are worked out as they stand now.
         var kept = rows.Select(row => row.Day).ToHashSet();
         var today = db.Today;
-        for (var day = first > today.AddDays(1 - MostFresh) ? first : today.AddDays(1 - MostFresh); day <= last && day <= today; day = day.AddDays(1))
+        for (var day = first > today.AddDays(1 - MaxFresh) ? first : today.AddDays(1 - MaxFresh); day <= last && day <= today; day = day.AddDays(1))
             if (!kept.Contains(day) && await sources.DutiesOf(duty.Outlet.Id, day, ct) is { } then)
                 foreach (var means in measure.Of(then, (await judge.DecisionsOf([duty.Outlet.Id], day, ct))(duty.Outlet.Id)))
                     Put(means.Factor.Code, day, means.Hours, means.Day, means.MadeHours, means.Sent, means.DayDiffers);

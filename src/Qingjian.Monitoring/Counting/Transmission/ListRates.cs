@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Counting.Transmission;
 /// <summary>传输有效率 by county, city, enterprise or outlet over a day, a month or any days.</summary>
 internal static class ListRates
 {
-    private const int MostDays = 400;
+    private const int MaxDays = 400;
     private const string Title = "自动监控数据传输有效率";
 
     /// <param name="Level">county (default), city, enterprise, outlet.</param>
@@ -203,7 +203,7 @@ internal static class ListRates
                     : db.Today.AddDays(-1)
             );
         var from = query.From ?? new DateOnly(to.Year, to.Month, 1);
-        return (from < to.AddDays(-MostDays) ? to.AddDays(-MostDays) : from, to);
+        return (from < to.AddDays(-MaxDays) ? to.AddDays(-MaxDays) : from, to);
     }
 
     /// <summary>An export names its days also where none were asked for.</summary>

@@ -14,7 +14,7 @@ namespace Qingjian.Monitoring.Counting.Transmission;
 internal sealed class TouchedDays(MonitoringDb db, GatewayDb gateway, IReadings readings, IStations stations)
 {
     private const int ChangesAtOnce = 20_000,
-        MostDaysBack = 400;
+        MaxDaysBack = 400;
 
     /// <param name="Days">Outlets by day.</param>
     /// <param name="Closed">Last day closed before this run.</param>
@@ -90,7 +90,7 @@ internal sealed class TouchedDays(MonitoringDb db, GatewayDb gateway, IReadings 
                 .Select(check => new { check.OutletId, check.MadeOn })
                 .ToListAsync(ct)
         )
-            if (BeijingTime.DayOf(check.MadeOn) is var made && made <= closed && made >= closed.AddDays(-MostDaysBack))
+            if (BeijingTime.DayOf(check.MadeOn) is var made && made <= closed && made >= closed.AddDays(-MaxDaysBack))
                 Put(made, check.OutletId);
         foreach (
             var review in await db

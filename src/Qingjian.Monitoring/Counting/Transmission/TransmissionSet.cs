@@ -33,7 +33,7 @@ internal sealed class TransmissionSet(RateRows rates, ISources sources) : IDatas
     {
         var days = rates.Days(slice.From ?? DateOnly.MinValue, slice.To ?? DateOnly.MaxValue, slice.Division).Select(row => (DateOnly?)row.Day);
         var (found, last) = (new List<(DateOnly From, RateRows.Sum Sum)>(), await days.OrderByDescending(day => day).FirstOrDefaultAsync(ct));
-        for (var next = await days.OrderBy(day => day).FirstOrDefaultAsync(ct); next is { } from && from <= last && found.Count <= IDataset.Most; )
+        for (var next = await days.OrderBy(day => day).FirstOrDefaultAsync(ct); next is { } from && from <= last && found.Count <= IDataset.Max; )
         {
             var end = new DateOnly(from.Year, from.Month, DateTime.DaysInMonth(from.Year, from.Month));
             var to = end < last ? end : last.Value;

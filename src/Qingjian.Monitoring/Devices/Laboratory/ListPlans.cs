@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Devices.Laboratory;
 internal static class ListPlans
 {
     /// <summary>More lines than this are not looked through at once.</summary>
-    private const int Most = 50_000;
+    private const int Max = 50_000;
 
     // Nobody can say whether a plan without a frequency was kept.
     private const string Unplanned = "频次未登记";
@@ -81,7 +81,7 @@ internal static class ListPlans
         var plans = (await entries.Of("self-monitoring", query.Division, filter.EnterpriseId, today, ct))
             .Where(plan => plan.Answers.GetValueOrDefault("way") == "手工监测")
             .ToList();
-        if (plans.Count > Most)
+        if (plans.Count > Max)
             return Refusal.Of("plans-many", $"所选范围有{plans.Count}项监测计划，请先选择区县。");
         var firms = await sources.Enterprises([.. plans.Select(plan => plan.EnterpriseId).Distinct()], ct);
         var (from, until) = (BeijingTime.StartOf(new(year, 1, 1)), BeijingTime.StartOf(new(year + 1, 1, 1)));

@@ -14,7 +14,7 @@ internal sealed record BottleUpload(string Qn, int VaseNo, DateTimeOffset Sample
 /// <summary>Reads the uploads of bottles from the raw store, so one that was answered is found after a crash and by any program of a cluster.</summary>
 internal sealed class BottleUploads(IRawStore raw, ProtocolRules rules, LinkBoard links)
 {
-    private const int Most = 500;
+    private const int Max = 500;
 
     // One known library of loggers sends the bottle under the number of the daily data.
     private static readonly int[] Numbers = [3015, 2031];
@@ -43,7 +43,7 @@ internal sealed class BottleUploads(IRawStore raw, ProtocolRules rules, LinkBoar
     public List<BottleUpload> Of(string mn, DateTimeOffset now)
     {
         var keys = Numbers.SelectMany(number =>
-            raw.List(new RawQuery(mn, Beijing.LocalMilliseconds(now - Back), Beijing.LocalMilliseconds(now.AddDays(1)), number, Most))
+            raw.List(new RawQuery(mn, Beijing.LocalMilliseconds(now - Back), Beijing.LocalMilliseconds(now.AddDays(1)), number, Max))
         );
         return [.. raw.Find([.. keys.Select(key => key.Id).OrderBy(id => id.Value)]).Select(Read).OfType<BottleUpload>()];
     }

@@ -7,7 +7,7 @@ internal sealed class SampleInbox(MonitoringDb db) : IInboxSource
 {
     public IReadOnlyList<string> Kinds { get; } = ["留样"];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (!db.Caller.May(Permission.CheckOrders) || box != InboxBox.Todo)
             return InboxSlice.Empty;
@@ -19,7 +19,7 @@ internal sealed class SampleInbox(MonitoringDb db) : IInboxSource
             .ToListAsync(ct);
         return new(
             [
-                .. full.Take(most)
+                .. full.Take(max)
                     .Select(sampler => new InboxItem(
                         "留样",
                         sampler.Id,

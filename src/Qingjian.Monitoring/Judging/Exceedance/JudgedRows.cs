@@ -12,7 +12,7 @@ internal sealed class JudgedRows(MonitoringDb db)
     private const int RowsAtOnce = 200;
 
     // The hours of a year.
-    private const int MostSlotsNamed = 9000;
+    private const int MaxSlotsNamed = 9000;
 
     /// <summary>Rows of some outlets in a stretch of slots (inclusive), by outlet and slot.</summary>
     public async Task<Dictionary<(string OutletId, int Slot), JudgedRow>> Read(
@@ -29,7 +29,7 @@ internal sealed class JudgedRows(MonitoringDb db)
             return found;
         await using var command = await Command("", ct);
         // Rows lie by slot. With the slots named, those of other outlets in between are not read; SQLite keeps the order of a cross join.
-        var named = outlets is not null && (long)through - from < MostSlotsNamed;
+        var named = outlets is not null && (long)through - from < MaxSlotsNamed;
         command.CommandText = $"""
             SELECT o.outlet_id, j.slot, l.codes, j.body
             FROM {(named ? "monitoring_judged_outlet o CROSS JOIN monitoring_judged j" : "monitoring_judged j CROSS JOIN monitoring_judged_outlet o")}

@@ -7,12 +7,12 @@ internal sealed class ReviewInbox(MonitoringDb db) : IInboxSource
 {
     public IReadOnlyList<string> Kinds { get; } = ["数据审核"];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.ReviewData))
             return InboxSlice.Empty;
         var waiting = db.Verdicts.AsNoTracking().Where(v => v.AwaitsReview && v.SupersededAt == null);
-        var some = await waiting.OrderBy(v => v.StartAt).ThenBy(v => v.Id).Take(most).ToListAsync(ct);
+        var some = await waiting.OrderBy(v => v.StartAt).ThenBy(v => v.Id).Take(max).ToListAsync(ct);
         return new(
             [
                 .. some.Select(v => new InboxItem(

@@ -7,7 +7,7 @@ namespace Qingjian.Monitoring.Judging.Exceedance;
 /// <summary>All verdicts of an outlet over some days, compliant and unjudged ones included: one cell for each factor and hour or day.</summary>
 internal static class VerdictTable
 {
-    private const int MostDays = 31;
+    private const int MaxDays = 31;
 
     internal sealed record Cell(string Factor, string FactorName, VerdictOutcome Outcome, string Word);
 
@@ -29,8 +29,8 @@ internal static class VerdictTable
     {
         if (period.Value is var kind && kind == LimitPeriod.Instant)
             return Refusal.OfField("period-unknown", "period", "均值只有 hour（小时）和 day（日）两种，请核对。").ToProblem();
-        if (to < from || to.DayNumber - from.DayNumber >= MostDays)
-            return Refusal.OfField("period-too-long", "to", $"一次最多查看{MostDays}天，请缩短时段。").ToProblem();
+        if (to < from || to.DayNumber - from.DayNumber >= MaxDays)
+            return Refusal.OfField("period-too-long", "to", $"一次最多查看{MaxDays}天，请缩短时段。").ToProblem();
         if (await sources.Outlet(outletId, ct) is null)
             return Problems.NotFound();
         var (first, last) = (from.ToDateTime(TimeOnly.MinValue), to.ToDateTime(new TimeOnly(23, 0)));

@@ -20,7 +20,7 @@ internal sealed class NoticeFlags(
 )
 {
     // A logger that sends garbage must not fill the inbox.
-    private const int MostOfLogger = 20;
+    private const int MaxOfLogger = 20;
 
     public async Task In(IEnumerable<JudgeDays.Wanted> wanted, CancellationToken ct)
     {
@@ -70,7 +70,7 @@ internal sealed class NoticeFlags(
             if (stations.Find(flags.Key) is not { } station)
                 continue;
             var known = await db.Set<DeviceFlag>().Where(each => each.Mn == station.Mn).Select(each => each.Flag).ToListAsync(ct);
-            foreach (var row in flags.Except(known).Take(MostOfLogger - known.Count).Select(flag => DeviceFlag.Of(station, flag, db.Now)))
+            foreach (var row in flags.Except(known).Take(MaxOfLogger - known.Count).Select(flag => DeviceFlag.Of(station, flag, db.Now)))
                 await workflow.Commit(row, workflow.BeginCreate(row, "find", $"收到标准以外的标记“{row.Flag}”，登记含义之前按存疑处理", ct));
         }
     }

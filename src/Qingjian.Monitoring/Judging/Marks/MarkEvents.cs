@@ -39,14 +39,14 @@ internal static class MarkEvents
     public static AuditRecord Lasting(this AuditRecord audit, Mark mark, decimal? longest, decimal share, DateTimeOffset now, Trust trust)
     {
         var hours = Math.Round((mark.ToAt - mark.FromAt).TotalHours.ToDecimal(), 1);
-        if (!Faults.Contains(mark.Kind) || longest is not { } most || hours < share * most)
+        if (!Faults.Contains(mark.Kind) || longest is not { } max || hours < share * max)
             return audit;
         var sentence = string.Create(
             CultureInfo.InvariantCulture,
-            $"{mark.Span}标记“{mark.Name}”，已持续{hours:0.#}小时，单次不应超过{most:0.#}小时。请尽快排除，恢复正常运行；不能恢复的请按规定停运。"
+            $"{mark.Span}标记“{mark.Name}”，已持续{hours:0.#}小时，单次不应超过{max:0.#}小时。请尽快排除，恢复正常运行；不能恢复的请按规定停运。"
         );
-        var lasting = Event($"mark-{mark.Id}-long", "fault_duration", mark, now, trust, hours > most ? "yellow" : "blue", sentence);
-        return audit.Publish(lasting with { Value = hours, Limit = most.ToString("0.#", CultureInfo.InvariantCulture), Unit = "小时" });
+        var lasting = Event($"mark-{mark.Id}-long", "fault_duration", mark, now, trust, hours > max ? "yellow" : "blue", sentence);
+        return audit.Publish(lasting with { Value = hours, Limit = max.ToString("0.#", CultureInfo.InvariantCulture), Unit = "小时" });
     }
 
     // The day of the mark; until now, for it is now that it was found.

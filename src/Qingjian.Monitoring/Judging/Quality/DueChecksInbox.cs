@@ -16,7 +16,7 @@ internal sealed class DueChecksInbox(MonitoringDb db, Rulebook book, ISources so
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !(db.Caller.May(Permission.ManageMonitors) || db.Caller.May(Permission.MarkData)))
             return InboxSlice.Empty;
@@ -36,7 +36,7 @@ internal sealed class DueChecksInbox(MonitoringDb db, Rulebook book, ISources so
             )
             .Select(same => same.First() with { Matter = string.Join('；', same.Select(item => item.Matter)) })
             .ToList();
-        return new([.. items.Take(most)], items.Count);
+        return new([.. items.Take(max)], items.Count);
     }
 
     // Leaves in the database the passed checks for which today's rule sets no interval, or whose line is not to appear yet.

@@ -8,7 +8,7 @@ namespace Qingjian.Monitoring.Judging.Quality;
 /// once; what the enterprise enters waits for an officer, for a failed check takes data out of judgement.</summary>
 internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook book, FileStore files, QualityEffect effect, Workflow<QualityCheck> workflow)
 {
-    private const int MostDaysBack = 366;
+    private const int MaxDaysBack = 366;
 
     /// <param name="OutletId">Outlet.</param>
     /// <param name="Factor">HJ 212 code registered for it.</param>
@@ -145,8 +145,8 @@ internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook boo
             return Refusal.OfField("check-kind", "kind", "请选择校准（标样核查）或者校验（比对）。");
         if (request.MadeOn > now)
             return Refusal.OfField("check-future", "madeOn", "时间不能晚于现在。");
-        if (request.MadeOn < now.AddDays(-MostDaysBack))
-            return Refusal.OfField("check-old", "madeOn", $"只登记最近{MostDaysBack}天内的记录。");
+        if (request.MadeOn < now.AddDays(-MaxDaysBack))
+            return Refusal.OfField("check-old", "madeOn", $"只登记最近{MaxDaysBack}天内的记录。");
         if (request.Worker is null || request.Worker.Trim().Length is < 2 or > 30)
             return Refusal.OfField("check-worker", "worker", "请填写操作人员姓名，2至30个字。");
         if (request.Note?.Length > 500)

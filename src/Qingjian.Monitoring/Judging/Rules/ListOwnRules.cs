@@ -8,7 +8,7 @@ internal static class ListOwnRules
 {
     // What every enterprise with automatic monitoring is held to, whatever it makes.
     private static readonly string[] ForAll = ["validity", "transmission", "supervision", "credit-scoring", "disclosure-items"];
-    private const int MostOutlets = 200;
+    private const int MaxOutlets = 200;
 
     /// <param name="Why">The outlets it holds for; null for all enterprises.</param>
     internal sealed record OwnRule(string Digest, string KindWord, string Title, string Document, string? Why);
@@ -18,7 +18,7 @@ internal static class ListOwnRules
     private static async Task<Ok<List<OwnRule>>> Handle(ISources sources, Rulebook book, TimeProvider clock, CancellationToken ct)
     {
         var today = BeijingTime.DayOf(clock.GetUtcNow());
-        var outlets = (await sources.AllOutlets(ct)).Take(MostOutlets).Select(outlet => outlet.Id).ToList();
+        var outlets = (await sources.AllOutlets(ct)).Take(MaxOutlets).Select(outlet => outlet.Id).ToList();
         var duties = (await sources.DutiesOf(outlets, today, ct)).Values.OrderBy(each => each.Outlet.Code, StringComparer.Ordinal).ToList();
         var why = new Dictionary<string, List<string>>();
         foreach (var each in duties)

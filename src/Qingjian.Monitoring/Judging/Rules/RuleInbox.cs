@@ -8,7 +8,7 @@ internal sealed class RuleInbox(MonitoringDb db, NeededRules needed, RuleConfirm
 {
     public IReadOnlyList<string> Kinds { get; } = ["规则确认"];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.ConfirmRules))
             return InboxSlice.Empty;
@@ -17,7 +17,7 @@ internal sealed class RuleInbox(MonitoringDb db, NeededRules needed, RuleConfirm
             return InboxSlice.Empty;
         // It tells how things stand, so it is of now; without a due day it comes after what is due.
         return new(
-            most == 0
+            max == 0
                 ? []
                 :
                 [

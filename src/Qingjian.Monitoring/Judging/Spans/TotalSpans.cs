@@ -22,7 +22,7 @@ internal sealed class TotalSpans(IYearAmounts amounts, ISources sources)
             var rules = new[] { law.Totals(first), law.Totals(last) }.OfType<TotalRule>().ToList();
             if (rules.Count == 0)
                 continue;
-            var least = rules.Min(rule => rule.WarnShares.Append(1m).Min());
+            var min = rules.Min(rule => rule.WarnShares.Append(1m).Min());
             var sums = await amounts.Sums(first, last, enterpriseId, ct);
             // An outlet that is closed by now keeps what was judged of it.
             var duties = await sources.DutiesOf([.. sums.Select(sum => sum.OutletId).Distinct()], last, ct);
@@ -34,7 +34,7 @@ internal sealed class TotalSpans(IYearAmounts amounts, ISources sources)
                     || permit <= 0
                 )
                     continue;
-                if (sum.Measured + sum.Substituted <= least * permit * 1000m)
+                if (sum.Measured + sum.Substituted <= min * permit * 1000m)
                     continue;
                 var name = Pollutants.Find(sum.Factor)?.NameZh ?? sum.Factor;
                 var (measured, substituted) = (0m, 0m);

@@ -63,7 +63,7 @@ internal sealed class JudgeWaiting(
         subjects.Where(one => one.Factors.Any(each => each.Reason == UnjudgedReason.Waiting)).Select(one => one.Id);
 
     // Each row goes back from its last day until a day on which the factor still has no limit.
-    private async Task Judge(string[] outlets, int mostDays, CancellationToken ct)
+    private async Task Judge(string[] outlets, int maxDays, CancellationToken ct)
     {
         var closed = await db.States.AsNoTracking().FirstOrDefaultAsync(state => state.Key == JudgementState.ClosedDay, ct) is { } known
             ? DateOnly.FromDayNumber((int)known.Value)
@@ -74,7 +74,7 @@ internal sealed class JudgeWaiting(
         foreach (var row in await Rows(outlets).AsNoTracking().ToListAsync(ct))
         {
             var day = row.LastDay;
-            for (; day >= row.FirstDay && day > row.LastDay.AddDays(-mostDays); day = day.AddDays(-1))
+            for (; day >= row.FirstDay && day > row.LastDay.AddDays(-maxDays); day = day.AddDays(-1))
             {
                 if (!duties.TryGetValue(day, out var ofDay))
                     duties[day] = ofDay = await sources.DutiesOf(outlets, day, ct);

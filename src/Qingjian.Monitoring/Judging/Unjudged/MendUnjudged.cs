@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Judging.Unjudged;
 /// <summary>登记因子, 不需判定 and 恢复, each for many rows of 未判定的数据 at once.</summary>
 internal static class MendUnjudged
 {
-    private const int Most = 500;
+    private const int Max = 500;
 
     /// <param name="Ids">Rows of the list.</param>
     internal sealed record Chosen(IReadOnlyList<string> Ids);
@@ -97,7 +97,7 @@ internal static class MendUnjudged
     }
 
     private static async Task<Outcome<List<UnjudgedSubject>>> Found(IReadOnlyList<string> ids, FindUnjudged find, CancellationToken ct) =>
-        ids.Count is 0 or > Most ? Refusal.OfField("unjudged-count", "ids", $"请选择1至{Most}行。")
+        ids.Count is 0 or > Max ? Refusal.OfField("unjudged-count", "ids", $"请选择1至{Max}行。")
         : await find.Of(ids, ct) is [_, ..] found ? found
         : Refusal.Of("unjudged-gone", "所选的行已经不在未判定的数据里，请刷新页面。");
 }

@@ -19,7 +19,7 @@ internal sealed class UnjudgedInbox(MonitoringDb db, FindUnjudged find) : IInbox
             _ => "指定标准",
         };
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.EditSources))
             return InboxSlice.Empty;
@@ -38,6 +38,6 @@ internal sealed class UnjudgedInbox(MonitoringDb db, FindUnjudged find) : IInbox
         {
             EnterpriseId = one.EnterpriseId,
         });
-        return new([.. items.OrderBy(item => item.ArrivedAt).ThenBy(item => item.Id, StringComparer.Ordinal).Take(most)], waiting.Count);
+        return new([.. items.OrderBy(item => item.ArrivedAt).ThenBy(item => item.Id, StringComparer.Ordinal).Take(max)], waiting.Count);
     }
 }

@@ -4,16 +4,16 @@ namespace Qingjian.Monitoring.Judging.Unjudged;
 /// anew, so where there are very many they take turns.</summary>
 internal sealed class WaitingRound
 {
-    public const int Most = 1000;
+    public const int Max = 1000;
 
     private string last = "";
 
     /// <summary>The next of those that wait; null for all of them.</summary>
     public List<string>? Next(IReadOnlyCollection<string> waiting)
     {
-        if (waiting.Count <= Most)
+        if (waiting.Count <= Max)
             return null;
-        var next = waiting.OrderBy(id => string.CompareOrdinal(id, last) <= 0).ThenBy(id => id, StringComparer.Ordinal).Take(Most).ToList();
+        var next = waiting.OrderBy(id => string.CompareOrdinal(id, last) <= 0).ThenBy(id => id, StringComparer.Ordinal).Take(Max).ToList();
         last = next[^1];
         return next;
     }

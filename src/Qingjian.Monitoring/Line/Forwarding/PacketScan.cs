@@ -18,11 +18,11 @@ internal sealed record Scanned(List<Outbound> Packets, long Position, bool More,
 internal sealed class PacketScan(IRawStore raw, IStations stations)
 {
     // A platform that wants few among many still gets its turn to note how far it is.
-    private const int MostLookedAt = 100_000;
+    private const int MaxLookedAt = 100_000;
 
     public long End => EndOf(raw.LastChunk);
 
-    public Scanned After(long position, PacketChoice choice, int most)
+    public Scanned After(long position, PacketChoice choice, int max)
     {
         var (found, looked, meant) = (new List<Outbound>(), 0, choice.Monitors());
         var damaged = new List<RawChunk>();
@@ -34,7 +34,7 @@ internal sealed class PacketScan(IRawStore raw, IStations stations)
             {
                 if (packet.Id.Value <= position)
                     continue;
-                if (found.Count == most || looked++ == MostLookedAt)
+                if (found.Count == max || looked++ == MaxLookedAt)
                     return new(found, position, true, damaged);
                 position = packet.Id.Value;
                 if (IsMeant(meant, packet.Mn, packet.Marks) && PacketHead.Of(packet.Frame) is var head && choice.Commands.Contains(head.Command))

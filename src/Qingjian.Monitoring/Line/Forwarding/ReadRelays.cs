@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Line.Forwarding;
 /// <summary>The platforms, and how their queues stand.</summary>
 internal static class ReadRelays
 {
-    private const int MostShown = 100;
+    private const int MaxShown = 100;
 
     internal sealed record Row(
         string Id,
@@ -80,7 +80,7 @@ internal static class ReadRelays
             .GroupBy(row => row.Mn)
             .Select(monitor => new { Mn = monitor.Key, Packets = monitor.Count() })
             .OrderByDescending(monitor => monitor.Packets)
-            .Take(MostShown)
+            .Take(MaxShown)
             .ToListAsync(ct);
         var faults = db.Set<RelayFault>().Where(row => row.RelayId == id).OrderByDescending(row => row.At);
         return TypedResults.Ok(

@@ -42,7 +42,7 @@ internal sealed class RelayBook(MonitoringDb db, LiveSignals live, RelayProgress
 
     public Task<List<string>> Monitors() => Aside.Select(row => row.Mn).Distinct().ToListAsync();
 
-    public Task<List<long>> Oldest(string mn, int most) => Aside.Where(row => row.Mn == mn).Select(row => row.Packet).Order().Take(most).ToListAsync();
+    public Task<List<long>> Oldest(string mn, int max) => Aside.Where(row => row.Mn == mn).Select(row => row.Packet).Order().Take(max).ToListAsync();
 
     private IQueryable<RelayPacket> Aside => db.Set<RelayPacket>().Where(row => row.RelayId == id);
 

@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Line.Forwarding;
 /// <summary>补发: the packets of a past span enter the queue again, a few monitors at a time.</summary>
 internal sealed class ResendSpan(MonitoringDb db, IStations stations) : EntityAction<Relay, ResendSpan.Request>
 {
-    private const int MostDays = 31;
+    private const int MaxDays = 31;
 
     internal sealed record Request(
         long Version,
@@ -25,8 +25,8 @@ internal sealed class ResendSpan(MonitoringDb db, IStations stations) : EntityAc
     private Refusal? Order(Relay entity, Request request, UnitOfWork work)
     {
         var mn = UserInput.NameKey(request.Mn ?? "") is { Length: > 0 } typed ? typed : null;
-        if (request.Until <= request.From || request.Until - request.From > TimeSpan.FromDays(MostDays))
-            return Refusal.OfField("relay-span", "until", $"结束应晚于开始，一次不超过{MostDays}天。");
+        if (request.Until <= request.From || request.Until - request.From > TimeSpan.FromDays(MaxDays))
+            return Refusal.OfField("relay-span", "until", $"结束应晚于开始，一次不超过{MaxDays}天。");
         if (request.From > work.Now || request.From < DateTimeOffset.UnixEpoch)
             return Refusal.OfField("relay-span", "from", "请选择已经过去的时间。");
         if (mn is not null && !entity.Choice.Monitors()(stations.Find(mn)))

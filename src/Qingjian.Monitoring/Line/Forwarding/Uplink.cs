@@ -9,7 +9,7 @@ namespace Qingjian.Monitoring.Line.Forwarding;
 /// <summary>One connection to an upper platform. Several monitors may each have one packet on it that waits for its answer.</summary>
 internal sealed class Uplink : IDisposable
 {
-    private const int MostUnasked = 64 * 1024;
+    private const int MaxUnasked = 64 * 1024;
 
     // A proxy before a dead platform takes the call and hangs up. Packets that want no answer would be lost in that moment.
     private static readonly TimeSpan Settle = TimeSpan.FromMilliseconds(100);
@@ -138,9 +138,9 @@ internal sealed class Uplink : IDisposable
             {
                 var rest = read.Buffer;
                 unasked = Hear(frames, ref rest) ? 0 : unasked + read.Buffer.Length - rest.Length;
-                if (unasked + rest.Length > MostUnasked)
+                if (unasked + rest.Length > MaxUnasked)
                     note("平台发来大量不是应答的内容，已断开重连");
-                if (unasked + rest.Length > MostUnasked || read.IsCompleted)
+                if (unasked + rest.Length > MaxUnasked || read.IsCompleted)
                     break;
                 pipe.AdvanceTo(rest.Start, rest.End);
             }

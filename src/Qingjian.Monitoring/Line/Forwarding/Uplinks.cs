@@ -10,7 +10,7 @@ internal enum Delivery
 }
 
 /// <summary>The connections to one platform: one for all monitors or one for each, opened when a packet needs it.</summary>
-internal sealed class Uplinks(Relay relay, IPEndPoint place, int most, Action<string> note, CancellationToken ct) : IDisposable
+internal sealed class Uplinks(Relay relay, IPEndPoint place, int max, Action<string> note, CancellationToken ct) : IDisposable
 {
     private readonly Dictionary<string, Task<Uplink?>> links = [];
     private volatile bool perMonitor = relay.PerMonitor;
@@ -48,7 +48,7 @@ internal sealed class Uplinks(Relay relay, IPEndPoint place, int most, Action<st
         {
             if (links.TryGetValue(key, out var known) && (!known.IsCompleted || Opened(known) is not null))
                 return known;
-            if (known is null && links.Count >= most)
+            if (known is null && links.Count >= max)
             {
                 var (unused, link) = links.MinBy(each => each.Value.IsCompleted ? Opened(each.Value)?.UsedAt ?? 0 : long.MaxValue);
                 Opened(link)?.Dispose();

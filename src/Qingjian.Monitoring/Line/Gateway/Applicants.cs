@@ -74,13 +74,13 @@ internal sealed class Applicant(StationSession session, Hardware hardware, strin
 /// <summary>The applicants that are connected to this program.</summary>
 internal sealed class Applicants
 {
-    private const int Most = 2000;
+    private const int Max = 2000;
 
     private readonly ConcurrentDictionary<Applicant, bool> connected = new();
 
     public ICollection<Applicant> All => connected.Keys;
 
-    public bool TryAdd(Applicant applicant) => connected.ContainsKey(applicant) || connected.Count < Most && connected.TryAdd(applicant, true);
+    public bool TryAdd(Applicant applicant) => connected.ContainsKey(applicant) || connected.Count < Max && connected.TryAdd(applicant, true);
 
     public void Remove(Applicant applicant) => connected.TryRemove(applicant, out _);
 }

@@ -44,9 +44,9 @@ internal sealed class Doorkeeper
         var all = Interlocked.Increment(ref total);
         var here = open.AddOrUpdate(peer, 1, static (_, n) => n + 1);
         // A tenth of the places is kept for addresses from which a registered monitor has spoken.
-        var most = registered.ContainsKey(peer) ? options.MostConnections : options.MostConnections - options.MostConnections / 10;
+        var max = registered.ContainsKey(peer) ? options.MostConnections : options.MostConnections - options.MostConnections / 10;
         var refusal =
-            all > most ? "connections-all"
+            all > max ? "connections-all"
             : here > options.MostPerAddress && !IsCarrier(peer) ? "connections-address"
             : null;
         if (refusal is not null)

@@ -27,9 +27,9 @@ internal sealed class KeptPackets
     public void Add(in RawEntry entry, ReadOnlySpan<byte> frame, ReadOnlySpan<byte> answer) => filling.Add(entry, frame, answer);
 
     /// <summary>Appends the oldest ones to a batch.</summary>
-    public void MoveTo(RawBatch batch, int most)
+    public void MoveTo(RawBatch batch, int max)
     {
-        for (var wanted = Math.Min(most, Count); wanted > 0; wanted--)
+        for (var wanted = Math.Min(max, Count); wanted > 0; wanted--)
         {
             if (leaving.Count == 0)
                 (leaving, filling) = (filling, leaving);

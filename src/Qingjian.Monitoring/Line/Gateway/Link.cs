@@ -10,7 +10,7 @@ namespace Qingjian.Monitoring.Line.Gateway;
 internal sealed class Link(string mn, LinkBoard board)
 {
     private const int Remembered = 64,
-        MostTimeWanted = 16;
+        MaxTimeWanted = 16;
 
     // A packet that waited in the logger shows a clock that is slow; the greatest difference of a while is the true one.
     private static readonly TimeSpan ClockHolds = TimeSpan.FromMinutes(5);
@@ -163,7 +163,7 @@ internal sealed class Link(string mn, LinkBoard board)
     public void AskTime(string polId)
     {
         lock (guard)
-            if (timeWanted.Count < MostTimeWanted)
+            if (timeWanted.Count < MaxTimeWanted)
                 timeWanted.Add(polId);
         board.AskTime();
     }

@@ -185,7 +185,7 @@ internal static class ListLinks
         if (link.State == LinkState.Silent && station is { State: MonitorState.Active, Idle: false } && !unbound)
             warnings.Add("离线");
         var skew = (link.ClockDifference?.Duration().TotalSeconds ?? 0).ToDecimal();
-        if (ClockChecks.Select(code => checks?.Find(code)?["seconds"]).FirstOrDefault(most => skew > most) is { } passed)
+        if (ClockChecks.Select(code => checks?.Find(code)?["seconds"]).FirstOrDefault(max => skew > max) is { } passed)
             warnings.Add(string.Create(CultureInfo.InvariantCulture, $"时钟偏差超过 {passed / 60:0.##} 分钟"));
         foreach (var (reason, (last, times)) in link.Refusals)
             if (now - last < TimeSpan.FromHours(1))

@@ -47,7 +47,7 @@ internal sealed class SessionServices(
             ? rules.Rulings with
             {
                 OldestDataTime = Now - rules.Rulings.OldestAt(jump.Expected),
-                NewestDataTime = ClockHold.MostAhead,
+                NewestDataTime = ClockHold.MaxAhead,
             }
             : rules.Rulings;
 

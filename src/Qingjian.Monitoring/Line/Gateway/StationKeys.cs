@@ -37,12 +37,12 @@ internal sealed class StationKeys(IStations stations)
                 .Select(key => key.Length == Sm4Key.Size ? new StationKey(key) : null),
         ];
 
-    internal sealed class Codec(StationKeys keys, int most, Station? only) : ISegmentCodec
+    internal sealed class Codec(StationKeys keys, int max, Station? only) : ISegmentCodec
     {
         /// <summary>After a frame was opened, this is the key that opened it.</summary>
         public StationKey? LastTried { get; private set; }
 
-        public int KeyCount(ReadOnlySpan<byte> mn) => Math.Min(most, keys.Of(mn, only).Length);
+        public int KeyCount(ReadOnlySpan<byte> mn) => Math.Min(max, keys.Of(mn, only).Length);
 
         public bool TryDecode(ReadOnlySpan<byte> mn, int attempt, Span<byte> area)
         {

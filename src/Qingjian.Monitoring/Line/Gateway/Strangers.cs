@@ -11,7 +11,7 @@ internal sealed record DroppedPackets(string Mn, string Peer, long Packets, Date
 internal sealed class Strangers
 {
     // Above this the memory of a day would be an attacker's to fill.
-    private const int MostKnown = 100_000;
+    private const int MaxKnown = 100_000;
 
     // Packets without a legible MN count by their address.
     private readonly record struct Sender(string Mn, IPAddress? Peer);
@@ -34,7 +34,7 @@ internal sealed class Strangers
             Turn(now);
             var sender = new Sender(mn, mn.Length == 0 ? peer : null);
             var isNew = !today.Contains(sender);
-            if (isNew && (today.Count >= MostKnown || newToday.GetValueOrDefault(peer) >= options.StrangersPerDay))
+            if (isNew && (today.Count >= MaxKnown || newToday.GetValueOrDefault(peer) >= options.StrangersPerDay))
                 return Drop("", peer, 1, now);
             var kept = thisHour.GetValueOrDefault(sender);
             if (!isNew && (kept >= options.StrangerPacketsPerHour || keptThisHour >= options.StrangerPacketsInAll))
@@ -104,7 +104,7 @@ internal sealed class Strangers
     private bool Drop(string mn, IPAddress peer, long packets, DateTimeOffset at)
     {
         // Addresses too are an attacker's to choose; the count goes on under none.
-        var key = (mn, dropped.Count < MostKnown ? peer.ToString() : IPAddress.Any.ToString());
+        var key = (mn, dropped.Count < MaxKnown ? peer.ToString() : IPAddress.Any.ToString());
         var before = dropped.GetValueOrDefault(key);
         dropped[key] = new DroppedPackets(mn, key.Item2, (before?.Packets ?? 0) + packets, before?.LastAt > at ? before.LastAt : at);
         return false;

@@ -7,7 +7,7 @@ namespace Qingjian.Monitoring.Line.Keys;
 /// A logger that is offline gets its key when it next reports.</summary>
 internal static class AskKeyChange
 {
-    private const int Most = 1000;
+    private const int Max = 1000;
 
     /// <param name="Ids">Monitors.</param>
     internal sealed record Request(IReadOnlyList<string> Ids);
@@ -65,8 +65,8 @@ internal static class AskKeyChange
         Func<Station, Task<string?>> refusalOf
     )
     {
-        if (monitors.Count is 0 or > Most)
-            return Refusal.OfField("keys-count", "ids", $"请选择1至{Most}台数采仪。").ToProblem();
+        if (monitors.Count is 0 or > Max)
+            return Refusal.OfField("keys-count", "ids", $"请选择1至{Max}台数采仪。").ToProblem();
         var ids = monitors.ToHashSet();
         var chosen = stations.All.Where(station => ids.Contains(station.MonitorId)).ToList();
         if (chosen.Count < ids.Count)

@@ -11,7 +11,7 @@ internal sealed class KeyInbox(CallerContext caller, VisibleStations stations, L
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         var who = caller.Current;
         if (box != InboxBox.Todo || !(who.May(Permission.ManageMonitors) || who.May(Permission.SendCommands)) || !stations.All.Any(station => station.HasKey))
@@ -22,7 +22,7 @@ internal sealed class KeyInbox(CallerContext caller, VisibleStations stations, L
             items.Add(Line("unencrypted", $"{plain}台数采仪发来未加密的报文，尚未判定", "核实来源", LoggerKeyState.Unencrypted));
         if (who.May(Permission.SendCommands) && counts.TryGetValue(LoggerKeyState.Unstated, out var unstated))
             items.Add(Line("unstated", $"{unstated}台数采仪尚未确认密钥是否与其他平台共用", "确认密钥用途", LoggerKeyState.Unstated));
-        return new([.. items.Take(most)], items.Count);
+        return new([.. items.Take(max)], items.Count);
     }
 
     private InboxItem Line(string tab, string title, string step, LoggerKeyState state) =>

@@ -30,7 +30,7 @@ internal sealed class WatchOutages(
         BusyMinutes = 4;
 
     // A house of hourly loggers asks this most of the time, so only the most talkative are looked up.
-    private const int MostAsked = 200;
+    private const int MaxAsked = 200;
     private static readonly TimeSpan Before = TimeSpan.FromMinutes(10);
 
     public async Task Run(CancellationToken ct)
@@ -87,7 +87,7 @@ internal sealed class WatchOutages(
         || stations
             .All.Where(station => links.Find(station.Mn)?.LastPacketAt > heard - Outage.Shortest)
             .OrderByDescending(station => links.Of(station.Mn).Packets)
-            .Take(MostAsked)
+            .Take(MaxAsked)
             .Where(station => WasBusy(station, heard))
             .DistinctBy(station => station.EnterpriseId)
             .Skip(Enterprises - 1)

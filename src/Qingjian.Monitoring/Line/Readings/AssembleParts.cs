@@ -6,12 +6,12 @@ namespace Qingjian.Monitoring.Line.Readings;
 
 /// <summary>Makes readings of split packets (PNUM, PNO). Each part's whole items count at once; when the last part is there the whole
 /// message is read again, which adds what was cut through. Used by the one thread that fills readings; what it holds is bounded by
-/// <see cref="Hj212.Rulings.MostJoinedBytes"/> for a message and by <see cref="MostBytes"/> in all.</summary>
+/// <see cref="Hj212.Rulings.MostJoinedBytes"/> for a message and by <see cref="MaxBytes"/> in all.</summary>
 internal sealed class AssembleParts(ProtocolRules rules, IStations stations, LinkBoard links, PackPacket pack)
 {
-    private const long MostBytes = 64L << 20;
+    private const long MaxBytes = 64L << 20;
 
-    private readonly Joiner joiner = new(rules.Rulings, rules.Terms, MostBytes);
+    private readonly Joiner joiner = new(rules.Rulings, rules.Terms, MaxBytes);
     private readonly HashSet<Origin> joined = [];
 
     /// <summary>Whether some message still waits for parts.</summary>

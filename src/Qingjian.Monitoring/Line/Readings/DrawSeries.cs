@@ -28,7 +28,7 @@ internal sealed class DrawSeries(ReadSource read, IReadings readings, ISources s
             rows.Add((row.Time, row.Factors.All(factor => factor.Imported) ? Origin(row.Factors[0].From) : null));
             foreach (var factor in row.Factors)
             {
-                if (!lines.TryGetValue(factor.Code, out var line) && string.IsNullOrEmpty(query.Codes) && lines.Count < MostCodes)
+                if (!lines.TryGetValue(factor.Code, out var line) && string.IsNullOrEmpty(query.Codes) && lines.Count < MaxCodes)
                     lines[factor.Code] = line = NewLine();
                 line?.Add(row, factor);
             }

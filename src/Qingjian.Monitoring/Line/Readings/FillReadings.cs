@@ -21,7 +21,7 @@ internal interface IShareOfFilling
 /// packet). It only ever reads what is durable, so a crash costs nothing but doing the last batch again.</summary>
 internal sealed class FillReadings : IDisposable
 {
-    private const int MostPackets = 40_000;
+    private const int MaxPackets = 40_000;
     private static readonly TimeSpan Gather = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan LookAfterParts = TimeSpan.FromSeconds(1);
 
@@ -141,7 +141,7 @@ internal sealed class FillReadings : IDisposable
         var (places, cursor) = (present.Places, present.Places.Least);
         var batch = new List<IncomingReading>();
         var packets = 0;
-        while (packets < MostPackets && raw.Next(cursor) is { } chunk)
+        while (packets < MaxPackets && raw.Next(cursor) is { } chunk)
         {
             foreach (var packet in chunk)
             {
@@ -162,7 +162,7 @@ internal sealed class FillReadings : IDisposable
         Store(batch, places, cursor);
         present.Places = places.Past(cursor);
         // Under a steady flow there is always something to read, and small batches cost more for each packet.
-        if (packets < MostPackets && !stopping && raw.LastChunk > cursor)
+        if (packets < MaxPackets && !stopping && raw.LastChunk > cursor)
             Thread.Sleep(Gather);
         return true;
     }

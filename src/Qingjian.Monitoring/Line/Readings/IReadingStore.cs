@@ -61,7 +61,7 @@ internal interface IReadingStore : IDisposable
     Func<int, IReadOnlyList<StoredReading>>? ReadTogether(IReadOnlyList<ReadingSpan> spans) => null;
 
     /// <summary>The oldest or the newest few of them, in that order.</summary>
-    IReadOnlyList<StoredReading> Take(string mn, PeriodKind kind, long from, long until, int most, bool newestFirst);
+    IReadOnlyList<StoredReading> Take(string mn, PeriodKind kind, long from, long until, int max, bool newestFirst);
 
     /// <summary>Current readings of all loggers in a stretch of time, in no particular order.</summary>
     IReadOnlyList<StoredReading> ReadAll(PeriodKind kind, long from, long until);

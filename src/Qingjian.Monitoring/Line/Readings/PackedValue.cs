@@ -7,7 +7,7 @@ namespace Qingjian.Monitoring.Line.Readings;
 internal static class PackedValue
 {
     private const int Special = 7;
-    private const int MostScale = 6;
+    private const int MaxScale = 6;
     private const ulong MissingMark = 0;
 
     /// <summary>Most bytes one value can take.</summary>
@@ -107,7 +107,7 @@ internal static class PackedValue
         }
         if (point >= 0)
             scale = text.Length - point - 1;
-        if (digits == 0 || scale > MostScale)
+        if (digits == 0 || scale > MaxScale)
             return false;
         if (negative)
             mantissa = -mantissa;

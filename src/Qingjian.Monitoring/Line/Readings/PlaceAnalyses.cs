@@ -11,7 +11,7 @@ internal sealed class PlaceAnalyses(IReadingStore store)
     private const int Hour = 3600;
 
     // A sampling time further back is a clock that was never set.
-    private const int MostHours = 24;
+    private const int MaxHours = 24;
 
     // The last sample of each factor with the hour it was first sent for: it may not be stored yet.
     private readonly Dictionary<(string Mn, string Code), (long Sampled, long Sent)> last = [];
@@ -22,7 +22,7 @@ internal sealed class PlaceAnalyses(IReadingStore store)
     public long HourOf(string mn, string code, long sent, long sampled)
     {
         var (own, hour) = (sampled - sampled % Hour, sent - sent % Hour);
-        if (own > hour || hour - own > MostHours * Hour)
+        if (own > hour || hour - own > MaxHours * Hour)
             return sent;
         if (!last.TryGetValue((mn, code), out var known) || known.Sampled != sampled)
             known = (sampled, own == hour ? hour : FirstSent(mn, code, own, sampled) ?? hour);

@@ -57,18 +57,18 @@ internal sealed partial class PostgresReadingStore
     public IReadOnlyList<StoredReading> Read(string mn, PeriodKind kind, long from, long until) =>
         Unpack(Current(kind, from, until, "station = $4", StationOf(mn)).OrderBy(row => row.Time), kind, from, until);
 
-    public IReadOnlyList<StoredReading> Take(string mn, PeriodKind kind, long from, long until, int most, bool newestFirst)
+    public IReadOnlyList<StoredReading> Take(string mn, PeriodKind kind, long from, long until, int max, bool newestFirst)
     {
-        var (way, limit) = (newestFirst ? -1 : 1, $"ORDER BY time {(newestFirst ? "DESC" : "ASC")} LIMIT {most}");
+        var (way, limit) = (newestFirst ? -1 : 1, $"ORDER BY time {(newestFirst ? "DESC" : "ASC")} LIMIT {max}");
         // Blocks are only named, and read as far as they are needed.
         var found = Current(kind, from, until, "station = $4", StationOf(mn), limit, "''::bytea").OrderBy(row => way * row.Time).ToLookup(row => row.IsBlock);
         var taken = Unpack(found[false], kind, from, until);
         foreach (var block in found[true])
         {
             var (start, end) = (Math.Max(from, block.Time), Math.Min(until, HourBlock.EndOf(block.Time)));
-            if (taken.Count(hour => newestFirst ? hour.Time >= end : hour.Time < start) == most)
+            if (taken.Count(hour => newestFirst ? hour.Time >= end : hour.Time < start) == max)
                 break;
-            taken = [.. Read(mn, kind, start, end).UnionBy(taken, hour => hour.Time).OrderBy(hour => way * hour.Time).Take(most)];
+            taken = [.. Read(mn, kind, start, end).UnionBy(taken, hour => hour.Time).OrderBy(hour => way * hour.Time).Take(max)];
         }
         return taken;
     }

@@ -29,7 +29,7 @@ internal sealed partial class PostgresReadingStore : IReadingStore
         CREATE TABLE IF NOT EXISTS monitoring.reading_lane (lane INTEGER PRIMARY KEY, chunk BIGINT NOT NULL);
         """;
 
-    private const int MostLayouts = 20_000;
+    private const int MaxLayouts = 20_000;
 
     // After a wrong guess that rows are new, so many batches ask first: a logger that repeats its past goes on doing so.
     private const int WaryBatches = 50;
@@ -174,7 +174,7 @@ internal sealed partial class PostgresReadingStore : IReadingStore
     {
         stations.Enter(writer!, readings.Select(reading => reading.Mn).Where(mn => stations.Known(mn) is null).Distinct().ToArray());
         var unknown = readings.Select(reading => reading.Part.Layout).Where(layout => layouts.Known(layout) is null).Distinct();
-        layouts.Enter(writer!, unknown.Take(MostLayouts - layouts.Count).Select(layout => layout.Text).ToArray());
+        layouts.Enter(writer!, unknown.Take(MaxLayouts - layouts.Count).Select(layout => layout.Text).ToArray());
     }
 
     private Dictionary<int, MergeResult> Merge(IReadOnlyList<IncomingReading> readings, bool guess)

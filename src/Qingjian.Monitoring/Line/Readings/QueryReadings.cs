@@ -8,8 +8,8 @@ namespace Qingjian.Monitoring.Line.Readings;
 /// <summary>Series for the chart, rows for the table, and both for Excel and CSV.</summary>
 internal static class QueryReadings
 {
-    internal const int MostCodes = 60;
-    private const int MostTogether = 12;
+    internal const int MaxCodes = 60;
+    private const int MaxTogether = 12;
 
     internal sealed record FactorSeries(
         string Code,
@@ -200,8 +200,8 @@ internal static class QueryReadings
         if (!Period(query, clock).Try(out var period, out var why))
             return why.ToProblem();
         var asked = outlets.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Distinct().ToList();
-        if (asked.Count > MostTogether)
-            return Refusal.OfField("outlets-many", "outlets", $"一张图最多放{MostTogether}个排放口，请去掉几个。").ToProblem();
+        if (asked.Count > MaxTogether)
+            return Refusal.OfField("outlets-many", "outlets", $"一张图最多放{MaxTogether}个排放口，请去掉几个。").ToProblem();
         var drawn = new List<OutletSeries>();
         foreach (var outlet in asked)
             if (await read.FindAny(outlet, null, ct) is { } source)
@@ -334,10 +334,10 @@ internal static class QueryReadings
     internal static List<string> CodesOf(Query query, List<Reading> rows, OutletDuties? duties)
     {
         if (query.Codes is { Length: > 0 } codes)
-            return [.. codes.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Distinct().Take(MostCodes)];
+            return [.. codes.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Distinct().Take(MaxCodes)];
         var seen = rows.SelectMany(row => row.Factors).Select(factor => factor.Code).Distinct();
         // In the order of the outlet's page, then what else came.
-        return [.. (duties?.Factors.Select(factor => factor.Code) ?? []).Concat(seen).Distinct().Take(MostCodes)];
+        return [.. (duties?.Factors.Select(factor => factor.Code) ?? []).Concat(seen).Distinct().Take(MaxCodes)];
     }
 
     internal static string UnitOf(string code) => Pollutants.Find(code)?.Unit is { } unit ? (unit == "degC" ? "℃" : unit) : "";

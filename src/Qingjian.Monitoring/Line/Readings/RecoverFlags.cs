@@ -9,7 +9,7 @@ namespace Qingjian.Monitoring.Line.Readings;
 /// <summary>Reads the whole flags of stored values from the raw packets that they came in.</summary>
 internal sealed class RecoverFlags(IRawStore raw, IReadingStore store, ProtocolRules rules)
 {
-    private const int MostPartsNearby = 2_000;
+    private const int MaxPartsNearby = 2_000;
 
     /// <summary>The cells whose flags were incomplete, with the whole flag. One whose packet is gone, or no longer opens, comes back still cut.</summary>
     public IEnumerable<Cell> Of(Station station, StoredReading reading)
@@ -42,7 +42,7 @@ internal sealed class RecoverFlags(IRawStore raw, IReadingStore store, ProtocolR
     private List<byte[]> Joined(RawPacket last, int command, long sentAt)
     {
         var within = (long)rules.Rulings.JoinWithin.TotalMilliseconds;
-        var near = raw.List(new RawQuery(last.Mn, sentAt - within, sentAt + within, command, MostPartsNearby));
+        var near = raw.List(new RawQuery(last.Mn, sentAt - within, sentAt + within, command, MaxPartsNearby));
         var before = raw.Find([.. near.Select(key => key.Id).Where(id => id.Value < last.Id.Value).OrderBy(id => id.Value)]);
         var (joiner, readable) = (new Joiner(rules.Rulings, rules.Terms), new List<byte[]>());
         foreach (var part in before.Append(last))

@@ -64,10 +64,10 @@ internal enum SeriesValue
 /// <summary>Makes the points and gaps of one factor out of readings that pass in order of time; it keeps none of them.</summary>
 /// <param name="step">How often a value is due.</param>
 /// <param name="until">Exclusive.</param>
-/// <param name="most">Most points wanted; more are put together in equal buckets.</param>
-internal sealed class SeriesOf(SeriesValue which, TimeSpan step, DateTimeOffset from, DateTimeOffset until, int most)
+/// <param name="max">Most points wanted; more are put together in equal buckets.</param>
+internal sealed class SeriesOf(SeriesValue which, TimeSpan step, DateTimeOffset from, DateTimeOffset until, int max)
 {
-    private readonly int seconds = (int)Math.Max(step.TotalSeconds, Math.Ceiling((until - from).TotalSeconds / most / step.TotalSeconds) * step.TotalSeconds);
+    private readonly int seconds = (int)Math.Max(step.TotalSeconds, Math.Ceiling((until - from).TotalSeconds / max / step.TotalSeconds) * step.TotalSeconds);
     private readonly TimeSpan half = step * 0.5;
     private readonly List<SeriesPoint> single = [],
         buckets = [];
@@ -81,7 +81,7 @@ internal sealed class SeriesOf(SeriesValue which, TimeSpan step, DateTimeOffset 
         var point = Point(reading, factor, which);
         begin ??= point.At;
         NoteGaps(point);
-        if (++count > most && BucketOf(point) != BucketOf(single[^1]))
+        if (++count > max && BucketOf(point) != BucketOf(single[^1]))
             Fold();
         single.Add(point);
     }
@@ -100,7 +100,7 @@ internal sealed class SeriesOf(SeriesValue which, TimeSpan step, DateTimeOffset 
         foreach (var gap in gaps)
             Add(all, gap.From, gap.Until, gap.Kind, gap.Word);
         Miss(all, expected ?? end, end);
-        if (count <= most)
+        if (count <= max)
             return (single, all, 0);
         Fold();
         return (buckets, all, seconds);

@@ -34,7 +34,7 @@ internal sealed class SqliteReadingFile : IDisposable
             kind INTEGER NOT NULL, station INTEGER NOT NULL, day INTEGER NOT NULL, PRIMARY KEY (kind, station, day)) WITHOUT ROWID;
         """;
 
-    private const int MostLayouts = 20_000;
+    private const int MaxLayouts = 20_000;
 
     private readonly SqliteFile file;
     private readonly SqliteStatement insert,
@@ -175,7 +175,7 @@ internal sealed class SqliteReadingFile : IDisposable
     {
         if (layoutNumbers.TryGetValue(layout, out var number))
             return number;
-        if (layouts.Count >= MostLayouts)
+        if (layouts.Count >= MaxLayouts)
             return 0;
         insertLayout.Bind(1, layouts.Count + 1).Bind(2, layout.Text).Execute();
         return Know(layout);

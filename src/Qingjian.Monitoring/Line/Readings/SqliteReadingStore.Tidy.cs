@@ -41,10 +41,10 @@ internal sealed partial class SqliteReadingStore
         }
     }
 
-    private void Delete(Month month, string table, string key, string past, int most)
+    private void Delete(Month month, string table, string key, string past, int max)
     {
         while (Look(month, $"SELECT 0, 0 FROM {table} WHERE {past} LIMIT 1") is not null)
-            Step(month, file => file.Delete(table, $"({key}) IN (SELECT {key} FROM {table} WHERE {past} LIMIT {most})"));
+            Step(month, file => file.Delete(table, $"({key}) IN (SELECT {key} FROM {table} WHERE {past} LIMIT {max})"));
     }
 
     // By position, which has the index: the changes of a week are not read through to find those of an hour. What a wild clock dated ahead is no bound.

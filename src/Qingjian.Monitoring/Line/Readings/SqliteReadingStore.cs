@@ -7,7 +7,7 @@ namespace Qingjian.Monitoring.Line.Readings;
 /// is written last and carries cursor and changes; what a crash leaves in an older file is found equal when the batch is done again.</summary>
 internal sealed partial class SqliteReadingStore : IReadingStore
 {
-    private const int MostOpen = 3;
+    private const int MaxOpen = 3;
 
     // For a quarter of all stations and more, reading every row is cheaper than a step into the index for each of theirs.
     private const int ScanBeatsSteps = 4;
@@ -134,7 +134,7 @@ internal sealed partial class SqliteReadingStore : IReadingStore
     {
         if (open.TryGetValue(month, out var file))
             return file;
-        while (open.Count >= MostOpen)
+        while (open.Count >= MaxOpen)
         {
             var oldest = open.First();
             open.Remove(oldest.Key);
@@ -177,14 +177,14 @@ internal sealed partial class SqliteReadingStore : IReadingStore
         return HourBlock.Join(found, archived);
     }
 
-    public IReadOnlyList<StoredReading> Take(string mn, PeriodKind kind, long from, long until, int most, bool newestFirst)
+    public IReadOnlyList<StoredReading> Take(string mn, PeriodKind kind, long from, long until, int max, bool newestFirst)
     {
         return
         [
             .. InOrder(MonthsOf(from, until))
                 .SelectMany(month => InOrder(SpokenIn(month, mn, kind, from, until)))
                 .SelectMany(day => InOrder(Read(mn, kind, Math.Max(from, day.Low * Slot.Length(kind)), Math.Min(until, (day.High + 1) * Slot.Length(kind)))))
-                .Take(most),
+                .Take(max),
         ];
 
         IEnumerable<T> InOrder<T>(IEnumerable<T> oldestFirst) => newestFirst ? oldestFirst.Reverse() : oldestFirst;

@@ -10,8 +10,8 @@ internal sealed class StoredReadings(IReadingStore store, ArrivedReadings arriva
     public IReadOnlyList<Reading> Of(string mn, PeriodKind kind, DateTimeOffset from, DateTimeOffset until) =>
         [.. store.Read(mn, kind, Beijing.LocalSeconds(from), Beijing.LocalSeconds(until)).Select(Packed)];
 
-    public IReadOnlyList<Reading> Take(string mn, PeriodKind kind, DateTimeOffset from, DateTimeOffset until, int most, bool newestFirst) =>
-        [.. store.Take(mn, kind, Beijing.LocalSeconds(from), Beijing.LocalSeconds(until), most, newestFirst).Select(Show)];
+    public IReadOnlyList<Reading> Take(string mn, PeriodKind kind, DateTimeOffset from, DateTimeOffset until, int max, bool newestFirst) =>
+        [.. store.Take(mn, kind, Beijing.LocalSeconds(from), Beijing.LocalSeconds(until), max, newestFirst).Select(Show)];
 
     public IReadOnlyList<Reading> All(PeriodKind kind, DateTimeOffset from, DateTimeOffset until) =>
         [.. store.ReadAll(kind, Beijing.LocalSeconds(from), Beijing.LocalSeconds(until)).Select(Show)];

@@ -27,7 +27,7 @@ internal sealed class PostgresWriter : IDisposable
             AND a.wait_event_type = 'Client' AND a.state_change < clock_timestamp() - interval '5 seconds'
         """;
 
-    private const int MostWaits = 15;
+    private const int MaxWaits = 15;
 
     private readonly ConcurrentDictionary<string, bool> partitions = new(StringComparer.Ordinal);
     private readonly bool shared;
@@ -140,7 +140,7 @@ internal sealed class PostgresWriter : IDisposable
     {
         if (!shared)
             return;
-        for (var waits = 0; waits < MostWaits; waits++)
+        for (var waits = 0; waits < MaxWaits; waits++)
             try
             {
                 using var take = new NpgsqlBatch(Connection)

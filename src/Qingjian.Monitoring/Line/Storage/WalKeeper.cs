@@ -9,7 +9,7 @@ internal sealed class WalKeeper : IDisposable
     public const long BytesBeforeCheckpoint = 24 * 1024 * 1024;
 
     private const long BytesBeforeNextTry = 4 * 1024 * 1024;
-    private const int MostPagesForWriter = 2000;
+    private const int MaxPagesForWriter = 2000;
 
     private readonly SqliteFile writer;
     private readonly SqliteFile own;
@@ -67,7 +67,7 @@ internal sealed class WalKeeper : IDisposable
                 // The writer meets the same fault at its next commit and reports it there.
             }
             // Much is left when a reader holds it back: once he goes, moving it is again this thread's work and not the writer's.
-            Volatile.Write(ref state, left > MostPagesForWriter ? 0 : 2);
+            Volatile.Write(ref state, left > MaxPagesForWriter ? 0 : 2);
         }
     }
 

@@ -35,8 +35,8 @@ internal sealed class OrderCorrection(Rulebook book) : EntityAction<Card, CardSt
             return Refusal.OfField("card-restricted", "restrict", "已经随这张牌下达过停限产指令；要调整请先解除原指令，再在停限产页面另行下达。");
         if (!Enum.IsDefined(measure) || (measure == ControlMeasure.Limit && share is not (> 0 and < 1)))
             return Refusal.OfField("control-limit", "limitShare", "限制生产要写明允许的生产负荷，大于0、小于100%。");
-        if (book.ElectricityOn(work.Today)?.LongestOrderDays is { } most && due >= work.Today.AddDays(most))
-            return Refusal.OfField("due-passed", "due", $"停限产最长{most}天，请缩短整改期限。");
+        if (book.ElectricityOn(work.Today)?.LongestOrderDays is { } max && due >= work.Today.AddDays(max))
+            return Refusal.OfField("due-passed", "due", $"停限产最长{max}天，请缩短整改期限。");
         card.Restricted = true;
         work.Publish(
             new CardRestricted(

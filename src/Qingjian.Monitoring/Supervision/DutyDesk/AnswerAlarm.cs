@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Supervision.DutyDesk;
 /// <summary>警情: the board, and what the person on duty did about each.</summary>
 internal static class AnswerAlarm
 {
-    private const int MostTogether = 200;
+    private const int MaxTogether = 200;
 
     /// <param name="Note">What was done: who was called, what was said.</param>
     internal sealed record Request(string Note);
@@ -89,8 +89,8 @@ internal static class AnswerAlarm
 
     private static async Task<Results<Ok<Outcomes>, ProblemHttpResult>> Several(Together request, MonitoringDb db, LiveSignals live, CancellationToken ct)
     {
-        if (request.Ids.Count is 0 or > MostTogether)
-            return Refusal.OfField("alarms-chosen", "ids", $"请选择要处置的警情，一次最多{MostTogether}条。").ToProblem();
+        if (request.Ids.Count is 0 or > MaxTogether)
+            return Refusal.OfField("alarms-chosen", "ids", $"请选择要处置的警情，一次最多{MaxTogether}条。").ToProblem();
         if (IsWritten(request.Note) is { } missing)
             return missing.ToProblem();
         var refused = new List<string>();

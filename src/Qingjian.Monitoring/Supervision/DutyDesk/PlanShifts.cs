@@ -3,7 +3,7 @@ namespace Qingjian.Monitoring.Supervision.DutyDesk;
 /// <summary>Makes the shifts of a stretch of days from a pattern: each day has the same shifts, and people take turns in the order given.</summary>
 internal static class PlanShifts
 {
-    private const int MostDays = 92;
+    private const int MaxDays = 92;
 
     /// <param name="Name">E.g. 白班.</param>
     /// <param name="Start">Beijing time of day.</param>
@@ -15,8 +15,8 @@ internal static class PlanShifts
     /// <summary>The shifts in order. Refused unless the turns follow one another through 24 hours and everybody has a rest between two turns.</summary>
     public static Outcome<IReadOnlyList<Planned>> Of(DateOnly from, DateOnly to, IReadOnlyList<ShiftPattern> turns, IReadOnlyList<OnDuty> people, int perShift)
     {
-        if (to < from || to.DayNumber - from.DayNumber >= MostDays)
-            return Refusal.OfField("roster-days", "to", $"起止日期须先后正确，一次最多排{MostDays}天。");
+        if (to < from || to.DayNumber - from.DayNumber >= MaxDays)
+            return Refusal.OfField("roster-days", "to", $"起止日期须先后正确，一次最多排{MaxDays}天。");
         if (turns.Count is 0 or > 6 || turns.Any(turn => turn.Hours is < 1 or > 24 || turn.Name.Trim().Length is 0 or > 20))
             return Refusal.OfField("roster-turns", "turns", "请写明1到6个班次，每班有名称，长1到24小时。");
         for (var at = 0; at < turns.Count; at++)

@@ -19,7 +19,7 @@ internal sealed class RaiseAlarm(
     ILogger<RaiseAlarm> log
 ) : IHandle<VerdictReached>, IHandle<LinkSilent>, IHandle<SupervisionEvent>, IHandle<OrderUnanswered>, IHandleMany<AlarmConditionRaised>
 {
-    private const int MostSentences = 5;
+    private const int MaxSentences = 5;
     private static readonly string[] OfValues = ["verdict", "condition"];
 
     /// <summary>What an alarm is raised for.</summary>
@@ -210,7 +210,7 @@ internal sealed class RaiseAlarm(
             open.Times++;
         open.AwaitedOrders =
             open.AwaitedOrders is { } awaited && cause.Order is { } order ? string.Join('\n', awaited.Split('\n').Append(order).Distinct()) : null;
-        open.Sentence = string.Join('\n', open.Sentence.Split('\n').Prepend(cause.Sentence).Distinct().Take(MostSentences));
+        open.Sentence = string.Join('\n', open.Sentence.Split('\n').Prepend(cause.Sentence).Distinct().Take(MaxSentences));
         if (MessageLevel.Rank(cause.Colour) < MessageLevel.Rank(open.Colour))
             return;
         (open.Colour, open.Title, open.Factor, open.Path) = (cause.Colour, cause.Title, cause.Factor, cause.Path);

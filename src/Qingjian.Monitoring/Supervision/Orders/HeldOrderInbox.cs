@@ -11,7 +11,7 @@ internal sealed class HeldOrderInbox(MonitoringDb db) : IInboxSource
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         var confirms = db.Caller.May(Permission.ConfirmRules);
         if (box != InboxBox.Todo || !(confirms || db.Caller.May(Permission.ReviewData)))
@@ -34,6 +34,6 @@ internal sealed class HeldOrderInbox(MonitoringDb db) : IInboxSource
             "待法制确认",
             "/rules/needed"
         );
-        return new(most == 0 ? [] : [item], 1);
+        return new(max == 0 ? [] : [item], 1);
     }
 }

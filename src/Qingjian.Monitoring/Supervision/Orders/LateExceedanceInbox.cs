@@ -12,7 +12,7 @@ internal sealed class LateExceedanceInbox(MonitoringDb db, IOptions<JudgementOpt
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.ReviewData))
             return InboxSlice.Empty;
@@ -42,6 +42,6 @@ internal sealed class LateExceedanceInbox(MonitoringDb db, IOptions<JudgementOpt
         {
             Matter = $"近{DaysShown}天补判出{late.Count}次超标，没有下发督办单",
         };
-        return new(most > 0 ? [item] : [], 1);
+        return new(max > 0 ? [item] : [], 1);
     }
 }

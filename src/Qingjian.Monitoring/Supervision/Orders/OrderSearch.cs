@@ -9,13 +9,13 @@ internal sealed class OrderSearch(MonitoringDb db, IIndexedIds index) : ISourceS
     public int Order => 40;
     public bool FindsMatters => true;
 
-    public async Task<IReadOnlyList<SearchHit>> Find(string text, int most, CancellationToken ct)
+    public async Task<IReadOnlyList<SearchHit>> Find(string text, int max, CancellationToken ct)
     {
         if (!db.Caller.May(Permission.ReadOrders))
             return [];
         var ids = await index.Of<SupervisionOrder>(text, ct);
         var numbered = db.Orders.AsNoTracking().Where(o => ids.Contains(o.Id)).WhereContains(new ListQuery(text), o => o.Number);
-        var found = await numbered.OrderByDescending(o => o.IssuedAt).Take(most).ToListAsync(ct);
+        var found = await numbered.OrderByDescending(o => o.IssuedAt).Take(max).ToListAsync(ct);
         return [.. found.Select(o => new SearchHit("督办单", o.Id, o.Number, $"{o.EnterpriseName} {o.Title}（{o.State.InChinese()}）", $"/orders/{o.Id}"))];
     }
 }

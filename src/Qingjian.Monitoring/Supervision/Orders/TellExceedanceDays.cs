@@ -16,16 +16,16 @@ internal sealed class TellExceedanceDays(ExceedanceDays days, ISources sources, 
         if (message.Trigger != "day_exceeded")
             return;
         var day = BeijingTime.DayOf(message.Start);
-        if (await sources.DutiesOf(message.OutletId, day, ct) is not { } duties || furnaces.RuleOf(duties) is not ({ }, { ExceedanceDaysAMonth: { } most } rule))
+        if (await sources.DutiesOf(message.OutletId, day, ct) is not { } duties || furnaces.RuleOf(duties) is not ({ }, { ExceedanceDaysAMonth: { } max } rule))
             return;
         var all = await days.In(message.EnterpriseId, new(day.Year, day.Month, DateTime.DaysInMonth(day.Year, day.Month)), ct);
         var count = all.Count;
         // Several days judged at once say the same number: it is said of the last of them, once.
-        if (count > most || !rule.QuotaWarn.Any(share => count >= share * most))
+        if (count > max || !rule.QuotaWarn.Any(share => count >= share * max))
             return;
         var sentence =
-            $"{day:yyyy年M月}已有{count}天日均值超标（任一焚烧炉超标即计1天），一个自然月累计{most}天以上的，将责令限制生产或者停产整治（第十条）。"
-            + (count < most ? "请查明原因，立即整改。" : "");
+            $"{day:yyyy年M月}已有{count}天日均值超标（任一焚烧炉超标即计1天），一个自然月累计{max}天以上的，将责令限制生产或者停产整治（第十条）。"
+            + (count < max ? "请查明原因，立即整改。" : "");
         await tell.Tell(
             new SupervisionEvent(
                 $"days-{message.EnterpriseId}-{day:yyyyMM}-{count}",
@@ -36,12 +36,12 @@ internal sealed class TellExceedanceDays(ExceedanceDays days, ISources sources, 
                 BeijingTime.StartOf(all[^1]),
                 BeijingTime.StartOf(all[^1].AddDays(1)),
                 sentence,
-                count < most ? "yellow" : "orange",
+                count < max ? "yellow" : "orange",
                 rule.Rule.Trust.Word()
             )
             {
                 Value = count,
-                Limit = most.ToString(System.Globalization.CultureInfo.InvariantCulture),
+                Limit = max.ToString(System.Globalization.CultureInfo.InvariantCulture),
                 LimitName = rule.Rule.Document,
                 Unit = "天",
             },

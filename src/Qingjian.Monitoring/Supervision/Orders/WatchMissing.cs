@@ -20,7 +20,7 @@ internal sealed class WatchMissing(MonitoringDb db, Rulebook book, IStations sta
     {
         var now = clock.GetUtcNow();
         var today = BeijingTime.DayOf(now);
-        if (book.SupervisionOn(today) is not { MissingHours: { } least, MissingWithinHours: var within })
+        if (book.SupervisionOn(today) is not { MissingHours: { } min, MissingWithinHours: var within })
             return;
         var wall = BeijingTime.ClockOf(now - Settling);
         var until = BeijingTime.InstantOf(wall.Date.AddHours(wall.Hour));
@@ -49,7 +49,7 @@ internal sealed class WatchMissing(MonitoringDb db, Rulebook book, IStations sta
             var first = hours.Min(hour => hour.Time);
             var have = hours.Select(hour => hour.Time).ToHashSet();
             var missing = due.FindAll(at => at > first && !have.Contains(at));
-            if (missing.Count >= least && !known.ContainsKey((binding.OutletId, BeijingTime.DayOf(missing[0]))))
+            if (missing.Count >= min && !known.ContainsKey((binding.OutletId, BeijingTime.DayOf(missing[0]))))
                 await Tell(
                     station.Mn,
                     new SupervisionEvent(
@@ -61,7 +61,7 @@ internal sealed class WatchMissing(MonitoringDb db, Rulebook book, IStations sta
                         missing[0],
                         missing[^1].AddHours(1),
                         $"{BeijingTime.ClockOf(missing[0]):yyyy年M月d日H时}起{within}小时内，数采仪{station.Mn}缺少{missing.Count}个小时数据。请检查数据采集和传输，及时补传；属于停运或者维护的请标记。",
-                        missing.Count >= 3 * least ? "yellow" : "blue",
+                        missing.Count >= 3 * min ? "yellow" : "blue",
                         "memory"
                     )
                     {
@@ -70,7 +70,7 @@ internal sealed class WatchMissing(MonitoringDb db, Rulebook book, IStations sta
                     },
                     ct
                 );
-            else if (missing.Count < least && warned.Contains(binding.OutletId))
+            else if (missing.Count < min && warned.Contains(binding.OutletId))
                 await Tell(
                     station.Mn,
                     new SupervisionEventEnded("data_missing", binding.OutletId, "", now, $"缺失的小时数据已补齐到{missing.Count}个以内"),

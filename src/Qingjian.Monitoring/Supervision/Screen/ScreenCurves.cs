@@ -13,7 +13,7 @@ namespace Qingjian.Monitoring.Supervision.Screen;
 /// nearest to its limit.</summary>
 internal sealed class ScreenCurves(MonitoringDb db, ISources sources, JudgeFurnace furnaces, FurnaceSlots slots)
 {
-    private const int Most = 200,
+    private const int Max = 200,
         SlotMinutes = 5,
         SlotsOfDay = 288,
         FreshSlots = 3;
@@ -30,7 +30,7 @@ internal sealed class ScreenCurves(MonitoringDb db, ISources sources, JudgeFurna
             .DistinctBy(a => a.OutletId)
             .ToDictionary(a => a.OutletId, a => a.Factor);
         var curves = new List<ShowOutlets.Curve>();
-        foreach (var row in rows.Where(row => row.State == LatestState.Over || alarmed.ContainsKey(row.Id)).Take(Most))
+        foreach (var row in rows.Where(row => row.State == LatestState.Over || alarmed.ContainsKey(row.Id)).Take(Max))
         {
             var code = alarmed.GetValueOrDefault(row.Id) ?? (row.State is LatestState.Over or LatestState.Missing ? row.Worst : null);
             if ((code == FurnaceVerdict.Temperature ? await OfFurnace(row.Id, ct) : OfHours(row, code)) is { } curve)

@@ -13,7 +13,7 @@ internal sealed class MonitoringHappenings(MonitoringDb db) : ISourceHappenings
 
     public IReadOnlyDictionary<string, Permission> Stepwise { get; } = new Dictionary<string, Permission> { ["card"] = Permission.ReadOrders };
 
-    public async Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int most, CancellationToken ct)
+    public async Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int max, CancellationToken ct)
     {
         var found = new List<SourceHappening>();
         if (db.Caller.May(Permission.ReadOrders))
@@ -22,7 +22,7 @@ internal sealed class MonitoringHappenings(MonitoringDb db) : ISourceHappenings
                 .Orders.AsNoTracking()
                 .Where(o => o.EnterpriseId == enterpriseId && (until == null || o.IssuedAt <= until))
                 .OrderByDescending(o => o.IssuedAt)
-                .Take(most)
+                .Take(max)
                 .ToListAsync(ct);
             foreach (var order in orders)
             {
@@ -46,20 +46,20 @@ internal sealed class MonitoringHappenings(MonitoringDb db) : ISourceHappenings
             }
         }
         if (db.Caller.May(Permission.ReadVerdicts))
-            found.AddRange(await Days(enterpriseId, until, most, ct));
+            found.AddRange(await Days(enterpriseId, until, max, ct));
         if (db.Caller.May(Permission.ReadReadings))
-            found.AddRange(await Samples(enterpriseId, until, most, ct));
-        return [.. found.OrderByDescending(each => each.At).Take(most)];
+            found.AddRange(await Samples(enterpriseId, until, max, ct));
+        return [.. found.OrderByDescending(each => each.At).Take(max)];
     }
 
     // One line for an outlet and day of sampling.
-    private async Task<IEnumerable<SourceHappening>> Samples(string enterpriseId, DateTimeOffset? until, int most, CancellationToken ct)
+    private async Task<IEnumerable<SourceHappening>> Samples(string enterpriseId, DateTimeOffset? until, int max, CancellationToken ct)
     {
         var results = await db.Set<ManualResult>()
             .AsNoTracking()
             .Where(r => r.EnterpriseId == enterpriseId && (until == null || r.SampledAt <= until))
             .OrderByDescending(r => r.SampledAt)
-            .Take(most * 10)
+            .Take(max * 10)
             .ToListAsync(ct);
         return results
             .GroupBy(r => (r.OutletId, r.Purpose, Day: BeijingTime.DayOf(r.SampledAt)))
@@ -80,7 +80,7 @@ internal sealed class MonitoringHappenings(MonitoringDb db) : ISourceHappenings
     }
 
     // One line for an outlet, factor and day; it opens the gravest verdict.
-    private async Task<IEnumerable<SourceHappening>> Days(string enterpriseId, DateTimeOffset? until, int most, CancellationToken ct)
+    private async Task<IEnumerable<SourceHappening>> Days(string enterpriseId, DateTimeOffset? until, int max, CancellationToken ct)
     {
         var verdicts = await db
             .Verdicts.AsNoTracking()
@@ -88,7 +88,7 @@ internal sealed class MonitoringHappenings(MonitoringDb db) : ISourceHappenings
                 v.EnterpriseId == enterpriseId && v.Outcome == VerdictOutcome.Exceeded && v.SupersededAt == null && (until == null || v.StartAt <= until)
             )
             .OrderByDescending(v => v.StartAt)
-            .Take(most * 4)
+            .Take(max * 4)
             .Select(v => new
             {
                 v.Id,

@@ -8,7 +8,7 @@ internal static class UsualDay
 {
     public const int Hours = 24;
     private const int Weeks = 8,
-        LeastToTrim = 4;
+        MinToTrim = 4;
 
     /// <summary>The same weekdays before a day, the latest first.</summary>
     public static IEnumerable<DateOnly> Before(DateOnly day) => Enumerable.Range(1, Weeks).Select(week => day.AddDays(-7 * week));
@@ -18,7 +18,7 @@ internal static class UsualDay
     {
         if (days.Count == 0)
             return ([], []);
-        var left = days.Count >= LeastToTrim ? 1 : 0;
+        var left = days.Count >= MinToTrim ? 1 : 0;
         var sorted = Enumerable.Range(0, Hours).Select(hour => days.Select(day => day[hour]).Order().ToList()).ToList();
         return ([.. sorted.Select(hour => hour[left])], [.. sorted.Select(hour => hour[^(1 + left)])]);
     }

@@ -10,7 +10,7 @@ internal sealed class JumpInbox(PlatformDb db, CallerContext caller) : IInboxSou
 {
     public IReadOnlyList<string> Kinds { get; } = ["系统"];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !caller.Current.May(Permission.ManageSettings))
             return InboxSlice.Empty;
@@ -22,6 +22,6 @@ internal sealed class JumpInbox(PlatformDb db, CallerContext caller) : IInboxSou
             return InboxSlice.Empty;
         var id = string.Create(CultureInfo.InvariantCulture, $"clock-jump-{jump.Position}");
         var line = new InboxItem("系统", id, jump.Title, "核对时间，查明原因", "系统自检", jump.At, null, "待核对", "/system-health");
-        return new InboxSlice(most > 0 ? [line] : [], 1);
+        return new InboxSlice(max > 0 ? [line] : [], 1);
     }
 }

@@ -25,7 +25,7 @@ internal sealed partial class WatchClockHold(
     private static readonly TimeSpan StoreEvery = TimeSpan.FromMinutes(1);
 
     // Earlier versions stored no time. Their last audit record tells only when somebody last did something, and they may have run long after that.
-    private static readonly TimeSpan MostAfterLastRecord = TimeSpan.FromDays(60);
+    private static readonly TimeSpan MaxAfterLastRecord = TimeSpan.FromDays(60);
 
     private readonly SemaphoreSlim mutex = new(1, 1);
     private long confirmations;
@@ -53,7 +53,7 @@ internal sealed partial class WatchClockHold(
         }
         var now = clock.GetUtcNow();
         var records = await database.Rows("SELECT at FROM platform_audit ORDER BY position DESC LIMIT 1", row => row.Instant(0), ct);
-        hold.Expect(records is [var last] && (last > now || now - last > MostAfterLastRecord) ? last : now);
+        hold.Expect(records is [var last] && (last > now || now - last > MaxAfterLastRecord) ? last : now);
     }
 
     /// <summary>One look. What cannot be written now is written at a later one.</summary>

@@ -17,7 +17,7 @@ internal sealed class AskCorrection(
 )
 {
     private const int LongestReason = 500,
-        MostValues = 50;
+        MaxValues = 50;
 
     /// <param name="ObjectId">Id of the thing.</param>
     /// <param name="Version">Version of the thing that the page was shown.</param>
@@ -143,8 +143,8 @@ internal sealed class AskCorrection(
         CancellationToken ct
     )
     {
-        if (request.Reason?.Length > LongestReason || request.Values?.Count > MostValues)
-            return Refusal.OfField("field-unfit", "reason", $"理由不超过{LongestReason}个字，一次更正不超过{MostValues}项。").ToProblem();
+        if (request.Reason?.Length > LongestReason || request.Values?.Count > MaxValues)
+            return Refusal.OfField("field-unfit", "reason", $"理由不超过{LongestReason}个字，一次更正不超过{MaxValues}项。").ToProblem();
         if (await kinds.OfEntity(request.ObjectId, ct) is not { } kind)
             return Problems.NotFound();
         var workflow = kind.DeskOf(services);

@@ -65,8 +65,8 @@ public sealed class CorrectionRules<T>
     public CorrectionRules<T> County(Expression<Func<T, string>> property) => Field(property).Picked("county");
 
     /// <summary>A text that is kept elsewhere and never shown, such as an informant's telephone. <see cref="AfterChange"/> stores it.</summary>
-    public CorrectionRules<T> Secret(string name, string label, int most, bool phone = false) =>
-        With(() => Fields.Add(new(name, null, new FormFieldAttribute(label) { MaxLength = most, Phone = phone })));
+    public CorrectionRules<T> Secret(string name, string label, int max, bool phone = false) =>
+        With(() => Fields.Add(new(name, null, new FormFieldAttribute(label) { MaxLength = max, Phone = phone })));
 
     /// <summary>Values within the thing, as many as it has. <see cref="AfterChange"/> reads them by <see cref="CorrectionContext{T}.Part"/> and stores them.</summary>
     public CorrectionRules<T> Parts(Func<T, IEnumerable<CorrectedPart>> parts) => With(() => PartSources.Add((_, entity, _) => Task.FromResult(parts(entity))));

@@ -31,7 +31,7 @@ public sealed record DoubleSource(string Type, Permission Reads, Func<IServicePr
 /// <summary>Notices that a matter is entered twice. It is a hint: nothing is refused.</summary>
 internal static class DoubleEntries
 {
-    private const int Most = 5,
+    private const int Max = 5,
         Longest = 500;
     private const double Alike = 0.5,
         Same = 0.85;
@@ -67,7 +67,7 @@ internal static class DoubleEntries
         var near = await source.Near(http.RequestServices, request.Matter, ct);
         var firm = source.FirmSuffices && !string.IsNullOrEmpty(request.Matter.EnterpriseId);
         var entered = new Compared(request.Matter);
-        return TypedResults.Ok(near.Where(each => firm || entered.IsLike(new(each.Matter))).Take(Most).ToList());
+        return TypedResults.Ok(near.Where(each => firm || entered.IsLike(new(each.Matter))).Take(Max).ToList());
     }
 
     // The share of pairs of neighbouring characters that two texts have in common (Dice).

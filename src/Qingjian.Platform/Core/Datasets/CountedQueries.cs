@@ -8,9 +8,9 @@ public static class CountedQueries
 {
     private static readonly MethodInfo Grouping = typeof(CountedQueries).GetMethod(nameof(Grouped), BindingFlags.NonPublic | BindingFlags.Static)!;
 
-    /// <summary>Reads up to one row more than <see cref="IDataset.Most"/>, each as it is counted.</summary>
+    /// <summary>Reads up to one row more than <see cref="IDataset.Max"/>, each as it is counted.</summary>
     public static async Task<IReadOnlyList<CountedRow>> ToCounted<T>(this IQueryable<T> rows, Func<T, CountedRow> counted, CancellationToken ct) =>
-        await rows.AsAsyncEnumerable().Take(IDataset.Most + 1).Select(counted).ToListAsync(ct);
+        await rows.AsAsyncEnumerable().Take(IDataset.Max + 1).Select(counted).ToListAsync(ct);
 
     /// <summary>Has the database count the rows that agree in the columns behind some fields, and answers one row for each such group. The other fields of
     /// that row are unset.</summary>

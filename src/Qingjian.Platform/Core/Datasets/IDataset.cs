@@ -8,7 +8,7 @@ namespace Qingjian.Platform.Datasets;
 public interface IDataset
 {
     /// <summary>Most rows of one question. Reading stops at one more, and the question is refused.</summary>
-    const int Most = 300_000;
+    const int Max = 300_000;
 
     /// <summary>What its rows can be grouped by, and what can be worked out of them.</summary>
     DatasetModel Model { get; }

@@ -7,7 +7,7 @@ namespace Qingjian.Platform.Datasets;
 /// <param name="Earlier">The known stretches before it, in their order and apart from one another. Both ends belong to them.</param>
 public sealed record KnownDays(DateOnly Opened, IReadOnlyList<(DateOnly From, DateOnly To)> Earlier)
 {
-    private const int MostNamed = 3;
+    private const int MaxNamed = 3;
 
     /// <summary>The days since the opening, with some stretches that may overlap.</summary>
     public static KnownDays Of(DateOnly opened, IEnumerable<(DateOnly From, DateOnly To)> stretches)
@@ -34,7 +34,7 @@ public sealed record KnownDays(DateOnly Opened, IReadOnlyList<(DateOnly From, Da
             : Within(from, to).ToList() switch
             {
                 [] => "没有数据",
-                { Count: > MostNamed } => "只有部分月份的数据",
+                { Count: > MaxNamed } => "只有部分月份的数据",
                 var some => $"只有{string.Join('、', some.Select(Said))}的数据",
             };
 

@@ -21,12 +21,12 @@ internal sealed class OldDuplicateInbox(PlatformDb db, MainDatabase database) : 
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.DispatchTasks))
             return InboxSlice.Empty;
         var lines = await database.Rows(Sql, ReadItem, ct, $"{db.Caller.Division}%", (db.Now - Shown).ToUnixTimeMilliseconds());
-        return new([.. lines.Take(most)], lines.Count);
+        return new([.. lines.Take(max)], lines.Count);
     }
 
     private static InboxItem ReadItem(System.Data.Common.DbDataReader row)

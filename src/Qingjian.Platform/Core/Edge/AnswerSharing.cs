@@ -11,7 +11,7 @@ internal sealed class AnswerSharing(KeptAnswers kept, IConfiguration settings)
     public const string Setting = "Web:ShareAnswersFrom";
 
     private static readonly AsyncLocal<Request?> Running = new();
-    private readonly int least = settings.GetValue(Setting, 20);
+    private readonly int min = settings.GetValue(Setting, 20);
     private int pages;
 
     /// <summary>The present request, where it shares answers.</summary>
@@ -20,7 +20,7 @@ internal sealed class AnswerSharing(KeptAnswers kept, IConfiguration settings)
     public async Task Run(HttpContext http, RequestDelegate next)
     {
         var listens = http.Request.Path == "/api/live" ? 1 : 0;
-        var request = Running.Value = Interlocked.Add(ref pages, listens) >= least && listens == 0 ? Of(http) : null;
+        var request = Running.Value = Interlocked.Add(ref pages, listens) >= min && listens == 0 ? Of(http) : null;
         try
         {
             await next(http);

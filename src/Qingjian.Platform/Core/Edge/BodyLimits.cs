@@ -58,16 +58,16 @@ public static class BodyLimits
         }
         var endpoint = http.GetEndpoint();
         var small = IsSmall(endpoint) && !(endpoint?.Metadata.GetMetadata<KeyHolders>() is { } holders && await holders.HasKey(http));
-        var most = small ? Open : http.Features.Get<IHttpMaxRequestBodySizeFeature>()?.MaxRequestBodySize;
-        if (http.Request.ContentLength > most || (small && http.Request.ContentLength is null && !await Fits(http)))
+        var max = small ? Open : http.Features.Get<IHttpMaxRequestBodySizeFeature>()?.MaxRequestBodySize;
+        if (http.Request.ContentLength > max || (small && http.Request.ContentLength is null && !await Fits(http)))
         {
-            await Refuse(http, TooLarge(http, most));
+            await Refuse(http, TooLarge(http, max));
             return;
         }
         await next(http);
         // Where a body of unknown length outgrows the limit while it is bound, the framework sets the status and says nothing.
         if (http.Response is { StatusCode: StatusCodes.Status413PayloadTooLarge, HasStarted: false })
-            await TooLarge(http, most).ExecuteAsync(http);
+            await TooLarge(http, max).ExecuteAsync(http);
     }
 
     private static async Task<bool> Fits(HttpContext http)

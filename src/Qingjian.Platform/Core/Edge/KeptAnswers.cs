@@ -8,10 +8,10 @@ namespace Qingjian.Platform.Edge;
 internal sealed class KeptAnswers(TableWrites writes, IEnumerable<ViewOver> views, TimeProvider clock) : IDisposable
 {
     // Each person has one for every source of the inbox, and nearly all of those are empty.
-    private const int Most = 50_000;
+    private const int Max = 50_000;
 
     private readonly Dictionary<string, string[]> behind = views.ToDictionary(view => view.View, view => view.Tables);
-    private readonly MemoryCache slots = new(new MemoryCacheOptions { SizeLimit = Most });
+    private readonly MemoryCache slots = new(new MemoryCacheOptions { SizeLimit = Max });
 
     /// <param name="Value">Nobody changes it.</param>
     /// <param name="Moment">That of the writes before it was read.</param>

@@ -6,13 +6,13 @@ namespace Qingjian.Platform.Edge;
 internal static class ReadAhead
 {
     private const int Batch = 250,
-        MostBatches = 4;
+        MaxBatches = 4;
 
     /// <summary>The same rows. A fault of the reading is thrown at their end, and the reading has ended when the enumerator is disposed of.</summary>
     public static IEnumerable<T> Of<T>(IAsyncEnumerable<T> rows, CancellationToken ct)
     {
         using var left = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        using var ready = new BlockingCollection<T[]>(MostBatches);
+        using var ready = new BlockingCollection<T[]>(MaxBatches);
         var reading = Task.Run(Read, CancellationToken.None);
         try
         {

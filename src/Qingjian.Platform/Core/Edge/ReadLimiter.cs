@@ -17,7 +17,7 @@ internal sealed class ReadLimiter : IDisposable
         ThreadPool.GetMinThreads(out var workers, out var ports);
         ThreadPool.SetMinThreads(Math.Max(workers, 4 * cores + 12), ports);
 
-        static ConcurrencyLimiter AtOnce(int most) => new(new() { PermitLimit = most, QueueLimit = int.MaxValue });
+        static ConcurrencyLimiter AtOnce(int max) => new(new() { PermitLimit = max, QueueLimit = int.MaxValue });
     }
 
     /// <summary>A turn ends after so long, and its question goes on beside the next: nobody waits for an export.</summary>

@@ -17,14 +17,14 @@ public static class StepsAbout
     /// <param name="enterpriseId">The enterprise; the caller must be allowed to see it.</param>
     /// <param name="types">Kinds of thing that he may read, as in their steps.</param>
     /// <param name="until">Nothing after this moment; null for all.</param>
-    /// <param name="most">Steps wanted.</param>
+    /// <param name="max">Steps wanted.</param>
     /// <param name="ct">Cancels.</param>
     public static Task<List<StepAbout>> StepsOf(
         this ModuleDb db,
         string enterpriseId,
         IReadOnlyCollection<string> types,
         DateTimeOffset? until,
-        int most,
+        int max,
         CancellationToken ct
     )
     {
@@ -39,7 +39,7 @@ public static class StepsAbout
             select new StepAbout(step, entity.Kind, entity.Title, entity.Path)
         )
             .AsNoTracking()
-            .Take(most)
+            .Take(max)
             .ToListAsync(ct);
     }
 }

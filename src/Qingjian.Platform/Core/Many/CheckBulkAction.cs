@@ -8,7 +8,7 @@ namespace Qingjian.Platform.Many;
 /// <summary>Says for some things of any kinds what the caller can do to which of them, and why not to the others. It changes nothing.</summary>
 internal static class CheckBulkAction
 {
-    public const int Most = 1000;
+    public const int Max = 1000;
 
     internal sealed record Request(IReadOnlyList<string> Ids);
 
@@ -43,8 +43,8 @@ internal static class CheckBulkAction
 
     public static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(Request request, HttpContext http, PlatformDb db, CancellationToken ct)
     {
-        if (request.Ids.Count > Most)
-            return TooMany(Most, request.Ids.Count).ToProblem();
+        if (request.Ids.Count > Max)
+            return TooMany(Max, request.Ids.Count).ToProblem();
         db.Caller = db.Caller.InAllPosts();
         var (services, ids) = (http.RequestServices, request.Ids.Distinct().ToList());
         var types = await db.Set<TurnRow>().Where(row => ids.Contains(row.ObjectId)).Select(row => row.ObjectType).Distinct().ToListAsync(ct);
@@ -71,7 +71,7 @@ internal static class CheckBulkAction
         return TypedResults.Ok(new Answer(versions, offers));
     }
 
-    public static Refusal TooMany(int most, int asked) => Refusal.Of("too-many-things", $"一次最多{most}项，现在是{asked}项。请缩小范围，分几次办理。");
+    public static Refusal TooMany(int max, int asked) => Refusal.Of("too-many-things", $"一次最多{max}项，现在是{asked}项。请缩小范围，分几次办理。");
 
     // Ticking one more row, or asking again, does not draw anew.
     private static string Lot(PlatformDb db, string id) =>

@@ -8,7 +8,7 @@ namespace Qingjian.Platform.Many;
 /// one that is refused leaves the others as they are.</summary>
 internal static class RunBulkAction
 {
-    public const int Most = 200;
+    public const int Max = 200;
 
     /// <param name="Type">Kind of the things.</param>
     /// <param name="Act">Name of the act or chain, as the check gives it.</param>
@@ -26,8 +26,8 @@ internal static class RunBulkAction
 
     public static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(Request request, HttpContext http, CallerContext caller, CancellationToken ct)
     {
-        if (request.Things.Count > Most)
-            return CheckBulkAction.TooMany(Most, request.Things.Count).ToProblem();
+        if (request.Things.Count > Max)
+            return CheckBulkAction.TooMany(Max, request.Things.Count).ToProblem();
         // It writes nothing itself: the route of each act finds the post that allows it.
         caller.Current = caller.Current.InAllPosts();
         var kind = http.RequestServices.GetServices<IBulkActions>().FirstOrDefault(each => each.StateMachine.Type == request.Type);

@@ -44,7 +44,7 @@ internal sealed record PermissionsOfRole(Role Role, IReadOnlyList<Permission> Du
 internal static class MenuModule
 {
     private const string OffKey = "Menu:PartsOff";
-    private const int MostFavourites = 20,
+    private const int MaxFavourites = 20,
         LongestPath = 100;
 
     public static readonly SettingGroup Parts = new("parts", "停用的功能", OffKey);
@@ -102,8 +102,8 @@ internal static class MenuModule
     private static async Task<Results<NoContent, ProblemHttpResult>> Keep(NewFavourites request, PlatformDb db, CancellationToken ct)
     {
         List<string> paths = [.. request.Paths.Distinct()];
-        if (paths.Count > MostFavourites)
-            return Refusal.OfField("favourites-many", "paths", $"常用功能最多{MostFavourites}项，请先移出不常用的。").ToProblem();
+        if (paths.Count > MaxFavourites)
+            return Refusal.OfField("favourites-many", "paths", $"常用功能最多{MaxFavourites}项，请先移出不常用的。").ToProblem();
         if (paths.Exists(path => path is not ['/', ..] || path.Length > LongestPath))
             return Refusal.OfField("favourites-path", "paths", "常用功能须是本系统的页面，请在“全部功能”中选择。").ToProblem();
         var person = db.Caller.PersonId;

@@ -9,7 +9,7 @@ internal sealed record Candidate(string Thing, string Id, string Words);
 /// <summary>Asks the one search index for the newest things of the caller's area that have some words.</summary>
 internal sealed class Candidates(MainDatabase database, PlatformDb db, IEnterpriseNames names) : IIndexedIds
 {
-    private const int MostOfAKind = 1_000;
+    private const int MaxOfAKind = 1_000;
 
     // PostgreSQL finds all matches before it sorts them, so a common word is first looked for in so many of the newest rows.
     private const int Newest = 20_000;
@@ -20,14 +20,14 @@ internal sealed class Candidates(MainDatabase database, PlatformDb db, IEnterpri
     public async Task<List<string>> Of<T>(string text, CancellationToken ct)
     {
         var words = text.ToLowerInvariant().Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Select(SearchedText.Readings);
-        return (await Having([typeof(T).Name], words, MostOfAKind, ct)).ConvertAll(each => each.Id);
+        return (await Having([typeof(T).Name], words, MaxOfAKind, ct)).ConvertAll(each => each.Id);
     }
 
     /// <param name="entities">Names of the classes that he may read.</param>
     /// <param name="words">Each must stand somewhere, in one of its readings.</param>
-    /// <param name="most">How many are wanted.</param>
+    /// <param name="max">How many are wanted.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<List<Candidate>> Having(IReadOnlyList<string> entities, IEnumerable<IReadOnlyList<string>> words, int most, CancellationToken ct)
+    public async Task<List<Candidate>> Having(IReadOnlyList<string> entities, IEnumerable<IReadOnlyList<string>> words, int max, CancellationToken ct)
     {
         var (values, asked) = (new List<object>(), words.ToList());
         static string Pattern(string text) => $"%{string.Join('%', text.Split(' ').Select(Listing.Pattern))}%";
@@ -36,44 +36,44 @@ internal sealed class Candidates(MainDatabase database, PlatformDb db, IEnterpri
         // Whichever reading a row fits, it has the pairs that all of them share.
         var pairs = asked.SelectMany(readings => readings.Select(ListFilters.PairsOf).Aggregate(Enumerable.Intersect)).Distinct().ToList();
         if (pairs.Count == 0)
-            return await Read($"platform_search s WHERE {where} ORDER BY s.position DESC", most, values, ct);
+            return await Read($"platform_search s WHERE {where} ORDER BY s.position DESC", max, values, ct);
         if (database.Kind == StorageKind.Embedded)
         {
             var match = Value(values, string.Join(' ', pairs.Select(pair => Convert.ToHexString(Encoding.UTF8.GetBytes(pair)))));
             return await Read(
                 $"platform_search_pairs({match}) p CROSS JOIN platform_search s WHERE s.position = p.rowid AND {where} ORDER BY p.rowid DESC",
-                most,
+                max,
                 values,
                 ct
             );
         }
         var (border, found) = await AmongNewest(Newest);
         // One pair, such as the 12 of 12号, may stand in a tenth of all rows. To read on is then quicker than the index.
-        if (pairs.Count == 1 && found.Count > 0 && found.Count < most)
+        if (pairs.Count == 1 && found.Count > 0 && found.Count < max)
             (border, found) = await AmongNewest(10 * Newest);
-        if (found.Count == most)
+        if (found.Count == max)
             return found;
         var holds = $"search_holds(search_pairs(words), {Value(values, string.Join(' ', pairs))})";
         var indexed = $"SELECT * FROM platform_search s WHERE {holds} AND {InArea(values)} OFFSET 0";
         // Where the first hits are at hand, the others are only counted, and their order does not matter.
-        var order = found.Count < most / 3 ? "ORDER BY s.position DESC" : "";
-        return [.. found, .. await Read($"({indexed}) s WHERE s.position <= {border} AND {where} {order}", most - found.Count, values, ct)];
+        var order = found.Count < max / 3 ? "ORDER BY s.position DESC" : "";
+        return [.. found, .. await Read($"({indexed}) s WHERE s.position <= {border} AND {where} {order}", max - found.Count, values, ct)];
 
         async Task<(string, List<Candidate>)> AmongNewest(int rows)
         {
             var after = $"(SELECT max(position) - {rows} FROM platform_search)";
-            return (after, await Read($"platform_search s WHERE s.position > {after} AND {where} ORDER BY s.position DESC", most, values, ct));
+            return (after, await Read($"platform_search s WHERE s.position > {after} AND {where} ORDER BY s.position DESC", max, values, ct));
         }
     }
 
     /// <summary>The things of the enterprises that a word finds by a new name, which their older matters do not bear.</summary>
-    public async Task<List<Candidate>> OfRenamed(IReadOnlyList<string> entities, string word, int most, CancellationToken ct)
+    public async Task<List<Candidate>> OfRenamed(IReadOnlyList<string> entities, string word, int max, CancellationToken ct)
     {
         if (await names.RenamedTo(word, ct) is not { Count: > 0 } firms)
             return [];
         var values = new List<object>();
-        var where = string.Join(" AND ", [OfFirms(firms.Take(most), values), .. Reach(entities, values)]);
-        return await Read($"platform_search s WHERE {where} ORDER BY s.position DESC", most, values, ct);
+        var where = string.Join(" AND ", [OfFirms(firms.Take(max), values), .. Reach(entities, values)]);
+        return await Read($"platform_search s WHERE {where} ORDER BY s.position DESC", max, values, ct);
     }
 
     // Else the things of other counties and other firms would take the places of his own.
@@ -104,9 +104,9 @@ internal sealed class Candidates(MainDatabase database, PlatformDb db, IEnterpri
         return $"@p{values.Count - 1}";
     }
 
-    private Task<List<Candidate>> Read(string from, int most, List<object> values, CancellationToken ct) =>
+    private Task<List<Candidate>> Read(string from, int max, List<object> values, CancellationToken ct) =>
         database.Rows(
-            $"SELECT s.thing, s.thing_id, s.words FROM {from} LIMIT {most}",
+            $"SELECT s.thing, s.thing_id, s.words FROM {from} LIMIT {max}",
             row => new Candidate(row.GetString(0), row.GetString(1), row.GetString(2)),
             ct,
             [.. values]

@@ -17,27 +17,27 @@ internal sealed class MatterSearch(
     IServiceProvider services
 )
 {
-    private const int MostWords = 4,
+    private const int MaxWords = 4,
         LongestText = 60,
-        MostRelated = 20,
-        MostSources = 3,
-        MostCounted = 200;
+        MaxRelated = 20,
+        MaxSources = 3,
+        MaxCounted = 200;
 
     // The titles of the inbox, and what the bureau does next, are for its own people.
     private bool Official => db.Caller is { EnterpriseId: null, OnlyReports: false, IsOutside: false };
 
-    public async Task<FoundMatters> Find(string? typed, int most, CancellationToken ct)
+    public async Task<FoundMatters> Find(string? typed, int max, CancellationToken ct)
     {
         var text = UserInput.Text(typed);
         text = text[..Math.Min(text.Length, LongestText)];
-        var found = await Find(text, most, MostCounted, ct);
+        var found = await Find(text, max, MaxCounted, ct);
         // Texts are stored as they were written, and some keyboards write letters and digits in full width.
-        return found.Total == 0 && SearchedText.InFullWidth(text) is var wide && wide != text ? await Find(wide, most, MostCounted, ct) : found;
+        return found.Total == 0 && SearchedText.InFullWidth(text) is var wide && wide != text ? await Find(wide, max, MaxCounted, ct) : found;
     }
 
-    private async Task<FoundMatters> Find(string text, int most, int looked, CancellationToken ct)
+    private async Task<FoundMatters> Find(string text, int max, int looked, CancellationToken ct)
     {
-        string[] words = [.. text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Distinct().Take(MostWords)];
+        string[] words = [.. text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Distinct().Take(MaxWords)];
         if (words.Sum(word => word.Length) < 2)
             return new([], 0, [], [], []);
         var ending = words is [var one] && one.Any(char.IsDigit) ? SearchedText.Ending(one) : null;
@@ -56,11 +56,11 @@ internal sealed class MatterSearch(
             .ThenByDescending(rows => rows.Any(row => row.Box == InboxBox.Todo))
             .ThenByDescending(rows => rows.FirstOrDefault(row => row.Ordinal == 0)?.Since)
             .ThenBy(rows => rows.Key, StringComparer.Ordinal)
-            .Take(most);
+            .Take(max);
         var papers = await Papers([.. byKind[nameof(Paper)]], ct);
         // A word such as 举报 stands in many rows where no list searches it, and those must not crowd out the older hits.
-        if (cut && looked == MostCounted && entities.Count + papers.Count < MostCounted / 10)
-            return await Find(text, most, 10 * MostCounted, ct);
+        if (cut && looked == MaxCounted && entities.Count + papers.Count < MaxCounted / 10)
+            return await Find(text, max, 10 * MaxCounted, ct);
         var numbered = byKind.Where(some => readable.GetValueOrDefault(some.Key)?.List.OtherNumbers == true).SelectMany(some => some).ToHashSet();
         List<MatterHit> hits =
         [
@@ -68,21 +68,21 @@ internal sealed class MatterSearch(
                 .Concat(papers)
                 .Select(hit => (Hit: hit, Fit: numbered.Contains(hit.Id) ? fit[hit.Id] : Fit(hit.Numbers, ending)))
                 .OrderByDescending(each => each.Fit)
-                .Take(most)
+                .Take(max)
                 .Select(each => each.Hit with { ByNumber = each.Fit > 0 }),
         ];
         var counted = entities.CountBy(rows => readable.Values.First(kind => kind.Life?.Type == rows.First().ObjectType).Life!.Word);
         var (total, related) = (entities.Count + papers.Count, await Related(hits, ending, ct));
         return new(
             hits,
-            hits.Count < most ? hits.Count : total,
+            hits.Count < max ? hits.Count : total,
             related,
             [.. counted.OrderByDescending(each => each.Value).Select(each => new KindFound(each.Key, each.Value))],
             await Sources(hits.UnionBy(related, hit => hit.Id), ct)
         )
         {
             // That there are more is said only where he sees most of them.
-            More = cut && total >= MostCounted / 2,
+            More = cut && total >= MaxCounted / 2,
         };
     }
 
@@ -98,12 +98,12 @@ internal sealed class MatterSearch(
                     [
                         [$"{ending}\n", $"{ending}号\n"],
                     ],
-                    MostCounted,
+                    MaxCounted,
                     ct
                 )
             );
         foreach (var word in words)
-            all.AddRange(await index.OfRenamed(entities.FindAll(thing => thing != nameof(Paper)), word, MostCounted, ct));
+            all.AddRange(await index.OfRenamed(entities.FindAll(thing => thing != nameof(Paper)), word, MaxCounted, ct));
         return ([.. all.Distinct()], cut);
     }
 
@@ -132,7 +132,7 @@ internal sealed class MatterSearch(
     {
         var sources = new List<ConcernedSource>();
         var counted = hits.Select(hit => hit.EnterpriseId).OfType<string>().CountBy(id => id);
-        foreach (var (id, count) in counted.OrderByDescending(each => each.Value).Take(MostSources))
+        foreach (var (id, count) in counted.OrderByDescending(each => each.Value).Take(MaxSources))
             if (await names.Of(id, ct) is { } name)
                 sources.Add(new(id, name, count));
         return sources;
@@ -164,9 +164,9 @@ internal sealed class MatterSearch(
             ids.UnionWith(await relation.Of(start, ct));
         if (!meant.TrueForAll(hit => ids.Contains(hit.OwnerId ?? hit.Id)))
             return [];
-        var entities = await Hits((await Turns([.. ids], ct)).OrderBy(rows => rows.Key, StringComparer.Ordinal).Take(MostRelated), ct);
+        var entities = await Hits((await Turns([.. ids], ct)).OrderBy(rows => rows.Key, StringComparer.Ordinal).Take(MaxRelated), ct);
         var owners = entities.ConvertAll(entity => entity.Id);
-        var papers = await PaperHits(NumberedPapers().Where(paper => paper.ForParty && owners.Contains(paper.OwnerId)), MostRelated, ct);
+        var papers = await PaperHits(NumberedPapers().Where(paper => paper.ForParty && owners.Contains(paper.OwnerId)), MaxRelated, ct);
         return [.. entities.Concat(papers).Where(each => !meant.Exists(hit => hit.Id == each.Id))];
     }
 
@@ -203,14 +203,14 @@ internal sealed class MatterSearch(
 
     private IQueryable<Paper> NumberedPapers() => db.Set<Paper>().AsNoTracking().Where(paper => paper.Number != null);
 
-    private async Task<List<MatterHit>> PaperHits(IQueryable<Paper> papers, int most, CancellationToken ct) =>
+    private async Task<List<MatterHit>> PaperHits(IQueryable<Paper> papers, int max, CancellationToken ct) =>
         !db.Caller.May(ReadPaper.Reads)
             ? []
             : (
                 await papers
                     .OrderBy(paper => paper.Number!.Length)
                     .ThenByDescending(paper => paper.IssuedAt)
-                    .Take(most)
+                    .Take(max)
                     .Select(paper => new
                     {
                         paper.Id,

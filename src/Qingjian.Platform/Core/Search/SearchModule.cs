@@ -77,7 +77,7 @@ internal sealed record MatterHit(
 public static class SearchModule
 {
     private const int Usual = 12,
-        Most = 100;
+        Max = 100;
 
     internal static IServiceCollection AddMatterSearch(this IServiceCollection services) =>
         services
@@ -89,8 +89,8 @@ public static class SearchModule
             .AddScoped<MatterSearch>();
 
     internal static void MapMatterSearch(this IEndpointRouteBuilder app) =>
-        app.MapGet("/api/search/matters", (string? q, int? most, MatterSearch search, CancellationToken ct) =>
-                search.Find(q, Math.Clamp(most ?? Usual, 1, Most), ct)
+        app.MapGet("/api/search/matters", (string? q, int? max, MatterSearch search, CancellationToken ct) =>
+                search.Find(q, Math.Clamp(max ?? Usual, 1, Max), ct)
             )
             .Requires(Permission.SignedIn)
             .WithTags("search")

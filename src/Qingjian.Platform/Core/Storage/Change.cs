@@ -8,7 +8,7 @@ namespace Qingjian.Platform.Storage;
 internal sealed class Change
 {
     // More would not fit into the news between processes.
-    private const int MostIds = 150;
+    private const int MaxIds = 150;
     private const int IdLength = 32;
 
     /// <summary>Division codes; an empty one stands for the whole installation.</summary>
@@ -24,15 +24,15 @@ internal sealed class Change
     public bool Removes { get; set; }
 
     /// <summary>Whether it says where it happened, and was small enough to be noted whole.</summary>
-    internal bool IsKnown => Areas.Count > 0 && Ids.Count <= MostIds;
+    internal bool IsKnown => Areas.Count > 0 && Ids.Count <= MaxIds;
 
     /// <summary>Notes a commit that is about to be saved.</summary>
     public void Add(ModuleDb db, IReadOnlyList<EntityEntry> changed, IEnumerable<string> actedOn, IReadOnlyList<TurnRow> entries)
     {
-        Ids.UnionWith(actedOn.TakeWhile(_ => Ids.Count <= MostIds));
-        foreach (var entry in changed.TakeWhile(_ => Ids.Count <= MostIds))
+        Ids.UnionWith(actedOn.TakeWhile(_ => Ids.Count <= MaxIds));
+        foreach (var entry in changed.TakeWhile(_ => Ids.Count <= MaxIds))
             Add(entry);
-        if (Ids.Count > MostIds)
+        if (Ids.Count > MaxIds)
             return;
         // An act may change only what hangs on its thing.
         foreach (var entry in db.ChangeTracker.Entries<IStateful>().Where(each => each.State == EntityState.Unchanged && Ids.Contains(each.Entity.Id)))

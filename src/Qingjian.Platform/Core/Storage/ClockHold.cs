@@ -5,10 +5,10 @@ namespace Qingjian.Platform.Storage;
 public sealed class ClockHold(TimeProvider clock)
 {
     /// <summary>A machine may be off or asleep for so long, from the eve of the Spring Festival to the Lantern Festival.</summary>
-    public static readonly TimeSpan MostAhead = TimeSpan.FromDays(16);
+    public static readonly TimeSpan MaxAhead = TimeSpan.FromDays(16);
 
     /// <summary>No pause explains a step back; up to this it is a correction.</summary>
-    public static readonly TimeSpan MostBack = TimeSpan.FromHours(1);
+    public static readonly TimeSpan MaxBack = TimeSpan.FromHours(1);
 
     private static readonly AsyncLocal<ClockHold?> Watching = new();
     private volatile Trusted? trusted;
@@ -54,7 +54,7 @@ public sealed class ClockHold(TimeProvider clock)
     private ClockJump? Compare(Trusted last, Trusted now)
     {
         var expected = last.Time + clock.GetElapsedTime(last.Timer, now.Timer);
-        return now.Time - expected > MostAhead || expected - now.Time > MostBack ? new(expected, now.Time) : null;
+        return now.Time - expected > MaxAhead || expected - now.Time > MaxBack ? new(expected, now.Time) : null;
     }
 }
 

@@ -16,7 +16,7 @@ internal sealed partial class TableWrites : IDbCommandInterceptor, IDbTransactio
     // Writes to turns are told apart by their thing, and the latest of them are remembered.
     private const string Turns = "platform_turn";
     private const string TurnsOfThing = $"{Turns}:#";
-    private const int MostTurns = 10_000;
+    private const int MaxTurns = 10_000;
 
     private readonly ConcurrentDictionary<string, long> written = new(StringComparer.Ordinal);
     private readonly ConditionalWeakTable<DbContext, HashSet<string>> uncommitted = [];
@@ -44,7 +44,7 @@ internal sealed partial class TableWrites : IDbCommandInterceptor, IDbTransactio
                 turns.Enqueue((now, write[TurnsOfThing.Length..]));
             else if (write is not null)
                 written[write] = now;
-            if (turns.Count > MostTurns)
+            if (turns.Count > MaxTurns)
                 written[$"{Turns}:{Any}"] = Math.Max(Last($"{Turns}:{Any}"), turns.Dequeue().Moment);
             // Last, so that whoever sees this moment also sees what was written at it.
             Interlocked.Exchange(ref moment, now);

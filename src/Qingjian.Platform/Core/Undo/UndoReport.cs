@@ -10,8 +10,8 @@ namespace Qingjian.Platform.Undo;
 public sealed record UndoLine(string? Place, string Name, string? Path = null, string? Why = null, string? By = null, DateTimeOffset? At = null);
 
 /// <summary>Rows with the same fate: how many there are, and the first of them.</summary>
-/// <param name="most">How many are named.</param>
-public sealed class UndoLines(int most)
+/// <param name="max">How many are named.</param>
+public sealed class UndoLines(int max)
 {
     private readonly List<UndoLine> named = [];
 
@@ -26,16 +26,16 @@ public sealed class UndoLines(int most)
     {
         Count++;
         named.Insert(0, line);
-        if (named.Count > most)
-            named.RemoveAt(most);
+        if (named.Count > max)
+            named.RemoveAt(max);
     }
 }
 
 /// <summary>What taking an import back does, or would do.</summary>
 public sealed class UndoReport
 {
-    private const int MostNamed = 200,
-        MostStayingNamed = 5_000;
+    private const int MaxNamed = 200,
+        MaxStayingNamed = 5_000;
 
     /// <summary>Stored records that the import had made; one row of the file may have made several.</summary>
     public int Removed { get; private set; }
@@ -47,13 +47,13 @@ public sealed class UndoReport
     public int Kept { get; private set; }
 
     /// <summary>Rows of the file that made something new, which goes.</summary>
-    public UndoLines RemovedRows { get; } = new(MostNamed);
+    public UndoLines RemovedRows { get; } = new(MaxNamed);
 
     /// <summary>Rows that changed something, which stands as before.</summary>
-    public UndoLines RestoredRows { get; } = new(MostNamed);
+    public UndoLines RestoredRows { get; } = new(MaxNamed);
 
     /// <summary>Rows that were worked on since.</summary>
-    public UndoLines KeptRows { get; } = new(MostStayingNamed);
+    public UndoLines KeptRows { get; } = new(MaxStayingNamed);
 
     /// <summary>Rows that this call did not reach.</summary>
     public int Left { get; internal set; }

@@ -39,11 +39,11 @@ public sealed class UndoTraces
     /// <summary>Takes rows back, or only says what would become of them.</summary>
     /// <param name="importId">The import.</param>
     /// <param name="from">The <see cref="UndoReport.Next"/> of the call before; null to begin.</param>
-    /// <param name="most">It ends with the trace in which it reaches so many rows.</param>
+    /// <param name="max">It ends with the trace in which it reaches so many rows.</param>
     /// <param name="record">Makes the act of each commit; null for a preview.</param>
     /// <param name="report">Gets what became of each row.</param>
     /// <param name="ct">Cancels between commits.</param>
-    public async Task Run(string importId, long? from, int most, Func<AuditRecord>? record, UndoReport report, CancellationToken ct)
+    public async Task Run(string importId, long? from, int max, Func<AuditRecord>? record, UndoReport report, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(report);
         var first = from ?? long.MaxValue;
@@ -55,7 +55,7 @@ public sealed class UndoTraces
         var reached = 0;
         foreach (var trace in traces)
         {
-            if (reached >= most)
+            if (reached >= max)
                 (report.Next, report.Left) = (report.Next ?? trace.Position, report.Left + trace.Count);
             else if (record is not null)
                 await TakeBack(trace.Position, record, report, ct);

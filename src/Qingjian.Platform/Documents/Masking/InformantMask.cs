@@ -11,7 +11,7 @@ public sealed partial class InformantMask
         MobileDigits = 11,
         LongestPhone = 12,
         UniqueDoor = 5,
-        MostKnown = 60;
+        MaxKnown = 60;
 
     // Patterns for what is known of him.
     private readonly HashSet<string> known = [];
@@ -40,7 +40,7 @@ public sealed partial class InformantMask
         foreach (var each in Several(phone))
             mask.LearnPhone(each);
         foreach (var plain in texts.Select(PlainText.Of))
-        foreach (var piece in mask.Traces(plain).TakeWhile(_ => mask.known.Count < MostKnown))
+        foreach (var piece in mask.Traces(plain).TakeWhile(_ => mask.known.Count < MaxKnown))
             mask.Learn(piece.Kind, plain.Digits[piece.Start..piece.End]);
         return mask;
     }

@@ -20,9 +20,9 @@ public sealed record Quote(string Before, string Hidden, string After)
 /// for the whole process, because a column's converter knows no context.</summary>
 public static partial class StoredQuotes
 {
-    private const int LeastSide = 2,
-        LeastBare = 5,
-        LeastWithContext = 4;
+    private const int MinSide = 2,
+        MinBare = 5,
+        MinWithContext = 4;
 
     /// <param name="Words">What is looked for.</param>
     /// <param name="Start">Where the hidden part begins in it.</param>
@@ -126,13 +126,13 @@ public static partial class StoredQuotes
     private static IEnumerable<Form> FormsOf(Quote quote)
     {
         var (before, hidden, after) = quote;
-        if (before.Length >= LeastSide)
+        if (before.Length >= MinSide)
             yield return new(before + hidden, before.Length, hidden.Length);
-        if (after.Length >= LeastSide)
+        if (after.Length >= MinSide)
             yield return new(hidden + after, 0, hidden.Length);
         var all = before + hidden + after;
-        if (before.Length < LeastSide && after.Length < LeastSide && (all != hidden || all.Length >= LeastBare))
-            yield return new(all, before.Length, hidden.Length, Whole: all.Length < LeastWithContext);
+        if (before.Length < MinSide && after.Length < MinSide && (all != hidden || all.Length >= MinBare))
+            yield return new(all, before.Length, hidden.Length, Whole: all.Length < MinWithContext);
     }
 
     [GeneratedRegex(

@@ -5,7 +5,7 @@ namespace Qingjian.Platform.Ofd;
 internal sealed class EmbeddedFonts(string tag)
 {
     // The character map of a font has room for a little more.
-    private const int MostGlyphs = 8000;
+    private const int MaxGlyphs = 8000;
 
     private readonly List<(string Source, string Name, SortedDictionary<int, Glyph> Glyphs)> fonts = [];
 
@@ -16,7 +16,7 @@ internal sealed class EmbeddedFonts(string tag)
     {
         var (code, glyph) = (char.ConvertToUtf32(letter.Text, 0), letter.Glyph);
         foreach (var (source, name, glyphs) in fonts)
-            if (source == glyph.Font && (glyphs.TryGetValue(code, out var there) ? there == glyph : glyphs.Count < MostGlyphs && glyphs.TryAdd(code, glyph)))
+            if (source == glyph.Font && (glyphs.TryGetValue(code, out var there) ? there == glyph : glyphs.Count < MaxGlyphs && glyphs.TryAdd(code, glyph)))
                 return name;
         // Windows allows a name 31 characters.
         var family = string.Concat(glyph.Font.Where(char.IsAsciiLetter).DefaultIfEmpty('F').Take(20));

@@ -24,7 +24,7 @@ internal static class TrueTypeFile
         List<byte> outlines = [],
             offsets = [.. Longs(0, 0)],
             metrics = [.. Shorts(Em, 0)];
-        var (left, low, right, high, widest, mostPoints, mostContours) = (0, -Descent, Em, Ascent, Em, 0, 0);
+        var (left, low, right, high, widest, maxPoints, maxContours) = (0, -Descent, Em, Ascent, Em, 0, 0);
         foreach (var glyph in glyphs.Values)
         {
             var contours = Contours(glyph.Outline);
@@ -36,7 +36,7 @@ internal static class TrueTypeFile
             metrics.AddRange(Shorts(Units(glyph.Advance), box[0]));
             (left, low, right, high) = (Math.Min(left, box[0]), Math.Min(low, box[1]), Math.Max(right, box[2]), Math.Max(high, box[3]));
             widest = Math.Max(widest, Units(glyph.Advance));
-            (mostPoints, mostContours) = (Math.Max(mostPoints, points.Count), Math.Max(mostContours, contours.Count));
+            (maxPoints, maxContours) = (Math.Max(maxPoints, points.Count), Math.Max(maxContours, contours.Count));
         }
         var (codes, count) = (glyphs.Keys.ToList(), glyphs.Count + 1);
         return Joined([
@@ -47,7 +47,7 @@ internal static class TrueTypeFile
             ("hhea", Shorts(1, 0, Ascent, -Descent, 0, widest, left, 0, right, 1, 0, 0, 0, 0, 0, 0, 0, count)),
             ("hmtx", [.. metrics]),
             ("loca", [.. offsets]),
-            ("maxp", [.. Shorts(1, 0, count, mostPoints, mostContours, 0, 0, 1), .. new byte[16]]),
+            ("maxp", [.. Shorts(1, 0, count, maxPoints, maxContours, 0, 0, 1), .. new byte[16]]),
             ("name", Names(name)),
             ("post", [.. Longs(0x30000), .. new byte[28]]),
         ]);

@@ -10,11 +10,11 @@ internal sealed class FontInbox(PaperFaces faces, CallerContext caller, TimeProv
 {
     public IReadOnlyList<string> Kinds { get; } = ["系统"];
 
-    public Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !caller.Current.May(Permission.ManageSettings) || !faces.NoneInstalled)
             return Task.FromResult(InboxSlice.Empty);
         var line = new InboxItem("系统", "fonts", PaperFaces.NoFont, "安装中文字体", "系统自检", clock.GetUtcNow(), null, "待处理", "/settings?open=fonts");
-        return Task.FromResult(new InboxSlice(most > 0 ? [line] : [], 1));
+        return Task.FromResult(new InboxSlice(max > 0 ? [line] : [], 1));
     }
 }

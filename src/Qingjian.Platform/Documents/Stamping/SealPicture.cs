@@ -10,14 +10,14 @@ public sealed record SealPicture(byte[] Png, int Millimetres = SealPicture.Usual
 {
     /// <summary>Widths in millimetres.</summary>
     public const int Usual = 42,
-        Least = 15,
-        Most = 60;
+        Min = 15,
+        Max = 60;
 
     // 300 to the inch at the usual width.
     private const uint Pixels = 496;
 
     internal static Refusal? RefuseWidth(int millimetres) =>
-        millimetres is < Least or > Most ? Refusal.OfField("seal-size", "millimetres", $"印章的直径应在 {Least} 到 {Most} 毫米之间，请按实物印章填写。") : null;
+        millimetres is < Min or > Max ? Refusal.OfField("seal-size", "millimetres", $"印章的直径应在 {Min} 到 {Max} 毫米之间，请按实物印章填写。") : null;
 
     /// <param name="ink">White where the seal prints, black elsewhere.</param>
     internal static SealPicture Of(MagickImage ink, int millimetres)
@@ -58,7 +58,7 @@ public sealed record SealPicture(byte[] Png, int Millimetres = SealPicture.Usual
     }
 
     /// <summary>Whether the size that an issued seal states can be meant in millimetres.</summary>
-    internal static bool HasSize(IssuedSeal seal) => seal is { Width: >= Least and <= Most, Height: >= Least and <= Most };
+    internal static bool HasSize(IssuedSeal seal) => seal is { Width: >= Min and <= Max, Height: >= Min and <= Max };
 
     private static byte[] AsPng(byte[] rgba, MagickImage size)
     {

@@ -9,7 +9,7 @@ public static class SealScan
 {
     // In pixels. At the longest side, a seal on a whole A4 sheet keeps about 300 to the inch.
     private const int LongestSide = 3500,
-        LeastSide = 140;
+        MinSide = 140;
 
     // Of 255: what is less red is paper.
     private const int Faint = 36;
@@ -48,7 +48,7 @@ public static class SealScan
             box = PageBox.Around(patches.Where(patch => patch.Within(before).Area > 0));
         }
         var (width, height) = ((int)box.Width, (int)box.Height);
-        if (Math.Max(width, height) < LeastSide)
+        if (Math.Max(width, height) < MinSide)
             return Refused("seal-picture-small", "图片里的印章太小，盖出来看不清。请用 300 dpi 扫描，或者靠近一些拍照。");
         var levels = new byte[width * height];
         for (var row = 0; row < height; row++)

@@ -3,12 +3,12 @@ namespace Qingjian.Platform.Files.Containers;
 /// <summary>MP4, MOV and M4A, with one index or in fragments.</summary>
 internal static class IsoMedia
 {
-    private const int MostTracks = 32;
+    private const int MaxTracks = 32;
 
     public static MediaFacts Walk(Tape tape)
     {
         var movie = Boxes(tape).FirstOrDefault(static box => box.Name == "moov") ?? throw UnopenableException.NoIndex();
-        var tracks = movie.Within().Where(static box => box.Name == "trak").Take(MostTracks).Select(Track.Of).OfType<Track>().ToList();
+        var tracks = movie.Within().Where(static box => box.Name == "trak").Take(MaxTracks).Select(Track.Of).OfType<Track>().ToList();
         var main = tracks.Find(static track => track.IsFilm) ?? tracks.FirstOrDefault() ?? throw UnopenableException.Hollow();
         var indexed = tracks.Max(static track => track.IndexedSeconds());
         var length = Tape.Lasting(indexed + (FragmentTicks(tape, movie, main.Id) / main.Scale));

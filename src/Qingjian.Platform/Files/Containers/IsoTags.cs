@@ -3,13 +3,13 @@ namespace Qingjian.Platform.Files.Containers;
 /// <summary>Time, place and device in an MP4 or MOV, in the ways of Apple, Android, 3GPP and drones.</summary>
 internal static partial class IsoTags
 {
-    private const int MostTags = 200;
+    private const int MaxTags = 200;
     private static readonly DateTimeOffset Epoch = new(1904, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
     public static MediaFacts Read(Box movie, TimeSpan length)
     {
         var user = movie.Find("udta");
-        var tags = Plain(user).Concat(Listed(movie.Find("meta"))).Concat(Listed(user?.Find("meta"))).Take(MostTags).ToList();
+        var tags = Plain(user).Concat(Listed(movie.Find("meta"))).Concat(Listed(user?.Find("meta"))).Take(MaxTags).ToList();
         string? Tag(params string[] names) => names.Select(name => tags.Find(tag => tag.Name == name).Value).FirstOrDefault(static text => text?.Length > 0);
 
         var (longitude, latitude) = PlaceOf(Tag("com.apple.quicktime.location.ISO6709", "©xyz", "location")) ?? PlaceOf(user?.Find("loci")) ?? (0, 0);
@@ -37,8 +37,8 @@ internal static partial class IsoTags
         if (meta is null || meta.End - meta.Start < 8)
             yield break;
         // In MP4 it begins with a version, in MOV at once with a box.
-        var parts = meta.Within(meta.Number(0) == 0 ? 4 : 0).Take(MostTags).ToList();
-        var keys = parts.Find(static box => box.Name == "keys")?.Within(8).Take(MostTags).Select(static key => key.Text(0)).ToList() ?? [];
+        var parts = meta.Within(meta.Number(0) == 0 ? 4 : 0).Take(MaxTags).ToList();
+        var keys = parts.Find(static box => box.Name == "keys")?.Within(8).Take(MaxTags).Select(static key => key.Text(0)).ToList() ?? [];
         foreach (var item in parts.Find(static box => box.Name == "ilst")?.Within() ?? [])
             if (item.Find("data") is { } data)
                 yield return (item.Name[0] == 0 ? keys.ElementAtOrDefault(item.Name[3] - 1) ?? "" : item.Name, data.Text(8));

@@ -10,14 +10,14 @@ namespace Qingjian.Platform.EvidenceLog;
 [Job("审计记录存证")]
 internal sealed class AuditBatches(PlatformDb db, TimeProvider clock) : IRecurring
 {
-    private const int Most = 1000;
+    private const int Max = 1000;
 
     // PostgreSQL may commit a lower position after a higher one; a record can be late by far fewer than this many.
     private const long LateBy = 10_000;
 
     public async Task Run(CancellationToken ct)
     {
-        while (await Next(ct) == Most) { }
+        while (await Next(ct) == Max) { }
     }
 
     /// <summary>Enters the next batch; returns how many records it holds.</summary>
@@ -29,7 +29,7 @@ internal sealed class AuditBatches(PlatformDb db, TimeProvider clock) : IRecurri
             .Audit.AsNoTracking()
             .Where(r => r.Position > low && !batched.Contains(r.Position))
             .OrderBy(r => r.Position)
-            .Take(Most)
+            .Take(Max)
             .ToListAsync(ct);
         if (rows.Count == 0)
             return 0;

@@ -10,7 +10,7 @@ internal static class PreferBackground
 {
     private const string Preference = "respond-async";
     private const int UsualSeconds = 3,
-        MostSeconds = 60;
+        MaxSeconds = 60;
 
     public static Task Run(HttpContext http, RequestDelegate next)
     {
@@ -55,7 +55,7 @@ internal static class PreferBackground
             return null;
         var asked = Array.Find(preferences, each => each.StartsWith("wait=", StringComparison.OrdinalIgnoreCase))?["wait=".Length..];
         return TimeSpan.FromSeconds(
-            int.TryParse(asked, NumberStyles.None, CultureInfo.InvariantCulture, out var seconds) ? Math.Min(seconds, MostSeconds) : UsualSeconds
+            int.TryParse(asked, NumberStyles.None, CultureInfo.InvariantCulture, out var seconds) ? Math.Min(seconds, MaxSeconds) : UsualSeconds
         );
     }
 }

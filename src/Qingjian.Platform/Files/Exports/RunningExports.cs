@@ -15,9 +15,9 @@ internal sealed class RunningExports(
     ILogger<RunningExports> log
 ) : IHostedService
 {
-    public const int MostOfPerson = 2,
-        MostInAll = 4,
-        MostKept = 20;
+    public const int MaxOfPerson = 2,
+        MaxInAll = 4,
+        MaxKept = 20;
 
     private static readonly TimeSpan ReportEvery = TimeSpan.FromSeconds(1);
     private readonly ConcurrentDictionary<string, Task> running = [];
@@ -50,12 +50,12 @@ internal sealed class RunningExports(
                 BegunAt = db.Now,
                 StoredAs = NewId.Make(),
             };
-            if (await db.OwnExports().CountAsync() >= MostKept)
-                return Refusal.Of("exports-kept", $"“我的导出”最多保留{MostKept}份。请在页面顶部打开它，删除不再需要的，再重新导出。");
-            if (!await HoldOne(Enumerable.Range(0, MostOfPerson).Select(place => $"export place {place} of {export.PersonId}")))
-                return Refusal.Of("exports-running", $"您已有{MostOfPerson}份表格正在导出。请等它们完成，或者在页面顶部的“我的导出”中取消一份。");
-            if (!await HoldOne(Enumerable.Range(0, MostInAll).Select(place => $"export place {place}")) || !await HoldOne([KeptExport.LeaseOf(export.Id)]))
-                return Refusal.Of("exports-busy", $"系统最多同时导出{MostInAll}份大表，现在已满。请稍后再试，或者缩小筛选范围。");
+            if (await db.OwnExports().CountAsync() >= MaxKept)
+                return Refusal.Of("exports-kept", $"“我的导出”最多保留{MaxKept}份。请在页面顶部打开它，删除不再需要的，再重新导出。");
+            if (!await HoldOne(Enumerable.Range(0, MaxOfPerson).Select(place => $"export place {place} of {export.PersonId}")))
+                return Refusal.Of("exports-running", $"您已有{MaxOfPerson}份表格正在导出。请等它们完成，或者在页面顶部的“我的导出”中取消一份。");
+            if (!await HoldOne(Enumerable.Range(0, MaxInAll).Select(place => $"export place {place}")) || !await HoldOne([KeptExport.LeaseOf(export.Id)]))
+                return Refusal.Of("exports-busy", $"系统最多同时导出{MaxInAll}份大表，现在已满。请稍后再试，或者缩小筛选范围。");
             db.Add(export);
             await db.Commit(new AuditRecord("export.background", "list", export.Id, $"转入后台导出{export.Title}"), CancellationToken.None);
             var work = running[export.Id] = Task.Run(() => Follow(export, call, held));

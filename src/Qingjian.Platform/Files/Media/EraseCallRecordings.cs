@@ -9,7 +9,7 @@ namespace Qingjian.Platform.Media;
 [Job("删除过期的连线录像", InEach = NodeRoles.Web | NodeRoles.Worker)]
 internal sealed class EraseCallRecordings(MediaProcess process, TimeProvider clock) : IRecurring
 {
-    private const long MostBytes = 20L << 30;
+    private const long MaxBytes = 20L << 30;
 
     // They give way after the recordings of cameras, and before uploads and backups are refused.
     private const int Reserves = 2;
@@ -24,10 +24,10 @@ internal sealed class EraseCallRecordings(MediaProcess process, TimeProvider clo
             foreach (var call in recordings.GetDirectories("call-*").Where(call => call.LastWriteTimeUtc < clock.GetUtcNow().AddDays(-1)))
                 call.Delete(recursive: true);
         if (recordings.Exists)
-            Trim(recordings.FullName, clock.GetUtcNow(), MostBytes, () => DiskReserve.HasRoom(recordings.FullName, 0, Reserves));
+            Trim(recordings.FullName, clock.GetUtcNow(), MaxBytes, () => DiskReserve.HasRoom(recordings.FullName, 0, Reserves));
         return Task.CompletedTask;
     }
 
-    internal static void Trim(string folder, DateTimeOffset now, long mostBytes, Func<bool> diskHasRoom) =>
-        RecordingFiles.Trim(folder, "call-", (written, total) => now - written < Spared || (total <= mostBytes && diskHasRoom()));
+    internal static void Trim(string folder, DateTimeOffset now, long maxBytes, Func<bool> diskHasRoom) =>
+        RecordingFiles.Trim(folder, "call-", (written, total) => now - written < Spared || (total <= maxBytes && diskHasRoom()));
 }

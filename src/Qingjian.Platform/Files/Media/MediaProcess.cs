@@ -22,7 +22,7 @@ internal sealed partial class MediaProcess(
     ILogger<MediaProcess> log
 ) : BackgroundService
 {
-    private const int MostFaults = 5000,
+    private const int MaxFaults = 5000,
         SilentSweepsAllowed = 4;
 
     private readonly ConcurrentDictionary<string, string> faults = new(StringComparer.Ordinal);
@@ -138,7 +138,7 @@ internal sealed partial class MediaProcess(
     {
         if (LastFault(path) != text)
             log.LogWarning("MediaMTX {Path}: {Text}", path, text);
-        if (faults.Count > MostFaults)
+        if (faults.Count > MaxFaults)
             faults.Clear();
         faults[path] = text;
     }

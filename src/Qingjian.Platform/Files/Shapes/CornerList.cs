@@ -55,7 +55,7 @@ internal static partial class CornerList
     // A longitude of China is never one of its latitudes, so that a wrong layout does not fit.
     private static Coordinate[] Corners(List<double> numbers)
     {
-        if (numbers.Count > 4 * Outlines.MostCorners)
+        if (numbers.Count > 4 * Outlines.MaxCorners)
             throw new ShapeException(Outlines.TooLarge);
         foreach (var (size, counted) in Layouts.Where(layout => numbers.Count % layout.Size == 0))
         {

@@ -68,7 +68,7 @@ internal static class EsriShapes
                     throw new ShapeException(ShapeReader.Unreadable);
             at = content + (int)length;
         }
-        if (records > ShapeReader.MostShapes || shp.Length / 16 > ShapeReader.MostCorners)
+        if (records > ShapeReader.MaxShapes || shp.Length / 16 > ShapeReader.MaxCorners)
             throw new ShapeException(ShapeReader.TooLarge);
 
         int Number(int at) => BinaryPrimitives.ReadInt32LittleEndian(shp.AsSpan(at));

@@ -9,7 +9,7 @@ internal static class GpxShapes
     public static ShapeLayer Read(XElement root)
     {
         var entities = root.Elements().Where(each => each.Name.LocalName is "trk" or "rte" or "wpt").ToList();
-        return entities.Count > ShapeReader.MostShapes
+        return entities.Count > ShapeReader.MaxShapes
             ? throw new ShapeException(ShapeReader.TooLarge)
             : CoordinateSystem.Undeclared.ToDegrees(entities.ConvertAll(entity => new Shape(Properties(entity), ClosingFactory.OrNone(() => GeometryOf(entity)))));
     }

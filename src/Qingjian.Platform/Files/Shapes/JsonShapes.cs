@@ -13,9 +13,9 @@ internal static class JsonShapes
         var topology = Type(root) == "Topology" ? new Topology(root) : null;
         List<JsonElement> features =
             topology is not null ? [.. root.GetProperty("objects").EnumerateObject().SelectMany(named => Members(named.Value))]
-            : root.TryGetProperty("features", out var many) ? [.. many.EnumerateArray().Take(ShapeReader.MostShapes + 1)]
+            : root.TryGetProperty("features", out var many) ? [.. many.EnumerateArray().Take(ShapeReader.MaxShapes + 1)]
             : [.. Members(root)];
-        if (features.Count > ShapeReader.MostShapes)
+        if (features.Count > ShapeReader.MaxShapes)
             throw new ShapeException(ShapeReader.TooLarge);
         var shapes = features.ConvertAll(feature => new Shape(
             Properties(feature),
@@ -38,7 +38,7 @@ internal static class JsonShapes
     private static string? Type(JsonElement of) => Member(of, "type")?.ToString();
 
     private static IEnumerable<JsonElement> Members(JsonElement of) =>
-        Type(of) == "GeometryCollection" ? of.GetProperty("geometries").EnumerateArray().Take(ShapeReader.MostShapes + 1) : [of];
+        Type(of) == "GeometryCollection" ? of.GetProperty("geometries").EnumerateArray().Take(ShapeReader.MaxShapes + 1) : [of];
 
     private static Dictionary<string, string> Properties(JsonElement feature)
     {
@@ -98,7 +98,7 @@ internal static class JsonShapes
             foreach (var number in numbers.EnumerateArray().Select(each => each.GetInt32()))
             {
                 var arc = arcs[number < 0 ? ~number : number];
-                if ((corners += arc.Length) > ShapeReader.MostCorners)
+                if ((corners += arc.Length) > ShapeReader.MaxCorners)
                     throw new ShapeException(ShapeReader.TooLarge);
                 line.AddRange((number < 0 ? Enumerable.Reverse(arc) : arc).Skip(line.Count > 0 ? 1 : 0));
             }

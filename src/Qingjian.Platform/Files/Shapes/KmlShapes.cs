@@ -23,7 +23,7 @@ internal static partial class KmlShapes
         var marks = Within(file, "Placemark").ToList();
         if (marks.Count == 0 && Within(file, "NetworkLink").Any())
             throw new ShapeException(Refusal.Of("shape-linked", "这个文件只是指向别处的链接，里面没有图形。请在地图软件里把图形本身另存为 KML。"));
-        return marks.Count > ShapeReader.MostShapes
+        return marks.Count > ShapeReader.MaxShapes
             ? throw new ShapeException(ShapeReader.TooLarge)
             : CoordinateSystem.Undeclared.ToDegrees(marks.ConvertAll(mark => new Shape(Properties(mark), ClosingFactory.OrNone(() => GeometryOf(mark)))));
     }

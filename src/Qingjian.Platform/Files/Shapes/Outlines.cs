@@ -12,10 +12,10 @@ namespace Qingjian.Platform.Shapes;
 public static class Outlines
 {
     /// <summary>Most corners of one area or line.</summary>
-    public const int MostCorners = 200_000;
+    public const int MaxCorners = 200_000;
 
     /// <summary>Most rings or lines of one.</summary>
-    internal const int MostParts = 5_000;
+    internal const int MaxParts = 5_000;
 
     /// <summary>Ends that lie this near meet: about a metre, in degrees.</summary>
     private const double Meeting = 1e-5;
@@ -27,7 +27,7 @@ public static class Outlines
     private const double LoopShare = 0.01;
 
     internal static Refusal TooLarge { get; } =
-        Refusal.Of("shape-too-large", $"一个图形最多{MostCorners / 10_000}万个点、{MostParts}块，请先抽稀，或者分成几个图形。");
+        Refusal.Of("shape-too-large", $"一个图形最多{MaxCorners / 10_000}万个点、{MaxParts}块，请先抽稀，或者分成几个图形。");
 
     /// <summary>The union of the polygons, each without its holes. Where there are only lines, they have to close.</summary>
     public static Outcome<Geometry> Area(Geometry drawn)
@@ -79,8 +79,8 @@ public static class Outlines
     /// <summary>Polygons of rings that do not say which is a hole: one that lies within another is, and one within a hole is land again.</summary>
     internal static MultiPolygon Nested(IEnumerable<Coordinate[]> rings)
     {
-        var all = rings.Take(MostParts + 1).Select(ring => ClosingFactory.Polygon([ring])).ToList();
-        if (all.Count > MostParts)
+        var all = rings.Take(MaxParts + 1).Select(ring => ClosingFactory.Polygon([ring])).ToList();
+        if (all.Count > MaxParts)
             throw new ShapeException(TooLarge);
         var (areas, outer) = (all.ConvertAll(ring => ring.Area), new int?[all.Count]);
         var mended = all.ConvertAll(ring => new Lazy<Geometry>(() => GeometryFixer.Fix(ring)));
@@ -116,7 +116,7 @@ public static class Outlines
     private static Outcome<Geometry> Rounded(Geometry geometry)
     {
         ArgumentNullException.ThrowIfNull(geometry);
-        if (geometry.NumPoints > MostCorners || LinearComponentExtracter.GetLines(geometry).Count > MostParts)
+        if (geometry.NumPoints > MaxCorners || LinearComponentExtracter.GetLines(geometry).Count > MaxParts)
             return TooLarge;
         if (geometry.Coordinates.FirstOrDefault(corner => !new Coordinates(corner.X, corner.Y).AreInChina) is { } strange)
             return Abroad(strange);

@@ -7,21 +7,21 @@ namespace Qingjian.Platform.Shapes;
 public static class ShapeReader
 {
     /// <summary>Most features of one file.</summary>
-    public const int MostShapes = 50_000;
+    public const int MaxShapes = 50_000;
 
     /// <summary>Most corners of all features together.</summary>
-    internal const int MostCorners = 3_000_000;
+    internal const int MaxCorners = 3_000_000;
 
     private const int LargestFile = 30 << 20;
-    private const long MostUnpacked = 120L << 20;
-    private const int MostLayers = 20;
+    private const long MaxUnpacked = 120L << 20;
+    private const int MaxLayers = 20;
     private static readonly string[] Endings = [".shp", ".kml", ".gpx", ".geojson", ".topojson", ".json"];
 
     internal static Refusal Unreadable { get; } =
         Refusal.Of("shape-unreadable", "读不出这个文件里的图形。请选择 GeoJSON、TopoJSON、KML、KMZ、GPX 文件，或者把 Shapefile 的各个文件压成一个 zip。");
 
     internal static Refusal TooLarge { get; } =
-        Refusal.Of("shape-too-large", $"文件太大：一次最多{MostShapes}个图形、{MostCorners / 10_000}万个点。请只导出本地区，或者先抽稀再导出。");
+        Refusal.Of("shape-too-large", $"文件太大：一次最多{MaxShapes}个图形、{MaxCorners / 10_000}万个点。请只导出本地区，或者先抽稀再导出。");
 
     internal static Refusal NoSystem { get; } =
         Refusal.Of(
@@ -104,18 +104,18 @@ public static class ShapeReader
         using var zip = new ZipArchive(new MemoryStream(file), ZipArchiveMode.Read);
         // macOS adds a second entry of the same ending for each file.
         var entries = zip.Entries.Where(entry => !entry.Name.StartsWith("._", StringComparison.Ordinal)).ToList();
-        var room = Math.Min(MostUnpacked, (8L << 20) + (100L * file.Length));
+        var room = Math.Min(MaxUnpacked, (8L << 20) + (100L * file.Length));
         var (ending, found) = Endings
             .Select(end => (End: end, Found: entries.FindAll(entry => entry.Name.EndsWith(end, StringComparison.OrdinalIgnoreCase))))
             .FirstOrDefault(each => each.Found.Count > 0);
         if (found is null)
             throw new ShapeException(entries.Exists(entry => entry.Name.EndsWith(".gdbtable", StringComparison.OrdinalIgnoreCase)) ? Database : Unreadable);
-        if (found.Count > MostLayers)
-            throw new ShapeException(Refusal.Of("shape-layers", $"压缩包里有{found.Count}个图层，一次最多{MostLayers}个。请只把要用的图层压在一起。"));
+        if (found.Count > MaxLayers)
+            throw new ShapeException(Refusal.Of("shape-layers", $"压缩包里有{found.Count}个图层，一次最多{MaxLayers}个。请只把要用的图层压在一起。"));
         var layers = found.ConvertAll(entry =>
             ending == ".shp" ? EsriShapes.Read(Unpack(entry), Beside(entry, ".dbf"), Beside(entry, ".prj")) : FromText(EncodedText.Read(Unpack(entry)) ?? "")
         );
-        return layers.Sum(layer => layer.Shapes.Count) > MostShapes
+        return layers.Sum(layer => layer.Shapes.Count) > MaxShapes
             ? throw new ShapeException(TooLarge)
             : new(
                 [.. layers.SelectMany(layer => layer.Shapes)],

@@ -9,12 +9,12 @@ namespace Qingjian.Platform.Sheets;
 /// <summary>Reads workbooks of every age: xlsx, xlsb and the xls that older systems still send.</summary>
 internal static class BookSheets
 {
-    private const int MostParts = 1000,
+    private const int MaxParts = 1000,
         LastRow = 1 << 20,
         LastColumn = 1 << 14;
 
     // Of all sheets together, the empty ones between values too: a few bytes may name a far cell.
-    private const long MostCells = 40_000_000;
+    private const long MaxCells = 40_000_000;
 
     /// <summary>The visible sheets that hold anything. Formulas are never run: their last value is read.</summary>
     public static Outcome<List<SheetTable>> Read(Stream content, SheetBudget budget)
@@ -27,10 +27,10 @@ internal static class BookSheets
             // A small file may unpack to a flood: what it says of itself is added up first. No part is inflated beyond what it says.
             using var zip = new ZipArchive(content, ZipArchiveMode.Read, leaveOpen: true);
             var unpacked = zip.Entries.Sum(part => (double)Math.Max(part.Length, part.CompressedLength));
-            if (zip.Entries.Count > MostParts || unpacked > SheetBudget.MostUnpacked)
+            if (zip.Entries.Count > MaxParts || unpacked > SheetBudget.MaxUnpacked)
                 return Refusal.Of(
                     "sheet-too-large",
-                    $"文件解开后超过{SheetBudget.MostUnpacked >> 20} MB，或者部件多于{MostParts}个。请删去图片和用不到的工作表，或者分成几个文件上传。"
+                    $"文件解开后超过{SheetBudget.MaxUnpacked >> 20} MB，或者部件多于{MaxParts}个。请删去图片和用不到的工作表，或者分成几个文件上传。"
                 );
             if (unpacked > budget.Most)
                 return SheetBudget.Spent;
@@ -55,8 +55,8 @@ internal static class BookSheets
                 if (book.VisibleState != "visible")
                     continue;
                 var survey = surveys.GetValueOrDefault(book.Name ?? "") ?? new(book.RowCount, []);
-                cells += (long)survey.Rows * Math.Clamp(book.FieldCount, 1, SheetReader.MostColumns);
-                if (survey.Rows > LastRow || book.FieldCount > LastColumn || cells > MostCells)
+                cells += (long)survey.Rows * Math.Clamp(book.FieldCount, 1, SheetReader.MaxColumns);
+                if (survey.Rows > LastRow || book.FieldCount > LastColumn || cells > MaxCells)
                     return Refusal.Of("sheet-too-large", "表格的范围太大，多半是很远的地方还有单元格。请只把有内容的部分复制到新的工作簿，再上传。");
                 if (!Rows(book, survey, new(from1904), budget).Try(out var rows, out var why))
                     return why;
@@ -79,7 +79,7 @@ internal static class BookSheets
     private static Outcome<List<SheetRow>> Rows(IExcelDataReader book, Survey survey, ShownCell shown, SheetBudget budget)
     {
         var (rows, cells) = (new List<SheetRow>(), new List<string>());
-        var columns = Math.Min(book.FieldCount, SheetReader.MostColumns);
+        var columns = Math.Min(book.FieldCount, SheetReader.MaxColumns);
         for (var row = 0; row < survey.Rows && book.Read(); row++)
         {
             cells.Clear();
@@ -89,7 +89,7 @@ internal static class BookSheets
             budget.Cells(filled);
             if (filled > 0)
                 rows.Add(new(row + 1, cells[..filled]) { Hidden = book.RowHeight == 0 });
-            if (rows.Count > SheetReader.MostLines)
+            if (rows.Count > SheetReader.MaxLines)
                 return SheetReader.TooLarge();
         }
         Spread(rows, book.MergeCells ?? [], budget);
@@ -100,8 +100,8 @@ internal static class BookSheets
     private static List<MergedCells> MergedAtTop(CellRange[] merged) =>
         [
             .. merged
-                .Where(range => range.FromRow < 20 && range.FromColumn < SheetReader.MostColumns)
-                .Take(5 * SheetReader.MostColumns)
+                .Where(range => range.FromRow < 20 && range.FromColumn < SheetReader.MaxColumns)
+                .Take(5 * SheetReader.MaxColumns)
                 .Select(range => new MergedCells(range.FromRow + 1, range.FromColumn, range.ToRow - range.FromRow + 1, range.ToColumn - range.FromColumn + 1)),
         ];
 
@@ -117,7 +117,7 @@ internal static class BookSheets
     // What is merged over several rows holds for each of them.
     private static void Spread(List<SheetRow> rows, CellRange[] merged, SheetBudget budget)
     {
-        var tall = merged.Where(range => range.ToRow > range.FromRow && range.FromColumn < SheetReader.MostColumns).ToList();
+        var tall = merged.Where(range => range.ToRow > range.FromRow && range.FromColumn < SheetReader.MaxColumns).ToList();
         if (tall.Count == 0)
             return;
         var places = rows.Select((row, at) => (row.Number, at)).ToDictionary(row => row.Number - 1, row => row.at);
@@ -149,7 +149,7 @@ internal static class BookSheets
         var (row, last, cell, failed, open) = (0, 0, "", false, false);
         while (xml.Read())
         {
-            if (xml.Depth > PlainXml.MostDepth)
+            if (xml.Depth > PlainXml.MaxDepth)
                 throw new XmlException("Too deep.");
             // Drop-down lists behind the cells have formulas too, which are no cell's.
             if (xml is { NodeType: XmlNodeType.EndElement, LocalName: "sheetData" })

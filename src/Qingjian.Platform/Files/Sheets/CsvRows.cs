@@ -6,29 +6,29 @@ namespace Qingjian.Platform.Sheets;
 internal static class CsvRows
 {
     // The longest cell takes 3 MB in Chinese.
-    private const int MostBytesInRow = 4 << 20;
+    private const int MaxBytesInRow = 4 << 20;
 
-    /// <summary>Returns the rows that are not empty, at most one more than <paramref name="most"/>. An open quotation mark, an overlong cell and an
+    /// <summary>Returns the rows that are not empty, at most one more than <paramref name="max"/>. An open quotation mark, an overlong cell and an
     /// overlong row are refused.</summary>
-    public static Outcome<List<SheetRow>> Read(string text, int most)
+    public static Outcome<List<SheetRow>> Read(string text, int max)
     {
         Refusal? openQuote = null;
         var options = new CsvReaderOptions
         {
             HasHeader = false,
             TrackLineNumbers = true,
-            MaxRecordSize = MostBytesInRow,
+            MaxRecordSize = MaxBytesInRow,
             OnMalformedRecord = record => openQuote = RefuseOpenQuote(record),
         };
         using var csv = CsvReader.Create(new StringReader(text + "\n"), options);
         List<SheetRow> rows = [];
         try
         {
-            while (rows.Count <= most && csv.Read())
+            while (rows.Count <= max && csv.Read())
             {
                 if (openQuote is not null)
                     return openQuote;
-                var cells = Enumerable.Range(0, Math.Min(csv.FieldCount, SheetReader.MostColumns)).Select(csv.GetString).ToList();
+                var cells = Enumerable.Range(0, Math.Min(csv.FieldCount, SheetReader.MaxColumns)).Select(csv.GetString).ToList();
                 if (cells.Exists(cell => cell.Length > SheetReader.LongestCell))
                     return SheetReader.CellTooLong($"第{csv.LineNumber}行");
                 if (new SheetRow((int)csv.LineNumber, cells.ConvertAll(SheetText.Read)) is { IsEmpty: false } row)
@@ -38,7 +38,7 @@ internal static class CsvRows
         }
         catch (CsvFormatException fault)
         {
-            return Refusal.Of("sheet-too-large", $"第{fault.LineNumber}行超过{MostBytesInRow >> 20} MB。请检查引号是否成对；较长的边界请改用地图文件上传。");
+            return Refusal.Of("sheet-too-large", $"第{fault.LineNumber}行超过{MaxBytesInRow >> 20} MB。请检查引号是否成对；较长的边界请改用地图文件上传。");
         }
     }
 

@@ -40,7 +40,7 @@ public static class GeoSheets
         if (layer.InMetres && layer.Shapes.All(shape => shape.Geometry is null or Point))
             return ShapeReader.NoSystem;
         var rows = layer.Shapes.Select(Row).ToList();
-        List<string> heads = [.. rows.SelectMany(row => row.Keys).Distinct().Take(SheetReader.MostColumns)];
+        List<string> heads = [.. rows.SelectMany(row => row.Keys).Distinct().Take(SheetReader.MaxColumns)];
         if (rows.TrueForAll(row => !row.ContainsKey(Line) && !row.ContainsKey(Border) && !row.ContainsKey(Longitude)))
             return Refuse();
         return new List<SheetTable>

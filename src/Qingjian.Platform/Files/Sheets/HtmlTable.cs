@@ -45,13 +45,13 @@ internal sealed class HtmlTable(SheetBudget budget)
         if (cell is not var (across, down))
             return;
         Hang();
-        if (cells.Count < SheetReader.MostColumns)
+        if (cells.Count < SheetReader.MaxColumns)
         {
             var shown = SheetText.Read(budget.Text(text.ToString()));
             if (down > 1)
                 hanging[cells.Count] = (shown, number + down - 1);
             cells.Add(shown);
-            for (; across > 1 && cells.Count < SheetReader.MostColumns; across--)
+            for (; across > 1 && cells.Count < SheetReader.MaxColumns; across--)
             {
                 if (down > 1)
                     hanging[cells.Count] = ("", number + down - 1);
@@ -69,7 +69,7 @@ internal sealed class HtmlTable(SheetBudget budget)
             return;
         Hang();
         budget.Cells(cells.Count);
-        if (rows.Count <= SheetReader.MostLines && cells.Exists(static each => each.Length > 0))
+        if (rows.Count <= SheetReader.MaxLines && cells.Exists(static each => each.Length > 0))
             rows.Add(new(number, [.. cells]));
         cells.Clear();
         inRow = false;

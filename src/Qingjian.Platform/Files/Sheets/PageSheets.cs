@@ -69,7 +69,7 @@ internal static class PageSheets
     }
 
     private static int Span(HtmlTagToken cell, string name) =>
-        int.TryParse(cell.GetAttribute(name), out var span) ? Math.Clamp(span, 1, SheetReader.MostRows) : 1;
+        int.TryParse(cell.GetAttribute(name), out var span) ? Math.Clamp(span, 1, SheetReader.MaxRows) : 1;
 
     private static List<SheetTable> OfBook(string text, SheetBudget budget)
     {
@@ -87,13 +87,13 @@ internal static class PageSheets
     private static IEnumerable<SheetRow> Numbered(XElement sheet, SheetBudget budget)
     {
         var (number, cells) = (0, new List<string>());
-        foreach (var line in sheet.Descendants(Book + "Row").Take(SheetReader.MostRows + 1))
+        foreach (var line in sheet.Descendants(Book + "Row").Take(SheetReader.MaxRows + 1))
         {
             number = (int?)line.Attribute(Book + "Index") ?? number + 1;
             cells.Clear();
-            foreach (var cell in line.Elements(Book + "Cell").TakeWhile(_ => cells.Count < SheetReader.MostColumns))
+            foreach (var cell in line.Elements(Book + "Cell").TakeWhile(_ => cells.Count < SheetReader.MaxColumns))
             {
-                for (var place = (int?)cell.Attribute(Book + "Index") ?? 0; cells.Count < place - 1 && cells.Count < SheetReader.MostColumns; )
+                for (var place = (int?)cell.Attribute(Book + "Index") ?? 0; cells.Count < place - 1 && cells.Count < SheetReader.MaxColumns; )
                     cells.Add("");
                 var data = cell.Element(Book + "Data");
                 var value = budget.Text(data?.Value ?? "");

@@ -7,7 +7,7 @@ namespace Qingjian.Platform.Sheets;
 internal static class PlainXml
 {
     /// <summary>Most elements within one another.</summary>
-    public const int MostDepth = 200;
+    public const int MaxDepth = 200;
 
     public static readonly XmlReaderSettings Settings = new() { DtdProcessing = DtdProcessing.Prohibit, CloseInput = true };
 
@@ -17,7 +17,7 @@ internal static class PlainXml
     {
         using (xml)
             while (xml.Read())
-                if (xml.Depth > MostDepth)
+                if (xml.Depth > MaxDepth)
                     throw new XmlException("Too deep.");
     }
 }

@@ -6,7 +6,7 @@ namespace Qingjian.Platform.Sheets;
 internal sealed class SheetBudget(long sent)
 {
     /// <summary>Bytes that no file unpacks beyond, however large it is.</summary>
-    public const long MostUnpacked = 120L << 20;
+    public const long MaxUnpacked = 120L << 20;
 
     // Office programs pack about 10 to 1, and hardly ever 30 to 1.
     private const long Free = 8L << 20,
@@ -19,7 +19,7 @@ internal sealed class SheetBudget(long sent)
         Refusal.Of("sheet-too-large", $"文件展开后的内容超过文件本身的{Ratio}倍，或者单元格太多。请只把有内容的部分复制到新的工作簿，或者分成几个文件上传。");
 
     /// <summary>Bytes that this file may unpack to, and characters that its cells may hold.</summary>
-    public long Most { get; } = Math.Min(MostUnpacked, Free + (Ratio * sent));
+    public long Most { get; } = Math.Min(MaxUnpacked, Free + (Ratio * sent));
 
     /// <summary>Counts the text of one cell and hands it back.</summary>
     /// <exception cref="SpentException">It is one too many.</exception>
@@ -33,7 +33,7 @@ internal sealed class SheetBudget(long sent)
     /// <exception cref="SpentException">They are more than one full table has.</exception>
     public void Cells(int count)
     {
-        if ((cells += count) > (SheetReader.MostLines + 1L) * SheetReader.MostColumns)
+        if ((cells += count) > (SheetReader.MaxLines + 1L) * SheetReader.MaxColumns)
             throw new SpentException();
     }
 

@@ -14,7 +14,7 @@ public static class SheetFiles
     public const int Largest = 32 << 20;
 
     /// <summary>Most files of one import.</summary>
-    public const int Most = 5_000;
+    public const int Max = 5_000;
 
     // A table as text packs about 10 to 1.
     private const int Ratio = 100;
@@ -37,8 +37,8 @@ public static class SheetFiles
             yield break;
         }
         var entries = zip.Entries.Where(entry => entry.Name.Length > 0 && !IsLitter(entry.FullName)).ToList();
-        if (entries.Count > Most)
-            yield return new(name, Refusal.Of("sheet-too-large", $"压缩包里有{entries.Count}个文件，一次最多{Most}个，请分开压缩。"));
+        if (entries.Count > Max)
+            yield return new(name, Refusal.Of("sheet-too-large", $"压缩包里有{entries.Count}个文件，一次最多{Max}个，请分开压缩。"));
         else if (entries.Sum(entry => (double)entry.Length) > Largest + ((double)Ratio * content.Length))
             yield return new(name, SheetBudget.Spent);
         else

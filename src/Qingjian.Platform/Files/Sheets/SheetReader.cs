@@ -7,17 +7,17 @@ namespace Qingjian.Platform.Sheets;
 public static class SheetReader
 {
     /// <summary>Most rows of one table.</summary>
-    public const int MostRows = 50_000;
+    public const int MaxRows = 50_000;
 
     // Headings and titles stand above the rows.
-    internal const int MostLines = MostRows + 50;
+    internal const int MaxLines = MaxRows + 50;
 
     /// <summary>Most columns of one table; others are left out.</summary>
-    public const int MostColumns = 200;
+    public const int MaxColumns = 200;
 
     /// <summary>Most characters of one cell. Office programs keep 32,767, but a map program writes a whole border into one.</summary>
     internal const int LongestCell = 1_000_000;
-    private const long MostText = 60L << 20;
+    private const long MaxText = 60L << 20;
 
     /// <summary>The rows of the first visible sheet that holds any.</summary>
     public static Outcome<IReadOnlyList<SheetRow>> Read(Stream content) => ReadAll(content).Try(out var tables, out var why) ? tables[0].Rows : why;
@@ -57,7 +57,7 @@ public static class SheetReader
 
     private static Outcome<List<SheetTable>> ReadText(Stream content, SheetBudget budget)
     {
-        if (content.Length > MostText)
+        if (content.Length > MaxText)
             return TooLarge();
         var bytes = Whole(content);
         if (EncodedText.Read(bytes) is not { } text || text.Contains('\0', StringComparison.Ordinal))
@@ -78,11 +78,11 @@ public static class SheetReader
         }
         if (text.AsSpan().TrimStart() is ['{', ..])
             return GeoSheets.Of(ShapeReader.ReadAsDrawn(bytes));
-        if (!CsvRows.Read(text, MostLines).Try(out var rows, out var why))
+        if (!CsvRows.Read(text, MaxLines).Try(out var rows, out var why))
             return why;
         if (rows.Count == 0)
             return Empty();
-        return rows.Count > MostLines ? TooLarge() : new List<SheetTable> { new("", rows) };
+        return rows.Count > MaxLines ? TooLarge() : new List<SheetTable> { new("", rows) };
     }
 
     private static byte[] Whole(Stream content)
@@ -98,5 +98,5 @@ public static class SheetReader
     internal static Refusal CellTooLong(string where) =>
         Refusal.Of("sheet-too-large", $"{where}有单元格超过{LongestCell / 10_000}万个字符。请检查引号是否成对；较长的边界请改用地图文件上传。");
 
-    internal static Refusal TooLarge() => Refusal.Of("sheet-too-large", $"表格太大：一次最多{MostRows}行。请分成几个文件上传。");
+    internal static Refusal TooLarge() => Refusal.Of("sheet-too-large", $"表格太大：一次最多{MaxRows}行。请分成几个文件上传。");
 }

@@ -19,13 +19,13 @@ internal sealed class StrangerBudget(MainDatabase database, IOptions<StrangerOpt
     /// <summary>Null when the day's budget does not have them.</summary>
     /// <param name="address">Of the sender.</param>
     /// <param name="bytes">Length of the upload; null where it is not told, which claims what is left.</param>
-    /// <param name="most">What the route takes.</param>
+    /// <param name="max">What the route takes.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<Claim?> Take(IPAddress? address, long? bytes, long most, CancellationToken ct)
+    public async Task<Claim?> Take(IPAddress? address, long? bytes, long max, CancellationToken ct)
     {
         var (day, own, all) = (Day, (long)options.Value.AddressMegabytes << 20, (long)options.Value.DailyMegabytes << 20);
         var network = NetworkOf(address ?? IPAddress.None, day);
-        var wanted = bytes ?? Math.Min(most, Math.Min(own - await Used(day, network, ct), all - await Used(day, All, ct)));
+        var wanted = bytes ?? Math.Min(max, Math.Min(own - await Used(day, network, ct), all - await Used(day, All, ct)));
         await database.Execute("DELETE FROM platform_stranger_budget WHERE day < @p0", ct, day);
         if (wanted <= 0 || !await Add(day, network, wanted, own))
             return null;
@@ -54,8 +54,8 @@ internal sealed class StrangerBudget(MainDatabase database, IOptions<StrangerOpt
         (await database.Rows("SELECT bytes FROM platform_stranger_budget WHERE day = @p0 AND network = @p1", row => row.GetInt64(0), ct, day, network)).Sum();
 
     // One statement, so that two processes never both get the last bytes.
-    private async Task<bool> Add(string day, string network, long bytes, long most) =>
-        bytes <= most
+    private async Task<bool> Add(string day, string network, long bytes, long max) =>
+        bytes <= max
         && await database.Rows(
             """
             INSERT INTO platform_stranger_budget (day, network, bytes) VALUES (@p0, @p1, @p2) ON CONFLICT (day, network)
@@ -66,7 +66,7 @@ internal sealed class StrangerBudget(MainDatabase database, IOptions<StrangerOpt
             day,
             network,
             bytes,
-            most
+            max
         )
             is [_];
 

@@ -23,8 +23,8 @@ public sealed class StrangerOptions
 internal static class StrangerSettings
 {
     private const string Section = "PublicUploads";
-    private const int MostMegabytes = 1_000_000,
-        MostDays = 3650;
+    private const int MaxMegabytes = 1_000_000,
+        MaxDays = 3650;
     private static readonly SettingGroup Group = new("public-uploads", "公众上传", Section);
 
     /// <param name="TodayBytes">What has come today.</param>
@@ -61,12 +61,12 @@ internal static class StrangerSettings
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Set(Choice choice, SettingsStore settingsStore, CancellationToken ct)
     {
-        if (choice.DailyMegabytes is < 0 or > MostMegabytes)
-            return Refusal.OfField("public-uploads", "dailyMegabytes", $"请填写 0 至 {MostMegabytes} 之间的整数；填 0 表示不收文件。").ToProblem();
-        if (choice.AddressMegabytes is < 1 or > MostMegabytes)
-            return Refusal.OfField("public-uploads", "addressMegabytes", $"请填写 1 至 {MostMegabytes} 之间的整数。").ToProblem();
-        if (choice.DeclinedDays is < 1 or > MostDays)
-            return Refusal.OfField("public-uploads", "declinedDays", $"请填写 1 至 {MostDays} 之间的天数。").ToProblem();
+        if (choice.DailyMegabytes is < 0 or > MaxMegabytes)
+            return Refusal.OfField("public-uploads", "dailyMegabytes", $"请填写 0 至 {MaxMegabytes} 之间的整数；填 0 表示不收文件。").ToProblem();
+        if (choice.AddressMegabytes is < 1 or > MaxMegabytes)
+            return Refusal.OfField("public-uploads", "addressMegabytes", $"请填写 1 至 {MaxMegabytes} 之间的整数。").ToProblem();
+        if (choice.DeclinedDays is < 1 or > MaxDays)
+            return Refusal.OfField("public-uploads", "declinedDays", $"请填写 1 至 {MaxDays} 之间的天数。").ToProblem();
         var said = $"每天共 {choice.DailyMegabytes} MB，每个网络地址 {choice.AddressMegabytes} MB，不予受理的保留 {choice.DeclinedDays} 天";
         var change = new SettingChange(choice.Version, said)
         {

@@ -39,8 +39,8 @@ internal static class UploadRoom
     private static async Task WithinBudget(HttpContext http, RequestDelegate next)
     {
         var (budget, limit) = (http.RequestServices.GetRequiredService<StrangerBudget>(), http.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>());
-        var most = limit.MaxRequestBodySize ?? FileKinds.Most;
-        if (await budget.Take(http.Connection.RemoteIpAddress, http.Request.ContentLength, most, http.RequestAborted) is not { } claim)
+        var max = limit.MaxRequestBodySize ?? FileKinds.Max;
+        if (await budget.Take(http.Connection.RemoteIpAddress, http.Request.ContentLength, max, http.RequestAborted) is not { } claim)
         {
             await BodyLimits.Refuse(http, Spent());
             return;
@@ -49,7 +49,7 @@ internal static class UploadRoom
         {
             limit.MaxRequestBodySize = claim.Bytes;
             await next(http);
-            if (http.Response is { StatusCode: StatusCodes.Status413PayloadTooLarge, HasStarted: false } && claim.Bytes < most)
+            if (http.Response is { StatusCode: StatusCodes.Status413PayloadTooLarge, HasStarted: false } && claim.Bytes < max)
                 await Spent().ExecuteAsync(http);
         }
         finally

@@ -11,7 +11,7 @@ internal sealed class ModelExchange(AssistantOptions service, TimeProvider clock
     private const int LongestAnswer = 12_000,
         LongestReasoning = 60_000,
         SmallestContext = 1000,
-        MostLettersInToken = 3;
+        MaxLettersInToken = 3;
     private const string Think = "<think>",
         ThinkEnd = "</think>";
     private static readonly TimeSpan LongestCall = TimeSpan.FromMinutes(15);
@@ -90,7 +90,7 @@ internal sealed class ModelExchange(AssistantOptions service, TimeProvider clock
     // Ollama drops the beginning of a prompt that exceeds its context, and with it the instruction. Only its count of tokens shows that. A count below any
     // context says nothing: gateways make one up, and some servers leave out what they had cached.
     private bool WasShortened(string sent) =>
-        Usage?.InputTokenCount is { } read and >= SmallestContext && read * MostLettersInToken < sent.Count(sign => sign is >= '一' and <= '\u9FFF');
+        Usage?.InputTokenCount is { } read and >= SmallestContext && read * MaxLettersInToken < sent.Count(sign => sign is >= '一' and <= '\u9FFF');
 
     private IChatClient Client(HttpClient http) =>
         new OpenAI.Chat.ChatClient(

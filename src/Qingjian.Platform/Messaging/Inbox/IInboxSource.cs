@@ -53,8 +53,8 @@ public interface IInboxSource
     /// <summary>Kinds this source answers for.</summary>
     IReadOnlyList<string> Kinds { get; }
 
-    /// <summary>At most <paramref name="most"/> lines: those due first (for <see cref="InboxBox.Done"/>: the latest), and how many there are in all.</summary>
-    Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct);
+    /// <summary>At most <paramref name="max"/> lines: those due first (for <see cref="InboxBox.Done"/>: the latest), and how many there are in all.</summary>
+    Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct);
 }
 
 /// <summary>What one source has for one box.</summary>

@@ -8,7 +8,7 @@ namespace Qingjian.Platform.Inbox;
 /// <summary>The inbox of the post in force: turns and further sources together, what is due first on top.</summary>
 internal static class InboxEndpoints
 {
-    public const int MostOnWorkbench = 600;
+    public const int MaxOnWorkbench = 600;
 
     public static void Map(IEndpointRouteBuilder app)
     {
@@ -42,10 +42,10 @@ internal static class InboxEndpoints
         TypedResults.Ok(await inbox.Kinds(named?.Value ?? InboxBox.Todo, ct));
 
     private static async Task<Ok<InboxSlice>> Box(WholeInbox inbox, CancellationToken ct, [FromQuery(Name = "box")] Word<InboxBox>? named = null) =>
-        TypedResults.Ok(await inbox.Read(named?.Value ?? InboxBox.Todo, null, MostOnWorkbench, ct));
+        TypedResults.Ok(await inbox.Read(named?.Value ?? InboxBox.Todo, null, MaxOnWorkbench, ct));
 
     private static async Task<Ok<InboxSlice>> Team(StoredInbox turns, CancellationToken ct, string? step = null) =>
-        TypedResults.Ok(await turns.OfTeam(step, MostOnWorkbench, ct));
+        TypedResults.Ok(await turns.OfTeam(step, MaxOnWorkbench, ct));
 
     // The bell of every page asks this. What somebody has handled in all his years is counted only when he looks at it.
     private static async Task<Ok<OpenCounts>> Open(WholeInbox inbox, CancellationToken ct)

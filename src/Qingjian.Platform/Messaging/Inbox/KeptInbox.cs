@@ -11,10 +11,10 @@ internal sealed class KeptInbox(PlatformDb db, OpenInboxEntries open)
     public async Task<bool> Serves(CancellationToken ct) => SharedAnswers.Asker == db.Caller && await open.CatchUp(ct);
 
     /// <summary>His lines in a box of open turns, or in all of them; of one kind, or of all.</summary>
-    public Task<List<FoundInboxEntries>> Mine(InboxBox? box, string? kind, int most, CancellationToken ct)
+    public Task<List<FoundInboxEntries>> Mine(InboxBox? box, string? kind, int max, CancellationToken ct)
     {
         var his = Addressed(box == InboxBox.Overdue ? InboxBox.Todo : box);
-        var asked = new InboxEntryQuery(row => (string.IsNullOrEmpty(kind) || row.Kind == kind) && his(row), db.Now, most);
+        var asked = new InboxEntryQuery(row => (string.IsNullOrEmpty(kind) || row.Kind == kind) && his(row), db.Now, max);
         return Seen(asked with { PersonIds = [db.Caller.PersonId, db.Caller.FirstPersonId], OnlyOverdue = box == InboxBox.Overdue }, ct);
     }
 

@@ -5,7 +5,7 @@ namespace Qingjian.Platform.Inbox;
 /// <summary>待我签批: what waits for the caller's approval or signature. First comes what holds others up, then legal deadlines, then seals.</summary>
 internal static class ListSigning
 {
-    private const int MostBriefs = 100;
+    private const int MaxBriefs = 100;
     private static readonly WorkGroup[] Order = [WorkGroup.Depart, WorkGroup.Approve, WorkGroup.Seal, WorkGroup.Consent];
 
     /// <param name="Item">Its line of the inbox.</param>
@@ -19,10 +19,10 @@ internal static class ListSigning
 
     public static async Task<Ok<Answer>> Handle(WholeInbox inbox, HttpContext http, CancellationToken ct)
     {
-        var (services, todo) = (http.RequestServices, await inbox.Read(InboxBox.Todo, null, InboxEndpoints.MostOnWorkbench, ct));
+        var (services, todo) = (http.RequestServices, await inbox.Read(InboxBox.Todo, null, InboxEndpoints.MaxOnWorkbench, ct));
         var signed = todo.Items.ToLookup(item => !item.OfAnotherPost && Order.Contains(item.Group));
         var (briefs, barred) = (new Dictionary<string, SigningBrief>(), new Dictionary<string, string?>());
-        foreach (var kind in signed[true].OrderBy(Place).Take(MostBriefs).Where(item => item.Type is not null).GroupBy(item => item.Type!))
+        foreach (var kind in signed[true].OrderBy(Place).Take(MaxBriefs).Where(item => item.Type is not null).GroupBy(item => item.Type!))
         {
             var some = await services.BriefsOf(kind.Key, [.. kind.Select(item => item.Id)], ct);
             foreach (var brief in some)

@@ -44,21 +44,21 @@ internal sealed class StoredInbox(PlatformDb db, KeptInbox kept)
         : await Kept(InboxBox.Todo, null, 1, ct) is { } piles ? piles.Where(pile => IsOfOthers(pile.First[0])).Sum(pile => pile.Count)
         : await In(InboxBox.Todo).CountAsync(OfOthers(), ct);
 
-    /// <summary>At most <paramref name="most"/> lines of a box: those of his own post and due first, for 已办 the latest; and how many there are.</summary>
+    /// <summary>At most <paramref name="max"/> lines of a box: those of his own post and due first, for 已办 the latest; and how many there are.</summary>
     /// <param name="box">The box.</param>
     /// <param name="kind">Only this kind of matter; null for all.</param>
-    /// <param name="most">Lines wanted.</param>
+    /// <param name="max">Lines wanted.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<InboxSlice> Read(InboxBox box, string? kind, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, string? kind, int max, CancellationToken ct)
     {
-        if (await Kept(box, kind, most, ct) is { } mine)
-            return First(mine, most, MayActForOthers);
+        if (await Kept(box, kind, max, ct) is { } mine)
+            return First(mine, max, MayActForOthers);
         var rows = (await In(box, ct)).Where(row => string.IsNullOrEmpty(kind) || row.Kind == kind);
         var total = await (box is InboxBox.Done or InboxBox.Started && string.IsNullOrEmpty(kind) ? CountHandled(box, ct) : rows.CountAsync(ct));
-        if (total == 0 || most == 0)
+        if (total == 0 || max == 0)
             return new([], total);
         var sorted = LooksBack(box) ? rows.OrderByDescending(row => row.Since) : DueFirst(rows, MayActForOthers && (box is InboxBox.Todo or InboxBox.Overdue));
-        var some = await sorted.ThenBy(row => row.ObjectId).Take(most).ToListAsync(ct);
+        var some = await sorted.ThenBy(row => row.ObjectId).Take(max).ToListAsync(ct);
         // What the bureau does next, and by when, is not told to enterprises and grid workers here.
         if (box is InboxBox.Waiting or InboxBox.Started && db.Caller is { EnterpriseId: null, OnlyReports: false })
             await NameNextSteps(some, ct);
@@ -75,13 +75,13 @@ internal sealed class StoredInbox(PlatformDb db, KeptInbox kept)
 
     /// <summary>The complaints, clues, tasks, problems and cases of the area that wait for anybody, each at its first step.</summary>
     /// <param name="step">Only those with a step that has this word in it, also one whose day has not come, and orders made on site; null for all.</param>
-    /// <param name="most">Lines wanted.</param>
+    /// <param name="max">Lines wanted.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<InboxSlice> OfTeam(string? step, int most, CancellationToken ct)
+    public async Task<InboxSlice> OfTeam(string? step, int max, CancellationToken ct)
     {
         var (area, now) = (db.Caller.Division, db.Now);
         if (string.IsNullOrEmpty(step) && await kept.Serves(ct))
-            return First(await kept.Seen(new(Waits, now, most) { EvenLapsed = true }, ct), most);
+            return First(await kept.Seen(new(Waits, now, max) { EvenLapsed = true }, ct), max);
         List<string> types = string.IsNullOrEmpty(step) ? [.. Teamwork] : [.. Teamwork, "site-order"];
         var open = db.Set<TurnRow>()
             .AsNoTracking()
@@ -92,7 +92,7 @@ internal sealed class StoredInbox(PlatformDb db, KeptInbox kept)
                 : open.Where(row => row.Step.Contains(step) || row.Tag == step),
             first: 1
         );
-        var some = await DueFirst(rows).ThenBy(row => row.ObjectId).Take(most).ToListAsync(ct);
+        var some = await DueFirst(rows).ThenBy(row => row.ObjectId).Take(max).ToListAsync(ct);
         return new(some.ConvertAll(row => ItemOf(row, InboxBox.Todo)), await rows.CountAsync(ct));
 
         bool Waits(TurnRow row) =>
@@ -107,12 +107,12 @@ internal sealed class StoredInbox(PlatformDb db, KeptInbox kept)
             .ThenBy(row => row.Since);
 
     // Null where the database has to be asked.
-    private async Task<List<FoundInboxEntries>?> Kept(InboxBox box, string? kind, int most, CancellationToken ct) =>
-        LooksBack(box) || !await kept.Serves(ct) ? null : await kept.Mine(box, kind, most, ct);
+    private async Task<List<FoundInboxEntries>?> Kept(InboxBox box, string? kind, int max, CancellationToken ct) =>
+        LooksBack(box) || !await kept.Serves(ct) ? null : await kept.Mine(box, kind, max, ct);
 
-    private InboxSlice First(List<FoundInboxEntries> found, int most, bool ownFirst = false)
+    private InboxSlice First(List<FoundInboxEntries> found, int max, bool ownFirst = false)
     {
-        var some = InboxEntryGroups.Sorted(found.SelectMany(each => each.First)).OrderBy(row => ownFirst && IsOfOthers(row)).Take(most).ToList();
+        var some = InboxEntryGroups.Sorted(found.SelectMany(each => each.First)).OrderBy(row => ownFirst && IsOfOthers(row)).Take(max).ToList();
         db.LooksAt(some.Select(row => row.TaskTold()).OfType<string>());
         return new(some.ConvertAll(row => ItemOf(row, row.Box)), found.Sum(each => each.Count));
     }

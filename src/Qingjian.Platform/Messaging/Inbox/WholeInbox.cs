@@ -10,20 +10,20 @@ internal sealed class WholeInbox(StoredInbox turns, IEnumerable<IInboxSource> so
     /// <summary>No box is read deeper.</summary>
     public const int DeepestRow = 2000;
 
-    private const int MostKept = 20;
+    private const int MaxKept = 20;
     private static readonly InboxBox[] Open = [InboxBox.Todo, InboxBox.Urged, InboxBox.Returned, InboxBox.Forwarded, InboxBox.Extended, InboxBox.Copied];
     private readonly Dictionary<IInboxSource, Dictionary<InboxBox, InboxSlice>> kept = [];
 
     /// <summary>The first lines of a box in their order, and how many there are.</summary>
-    public async Task<InboxSlice> Read(InboxBox box, string? kind, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, string? kind, int max, CancellationToken ct)
     {
-        var mine = await turns.Read(box, kind, most, ct);
-        var others = await OfSources(box, kind, most, ct);
+        var mine = await turns.Read(box, kind, max, ct);
+        var others = await OfSources(box, kind, max, ct);
         var items = mine.Items.Concat(others.Items);
         var sorted = StoredInbox.LooksBack(box)
             ? items.OrderByDescending(i => i.ArrivedAt)
             : items.OrderBy(i => i.OfAnotherPost).ThenBy(i => i.DueAt ?? DateTimeOffset.MaxValue).ThenBy(i => i.ArrivedAt);
-        return new([.. sorted.Take(most)], mine.Total + others.Total);
+        return new([.. sorted.Take(max)], mine.Total + others.Total);
     }
 
     /// <summary>How many lines of each kind a box has, the most frequent first.</summary>
@@ -64,12 +64,12 @@ internal sealed class WholeInbox(StoredInbox turns, IEnumerable<IInboxSource> so
         return (counts, ofOthers);
     }
 
-    private async Task<InboxSlice> OfSources(InboxBox box, string? kind, int most, CancellationToken ct)
+    private async Task<InboxSlice> OfSources(InboxBox box, string? kind, int max, CancellationToken ct)
     {
         var (items, total) = (new List<InboxItem>(), 0);
         foreach (var source in sources.Where(s => string.IsNullOrEmpty(kind) || s.Kinds.Contains(kind)))
         {
-            var slice = await Of(source, box, kind, most, ct);
+            var slice = await Of(source, box, kind, max, ct);
             items.AddRange(slice.Items);
             total += slice.Total;
         }
@@ -77,27 +77,27 @@ internal sealed class WholeInbox(StoredInbox turns, IEnumerable<IInboxSource> so
     }
 
     // A source knows neither 逾期 nor the filter of kinds.
-    private async Task<InboxSlice> Of(IInboxSource source, InboxBox box, string? kind, int most, CancellationToken ct)
+    private async Task<InboxSlice> Of(IInboxSource source, InboxBox box, string? kind, int max, CancellationToken ct)
     {
         var (late, anyKind) = (box == InboxBox.Overdue, string.IsNullOrEmpty(kind) || source.Kinds.Count == 1);
         if (!late && anyKind)
-            return await Lines(source, box, most, ct);
+            return await Lines(source, box, max, ct);
         var all = await Lines(source, late ? InboxBox.Todo : box, DeepestRow, ct);
         var fitting = all.Items.Where(item => (!late || item.DueAt < db.Now) && (anyKind || item.Kind == kind)).ToList();
-        return new([.. fitting.Take(most)], fitting.Count);
+        return new([.. fitting.Take(max)], fitting.Count);
     }
 
     // Where answers are kept, one reading of a source serves the bell, the workbench and the inbox, until a table of that source is written.
-    private async Task<InboxSlice> Lines(IInboxSource source, InboxBox box, int most, CancellationToken ct)
+    private async Task<InboxSlice> Lines(IInboxSource source, InboxBox box, int max, CancellationToken ct)
     {
         if (SharedAnswers.Asker is null || !Open.Contains(box))
-            return await source.Read(box, most, ct);
+            return await source.Read(box, max, ct);
         if (!kept.TryGetValue(source, out var boxes))
             boxes = kept[source] = await FirstLines(source, ct);
         var first = boxes.GetValueOrDefault(box, InboxSlice.Empty);
-        return most <= MostKept || first.Total <= MostKept
-            ? new([.. first.Items.Take(most)], first.Total)
-            : await db.KeptForAsker($"{most} lines of {source.GetType()} in {box}", () => source.Read(box, most, ct), ct);
+        return max <= MaxKept || first.Total <= MaxKept
+            ? new([.. first.Items.Take(max)], first.Total)
+            : await db.KeptForAsker($"{max} lines of {source.GetType()} in {box}", () => source.Read(box, max, ct), ct);
     }
 
     // Nearly all sources are empty, and that is believed for longer. A line whose cause was mended outside the tables has to go soon.
@@ -111,7 +111,7 @@ internal sealed class WholeInbox(StoredInbox turns, IEnumerable<IInboxSource> so
         {
             Dictionary<InboxBox, InboxSlice> slices = [];
             foreach (var box in Open)
-                if (await source.Read(box, MostKept, ct) is { Total: > 0 } slice)
+                if (await source.Read(box, MaxKept, ct) is { Total: > 0 } slice)
                     slices[box] = slice;
             return slices;
         }

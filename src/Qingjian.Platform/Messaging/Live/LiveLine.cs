@@ -13,7 +13,7 @@ internal sealed record Look(string Topic, [property: JsonIgnore(Condition = Json
 internal sealed class LiveLine(Caller reader, string? session)
 {
     /// <summary>Beyond so many things the signal stands for all of its topic.</summary>
-    public const int MostIds = 100;
+    public const int MaxIds = 100;
 
     // Lines also come into an inbox as time passes, without any act: it is asked again every five minutes.
     private const int BeatsPerInbox = 12;
@@ -52,7 +52,7 @@ internal sealed class LiveLine(Caller reader, string? session)
             {
                 var all = ids is null ? null : untold.GetValueOrDefault(topic, []);
                 all?.UnionWith(ids!);
-                untold[topic] = all?.Count <= MostIds ? all : null;
+                untold[topic] = all?.Count <= MaxIds ? all : null;
             }
             if (untold.Count > 0)
                 bell.Writer.TryWrite(true);

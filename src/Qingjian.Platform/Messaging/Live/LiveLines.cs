@@ -8,7 +8,7 @@ namespace Qingjian.Platform.Live;
 /// <summary>The open lines of this process. It hands each signal to those whom it concerns, and asks the database once for all of them.</summary>
 internal sealed class LiveLines(LiveSignals signals, IServiceScopeFactory scopes, ILogger<LiveLines> log) : BackgroundService
 {
-    private const int MostWaiting = 1000;
+    private const int MaxWaiting = 1000;
 
     // Machines raise these all day long. They go out together, at a pace that a person can follow.
     private static readonly string[] Frequent = ["readings", "packets", "verdicts", "evidence"];
@@ -65,7 +65,7 @@ internal sealed class LiveLines(LiveSignals signals, IServiceScopeFactory scopes
             return;
         if (signal.Topics.Contains("people"))
             people.Ring();
-        if (signal.Change is not null && waiting.Count < MostWaiting)
+        if (signal.Change is not null && waiting.Count < MaxWaiting)
         {
             waiting.Enqueue(signal);
             changed.Ring();

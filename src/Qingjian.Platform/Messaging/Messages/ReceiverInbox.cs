@@ -10,7 +10,7 @@ internal sealed class ReceiverInbox(PlatformDb db, Certificates certificates, Ti
 {
     public IReadOnlyList<string> Kinds { get; } = ["系统"];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.ManageSettings))
             return InboxSlice.Empty;
@@ -30,6 +30,6 @@ internal sealed class ReceiverInbox(PlatformDb db, Certificates certificates, Ti
                 "/messages/channels"
             ))
             .ToList();
-        return new(lines.Take(most).ToList(), lines.Count);
+        return new(lines.Take(max).ToList(), lines.Count);
     }
 }

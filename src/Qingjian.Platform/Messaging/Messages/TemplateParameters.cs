@@ -19,16 +19,16 @@ internal static class TemplateParameters
         if (!MessageChannel.HasTemplate(channel))
             return null;
         var usual = channel == ChannelKind.TencentSms ? TencentSms.LongestVariable : AliyunSms.LongestVariable;
-        var most = settings.LongestVariable > 0 ? settings.LongestVariable : usual;
+        var max = settings.LongestVariable > 0 ? settings.LongestVariable : usual;
         var over = (
             from parameter in Read(Lines(settings.Parameters))
             let longest = kinds.Select(kind => Fill(parameter.Value, kind, MessageText.Example(kind.Code, LongestDate), LongestDate)).MaxBy(text => text.Length)
-            where longest?.Length > most
+            where longest?.Length > max
             select $"{parameter.Value}可达{longest.Length}个字（{longest}）"
         ).ToList();
         return over.Count == 0
             ? null
-            : $"{MessageChannel.WordOf(channel)}的每个变量最多{most}个字，而{string.Join("，", over)}，这样的短信会被拒收。"
+            : $"{MessageChannel.WordOf(channel)}的每个变量最多{max}个字，而{string.Join("，", over)}，这样的短信会被拒收。"
                 + "请改用{简称}、{序号}、{日期}、{时刻}，每个变量只放一项；服务方已为本单位放宽的，请填写“变量字数上限”。";
     }
 

@@ -11,7 +11,7 @@ public sealed record Partner(string Area, string Name);
 public interface IPartnerRows
 {
     /// <summary>Most bytes of the attachments of one parcel.</summary>
-    const int MostAttached = 25 << 20;
+    const int MaxAttached = 25 << 20;
 
     /// <summary>What the caller's area has for the partner: the clues that it has handed over, and how those stand that it got.</summary>
     IReportable For(Partner partner);

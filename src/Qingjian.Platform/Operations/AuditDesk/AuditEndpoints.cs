@@ -37,7 +37,7 @@ internal static class AuditEndpoints
     /// <param name="Days">Only so many last Beijing days, today included; not heeded beside <c>from</c> or <c>to</c>.</param>
     internal sealed record Filter(string? Person = null, string? ObjectType = null, string? ObjectId = null, string? Kind = null, int? Days = null);
 
-    private const int MostDays = 36_500,
+    private const int MaxDays = 36_500,
         FewMatches = 20_000;
 
     private static readonly Orders<AuditRow> Orders = new("-position") { ["position"] = r => r.Position, ["at"] = r => r.At };
@@ -148,7 +148,7 @@ internal static class AuditEndpoints
     // SQLite takes the index of times only for days that have both ends; with one it reads every record.
     private static ListQuery Bounded(ListQuery query, int? days, DateOnly today)
     {
-        var from = query is { From: null, To: null } && days is > 0 and <= MostDays ? today.AddDays(1 - days.Value) : query.From;
-        return from is null ? query : query with { From = from, To = query.To ?? today.AddDays(MostDays) };
+        var from = query is { From: null, To: null } && days is > 0 and <= MaxDays ? today.AddDays(1 - days.Value) : query.From;
+        return from is null ? query : query with { From = from, To = query.To ?? today.AddDays(MaxDays) };
     }
 }

@@ -14,7 +14,7 @@ internal sealed class NumberCheckInbox(PlatformDb db, IOfficials officials) : II
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.ManagePeople))
             return InboxSlice.Empty;
@@ -23,7 +23,7 @@ internal sealed class NumberCheckInbox(PlatformDb db, IOfficials officials) : II
             return InboxSlice.Empty;
         var mine = (await officials.Agencies(ct)).Where(agency => agency.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal));
         var lines = mine.Join(open, agency => agency.Id, check => check.Id, Line).ToList();
-        return new([.. lines.Take(most)], lines.Count);
+        return new([.. lines.Take(max)], lines.Count);
     }
 
     private static InboxItem Line(Agency agency, NumberCheck check) =>

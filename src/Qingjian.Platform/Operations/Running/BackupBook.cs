@@ -59,7 +59,7 @@ public sealed class BackupBook
         db.Set<BackupNote>().AsNoTracking().OrderByDescending(note => note.Position).ThenByDescending(note => note.At).ThenByDescending(note => note.Id);
 
     /// <summary>The newest, newest first.</summary>
-    public Task<List<BackupNote>> Latest(int most, CancellationToken ct) => Newest.Take(most).ToListAsync(ct);
+    public Task<List<BackupNote>> Latest(int max, CancellationToken ct) => Newest.Take(max).ToListAsync(ct);
 
     /// <summary>The newest that was made whole and not found damaged; null for none.</summary>
     public Task<BackupNote?> LastGood(CancellationToken ct) => Newest.FirstOrDefaultAsync(note => note.Fault == null && note.Mismatch == null, ct);
@@ -71,13 +71,13 @@ public sealed class BackupBook
     public async Task<DateTimeOffset?> FirstAt(CancellationToken ct) => (await Newest.Reverse().FirstOrDefaultAsync(ct))?.At;
 
     /// <summary>The newest drills, newest first.</summary>
-    public Task<List<DrillNote>> Drills(int most, CancellationToken ct) =>
+    public Task<List<DrillNote>> Drills(int max, CancellationToken ct) =>
         db.Set<DrillNote>()
             .AsNoTracking()
             .OrderByDescending(note => note.Position)
             .ThenByDescending(note => note.At)
             .ThenByDescending(note => note.Id)
-            .Take(most)
+            .Take(max)
             .ToListAsync(ct);
 
     /// <summary>One of them, or null.</summary>

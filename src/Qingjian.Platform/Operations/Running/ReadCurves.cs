@@ -6,7 +6,7 @@ namespace Qingjian.Platform.Running;
 internal static class ReadCurves
 {
     private const int UsualHours = 3,
-        MostSteps = 336;
+        MaxSteps = 336;
 
     internal sealed record View(DateTimeOffset From, DateTimeOffset Until, int StepMinutes, IReadOnlyList<Curve> Programs);
 
@@ -29,7 +29,7 @@ internal static class ReadCurves
     public static async Task<Ok<View>> Handle(int? hours, PlatformDb db, CancellationToken ct)
     {
         var (now, span) = (db.Now, TimeSpan.FromHours(Math.Clamp(hours ?? UsualHours, 1, (int)Beat.Kept.TotalHours)));
-        var minutes = (int)Math.Ceiling(span.TotalMinutes / MostSteps);
+        var minutes = (int)Math.Ceiling(span.TotalMinutes / MaxSteps);
         var (since, step) = ((now - span).ToUnixTimeMilliseconds(), minutes * 60_000L);
         List<Curve> curves = [];
         foreach (var program in await Pulse.Stored(db, ct))

@@ -44,12 +44,12 @@ internal sealed class JobQueue(string name, ModuleDb db)
         );
 
     /// <summary>The newest first, so that today's work does not wait behind a large import.</summary>
-    public Task<List<Item>> Due(int most, CancellationToken ct) =>
+    public Task<List<Item>> Due(int max, CancellationToken ct) =>
         db
             .Database.SqlQuery<Item>(
                 $"""
                 SELECT position AS "Position", subject_id AS "SubjectId", due_at AS "DueAt" FROM platform_job_item
-                WHERE queue = {name} AND due_at <= {db.Now.ToUnixTimeMilliseconds()} ORDER BY due_at DESC, position DESC LIMIT {most}
+                WHERE queue = {name} AND due_at <= {db.Now.ToUnixTimeMilliseconds()} ORDER BY due_at DESC, position DESC LIMIT {max}
                 """
             )
             .ToListAsync(ct);

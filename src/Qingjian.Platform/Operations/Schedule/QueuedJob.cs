@@ -8,7 +8,7 @@ namespace Qingjian.Platform.Schedule;
 /// <param name="queueName">The name of its queue, as the triggers write it.</param>
 public abstract class QueuedJob(string queueName) : IRecurring
 {
-    private const int MostRead = 20_000,
+    private const int MaxRead = 20_000,
         AtOnce = 500,
         Looks = 40;
 
@@ -48,7 +48,7 @@ public abstract class QueuedJob(string queueName) : IRecurring
         for (var look = 0; waiting.Count > 0 && look < Looks; look++)
         {
             await Task.Delay(BetweenLooks, ct);
-            waiting = [.. waiting.Intersect(await Queue.Due(MostRead, ct))];
+            waiting = [.. waiting.Intersect(await Queue.Due(MaxRead, ct))];
         }
         return waiting.Count == 0;
     }
@@ -60,8 +60,8 @@ public abstract class QueuedJob(string queueName) : IRecurring
         var pass = Pass;
         if (!await Queue.HasBegun(pass, ct))
             await Queue.Begin(pass, await Find(null, ct), ct);
-        var due = await Queue.Due(MostRead, ct);
-        var (worked, more) = (0, due.Count == MostRead && !due[^1].HasFailed());
+        var due = await Queue.Due(MaxRead, ct);
+        var (worked, more) = (0, due.Count == MaxRead && !due[^1].HasFailed());
         foreach (var batch in due.GroupBy(item => item.SubjectId).Chunk(Math.Min(AtOnce, Portion)))
         {
             if (worked >= Portion)

@@ -37,11 +37,11 @@ internal sealed class EncryptedColumn(IEntityType type, IProperty property)
 
     /// <summary>The next of them, in the order of their rows.</summary>
     /// <param name="after">Key of the last row that was seen; empty at the beginning.</param>
-    public async Task<List<(object[] Row, object Value)>> NextOutside(DbConnection store, DataKey key, object[] after, int most, CancellationToken ct)
+    public async Task<List<(object[] Row, object Value)>> NextOutside(DbConnection store, DataKey key, object[] after, int max, CancellationToken ct)
     {
         var row = string.Join(", ", keys);
         var behind = after.Length == 0 ? "" : $" AND ({row}) > ({Places(1)})";
-        await using var select = Command(store, $"SELECT {row}, {column} {Outside}{behind} ORDER BY {row} LIMIT {most}", [HeadOf(key), .. after]);
+        await using var select = Command(store, $"SELECT {row}, {column} {Outside}{behind} ORDER BY {row} LIMIT {max}", [HeadOf(key), .. after]);
         await using var reader = await select.ExecuteReaderAsync(ct);
         List<(object[], object)> found = [];
         while (await reader.ReadAsync(ct))

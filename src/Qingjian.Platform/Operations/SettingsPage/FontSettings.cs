@@ -10,7 +10,7 @@ namespace Qingjian.Platform.SettingsPage;
 internal static class FontSettings
 {
     private const long LargestFont = 60L << 20;
-    private const int MostFiles = 20;
+    private const int MaxFiles = 20;
     public static readonly SettingGroup Group = new("fonts", "文书字体", "Fonts");
 
     /// <param name="Fault">Why no PDF can be made at all; null where one can.</param>
@@ -37,7 +37,7 @@ internal static class FontSettings
             .MapPost("/fonts/files", Upload)
             .Requires(Permission.ManageSettings)
             .DisableAntiforgery()
-            .WithMetadata(new FileSizeLimit(LargestFont, Margin: FileKinds.Most - LargestFont))
+            .WithMetadata(new FileSizeLimit(LargestFont, Margin: FileKinds.Max - LargestFont))
             .WithSummary("上传字体文件");
         settings
             .MapGet("/fonts/sample", Sample)
@@ -102,8 +102,8 @@ internal static class FontSettings
         var now = options.Value;
         if (file.Length > LargestFont)
             return Refusal.OfField("font-too-large", "file", $"字体文件不能超过 {LargestFont >> 20} MB。请上传只含一种字体的文件。").ToProblem();
-        if (now.Files.Count >= MostFiles)
-            return Refusal.OfField("font-too-many", "file", $"最多保存 {MostFiles} 个字体文件。请先移除不用的。").ToProblem();
+        if (now.Files.Count >= MaxFiles)
+            return Refusal.OfField("font-too-many", "file", $"最多保存 {MaxFiles} 个字体文件。请先移除不用的。").ToProblem();
         await using var content = file.OpenReadStream();
         if (!(await FontFiles.Examine(content, ct)).Try(out var font, out var why))
             return why.ToProblem();

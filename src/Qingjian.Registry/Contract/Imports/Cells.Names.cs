@@ -7,7 +7,7 @@ public sealed partial class Cells
     public const string NoneOfThem = "都不是";
 
     private const string AsChosen = "按您选定的。";
-    private const int MostCandidates = 12;
+    private const int MaxCandidates = 12;
 
     /// <summary>Says what is stored for a cell that was left empty; nothing where it is filled in. Without a reason it is the column's default.</summary>
     public void Fills(string title, string? value, string? why = null, bool byDefault = false)
@@ -52,7 +52,7 @@ public sealed partial class Cells
         where T : class
     {
         var named = candidates.Select(one => (Label: label(one), Thing: one)).OrderBy(one => one.Label, StringComparer.Ordinal).ToList();
-        if (named.Count is > 0 and <= MostCandidates && named.DistinctBy(one => one.Label).Count() == named.Count)
+        if (named.Count is > 0 and <= MaxCandidates && named.DistinctBy(one => one.Label).Count() == named.Count)
         {
             var chosen = Ask(title, typed ?? UserInput.Text(row.Cells[Column(title)]), [.. named.Select(one => one.Label), NoneOfThem], why, fault);
             if (named.Find(one => one.Label == chosen).Thing is { } meant)

@@ -38,13 +38,13 @@ public sealed partial class Cells
 
     /// <summary>A percentage. What is less than people write there, but a number, is a share that lost its percent sign, and is handed back.</summary>
     /// <param name="title">Column.</param>
-    /// <param name="least">The smallest percentage that makes sense, beside none.</param>
-    public decimal? Percent(string title, decimal least)
+    /// <param name="min">The smallest percentage that makes sense, beside none.</param>
+    public decimal? Percent(string title, decimal min)
     {
         if (Number(title) is not { } number)
             return null;
-        if (number > 0 && number < least && !Text(title).Contains('%', StringComparison.Ordinal))
-            Fault(title, $"“{Text(title)}”不到{least}%，可能是表格软件去掉了百分号，请核对是否应为{UserInput.Trimmed(number * 100)}。");
+        if (number > 0 && number < min && !Text(title).Contains('%', StringComparison.Ordinal))
+            Fault(title, $"“{Text(title)}”不到{min}%，可能是表格软件去掉了百分号，请核对是否应为{UserInput.Trimmed(number * 100)}。");
         return number;
     }
 
@@ -304,7 +304,7 @@ public sealed partial class Cells
 
     private const decimal Absurd = 1_000_000_000_000_000m;
     private const int LongestWord = 30;
-    private const int MostButtons = 8;
+    private const int MaxButtons = 8;
 
     private static readonly char[] Separators = ['、', ',', '，', ';', '；', '/', '\n'];
 
@@ -368,7 +368,7 @@ public sealed partial class Cells
             return match.At;
         var near = match.Near.Select(at => choices[at]).ToList();
         // A few choices are buttons and keep their places. Of many, what the word resembles comes first, and what it denies last.
-        var many = choices.DistinctBy(choice => choice.Value).Count() > MostButtons;
+        var many = choices.DistinctBy(choice => choice.Value).Count() > MaxButtons;
         List<string> options =
         [
             .. choices

@@ -17,9 +17,9 @@ public sealed class Owners
     ["排口编号", "排污口编号", "排放口代码", "监测点编号", "排口", "排放口名称", "排放口", "监测点位", "点位名称"];
 
     // Each unknown name is held against all registered ones; a file with more of them than this is the wrong file.
-    private const int MostSearched = 5_000;
+    private const int MaxSearched = 5_000;
     private const int ShortestStem = 4;
-    private const int MostAlike = 5;
+    private const int MaxAlike = 5;
     private static readonly string[] LegalForms = ["股份有限公司", "有限责任公司", "有限公司", "公司"];
 
     private readonly Dictionary<string, List<SourceEnterprise>> alike = [];
@@ -156,7 +156,7 @@ public sealed class Owners
     public IReadOnlyList<SourceEnterprise> Alike(string text)
     {
         var stem = Stem(text);
-        if (stem.Length >= ShortestStem && alike.Count < MostSearched && !alike.ContainsKey(stem))
+        if (stem.Length >= ShortestStem && alike.Count < MaxSearched && !alike.ContainsKey(stem))
             alike[stem] =
             [
                 .. stems
@@ -164,9 +164,9 @@ public sealed class Owners
                         e.Stem.Contains(stem, StringComparison.Ordinal) || (e.Stem.Length >= ShortestStem && stem.Contains(e.Stem, StringComparison.Ordinal))
                     )
                     .Select(e => e.Source)
-                    .Take(MostAlike + 1),
+                    .Take(MaxAlike + 1),
             ];
-        return alike.GetValueOrDefault(stem) is { Count: <= MostAlike } found ? found : [];
+        return alike.GetValueOrDefault(stem) is { Count: <= MaxAlike } found ? found : [];
     }
 
     /// <summary>A name without its legal form.</summary>

@@ -6,7 +6,7 @@ namespace Qingjian.Registry.Imports;
 /// <summary>一批文件: many exports that are checked, asked about, taken and taken back as one batch.</summary>
 internal static class ManyFiles
 {
-    private const int MostShown = 300;
+    private const int MaxShown = 300;
 
     /// <param name="Working">Files are being read right now.</param>
     /// <param name="Files">All files of the batch.</param>
@@ -40,7 +40,7 @@ internal static class ManyFiles
             .MapPost("/{kind}/files", Add)
             .Requires(Permission.SignedIn)
             .DisableAntiforgery()
-            .WithMetadata(new FileSizeLimit(FileKinds.Most))
+            .WithMetadata(new FileSizeLimit(FileKinds.Max))
             .WithSummary("把一个文件或者压缩包加进一批");
         imports.MapGet("/batches/{id}/files", Show).Requires(Permission.SignedIn).WithSummary("一批文件的进度和检查结果");
         imports.MapGet("/batches/{id}/files/{number:int}", Download).Requires(Permission.SignedIn).WithSummary("下载导入的原表");
@@ -211,14 +211,14 @@ internal static class ManyFiles
             Waiting = checks.Sum(each => each.Waiting),
             Refused = checks.Sum(each => each.Refused),
             Verdicts = checks.Aggregate(new VerdictCounts(), (all, each) => all.Plus(each.Verdicts)),
-            Remarks = [.. checks.SelectMany(each => each.Remarks).Distinct().Take(MostShown)],
+            Remarks = [.. checks.SelectMany(each => each.Remarks).Distinct().Take(MaxShown)],
             Doubts =
             [
                 .. checks
                     .SelectMany(each => each.Doubts)
                     .GroupBy(doubt => (doubt.Title, doubt.Typed, ImportWord.Joined(doubt.Options)))
                     .Select(same => same.First() with { Rows = same.Sum(doubt => doubt.Rows) })
-                    .Take(MostShown),
+                    .Take(MaxShown),
             ],
         };
         var shown = files.OrderByDescending(file => file.Waits).ThenByDescending(file => file.Check.Verdicts.Exceeded + file.Check.Verdicts.DaysExceeded);
@@ -233,7 +233,7 @@ internal static class ManyFiles
             sum,
             [
                 .. shown
-                    .Take(MostShown)
+                    .Take(MaxShown)
                     .Select(file => new FileView(file.Number, file.Name, file.FileId is not null, file.Waits, file.Check with { Doubts = [] })),
             ]
         );

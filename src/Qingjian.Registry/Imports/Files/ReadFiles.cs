@@ -7,10 +7,10 @@ namespace Qingjian.Registry.Imports;
 /// in between, so the memory needed is that of the largest file.</summary>
 internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store, TakeImport take, LiveSignals live)
 {
-    private const int MostDoubts = 50;
+    private const int MaxDoubts = 50;
 
     // An answer may bring up another question in the same row.
-    private const int MostRounds = 3;
+    private const int MaxRounds = 3;
 
     /// <summary>Keeps a file, or each table in a zip, as further files of a batch that has been claimed.</summary>
     public async Task<Refusal?> Add(string id, Stream content, string name, FileStep step, CancellationToken ct)
@@ -18,8 +18,8 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
         var number = await ImportFile.Many(db, id).CountAsync(ct);
         foreach (var one in SheetFiles.In(content, name))
         {
-            if (++number > SheetFiles.Most)
-                return Refusal.Of("import-too-many", $"一批最多{SheetFiles.Most}个文件，其余的请另作一批上传。");
+            if (++number > SheetFiles.Max)
+                return Refusal.Of("import-too-many", $"一批最多{SheetFiles.Max}个文件，其余的请另作一批上传。");
             var path = string.Join('/', one.Name.Split('/', '\\').TakeLast(3).Select(part => SentName.Kept(part)));
             StoredFile? kept = null;
             var read =
@@ -135,7 +135,7 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
                         .Aggregate(row, SettleImport.Settled)
                 );
             }
-            if (round == MostRounds || settled.SequenceEqual(rows, ReferenceEqualityComparer.Instance))
+            if (round == MaxRounds || settled.SequenceEqual(rows, ReferenceEqualityComparer.Instance))
                 return (good, tally.Result(columns));
             rows = settled;
         }
@@ -158,7 +158,7 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
             [
                 .. found
                     .Doubts.Where(doubt => doubt.Waiting > 0)
-                    .Take(MostDoubts)
+                    .Take(MaxDoubts)
                     .Select(doubt => new FileDoubt(
                         doubt.Column < 0 ? "" : found.Columns[doubt.Column].Title,
                         doubt.Typed,
@@ -173,7 +173,7 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
     private async Task<int> Take(string id, IExportKind kind, IReadOnlyList<TemplateColumn> columns, List<CheckedRow> rows, CancellationToken ct)
     {
         var left = 0;
-        foreach (var (at, some) in rows.Chunk(ImportPart.Most).Index())
+        foreach (var (at, some) in rows.Chunk(ImportPart.Max).Index())
         {
             left += (await TakeImport.Good(kind, columns, id, [.. some], ct)).Count;
             if (at % 25 == 24)

@@ -70,7 +70,7 @@ internal sealed class WatchFolders(RegistryDb db, IPostHolders holders, IService
             .Where(file => file.Length > 0 && file.LastWriteTimeUtc < before && !SheetFiles.IsLitter(file.Name))
             .OrderBy(file => file.LastWriteTimeUtc)
             .ThenBy(file => file.FullName, StringComparer.Ordinal)
-            .Take(SheetFiles.Most)
+            .Take(SheetFiles.Max)
             .ToList();
         if (files.Count == 0)
             return null;
@@ -109,7 +109,7 @@ internal sealed class WaitingFilesInbox(RegistryDb db, IServiceProvider services
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         var own = db.Caller.DivisionCode;
         if (
@@ -134,6 +134,6 @@ internal sealed class WaitingFilesInbox(RegistryDb db, IServiceProvider services
         });
         if (folder.Fault is { } fault)
             items.Insert(0, new(Kind, own, "自动导入", "查看", "自动监测", folder.At, null, "有故障", Page) { Matter = fault });
-        return new([.. items.Take(most)], items.Count);
+        return new([.. items.Take(max)], items.Count);
     }
 }

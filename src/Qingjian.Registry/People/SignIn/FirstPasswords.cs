@@ -11,7 +11,7 @@ internal sealed record PasswordSlip(string AccountId, string Name, string Unit, 
 internal sealed class FirstPasswords(SignInDb db, UserManager<Account> users, Policies policies, PublicSite site)
 {
     /// <summary>Of one call: each costs a core a tenth of a second, and somebody waits.</summary>
-    public const int Most = 200;
+    public const int Max = 200;
 
     // Without what is mistaken for something else on paper: 0 O o, 1 I l, 2 Z, 5 S, 8 B.
     private const string Symbols = "ACDEFGHJKLMNPQRTUVWXYabcdefghjkmnpqrtuvwxy34679";
@@ -55,8 +55,8 @@ internal static class ReissuePasswords
     )
     {
         var ids = request.AccountIds.Distinct().ToList();
-        if (ids.Count is 0 or > FirstPasswords.Most)
-            return Refusal.OfField("slips-count", "accountIds", $"请选择1至{FirstPasswords.Most}个账号。").ToProblem();
+        if (ids.Count is 0 or > FirstPasswords.Max)
+            return Refusal.OfField("slips-count", "accountIds", $"请选择1至{FirstPasswords.Max}个账号。").ToProblem();
         var accounts = await AccountEndpoints.Mine(db).Where(a => ids.Contains(a.Id)).OrderBy(a => a.UserName).ToListAsync(ct);
         if (accounts.Count < ids.Count)
             return Problems.NotFound();

@@ -5,14 +5,14 @@ namespace Qingjian.Registry.People.SignIn;
 /// <summary>Networks as one text with commas between them.</summary>
 internal static class NetworkList
 {
-    private const int Most = 100;
+    private const int Max = 100;
 
     /// <summary>What somebody typed, with any sign between the networks.</summary>
     public static Outcome<string> Read(string? typed, string field)
     {
         var texts = UserInput.Narrow(typed ?? "").Split([',', ';', '、', ' ', '\n', '\r', '\t'], StringSplitOptions.RemoveEmptyEntries).Distinct().ToList();
-        if (texts.Count > Most)
-            return Refusal.OfField("networks", field, $"最多写{Most}个地址或网段，请把相邻的合成一个网段。");
+        if (texts.Count > Max)
+            return Refusal.OfField("networks", field, $"最多写{Max}个地址或网段，请把相邻的合成一个网段。");
         if (texts.Find(text => Networks.Read(text) is null) is { } wrong)
             return Refusal.OfField(
                 "networks",

@@ -4,7 +4,7 @@ namespace Qingjian.Registry.People.SignIn;
 internal static class RoleMatrix
 {
     // Enterprises have thousands of accounts; the list of accounts has them all.
-    private const int MostNamed = 200;
+    private const int MaxNamed = 200;
 
     internal sealed record View(IReadOnlyList<Column> Roles, IReadOnlyList<Line> Duties);
 
@@ -31,7 +31,7 @@ internal static class RoleMatrix
         {
             var own = held.Where(each => each.post.Role == role);
             var named = own.Select(each => new Holder(each.DisplayName, each.post.Title, each.post.OrganisationName, each.post.DivisionName, each.post.Until));
-            columns.Add(knows ? new(role, await own.CountAsync(ct), await named.Take(MostNamed).ToListAsync(ct)) : new(role, null, []));
+            columns.Add(knows ? new(role, await own.CountAsync(ct), await named.Take(MaxNamed).ToListAsync(ct)) : new(role, null, []));
         }
         var lines = PermissionLabels.All.Select(each => new Line(each.Group, each.Words, [.. roles.Where(role => Permissions.Of(role).Contains(each.Duty))]));
         return TypedResults.Ok(new View(columns, [.. lines]));

@@ -14,7 +14,7 @@ internal sealed class Premises : IScoped
 
 internal static class SetPremises
 {
-    private const int MostOffices = 1_000;
+    private const int MaxOffices = 1_000;
 
     internal sealed record Request(
         [FormField("适用本标准", Optional = true, Hint = "标准针对执法机构；不承担执法的单位不计入缺口。")] bool Applies,
@@ -32,8 +32,8 @@ internal static class SetPremises
     {
         if ((await holders.All(ct)).FirstOrDefault(each => each.Card.Id == id) is not { Card: var card })
             return Problems.NotFound();
-        if (request.Offices is { } offices && (offices is < 0 or > MostOffices || !decimal.IsInteger(offices)))
-            return Refusal.OfField("premises-offices", "offices", $"办公室间数应为0到{MostOffices}的整数。").ToProblem();
+        if (request.Offices is { } offices && (offices is < 0 or > MaxOffices || !decimal.IsInteger(offices)))
+            return Refusal.OfField("premises-offices", "offices", $"办公室间数应为0到{MaxOffices}的整数。").ToProblem();
         var premises = await db.Set<Premises>().IgnoreQueryFilters().FirstOrDefaultAsync(each => each.Id == id, ct)
             ?? db.Add(new Premises { Id = id, Division = card.Division }).Entity;
         (premises.Division, premises.Offices, premises.Applies) = (card.Division, (int?)request.Offices, request.Applies);

@@ -25,6 +25,6 @@ internal static class AnalyseBank
             from q in bank
             let attempts = tried[q.Id].Attempts
             select new Item(q.Id, q.Kind, q.Stem, attempts.Count, ItemMeasures.Difficulty(attempts), ItemMeasures.Discrimination(attempts));
-        return TypedResults.Ok(new View(course.Title, papers, ItemMeasures.Least, [.. items]));
+        return TypedResults.Ok(new View(course.Title, papers, ItemMeasures.Min, [.. items]));
     }
 }

@@ -13,7 +13,7 @@ internal sealed class ImportQuestions(StaffDb db, Banks banks, LiveSignals live)
         Solution = "答案",
         Explanation = "解析";
 
-    private static readonly string[] Letters = [.. Enumerable.Range(0, QuestionForm.MostOptions).Select(WrittenAnswers.LetterOf)];
+    private static readonly string[] Letters = [.. Enumerable.Range(0, QuestionForm.MaxOptions).Select(WrittenAnswers.LetterOf)];
 
     private static readonly Dictionary<string, string> Titles = new()
     {

@@ -9,17 +9,17 @@ internal readonly record struct Attempt(double Total, double Earned);
 internal static class ItemMeasures
 {
     /// <summary>With fewer attempts each of the two groups would be five people or less.</summary>
-    public const int Least = 20;
+    public const int Min = 20;
 
     private const double GroupShare = 0.27;
 
     /// <summary>Mean share of its points: the higher, the easier.</summary>
-    public static double? Difficulty(IReadOnlyList<Attempt> attempts) => attempts.Count < Least ? null : attempts.Average(each => each.Earned);
+    public static double? Difficulty(IReadOnlyList<Attempt> attempts) => attempts.Count < Min ? null : attempts.Average(each => each.Earned);
 
     /// <summary>Difficulty among the best 27 % less that among the worst. Who ties with the last of a group is in it, so that no order decides.</summary>
     public static double? Discrimination(IReadOnlyList<Attempt> attempts)
     {
-        if (attempts.Count < Least)
+        if (attempts.Count < Min)
             return null;
         var totals = attempts.Select(each => each.Total).Order().ToList();
         var group = (int)Math.Ceiling(totals.Count * GroupShare - 1e-9);

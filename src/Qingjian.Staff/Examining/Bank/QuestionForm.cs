@@ -3,7 +3,7 @@ namespace Qingjian.Staff.Examining.Bank;
 /// <summary>What a question has to be, whether it is typed or imported. Faults are named by the fields of the page's form.</summary>
 internal static class QuestionForm
 {
-    public const int MostOptions = 8;
+    public const int MaxOptions = 8;
 
     private static readonly FormFieldAttribute Option = new("选项") { MaxLength = 500, Optional = true };
     private static readonly FormFieldAttribute ModelAnswer = new("参考答案") { MaxLength = 4000 };
@@ -46,8 +46,8 @@ internal static class QuestionForm
     private static string Chosen(ExamQuestionKind kind, List<string> options, string solution, List<Refusal> faults)
     {
         var letters = WrittenAnswers.Meanings(solution, options) is [var meant] ? meant : WrittenAnswers.Letters(solution);
-        if (options.Count is < 2 or > MostOptions)
-            faults.Add("options", $"选择题应有2到{MostOptions}个选项，现有{options.Count}个。");
+        if (options.Count is < 2 or > MaxOptions)
+            faults.Add("options", $"选择题应有2到{MaxOptions}个选项，现有{options.Count}个。");
         else if (options.IndexOf("") is >= 0 and var gap)
             faults.Add("options", $"选项{WrittenAnswers.LetterOf(gap)}是空的，请补上，或者把后面的选项前移。");
         else if (options.Distinct().Count() < options.Count)

@@ -8,7 +8,7 @@ internal sealed class ExamInbox(StaffDb db, Candidacy candidacy) : IInboxSource
 {
     public IReadOnlyList<string> Kinds { get; } = ["考试"];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.ReadPeople))
             return InboxSlice.Empty;
@@ -16,7 +16,7 @@ internal sealed class ExamInbox(StaffDb db, Candidacy candidacy) : IInboxSource
         return new(
             [
                 .. waiting
-                    .Take(most)
+                    .Take(max)
                     .Select(e => new InboxItem(
                         "考试",
                         e.Id,

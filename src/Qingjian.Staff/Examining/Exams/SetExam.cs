@@ -8,8 +8,8 @@ namespace Qingjian.Staff.Examining.Exams;
 /// <summary>发布考试: of a course for the whole area, or of a session for those who were there.</summary>
 internal static class SetExam
 {
-    private const int MostQuestions = 200,
-        MostMinutes = 300;
+    private const int MaxQuestions = 200,
+        MaxMinutes = 300;
 
     internal sealed record Request(
         string CourseId,
@@ -90,11 +90,11 @@ internal static class SetExam
         parts.Count == 0
         || parts.DistinctBy(part => part.Kind).Count() < parts.Count
         || parts.Exists(part => part.Count < 0)
-        || parts.Sum(part => (long)part.Count) > MostQuestions
-            ? Refusal.OfField("exam-parts", "parts", $"请填写各题型的题数，一份试卷共1到{MostQuestions}道题。")
+        || parts.Sum(part => (long)part.Count) > MaxQuestions
+            ? Refusal.OfField("exam-parts", "parts", $"请填写各题型的题数，一份试卷共1到{MaxQuestions}道题。")
         : parts.Exists(part => part.Points is <= 0 or > 100 || !SatQuestion.IsInHalves(part.Points))
             ? Refusal.OfField("exam-points", "parts", "每题分值应在0.5到100之间，以0.5分为单位。")
         : request.PassScore <= 0 || request.PassScore > Full(parts) ? Refusal.OfField("exam-pass", "passScore", $"合格线应大于0，不超过满分{Full(parts)}分。")
-        : request.Minutes is < 1 or > MostMinutes ? Refusal.OfField("exam-minutes", "minutes", $"答题时间应在1到{MostMinutes}分钟之间。")
+        : request.Minutes is < 1 or > MaxMinutes ? Refusal.OfField("exam-minutes", "minutes", $"答题时间应在1到{MaxMinutes}分钟之间。")
         : null;
 }

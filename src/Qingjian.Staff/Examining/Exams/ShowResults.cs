@@ -38,13 +38,13 @@ internal static class ShowResults
 
         Figure Tenth(int at)
         {
-            var (least, below) = (exam.FullScore * at / 10, exam.FullScore * (at + 1) / 10);
+            var (min, below) = (exam.FullScore * at / 10, exam.FullScore * (at + 1) / 10);
             var count = sat.Count(s => s.Score * 10 >= exam.FullScore * at && (at == 9 || s.Score * 10 < exam.FullScore * (at + 1)));
             return new(
-                $"{least:0.##}–{below:0.##}",
+                $"{min:0.##}–{below:0.##}",
                 count,
                 "人",
-                at == 9 ? $"得分不低于{least:0.##}的人" : $"得分不低于{least:0.##}、不到{below:0.##}的人",
+                at == 9 ? $"得分不低于{min:0.##}的人" : $"得分不低于{min:0.##}、不到{below:0.##}的人",
                 $"{path}&tenth={at}"
             );
         }

@@ -9,7 +9,7 @@ namespace Qingjian.Staff.Examining.Sittings;
 /// </summary>
 internal sealed class AnswerWriter(MainDatabase store) : IDisposable
 {
-    private const int MostAtOnce = 200;
+    private const int MaxAtOnce = 200;
 
     // In a cluster each transaction shares this lock, so that whoever collects a sheet can wait for those of the other programs.
     private const string Writing = "hashtextextended('answers', 1)";
@@ -61,7 +61,7 @@ internal sealed class AnswerWriter(MainDatabase store) : IDisposable
     private async Task WriteSome()
     {
         List<Waiting> batch = [];
-        while (batch.Count < MostAtOnce && line.TryDequeue(out var next))
+        while (batch.Count < MaxAtOnce && line.TryDequeue(out var next))
             batch.Add(next);
         try
         {

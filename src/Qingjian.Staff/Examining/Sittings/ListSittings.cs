@@ -49,7 +49,7 @@ internal static class ListSittings
         var rows = db.Sittings.WhereEquals(s => s.ExamId, filter.ExamId).WhereEquals(s => s.CourseId, filter.CourseId);
         if (filter.Tenth is not { } tenth)
             return rows;
-        (double least, double below) = (tenth, tenth == 9 ? 11 : tenth + 1.0);
-        return rows.Where(s => s.Score * 10 >= s.FullScore * least && s.Score * 10 < s.FullScore * below);
+        (double min, double below) = (tenth, tenth == 9 ? 11 : tenth + 1.0);
+        return rows.Where(s => s.Score * 10 >= s.FullScore * min && s.Score * 10 < s.FullScore * below);
     }
 }

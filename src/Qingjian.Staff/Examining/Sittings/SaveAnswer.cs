@@ -5,7 +5,7 @@ namespace Qingjian.Staff.Examining.Sittings;
 /// <summary>One answer as it is given. It is a draft and leaves no record; handing in does.</summary>
 internal static class SaveAnswer
 {
-    private const int MostSigns = 5000;
+    private const int MaxSigns = 5000;
 
     internal sealed record Request(string Text, long Turn);
 
@@ -19,8 +19,8 @@ internal static class SaveAnswer
         CancellationToken ct
     )
     {
-        if (request.Text.Length > MostSigns)
-            return Refusal.Of("sitting-long", $"一道题的作答不超过{MostSigns}个字，请删减。").ToProblem();
+        if (request.Text.Length > MaxSigns)
+            return Refusal.Of("sitting-long", $"一道题的作答不超过{MaxSigns}个字，请删减。").ToProblem();
         if (place < 0 || !id.All(char.IsAsciiHexDigit))
             return Problems.NotFound();
         var answer = new DraftAnswer

@@ -27,7 +27,7 @@ internal enum TrainingBaseKind
 /// <summary>实训基地 of a centre, which the units of its area book. Every booking counts its version up, so that no two take the same seats.</summary>
 internal sealed class TrainingBase : IStateful<TrainingBaseState>, IShared
 {
-    private const int MostSeats = 1000;
+    private const int MaxSeats = 1000;
 
     public required string Id { get; init; }
     public required string Division { get; init; }
@@ -42,7 +42,7 @@ internal sealed class TrainingBase : IStateful<TrainingBaseState>, IShared
     public TrainingBaseState State { get; set; }
     public long Version { get; set; }
 
-    public static Refusal? Unfit(int seats) => seats is < 1 or > MostSeats ? Refusal.OfField("base-seats", "seats", $"容量应在1到{MostSeats}人之间。") : null;
+    public static Refusal? Unfit(int seats) => seats is < 1 or > MaxSeats ? Refusal.OfField("base-seats", "seats", $"容量应在1到{MaxSeats}人之间。") : null;
 
     public bool IsBookedBy(Caller caller) => State == TrainingBaseState.Open && caller.May(Permission.KeepStaffFiles) && Centre.Serves(Division, caller);
 

@@ -11,7 +11,7 @@ internal sealed class PointAtFault : EntityAction<SceneRun, PointAtFault.Request
         Task.FromResult(
             entity.NotPlaying(work)
                 ?? (
-                    entity.Misses.Count < SceneRun.MostMisses
+                    entity.Misses.Count < SceneRun.MaxMisses
                         ? null
                         : Refusal.Of("run-misses", "点错的机会已经用完。请答完已有的题目，结束后可以看到问题在哪里。")
                 )

@@ -19,7 +19,7 @@ internal sealed record PlayedSpot(HotSpot Spot, bool Found, int? Given = null);
 internal sealed class SceneRun : IStateful<SceneRunState>
 {
     /// <summary>The house's own choice: enough for a few wrong guesses, too few to sweep the picture.</summary>
-    public const int MostMisses = 5;
+    public const int MaxMisses = 5;
 
     public required string Id { get; init; }
     public required string Division { get; init; }

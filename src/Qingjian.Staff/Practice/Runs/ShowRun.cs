@@ -53,7 +53,7 @@ internal static class ShowRun
             run.Pictures,
             run.Spots.Count(each => each.Spot.Kind == HotSpotKind.Fault),
             run.Misses,
-            SceneRun.MostMisses - run.Misses.Count,
+            SceneRun.MaxMisses - run.Misses.Count,
             [.. run.Spots.Select(Shown).Where(spot => over || spot.Found)]
         );
 

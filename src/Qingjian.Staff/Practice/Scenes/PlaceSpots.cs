@@ -3,7 +3,7 @@ namespace Qingjian.Staff.Practice.Scenes;
 /// <summary>保存热点: all of them at once, with the pictures that are kept.</summary>
 internal sealed class PlaceSpots : EntityAction<Scene, PlaceSpots.Request>
 {
-    private const int Most = 40;
+    private const int Max = 40;
 
     internal sealed record Request(long Version, IReadOnlyList<string> Pictures, IReadOnlyList<HotSpot> Spots) : IRequest;
 
@@ -16,8 +16,8 @@ internal sealed class PlaceSpots : EntityAction<Scene, PlaceSpots.Request>
 
     private static Refusal? Fault(Scene scene)
     {
-        if (scene.Pictures.Count == 0 || scene.Spots.Count > Most)
-            return Refusal.Of("scene-size", $"场景至少要留一张照片，热点不超过{Most}个。");
+        if (scene.Pictures.Count == 0 || scene.Spots.Count > Max)
+            return Refusal.Of("scene-size", $"场景至少要留一张照片，热点不超过{Max}个。");
         foreach (var (place, spot) in scene.Spots.Index())
             if (spot.Lack(scene.Pictures) is { } lack)
                 return Refusal.OfField("scene-spot", $"spot{place}", $"第{place + 1}个热点：{lack}。");

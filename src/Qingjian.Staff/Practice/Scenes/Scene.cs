@@ -12,7 +12,7 @@ internal enum SceneState
 /// <summary>模拟场景: pictures of a plant with their hot spots. A centre makes it for its area; those that are shipped are no rows.</summary>
 internal sealed class Scene : IStateful<SceneState>, IShared
 {
-    private const int MostMinutes = 120;
+    private const int MaxMinutes = 120;
 
     public required string Id { get; init; }
     public required string Division { get; init; }
@@ -31,7 +31,7 @@ internal sealed class Scene : IStateful<SceneState>, IShared
     public long Version { get; set; }
 
     public static Refusal? Unfit(int minutes) =>
-        minutes is < 1 or > MostMinutes ? Refusal.OfField("scene-minutes", "minutes", $"限时应在1到{MostMinutes}分钟之间。") : null;
+        minutes is < 1 or > MaxMinutes ? Refusal.OfField("scene-minutes", "minutes", $"限时应在1到{MaxMinutes}分钟之间。") : null;
 
     public InboxSummary DescribeForInbox() => new("scene", "模拟场景", Title, Maker, State.InChinese(), $"/scenes/{Id}");
 }

@@ -5,14 +5,14 @@ namespace Qingjian.Staff.Practice.Scenes;
 /// <summary>A photo enters a scene as an upright copy that every browser shows, without the place and device that the camera wrote into it.</summary>
 internal sealed class ScenePictures(GuideFiles guideFiles, FileStore store, MarkedCopies copies)
 {
-    private const int Most = 8;
+    private const int Max = 8;
 
     public async Task<Refusal?> Add(Scene scene, IReadOnlyList<string>? fileIds, CancellationToken ct)
     {
         if (!(await guideFiles.Take(fileIds, [], "fileIds", ct)).Try(out var own, out var why))
             return why;
-        if (scene.Pictures.Count + own.Count > Most)
-            return Refusal.OfField("scene-pictures", "fileIds", $"一个场景最多{Most}张照片，请去掉一些。");
+        if (scene.Pictures.Count + own.Count > Max)
+            return Refusal.OfField("scene-pictures", "fileIds", $"一个场景最多{Max}张照片，请去掉一些。");
         var originals = await store.Find(own.ConvertAll(file => file.Id), ct);
         foreach (var file in own)
         {

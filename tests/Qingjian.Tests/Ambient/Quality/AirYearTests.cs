@@ -46,7 +46,7 @@ public sealed class AirYearTests
     [InlineData(30, 340, true, "Behind 31.6 51.5, Behind 334 25")]
     [InlineData(30, 340, false, "OnTrack 28.0 51.5, OnTrack 365 25")]
     [InlineData(25, 334, true, "Missed 31.6 , Met  ")]
-    public void The_rest_of_the_year_is_expected_as_it_was_a_year_ago(int most, int least, bool withYearBefore, string expected)
+    public void The_rest_of_the_year_is_expected_as_it_was_a_year_ago(int max, int min, bool withYearBefore, string expected)
     {
         var target = new QualityTarget
         {
@@ -54,8 +54,8 @@ public sealed class AirYearTests
             Division = "",
             Subject = "",
             SetFrom = "",
-            FineParticles = most,
-            GoodDays = least,
+            FineParticles = max,
+            GoodDays = min,
         };
         var (fine, good) = new AirTracking(Air, Law).Of(
             target,

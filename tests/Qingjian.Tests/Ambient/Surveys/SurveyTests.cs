@@ -58,7 +58,7 @@ public class TrackFileTests
     public void Hours_of_standing_at_two_places_side_by_side_are_two_hot_spots()
     {
         // 130 m apart, with the scatter of a receiver; the other points are clean air.
-        var (points, random) = (Enumerable.Range(0, TrackRows.MostRows).ToList(), new Random(1));
+        var (points, random) = (Enumerable.Range(0, TrackRows.MaxRows).ToList(), new Random(1));
         var column = new TrackColumn("TVOC", "ppb", [.. points.Select(point => (double?)(point < 22_000 ? 300 - point / 12_000 : 20 + point % 3))]);
         var track = new MeasuredTrack(
             [.. points.Select(point => point * 1000L)],

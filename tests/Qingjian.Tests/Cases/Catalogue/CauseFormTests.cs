@@ -63,10 +63,10 @@ public sealed class CauseFormTests
         static string Text(CauseDraft version) => CauseVersions.LawFile(version, "演示市生态环境局", "何静", Today);
     }
 
-    private static CauseEntry Fined(CauseEntry entry, decimal most) =>
+    private static CauseEntry Fined(CauseEntry entry, decimal max) =>
         entry with
         {
-            Bases = [.. entry.Bases.Select(basis => basis with { Tiers = [new() { Fine = new() { Max = most } }] })],
+            Bases = [.. entry.Bases.Select(basis => basis with { Tiers = [new() { Fine = new() { Max = max } }] })],
         };
 
     [Fact]

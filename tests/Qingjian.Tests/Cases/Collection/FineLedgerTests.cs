@@ -94,7 +94,7 @@ public sealed class FineLedgerTests
             var over = day >= Math.Min(allOff, ended);
             if (!over && random.Next(45) == 0)
             {
-                long Some(long most) => random.Next(4) == 0 ? most : random.NextInt64(most + 1);
+                long Some(long max) => random.Next(4) == 0 ? max : random.NextInt64(max + 1);
                 var (principal, late, taken) = (Some(left.Sum()), day >= feeOff ? 0 : Some(fee - feePaid), Some(gains));
                 payments.Add(
                     new(First.AddDays(day), Money.FromFen(principal), Money.FromFen(late), $"{day}", "银行", "") { Confiscated = Money.FromFen(taken) }

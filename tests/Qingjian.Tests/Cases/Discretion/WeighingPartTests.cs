@@ -156,11 +156,11 @@ public sealed class WeighingPartTests
     [InlineData("lighter", 30, 50, true)]
     [InlineData("lighter", 50, 30, false)]
     [InlineData("may", 30, 50, false)]
-    public void A_list_names_the_share_that_an_item_takes_off(string effect, int least, int most, bool loads)
+    public void A_list_names_the_share_that_an_item_takes_off(string effect, int min, int max, bool loads)
     {
         var items = $$"""
             "province":"44","items":[{"id":"apology","name_zh":"公开道歉承诺","effects":["{{effect}}"],"article":"某规定第14条",
-            "lowers_percent":{"least":{{least}},"most":{{most}} },"conditions":[{"id":"said","text_zh":"公开道歉","proof_zh":"登报的声明"}]}]
+            "lowers_percent":{"least":{{min}},"most":{{max}} },"conditions":[{"id":"said","text_zh":"公开道歉","proof_zh":"登报的声明"}]}]
             """;
         var (book, faults) = Rulebook.Load([Law.File("leniency/x.json", Law.Head("leniency", "x", "2026-01-01", items))]);
         faults.Count.ShouldBe(loads ? 0 : 1);

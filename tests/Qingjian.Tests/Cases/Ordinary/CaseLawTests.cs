@@ -228,9 +228,9 @@ public sealed class CaseLawTests
     [InlineData("V001", "为工业噪声", 20_000, 200_000)]
     [InlineData("V042", "收集", 200_000, 1_000_000)]
     [InlineData("V042", "其他生产经营者", 20_000, 100_000)]
-    public void Each_range_of_an_article_can_be_chosen(string code, string when, int least, int most) =>
+    public void Each_range_of_an_article_can_be_chosen(string code, string when, int min, int max) =>
         Laws.Candidates(code, new(2026, 9, 1), new(2026, 9, 1))
-            .ShouldContain(c => c.Range(null) == new FineRange(least, most) && Regex.IsMatch(c.Condition() ?? "", when));
+            .ShouldContain(c => c.Range(null) == new FineRange(min, max) && Regex.IsMatch(c.Condition() ?? "", when));
 
     [Theory]
     // No plan for hazardous waste: 100,000 to 1,000,000 then, 50,000 to 200,000 now.

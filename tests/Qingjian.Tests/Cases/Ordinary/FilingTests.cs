@@ -188,7 +188,7 @@ public sealed class FilingOnSqlite(SqliteHost host) : IClassFixture<SqliteHost>
     {
         var story = await CaseStory.Begin(host);
         foreach (
-            var (penalty, most) in new[]
+            var (penalty, max) in new[]
             {
                 ("生态环境法典第一千一百零七条", 5),
                 ("生态环境法典第1132条", 5),
@@ -203,7 +203,7 @@ public sealed class FilingOnSqlite(SqliteHost host) : IClassFixture<SqliteHost>
                 name = "超标排污",
                 duty = "某条例第1条",
                 penalty,
-                fineMax = most,
+                fineMax = max,
             };
             (await Propose(story, new { causeCode = "typed", typedBasis = unfit }).Code()).ShouldBe("typed-basis", penalty);
         }

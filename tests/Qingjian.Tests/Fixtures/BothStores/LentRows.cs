@@ -11,7 +11,7 @@ namespace Qingjian.Tests.Fixtures.BothStores;
 /// <summary>The rows of SQLite that a query reads, as PostgreSQL's COPY takes them.</summary>
 internal sealed partial class LentRows
 {
-    private const int MostRows = 3_000;
+    private const int MaxRows = 3_000;
     private readonly Dictionary<string, (string Columns, string Lines)> tables = [];
 
     public static LentRows None { get; } = new() { Whole = false };
@@ -72,13 +72,13 @@ internal sealed partial class LentRows
                 Add(from, view);
                 continue;
             }
-            command.CommandText = $"SELECT * FROM {name} LIMIT {MostRows}";
+            command.CommandText = $"SELECT * FROM {name} LIMIT {MaxRows}";
             using var rows = command.ExecuteReader();
             var (places, lines, count) = (Enumerable.Range(0, rows.FieldCount).ToList(), new StringBuilder(), 0);
             for (; rows.Read(); count++)
                 lines.AppendJoin('\t', places.Select(place => Field(rows.GetValue(place)))).Append('\n');
-            Whole &= count < MostRows;
-            tables[name] = (string.Join(", ", places.Select(place => $"\"{rows.GetName(place)}\"")), count < MostRows ? lines.ToString() : "");
+            Whole &= count < MaxRows;
+            tables[name] = (string.Join(", ", places.Select(place => $"\"{rows.GetName(place)}\"")), count < MaxRows ? lines.ToString() : "");
         }
     }
 

@@ -47,7 +47,7 @@ public sealed class UploadHost() : HostFixture(StorageKind.Embedded)
 public sealed class HostileUploadTests(UploadHost host, ITestOutputHelper output) : IClassFixture<UploadHost>, IDisposable
 {
     private const string City = "611000";
-    private const long MostBytes = 150L << 20;
+    private const long MaxBytes = 150L << 20;
     private readonly Callers callers = new(host);
     private readonly List<string> surprises = [];
     private int handedBack;
@@ -127,7 +127,7 @@ public sealed class HostileUploadTests(UploadHost host, ITestOutputHelper output
                 if (Record.Exception(read) is { } fault)
                     surprises.Add($"{reader}, {file}: {new Answer(0, "", fault)}");
                 var bytes = GC.GetAllocatedBytesForCurrentThread() - before;
-                if (bytes > MostBytes)
+                if (bytes > MaxBytes)
                     surprises.Add($"{reader}, {file}: {bytes >> 20} MB");
                 most = bytes > most.Bytes ? (bytes, $"{reader}, {file}") : most;
                 slowest.Note(began, () => Record.Exception(read));

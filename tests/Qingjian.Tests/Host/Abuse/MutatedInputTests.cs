@@ -162,7 +162,7 @@ public sealed class MutatedInputTests(ITestOutputHelper output)
 
     private Func<byte[]> Texts(params string[] good) => () => mutations.Of(Packages.Utf8(mutations.OneOf(good)));
 
-    private void Run(int rounds, Func<byte[]> next, Func<byte[], bool> takes, long mostBytes = 16 << 20)
+    private void Run(int rounds, Func<byte[]> next, Func<byte[], bool> takes, long maxBytes = 16 << 20)
     {
         rounds *= Campaign.IsLong ? 20 : 1;
         var (surprises, taken, slowest) = (new Dictionary<string, string>(), 0, Campaign.Timing());
@@ -174,7 +174,7 @@ public sealed class MutatedInputTests(ITestOutputHelper output)
             if (fault is not null)
                 surprises.TryAdd($"{fault.GetType()} {fault.StackTrace}", $"round {round}: {new Answer(0, "", fault)}");
             // The first rounds load what the reader needs.
-            else if (GC.GetAllocatedBytesForCurrentThread() - before is var bytes && bytes > mostBytes && round > 100)
+            else if (GC.GetAllocatedBytesForCurrentThread() - before is var bytes && bytes > maxBytes && round > 100)
                 surprises.TryAdd("memory", $"round {round}: {bytes >> 20} MB");
             else
                 slowest.Note(began, () => takes(input));

@@ -78,11 +78,11 @@ public class DeadlinePropertiesTests
     public void Pausing_never_shortens_and_never_adds_more_than_was_paused() => Holds(Pauses, pauses =>
         {
             var (plain, paused) = (Compute("decision", First), Compute("decision", First, pauses));
-            var most = pauses
+            var max = pauses
                 .SelectMany(pause => Enumerable.Range(0, pause.To!.Value.DayNumber - pause.From.DayNumber).Select(pause.From.AddDays))
                 .Distinct()
                 .Count();
-            return paused.End >= plain.End && paused.RawEnd.DayNumber - plain.RawEnd.DayNumber == paused.PausedDays && paused.PausedDays <= most;
+            return paused.End >= plain.End && paused.RawEnd.DayNumber - plain.RawEnd.DayNumber == paused.PausedDays && paused.PausedDays <= max;
         });
 
     [Fact]

@@ -203,7 +203,7 @@ public sealed class EveryWayInTests(SqliteHost host) : IClassFixture<SqliteHost>
         wrong.ShouldBeEmpty();
     }
 
-    private static (string, string, bool)[] Limit(string key, int most) => [(key, new string('字', most), true), (key, new string('字', most + 1), false)];
+    private static (string, string, bool)[] Limit(string key, int max) => [(key, new string('字', max), true), (key, new string('字', max + 1), false)];
 
     private static Dictionary<string, string> Values(string pairs) =>
         pairs.Split(' ').Select(pair => pair.Split('=')).ToDictionary(pair => pair[0], pair => pair[1]);

@@ -241,7 +241,7 @@ public sealed class XlsFormTests(SqliteHost host) : IClassFixture<SqliteHost>
     {
         Refused("企业,地址\n甲,乙"u8.ToArray()).Code.ShouldBe("xlsform-sheets");
         Refused(Workbook.Of("type|name\nstart|start")).Code.ShouldBe("xlsform-empty");
-        Refused(Workbook.Of("type|name|label" + string.Concat(Enumerable.Range(0, ChecklistFlaws.MostQuestions + 1).Select(at => $"\ntext|q{at}|问"))))
+        Refused(Workbook.Of("type|name|label" + string.Concat(Enumerable.Range(0, ChecklistFlaws.MaxQuestions + 1).Select(at => $"\ntext|q{at}|问"))))
             .Code.ShouldBe("xlsform-too-large");
     }
 }

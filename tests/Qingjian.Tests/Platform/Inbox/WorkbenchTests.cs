@@ -21,8 +21,8 @@ public sealed class WorkbenchOnSqlite(SqliteHost host) : IClassFixture<SqliteHos
     {
         public IReadOnlyList<string> Kinds { get; } = ["许可", "证件"];
 
-        public Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct) =>
-            Task.FromResult(box == InboxBox.Todo ? new InboxSlice([.. items.Take(most)], items.Length) : InboxSlice.Empty);
+        public Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct) =>
+            Task.FromResult(box == InboxBox.Todo ? new InboxSlice([.. items.Take(max)], items.Length) : InboxSlice.Empty);
     }
 
     private static List<string?> Texts(JsonElement json, string name) => [.. json.GetProperty(name).EnumerateArray().Select(each => each.GetString())];

@@ -83,7 +83,7 @@ public sealed class LiveTests(SqliteHost host) : IClassFixture<SqliteHost>
     {
         var line = new LiveLine(Caller.System, null);
         line.Tell([new Look("cases", ["a"]), new("cases", ["b"]), new("tasks"), new("tasks", ["c"]), new("orders", ["d"]), new("orders")]);
-        line.Tell(Enumerable.Range(0, 5 * LiveLine.MostIds).Select(number => new Look("clues", [$"{number}"])));
+        line.Tell(Enumerable.Range(0, 5 * LiveLine.MaxIds).Select(number => new Look("clues", [$"{number}"])));
         var told = await line.Listen(default).FirstAsync();
         told.Select(look => $"{look.Topic} {string.Concat(look.Ids ?? ["all"])}").ShouldBe(["cases ab", "tasks all", "orders all", "clues all"]);
     }

@@ -15,10 +15,10 @@ public sealed class TrimRecordingsTests : IDisposable
     [InlineData(3, 300, true, "134")]
     [InlineData(0, 150, true, "14")]
     [InlineData(0, 300, false, "1")]
-    public void The_oldest_recordings_of_cameras_go_first_and_those_of_calls_stay(int oldestHour, long mostBytes, bool room, string left)
+    public void The_oldest_recordings_of_cameras_go_first_and_those_of_calls_stay(int oldestHour, long maxBytes, bool room, string left)
     {
         WriteHourly("call-a-field", "camera-b", "camera-a", "camera-b");
-        TrimRecordings.Trim(folder.FullName, Day.AddHours(oldestHour), mostBytes, () => room);
+        TrimRecordings.Trim(folder.FullName, Day.AddHours(oldestHour), maxBytes, () => room);
         HoursLeft().ShouldBe(left);
     }
 
@@ -26,10 +26,10 @@ public sealed class TrimRecordingsTests : IDisposable
     [InlineData(300, true, "1234")]
     [InlineData(250, true, "134")]
     [InlineData(300, false, "14")]
-    public void Recordings_of_calls_give_way_except_for_their_last_minutes(long mostBytes, bool room, string left)
+    public void Recordings_of_calls_give_way_except_for_their_last_minutes(long maxBytes, bool room, string left)
     {
         WriteHourly("camera-a", "call-b-field", "call-a-field", "call-b-field");
-        EraseCallRecordings.Trim(folder.FullName, Day.AddHours(4).AddMinutes(2), mostBytes, () => room);
+        EraseCallRecordings.Trim(folder.FullName, Day.AddHours(4).AddMinutes(2), maxBytes, () => room);
         HoursLeft().ShouldBe(left);
     }
 

@@ -247,7 +247,7 @@ public sealed class ImportTallyTests
             );
         var found = tally.Result([]);
         found.Counts.ShouldBe(new(13_998, 1, 0, 1, 6_000, 13_999, 20_000, 1));
-        found.Rows.Count.ShouldBe(CheckImport.MostShown);
+        found.Rows.Count.ShouldBe(CheckImport.MaxShown);
         found.Rows.Select(row => row.Row.Number).Where(number => number > 19_000).ShouldBe([19_998, 19_999, 20_000]);
         found.Rows.SkipWhile(row => !row.IsGood).ShouldAllBe(row => row.IsGood);
     }

@@ -122,7 +122,7 @@ public abstract class PracticeTests(HostFixture host)
         shown.GetProperty("spots")[0].GetProperty("key").Text("explanation").ShouldBe("秘密解析");
 
         // The other sweeps the picture and walks away.
-        for (var miss = 0; miss < SceneRun.MostMisses; miss++)
+        for (var miss = 0; miss < SceneRun.MaxMisses; miss++)
             await Point(other, idle, 0.1 * miss).Done();
         (await Point(other, idle, 0.75).Code()).ShouldBe("run-misses");
         host.Clock.Advance(TimeSpan.FromMinutes(9));

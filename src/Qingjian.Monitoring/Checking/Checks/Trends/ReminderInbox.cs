@@ -7,13 +7,13 @@ internal sealed class ReminderInbox(MonitoringDb db) : IInboxSource
 {
     public IReadOnlyList<string> Kinds { get; } = ["苗头提醒"];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.AnswerOrders))
             return InboxSlice.Empty;
         var since = db.Now.AddDays(-1);
         var rows = db.Reminders.AsNoTracking().Where(reminder => reminder.SeenAt == null && reminder.At > since);
-        var some = await rows.OrderByDescending(reminder => reminder.At).Take(most).ToListAsync(ct);
+        var some = await rows.OrderByDescending(reminder => reminder.At).Take(max).ToListAsync(ct);
         return new(
             [
                 .. some.Select(r => new InboxItem(

@@ -7,14 +7,14 @@ internal sealed class ControlInbox(MonitoringDb db) : IInboxSource
 {
     public IReadOnlyList<string> Kinds { get; } = ["停限产"];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (!db.Caller.May(Permission.AnswerOrders) || box is not (InboxBox.Todo or InboxBox.Done))
             return InboxSlice.Empty;
         var targets = db.Set<ControlTarget>().AsNoTracking().Where(target => box == InboxBox.Todo ? target.ReceivedAt == null : target.ReceivedAt != null);
         var rows = targets.Join(db.Set<ControlOrder>().AsNoTracking(), target => target.OrderId, order => order.Id, (target, order) => new { target, order });
         var total = await rows.CountAsync(ct);
-        var some = await rows.OrderByDescending(row => row.order.IssuedAt).Take(most).ToListAsync(ct);
+        var some = await rows.OrderByDescending(row => row.order.IssuedAt).Take(max).ToListAsync(ct);
         return new(
             [
                 .. some.Select(row => new InboxItem(

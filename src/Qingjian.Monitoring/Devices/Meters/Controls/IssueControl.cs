@@ -54,8 +54,8 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
             return Refusal.OfField("control-limit", "limitShare", "限产要写明允许生产负荷，大于0、小于100%。");
         if (request.ToAt <= request.FromAt)
             return Refusal.OfField("control-time", "toAt", "结束时间要晚于开始时间。");
-        if (longestDays is { } most && request.ToAt - request.FromAt > TimeSpan.FromDays(most))
-            return Refusal.OfField("control-time", "toAt", $"一道指令最长{most}天，更长的请分次下达。");
+        if (longestDays is { } max && request.ToAt - request.FromAt > TimeSpan.FromDays(max))
+            return Refusal.OfField("control-time", "toAt", $"一道指令最长{max}天，更长的请分次下达。");
         if (string.IsNullOrWhiteSpace(request.Basis))
             return Refusal.OfField("control-basis", "basis", "请写明依据的文件名称和文号。");
         return null;

@@ -40,7 +40,7 @@ internal sealed class RunTrials(
 ) : IRecurring
 {
     /// <summary>Differences listed one by one; beyond it they are only counted.</summary>
-    internal const int MostListed = 50_000;
+    internal const int MaxListed = 50_000;
 
     public async Task Run(CancellationToken ct)
     {
@@ -99,7 +99,7 @@ internal sealed class RunTrials(
 
     private void Count(DraftTrial trial, (int Compared, List<DraftDifference> Differing) more)
     {
-        db.AddRange(more.Differing.Take(Math.Max(0, MostListed - trial.Differing)));
+        db.AddRange(more.Differing.Take(Math.Max(0, MaxListed - trial.Differing)));
         trial.Compared += more.Compared;
         trial.Differing += more.Differing.Count;
         trial.Newly += more.Differing.Count(each => each.Change == "newly");

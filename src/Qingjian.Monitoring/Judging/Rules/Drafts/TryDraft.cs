@@ -4,7 +4,7 @@ namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 /// is.</summary>
 internal sealed class TryDraft(MonitoringDb db) : EntityAction<RuleDraft, TryDraft.Request>
 {
-    private const int MostDays = 366;
+    private const int MaxDays = 366;
 
     /// <param name="From">First day of the data, Beijing.</param>
     /// <param name="To">Last day, inclusive, before today.</param>
@@ -53,8 +53,8 @@ internal sealed class TryDraft(MonitoringDb db) : EntityAction<RuleDraft, TryDra
     }
 
     private static Refusal? Fault(Request request, DateOnly today) =>
-        request.To < request.From || request.To.DayNumber - request.From.DayNumber >= MostDays
-            ? Refusal.OfField("period", "from", $"请选择一段不超过{MostDays}天的日期，起始日不晚于截止日。")
+        request.To < request.From || request.To.DayNumber - request.From.DayNumber >= MaxDays
+            ? Refusal.OfField("period", "from", $"请选择一段不超过{MaxDays}天的日期，起始日不晚于截止日。")
         : request.To >= today ? Refusal.OfField("period-open", "to", "截止日要早于今天：当天的数据还没有收齐。")
         : null;
 }

@@ -10,7 +10,7 @@ namespace Qingjian.Monitoring.Judging.Rules.Sheets;
 /// <summary>Turns an uploaded sheet into drafts of law files, one for each rule in it. Nothing holds before a second person has put it in force.</summary>
 internal sealed class RuleImport(IRuleSheet sheet, MonitoringDb db, ILawInForce law, RuleArea area, Workflow<RuleDraft> workflow, LiveSignals live) : IWholeImport
 {
-    private const int MostRows = 2_000;
+    private const int MaxRows = 2_000;
     private const string Issuer = "发布机关",
         From = "施行日期";
 
@@ -60,8 +60,8 @@ internal sealed class RuleImport(IRuleSheet sheet, MonitoringDb db, ILawInForce 
             var cells = new Cells(columns, row);
             if (beyond is not null)
                 cells.Fault("", beyond.Message);
-            else if (++count > MostRows)
-                cells.Fault("", $"一份{Name}最多{MostRows}行，请核对是不是这种表。");
+            else if (++count > MaxRows)
+                cells.Fault("", $"一份{Name}最多{MaxRows}行，请核对是不是这种表。");
             else
                 (above = RuleOf(cells, row, above, waiting))?.Rows.Add(cells, row);
             return ValueTask.FromResult(cells.Close(NoTitles, () => Task.FromResult<AuditRecord?>(null)));

@@ -18,7 +18,7 @@ internal static class PlanAsks
     /// <param name="asked">Requests made before for this logger and kind.</param>
     /// <param name="now">Beijing clock.</param>
     /// <param name="again">When it is asked again, from the first time.</param>
-    /// <param name="most">Most periods of one request.</param>
+    /// <param name="max">Most periods of one request.</param>
     /// <returns>Requests in order of time, and when the next repetition is due (null for none).</returns>
     public static (IReadOnlyList<PlannedAsk> Asks, DateTime? Next) Of(
         IReadOnlyList<DateTime> missing,
@@ -26,7 +26,7 @@ internal static class PlanAsks
         IReadOnlyList<AskedBefore> asked,
         DateTime now,
         IReadOnlyList<TimeSpan> again,
-        int most
+        int max
     )
     {
         var asks = new List<PlannedAsk>();
@@ -42,7 +42,7 @@ internal static class PlanAsks
                     next = first + again[times - 1];
                 continue;
             }
-            if (asks.Count > 0 && asks[^1] is var last && last.Turn == times + 1 && last.To + step == start && last.Periods < most)
+            if (asks.Count > 0 && asks[^1] is var last && last.Turn == times + 1 && last.To + step == start && last.Periods < max)
                 asks[^1] = last with { To = start, Periods = last.Periods + 1 };
             else
                 asks.Add(new(start, start, 1, times + 1));

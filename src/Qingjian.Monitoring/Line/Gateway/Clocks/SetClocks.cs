@@ -28,7 +28,7 @@ internal sealed class SetClocks(
     public const string AskedBy = "系统自动校时";
 
     // A logger that does not obey, or whose clock runs away again, is not told the whole day.
-    private const int MostADay = 3;
+    private const int MaxADay = 3;
 
     private static readonly TimeSpan Pause = TimeSpan.FromHours(1),
         AroundHour = TimeSpan.FromMinutes(2);
@@ -136,7 +136,7 @@ internal sealed class SetClocks(
                 link.TimeTold(polId);
             return false;
         }
-        if (!isAsked && before.Count >= MostADay)
+        if (!isAsked && before.Count >= MaxADay)
             return false;
         if (link.SessionFrom(peer => addresses.MaySpeakTo(station, peer)) is not { } session)
             return false;

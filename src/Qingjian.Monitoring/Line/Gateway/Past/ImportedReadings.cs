@@ -74,7 +74,7 @@ internal sealed class ImportedReadings(GatewayDb db, FlagMeanings meanings) : II
         PeriodKind kind,
         DateTimeOffset from,
         DateTimeOffset until,
-        int most,
+        int max,
         bool newestFirst,
         CancellationToken ct
     )
@@ -84,7 +84,7 @@ internal sealed class ImportedReadings(GatewayDb db, FlagMeanings meanings) : II
             .PastReadings.Where(row => row.OutletId == outletId && row.Kind == kind && row.Time >= from && row.Time < until)
             .Select(row => row.Time)
             .Union(Rows([outletId], [kind], from, until).Where(row => ranks.Contains(row.Rank)).Select(row => row.Time));
-        if (await (newestFirst ? times.OrderByDescending(time => time) : times.OrderBy(time => time)).Take(most).ToListAsync(ct) is not [_, ..] found)
+        if (await (newestFirst ? times.OrderByDescending(time => time) : times.OrderBy(time => time)).Take(max).ToListAsync(ct) is not [_, ..] found)
             return [];
         var periods = (await Of(outletId, kind, found.Min(), found.Max().AddSeconds(1), ct)).ConvertAll(reading => Told(outletId, reading));
         if (newestFirst)

@@ -7,7 +7,7 @@ namespace Qingjian.Monitoring.Line.Gateway.Quarantine;
 /// <summary>释放、忽略与厂商后缀: what an engineer may do with held packets.</summary>
 internal static class ReleaseQuarantined
 {
-    private const int MostPlain = 20_000;
+    private const int MaxPlain = 20_000;
 
     /// <param name="AllowTime">The device time was looked at and may stand though it lies outside the window.</param>
     /// <param name="AllowPlain">Plain packets of loggers that have a key were verified to be theirs.</param>
@@ -147,8 +147,8 @@ internal static class ReleaseQuarantined
                         .Take(1000)
                         .Select(mn => visible.OfMn(mn ?? ""))
                         .OfType<Station>()
-                        .SelectMany(station => raw.ListQuarantine(QuarantineQuery.PlainOf(station.Mn) with { Take = MostPlain }))
-                        .Take(MostPlain)
+                        .SelectMany(station => raw.ListQuarantine(QuarantineQuery.PlainOf(station.Mn) with { Take = MaxPlain }))
+                        .Take(MaxPlain)
                 )
                 .DistinctBy(entry => entry.Id),
         ];

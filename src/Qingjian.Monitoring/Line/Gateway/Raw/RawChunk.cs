@@ -13,7 +13,7 @@ namespace Qingjian.Monitoring.Line.Gateway.Raw;
 internal sealed record RawChunk(long First, long Last, ReadOnlyMemory<byte> Bytes, IReadOnlyList<string> Stations)
 {
     // Far more than the largest commit; a greater length is itself damage, and is not allocated.
-    private const int MostBytes = 256 * 1024 * 1024;
+    private const int MaxBytes = 256 * 1024 * 1024;
     private static readonly long LastInstant = DateTimeOffset.MaxValue.AddDays(-1).ToUnixTimeMilliseconds();
 
     /// <summary>Its stored bytes cannot be read. It then has no packets, and a reader goes on behind <see cref="Last"/>.</summary>
@@ -103,7 +103,7 @@ internal sealed record RawChunk(long First, long Last, ReadOnlyMemory<byte> Byte
 
     private static byte[] Decompress(ReadOnlySpan<byte> packed, int plainLength, out bool hasSum)
     {
-        var plain = new byte[plainLength is > 0 and <= MostBytes ? plainLength : 0];
+        var plain = new byte[plainLength is > 0 and <= MaxBytes ? plainLength : 0];
         using var decoder = new BrotliDecoder();
         if (decoder.Decompress(packed, plain, out var read, out var written) != OperationStatus.Done || written != plainLength)
             throw new InvalidDataException("a block of raw packets does not unpack");

@@ -9,7 +9,7 @@ namespace Qingjian.Monitoring.Line.Gateway.Seals;
 internal sealed class SealPackets(IRawStore raw, GatewayDb db) : IRecurring
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(1);
-    private const int MostPackets = 1000,
+    private const int MaxPackets = 1000,
         SealsAtOnce = 200;
 
     public async Task Run(CancellationToken ct)
@@ -22,7 +22,7 @@ internal sealed class SealPackets(IRawStore raw, GatewayDb db) : IRecurring
     {
         var after = await LastSealed(ct);
         var seals = new List<RawSeal>();
-        var open = new List<(RawId Id, string Digest)>(MostPackets);
+        var open = new List<(RawId Id, string Digest)>(MaxPackets);
         for (var at = new RawId(after).Chunk - 1; seals.Count < SealsAtOnce && raw.Next(Math.Max(0, at)) is { } chunk; at = chunk.Last)
         {
             // No seal spans packets that it could not read: it would no longer fit if they were put back.
@@ -33,7 +33,7 @@ internal sealed class SealPackets(IRawStore raw, GatewayDb db) : IRecurring
                 if (packet.Id.Value <= after || seals.Count == SealsAtOnce)
                     continue;
                 open.Add((packet.Id, PacketDigest.Of(packet)));
-                if (open.Count == MostPackets)
+                if (open.Count == MaxPackets)
                     Close(open, seals);
             }
         }

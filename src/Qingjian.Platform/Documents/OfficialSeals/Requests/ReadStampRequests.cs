@@ -9,7 +9,7 @@ namespace Qingjian.Platform.OfficialSeals;
 /// <summary>用印登记簿, and how far single papers have come.</summary>
 internal static class ReadStampRequests
 {
-    private const int MostPapers = 200;
+    private const int MaxPapers = 200;
 
     internal sealed record Row(
         string Id,
@@ -85,7 +85,7 @@ internal static class ReadStampRequests
     /// <param name="ids">Of papers, with commas between them.</param>
     public static async Task<Ok<List<OfPaper>>> OfPapers(PlatformDb db, IArchivedPapers archive, CancellationToken ct, string ids = "")
     {
-        List<string> asked = [.. ids.Split(',').Take(MostPapers)];
+        List<string> asked = [.. ids.Split(',').Take(MaxPapers)];
         var papers = await db.Set<Paper>().AsNoTracking().Where(paper => asked.Contains(paper.Id)).OrderBy(paper => paper.Id).ToListAsync(ct);
         var requests = await db.Set<StampRequest>()
             .AsNoTracking()

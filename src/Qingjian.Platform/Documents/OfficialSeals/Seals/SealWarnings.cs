@@ -57,7 +57,7 @@ internal sealed class SealWarnings(PlatformDb db, Stamper stamper, PaperReaders 
         return found;
     }
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.ReadCases))
             return InboxSlice.Empty;
@@ -68,6 +68,6 @@ internal sealed class SealWarnings(PlatformDb db, Stamper stamper, PaperReaders 
                 items.Add(
                     new(Kinds[0], seal.Id, seal.Name, first.Step, "系统自检", db.Now, first.DueAt, "待处理", seal.DescribeForInbox().Path) { Matter = first.Text }
                 );
-        return new([.. items.Take(most)], items.Count);
+        return new([.. items.Take(max)], items.Count);
     }
 }

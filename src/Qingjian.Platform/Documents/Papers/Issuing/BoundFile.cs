@@ -18,7 +18,7 @@ public sealed record BoundSheet(string Title, byte[]? Docx, StoredFile? File)
 public sealed class BoundFile(PdfConverter converter, FileStore files)
 {
     /// <summary>Bytes of stored files in one PDF, which is made in memory.</summary>
-    public const long Most = 500L << 20;
+    public const long Max = 500L << 20;
 
     /// <summary>The PDF, or why there is none.</summary>
     /// <param name="sheets">The documents in order.</param>
@@ -42,8 +42,8 @@ public sealed class BoundFile(PdfConverter converter, FileStore files)
         ArgumentNullException.ThrowIfNull(sheets);
         ArgumentNullException.ThrowIfNull(catalogue);
         ArgumentNullException.ThrowIfNull(done);
-        if (sheets.Where(Binds).Sum(sheet => sheet.File!.Size) > Most)
-            return Refusal.Of("file-too-large", $"案卷中的扫描件和照片合计超过 {Most >> 20} MB，不能合成一份 PDF。请下载案卷 ZIP。");
+        if (sheets.Where(Binds).Sum(sheet => sheet.File!.Size) > Max)
+            return Refusal.Of("file-too-large", $"案卷中的扫描件和照片合计超过 {Max >> 20} MB，不能合成一份 PDF。请下载案卷 ZIP。");
         var papers = Enumerable.Range(0, sheets.Count).Where(at => sheets[at] is { Docx: not null, StampedPdf: null }).ToList();
         if (!(await converter.Convert([.. papers.Select(at => sheets[at].Docx!)], done, ct)).Try(out var made, out var why))
             return why;

@@ -26,7 +26,7 @@ public sealed record SeriesEntry(string Kind, string Lead, int Used);
 /// <summary>The series of document numbers: how each is written, and where it goes on. Every number of a paper is taken here.</summary>
 public sealed partial class NumberBook(IPaperCatalogue catalogue, IEnumerable<IEarlierNumbers> earlier)
 {
-    private const int MostUsed = 99_999;
+    private const int MaxUsed = 99_999;
 
     [GeneratedRegex(@"^[\p{L}0-9（）()]{1,20}$")]
     private static partial Regex Fit { get; }
@@ -111,8 +111,8 @@ public sealed partial class NumberBook(IPaperCatalogue catalogue, IEnumerable<IE
         var starts = await db.Set<NumberStart>().Where(each => each.Division == agency.Division && each.Year == year).ToListAsync(ct);
         foreach (var (was, now) in all.Zip(wanted))
         {
-            if (now.Entered is < 0 or > MostUsed)
-                return Refusal.OfField("number-used", now.Kind, $"“{now.Papers}”今年已用到的序号应在 0 到 {MostUsed} 之间。");
+            if (now.Entered is < 0 or > MaxUsed)
+                return Refusal.OfField("number-used", now.Kind, $"“{now.Papers}”今年已用到的序号应在 0 到 {MaxUsed} 之间。");
             if (now.Lead != was.Lead && await Reform(db, agency, wanted, now.Kind, now.Lead, now.Padded, now.Kind, ct) is { } unfit)
                 return unfit;
             var start = starts.Find(each => each.Kind == now.Kind)

@@ -35,7 +35,7 @@ internal static class ChangeTemplates
             return Problems.NotFound();
         if (own.Beyond(agency) is { } beyond)
             return beyond.ToProblem();
-        if (file.Length > TemplateFaults.Most)
+        if (file.Length > TemplateFaults.Max)
             return Faulty([TemplateFaults.TooLarge]);
         var docx = new byte[file.Length];
         await using (var sent = file.OpenReadStream())

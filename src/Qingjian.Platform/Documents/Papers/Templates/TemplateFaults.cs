@@ -12,10 +12,10 @@ namespace Qingjian.Platform.Papers;
 internal static partial class TemplateFaults
 {
     /// <summary>Bytes of a template: each paper made of it keeps a copy.</summary>
-    public const int Most = 2 << 20;
+    public const int Max = 2 << 20;
     public const string TooLarge = "文件超过 2 MB。请压缩其中的图片，并且不要嵌入字体。";
-    private const int MostUnpacked = 8 << 20,
-        MostParts = 200,
+    private const int MaxUnpacked = 8 << 20,
+        MaxParts = 200,
         Deepest = 64,
         LongestParagraph = 2000;
 
@@ -62,7 +62,7 @@ internal static partial class TemplateFaults
     private static List<string> OfPackage(byte[] file, out bool opens)
     {
         using var zip = new ZipArchive(new MemoryStream(file));
-        opens = zip.Entries.Count <= MostParts && zip.Entries.Sum(entry => (double)entry.Length) <= MostUnpacked;
+        opens = zip.Entries.Count <= MaxParts && zip.Entries.Sum(entry => (double)entry.Length) <= MaxUnpacked;
         if (!opens)
             return ["文件解开后超过 8 MB，或者部件过多。请删去模板不需要的内容。"];
         var faults = new HashSet<string>();

@@ -14,7 +14,7 @@ public static class OfdSignature
     private const string DescriptionPath = "Doc_0/Signs/Sign_0/Signature.xml";
     private const string SealPath = "Doc_0/Signs/Sign_0/Seal.esl";
     private const string ValuePath = "Doc_0/Signs/Sign_0/SignedValue.dat";
-    private const int MostParts = 5000;
+    private const int MaxParts = 5000;
     private const int LargestValue = 4 << 20;
 
     private static ReadOnlySpan<byte> CommentHead => "Qingjian-Signature:"u8;
@@ -45,7 +45,7 @@ public static class OfdSignature
 
     internal static SignatureCheck Check(byte[] file)
     {
-        if (file.AsSpan().Count("PK\u0001\u0002"u8) > MostParts)
+        if (file.AsSpan().Count("PK\u0001\u0002"u8) > MaxParts)
             return SignatureCheck.Unreadable;
         var head = file.AsSpan().LastIndexOf(CommentHead);
         return (head < 0 ? null : Malformed.OrNull(() => CheckSealed(file, head)))

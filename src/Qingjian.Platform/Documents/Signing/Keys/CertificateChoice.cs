@@ -6,7 +6,7 @@ namespace Qingjian.Platform.Signing;
 internal static class CertificateChoice
 {
     private const int LongestChain = 6;
-    private const int MostTried = 8;
+    private const int MaxTried = 8;
 
     public static readonly Refusal Mismatch = Refusal.OfField(
         "certificate-mismatch",
@@ -36,7 +36,7 @@ internal static class CertificateChoice
             .ThenBy(each => each.FaultAt(now) is not null)
             .ThenByDescending(each => each.View.NotAfter)
             .ToList();
-        foreach (var candidate in candidates.Take(MostTried))
+        foreach (var candidate in candidates.Take(MaxTried))
             if ((await new VerifiedKey(candidate, sign).Sign(Challenge(), ct)).Try(out _, out var why))
                 return now > candidate.View.NotAfter ? candidate.FaultAt(now)! : candidate;
             else if (why != VerifiedKey.Wrong)

@@ -11,13 +11,13 @@ namespace Qingjian.Platform.Signing;
 internal sealed partial record CertificateFiles(List<X509Certificate> Certificates, List<AsymmetricKeyParameter> Keys)
 {
     private const int Largest = 64 << 10;
-    private const int MostFiles = 8;
+    private const int MaxFiles = 8;
 
     public static Outcome<CertificateFiles> Read(IReadOnlyList<byte[]>? files, string? password)
     {
         files ??= [];
-        if (files.Count > MostFiles || files.Any(file => file is not { Length: <= Largest }))
-            return Refusal.OfField("certificate-file", "files", $"证书文件最多{MostFiles}个，每个不超过{Largest >> 10} KB。请核对是否选错了文件。");
+        if (files.Count > MaxFiles || files.Any(file => file is not { Length: <= Largest }))
+            return Refusal.OfField("certificate-file", "files", $"证书文件最多{MaxFiles}个，每个不超过{Largest >> 10} KB。请核对是否选错了文件。");
         var found = new CertificateFiles([], []);
         foreach (var file in files)
         {

@@ -9,7 +9,7 @@ internal sealed class GuessingInbox(SignInDb db, Tallies tallies) : IInboxSource
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.ManagePeople))
             return InboxSlice.Empty;
@@ -38,7 +38,7 @@ internal sealed class GuessingInbox(SignInDb db, Tallies tallies) : IInboxSource
                     "/sign-in-policy"
                 )
             );
-        return new([.. lines.Take(most)], lines.Count);
+        return new([.. lines.Take(max)], lines.Count);
     }
 
     private static InboxItem Line(string id, string title, string step, SignInTally alarm, string path) =>

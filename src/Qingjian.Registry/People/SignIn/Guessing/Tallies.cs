@@ -82,20 +82,20 @@ internal sealed class Tallies(SignInDb db)
 
     /// <summary>Takes a try before it is made. The count lapses a pause after its last try; each time that it is full again the pause doubles.</summary>
     /// <returns>Which try it is; 0 when none is left.</returns>
-    public async Task<int> Try(TallyKey key, int most, TimeSpan pause, TimeSpan longest)
+    public async Task<int> Try(TallyKey key, int max, TimeSpan pause, TimeSpan longest)
     {
-        var (now, least, limit) = (db.Now.ToUnixTimeMilliseconds(), (long)pause.TotalMilliseconds, (long)longest.TotalMilliseconds);
+        var (now, min, limit) = (db.Now.ToUnixTimeMilliseconds(), (long)pause.TotalMilliseconds, (long)longest.TotalMilliseconds);
         var taken = await db
             .Database.SqlQuery<int>(
                 $"""
                 INSERT INTO registry_sign_in_tally AS t (kind, subject, source, count, locks, until)
-                VALUES ({key.Kind.ToString()}, {key.Subject}, {key.Source}, 1, 0, {now + least})
+                VALUES ({key.Kind.ToString()}, {key.Subject}, {key.Source}, 1, 0, {now + min})
                 ON CONFLICT (kind, subject, source) DO UPDATE SET
                   count = CASE WHEN t.until <= {now} THEN 1 ELSE t.count + 1 END,
-                  locks = CASE WHEN t.count >= {most} AND t.locks < 10 THEN t.locks + 1 ELSE t.locks END,
-                  until = {now} + CASE WHEN t.until <= {now} OR t.count + 1 < {most} THEN {least}
-                                       WHEN ({least} << t.locks) < {limit} THEN ({least} << t.locks) ELSE {limit} END
-                WHERE t.until <= {now} OR t.count < {most}
+                  locks = CASE WHEN t.count >= {max} AND t.locks < 10 THEN t.locks + 1 ELSE t.locks END,
+                  until = {now} + CASE WHEN t.until <= {now} OR t.count + 1 < {max} THEN {min}
+                                       WHEN ({min} << t.locks) < {limit} THEN ({min} << t.locks) ELSE {limit} END
+                WHERE t.until <= {now} OR t.count < {max}
                 RETURNING count AS "Value"
                 """
             )

@@ -43,19 +43,19 @@ internal sealed class KeyQuotas
 
         public int Left { get; set; }
 
-        public async Task<Spent?> Fill(TallyKey count, int most, DateTimeOffset until, Tallies tallies)
+        public async Task<Spent?> Fill(TallyKey count, int max, DateTimeOffset until, Tallies tallies)
         {
             // A call that waited for its turn may bear the minute before.
-            if (drawnFor.Most != most || drawnFor.Until < until)
-                (drawnFor, Left, dry) = ((most, until), 0, false);
+            if (drawnFor.Most != max || drawnFor.Until < until)
+                (drawnFor, Left, dry) = ((max, until), 0, false);
             if (Left > 0)
                 return null;
             if (dry)
                 return new(words, drawnFor.Until, First: false);
             // Each window has a count of its own, so programs whose clocks differ a little do not undo one another's.
-            var (share, window) = (Math.Clamp(most / parts, 1, LargestShare), count with { Source = $"{count.Source} {drawnFor.Until.ToUnixTimeSeconds()}" });
+            var (share, window) = (Math.Clamp(max / parts, 1, LargestShare), count with { Source = $"{count.Source} {drawnFor.Until.ToUnixTimeSeconds()}" });
             var before = await tallies.Add(window, drawnFor.Until + FailedSignIns.Window, share) - share;
-            Left = Math.Clamp(most - before, 0, share);
+            Left = Math.Clamp(max - before, 0, share);
             if (Left < share)
                 await tallies.GiveBack(window, share - Left);
             dry = Left == 0;

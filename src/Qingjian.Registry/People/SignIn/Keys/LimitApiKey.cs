@@ -3,8 +3,8 @@ namespace Qingjian.Registry.People.SignIn;
 /// <summary>调整限额: how often and from where a key may call.</summary>
 internal sealed class LimitApiKey : EntityAction<ApiKey, LimitApiKey.Request>
 {
-    private const int MostPerMinute = 60_000,
-        MostPerDay = 50_000_000;
+    private const int MaxPerMinute = 60_000,
+        MaxPerDay = 50_000_000;
 
     internal sealed record Request(
         long Version,
@@ -23,10 +23,10 @@ internal sealed class LimitApiKey : EntityAction<ApiKey, LimitApiKey.Request>
 
     internal static Refusal? Set(ApiKey key, string? networks, int perMinute, int perDay)
     {
-        if (perMinute is < 1 or > MostPerMinute)
-            return Refusal.OfField("key-quota", "perMinute", $"每分钟的次数应在1到{MostPerMinute}之间，请改正。");
-        if (perDay is < 1 or > MostPerDay)
-            return Refusal.OfField("key-quota", "perDay", $"每天的次数应在1到{MostPerDay}之间，请改正。");
+        if (perMinute is < 1 or > MaxPerMinute)
+            return Refusal.OfField("key-quota", "perMinute", $"每分钟的次数应在1到{MaxPerMinute}之间，请改正。");
+        if (perDay is < 1 or > MaxPerDay)
+            return Refusal.OfField("key-quota", "perDay", $"每天的次数应在1到{MaxPerDay}之间，请改正。");
         if (!NetworkList.Read(networks, "networks").Try(out var allowed, out var why))
             return why;
         (key.Networks, key.PerMinute, key.PerDay) = (allowed, perMinute, perDay);

@@ -3,7 +3,7 @@ namespace Qingjian.Registry.People.SignIn;
 /// <summary>续期: another last day for the same secret.</summary>
 internal sealed class RenewApiKey : EntityAction<ApiKey, RenewApiKey.Request>
 {
-    private const int MostYears = 2;
+    private const int MaxYears = 2;
 
     internal sealed record Request(long Version, [FormField("有效期至", Hint = "最长两年")] DateOnly LastDay) : IRequest;
 
@@ -15,7 +15,7 @@ internal sealed class RenewApiKey : EntityAction<ApiKey, RenewApiKey.Request>
 
     internal static Refusal? Set(ApiKey key, DateOnly lastDay, DateOnly today)
     {
-        if (lastDay < today || lastDay > today.AddYears(MostYears))
+        if (lastDay < today || lastDay > today.AddYears(MaxYears))
             return Refusal.OfField("key-days", "lastDay", "有效期应在今天到两年以内，请改正。");
         key.LastDay = lastDay;
         return null;

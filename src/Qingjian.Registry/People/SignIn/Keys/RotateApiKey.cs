@@ -3,7 +3,7 @@ namespace Qingjian.Registry.People.SignIn;
 /// <summary>轮换: a new secret may be drawn. The old one works on for some hours, so that the other system changes over without a gap.</summary>
 internal sealed class RotateApiKey : EntityAction<ApiKey, RotateApiKey.Request>
 {
-    private const int MostHours = 168;
+    private const int MaxHours = 168;
 
     internal sealed record Request(
         long Version,
@@ -12,8 +12,8 @@ internal sealed class RotateApiKey : EntityAction<ApiKey, RotateApiKey.Request>
 
     public override Task<Refusal?> Execute(ApiKey entity, Request request, UnitOfWork work)
     {
-        if (request.Hours is < 0 or > MostHours)
-            return Task.FromResult<Refusal?>(Refusal.OfField("key-hours", "hours", $"小时数应在0到{MostHours}之间，请改正。"));
+        if (request.Hours is < 0 or > MaxHours)
+            return Task.FromResult<Refusal?>(Refusal.OfField("key-hours", "hours", $"小时数应在0到{MaxHours}之间，请改正。"));
         // Before the drawing this only gives the old secret another end; one that has ended stays so.
         if (entity.AwaitsDrawing && !(entity.FormerUntil > work.Now))
             return Task.FromResult<Refusal?>(Refusal.Of("key-undrawn", "现在没有在用的密钥可以轮换，请系统管理员先领取。"));

@@ -9,7 +9,7 @@ internal sealed class WaitingPostInbox(SignInDb db, IInstallationArea area) : II
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.DecideCases) || await SmallOffice.WaitingFor(db, area, ct) is not [_, ..] posts)
             return InboxSlice.Empty;
@@ -21,6 +21,6 @@ internal sealed class WaitingPostInbox(SignInDb db, IInstallationArea area) : II
             var since = BeijingTime.StartOf(post.AskedFrom < db.Today ? post.AskedFrom.Value : db.Today);
             return new InboxItem(Kind, post.Id, title, "批准岗位", "安全管理员", since, null, "待批准", SmallOffice.Page) { Group = WorkGroup.Consent };
         });
-        return new([.. lines.Take(most)], lines.Count);
+        return new([.. lines.Take(max)], lines.Count);
     }
 }

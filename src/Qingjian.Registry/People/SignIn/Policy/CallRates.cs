@@ -40,14 +40,14 @@ internal sealed class CallRates(TimeProvider clock)
         private long number;
 
         /// <summary>Counts a call; how long to wait when it is one too many.</summary>
-        public TimeSpan? Over(string who, int most, DateTimeOffset now)
+        public TimeSpan? Over(string who, int max, DateTimeOffset now)
         {
-            if (most == 0)
+            if (max == 0)
                 return null;
             var (present, passed) = Math.DivRem(now.UtcTicks, length.Ticks);
             if (Interlocked.Exchange(ref number, present) != present)
                 calls.Clear();
-            return calls.AddOrUpdate(who, 1, (_, count) => count + 1) > most ? length - TimeSpan.FromTicks(passed) : null;
+            return calls.AddOrUpdate(who, 1, (_, count) => count + 1) > max ? length - TimeSpan.FromTicks(passed) : null;
         }
     }
 }

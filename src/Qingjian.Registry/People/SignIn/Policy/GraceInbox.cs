@@ -10,7 +10,7 @@ internal sealed class GraceInbox(SignInDb db, Policies policies) : IInboxSource
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || db.Caller.Role is not { } role || await policies.LevelThreeOn(ct) is not { } day || day <= db.Today)
             return InboxSlice.Empty;
@@ -23,7 +23,7 @@ internal sealed class GraceInbox(SignInDb db, Policies policies) : IInboxSource
             items.Add(Item("second-factor", "您登录时须用动态码", "设置动态码", "/factor"));
         if (db.Caller.May(Permission.ManagePeople) && !PolicyLines.All.All(line => line.MeetsLevelThree(policy)))
             items.Add(Item("level-three", "登录策略自动提高到等级保护三级", "核对办公网", "/sign-in-policy"));
-        return new([.. items.Take(most)], items.Count);
+        return new([.. items.Take(max)], items.Count);
 
         InboxItem Item(string id, string what, string step, string path) =>
             new(Kind, id, $"{day:M月d日}起，{what}", step, "登录防护", BeijingTime.EndOf(day.AddDays(-PolicyGrace.Days - 1)), null, "需留意", path);

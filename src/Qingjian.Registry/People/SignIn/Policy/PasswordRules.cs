@@ -38,9 +38,9 @@ internal sealed class PasswordRules(Policies policies) : IPasswordValidator<Acco
     internal static string Wanted(SignInPolicy policy, IReadOnlyList<Post> posts) => Wanted(policy, IsAdministrator(posts));
 
     private static string Wanted(SignInPolicy policy, bool administrator) =>
-        Least(policy, administrator) is var least && (policy.Profile == PasswordProfile.Asvs || least >= OfAnyKind)
-            ? $"口令至少 {least} 个字符。"
-            : $"口令至少 {least} 个字符，并含大写、小写、数字、符号中的三种；或至少 {OfAnyKind} 个字符。";
+        Least(policy, administrator) is var min && (policy.Profile == PasswordProfile.Asvs || min >= OfAnyKind)
+            ? $"口令至少 {min} 个字符。"
+            : $"口令至少 {min} 个字符，并含大写、小写、数字、符号中的三种；或至少 {OfAnyKind} 个字符。";
 
     private static string? Unfit(SignInPolicy policy, string? name, string text, bool administrator)
     {

@@ -72,24 +72,24 @@ internal static class PolicyLines
         string field,
         string word,
         string unit,
-        int least,
-        int most,
+        int min,
+        int max,
         Func<SignInPolicy, int> of,
         Func<SignInPolicy, SignInPolicy>? raise
     ) =>
         new(field, word, p => of(p) == 0 ? "不限" : $"{of(p)}{unit}", raise)
         {
-            Fault = p => of(p) < least || of(p) > most ? Refusal.OfField("policy-range", field, $"“{word}”应在{least}到{most}之间，请改正。") : null,
+            Fault = p => of(p) < min || of(p) > max ? Refusal.OfField("policy-range", field, $"“{word}”应在{min}到{max}之间，请改正。") : null,
         };
 
     // Below its least a rate would shut the administrator out of the page on which he could raise it.
-    private static Line Rate(string field, string word, int least, Func<SignInPolicy, int> of, Func<SignInPolicy, SignInPolicy> raise)
+    private static Line Rate(string field, string word, int min, Func<SignInPolicy, int> of, Func<SignInPolicy, SignInPolicy> raise)
     {
-        var line = Number(field, word, "次", least, 1_000_000, of, raise);
+        var line = Number(field, word, "次", min, 1_000_000, of, raise);
         return line with { Fault = p => of(p) == 0 ? null : line.Fault!(p) };
     }
 
-    private static int AtMost(int value, int most) => value == 0 ? most : Math.Min(value, most);
+    private static int AtMost(int value, int max) => value == 0 ? max : Math.Min(value, max);
 
     private static string OnOff(bool on) => on ? "开" : "关";
 

@@ -3,7 +3,7 @@ namespace Qingjian.Registry.People.SignIn;
 /// <summary>The policy, held against level 3 together with what else of the house concerns signing in.</summary>
 internal static class ShowPolicy
 {
-    private const int LeastRounds = 210_000;
+    private const int MinRounds = 210_000;
 
     /// <param name="LevelThree">The same policy with each setting raised that falls short.</param>
     /// <param name="Address">Where the caller comes from, as the house sees it.</param>
@@ -39,7 +39,7 @@ internal static class ShowPolicy
             new(null, "安全管理员", $"{guards}人", "至少2人，丢了手机可以互相重置", guards >= 2),
             new(null, "三员分立", small ? "允许管理员兼任" : "不兼任", "不兼任；由局领导在“管理员兼任”中决定", !small),
             new(null, "加密传输", tls ? "已加密" : "未加密", "已加密；由系统管理员配置证书", tls),
-            new(null, "口令散列", $"{rounds}轮", $"至少{LeastRounds}轮；由系统管理员配置", rounds >= LeastRounds),
+            new(null, "口令散列", $"{rounds}轮", $"至少{MinRounds}轮；由系统管理员配置", rounds >= MinRounds),
             new(null, "演示账号", demo ? "有，口令是公开的" : "无", "无；正式使用请另建数据目录", !demo),
         ];
         var due = await policies.LevelThreeOn(ct);

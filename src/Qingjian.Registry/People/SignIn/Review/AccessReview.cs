@@ -3,7 +3,7 @@ namespace Qingjian.Registry.People.SignIn;
 /// <summary>权限清理: who should no longer have access, and taking it away from many at once.</summary>
 internal static class AccessReview
 {
-    private const int MostAtOnce = 200;
+    private const int MaxAtOnce = 200;
 
     /// <param name="Ids">Rows of the list.</param>
     internal sealed record Request(IReadOnlyList<string> Ids, [FormField("理由", Example = "例如：季度账号清理，已向各单位核实")] string Reason);
@@ -49,8 +49,8 @@ internal static class AccessReview
         if (FormFields.Validate(request) is { } fault)
             return fault.ToProblem();
         var ids = request.Ids.ToHashSet();
-        if (ids.Count is 0 or > MostAtOnce)
-            return Refusal.OfField("review-rows", "ids", $"一次请勾选1到{MostAtOnce}行。").ToProblem();
+        if (ids.Count is 0 or > MaxAtOnce)
+            return Refusal.OfField("review-rows", "ids", $"一次请勾选1到{MaxAtOnce}行。").ToProblem();
         var rows = (await find.All(ct)).FindAll(each => ids.Contains(each.Id));
         var (lasting, reason, done) = (await LastAdministrator.Lasting(db, ct), request.Reason.Trim(), 0);
         List<string> kept = rows.Count == ids.Count ? [] : [$"有{ids.Count - rows.Count}行已经不在清单里，没有处理。"];

@@ -178,7 +178,7 @@ public abstract class ModelLibraryTests(HostFixture host)
 
         // While one trial runs and others wait, the next is refused at once.
         var turns = host.Services.GetRequiredService<TrialLimiter>();
-        var taken = Enumerable.Range(0, 1 + TrialLimiter.MostWaiting).Select(_ => turns.Take(default).AsTask()).ToList();
+        var taken = Enumerable.Range(0, 1 + TrialLimiter.MaxWaiting).Select(_ => turns.Take(default).AsTask()).ToList();
         (await supervisor.GetAsync("/api/model-results/what-if/P27?thresholds=P27.z:1").Code()).ShouldBe("tuning-busy");
         foreach (var turn in taken)
             (await turn).Dispose();

@@ -9,8 +9,8 @@ public sealed class WaitingRoundTests
     [Fact]
     public void Each_of_very_many_gets_its_turn_in_every_round()
     {
-        var (round, waiting) = (new WaitingRound(), Enumerable.Range(0, 3 * WaitingRound.Most - 7).Select(number => $"{number}").ToList());
-        round.Next(waiting[..WaitingRound.Most]).ShouldBeNull();
+        var (round, waiting) = (new WaitingRound(), Enumerable.Range(0, 3 * WaitingRound.Max - 7).Select(number => $"{number}").ToList());
+        round.Next(waiting[..WaitingRound.Max]).ShouldBeNull();
         for (var rounds = 0; rounds < 2; rounds++)
             waiting.Except(Enumerable.Range(0, 3).SelectMany(_ => round.Next(waiting)!)).ShouldBeEmpty();
     }

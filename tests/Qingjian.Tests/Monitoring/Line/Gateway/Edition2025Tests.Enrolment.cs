@@ -95,7 +95,7 @@ public abstract partial class Edition2025Tests
     {
         using var engineer = await host.Engineer();
         var options = host.Services.GetRequiredService<IOptions<GatewayOptions>>().Value;
-        (var most, options.EnrolmentsPerAddress) = (options.EnrolmentsPerAddress, 1);
+        (var max, options.EnrolmentsPerAddress) = (options.EnrolmentsPerAddress, 1);
         try
         {
             using Logger2025 first = new(host, ""),
@@ -117,7 +117,7 @@ public abstract partial class Edition2025Tests
         }
         finally
         {
-            options.EnrolmentsPerAddress = most;
+            options.EnrolmentsPerAddress = max;
         }
     }
 

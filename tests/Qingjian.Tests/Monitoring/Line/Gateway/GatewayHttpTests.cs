@@ -88,7 +88,7 @@ public abstract class GatewayHttpTests(HostFixture host)
     {
         using var engineer = await host.Engineer();
         var options = host.Services.GetRequiredService<IOptions<GatewayOptions>>().Value;
-        var most = options.StrangerPacketsPerHour;
+        var max = options.StrangerPacketsPerHour;
         options.StrangerPacketsPerHour = 4;
         try
         {
@@ -129,7 +129,7 @@ public abstract class GatewayHttpTests(HostFixture host)
         }
         finally
         {
-            options.StrangerPacketsPerHour = most;
+            options.StrangerPacketsPerHour = max;
         }
     }
 

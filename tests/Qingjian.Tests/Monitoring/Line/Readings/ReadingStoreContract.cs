@@ -116,8 +116,8 @@ public abstract class ReadingStoreContract : IDisposable
     {
         long[] hours = [-1000, -999, -30, 0, 1];
         Write([.. hours.Select(hour => Reading("a21026:Avg=1", 1, time: Eight + hour * 3600)), Reading("a21026:Avg=2", 2, mn: "OTHER")]);
-        IEnumerable<long> Taken(long from, long until, int most, bool newestFirst) =>
-            Store.Take(Mn, PeriodKind.Hour, Eight + from * 3600, Eight + until * 3600, most, newestFirst).Select(each => (each.Time - Eight) / 3600);
+        IEnumerable<long> Taken(long from, long until, int max, bool newestFirst) =>
+            Store.Take(Mn, PeriodKind.Hour, Eight + from * 3600, Eight + until * 3600, max, newestFirst).Select(each => (each.Time - Eight) / 3600);
 
         Taken(-90_000, 90_000, 3, false).ShouldBe([-1000, -999, -30]);
         Taken(-90_000, 90_000, 4, true).ShouldBe([1, 0, -30, -999]);
@@ -375,11 +375,11 @@ public abstract class ReadingStoreContract : IDisposable
             Same(kind => Store.RevisedIn(kind, 0, 2 * Eight));
             for (var question = 0; question < 6; question++)
             {
-                var (mn, one, other, most) = (Logger(), Time(), Time(), random.Next(1, 9));
+                var (mn, one, other, max) = (Logger(), Time(), Time(), random.Next(1, 9));
                 var (first, end) = (Math.Min(one, other), Math.Max(one, other));
                 Same(kind => Store.Read(mn, kind, first, end));
                 Same(kind => [Store.Latest(mn, kind, first, end)]);
-                Same(kind => Store.Take(mn, kind, first, end, most, newestFirst: one < other));
+                Same(kind => Store.Take(mn, kind, first, end, max, newestFirst: one < other));
                 Same(kind => Sorted(Store.ReadAll(kind, first, end, new HashSet<string> { mn, "MN0" })));
             }
         }
