@@ -127,7 +127,7 @@ internal sealed class ExamBench(CrowdInstallation installation, string exam)
             await foreach (var signal in SseParser.Create(line).EnumerateAsync(begin.Token))
                 if (signal.Data.Contains("inbox", StringComparison.Ordinal))
                 {
-                    using var count = new HttpRequestMessage(HttpMethod.Get, "/api/inbox/open") { Headers = { { Unasked.Header, "1" } } };
+                    using var count = new HttpRequestMessage(HttpMethod.Get, "/api/inbox/open") { Headers = { { AutomaticRefresh.Header, "1" } } };
                     (await person.SendAsync(count, begin.Token)).Dispose();
                 }
         }

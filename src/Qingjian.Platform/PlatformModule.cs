@@ -56,7 +56,7 @@ public static class PlatformModule
         services.AddSingleton<DataMigrations>();
         services.AddKeyedScoped<IDataMigration, WriteMissingTurns>(DataMigration.InboxItems);
         services.AddKeyedScoped<IDataMigration, EnterEarlierSteps>(DataMigration.StepEvidence);
-        services.AddSingleton<LiveLines>().AddHostedService(all => all.GetRequiredService<LiveLines>());
+        services.AddSingleton<LiveConnections>().AddHostedService(all => all.GetRequiredService<LiveConnections>());
         services.AddSingleton(all => all.GetRequiredService<MainDatabase>().Restored);
         services.TryAddSingleton(all => new ScheduleHold(all.GetRequiredService<RestoredCopy>().Confirmed));
         services.AddCluster(configuration);
@@ -88,7 +88,7 @@ public static class PlatformModule
         services.AddScoped<WholeInbox>().AddSetting(Menu.MenuModule.Parts);
         services.AddSingleton<Dispatcher>();
         if (Background.Wanted)
-            services.AddHostedService(all => all.GetRequiredService<Dispatcher>()).AddHostedService<Ballast>();
+            services.AddHostedService(all => all.GetRequiredService<Dispatcher>()).AddHostedService<DiskBallast>();
         services.AddSecrets();
         services.AddSigning(configuration);
         services.AddSettings().AddSettingsPage();
@@ -109,7 +109,7 @@ public static class PlatformModule
         if (Background.Wanted && configuration.GetValue("Schedule:Enabled", true))
             services.AddHostedService<Timetable>().AddHostedService<ClockJumps>();
         services.AddScoped<FileReaders>();
-        services.AddExceptionHandler<Breakage>().AddProblemDetails();
+        services.AddExceptionHandler<UnhandledErrors>().AddProblemDetails();
         services.ConfigureHttpJsonOptions(json => WireJson.Apply(json.SerializerOptions));
         services.Configure<Microsoft.AspNetCore.Routing.RouteHandlerOptions>(routes => routes.ThrowOnBadRequest = true);
         return services;
@@ -178,7 +178,7 @@ public static class PlatformModule
         app.MapMessages();
         app.MapSettingsPage();
         app.MapSigning();
-        StrangerSettings.Map(app);
+        PublicUploadSettings.Map(app);
         app.MapPapers();
         PreviewAction.Map(app);
         app.MapMany();

@@ -24,7 +24,7 @@ public sealed class MapOptions : IValidatableObject
 
     /// <summary>Inner addresses and networks that a service typed on the page may have, with commas between them. By default the private networks, so
     /// never the machine itself or a link-local address.</summary>
-    public string Networks { get; set; } = Platform.Edge.OutwardLine.PrivateNetworks;
+    public string Networks { get; set; } = Platform.Edge.OutboundConnection.PrivateNetworks;
 
     /// <inheritdoc/>
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext) =>

@@ -223,7 +223,7 @@ internal sealed class Crowd
             {
                 var request = new HttpRequestMessage(HttpMethod.Get, path.Replace("{id}", visit.Thing, StringComparison.Ordinal));
                 if (unasked)
-                    request.Headers.Add(Unasked.Header, "1");
+                    request.Headers.Add(AutomaticRefresh.Header, "1");
                 if (await Send(visit.Who, path, request, ct) is not { } answer || path != visit.Page.Parts[0].Paths[0])
                     return;
                 visit.Shown = answer;

@@ -83,7 +83,7 @@ internal static class Day
         foreach (
             var job in rooms
                 .SelectMany(room => System.Reflection.Assembly.Load(room).GetTypes())
-                .Where(type => !type.IsAbstract && type.IsAssignableTo(typeof(IRecurring)))
+                .Where(type => !type.IsAbstract && type.IsAssignableTo(typeof(IRecurringJob)))
         )
         {
             var (seconds, asked, _) = await RunJob(installation, job, queries);
@@ -98,7 +98,7 @@ internal static class Day
         await using var scope = installation.Services.AsSystem();
         var (watch, asked) = (Stopwatch.StartNew(), queries?.Count ?? 0);
         queries?.Asking = job.Name;
-        var work = scope.ServiceProvider.GetService(job) as IRecurring;
+        var work = scope.ServiceProvider.GetService(job) as IRecurringJob;
         if (work is not null)
             await work.Run(default);
         queries?.Asking = "";

@@ -1,7 +1,7 @@
 namespace Qingjian.Ambient.Episodes;
 
 [Job("重污染天气预警到期解除")]
-internal sealed class WatchEpisodes(AmbientDb db, Workflow<Episode> workflow) : IRecurring
+internal sealed class WatchEpisodes(AmbientDb db, Workflow<Episode> workflow) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(5);
 

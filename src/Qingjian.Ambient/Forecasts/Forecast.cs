@@ -19,7 +19,7 @@ internal enum ForecastScale
 }
 
 /// <summary>A forecast that the statistical model of an earlier release stored for one site or area. It is only read.</summary>
-internal sealed class Forecast : IScoped
+internal sealed class Forecast : IDivisionScoped
 {
     public const string Type = "forecast";
 

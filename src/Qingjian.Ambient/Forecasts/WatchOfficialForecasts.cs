@@ -4,7 +4,7 @@ namespace Qingjian.Ambient.Forecasts;
 
 /// <summary>Keeps the reminders of heavy pollution in step with the official forecasts, however these were entered, revised or taken back.</summary>
 [Job("按正式预报提醒重污染天气")]
-internal sealed class WatchOfficialForecasts(AmbientDb db, OfficialOutlook outlook, Grading grading, Workflow<ForecastWarning> workflow) : IRecurring
+internal sealed class WatchOfficialForecasts(AmbientDb db, OfficialOutlook outlook, Grading grading, Workflow<ForecastWarning> workflow) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(1);
 

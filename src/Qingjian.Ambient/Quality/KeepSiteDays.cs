@@ -4,7 +4,7 @@ namespace Qingjian.Ambient.Quality;
 
 /// <summary>Keeps the means and the suspect hours of days that have ended. Answers are right without it, only slower.</summary>
 [Job("统计空气和地表水的日均值")]
-internal sealed class KeepSiteDays(AmbientDb db, ISites sites, SiteDays days, AirScreening screening) : IRecurring
+internal sealed class KeepSiteDays(AmbientDb db, ISites sites, SiteDays days, AirScreening screening) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(1);
 

@@ -1,7 +1,7 @@
 namespace Qingjian.Ambient.Quality;
 
 /// <summary>What a person decided on suspect hours. The values bear its id in their history, so it can be undone as a whole.</summary>
-internal sealed class SuspectDecision : IScoped, IVersioned
+internal sealed class SuspectDecision : IDivisionScoped, IVersioned
 {
     public required string Id { get; init; }
     public required string SiteId { get; init; }

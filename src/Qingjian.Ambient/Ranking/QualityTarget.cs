@@ -1,7 +1,7 @@
 namespace Qingjian.Ambient.Ranking;
 
 /// <summary>年度目标 of the air of an area, or of the water of a section.</summary>
-internal sealed class QualityTarget : IScoped, IVersioned
+internal sealed class QualityTarget : IDivisionScoped, IVersioned
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

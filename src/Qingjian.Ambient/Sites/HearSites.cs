@@ -5,7 +5,7 @@ namespace Qingjian.Ambient.Sites;
 /// <summary>Brings the hours that the gateway has stored of the loggers of sites through the gate. Doing one twice changes nothing, so the place in the
 /// list of changes is moved after the commit.</summary>
 [Job("接收点位数采仪的小时值")]
-internal sealed class HearSites(AmbientDb db, IReadings readings, ValueGate gate, SiteLaw law, LiveSignals live) : IRecurring
+internal sealed class HearSites(AmbientDb db, IReadings readings, ValueGate gate, SiteLaw law, LiveSignals live) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(30);
 

@@ -4,7 +4,7 @@ using Qingjian.Platform.Secrets;
 namespace Qingjian.Ambient.Sites;
 
 /// <summary>监测点位: a station, a section of a river, a well or a plot.</summary>
-internal sealed class Site : IScoped, IVersioned
+internal sealed class Site : IDivisionScoped, IVersioned
 {
     /// <summary>The department whose sites count in evaluations.</summary>
     public const string OwnDepartment = "生态环境";

@@ -4,7 +4,7 @@ using Qingjian.Ambient.Contract;
 namespace Qingjian.Ambient.Sites;
 
 /// <summary>What one site measured in one period, with all that was ever sent or said of it.</summary>
-internal sealed class SiteValues : IScoped, IVersioned
+internal sealed class SiteValues : IDivisionScoped, IVersioned
 {
     public required string SiteId { get; init; }
     public SitePeriod Period { get; init; }

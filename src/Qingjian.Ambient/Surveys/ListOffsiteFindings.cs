@@ -32,7 +32,7 @@ internal static class ListOffsiteFindings
         ["kind"] = new("手段", 14),
         ["foundAt"] = new("发现时间"),
         ["text"] = new("情况", 54),
-        ["state"] = new("状态", row => row.State is { } state ? new Toned(state.InChinese(), state.ToneOf()) : new Toned("自动发现")) { As = CellKind.State },
+        ["state"] = new("状态", row => row.State is { } state ? new ColouredLabel(state.InChinese(), state.ToneOf()) : new ColouredLabel("自动发现")) { As = CellKind.State },
         ["byName"] = new("登记"),
     };
 

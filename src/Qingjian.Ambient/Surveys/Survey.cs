@@ -55,7 +55,7 @@ internal sealed class Survey : IStateful<SurveyState>
 }
 
 /// <summary>What a mission measured and what was made of it; lies apart, because it is large.</summary>
-internal sealed class SurveyTrack : IScoped
+internal sealed class SurveyTrack : IDivisionScoped
 {
     /// <summary>That of the mission.</summary>
     public required string Id { get; init; }

@@ -4,7 +4,7 @@ namespace Qingjian.Ambient.Tracing;
 
 /// <summary>Traces each rise of an air station or a river section once, and follows it while it lasts and nobody has acted.</summary>
 [Job("发现站点升高并溯源")]
-internal sealed class WatchSites(AmbientDb db, ISites sites, TracingLaw law, BeginTrace begin, Workflow<SourceTrace> workflow, WatchSites.Pace pace) : IRecurring
+internal sealed class WatchSites(AmbientDb db, ISites sites, TracingLaw law, BeginTrace begin, Workflow<SourceTrace> workflow, WatchSites.Pace pace) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(10);
 

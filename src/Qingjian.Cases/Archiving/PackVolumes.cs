@@ -3,7 +3,7 @@ namespace Qingjian.Cases.Archiving;
 /// <summary>Makes the packages that were asked for, one after the other. The queue is the state of the volumes, so a restart loses nothing, and the
 /// volume's version lets only one process finish a package.</summary>
 [Job("制作档案包")]
-internal sealed class PackVolumes(MattersDb db, Workflow<CaseVolume> workflow, IServiceScopeFactory scopes, ILogger<PackVolumes> log) : IRecurring
+internal sealed class PackVolumes(MattersDb db, Workflow<CaseVolume> workflow, IServiceScopeFactory scopes, ILogger<PackVolumes> log) : IRecurringJob
 {
     // A package that ends the process each time must not hold up the others for ever.
     private const int MaxTries = 5;

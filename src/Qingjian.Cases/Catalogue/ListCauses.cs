@@ -73,11 +73,11 @@ internal static class ListCauses
         : last is null ? "本地文件"
         : $"本局第{last.Number}版";
 
-    private static Toned StateOf(Row row) =>
-        row.Draft is { } draft ? new Toned($"草案{draft.InChinese()}", Tone.Near)
-        : row.Outdated ? new Toned("随附版本已更正", Tone.Bad)
-        : row.Holds ? new Toned("现行", Tone.Good)
-        : new Toned("不在施行期", Tone.Paused);
+    private static ColouredLabel StateOf(Row row) =>
+        row.Draft is { } draft ? new ColouredLabel($"草案{draft.InChinese()}", Tone.Near)
+        : row.Outdated ? new ColouredLabel("随附版本已更正", Tone.Bad)
+        : row.Holds ? new ColouredLabel("现行", Tone.Good)
+        : new ColouredLabel("不在施行期", Tone.Paused);
 
     private static async Task<List<Listed>> Rows(MattersDb db, Rulebook book, CancellationToken ct)
     {

@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Measures;
 
 /// <summary>Ends what ends by itself: a registration lapses, a seizure is overdue, a claim notice and a limit on production run out.</summary>
 [Job("查封扣押等措施到期")]
-internal sealed class WatchMeasures(MattersDb db, Workflow<Preservation> preservations, Workflow<Seizure> seizures, Workflow<Curb> curbs) : IRecurring
+internal sealed class WatchMeasures(MattersDb db, Workflow<Preservation> preservations, Workflow<Seizure> seizures, Workflow<Curb> curbs) : IRecurringJob
 {
     public async Task Run(CancellationToken ct)
     {

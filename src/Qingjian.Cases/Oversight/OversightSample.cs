@@ -10,7 +10,7 @@ internal enum OversightSampleKind
 }
 
 /// <summary>A case or a record of inspection that an oversight looks at.</summary>
-internal sealed class OversightSample : IScoped
+internal sealed class OversightSample : IDivisionScoped
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Oversight;
 
 /// <summary>Reminds once of each day that a finding has missed.</summary>
 [Job("稽查整改逾期催办")]
-internal sealed class WatchFindings(MattersDb db, Workflow<OversightFinding> workflow) : IRecurring
+internal sealed class WatchFindings(MattersDb db, Workflow<OversightFinding> workflow) : IRecurringJob
 {
     public async Task Run(CancellationToken ct)
     {

@@ -60,7 +60,7 @@ internal static class ListPaperChecks
 
     private static IQueryable<PaperCheck> Rows(MattersDb db, Filter filter) => PaperCheck.Open(db).AsNoTracking().WhereEquals(check => check.Batch, filter.Batch);
 
-    private static Toned Result(Row row) =>
+    private static ColouredLabel Result(Row row) =>
         row switch
         {
             { Unread: not null } => new("没能读取", Tone.Orange),

@@ -9,7 +9,7 @@ namespace Qingjian.Cases.PaperChecks;
 internal sealed record FindingReview(int Finding, bool Confirmed, string? Note, string ByName, DateTimeOffset At);
 
 /// <summary>One paper that was handed in to be checked. Its text is kept, and its file is not.</summary>
-internal sealed class PaperCheck : IScoped, IVersioned
+internal sealed class PaperCheck : IDivisionScoped, IVersioned
 {
     public const string Type = "paper-check";
     public const string Topic = "paper-checks";

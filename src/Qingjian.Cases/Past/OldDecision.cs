@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Past;
 
 /// <summary>An imported decision as format 2 stored it. The start makes a case of each, and nothing writes new ones.</summary>
-internal sealed class OldDecision : IScoped
+internal sealed class OldDecision : IDivisionScoped
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

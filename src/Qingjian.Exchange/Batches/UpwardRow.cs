@@ -36,7 +36,7 @@ internal enum UpwardCause
 }
 
 /// <summary>One matter in one batch, as it stood when the batch was checked.</summary>
-internal sealed class UpwardRow : IScoped
+internal sealed class UpwardRow : IDivisionScoped
 {
     public required string Id { get; init; }
     public required string BatchId { get; init; }

@@ -68,7 +68,7 @@ internal sealed class Parcel : IStateful<ParcelState>
 }
 
 /// <summary>A house whose parcels a bureau takes, known by the keys of its evidence log.</summary>
-internal sealed class KnownSender : IScoped
+internal sealed class KnownSender : IDivisionScoped
 {
     public required string Id { get; init; }
 

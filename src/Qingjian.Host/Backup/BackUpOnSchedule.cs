@@ -18,7 +18,7 @@ internal sealed class BackUpOnSchedule(
     IConfiguration settings,
     IOptions<BackupOptions> options,
     TimeProvider clock
-) : IRecurring
+) : IRecurringJob
 {
     public const string By = "自动";
     private static readonly TimeSpan AgainAfterFault = TimeSpan.FromHours(1);

@@ -25,22 +25,22 @@ internal sealed class BackupHealth(BackupBook book, MainDatabase database, IOpti
             : Part("备份", Ago(now - since), $"最近一份做于{BeijingTime.ClockOf(since):yyyy-MM-dd HH:mm}，{HealthPart.Size(good.Bytes ?? 0)}。");
         return part.Unless(
                 await book.Latest(1, ct) is [var last] && last.Id != good?.Id,
-                Soundness.Faulty,
+                HealthLevel.Faulty,
                 "最近一次备份失败或者核验不符。请按列表里的说明排除原因。"
             )
-            .Unless(good?.At > now + ClockSlack, Soundness.Faulty, "最近一份备份的时间晚于当前时间，无法判断备份是否及时。请核对服务器时钟，并立即备份。")
-            .Unless(good is null, Soundness.Doubtful, "请做第一次备份。")
+            .Unless(good?.At > now + ClockSlack, HealthLevel.Faulty, "最近一份备份的时间晚于当前时间，无法判断备份是否及时。请核对服务器时钟，并立即备份。")
+            .Unless(good is null, HealthLevel.Doubtful, "请做第一次备份。")
             .Unless(
                 !await IsOnOtherDisk(ct),
-                Soundness.Doubtful,
+                HealthLevel.Doubtful,
                 "备份和数据在同一块磁盘上，磁盘损坏时会一起丢失。请系统管理员在“系统设置”中把另一块磁盘或网络存储设为第二存放处。"
             )
             .Unless(
                 now - since > BackupOverdue || now - since > 2 * pace + TimeSpan.FromMinutes(10),
-                Soundness.Faulty,
+                HealthLevel.Faulty,
                 "太久没有备份，磁盘损坏时这段时间的数据无法找回。请立即备份，并检查自动备份。"
             )
-            .Unless(scheduled?.SecondFault is not null, Soundness.Faulty, "最近的备份没有存入第二存放处。请按列表里的说明排除原因。");
+            .Unless(scheduled?.SecondFault is not null, HealthLevel.Faulty, "最近的备份没有存入第二存放处。请按列表里的说明排除原因。");
     }
 
     /// <summary>Whether the newest good backup, or the newest scheduled one, survives the loss of the data's disk. A manual backup has no second place.
@@ -59,14 +59,14 @@ internal sealed class BackupHealth(BackupBook book, MainDatabase database, IOpti
             return !byItself
                 ? null
                 : Part(name, "还没有演练", "还没有试过备份能否恢复。")
-                    .Unless(!options.Value.CanDrill(database.Kind), Soundness.Doubtful, advice)
-                    .Unless(now - await book.FirstAt(ct) > DrillOverdue, Soundness.Faulty, $"备份已有一个多月，还没有演练过。{advice}");
+                    .Unless(!options.Value.CanDrill(database.Kind), HealthLevel.Doubtful, advice)
+                    .Unless(now - await book.FirstAt(ct) > DrillOverdue, HealthLevel.Faulty, $"备份已有一个多月，还没有演练过。{advice}");
         var (goal, day) = (Drill.GoalSeconds(last.Bytes ?? 0), $"{BeijingTime.DayOf(last.At):yyyy-MM-dd}");
         return Part(name, Ago(now - last.At), last.Fault is null ? $"{day}恢复并核验用时 {last.Seconds} 秒，目标 {goal} 秒。" : $"{day}的演练没有通过。")
-            .Unless(last.Fault is not null, Soundness.Faulty, "最近一次演练失败，备份可能无法恢复。请排除原因后再演练一次。")
-            .Unless(last.At > now + ClockSlack, Soundness.Faulty, $"最近一次演练的时间晚于当前时间。请核对服务器时钟。{advice}")
-            .Unless(now - last.At > DrillOverdue, Soundness.Faulty, $"一个多月没有演练。{advice}")
-            .Unless(last.Seconds > goal, Soundness.Doubtful, "恢复比目标慢。请检查备份盘和网络的速度。");
+            .Unless(last.Fault is not null, HealthLevel.Faulty, "最近一次演练失败，备份可能无法恢复。请排除原因后再演练一次。")
+            .Unless(last.At > now + ClockSlack, HealthLevel.Faulty, $"最近一次演练的时间晚于当前时间。请核对服务器时钟。{advice}")
+            .Unless(now - last.At > DrillOverdue, HealthLevel.Faulty, $"一个多月没有演练。{advice}")
+            .Unless(last.Seconds > goal, HealthLevel.Doubtful, "恢复比目标慢。请检查备份盘和网络的速度。");
     }
 
     /// <returns>Null outside a cluster.</returns>
@@ -95,17 +95,17 @@ internal sealed class BackupHealth(BackupBook book, MainDatabase database, IOpti
                     : "归档失败",
                 "数据库日志随时存入归档，所有机器都损坏时靠它恢复。" + (based is null ? "" : $"最近的基础备份：{Ago(now - based.Value)}。")
             )
-            .Unless(works is null, Soundness.Doubtful, "请按备份手册给数据库服务器设置归档目录。")
-            .Unless(works is false, Soundness.Faulty, "日志存不进归档，并且正在占用主库的磁盘。请检查归档目录是否已挂载、是否已满。")
+            .Unless(works is null, HealthLevel.Doubtful, "请按备份手册给数据库服务器设置归档目录。")
+            .Unless(works is false, HealthLevel.Faulty, "日志存不进归档，并且正在占用主库的磁盘。请检查归档目录是否已挂载、是否已满。")
             .Unless(
                 now - (based ?? started) > BaseOverdue,
-                Soundness.Faulty,
+                HealthLevel.Faulty,
                 "太久没有做成基础备份。请在主库上执行 qingjian-cluster backup，按它的提示排除原因。"
             );
     }
 
     private static HealthPart Part(string name, string figure, string detail) =>
-        new(name, Soundness.Sound, figure, detail) { Path = "/backups", OfHouse = true };
+        new(name, HealthLevel.Sound, figure, detail) { Path = "/backups", OfHouse = true };
 
     private static string Ago(TimeSpan age) =>
         age.TotalMinutes switch

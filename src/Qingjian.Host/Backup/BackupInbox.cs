@@ -16,10 +16,10 @@ internal sealed class BackupInbox(BackupBook book, BackupHealth health, CallerCo
         if (box != InboxBox.Todo || !caller.Current.InEachPost().Any(IsTold) || await book.FirstAt(ct) is not { } since)
             return InboxSlice.Empty;
         var part = await health.OfBackups(ct);
-        if (part.State == Soundness.Sound || await area.NotCovered("备份", "系统管理员办理", ct) is not null)
+        if (part.State == HealthLevel.Sound || await area.NotCovered("备份", "系统管理员办理", ct) is not null)
             return InboxSlice.Empty;
         var (title, step, page) =
-            part.State == Soundness.Faulty
+            part.State == HealthLevel.Faulty
                 ? ("备份出现故障，数据可能无法找回", "排除备份故障", "/backups")
                 : ("备份未存到另一块磁盘", "增加备份磁盘", "/settings?open=backup");
         var path = caller.Current.May(Permission.ManageSettings) ? page : "/manual/backup";

@@ -5,7 +5,7 @@ namespace Qingjian.Host.Backup;
 /// <summary>Asks for a drill of the newest backup 30 days after the last, and a day after one that failed.</summary>
 [Job("每月发起恢复演练")]
 internal sealed class DrillMonthly(BackupBook book, BackupQueue queue, Jobs jobs, MainDatabase database, IOptions<BackupOptions> options, TimeProvider clock)
-    : IRecurring
+    : IRecurringJob
 {
     public async Task Run(CancellationToken ct)
     {

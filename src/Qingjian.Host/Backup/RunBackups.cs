@@ -15,7 +15,7 @@ internal sealed class RunBackups(
     IConfiguration settings,
     IOptions<BackupOptions> options,
     TimeProvider clock
-) : IRecurring
+) : IRecurringJob
 {
     // A backup is checked with the key that it was made with, whatever is saved on the page meanwhile.
     private readonly BackupOptions set = options.Value;

@@ -2,7 +2,7 @@ namespace Qingjian.Host.Damage;
 
 /// <summary>Finds damage in rows that nobody reads, while the backups from before it are still kept.</summary>
 [Job("检查数据库是否损坏")]
-internal sealed class CheckDatabase(MainDatabase database) : IRecurring
+internal sealed class CheckDatabase(MainDatabase database) : IRecurringJob
 {
     public Task Run(CancellationToken ct) => database.Kind == StorageKind.Postgres ? ReadTables(ct) : Task.Run(() => database.Damage.Check(database.Kind), ct);
 

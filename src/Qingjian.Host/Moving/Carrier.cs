@@ -4,7 +4,7 @@ using Npgsql;
 namespace Qingjian.Host.Moving;
 
 /// <summary>One pass of a move. The sums of a part are committed with its rows, so a pass that was killed goes on behind its last part.</summary>
-internal sealed class Carrier(NpgsqlConnection target, TextWriter output) : ICarrier
+internal sealed class Carrier(NpgsqlConnection target, TextWriter output) : ITableCopier
 {
     private const string Carried = $"{MoveMarks.Schema}.carried";
 
@@ -39,16 +39,16 @@ internal sealed class Carrier(NpgsqlConnection target, TextWriter output) : ICar
         output.WriteLine($"{name}：{part.Rows:N0} 行，这次写入 {part.Written:N0} 行，读回相符");
     }
 
-    public void Carry(Cargo cargo)
+    public void Carry(TableRows tableRows)
     {
         steps = 0;
-        var mirror = new Mirror(target, cargo, () => Step(cargo.Table));
+        var mirror = new Mirror(target, tableRows, () => Step(tableRows.Table));
         var (held, written) = mirror.Run();
         foreach (var column in mirror.Replaced)
             output.WriteLine($"注意：{column} 里有 PostgreSQL 存不了的字符 U+0000，已换成 U+FFFD。这样的行如果有存证，全面核验会指出它。");
         var sum = held.Sum.ToString(CultureInfo.InvariantCulture);
-        Run($"INSERT INTO {Carried} VALUES ($1, nullif($2, ''), $3, $4, $5)", part.Name, part.Stamp ?? "", cargo.Table, held.Rows, sum);
-        Add(cargo.Table, held);
+        Run($"INSERT INTO {Carried} VALUES ($1, nullif($2, ''), $3, $4, $5)", part.Name, part.Stamp ?? "", tableRows.Table, held.Rows, sum);
+        Add(tableRows.Table, held);
         part.Written += written;
     }
 

@@ -4,14 +4,14 @@ using Microsoft.Data.Sqlite;
 namespace Qingjian.Host.Moving;
 
 /// <summary>The tables of <c>house.db</c> as they stand at one moment, whichever its schema names.</summary>
-internal sealed class CopyMainTables(ICarrier carrier, SqliteConnection source)
+internal sealed class CopyMainTables(ITableCopier carrier, SqliteConnection source)
 {
     private const int Slices = 4096;
 
     // The new database has run migrations of its own, its programs report for themselves, and it makes its own index of the searched words.
     private static readonly string[] LeftBehind = ["platform_migration", "platform_program", "platform_beat"];
 
-    public static void Run(ICarrier carrier, MainDatabase database)
+    public static void Run(ITableCopier carrier, MainDatabase database)
     {
         using var source = new SqliteConnection(new SqliteConnectionStringBuilder(database.SqliteConnectionString) { Pooling = false }.ToString());
         source.Open();
@@ -48,7 +48,7 @@ internal sealed class CopyMainTables(ICarrier carrier, SqliteConnection source)
         SetSequences(tables);
     }
 
-    private Cargo CargoOf(string table)
+    private TableRows CargoOf(string table)
     {
         var all = Ask(source, $"SELECT name, pk, type GLOB '*INT*' FROM pragma_table_info('{table}')")
             .Select(row => (Name: $"\"{row[0]}\"", InKey: row[1] is not 0L, Whole: row[2] is 1L))
@@ -62,7 +62,7 @@ internal sealed class CopyMainTables(ICarrier carrier, SqliteConnection source)
             .DefaultIfEmpty((all[0].Name, Spread: 0))
             .MaxBy(column => column.Spread);
         List<string> columns = [first, .. all.Select(column => column.Name).Where(name => name != first)];
-        return new Cargo(table, columns, () => Ask(source, $"SELECT {string.Join(", ", columns)} FROM {table}")) { Width = 1 + spread / Slices };
+        return new TableRows(table, columns, () => Ask(source, $"SELECT {string.Join(", ", columns)} FROM {table}")) { Width = 1 + spread / Slices };
     }
 
     // A number that was given once is never given again, even where its row is gone: somebody's cursor may stand behind it.

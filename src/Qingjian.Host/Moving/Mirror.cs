@@ -6,7 +6,7 @@ namespace Qingjian.Host.Moving;
 
 /// <summary>Makes a table hold a cargo. Both are summed in slices, those that differ are written anew and read back. So it does not matter what the table
 /// held before: nothing, what an earlier pass brought, or what a migration put there.</summary>
-internal sealed class Mirror(NpgsqlConnection target, Cargo cargo, Action step)
+internal sealed class Mirror(NpgsqlConnection target, TableRows tableRows, Action step)
 {
     private static readonly Dictionary<string, NpgsqlDbType> Known = new(StringComparer.Ordinal)
     {
@@ -22,7 +22,7 @@ internal sealed class Mirror(NpgsqlConnection target, Cargo cargo, Action step)
     };
 
     private readonly ArrayBufferWriter<byte> buffer = new();
-    private readonly string columns = string.Join(", ", cargo.Columns);
+    private readonly string columns = string.Join(", ", tableRows.Columns);
     private NpgsqlDbType[] types = [];
 
     /// <summary>Columns in which a character U+0000 stood, which no text of PostgreSQL can hold.</summary>
@@ -31,8 +31,8 @@ internal sealed class Mirror(NpgsqlConnection target, Cargo cargo, Action step)
     /// <returns>What the table holds of the cargo, as it was read from there, and how many rows were written.</returns>
     public (RowSum Held, long Written) Run()
     {
-        var held = Sums(Read(cargo.Scope));
-        var scope = cargo.Scope;
+        var held = Sums(Read(tableRows.Scope));
+        var scope = tableRows.Scope;
         HashSet<long>? stale = null;
         if (held.Count > 0)
         {
@@ -41,14 +41,14 @@ internal sealed class Mirror(NpgsqlConnection target, Cargo cargo, Action step)
             if (stale.Count == 0)
                 return (Total(held.Values), 0);
             scope = $"{scope} AND {SliceInSql()} = ANY ('{{{string.Join(',', stale)}}}'::bigint[])";
-            using var delete = new NpgsqlCommand($"DELETE FROM {cargo.Table} WHERE {scope}", target);
+            using var delete = new NpgsqlCommand($"DELETE FROM {tableRows.Table} WHERE {scope}", target);
             delete.ExecuteNonQuery();
         }
         var written = Write(Source().Where(row => stale?.Contains(SliceOf(row)) ?? true));
         var found = Total(Sums(Read(scope)).Values);
         if (found != written)
             throw new UnfitStoreException(
-                $"{cargo.Table} 读回的内容与写入的不同（写入 {written.Rows} 行，读回 {found.Rows} 行）。请确认没有别的程序或触发器在改这个数据库，再运行一次。"
+                $"{tableRows.Table} 读回的内容与写入的不同（写入 {written.Rows} 行，读回 {found.Rows} 行）。请确认没有别的程序或触发器在改这个数据库，再运行一次。"
             );
         return (found + Total(held.Where(slice => !stale!.Contains(slice.Key)).Select(slice => slice.Value)), written.Rows);
     }
@@ -71,9 +71,9 @@ internal sealed class Mirror(NpgsqlConnection target, Cargo cargo, Action step)
     private long SliceOf(object?[] row) =>
         row[0] switch
         {
-            short number => number / cargo.Width,
-            int number => number / cargo.Width,
-            long number => number / cargo.Width,
+            short number => number / tableRows.Width,
+            int number => number / tableRows.Width,
+            long number => number / tableRows.Width,
             string text when SHA256.HashData(Encoding.UTF8.GetBytes(text)) is [var high, var low, ..] => high << 4 | low >> 4,
             _ => 0,
         };
@@ -81,32 +81,32 @@ internal sealed class Mirror(NpgsqlConnection target, Cargo cargo, Action step)
     private string SliceInSql() =>
         types[0] switch
         {
-            NpgsqlDbType.Smallint or NpgsqlDbType.Integer or NpgsqlDbType.Bigint => $"coalesce({cargo.Columns[0]}::bigint / {cargo.Width}, 0)",
+            NpgsqlDbType.Smallint or NpgsqlDbType.Integer or NpgsqlDbType.Bigint => $"coalesce({tableRows.Columns[0]}::bigint / {tableRows.Width}, 0)",
             NpgsqlDbType.Text or NpgsqlDbType.Varchar =>
-                $"coalesce(('x' || left(encode(sha256(convert_to({cargo.Columns[0]}, 'UTF8')), 'hex'), 3))::bit(12)::int, 0)",
+                $"coalesce(('x' || left(encode(sha256(convert_to({tableRows.Columns[0]}, 'UTF8')), 'hex'), 3))::bit(12)::int, 0)",
             _ => "0",
         };
 
     private IEnumerable<object?[]> Read(string scope)
     {
-        using var select = new NpgsqlCommand($"SELECT {columns} FROM {cargo.Table} WHERE {scope}", target);
+        using var select = new NpgsqlCommand($"SELECT {columns} FROM {tableRows.Table} WHERE {scope}", target);
         using var rows = select.ExecuteReader();
-        types = [.. cargo.Columns.Select((column, place) => TypeOf(column, rows.GetPostgresType(place).Name))];
+        types = [.. tableRows.Columns.Select((column, place) => TypeOf(column, rows.GetPostgresType(place).Name))];
         while (rows.Read())
         {
             var row = new object?[types.Length];
             for (var place = 0; place < row.Length; place++)
                 row[place] = rows.IsDBNull(place) ? null : rows.GetValue(place);
-            yield return cargo.Unpack(row);
+            yield return tableRows.Unpack(row);
         }
     }
 
     private NpgsqlDbType TypeOf(string column, string name) =>
-        Known.TryGetValue(name, out var type) ? type : throw new UnfitStoreException($"{cargo.Table}.{column} 的类型 {name} 不能迁移。请换用更新的版本。");
+        Known.TryGetValue(name, out var type) ? type : throw new UnfitStoreException($"{tableRows.Table}.{column} 的类型 {name} 不能迁移。请换用更新的版本。");
 
     private IEnumerable<object?[]> Source()
     {
-        foreach (var row in cargo.Rows())
+        foreach (var row in tableRows.Rows())
         {
             for (var place = 0; place < row.Length; place++)
                 row[place] = Fit(row, place);
@@ -119,7 +119,7 @@ internal sealed class Mirror(NpgsqlConnection target, Cargo cargo, Action step)
     {
         if (row[place] is string text && text.Contains('\0', StringComparison.Ordinal))
         {
-            Replaced.Add($"{cargo.Table}.{cargo.Columns[place]}");
+            Replaced.Add($"{tableRows.Table}.{tableRows.Columns[place]}");
             row[place] = text.Replace('\0', '\uFFFD');
         }
         return (types[place], row[place]) switch
@@ -132,7 +132,7 @@ internal sealed class Mirror(NpgsqlConnection target, Cargo cargo, Action step)
             (NpgsqlDbType.Integer, long number and >= int.MinValue and <= int.MaxValue) => (int)number,
             (NpgsqlDbType.Uuid, byte[] { Length: 16 } bytes) => new Guid(bytes, bigEndian: true),
             _ => throw new UnfitStoreException(
-                $"{cargo.Table} 中 {cargo.Columns[0]} 为 {row[0]} 的行，{cargo.Columns[place]} 的值不是 {types[place]}，PostgreSQL 存不下。请先改正这一行。"
+                $"{tableRows.Table} 中 {tableRows.Columns[0]} 为 {row[0]} 的行，{tableRows.Columns[place]} 的值不是 {types[place]}，PostgreSQL 存不下。请先改正这一行。"
             ),
         };
     }
@@ -140,11 +140,11 @@ internal sealed class Mirror(NpgsqlConnection target, Cargo cargo, Action step)
     private RowSum Write(IEnumerable<object?[]> rows)
     {
         var sum = default(RowSum);
-        using var copy = target.BeginBinaryImport($"COPY {cargo.Table} ({columns}) FROM STDIN (FORMAT BINARY)");
+        using var copy = target.BeginBinaryImport($"COPY {tableRows.Table} ({columns}) FROM STDIN (FORMAT BINARY)");
         foreach (var row in rows)
         {
             sum += RowSum.Of(row, buffer);
-            var packed = cargo.Pack(row);
+            var packed = tableRows.Pack(row);
             copy.StartRow();
             for (var place = 0; place < packed.Length; place++)
                 if (packed[place] is { } value)

@@ -28,9 +28,9 @@ internal sealed class CheckpointSettings(IOptions<LogOptions> options, MainDatab
             options.Value.ChosenPlaceOf(database) is { } place
                 ?
                 [
-                    new HealthPart("存证检查点", Soundness.Sound, "另存第二处", $"最新的检查点另存在 {place}。") { Path = "/settings", OfHouse = true }.Unless(
+                    new HealthPart("存证检查点", HealthLevel.Sound, "另存第二处", $"最新的检查点另存在 {place}。") { Path = "/settings", OfHouse = true }.Unless(
                         !Directory.Exists(place),
-                        Soundness.Faulty,
+                        HealthLevel.Faulty,
                         "这个目录不见了，检查点现在只存在数据目录里。请挂载它的磁盘，或者在系统设置里另选目录。"
                     ),
                 ]

@@ -18,7 +18,7 @@ internal sealed class EndAnnouncement : EntityAction<Announcement, EndAnnounceme
 
 /// <summary>Holds each running notice against its case and the calendar.</summary>
 [Job("公告到期检查")]
-internal sealed class WatchAnnouncements(InsightDb db, Workflow<Announcement> workflow, ICasePublicity cases) : IRecurring
+internal sealed class WatchAnnouncements(InsightDb db, Workflow<Announcement> workflow, ICasePublicity cases) : IRecurringJob
 {
     public async Task Run(CancellationToken ct)
     {

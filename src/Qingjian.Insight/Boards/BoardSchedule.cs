@@ -30,7 +30,7 @@ internal sealed class BoardSchedule : IVersioned
 }
 
 /// <summary>One report of a schedule, as it was made. It is for the person whose rights it was made with, while its area is his.</summary>
-internal sealed class BoardIssue : IScoped
+internal sealed class BoardIssue : IDivisionScoped
 {
     public required string Id { get; init; }
     public required string BoardId { get; init; }

@@ -2,7 +2,7 @@ namespace Qingjian.Insight.Boards;
 
 /// <summary>Makes the next issue of each schedule that is due, in the name of its owner. Missed periods follow one with each run.</summary>
 [Job("生成定时报告")]
-internal sealed class MakeDueIssues(InsightDb db, IPostHolders holders, IServiceScopeFactory scopes, ILogger<MakeDueIssues> log) : IRecurring
+internal sealed class MakeDueIssues(InsightDb db, IPostHolders holders, IServiceScopeFactory scopes, ILogger<MakeDueIssues> log) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(10);
 

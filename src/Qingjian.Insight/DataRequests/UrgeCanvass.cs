@@ -33,7 +33,7 @@ internal sealed class UrgeReply : EntityAction<CanvassReply, EmptyRequest>
 
 /// <summary>Urges each reply once when it has become late.</summary>
 [Job("催报逾期的调度表")]
-internal sealed class UrgeLateReplies(InsightDb db, Workflow<CanvassReply> workflow) : IRecurring
+internal sealed class UrgeLateReplies(InsightDb db, Workflow<CanvassReply> workflow) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(10);
 

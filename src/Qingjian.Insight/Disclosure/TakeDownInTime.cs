@@ -2,7 +2,7 @@ namespace Qingjian.Insight.Disclosure;
 
 /// <summary>Ends what has been shown for its term, and withdraws a fallen decision that nobody has withdrawn before its last day ends.</summary>
 [Job("处罚公示到期撤下")]
-internal sealed class TakeDownInTime(InsightDb db, Workflow<Publication> workflow) : IRecurring
+internal sealed class TakeDownInTime(InsightDb db, Workflow<Publication> workflow) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(10);
 

@@ -6,7 +6,7 @@ namespace Qingjian.Insight.Follows;
 
 /// <summary>Asks whoever wants to follow to confirm, and tells those who have, in one mail a day, what has become public since the last.</summary>
 [Job("通知关注企业的公众")]
-internal sealed class TellFollowers(InsightDb db, PublicSources sources, PublicMail mail, SecretBox box, IOptions<PublicOptions> installation) : IRecurring
+internal sealed class TellFollowers(InsightDb db, PublicSources sources, PublicMail mail, SecretBox box, IOptions<PublicOptions> installation) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan Morning = TimeSpan.FromHours(8);

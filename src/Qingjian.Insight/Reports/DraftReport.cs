@@ -55,7 +55,7 @@ public sealed class ReportOptions
 
 /// <summary>Drafts yesterday, last week and last month for the areas of the settings, once each. A person reads, edits and submits.</summary>
 [Job("起草日报、周报和月报")]
-internal sealed class DraftDueReports(InsightDb db, DraftReport draft, IOptions<ReportOptions> options, Workflow<Report> workflow) : IRecurring
+internal sealed class DraftDueReports(InsightDb db, DraftReport draft, IOptions<ReportOptions> options, Workflow<Report> workflow) : IRecurringJob
 {
     public async Task Run(CancellationToken ct)
     {

@@ -18,7 +18,7 @@ internal sealed class RenameYearly(InsightDb db) : EntityAction<YearlyReport, st
 
 /// <summary>Finds the stored reports of a county that bear the name of the bureau above it.</summary>
 [Job("核对年报的编制机关")]
-internal sealed class RenameCountyReports(InsightDb db, IAgencies agencies, AreaOffices offices, Workflow<YearlyReport> workflow) : IRecurring
+internal sealed class RenameCountyReports(InsightDb db, IAgencies agencies, AreaOffices offices, Workflow<YearlyReport> workflow) : IRecurringJob
 {
     public async Task Run(CancellationToken ct)
     {

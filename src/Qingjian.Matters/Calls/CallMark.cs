@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Calls;
 
 /// <summary>A moment of a call around which a clip is kept.</summary>
-[Vouched("task", nameof(TaskId))]
+[TamperEvident("task", nameof(TaskId))]
 internal sealed class CallMark : IVersioned
 {
     public static readonly TimeSpan Before = TimeSpan.FromSeconds(30),
@@ -29,7 +29,7 @@ internal sealed class CallMark : IVersioned
 }
 
 /// <summary>A stored film of the time around a mark. A mark has several where the network broke.</summary>
-[Vouched("task", nameof(TaskId))]
+[TamperEvident("task", nameof(TaskId))]
 internal sealed class CallClip : IHoldsFiles
 {
     public required string Id { get; init; }

@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Calls;
 /// <summary>Copies the recording around each mark into the file store and the evidence log. While the media server is away a mark waits, for as long as
 /// the recording is kept there.</summary>
 [Job("留存视频连线的片段")]
-internal sealed class KeepCallClips(MattersDb db, Workflow<FieldTask> workflow, VideoCalls calls, MediaServer media, FileStore files) : IRecurring
+internal sealed class KeepCallClips(MattersDb db, Workflow<FieldTask> workflow, VideoCalls calls, MediaServer media, FileStore files) : IRecurringJob
 {
     // The media server writes its recording once a second.
     private static readonly TimeSpan Written = TimeSpan.FromSeconds(3),

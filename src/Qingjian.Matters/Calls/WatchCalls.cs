@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Calls;
 
 /// <summary>Ends the calls that nobody hung up: the phone is gone, the officer is no longer out on the task, or the camera was forgotten.</summary>
 [Job("结束中断的视频连线")]
-internal sealed class WatchCalls(MattersDb db, VideoCalls calls, MediaServer media, TrackLaw law, LiveSignals live) : IRecurring
+internal sealed class WatchCalls(MattersDb db, VideoCalls calls, MediaServer media, TrackLaw law, LiveSignals live) : IRecurringJob
 {
     // Long enough to take a film with the phone's own camera, or to walk through a basement.
     private const int SilentMinutes = 5;

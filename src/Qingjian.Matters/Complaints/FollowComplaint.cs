@@ -98,7 +98,7 @@ internal static class FollowComplaint
     private static async Task<Results<Ok<int>, ProblemHttpResult>> Add(
         string code,
         IFormFile file,
-        StrangerFiles strangers,
+        PublicUploads strangers,
         IServiceScopeFactory scopes,
         CancellationToken ct
     )

@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Complaints;
 
 /// <summary>What strangers uploaded to a complaint that was declined is removed after a term.</summary>
 [Job("删除不予受理的举报所附的文件")]
-internal sealed class RemoveDeclinedFiles(MattersDb db, Workflow<Complaint> workflow, StrangerFiles strangers, IOptions<StrangerOptions> options) : IRecurring
+internal sealed class RemoveDeclinedFiles(MattersDb db, Workflow<Complaint> workflow, PublicUploads strangers, IOptions<PublicUploadOptions> options) : IRecurringJob
 {
     /// <summary>When files of a complaint were last removed; null if none ever were.</summary>
     public static Task<DateTimeOffset?> When(MattersDb db, string id, CancellationToken ct) =>

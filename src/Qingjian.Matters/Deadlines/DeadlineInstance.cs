@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Qingjian.Matters.Deadlines;
 
 /// <summary>A statutory clock on a case: what started it, how long it runs, how its last day was worked out, and how it ended.</summary>
-internal sealed class DeadlineInstance : IScoped, ISequenced
+internal sealed class DeadlineInstance : IDivisionScoped, ISequenced
 {
     /// <summary>Days before its end from which the agency is reminded of a limit of its own; set by this house.</summary>
     public const int WarnDays = 3;

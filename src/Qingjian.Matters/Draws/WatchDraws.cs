@@ -2,7 +2,7 @@ namespace Qingjian.Matters.Draws;
 
 /// <summary>Publishes a draw whose visits are over. Of one that is not finished on its last day, the finished visits are published.</summary>
 [Job("双随机结果公开")]
-internal sealed class WatchDraws(MattersDb db, Workflow<Draw> workflow) : IRecurring
+internal sealed class WatchDraws(MattersDb db, Workflow<Draw> workflow) : IRecurringJob
 {
     public async Task Run(CancellationToken ct)
     {
@@ -16,7 +16,7 @@ internal sealed class WatchDraws(MattersDb db, Workflow<Draw> workflow) : IRecur
 
 /// <summary>Tells whoever dispatches when visits that were sent out can no longer take place: an inspector has left, a firm has closed.</summary>
 [Job("双随机排期核对")]
-internal sealed class CheckDrawnVisits(MattersDb db, DrawSchedules schedules, Workflow<Draw> workflow) : IRecurring
+internal sealed class CheckDrawnVisits(MattersDb db, DrawSchedules schedules, Workflow<Draw> workflow) : IRecurringJob
 {
     public async Task Run(CancellationToken ct)
     {

@@ -76,7 +76,7 @@ internal sealed class CountDuty(MattersDb db)
 
 /// <summary>Keeps the tasks that have a measure up to date.</summary>
 [Job("更新责任清单进度")]
-internal sealed class WatchDuties(MattersDb db, CountDuty count, Workflow<DutyItem> workflow) : IRecurring
+internal sealed class WatchDuties(MattersDb db, CountDuty count, Workflow<DutyItem> workflow) : IRecurringJob
 {
     public async Task Run(CancellationToken ct)
     {

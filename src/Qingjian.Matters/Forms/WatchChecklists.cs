@@ -2,7 +2,7 @@ namespace Qingjian.Matters.Forms;
 
 /// <summary>Moves editions whose first day has come. Which one is asked follows from the days alone and does not wait for this.</summary>
 [Job("检查清单到期启用")]
-internal sealed class WatchChecklists(MattersDb db, Workflow<OwnChecklist> workflow) : IRecurring
+internal sealed class WatchChecklists(MattersDb db, Workflow<OwnChecklist> workflow) : IRecurringJob
 {
     public async Task Run(CancellationToken ct)
     {

@@ -21,7 +21,7 @@ internal sealed record PermitDueRow(
     bool OnFile,
     bool CanTakeBack,
     bool CanRemind
-) : IScoped
+) : IDivisionScoped
 {
     /// <summary>The place of its state, and its own among those of its source.</summary>
     public int Urgency { get; init; }

@@ -13,7 +13,7 @@ internal enum PermitNoteKind
 }
 
 /// <summary>What a person said or did about a due day or a question. These themselves are worked out from the file and are not stored.</summary>
-internal sealed class PermitNote : IScoped, IOfEnterprise
+internal sealed class PermitNote : IDivisionScoped, IOfEnterprise
 {
     public required string Id { get; init; }
     public required string EnterpriseId { get; init; }

@@ -3,7 +3,7 @@ using Qingjian.Platform.Messages;
 namespace Qingjian.Matters.Permits;
 
 /// <summary>A due day of which the enterprise was told. It names no source, so that it keeps no import from being undone.</summary>
-internal sealed class PermitReminder : IScoped
+internal sealed class PermitReminder : IDivisionScoped
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Permits;
 
 /// <summary>One line of a permit report (执行报告): what the enterprise says it emitted of a pollutant in a period.</summary>
-internal sealed class ReportedAmount : IScoped, IOfEnterprise, IVersioned
+internal sealed class ReportedAmount : IDivisionScoped, IOfEnterprise, IVersioned
 {
     public const string Plant = "全厂合计";
 

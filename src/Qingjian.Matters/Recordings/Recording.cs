@@ -39,8 +39,8 @@ internal enum RecordingSource
 }
 
 /// <summary>A file of a body camera or drone. It lies beside an inspection record and is no part of what was signed.</summary>
-[Vouched("inspection", nameof(InspectionId))]
-internal sealed class Recording : IScoped, IVersioned, IHoldsFiles
+[TamperEvident("inspection", nameof(InspectionId))]
+internal sealed class Recording : IDivisionScoped, IVersioned, IHoldsFiles
 {
     public required string Id { get; init; }
 
@@ -94,8 +94,8 @@ internal sealed class Recording : IScoped, IVersioned, IHoldsFiles
 }
 
 /// <summary>Why a visit was not filmed, or not wholly. Never changed; a further one may follow.</summary>
-[Vouched("inspection", nameof(InspectionId))]
-internal sealed class RecordingNote : IScoped
+[TamperEvident("inspection", nameof(InspectionId))]
+internal sealed class RecordingNote : IDivisionScoped
 {
     public required string Id { get; init; }
     public required string InspectionId { get; init; }

@@ -2,7 +2,7 @@ namespace Qingjian.Matters.Rectification;
 
 /// <summary>Proposes the next step for overdue problems, and begins the 回头看 that are due. It issues no paper.</summary>
 [Job("问题清单逾期督促")]
-internal sealed class WatchProblems(MattersDb db, Workflow<Problem> workflow, ProblemLaw law, IUnits units, Rulebook rules) : IRecurring
+internal sealed class WatchProblems(MattersDb db, Workflow<Problem> workflow, ProblemLaw law, IUnits units, Rulebook rules) : IRecurringJob
 {
     public async Task Run(CancellationToken ct)
     {

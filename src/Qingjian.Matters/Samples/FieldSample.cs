@@ -22,7 +22,7 @@ internal enum FieldSampleState
 }
 
 /// <summary>样品: one bottle of a sealed record, on its way to the laboratory and until the party knows the result (办法30 art 29).</summary>
-[Vouched("field-sample", nameof(Id))]
+[TamperEvident("field-sample", nameof(Id))]
 internal sealed class FieldSample : IStateful<FieldSampleState>, IHoldsFiles
 {
     /// <summary>The law gives no time for telling a result; after this long the house puts it before the head of enforcement too.</summary>

@@ -27,7 +27,7 @@ internal static class ListRanks
         ["chance"] = new("预计发现率（%）", row => row.Chance.Value, 39),
         ["band"] = new("区间（%）", row => $"{row.Chance.Low:0.#}至{row.Chance.High:0.#}", 14) { Hidden = true },
         ["reasons"] = new("理由", row => string.Join('；', row.Reasons.Select(reason => reason.Say)), 90),
-        ["hold"] = new("能否列入名单", row => (object?)row.Hold ?? new Toned("可以列入"), 18) { As = CellKind.State },
+        ["hold"] = new("能否列入名单", row => (object?)row.Hold ?? new ColouredLabel("可以列入"), 18) { As = CellKind.State },
         ["area"] = new("地区", 12) { Hidden = true },
         ["industry"] = new("行业", 22) { Hidden = true },
     };

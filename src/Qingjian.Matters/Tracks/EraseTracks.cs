@@ -2,7 +2,7 @@ namespace Qingjian.Matters.Tracks;
 
 /// <summary>Removes the stretches that hold a point older than the rules keep.</summary>
 [Job("清除过期的执法轨迹")]
-internal sealed class EraseTracks(MattersDb db, TrackLaw law) : IRecurring
+internal sealed class EraseTracks(MattersDb db, TrackLaw law) : IRecurringJob
 {
     private const int AtOnce = 500;
 

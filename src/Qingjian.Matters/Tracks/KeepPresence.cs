@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Tracks;
 
 /// <summary>Holds sealed records against the tracks of their officers, once for each time that stretches have come.</summary>
 [Job("核对到场轨迹")]
-internal sealed class KeepPresence(MattersDb db, TrackLaw law, Fences fences, SecretBox box) : IRecurring
+internal sealed class KeepPresence(MattersDb db, TrackLaw law, Fences fences, SecretBox box) : IRecurringJob
 {
     private const int Batch = 100;
 

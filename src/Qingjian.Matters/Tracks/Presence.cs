@@ -3,7 +3,7 @@ using Qingjian.Matters.Inquiry.Inspections;
 namespace Qingjian.Matters.Tracks;
 
 /// <summary>Whether the track of an officer agrees with a sealed record that names him. It holds no place, and outlasts the track.</summary>
-internal sealed class Presence : IScoped
+internal sealed class Presence : IDivisionScoped
 {
     [UnderSeal]
     public required string InspectionId { get; init; }

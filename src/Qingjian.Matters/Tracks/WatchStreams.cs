@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Tracks;
 
 /// <summary>Probes the streams of crews that are out. A change of state is a line of the task.</summary>
 [Job("现场视频连线检查")]
-internal sealed class WatchStreams(MattersDb db, Workflow<FieldTask> workflow, IStreams streams, LiveSignals live) : IRecurring
+internal sealed class WatchStreams(MattersDb db, Workflow<FieldTask> workflow, IStreams streams, LiveSignals live) : IRecurringJob
 {
     private const int AtOnce = 16;
 

@@ -23,7 +23,7 @@ internal sealed class JudgeImports(
     JudgingLock judgingLock,
     IOptions<JudgementOptions> options,
     LiveSignals live
-) : IRecurring
+) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(3);
 

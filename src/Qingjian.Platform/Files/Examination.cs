@@ -11,21 +11,21 @@ internal static class Examination
     {
         try
         {
-            var tape = new Tape(content);
+            var reader = new ChunkedReader(content);
             var facts = type switch
             {
                 _ when content.Length == 0 => throw new UnopenableException("file-empty", "文件是空的，请重新选择。"),
                 FileKinds.Unknown => throw new UnopenableException("file-kind", "系统不认识这种文件，打不开。请用原来的程序导出为常见格式，连同原件一起上传。"),
                 _ when FileKinds.IsShown(type) => Photo.Examine(content, type),
-                "video/mp4" or "video/quicktime" or "audio/mp4" => IsoMedia.Walk(tape),
-                "video/webm" or "video/x-matroska" or "audio/webm" => Matroska.Walk(tape),
-                "video/mp2t" => TransportStream.Walk(tape),
-                "video/x-msvideo" => Riff.WalkAvi(tape),
-                "audio/wav" => Riff.WalkWave(tape),
-                "audio/ogg" => Ogg.Walk(tape),
-                "audio/mpeg" => SoundFrames.WalkMp3(tape),
-                "audio/aac" => SoundFrames.WalkAac(tape),
-                "audio/amr" => SoundFrames.WalkAmr(tape),
+                "video/mp4" or "video/quicktime" or "audio/mp4" => IsoMedia.Walk(reader),
+                "video/webm" or "video/x-matroska" or "audio/webm" => Matroska.Walk(reader),
+                "video/mp2t" => TransportStream.Walk(reader),
+                "video/x-msvideo" => Riff.WalkAvi(reader),
+                "audio/wav" => Riff.WalkWave(reader),
+                "audio/ogg" => Ogg.Walk(reader),
+                "audio/mpeg" => SoundFrames.WalkMp3(reader),
+                "audio/aac" => SoundFrames.WalkAac(reader),
+                "audio/amr" => SoundFrames.WalkAmr(reader),
                 _ => MediaFacts.None,
             };
             return facts.Believable();

@@ -133,7 +133,7 @@ public sealed class FileParts
 
 /// <summary>Removes the parts of uploads that nobody went on with.</summary>
 [Job("清除没有传完的文件", InEach = NodeRoles.Web)]
-internal sealed class ForgetAbandonedParts(FileParts parts) : IRecurring
+internal sealed class ForgetAbandonedParts(FileParts parts) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromHours(6);
 

@@ -5,8 +5,8 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Files;
 
 /// <summary>A kept file: original bytes under their SHA-256, never changed; the sent name is data only.</summary>
-[Vouched("file", nameof(Id))]
-public sealed class StoredFile : IScoped, IOfEnterprise
+[TamperEvident("file", nameof(Id))]
+public sealed class StoredFile : IDivisionScoped, IOfEnterprise
 {
     /// <summary>Random id used in addresses.</summary>
     [UnderSeal]

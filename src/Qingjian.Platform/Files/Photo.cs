@@ -49,7 +49,7 @@ internal static class Photo
     public static MediaFacts ExamineUndecoded(Stream content, string type)
     {
         var (format, codec) = FormatOf(type);
-        if (format == MagickFormat.Heic && new Box(new Tape(content), "", 0, content.Length).Find("mdat") is null)
+        if (format == MagickFormat.Heic && new Box(new ChunkedReader(content), "", 0, content.Length).Find("mdat") is null)
             throw UnopenableException.Cut();
         return MediaFacts.None with { Codec = codec };
     }

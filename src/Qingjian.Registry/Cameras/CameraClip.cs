@@ -3,7 +3,7 @@ using Qingjian.Registry.Contract;
 namespace Qingjian.Registry.Cameras;
 
 /// <summary>留存录像: a part of a camera's recording that is kept as evidence, or why there is none.</summary>
-internal sealed class CameraClip : IScoped, IOfEnterprise, IVersioned
+internal sealed class CameraClip : IDivisionScoped, IOfEnterprise, IVersioned
 {
     private const string Waiting = "正在截取，请稍候";
 

@@ -1,7 +1,7 @@
 namespace Qingjian.Registry.Cameras;
 
 /// <summary>What the inspections of a camera's stream and picture found, and whether people know of a fault.</summary>
-internal sealed class CameraHealth : IScoped, IOfEnterprise, IVersioned
+internal sealed class CameraHealth : IDivisionScoped, IOfEnterprise, IVersioned
 {
     /// <summary>Id of the entry.</summary>
     public required string Id { get; init; }

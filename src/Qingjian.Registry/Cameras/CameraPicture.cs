@@ -1,7 +1,7 @@
 namespace Qingjian.Registry.Cameras;
 
 /// <summary>What a camera saw when something happened, or why that is not known.</summary>
-internal sealed class CameraPicture : IScoped, IOfEnterprise
+internal sealed class CameraPicture : IDivisionScoped, IOfEnterprise
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -3,7 +3,7 @@ using Qingjian.Platform.Secrets;
 namespace Qingjian.Registry.Cameras;
 
 /// <summary>The account and the switches of a camera. They are not part of its entry, which the enterprise reads and exports show.</summary>
-internal sealed class CameraSetup : IScoped, IOfEnterprise, IVersioned
+internal sealed class CameraSetup : IDivisionScoped, IOfEnterprise, IVersioned
 {
     /// <summary>Id of the entry.</summary>
     public required string Id { get; init; }

@@ -2,7 +2,7 @@ namespace Qingjian.Registry.Cameras;
 
 /// <summary>Whether a camera answers. What it is and where stands in the file of its source, as an entry of kind <c>camera</c>. A camera that the house may not
 /// call has none.</summary>
-internal sealed class CameraState : IScoped, IOfEnterprise, IVersioned
+internal sealed class CameraState : IDivisionScoped, IOfEnterprise, IVersioned
 {
     /// <summary>Id of the entry.</summary>
     public required string Id { get; init; }

@@ -7,7 +7,7 @@ namespace Qingjian.Registry.Cameras;
 /// or the disk fails, a clip waits for as long as its recording can exist.</summary>
 [Job("留存录像")]
 internal sealed class CutClips(RegistryDb db, MediaServer media, FileStore files, MainDatabase database, IOptions<CameraOptions> options, LiveSignals live)
-    : IRecurring
+    : IRecurringJob
 {
     /// <summary>The days over which the size of automatic clips is limited.</summary>
     private const int BudgetDays = 30;

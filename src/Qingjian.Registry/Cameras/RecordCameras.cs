@@ -13,7 +13,7 @@ internal sealed class RecordCameras(
     MediaServer media,
     RecordCameras.Handed handed,
     IOptions<CameraOptions> options
-) : IRecurring
+) : IRecurringJob
 {
     public async Task Run(CancellationToken ct)
     {

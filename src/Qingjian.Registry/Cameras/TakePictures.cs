@@ -3,7 +3,7 @@ namespace Qingjian.Registry.Cameras;
 /// <summary>Fetches the pictures that are wanted, beside each other: a slow camera holds up none.</summary>
 [Job("摄像头抓拍")]
 internal sealed class TakePictures(RegistryDb db, FindCameras find, CameraStills stills, FileStore files, IOptions<CameraOptions> options, LiveSignals live)
-    : IRecurring
+    : IRecurringJob
 {
     private const int AtOnce = 16;
 

@@ -5,7 +5,7 @@ namespace Qingjian.Registry.Cameras;
 
 /// <summary>Looks whether the cameras answer and show a picture, keeps since when one does not, and tells people once of each lasting fault.</summary>
 [Job("摄像头在线检查")]
-internal sealed class WatchCameras(RegistryDb db, FindCameras find, InspectCamera inspect, IOptions<CameraOptions> options, LiveSignals live) : IRecurring
+internal sealed class WatchCameras(RegistryDb db, FindCameras find, InspectCamera inspect, IOptions<CameraOptions> options, LiveSignals live) : IRecurringJob
 {
     public const string Faulty = "camera.fault";
     private const int AtOnce = 16;

@@ -64,7 +64,7 @@ internal sealed class SeedCity(
         );
         var people = city.People.ToDictionary(p => p.Key, p => Human(p, bodies));
         // The city is older than the house, so its files can be read as of past days.
-        foreach (var row in registry.ChangeTracker.Entries<IKept>())
+        foreach (var row in registry.ChangeTracker.Entries<IKeepsHistory>())
             row.Entity.Since = BeijingTime.StartOf(Since);
         await registry.Commit(new AuditRecord("demo.seed", "city", city.Division, "建立演示城市的单位、人员和污染源"), ct);
 

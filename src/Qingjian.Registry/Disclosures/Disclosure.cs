@@ -1,7 +1,7 @@
 namespace Qingjian.Registry.Disclosures;
 
 /// <summary>One part of the yearly report that an enterprise has published.</summary>
-internal sealed class Disclosure : IScoped, IOfEnterprise
+internal sealed class Disclosure : IDivisionScoped, IOfEnterprise
 {
     public required string Id { get; init; }
     public string? EnterpriseId { get; init; }

@@ -5,7 +5,7 @@ namespace Qingjian.Registry.Entries;
 /// <summary>档案条目: what one origin says of one thing of a source, such as a boiler, an approval or the officer in charge. Another origin that speaks of the
 /// same thing has an entry of its own; <see cref="EntryKind.Origins"/> says which one counts.</summary>
 [StoredName("registry.entry")]
-internal sealed class Entry : IScoped, IOfEnterprise, IVersioned, IKept
+internal sealed class Entry : IDivisionScoped, IOfEnterprise, IVersioned, IKeepsHistory
 {
     public required string Id { get; init; }
     public string? EnterpriseId { get; init; }
@@ -39,7 +39,7 @@ internal sealed class Entry : IScoped, IOfEnterprise, IVersioned, IKept
     /// <summary>Who entered the present state.</summary>
     public required string By { get; set; }
     public DateTimeOffset Since { get; set; }
-    string IKept.FileId => EnterpriseId!;
+    string IKeepsHistory.FileId => EnterpriseId!;
     public long Version { get; set; }
 
     public bool HoldsOn(DateOnly day) => (From is null || From <= day) && (Until is null || day <= Until);

@@ -2,7 +2,7 @@ namespace Qingjian.Registry.Grids;
 
 /// <summary>网格: an area that somebody walks through. The city's holds the counties', theirs the townships'. Who keeps a grid reports; inspecting and
 /// punishing is for officers.</summary>
-internal sealed class Grid : IScoped, IVersioned
+internal sealed class Grid : IDivisionScoped, IVersioned
 {
     public required string Id { get; init; }
 

@@ -82,7 +82,7 @@ internal static class GridActions
         ["minutes"] = new($"近{Recent}天用时（分钟）"),
         ["problems"] = new("发现问题（个）"),
         ["lastAt"] = new("最近巡查") { EmptyText = "没有" },
-        ["late"] = new("是否按时", r => r.Late ? new Toned("逾期", Tone.Bad) : new Toned("按时", Tone.Good)) { As = CellKind.State },
+        ["late"] = new("是否按时", r => r.Late ? new ColouredLabel("逾期", Tone.Bad) : new ColouredLabel("按时", Tone.Good)) { As = CellKind.State },
     };
 
     private static async Task<List<Row>> Dress(List<Grid> grids, RegistryDb db, Divisions divisions, IPatrolFindings findings, CancellationToken ct)

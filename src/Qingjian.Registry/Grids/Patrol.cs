@@ -1,7 +1,7 @@
 namespace Qingjian.Registry.Grids;
 
 /// <summary>巡查: one round through a grid.</summary>
-internal sealed class Patrol : IScoped
+internal sealed class Patrol : IDivisionScoped
 {
     /// <summary>Most minutes of a round.</summary>
     public const int Longest = 1440;

@@ -24,7 +24,7 @@ internal sealed class TiandituBorders(IOptions<MapOptions> maps, IOptions<Border
         if (Key is not { } key)
             return Refusal.Of("tianditu-no-key", "还没有天地图的密钥。请系统管理员先在“系统设置”的“底图”里选用天地图，填入本单位的服务端密钥。");
         // The address holds the key, so it is not traced and never part of a message.
-        var line = new OutwardLine(options.Value.Networks).Guard(new() { ActivityHeadersPropagator = null }, httpsOnly: true);
+        var line = new OutboundConnection(options.Value.Networks).Guard(new() { ActivityHeadersPropagator = null }, httpsOnly: true);
         using var http = new HttpClient(new TextAnswers(line, LargestAnswer)) { Timeout = options.Value.Patience };
         List<Shape> shapes = [];
         try

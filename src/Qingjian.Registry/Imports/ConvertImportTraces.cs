@@ -24,7 +24,7 @@ internal sealed class ConvertImportTraces(RegistryDb db, ImportKinds kinds) : ID
         foreach (var traced in old.Rows)
         {
             var type = db.Model.GetEntityTypes().First(each => StoredNameAttribute.Of(each.ClrType) == traced.Type);
-            if (await db.FindAsync(type.ClrType, [traced.Id], ct) is IKept row && await FindChange(row, traced.New, old.At, ct) is { } change)
+            if (await db.FindAsync(type.ClrType, [traced.Id], ct) is IKeepsHistory row && await FindChange(row, traced.New, old.At, ct) is { } change)
                 changes.Add((db.Entry(row), change, null));
         }
         if (ChangeTrace.Group(changes) is { Count: > 0 } rows)
@@ -43,7 +43,7 @@ internal sealed class ConvertImportTraces(RegistryDb db, ImportKinds kinds) : ID
         await db.DiscardChanges();
     }
 
-    private async Task<TracedChange?> FindChange(IKept row, bool made, DateTimeOffset imported, CancellationToken ct)
+    private async Task<TracedChange?> FindChange(IKeepsHistory row, bool made, DateTimeOffset imported, CancellationToken ct)
     {
         var (entry, way) = (db.Entry(row), made ? TraceWay.Added : TraceWay.Changed);
         // How the import left the row is no longer known, so no state will match.

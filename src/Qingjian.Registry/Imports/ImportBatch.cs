@@ -5,7 +5,7 @@ using Qingjian.Registry.Contract.Imports;
 namespace Qingjian.Registry.Imports;
 
 /// <summary>An uploaded table, kept as it came so that it can be checked again when it is taken. Seen by the person who sent it.</summary>
-internal sealed class ImportBatch : IScoped, IVersioned
+internal sealed class ImportBatch : IDivisionScoped, IVersioned
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -1,7 +1,7 @@
 namespace Qingjian.Registry.Imports;
 
 /// <summary>A heading of a bureau's own lists and the column of the template it stands for: chosen once, remembered for the next upload.</summary>
-internal sealed class ImportHeading : IScoped
+internal sealed class ImportHeading : IDivisionScoped
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -2,7 +2,7 @@ namespace Qingjian.Registry.Imports;
 
 /// <summary>A layout (表式) as a person of a bureau has read it: what each column stands for, and which are not needed. It holds for sheets with the very
 /// same headings.</summary>
-internal sealed class ImportLayout : IScoped
+internal sealed class ImportLayout : IDivisionScoped
 {
     public required string Division { get; init; }
     public required string Kind { get; init; }

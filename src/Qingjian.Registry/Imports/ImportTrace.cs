@@ -17,7 +17,7 @@ internal sealed class ImportTrace
         List<TracedRow> rows =
         [
             .. db
-                .ChangeTracker.Entries<IKept>()
+                .ChangeTracker.Entries<IKeepsHistory>()
                 .Where(entry => entry.State is EntityState.Added or EntityState.Modified)
                 .Select(entry => new TracedRow(StoredNameAttribute.Of(entry.Entity.GetType()), entry.Entity.Id, entry.State == EntityState.Added)),
         ];
@@ -33,12 +33,12 @@ internal sealed class ImportTrace
     }
 
     /// <summary>How a row stood before an import; null when that did not change it.</summary>
-    public static Task<IKept?> Before(IKept row, DateTimeOffset imported, RegistryDb db, CancellationToken ct) =>
+    public static Task<IKeepsHistory?> Before(IKeepsHistory row, DateTimeOffset imported, RegistryDb db, CancellationToken ct) =>
         db.Before(row, imported, imported + Writing, ct);
 
     /// <summary>Whether a row was changed after an import, however soon: the state before the present one is then the import's own, or a later
     /// one.</summary>
-    public static async Task<bool> WasChanged(IKept row, DateTimeOffset imported, RegistryDb db, CancellationToken ct) =>
+    public static async Task<bool> WasChanged(IKeepsHistory row, DateTimeOffset imported, RegistryDb db, CancellationToken ct) =>
         row.Since > imported + Writing || (row.Since > imported && (await db.Before(row, row.Since, row.Since, ct))?.Since >= imported);
 }
 

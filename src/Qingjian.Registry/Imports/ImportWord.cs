@@ -1,7 +1,7 @@
 namespace Qingjian.Registry.Imports;
 
 /// <summary>What a bureau has said that a doubtful word means. It holds while the options are the same: a new candidate makes it a new question.</summary>
-internal sealed class ImportWord : IScoped
+internal sealed class ImportWord : IDivisionScoped
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -4,7 +4,7 @@ namespace Qingjian.Registry.Labels;
 
 /// <summary>Puts labels on the sources that meet their condition and takes them off the others: each hour, and as soon as a label is made.</summary>
 [Job("更新污染源标签")]
-internal sealed class PutLabels(RegistryDb db, Divisions divisions, LiveSignals live) : IRecurring
+internal sealed class PutLabels(RegistryDb db, Divisions divisions, LiveSignals live) : IRecurringJob
 {
     public async Task Run(CancellationToken ct)
     {

@@ -17,7 +17,7 @@ internal enum ListingState
 
 /// <summary>名单条目: a source on one of the lists of <c>law/source-lists</c>, from the proposal to its removal.</summary>
 [StoredName("registry.listing")]
-internal sealed class Listing : IStateful<ListingState>, IOfEnterprise, IKept
+internal sealed class Listing : IStateful<ListingState>, IOfEnterprise, IKeepsHistory
 {
     public required string Id { get; init; }
     public required string Division { get; set; }
@@ -49,7 +49,7 @@ internal sealed class Listing : IStateful<ListingState>, IOfEnterprise, IKept
     public string RemovedFor { get; set; } = "";
     public ListingState State { get; set; }
     public DateTimeOffset Since { get; set; }
-    string IKept.FileId => EnterpriseId!;
+    string IKeepsHistory.FileId => EnterpriseId!;
     public long Version { get; set; }
 
     public InboxSummary DescribeForInbox() =>

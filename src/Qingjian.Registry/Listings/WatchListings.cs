@@ -4,7 +4,7 @@ namespace Qingjian.Registry.Listings;
 
 /// <summary>Removes sources whose time on a list is over, whose conditions no longer hold, or who stand on it twice since two files were merged.</summary>
 [Job("污染源名单到期移出")]
-internal sealed class WatchListings(RegistryDb db, ListLaw law, Grounds grounds, Workflow<Listing> workflow) : IRecurring
+internal sealed class WatchListings(RegistryDb db, ListLaw law, Grounds grounds, Workflow<Listing> workflow) : IRecurringJob
 {
     /// <summary>Why whoever was on a list for all its time left it.</summary>
     internal const string TimeOver = "期限届满";

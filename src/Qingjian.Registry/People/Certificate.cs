@@ -4,7 +4,7 @@ namespace Qingjian.Registry.People;
 
 /// <summary>行政执法证.</summary>
 [StoredName("registry.certificate")]
-internal sealed class Certificate : IVersioned, IKept
+internal sealed class Certificate : IVersioned, IKeepsHistory
 {
     public required string Id { get; init; }
     public required string PersonId { get; init; }
@@ -25,7 +25,7 @@ internal sealed class Certificate : IVersioned, IKept
     public DateOnly? SuspendedTo { get; set; }
     public DateOnly? RevokedOn { get; set; }
     public DateTimeOffset Since { get; set; }
-    string IKept.FileId => PersonId;
+    string IKeepsHistory.FileId => PersonId;
     public long Version { get; set; }
 
     /// <summary>State on a Beijing day; within <paramref name="warningDays"/> of its end it is expiring, and still holds.</summary>

@@ -3,7 +3,7 @@ using Qingjian.Registry.Contract;
 namespace Qingjian.Registry.People;
 
 /// <summary>机构: a bureau, branch, team or station.</summary>
-internal sealed class Organisation : IScoped, IVersioned
+internal sealed class Organisation : IDivisionScoped, IVersioned
 {
     public required string Id { get; init; }
     public required string Division { get; set; }

@@ -6,7 +6,7 @@ namespace Qingjian.Registry.People;
 
 /// <summary>A person of an organisation. The division is that of the organisation.</summary>
 [StoredName("registry.person")]
-internal sealed class Person : IScoped, IVersioned, IKept
+internal sealed class Person : IDivisionScoped, IVersioned, IKeepsHistory
 {
     public required string Id { get; init; }
     public required string Division { get; set; }
@@ -39,7 +39,7 @@ internal sealed class Person : IScoped, IVersioned, IKept
     /// <summary>Last day on post; null while on post.</summary>
     public DateOnly? LeftOn { get; set; }
     public DateTimeOffset Since { get; set; }
-    string IKept.FileId => Id;
+    string IKeepsHistory.FileId => Id;
     public long Version { get; set; }
 }
 

@@ -29,7 +29,7 @@ internal sealed class FetchTiles : IDisposable
     {
         (this.options, this.clock, this.log) = (options, clock, log);
         cache = new(new MemoryCacheOptions { SizeLimit = (long)options.Value.CacheMegabytes << 20, CompactionPercentage = 0.2 });
-        (http, guarded) = (Client(new()), Client(new OutwardLine(options.Value.Networks).Guard(new(), httpsOnly: false)));
+        (http, guarded) = (Client(new()), Client(new OutboundConnection(options.Value.Networks).Guard(new(), httpsOnly: false)));
 
         static HttpClient Client(SocketsHttpHandler handler)
         {

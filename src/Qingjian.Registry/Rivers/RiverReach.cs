@@ -2,7 +2,7 @@ namespace Qingjian.Registry.Rivers;
 
 /// <summary>河段: a stretch of water from one confluence to the next. Rivers cross borders, so they are the house's.</summary>
 [StoredName("registry.river-reach")]
-internal sealed class RiverReach : IInstallationWide, IVersioned, IKept
+internal sealed class RiverReach : IInstallationWide, IVersioned, IKeepsHistory
 {
     public required string Id { get; init; }
 
@@ -21,6 +21,6 @@ internal sealed class RiverReach : IInstallationWide, IVersioned, IKept
     /// <summary>Who made the data, as they ask to be named.</summary>
     public string Credit { get; set; } = "";
     public DateTimeOffset Since { get; set; }
-    string IKept.FileId => Id;
+    string IKeepsHistory.FileId => Id;
     public long Version { get; set; }
 }

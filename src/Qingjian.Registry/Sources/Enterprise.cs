@@ -7,7 +7,7 @@ namespace Qingjian.Registry.Sources;
 /// <summary>A source (源): mostly an 排污单位, else a place such as a river outfall or a building site. Its own id scopes it to its users (see <see cref="RegistryDb"/>).</summary>
 [StoredName("registry.enterprise")]
 [SearchIndex(nameof(SearchText), nameof(Name))]
-internal sealed class Enterprise : IScoped, IVersioned, IKept, IPlant
+internal sealed class Enterprise : IDivisionScoped, IVersioned, IKeepsHistory, IPlant
 {
     /// <summary>企业事业单位.</summary>
     public const string Ordinary = "industry";
@@ -91,6 +91,6 @@ internal sealed class Enterprise : IScoped, IVersioned, IKept, IPlant
     private (string? Name, string Forms) spelt;
     public DateTimeOffset CreatedAt { get; init; }
     public DateTimeOffset Since { get; set; }
-    string IKept.FileId => Id;
+    string IKeepsHistory.FileId => Id;
     public long Version { get; set; }
 }

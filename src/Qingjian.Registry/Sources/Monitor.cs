@@ -4,7 +4,7 @@ using Qingjian.Registry.Contract;
 namespace Qingjian.Registry.Sources;
 
 /// <summary>数采仪: one logger with its MN.</summary>
-internal sealed class Monitor : IScoped, IOfEnterprise, IVersioned
+internal sealed class Monitor : IDivisionScoped, IOfEnterprise, IVersioned
 {
     public required string Id { get; init; }
     public string? EnterpriseId { get; init; }

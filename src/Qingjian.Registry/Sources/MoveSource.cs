@@ -28,10 +28,10 @@ internal sealed class MoveSource(RegistryDb db, IEnumerable<SourceTables> rooms,
 
         // By the context, so that the file can be read as it stood before.
         async Task Move<T>(IQueryable<T> parts)
-            where T : class, IScoped, IOfEnterprise
+            where T : class, IDivisionScoped, IOfEnterprise
         {
             foreach (var part in await parts.Where(part => part.EnterpriseId == source.Id).ToListAsync(ct))
-                db.Entry(part).Property(nameof(IScoped.Division)).CurrentValue = source.Division;
+                db.Entry(part).Property(nameof(IDivisionScoped.Division)).CurrentValue = source.Division;
         }
     }
 

@@ -5,7 +5,7 @@ namespace Qingjian.Registry.Sources;
 /// <summary>排放口.</summary>
 [StoredName("registry.outlet")]
 [SearchIndex(nameof(Code), nameof(Name))]
-internal sealed class Outlet : IScoped, IOfEnterprise, IVersioned, IKept
+internal sealed class Outlet : IDivisionScoped, IOfEnterprise, IVersioned, IKeepsHistory
 {
     public required string Id { get; init; }
     public string? EnterpriseId { get; init; }
@@ -30,13 +30,13 @@ internal sealed class Outlet : IScoped, IOfEnterprise, IVersioned, IKept
     public bool Closed { get; set; }
     public string Note { get; set; } = "";
     public DateTimeOffset Since { get; set; }
-    string IKept.FileId => EnterpriseId!;
+    string IKeepsHistory.FileId => EnterpriseId!;
     public long Version { get; set; }
 }
 
 /// <summary>The emission standard an outlet is held to, for a stretch of days.</summary>
 [StoredName("registry.standard")]
-internal sealed class OutletStandard : IKept
+internal sealed class OutletStandard : IKeepsHistory
 {
     public required string Id { get; init; }
     public required string OutletId { get; init; }
@@ -54,12 +54,12 @@ internal sealed class OutletStandard : IKept
     /// <summary>Last day, inclusive; null while in force.</summary>
     public DateOnly? Until { get; init; }
     public DateTimeOffset Since { get; set; }
-    string IKept.FileId => OutletId;
+    string IKeepsHistory.FileId => OutletId;
 }
 
 /// <summary>A pollutant or state that an outlet reports.</summary>
 [StoredName("registry.factor")]
-internal sealed class Factor : IKept
+internal sealed class Factor : IKeepsHistory
 {
     public required string Id { get; init; }
     public required string OutletId { get; init; }
@@ -81,12 +81,12 @@ internal sealed class Factor : IKept
     public bool Automatic { get; set; }
     public int Order { get; set; }
     public DateTimeOffset Since { get; set; }
-    string IKept.FileId => OutletId;
+    string IKeepsHistory.FileId => OutletId;
 }
 
 /// <summary>A limit of one outlet alone: from its permit, a local requirement, or a commitment.</summary>
 [StoredName("registry.limit")]
-internal sealed class OutletLimit : IKept
+internal sealed class OutletLimit : IKeepsHistory
 {
     public required string Id { get; init; }
     public required string OutletId { get; init; }
@@ -104,5 +104,5 @@ internal sealed class OutletLimit : IKept
     public DateOnly From { get; init; }
     public DateOnly? Until { get; init; }
     public DateTimeOffset Since { get; set; }
-    string IKept.FileId => OutletId;
+    string IKeepsHistory.FileId => OutletId;
 }

@@ -39,7 +39,7 @@ internal sealed class UndoPeople(RegistryDb db, SignInDb signIn, Accounts accoun
     private static readonly string[] OwnTables = ["registry_account", "registry_post", "registry_certificate"];
 
     /// <summary>What one taking made and changed of one person.</summary>
-    private sealed record Written(List<IKept> Kept, List<Account> Accounts, List<Post> Posts, HashSet<string> New, DateTimeOffset At);
+    private sealed record Written(List<IKeepsHistory> Kept, List<Account> Accounts, List<Post> Posts, HashSet<string> New, DateTimeOffset At);
 
     /// <summary>Adds the trace of what is pending in both contexts.</summary>
     public void Trace(string importId)

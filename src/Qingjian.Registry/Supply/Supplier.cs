@@ -1,7 +1,7 @@
 namespace Qingjian.Registry.Supply;
 
 /// <summary>接入平台: another platform that brings entries by itself, with a key of its own. What it brings bears its origin, whatever it says.</summary>
-internal sealed class Supplier : IScoped
+internal sealed class Supplier : IDivisionScoped
 {
     public required string Id { get; init; }
     public required string Name { get; init; }

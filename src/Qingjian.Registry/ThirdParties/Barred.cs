@@ -4,7 +4,7 @@ namespace Qingjian.Registry.ThirdParties;
 
 /// <summary>Who can be named today and who is barred; ends a bar whose time is over.</summary>
 [Job("第三方机构禁用期满解除")]
-internal sealed class Barred(RegistryDb db, Workflow<ThirdParty> workflow) : IThirdParties, IRecurring
+internal sealed class Barred(RegistryDb db, Workflow<ThirdParty> workflow) : IThirdParties, IRecurringJob
 {
     public async Task<Bars> Now(CancellationToken ct)
     {

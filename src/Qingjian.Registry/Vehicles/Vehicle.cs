@@ -3,7 +3,7 @@ namespace Qingjian.Registry.Vehicles;
 /// <summary>移动源: a vehicle or a piece of non-road machinery, by its plate. A city has millions, so they lie beside the sources and are found by the
 /// beginning of the plate.</summary>
 [StoredName("registry.vehicle")]
-internal sealed class Vehicle : IScoped, IKept
+internal sealed class Vehicle : IDivisionScoped, IKeepsHistory
 {
     /// <summary>号牌号码 or 环保登记号码 in capitals, without dots and blanks: 陕H12345. A further vehicle of that number has the kind of its plate behind it:
     /// 陕H12345（小型汽车）.</summary>
@@ -28,14 +28,14 @@ internal sealed class Vehicle : IScoped, IKept
 
     public DateTimeOffset Since { get; set; }
 
-    string IKept.FileId => Plate;
+    string IKeepsHistory.FileId => Plate;
 
-    string IKept.Id => Plate;
+    string IKeepsHistory.Id => Plate;
 }
 
 /// <summary>排放检验: one inspection.</summary>
 [StoredName("registry.vehicle-check")]
-internal sealed class VehicleCheck : IKept
+internal sealed class VehicleCheck : IKeepsHistory
 {
     public required string Id { get; init; }
     public required string Plate { get; init; }
@@ -48,7 +48,7 @@ internal sealed class VehicleCheck : IKept
 
     public DateTimeOffset Since { get; set; }
 
-    string IKept.FileId => Plate;
+    string IKeepsHistory.FileId => Plate;
 }
 
 /// <summary>Plates as people write them.</summary>

@@ -6,7 +6,7 @@ namespace Qingjian.Registry.Webhooks;
 /// What still waits for a subscription that lives is kept.</summary>
 [Job("清理事件推送")]
 [StoredName("TidyWebhooks", Title = "终止已吊销密钥的事件推送")]
-internal sealed class TidyWebhooks(RegistryDb db, Workflow<Webhook> workflow) : IRecurring, IHandle<ApiKeyRevoked>
+internal sealed class TidyWebhooks(RegistryDb db, Workflow<Webhook> workflow) : IRecurringJob, IHandle<ApiKeyRevoked>
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan Kept = TimeSpan.FromDays(30);

@@ -10,7 +10,7 @@ namespace Qingjian.Registry.Webhooks;
 internal sealed record WebhookOutcome(string Words, bool Taken = false, bool Gone = false, TimeSpan? Wait = null);
 
 /// <summary>Signs one delivery and hands it over.</summary>
-internal sealed class WebhookLine(OutwardLine line, SecretBox box, IOptions<WebhookOptions> options, TimeProvider clock) : IDisposable
+internal sealed class WebhookLine(OutboundConnection line, SecretBox box, IOptions<WebhookOptions> options, TimeProvider clock) : IDisposable
 {
     private readonly HttpClient http = new(
         line.Guard(

@@ -36,7 +36,7 @@ internal enum ZoneClass
 
 /// <summary>An area in which stricter rules hold, or a park, as a government has drawn it.</summary>
 [StoredName("registry.zone")]
-internal sealed class Zone : IInstallationWide, IVersioned, IKept
+internal sealed class Zone : IInstallationWide, IVersioned, IKeepsHistory
 {
     public required string Id { get; init; }
     public required string Name { get; init; }
@@ -47,7 +47,7 @@ internal sealed class Zone : IInstallationWide, IVersioned, IKept
 
     public DateTimeOffset Since { get; set; }
 
-    string IKept.FileId => Id;
+    string IKeepsHistory.FileId => Id;
 
     public long Version { get; set; }
 }

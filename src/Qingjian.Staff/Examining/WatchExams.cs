@@ -6,7 +6,7 @@ namespace Qingjian.Staff.Examining;
 /// <summary>Hands in the papers whose time is up, whether their page is open or not, and then closes the examinations that are over. One at a time, so that a
 /// thousand certificates in the same minute leave room for everybody else.</summary>
 [Job("考试到时收卷")]
-internal sealed class WatchExams(StaffDb db, Workflow<Sitting> sittings, Workflow<Exam> exams) : IRecurring
+internal sealed class WatchExams(StaffDb db, Workflow<Sitting> sittings, Workflow<Exam> exams) : IRecurringJob
 {
     public async Task Run(CancellationToken ct)
     {

@@ -27,7 +27,7 @@ internal enum Tier
 
 /// <summary>What an officer has shown that he can do: by an examination of the house, or by a paper from elsewhere.
 /// The division is that of his organisation.</summary>
-internal sealed class Qualification : IScoped, IVersioned
+internal sealed class Qualification : IDivisionScoped, IVersioned
 {
     public required string Id { get; init; }
     public required string Division { get; set; }

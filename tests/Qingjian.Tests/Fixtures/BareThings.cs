@@ -58,7 +58,7 @@ internal static class BareThings
 
     /// <summary>Sets a field that only the beginning of a thing may set.</summary>
     public static T With<T>(this T entity, string field, object value)
-        where T : IScoped
+        where T : IDivisionScoped
     {
         typeof(T).GetProperty(field)!.SetValue(entity, value);
         return entity;
@@ -81,7 +81,7 @@ internal static class BareThings
 
     private static object? Some(Type type, string name) =>
         type == typeof(string)
-            ? name == nameof(IScoped.Division)
+            ? name == nameof(IDivisionScoped.Division)
                 ? Place
                 : NewId.Make()
             : type == typeof(DateTimeOffset)

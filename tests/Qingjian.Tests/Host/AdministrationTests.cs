@@ -113,7 +113,7 @@ public abstract class AdministrationTests(HostFixture host) : IDisposable
             .GetInt32()
             .ShouldBe(1);
 
-        var own = host.Services.GetRequiredService<Pulse>().Last!;
+        var own = host.Services.GetRequiredService<ProcessHealth>().Last!;
         var failing = new JobRun("Platform-AuditBatches")
         {
             Failing = 1,

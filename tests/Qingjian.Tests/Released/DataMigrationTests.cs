@@ -72,7 +72,7 @@ public abstract class DataMigrationTests(OldRowsHost host)
     }
 
     private async Task RunJob<TJob>()
-        where TJob : IRecurring
+        where TJob : IRecurringJob
     {
         await using var scope = host.Services.AsSystem();
         await scope.ServiceProvider.GetRequiredService<TJob>().Run(default);

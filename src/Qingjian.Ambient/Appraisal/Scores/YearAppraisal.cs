@@ -13,7 +13,7 @@ internal enum YearAppraisalState
 }
 
 /// <summary>The score sheet of a city as it was laid before a head. Values that come later change nothing in it.</summary>
-[Vouched("monitoring-appraisal", nameof(Id))]
+[TamperEvident("monitoring-appraisal", nameof(Id))]
 internal sealed class YearAppraisal : IStateful<YearAppraisalState>, IShared
 {
     public required string Id { get; init; }

@@ -1,7 +1,7 @@
 namespace Qingjian.Ambient.Episodes.Plan;
 
 /// <summary>One enterprise of the 应急减排清单: by how many percent it cuts production at each level; 100 is a stop.</summary>
-internal sealed class EmissionCut : IScoped, IVersioned
+internal sealed class EmissionCut : IDivisionScoped, IVersioned
 {
     public const string Type = "emission-cut";
     public const string Topic = "emission-cuts";

@@ -27,7 +27,7 @@ internal sealed record LabHand(string PersonId, string Name, DateTimeOffset At);
 internal sealed record LabReport(string PaperId, string Number, IReadOnlyList<int> Analyses, LabHand Review, LabHand Signature);
 
 /// <summary>A sample in the laboratory, from its receipt to its signed report.</summary>
-[Vouched("lab-sample", nameof(Id))]
+[TamperEvident("lab-sample", nameof(Id))]
 internal sealed class LabSample : IStateful<LabSampleState>, IHoldsFiles
 {
     public required string Id { get; init; }

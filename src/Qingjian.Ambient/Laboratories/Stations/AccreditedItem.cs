@@ -16,7 +16,7 @@ internal enum SampleMatrix
 }
 
 /// <summary>One line of the annex to a certificate of CMA: an item in a matrix by a method.</summary>
-internal sealed class AccreditedItem : IScoped
+internal sealed class AccreditedItem : IDivisionScoped
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -1,7 +1,7 @@
 namespace Qingjian.Ambient.Laboratories.Stations;
 
 /// <summary>监测站: an organisation that has a laboratory. Its people and instruments are those of the organisation.</summary>
-internal sealed class Laboratory : IScoped, IVersioned
+internal sealed class Laboratory : IDivisionScoped, IVersioned
 {
     public const string Type = "laboratory",
         Topic = "laboratories";

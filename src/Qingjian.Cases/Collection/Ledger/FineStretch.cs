@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Collection.Ledger;
 /// How the money of one case stood on a run of days in which nothing happened but that the late fee grew evenly. For any day each case has at most one such
 /// row, so the ledger of that day is a plain sum. Amounts are fen.
 /// </summary>
-internal sealed class FineStretch : IScoped, IOfEnterprise
+internal sealed class FineStretch : IDivisionScoped, IOfEnterprise
 {
     /// <summary>Stands for the end of a run that has none.</summary>
     public const int Never = int.MaxValue;
@@ -65,7 +65,7 @@ internal sealed class FineStretch : IScoped, IOfEnterprise
 }
 
 /// <summary>A receipt that was booked, so that a list that names it again is handed back.</summary>
-internal sealed class FineReceipt : IScoped
+internal sealed class FineReceipt : IDivisionScoped
 {
     public required string Id { get; init; }
     public required string AccountId { get; init; }

@@ -13,7 +13,7 @@ internal sealed record TickedItem(string Name, string Text, string Article, bool
 }
 
 /// <summary>The ticks of one review, approval or refusal. Written with its act and never changed.</summary>
-internal sealed class Approval : IScoped
+internal sealed class Approval : IDivisionScoped
 {
     public string Id { get; init; } = NewId.Make();
 

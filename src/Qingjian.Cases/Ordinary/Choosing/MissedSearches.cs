@@ -13,7 +13,7 @@ internal sealed record MissedWords(string Words, int Times, DateTimeOffset LastA
 
 /// <summary>Keeps the searches that found no cause for some days, so that the legal desk can teach the catalogue their words.</summary>
 [Job("清除过期的案由检索词")]
-internal sealed partial class MissedSearches(MattersDb db, Rulebook book) : IRecurring
+internal sealed partial class MissedSearches(MattersDb db, Rulebook book) : IRecurringJob
 {
     public const int KeptDays = 30;
 

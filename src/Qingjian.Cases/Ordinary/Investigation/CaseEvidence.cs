@@ -3,8 +3,8 @@ using System.Text.Json.Serialization;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>One piece of evidence on the case (办法30 art 26: eight kinds), pointing at where it already lies.</summary>
-[Vouched("case", nameof(CaseId))]
-internal sealed class CaseEvidence : IScoped, IHoldsFiles
+[TamperEvident("case", nameof(CaseId))]
+internal sealed class CaseEvidence : IDivisionScoped, IHoldsFiles
 {
     /// <summary>What the name of an attachment of the clue begins with.</summary>
     public const string OfClue = "线索材料";

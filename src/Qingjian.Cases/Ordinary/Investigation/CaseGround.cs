@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Papers;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>An item of a list of leniency whose conditions the officers have shown in a case, as the list worded it then.</summary>
-internal sealed class CaseGround : IScoped
+internal sealed class CaseGround : IDivisionScoped
 {
     /// <summary>Stands for the item where a decision without penalty names none.</summary>
     public const string Unlisted = "unlisted";

@@ -2,7 +2,7 @@ namespace Qingjian.Cases.Ordinary.Labels;
 
 /// <summary>Puts labels on the cases that meet their condition and takes them off the others: each hour, and as soon as a label is made.</summary>
 [Job("更新案件标签")]
-internal sealed class PutCaseLabels(MattersDb db, LiveSignals live) : IRecurring
+internal sealed class PutCaseLabels(MattersDb db, LiveSignals live) : IRecurringJob
 {
     public async Task Run(CancellationToken ct)
     {

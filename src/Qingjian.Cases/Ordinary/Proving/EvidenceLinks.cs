@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary.Proving;
 
 /// <summary>Which evidence of a case proves which element, as its officers said last.</summary>
-internal sealed class EvidenceLinks : IScoped
+internal sealed class EvidenceLinks : IDivisionScoped
 {
     /// <summary>That of the case.</summary>
     public required string Id { get; init; }

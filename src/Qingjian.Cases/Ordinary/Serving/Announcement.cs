@@ -3,7 +3,7 @@ using Qingjian.Matters.Deadlines;
 namespace Qingjian.Cases.Ordinary.Serving;
 
 /// <summary>送达公告 of a paper that reached the party in no other way.</summary>
-internal sealed class Announcement : IScoped
+internal sealed class Announcement : IDivisionScoped
 {
     public const string Clock = "service_public_notice",
         Pause = "public_notice";

@@ -3,7 +3,7 @@ using Qingjian.Platform.Secrets;
 namespace Qingjian.Cases.Ordinary.Serving;
 
 /// <summary>The page in plain words of a served paper, as it stood on the day of service: what happens to the case later does not change it.</summary>
-internal sealed class PlainPage : IScoped
+internal sealed class PlainPage : IDivisionScoped
 {
     /// <summary>Id of the paper.</summary>
     public required string Id { get; init; }

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary.Serving;
 
 /// <summary>送达地址确认书 (DOC37): where the party takes papers, and whether it takes them electronically. The last one that was signed holds.</summary>
-internal sealed class ServiceAddress : IScoped
+internal sealed class ServiceAddress : IDivisionScoped
 {
     public required string Id { get; init; }
     public required string CaseId { get; init; }

@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Ordinary.SiteOrders;
 /// <summary>The problem of a visit follows the order that was served on it. This is a job because a phone sends record and order in either sequence.
 /// Where a visit has several problems or orders, nothing says which belong together, and a person decides.</summary>
 [Job("问题随现场责令改正更新")]
-internal sealed class UpdateOrderedProblems(MattersDb db, Workflow<Problem> workflow) : IRecurring
+internal sealed class UpdateOrderedProblems(MattersDb db, Workflow<Problem> workflow) : IRecurringJob
 {
     public async Task Run(CancellationToken ct)
     {

@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Ordinary.Timing;
 
 /// <summary>Reminds a bureau of its own limits outside the house: once shortly before the unshifted last day (ruling U3), once when it is missed.</summary>
 [Job("办案期限提醒")]
-internal sealed class WatchClocks(MattersDb db, Clocks clocks) : IRecurring
+internal sealed class WatchClocks(MattersDb db, Clocks clocks) : IRecurringJob
 {
     public const string Near = "deadline.near",
         Missed = "deadline.missed";

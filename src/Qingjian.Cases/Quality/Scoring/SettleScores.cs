@@ -2,7 +2,7 @@ namespace Qingjian.Cases.Quality.Scoring;
 
 /// <summary>Finds the scorings whose time for objections is over.</summary>
 [Job("案卷评查异议期满")]
-internal sealed class SettleScores(MattersDb db, Workflow<FileReview> workflow) : IRecurring
+internal sealed class SettleScores(MattersDb db, Workflow<FileReview> workflow) : IRecurringJob
 {
     public async Task Run(CancellationToken ct)
     {

@@ -51,7 +51,7 @@ internal enum FineDeviation
 }
 
 /// <summary>What statistics count of one case: a narrow row that follows from the case, for the store to group by. Null is not known, or not yet.</summary>
-internal sealed class CaseTally : IScoped
+internal sealed class CaseTally : IDivisionScoped
 {
     /// <summary>That of the case.</summary>
     [UnderSeal]

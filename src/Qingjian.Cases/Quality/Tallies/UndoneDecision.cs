@@ -4,7 +4,7 @@ using Qingjian.Matters.Contract;
 namespace Qingjian.Cases.Quality.Tallies;
 
 /// <summary>A decision that was changed, revoked or held unlawful, as statistics count it.</summary>
-internal sealed class UndoneDecision : IScoped
+internal sealed class UndoneDecision : IDivisionScoped
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -53,7 +53,7 @@ internal sealed class ConcludedEvaluation : IStateful<EvaluationState>
 }
 
 /// <summary>A row of its own: with a thousand officers it is too large to be carried through each act.</summary>
-internal sealed class KeptSheet : IScoped
+internal sealed class KeptSheet : IDivisionScoped
 {
     /// <summary>That of the evaluation.</summary>
     public required string Id { get; init; }

@@ -2,7 +2,7 @@ namespace Qingjian.Matters.Complaints.Rewards;
 
 /// <summary>Ends rewards that nobody fetched in time.</summary>
 [Job("举报奖励逾期未领")]
-internal sealed class LapseRewards(MattersDb db, Workflow<Reward> workflow) : IRecurring
+internal sealed class LapseRewards(MattersDb db, Workflow<Reward> workflow) : IRecurringJob
 {
     public async Task Run(CancellationToken ct)
     {

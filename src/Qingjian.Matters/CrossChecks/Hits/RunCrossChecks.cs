@@ -22,7 +22,7 @@ internal sealed class CrossRun
 /// <summary>Runs each check whose tables, names or rule have changed, and all of them once a day for the changes of the register. Hits follow what it
 /// finds.</summary>
 [Job("数据碰撞")]
-internal sealed class RunCrossChecks(MattersDb db, CrossLaw law, Workflow<CrossHit> workflow, LiveSignals live, IServiceProvider scope) : IRecurring
+internal sealed class RunCrossChecks(MattersDb db, CrossLaw law, Workflow<CrossHit> workflow, LiveSignals live, IServiceProvider scope) : IRecurringJob
 {
     /// <summary>What each check depends on now. One that has run on this needs no further run.</summary>
     public static async Task<Func<CheckInForce, string>> Bases(MattersDb db, Coverage coverage, CancellationToken ct)

@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Deadlines.Calendar;
 /// what a crash or somebody's act cut short.</summary>
 [Job(Title)]
 [StoredName("matters.recount-dues", Title = Title)]
-internal sealed class RecountDues(IServiceProvider scope) : IHandle<CalendarYearLoaded>, IRecurring
+internal sealed class RecountDues(IServiceProvider scope) : IHandle<CalendarYearLoaded>, IRecurringJob
 {
     private const string Title = "按工作日历重算办理期限";
 

@@ -4,7 +4,7 @@ using Qingjian.Platform.Secrets;
 namespace Qingjian.Matters.Inquiry.Inspections;
 
 /// <summary>现场检查（勘察）笔录 (DOC04). A draft until it is sealed; afterwards only amendments.</summary>
-[Vouched("inspection", nameof(Id))]
+[TamperEvident("inspection", nameof(Id))]
 [SearchIndex(nameof(Number), nameof(Target))]
 internal sealed class Inspection : IStateful<InspectionState>, INumbered, IHoldsFiles
 {

@@ -1,8 +1,8 @@
 namespace Qingjian.Matters.Inquiry.Inspections;
 
 /// <summary>A correction to a sealed record: beside it, never in it.</summary>
-[Vouched("inspection", nameof(InspectionId))]
-internal sealed class InspectionAmendment : IScoped
+[TamperEvident("inspection", nameof(InspectionId))]
+internal sealed class InspectionAmendment : IDivisionScoped
 {
     public required string Id { get; init; }
 

@@ -1,8 +1,8 @@
 namespace Qingjian.Matters.Inquiry.Inspections;
 
 /// <summary>A photo or film of the inspection (评查细则 item 5: object, time, place, who shot it, what it proves).</summary>
-[Vouched("inspection", nameof(InspectionId))]
-internal sealed class InspectionPhoto : IScoped, IHoldsFiles
+[TamperEvident("inspection", nameof(InspectionId))]
+internal sealed class InspectionPhoto : IDivisionScoped, IHoldsFiles
 {
     public required string Id { get; init; }
 

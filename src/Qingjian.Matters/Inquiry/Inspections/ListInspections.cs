@@ -67,7 +67,7 @@ internal static class ListInspections
         ["crew"] = new("执法人员", 21),
         ["startedAt"] = new("开始时间"),
         ["endedAt"] = new("结束时间") { EmptyText = "未结束" },
-        ["found"] = new("检查结果", r => new Toned(r.Unreadable ? EncryptedAttribute.Unreadable : Result(r.Found), r.Found == true ? Tone.Bad : Tone.Plain), 20)
+        ["found"] = new("检查结果", r => new ColouredLabel(r.Unreadable ? EncryptedAttribute.Unreadable : Result(r.Found), r.Found == true ? Tone.Bad : Tone.Plain), 20)
         {
             As = CellKind.State,
         },

@@ -2,7 +2,7 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>The clock of tasks: tells when a step has used up 80, 100 or 150 per cent of its time.</summary>
 [Job("任务超时提醒")]
-internal sealed class EscalateTasks(MattersDb db, InquiryLaw law, Workflow<FieldTask> workflow) : IRecurring
+internal sealed class EscalateTasks(MattersDb db, InquiryLaw law, Workflow<FieldTask> workflow) : IRecurringJob
 {
     public async Task Run(CancellationToken ct)
     {

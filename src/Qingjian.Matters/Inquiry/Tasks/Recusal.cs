@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>回避 (办法30 art 6): an officer declared an interest in an enterprise; he is not offered for it while this stands.</summary>
-internal sealed class Recusal : IScoped, IVersioned
+internal sealed class Recusal : IDivisionScoped, IVersioned
 {
     public required string Id { get; init; }
     public required string PersonId { get; init; }

@@ -36,7 +36,7 @@ internal enum NotebookState
 }
 
 /// <summary>现场记录: what one phone noted on one visit, each note chained to the one before. Nothing in it is ever changed or dropped.</summary>
-[Vouched("notebook", nameof(Id))]
+[TamperEvident("notebook", nameof(Id))]
 internal sealed class Notebook : IStateful<NotebookState>
 {
     /// <summary>Made by the phone.</summary>
@@ -99,7 +99,7 @@ internal sealed class Notebook : IStateful<NotebookState>
 }
 
 /// <summary>One note, byte for byte as the phone hashed it.</summary>
-[Vouched("notebook", nameof(NotebookId))]
+[TamperEvident("notebook", nameof(NotebookId))]
 internal sealed class NotebookNote
 {
     public required string NotebookId { get; init; }
@@ -117,7 +117,7 @@ internal sealed class NotebookNote
 }
 
 /// <summary>A file that a note announced, or the remnant of one that none could announce any more.</summary>
-[Vouched("notebook", nameof(NotebookId))]
+[TamperEvident("notebook", nameof(NotebookId))]
 internal sealed class NotebookFile : IVersioned, IHoldsFiles
 {
     [SealedWith]

@@ -10,7 +10,7 @@ internal enum PhoneState
 }
 
 /// <summary>An officer's phone, known by the key that it signs with.</summary>
-[Vouched("phone", nameof(Id))]
+[TamperEvident("phone", nameof(Id))]
 internal sealed class Phone : IStateful<PhoneState>
 {
     public static readonly StateMachine<Phone, PhoneState> Table = new StateMachine<Phone, PhoneState>("phone", "执法手机")

@@ -10,7 +10,7 @@ namespace Qingjian.Monitoring.Checking.AlarmConditions;
 internal sealed record AlarmScope(Medium? Medium, string Division, IReadOnlyList<string> Industries, IReadOnlyList<string> OutletIds);
 
 /// <summary>报警条件: what a bureau wants its desk to be told of beyond the verdicts.</summary>
-internal sealed class AlarmCondition : IScoped, IVersioned
+internal sealed class AlarmCondition : IDivisionScoped, IVersioned
 {
     public required string Id { get; init; }
     public long Version { get; set; }
@@ -40,7 +40,7 @@ internal sealed class AlarmCondition : IScoped, IVersioned
 internal sealed record AlarmWording(string Name, bool Enabled, AlarmScope Scope, AlarmRule Rule);
 
 /// <summary>A change of a condition, with what it was before.</summary>
-internal sealed class AlarmConditionChange : IScoped
+internal sealed class AlarmConditionChange : IDivisionScoped
 {
     public required string Id { get; init; }
     public required string ConditionId { get; init; }
@@ -56,7 +56,7 @@ internal sealed class AlarmConditionChange : IScoped
 }
 
 /// <summary>Which condition, and where.</summary>
-internal abstract class AlarmAtOutlet : IScoped
+internal abstract class AlarmAtOutlet : IDivisionScoped
 {
     public required string Id { get; init; }
     public required string ConditionId { get; init; }

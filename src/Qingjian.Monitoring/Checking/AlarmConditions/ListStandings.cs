@@ -66,7 +66,7 @@ internal static class ListStandings
         ["outletName"] = new("排放口", 26),
         ["levelName"] = new(
             "现在",
-            r => r.Level == 0 ? new Toned("正常", Tone.Good) : new Toned(r.LevelName, AlarmColours.Of(r.Colour)?.Tone ?? Tone.Plain),
+            r => r.Level == 0 ? new ColouredLabel("正常", Tone.Good) : new ColouredLabel(r.LevelName, AlarmColours.Of(r.Colour)?.Tone ?? Tone.Plain),
             14
         )
         {

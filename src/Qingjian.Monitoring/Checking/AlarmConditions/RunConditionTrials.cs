@@ -7,7 +7,7 @@ namespace Qingjian.Monitoring.Checking.AlarmConditions;
 /// <summary>Carries out trials of conditions, one after the other. A trial is cut into stretches, so that months of momentary values never lie in memory
 /// together; cut anywhere it comes to the same.</summary>
 [Job("报警条件试算")]
-internal sealed class RunConditionTrials(ConditionTrials trials, IServiceScopeFactory scopes, Rulebook book) : IRecurring
+internal sealed class RunConditionTrials(ConditionTrials trials, IServiceScopeFactory scopes, Rulebook book) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan NoteEvery = TimeSpan.FromMilliseconds(500);

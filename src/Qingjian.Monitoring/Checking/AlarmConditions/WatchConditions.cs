@@ -53,7 +53,7 @@ internal sealed class NewestArrivals : Dictionary<string, Dictionary<PeriodKind,
 
 /// <summary>Looks again by the clock: momentary values, which no list of changes names, silences, and what only time moves.</summary>
 [Job("按时检查报警条件")]
-internal sealed class TickConditions(MonitoringDb db, FollowConditions follow, AlarmLock turn) : IRecurring
+internal sealed class TickConditions(MonitoringDb db, FollowConditions follow, AlarmLock turn) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(30);
 

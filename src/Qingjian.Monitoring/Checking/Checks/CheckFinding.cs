@@ -4,7 +4,7 @@ namespace Qingjian.Monitoring.Checking.Checks;
 
 /// <summary>异常发现: a check that hit, over one window of one outlet. A window that goes on is the same finding and grows; the finding is a clue for a
 /// person and never a violation.</summary>
-internal sealed class CheckFinding : IScoped, IOfEnterprise, IVersioned
+internal sealed class CheckFinding : IDivisionScoped, IOfEnterprise, IVersioned
 {
     public required string Id { get; init; }
     public long Version { get; set; }
@@ -73,7 +73,7 @@ internal sealed class CheckFinding : IScoped, IOfEnterprise, IVersioned
 }
 
 /// <summary>Findings of one outlet that together weigh enough for a clue.</summary>
-internal sealed class Suspicion : IScoped, IOfEnterprise
+internal sealed class Suspicion : IDivisionScoped, IOfEnterprise
 {
     public required string Id { get; init; }
     public string? EnterpriseId { get; init; }

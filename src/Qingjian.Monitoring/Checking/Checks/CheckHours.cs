@@ -26,7 +26,7 @@ internal sealed class CheckHours(
     IStations stations,
     Rulebook book,
     TimeProvider clock
-) : IRecurring
+) : IRecurringJob
 {
     /// <summary>Last day all outlets were checked over, as a day number.</summary>
     public const string CheckedDay = "checks-day";

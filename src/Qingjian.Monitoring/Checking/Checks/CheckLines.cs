@@ -43,7 +43,7 @@ internal sealed class CheckLines(
     Node node,
     Rulebook book,
     TimeProvider clock
-) : IRecurring
+) : IRecurringJob
 {
     private const int HoursOfLabels = 8;
 

@@ -16,7 +16,7 @@ internal sealed class CheckMinutes(
     IStations stations,
     Rulebook book,
     TimeProvider clock
-) : IRecurring
+) : IRecurringJob
 {
     /// <summary>Last hour checked, in hours since 1970 UTC.</summary>
     public const string CheckedHour = "checks-minutes";

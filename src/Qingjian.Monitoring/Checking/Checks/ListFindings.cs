@@ -89,7 +89,7 @@ internal static class ListFindings
 
     public static void Map(RouteGroupBuilder findings) => Definition.Map<Filter>(findings);
 
-    private static Toned Standing(Row row) =>
+    private static ColouredLabel Standing(Row row) =>
         row.SetAsideAt is not null ? new("已搁置", Tone.Paused)
         : row.GoneAt is not null ? new("不再成立", Tone.Paused)
         : new("有效", Tone.Accent);

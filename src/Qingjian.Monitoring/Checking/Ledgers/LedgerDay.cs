@@ -33,7 +33,7 @@ internal sealed record LedgerFigures(
 }
 
 /// <summary>台账 of one outlet and Beijing day. Never changed but for the moment a correction took its place.</summary>
-internal sealed class LedgerDay : IScoped, IOfEnterprise, IVersioned
+internal sealed class LedgerDay : IDivisionScoped, IOfEnterprise, IVersioned
 {
     public required string Id { get; init; }
     public long Version { get; set; }
@@ -65,7 +65,7 @@ internal sealed class LedgerDay : IScoped, IOfEnterprise, IVersioned
 }
 
 /// <summary>进水口 of a water outlet from a day on.</summary>
-internal sealed class Inlet : IScoped, IOfEnterprise
+internal sealed class Inlet : IDivisionScoped, IOfEnterprise
 {
     public required string Id { get; init; }
     public required string OutletId { get; init; }
@@ -98,7 +98,7 @@ internal enum BalanceState
 }
 
 /// <summary>物料衡算 of one outlet and day. Never changed but for the moment a newer one took its place.</summary>
-internal sealed partial class BalanceDay : IScoped, IOfEnterprise
+internal sealed partial class BalanceDay : IDivisionScoped, IOfEnterprise
 {
     public required string Id { get; init; }
     public required string? EnterpriseId { get; init; }

@@ -18,7 +18,7 @@ internal sealed class RunBalances(
     DamagedHours damaged,
     LiveSignals live,
     TimeProvider clock
-) : IRecurring
+) : IRecurringJob
 {
     public const string Code = "P19";
 

@@ -4,7 +4,7 @@ using Qingjian.Monitoring.Supervision.Orders;
 namespace Qingjian.Monitoring.Checking.Morning;
 
 /// <summary>属正常: what the checks of one cause find at one outlet is explained, until a day. Only the office reads it.</summary>
-internal sealed class NormalSpell : IScoped
+internal sealed class NormalSpell : IDivisionScoped
 {
     public const int LongestDays = 180;
 

@@ -8,7 +8,7 @@ namespace Qingjian.Monitoring.Counting.Amounts;
 /// quarters they belong to. Earlier results are kept.</summary>
 [Job("排放量日结")]
 internal sealed class CloseAmounts(MonitoringDb db, MeasureAmounts measure, TouchedDays touched, Rulebook book, LiveSignals live, TimeProvider clock)
-    : IRecurring
+    : IRecurringJob
 {
     private const string Name = "amounts";
     private const int CloseHour = 2,

@@ -4,7 +4,7 @@ namespace Qingjian.Monitoring.Counting.Amounts;
 
 /// <summary>排放量 of one factor of an outlet in a day. Never changed but for the moment a newer one took its place. Sums in milligrams, for the flow in
 /// cm³.</summary>
-internal sealed class DayAmount : IScoped, IOfEnterprise
+internal sealed class DayAmount : IDivisionScoped, IOfEnterprise
 {
     /// <summary>Milligrams of a kilogram; cm³ of a m³.</summary>
     public const decimal Scale = 1_000_000m;

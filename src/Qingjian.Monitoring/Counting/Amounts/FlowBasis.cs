@@ -5,7 +5,7 @@ using Qingjian.Monitoring.Contract;
 namespace Qingjian.Monitoring.Counting.Amounts;
 
 /// <summary>流量基准 of a gas outlet from a day on. Without one the flow gives no volume.</summary>
-internal sealed class FlowBasis : IScoped, IOfEnterprise
+internal sealed class FlowBasis : IDivisionScoped, IOfEnterprise
 {
     /// <summary>The first day of a basis that has always held.</summary>
     public static readonly DateOnly Earliest = new(2017, 1, 1);

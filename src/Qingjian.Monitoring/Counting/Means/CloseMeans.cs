@@ -19,7 +19,7 @@ internal sealed class CloseMeans(
     Rulebook book,
     LiveSignals live,
     TimeProvider clock
-) : IRecurring
+) : IRecurringJob
 {
     private const string Name = "means";
     private const int CloseHour = 2,

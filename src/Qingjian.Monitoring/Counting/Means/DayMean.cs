@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Counting.Means;
 
 /// <summary>计算值: the means of one factor of an outlet and day as the house works them out. Never changed but for the moment a newer one took its
 /// place.</summary>
-internal sealed class DayMean : IScoped, IOfEnterprise
+internal sealed class DayMean : IDivisionScoped, IOfEnterprise
 {
     public required string Id { get; init; }
     public DateOnly Day { get; init; }

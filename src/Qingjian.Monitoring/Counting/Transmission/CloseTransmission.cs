@@ -14,7 +14,7 @@ internal sealed class CloseTransmission(
     Rulebook book,
     LiveSignals live,
     TimeProvider clock
-) : IRecurring
+) : IRecurringJob
 {
     private const string Name = "transmission";
 

@@ -3,7 +3,7 @@ using Qingjian.Judgement;
 namespace Qingjian.Monitoring.Counting.Transmission;
 
 /// <summary>传输有效率 of one outlet and day. Never changed but for the moment a newer count took its place.</summary>
-internal sealed class DayTransmission : IScoped, IOfEnterprise
+internal sealed class DayTransmission : IDivisionScoped, IOfEnterprise
 {
     public required string Id { get; init; }
     public DateOnly Day { get; init; }

@@ -93,9 +93,9 @@ internal static class ListRates
             r =>
                 r.Met switch
                 {
-                    true => new Toned("达标", Tone.Good),
-                    false => new Toned("未达标", Tone.Bad),
-                    null => new Toned("无数据", Tone.Paused),
+                    true => new ColouredLabel("达标", Tone.Good),
+                    false => new ColouredLabel("未达标", Tone.Bad),
+                    null => new ColouredLabel("无数据", Tone.Paused),
                 },
             13
         )

@@ -1,7 +1,7 @@
 namespace Qingjian.Monitoring.Counting.Transmission;
 
 /// <summary>A stretch of time in which a logger said nothing, long enough for an order.</summary>
-internal sealed class Silence : IScoped, IOfEnterprise
+internal sealed class Silence : IDivisionScoped, IOfEnterprise
 {
     public required string Id { get; init; }
     public required string MonitorId { get; init; }

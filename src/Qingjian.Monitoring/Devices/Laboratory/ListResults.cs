@@ -73,7 +73,7 @@ internal static class ListResults
         ["convertedText"] = new("折算浓度", 13) { EmptyText = "没有" },
         ["unit"] = new("单位", row => row.Unit.Length > 0 ? UnitText.Shown(row.Unit) : "", 10),
         ["limitText"] = new("标准限值", 17) { EmptyText = "报告未列" },
-        ["exceeded"] = new("是否达标", row => new Toned(Conclusion(row.Exceeded), row.Exceeded == true ? Tone.Bad : Tone.Good), 13)
+        ["exceeded"] = new("是否达标", row => new ColouredLabel(Conclusion(row.Exceeded), row.Exceeded == true ? Tone.Bad : Tone.Good), 13)
         {
             As = CellKind.State,
             EmptyText = "未评价",

@@ -17,7 +17,7 @@ internal enum ManualPurpose
 }
 
 /// <summary>手工监测结果: one factor of one sample that people took, as the laboratory reported it.</summary>
-internal sealed class ManualResult : IScoped, IOfEnterprise, IVersioned
+internal sealed class ManualResult : IDivisionScoped, IOfEnterprise, IVersioned
 {
     public required string Id { get; init; }
     public required string? EnterpriseId { get; init; }

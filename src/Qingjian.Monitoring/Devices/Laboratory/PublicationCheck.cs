@@ -1,7 +1,7 @@
 namespace Qingjian.Monitoring.Devices.Laboratory;
 
 /// <summary>What an enterprise had published of its own monitoring of one year, on the day on which somebody looked.</summary>
-internal sealed class PublicationCheck : IScoped, IOfEnterprise, IVersioned
+internal sealed class PublicationCheck : IDivisionScoped, IOfEnterprise, IVersioned
 {
     /// <summary>Enterprise and year, so that two who look at once cannot both add one.</summary>
     public required string Id { get; init; }

@@ -45,8 +45,8 @@ internal static class ListViolations
         ["minutes"] = new("时长（分钟）", 14),
         ["kwh"] = new("其间生产用电（千瓦时）", 23),
         ["say"] = new("说明", 70),
-        ["clue"] = new("是否转线索", v => v.Clue ? new Toned("是", Tone.Near) : new Toned("否", Tone.Plain), 13) { As = CellKind.State },
-        ["goingOn"] = new("现状", v => v.GoingOn ? new Toned("仍在继续", Tone.Bad) : new Toned("已恢复", Tone.Paused), 14) { As = CellKind.State },
+        ["clue"] = new("是否转线索", v => v.Clue ? new ColouredLabel("是", Tone.Near) : new ColouredLabel("否", Tone.Plain), 13) { As = CellKind.State },
+        ["goingOn"] = new("现状", v => v.GoingOn ? new ColouredLabel("仍在继续", Tone.Bad) : new ColouredLabel("已恢复", Tone.Paused), 14) { As = CellKind.State },
     };
 
     public static void Map(RouteGroupBuilder meters) => Definition.Map(meters, "/violations");

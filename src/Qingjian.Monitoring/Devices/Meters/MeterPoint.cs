@@ -19,7 +19,7 @@ internal enum MeterKind
 }
 
 /// <summary>用电监控点: one device, and the item of a logger's packets (ST 44, CN 2011) that carries its active power.</summary>
-internal sealed class MeterPoint : IScoped, IOfEnterprise, IVersioned
+internal sealed class MeterPoint : IDivisionScoped, IOfEnterprise, IVersioned
 {
     public required string Id { get; init; }
     public required string? EnterpriseId { get; init; }
@@ -56,7 +56,7 @@ internal sealed class MeterPoint : IScoped, IOfEnterprise, IVersioned
 }
 
 /// <summary>联动关系: treatment that must run whenever production runs.</summary>
-internal sealed class MeterLinkage : IScoped, IOfEnterprise, IVersioned
+internal sealed class MeterLinkage : IDivisionScoped, IOfEnterprise, IVersioned
 {
     public required string Id { get; init; }
     public required string? EnterpriseId { get; init; }
@@ -76,7 +76,7 @@ internal sealed class MeterLinkage : IScoped, IOfEnterprise, IVersioned
 }
 
 /// <summary>A stretch in which treatment was out of step with production.</summary>
-internal sealed class LinkageViolation : IScoped, IOfEnterprise
+internal sealed class LinkageViolation : IDivisionScoped, IOfEnterprise
 {
     public required string Id { get; init; }
     public required string LinkageId { get; init; }
@@ -109,7 +109,7 @@ internal sealed class LinkageViolation : IScoped, IOfEnterprise
 }
 
 /// <summary>Electricity of one meter on one Beijing day. Kept when the readings are long gone.</summary>
-internal sealed class MeterDay : IScoped, IOfEnterprise
+internal sealed class MeterDay : IDivisionScoped, IOfEnterprise
 {
     public required string Id { get; init; }
     public required string MeterId { get; init; }

@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Devices.Meters;
 /// <summary>用电巡查: finds stretches in which treatment was out of step with production, and counts the electricity of days. Each run looks at the last hours
 /// once more, and now and then at the last days, so that readings which come late are held against what was found.</summary>
 [Job("用电巡查")]
-internal sealed class WatchMeters(MonitoringDb db, MeterPower power, CountMeterDays days, Rulebook book, WatchMeters.Pace pace, LiveSignals live) : IRecurring
+internal sealed class WatchMeters(MonitoringDb db, MeterPower power, CountMeterDays days, Rulebook book, WatchMeters.Pace pace, LiveSignals live) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan Near = TimeSpan.FromHours(12),

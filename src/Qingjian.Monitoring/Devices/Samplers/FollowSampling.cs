@@ -19,7 +19,7 @@ internal sealed partial class FollowSampling(
     Rulebook book,
     Workflow<Sample> samples,
     LiveSignals live
-) : IRecurring
+) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(5);
 

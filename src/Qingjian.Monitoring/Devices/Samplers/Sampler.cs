@@ -1,7 +1,7 @@
 namespace Qingjian.Monitoring.Devices.Samplers;
 
 /// <summary>水质自动采样器 behind a logger of an outlet.</summary>
-internal sealed class Sampler : IScoped, IOfEnterprise, IVersioned
+internal sealed class Sampler : IDivisionScoped, IOfEnterprise, IVersioned
 {
     public required string Id { get; init; }
     public required string? EnterpriseId { get; init; }
@@ -55,7 +55,7 @@ internal enum SampleTaskState
 }
 
 /// <summary>留样指令: one order to a sampler and what came of it.</summary>
-internal sealed class SampleTask : IScoped, IOfEnterprise
+internal sealed class SampleTask : IDivisionScoped, IOfEnterprise
 {
     public required string Id { get; init; }
     public required string SamplerId { get; init; }
@@ -86,7 +86,7 @@ internal sealed class SampleTask : IScoped, IOfEnterprise
 }
 
 /// <summary>水样: one filled bottle, with everybody who held it.</summary>
-[Vouched("sample", nameof(Id))]
+[TamperEvident("sample", nameof(Id))]
 internal sealed class Sample : IStateful<SampleState>, IOfEnterprise
 {
     public required string Id { get; init; }

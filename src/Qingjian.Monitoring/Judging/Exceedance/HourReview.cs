@@ -4,7 +4,7 @@ using Qingjian.Monitoring.Judging.Marks;
 namespace Qingjian.Monitoring.Judging.Exceedance;
 
 /// <summary>人工审核: a person's decision whether the value of an hour counts. Never changed; of several the latest holds.</summary>
-internal sealed class HourReview : IScoped, IOfEnterprise
+internal sealed class HourReview : IDivisionScoped, IOfEnterprise
 {
     /// <summary>Counts decisions in the order they were made.</summary>
     public long Position { get; init; }

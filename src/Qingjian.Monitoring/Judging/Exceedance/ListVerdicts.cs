@@ -78,7 +78,7 @@ internal static class ListVerdicts
         ["limit"] = new("限值", r => NumberOr(r.Limit), 14) { As = CellKind.Number },
         ["unit"] = new("单位", 13),
         ["multiple"] = new("超标倍数", 10) { EmptyText = "不适用" },
-        ["colour"] = new("级别", r => AlarmColours.Of(r.Colour) ?? new Toned(""), 13) { As = CellKind.State },
+        ["colour"] = new("级别", r => AlarmColours.Of(r.Colour) ?? new ColouredLabel(""), 13) { As = CellKind.State },
         ["judgedAt"] = new("判定时间"),
         ["limitName"] = new("依据", 37),
         ["sentence"] = new("说明", 70),

@@ -15,7 +15,7 @@ internal sealed class RejudgeOutages(
     JudgeDays judge,
     WriteVerdicts write,
     JudgingLock judgingLock
-) : IRecurring
+) : IRecurringJob
 {
     public const string Why = "按平台中断记录重新判定";
 

@@ -8,7 +8,7 @@ namespace Qingjian.Monitoring.Judging.Exceedance;
 
 /// <summary>A verdict that needs somebody's attention, kept whole: exceedances, warnings, doubtful values, days that could not be judged. Never changed;
 /// when the period is judged anew with another result the old one is superseded and stays.</summary>
-internal sealed class VerdictRecord : IScoped, IOfEnterprise
+internal sealed class VerdictRecord : IDivisionScoped, IOfEnterprise
 {
     public required string Id { get; init; }
     public string? EnterpriseId { get; init; }

@@ -8,7 +8,7 @@ namespace Qingjian.Monitoring.Judging.Flags;
 
 /// <summary>Marks the states of p99101 in the last hours for which no hour value came after them, as at a plant that has stopped.</summary>
 [Job("按数采仪上报的工况作标记")]
-internal sealed class FollowStates(MonitoringDb db, IReadingStore store, IStations stations, MarkReportedStates states, JudgingLock judgingLock) : IRecurring
+internal sealed class FollowStates(MonitoringDb db, IReadingStore store, IStations stations, MarkReportedStates states, JudgingLock judgingLock) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(30);
 

@@ -1,7 +1,7 @@
 namespace Qingjian.Monitoring.Judging.Incineration;
 
 /// <summary>焚烧炉: what is set for the furnace behind an outlet. Whether there is one, the standard of the outlet says.</summary>
-internal sealed class Furnace : IScoped, IOfEnterprise, IVersioned
+internal sealed class Furnace : IDivisionScoped, IOfEnterprise, IVersioned
 {
     public required string OutletId { get; init; }
     public string? EnterpriseId { get; init; }
@@ -23,7 +23,7 @@ internal sealed class Furnace : IScoped, IOfEnterprise, IVersioned
 }
 
 /// <summary>云端帮扶: one remote guidance of a plant. Never changed.</summary>
-internal sealed class Guidance : IScoped, IOfEnterprise
+internal sealed class Guidance : IDivisionScoped, IOfEnterprise
 {
     public required string Id { get; init; }
     public string? EnterpriseId { get; init; }

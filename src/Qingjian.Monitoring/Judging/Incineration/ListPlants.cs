@@ -41,7 +41,7 @@ internal static class ListPlants
         },
         ["enterpriseName"] = new("焚烧厂", 37),
         ["divisionName"] = new("行政区", 20),
-        ["condition"] = new("当前状况", row => row.Condition is { } now ? new Toned(now.Word, Enum.Parse<Tone>(now.Tone, ignoreCase: true)) : null, 14)
+        ["condition"] = new("当前状况", row => row.Condition is { } now ? new ColouredLabel(now.Word, Enum.Parse<Tone>(now.Tone, ignoreCase: true)) : null, 14)
         {
             As = CellKind.State,
             EmptyText = "无数据",

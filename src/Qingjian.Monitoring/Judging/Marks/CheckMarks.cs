@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Judging.Marks;
 /// <summary>Holds recent marks against the data again: what a mark covers often arrives only after it was made. A doubt found later takes no effect away;
 /// it puts the mark before an officer.</summary>
 [Job("标记与数据复核")]
-internal sealed class CheckMarks(MonitoringDb db, OutletMarks outlets, Rulebook book, Workflow<Mark> workflow) : IRecurring
+internal sealed class CheckMarks(MonitoringDb db, OutletMarks outlets, Rulebook book, Workflow<Mark> workflow) : IRecurringJob
 {
     private const int AtOnce = 200;
     private static readonly TimeSpan Again = TimeSpan.FromMinutes(30);

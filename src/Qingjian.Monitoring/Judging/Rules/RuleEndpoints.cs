@@ -63,9 +63,9 @@ internal static class RuleEndpoints
             row =>
                 row.State switch
                 {
-                    "waiting" => new Toned("待确认", Tone.Bad),
-                    "confirmed" => new Toned("已确认", Tone.Good),
-                    _ => new Toned("不需确认"),
+                    "waiting" => new ColouredLabel("待确认", Tone.Bad),
+                    "confirmed" => new ColouredLabel("已确认", Tone.Good),
+                    _ => new ColouredLabel("不需确认"),
                 },
             14
         )

@@ -9,7 +9,7 @@ namespace Qingjian.Monitoring.Judging.Spans;
 /// stays. What changed since the last run is followed, however old the days are, and exactly the spans that hang on it are compared with what is kept: the
 /// order in which data came does not matter.</summary>
 [Job("多日累计判定")]
-internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue due, Rulebook book, JudgingLock judgingLock, LiveSignals live) : IRecurring
+internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue due, Rulebook book, JudgingLock judgingLock, LiveSignals live) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(5);
 

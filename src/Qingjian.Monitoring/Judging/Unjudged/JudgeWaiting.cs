@@ -22,7 +22,7 @@ internal sealed class JudgeWaiting(
     IStations stations,
     Rulebook book,
     LiveSignals live
-) : IRecurring
+) : IRecurringJob
 {
     /// <summary>How often it looks.</summary>
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(20);

@@ -15,7 +15,7 @@ internal sealed class DamagePart(MonitoringDb db) : IHealthSource
         var named = string.Join('、', all.OrderBy(block => block.State).ThenBy(block => block.FromAt).Take(MaxNamed).Select(block => block.Sentence()));
         return
         [
-            new HealthPart("归档数据", Soundness.Doubtful, $"{all.Count} 处损坏", $"读不出{named}{(all.Count > MaxNamed ? "等" : "")}。")
+            new HealthPart("归档数据", HealthLevel.Doubtful, $"{all.Count} 处损坏", $"读不出{named}{(all.Count > MaxNamed ? "等" : "")}。")
             {
                 Advice = "都已确认。请继续保留损坏之前的备份。",
                 Path = "/damaged-blocks",
@@ -23,7 +23,7 @@ internal sealed class DamagePart(MonitoringDb db) : IHealthSource
                 Grave = true,
             }.Unless(
                 all.Exists(block => block.State == DamagedBlockState.Found),
-                Soundness.Faulty,
+                HealthLevel.Faulty,
                 "其他数据照常处理。请检查磁盘，把备份目录另存一份，再到“数据损坏”里确认。"
             ),
         ];

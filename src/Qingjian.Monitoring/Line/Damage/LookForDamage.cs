@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Line.Damage;
 /// <summary>Reads a slice of the stored blocks each hour, round and round, so that damage is found while backups from before it still exist. It also reads the
 /// recorded ones again.</summary>
 [Job("巡检归档数据")]
-internal sealed class LookForDamage(MonitoringDb db, Workflow<DamagedBlock> workflow, IRawStore raw, StoredBlocks stored, DamagedHours hours) : IRecurring
+internal sealed class LookForDamage(MonitoringDb db, Workflow<DamagedBlock> workflow, IRawStore raw, StoredBlocks stored, DamagedHours hours) : IRecurringJob
 {
     private const int ChunksAtOnce = 64;
     private const string PacketCursor = "damage-packets",

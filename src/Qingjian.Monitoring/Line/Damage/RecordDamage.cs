@@ -15,7 +15,7 @@ internal sealed class RecordDamage(
     StoredBlocks stored,
     DamagedHours hours,
     DamagedChunks byChecks
-) : IRecurring
+) : IRecurringJob
 {
     private IQueryable<DamagedBlock> Recorded => db.Set<DamagedBlock>().AsNoTracking().Where(block => block.State != DamagedBlockState.Readable);
 

@@ -21,22 +21,22 @@ internal sealed class RelayHealth(MonitoringDb db, PacketScan scan, IStations st
         var advice = $"{string.Join('、', cut.Select(each => each.Relay.Name))}收不到数据。请检查线路，并请监控工程师在“数据转发”中查看原因。";
         return
         [
-            new HealthPart("数据转发", Soundness.Sound, $"{all.Sum(each => each.Figures.Waiting)} 条待发", $"向 {running.Count} 个上级平台转发。")
+            new HealthPart("数据转发", HealthLevel.Sound, $"{all.Sum(each => each.Figures.Waiting)} 条待发", $"向 {running.Count} 个上级平台转发。")
             {
                 OfHouse = true,
             }
-                .Unless(cut.Count > 0, Soundness.Doubtful, advice)
+                .Unless(cut.Count > 0, HealthLevel.Doubtful, advice)
                 .Unless(
                     all.Exists(each => db.Now - each.Figures.OldestAt > gateway.Value.KeepRaw),
-                    Soundness.Doubtful,
+                    HealthLevel.Doubtful,
                     "有报文已过保存期，因为尚未转发而没有清理。请监控工程师恢复或者停用这个转发。"
                 )
                 .Unless(
                     running.Exists(each => !each.Figures.Attended),
-                    Soundness.Faulty,
+                    HealthLevel.Faulty,
                     "没有程序在转发。请确认承担 worker 的程序在运行，并且设置了 Forwarding:Networks。"
                 )
-                .Unless(cut.Exists(each => db.Now - each.Figures.LineSince > TooLong), Soundness.Faulty, advice),
+                .Unless(cut.Exists(each => db.Now - each.Figures.LineSince > TooLong), HealthLevel.Faulty, advice),
         ];
     }
 }

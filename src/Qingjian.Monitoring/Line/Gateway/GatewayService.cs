@@ -70,7 +70,7 @@ internal sealed class GatewayService(
         commits = new CommitPackets(raw, options.Value, health, clock, log, Committed);
         filling = node.Clustered ? null : new FillReadings(raw, readings, stations, rules, links, arrivals, damaged, clock, log);
         filling?.Start();
-        services = new SessionServices(options.Value, rules, stations, links, new Doorkeeper(options.Value), health, addresses, commits, hears, clock, hold, log);
+        services = new SessionServices(options.Value, rules, stations, links, new ConnectionLimits(options.Value), health, addresses, commits, hears, clock, hold, log);
         arrivals.Arrived += _ => Interlocked.Exchange(ref readingsSeen, 1);
         pulse = clock.CreateTimer(_ => Pulse(), null, TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(1));
         if (!options.Value.Listen || !node.Plays(NodeRoles.Gateway))

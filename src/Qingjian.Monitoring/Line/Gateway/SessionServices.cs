@@ -12,7 +12,7 @@ internal sealed class SessionServices(
     ProtocolRules rules,
     IStations stations,
     LinkBoard links,
-    Doorkeeper doorkeeper,
+    ConnectionLimits doorkeeper,
     GatewayHealth health,
     KnownAddresses addresses,
     CommitPackets commits,
@@ -28,7 +28,7 @@ internal sealed class SessionServices(
     public ProtocolRules Rules => rules;
     public IStations Stations => stations;
     public LinkBoard Links => links;
-    public Doorkeeper Doorkeeper => doorkeeper;
+    public ConnectionLimits Doorkeeper => doorkeeper;
     public GatewayHealth Health => health;
     public KnownAddresses Addresses => addresses;
     public CommitPackets Commits => commits;

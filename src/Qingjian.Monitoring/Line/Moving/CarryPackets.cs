@@ -12,7 +12,7 @@ internal static class CarryPackets
 
     private readonly record struct Key(long Qn, string Mn, long Cn, long Pno);
 
-    public static void Run(ICarrier carrier, string folder)
+    public static void Run(ITableCopier carrier, string folder)
     {
         using var files = new MonthFiles(folder, "raw");
         var stations = new Numbering(carrier, "monitoring.raw_station", "mn", 0);
@@ -45,7 +45,7 @@ internal static class CarryPackets
         });
     }
 
-    private static void MakePartitions(ICarrier carrier, SqliteFile file, Month month)
+    private static void MakePartitions(ITableCopier carrier, SqliteFile file, Month month)
     {
         foreach (var received in file.Rows("SELECT received_until FROM chunk", row => Month.OfInstant(row.Int64(0))).Distinct())
             carrier.Run(MovedTables.Chunks(received));
@@ -57,7 +57,7 @@ internal static class CarryPackets
                 carrier.Run(MovedTables.Packets(near));
     }
 
-    private static Cargo Chunks(SqliteFile file, List<string> names, List<int> stations)
+    private static TableRows Chunks(SqliteFile file, List<string> names, List<int> stations)
     {
         return new("monitoring.raw_chunk", ["first", "last", "received_until", "plain_length", "packed", "bytes"], () => file.Rows(SqliteRawBlocks.Rows, Read))
         {
@@ -102,7 +102,7 @@ internal static class CarryPackets
         return to.WrittenSpan.ToArray();
     }
 
-    private static Cargo Keys(SqliteFile file, List<string> names, List<int> stations, Dictionary<Key, long> taken) =>
+    private static TableRows Keys(SqliteFile file, List<string> names, List<int> stations, Dictionary<Key, long> taken) =>
         new("monitoring.raw_packet", ["qn", "station", "cn", "pno", "rev", "id", "hash"], () =>
             file.Rows("SELECT qn, station, cn, pno, rev, id, hash FROM packet", row =>
             {
@@ -141,7 +141,7 @@ internal static class CarryPackets
         static Key Read(SqliteStatement row) => new(row.Int64(0), row.Text(1), row.Int64(2), row.Int64(3));
     }
 
-    private static Cargo Quarantine(MonthFiles files) =>
+    private static TableRows Quarantine(MonthFiles files) =>
         new("monitoring.raw_quarantine", ["id", "received", "peer", "reason", "detail", "mn", "cn", "state", "bytes"], () =>
             files.Rows<object?[]>("SELECT id, received, peer, reason, detail, mn, cn, state, bytes FROM quarantine", row =>
                 [row.Int64(0), row.Int64(1), row.Blob(2).ToArray(), row.Text(3), row.Text(4), row.Text(5), row.Int64(6), row.Int64(7), row.Blob(8).ToArray()]

@@ -8,7 +8,7 @@ namespace Qingjian.Monitoring.Line.Moving;
 /// <summary>Readings with their blocks, revisions, changes and cursor, from the month files to PostgreSQL.</summary>
 internal static class CarryReadings
 {
-    public static void Run(ICarrier carrier, string folder)
+    public static void Run(ITableCopier carrier, string folder)
     {
         carrier.Run(PostgresReadingStore.BlockSchema);
         using var files = new MonthFiles(folder, "readings");
@@ -32,12 +32,12 @@ internal static class CarryReadings
         }
         carrier.Part("数据的变化和游标", null, () =>
         {
-            foreach (var cargo in (Cargo[])[stations.Cargo, layouts.Cargo, Changes(files), Progress(files)])
-                carrier.Carry(cargo);
+            foreach (var tableRows in (TableRows[])[stations.Cargo, layouts.Cargo, Changes(files), Progress(files)])
+                carrier.Carry(tableRows);
         });
     }
 
-    private static void Carry(ICarrier carrier, SqliteFile file, Month month, string scope, Numbering stations, Numbering layouts)
+    private static void Carry(ITableCopier carrier, SqliteFile file, Month month, string scope, Numbering stations, Numbering layouts)
     {
         foreach (var kind in Enum.GetValues<PeriodKind>().Where(kind => file.Scalar($"SELECT 1 FROM reading WHERE kind = {(int)kind} LIMIT 1") == 1))
             carrier.Run(MovedTables.Readings((int)kind, month));
@@ -74,7 +74,7 @@ internal static class CarryReadings
         }
     }
 
-    private static Cargo Changes(MonthFiles files) =>
+    private static TableRows Changes(MonthFiles files) =>
         new("monitoring.reading_change", ["position", "told", "time", "mn", "kind", "late", "revised"], () =>
             files.Rows<object?[]>("SELECT position, told, time, mn, kind, late, revised FROM change", row =>
                 [row.Int64(0), row.Int64(1), row.Int64(2), row.Text(3), row.Int64(4), row.Int64(5), row.Text(6)]
@@ -82,7 +82,7 @@ internal static class CarryReadings
         );
 
     // Each file keeps how far the store was when it last carried the cursor.
-    private static Cargo Progress(MonthFiles files) => new("monitoring.reading_progress", ["one", "chunk", "position"], () => files
+    private static TableRows Progress(MonthFiles files) => new("monitoring.reading_progress", ["one", "chunk", "position"], () => files
                 .Rows("SELECT chunk, position FROM progress", row => (Chunk: row.Int64(0), Position: row.Int64(1)))
                 .ToList()
                 is { Count: > 0 } kept

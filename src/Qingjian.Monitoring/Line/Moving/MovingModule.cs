@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring;
 public static class MovingModule
 {
     /// <summary>Carries the month files of a data folder, which may be written meanwhile. Packets keep their ids, changes their positions.</summary>
-    public static void CarryLine(this ICarrier carrier, string folder)
+    public static void CarryLine(this ITableCopier carrier, string folder)
     {
         ArgumentNullException.ThrowIfNull(carrier);
         carrier.Run(MovedTables.Schema);
@@ -15,7 +15,7 @@ public static class MovingModule
     }
 
     /// <summary>Takes away what only the move needed.</summary>
-    public static void SettleLine(this ICarrier carrier)
+    public static void SettleLine(this ITableCopier carrier)
     {
         ArgumentNullException.ThrowIfNull(carrier);
         carrier.Run($"DROP INDEX monitoring.{MovedTables.PacketsById}");

@@ -5,14 +5,14 @@ namespace Qingjian.Monitoring.Line.Moving;
 /// <summary>Each month file numbers its stations and layouts for itself, PostgreSQL once for all. Numbers that an earlier pass gave stay.</summary>
 internal sealed class Numbering
 {
-    private readonly ICarrier carrier;
+    private readonly ITableCopier carrier;
     private readonly string table,
         column;
     private readonly int first;
     private readonly List<object> names = [];
     private readonly Dictionary<string, int> numbers = new(StringComparer.Ordinal);
 
-    public Numbering(ICarrier carrier, string table, string column, int first)
+    public Numbering(ITableCopier carrier, string table, string column, int first)
     {
         (this.carrier, this.table, this.column, this.first) = (carrier, table, column, first);
         using var all = new NpgsqlCommand($"SELECT {column} FROM {table} ORDER BY no", carrier.Target);
@@ -21,7 +21,7 @@ internal sealed class Numbering
             Know(rows.GetValue(0));
     }
 
-    public Cargo Cargo => new(table, ["no", column], () => names.Select((name, place) => new object?[] { (long)first + place, name }));
+    public TableRows Cargo => new(table, ["no", column], () => names.Select((name, place) => new object?[] { (long)first + place, name }));
 
     /// <param name="name">A string, or bytes.</param>
     public int Of(object name)

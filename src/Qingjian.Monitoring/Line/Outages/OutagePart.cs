@@ -14,7 +14,7 @@ internal sealed class OutagePart(MonitoringDb db) : IHealthSource
         [
             new(
                 "平台中断",
-                Soundness.Faulty,
+                HealthLevel.Faulty,
                 "收不到任何报文",
                 $"自{BeijingTime.ClockOf(found.Since):M月d日HH:mm}起没有一台数采仪上报，这段时间不计为企业断线。"
             )

@@ -20,7 +20,7 @@ internal sealed class WatchOutages(
     LinkBoard links,
     IStations stations,
     IReadings readings
-) : IRecurring
+) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(30);
     private const string Listened = "outage-listened";

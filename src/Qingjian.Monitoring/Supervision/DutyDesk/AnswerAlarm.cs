@@ -56,7 +56,7 @@ internal static class AnswerAlarm
         ["enterpriseName"] = new("企业", 29),
         ["title"] = new("警情", 27),
         ["times"] = new("次数", 11),
-        ["colour"] = new("级别", r => AlarmColours.Of(r.Colour) ?? new Toned("蓝色", Tone.Blue), 11) { As = CellKind.State },
+        ["colour"] = new("级别", r => AlarmColours.Of(r.Colour) ?? new ColouredLabel("蓝色", Tone.Blue), 11) { As = CellKind.State },
         ["sentence"] = new("说明", 60),
         ["at"] = new("时间"),
         ["acknowledgedAt"] = new("处置时间") { EmptyText = "未处置" },

@@ -11,7 +11,7 @@ namespace Qingjian.Monitoring.Supervision.DutyDesk;
 /// <summary>Asks for clips of exceedances and marks at the outlets whose cameras record. Both are known only afterwards, so the clips come out of the
 /// rolling recording. It reads the tables instead of handling events, which costs the other outlets nothing and also serves marks made in advance.</summary>
 [Job("为超标和标记留存录像")]
-internal sealed class ClipEvents(MonitoringDb db, IClips clips, IStations stations, IReadings readings) : IRecurring
+internal sealed class ClipEvents(MonitoringDb db, IClips clips, IStations stations, IReadings readings) : IRecurringJob
 {
     private const string Acidity = "w01001";
 

@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Supervision.DutyDesk;
 internal sealed record OnDuty(string PersonId, string Name);
 
 /// <summary>班次: an organisation's desk from one hour to another.</summary>
-internal sealed class DutyShift : IScoped, IVersioned
+internal sealed class DutyShift : IDivisionScoped, IVersioned
 {
     public required string Id { get; init; }
     public long Version { get; set; }
@@ -37,7 +37,7 @@ internal sealed class DutyShift : IScoped, IVersioned
 internal sealed record OpenItem(string Kind, string Title, string Path);
 
 /// <summary>交接班: what one shift leaves to the next; both sign.</summary>
-internal sealed class DutyHandover : IScoped, IVersioned
+internal sealed class DutyHandover : IDivisionScoped, IVersioned
 {
     public required string Id { get; init; }
     public long Version { get; set; }
@@ -63,7 +63,7 @@ internal sealed class DutyHandover : IScoped, IVersioned
 }
 
 /// <summary>警情: something the desk has to look at now.</summary>
-internal sealed class DutyAlarm : IScoped
+internal sealed class DutyAlarm : IDivisionScoped
 {
     public long Position { get; init; }
     public required string Id { get; init; }

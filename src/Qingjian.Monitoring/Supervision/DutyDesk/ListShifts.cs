@@ -45,9 +45,9 @@ internal static class ListShifts
         ["names"] = new("值班人员", r => r.Names, 30),
         ["state"] = new("状态", r => r.State switch
             {
-                "now" => new Toned("在班", Tone.Good),
-                "past" => new Toned("已过", Tone.Paused),
-                _ => new Toned("未到", Tone.Blue),
+                "now" => new ColouredLabel("在班", Tone.Good),
+                "past" => new ColouredLabel("已过", Tone.Paused),
+                _ => new ColouredLabel("未到", Tone.Blue),
             }) { As = CellKind.State },
     };
 

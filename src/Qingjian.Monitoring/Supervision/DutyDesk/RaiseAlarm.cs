@@ -219,7 +219,7 @@ internal sealed class RaiseAlarm(
 
 /// <summary>Tells those who subscribed of an alarm that the desk has not answered for too long.</summary>
 [Job("无人处置的警情外发")]
-internal sealed class TellUnattended(MonitoringDb db, IOptions<DutyOptions> options) : IRecurring
+internal sealed class TellUnattended(MonitoringDb db, IOptions<DutyOptions> options) : IRecurringJob
 {
     public async Task Run(CancellationToken ct)
     {

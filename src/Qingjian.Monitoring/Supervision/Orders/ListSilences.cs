@@ -49,7 +49,7 @@ internal sealed class ListSilences(MonitoringDb db, IStations stations)
         ["times"] = new("断线次数", 16),
         ["hours"] = new("断线小时", 16),
         ["lastAt"] = new("最近断线"),
-        ["back"] = new("现状", r => r.Back ? new Toned("已恢复", Tone.Good) : new Toned("断线中", Tone.Bad), 14) { As = CellKind.State },
+        ["back"] = new("现状", r => r.Back ? new ColouredLabel("已恢复", Tone.Good) : new ColouredLabel("断线中", Tone.Bad), 14) { As = CellKind.State },
     };
 
     public static void Map(IEndpointRouteBuilder app)

@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 
 /// <summary>Issues the orders that waited for a standard once it is confirmed, however long that took. One whose verdict no longer stands is dropped.</summary>
 [Job("标准确认后下发督办单")]
-internal sealed class ReleaseHeldOrders(MonitoringDb db, IRuleConfirmations confirmations, IssueOrder issue) : IRecurring
+internal sealed class ReleaseHeldOrders(MonitoringDb db, IRuleConfirmations confirmations, IssueOrder issue) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(10);
 

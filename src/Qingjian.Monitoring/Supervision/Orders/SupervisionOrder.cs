@@ -196,7 +196,7 @@ internal sealed class SupervisionOrder : IStateful<OrderState>, INumbered, IOfEn
 internal sealed record StatedMark(string Kind, string Name, DateTimeOffset From, DateTimeOffset To, string Note);
 
 /// <summary>An enterprise's answer. Never changed; a further answer is a further row.</summary>
-internal sealed class OrderAnswer : IScoped, IOfEnterprise, ISequenced
+internal sealed class OrderAnswer : IDivisionScoped, IOfEnterprise, ISequenced
 {
     public required string Id { get; init; }
     public required string OrderId { get; init; }

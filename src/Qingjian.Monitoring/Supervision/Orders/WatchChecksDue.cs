@@ -8,7 +8,7 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 /// <summary>校准、校验逾期: tells of instruments whose next check was due and has not been entered, and when it is made up for. A record that an officer has still to
 /// accept counts as made here; on the data it has no effect before.</summary>
 [Job("校准、校验逾期提醒")]
-internal sealed class WatchChecksDue(MonitoringDb db, Rulebook book, TellEvents tell) : IRecurring
+internal sealed class WatchChecksDue(MonitoringDb db, Rulebook book, TellEvents tell) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(30);
     private const int HistoryDays = 400;

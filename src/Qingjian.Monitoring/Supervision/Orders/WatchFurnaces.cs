@@ -18,7 +18,7 @@ internal sealed class WatchFurnaces(
     FurnaceSlots slots,
     TellEvents tell,
     TimeProvider clock
-) : IRecurring
+) : IRecurringJob
 {
     public async Task Run(CancellationToken ct)
     {

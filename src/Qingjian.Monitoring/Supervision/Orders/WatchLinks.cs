@@ -24,7 +24,7 @@ internal sealed class WatchLinks(
     ListeningSince listening,
     TellEvents tell,
     TimeProvider clock
-) : IRecurring
+) : IRecurringJob
 {
     private const string Abnormal = "link_abnormal";
     private static readonly TimeSpan LookBack = TimeSpan.FromDays(7);

@@ -11,7 +11,7 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 /// <summary>数据缺失: a logger that speaks but left recent hours without a value. A silent one is the matter of <see cref="WatchLinks"/>.</summary>
 [Job("数据缺失监视")]
 internal sealed class WatchMissing(MonitoringDb db, Rulebook book, IStations stations, StoredReadings readings, ListeningSince listening, TimeProvider clock)
-    : IRecurring
+    : IRecurringJob
 {
     // An hour may come until the hour after it is over.
     private static readonly TimeSpan Settling = TimeSpan.FromHours(1);

@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 
 /// <summary>The clock of orders: answers and checks that are late climb, early warnings end when their time is over.</summary>
 [Job("督办单逾期升级")]
-internal sealed class WatchOrders(MonitoringDb db, Rulebook book, Workflow<SupervisionOrder> workflow, ReadOutages outages) : IRecurring
+internal sealed class WatchOrders(MonitoringDb db, Rulebook book, Workflow<SupervisionOrder> workflow, ReadOutages outages) : IRecurringJob
 {
     public async Task Run(CancellationToken ct)
     {

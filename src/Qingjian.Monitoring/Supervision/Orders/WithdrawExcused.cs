@@ -8,7 +8,7 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 /// <summary>Withdraws the open orders for silence or unmarked gaps that would not have been issued had an outage been known. It looks for as long as a recount
 /// of the outage waits, because the loggers come back one by one.</summary>
 [Job("撤销平台中断引起的督办")]
-internal sealed class WithdrawExcused(MonitoringDb db, Rulebook book, IStations stations, OutageRecounts recounts, Workflow<SupervisionOrder> workflow) : IRecurring
+internal sealed class WithdrawExcused(MonitoringDb db, Rulebook book, IStations stations, OutageRecounts recounts, Workflow<SupervisionOrder> workflow) : IRecurringJob
 {
     /// <summary>Stored with the order, which is known by it afterwards.</summary>
     public const string Reason = "数据缺失由平台中断造成，不是企业的原因";

@@ -9,7 +9,7 @@ namespace Qingjian.Monitoring.Supervision.Rereading;
 /// <summary>Finds the outlets whose limits for past days are no longer those by which they were judged, and has these days judged again. It compares
 /// instead of listening, so it sees every way in: the form, an import, an uploaded standard and a new release.</summary>
 [Job("限值变更后重新判定")]
-internal sealed class FollowLimits(MonitoringDb db, Rulebook book, ISources sources, RejudgeByLimits rejudge, IOptions<ReadingOptions> options) : IRecurring
+internal sealed class FollowLimits(MonitoringDb db, Rulebook book, ISources sources, RejudgeByLimits rejudge, IOptions<ReadingOptions> options) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(2);
 

@@ -16,7 +16,7 @@ internal sealed class RereadFlags(
     FlagMeanings meanings,
     MarkReportedStates states,
     CompareVerdicts compare
-) : IRecurring
+) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(20);
 

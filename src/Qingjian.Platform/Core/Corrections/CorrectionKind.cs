@@ -259,7 +259,7 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
             if (firm is not null)
             {
                 value = firm.Id;
-                row.Property(nameof(IScoped.Division)).CurrentValue = firm.Division;
+                row.Property(nameof(IDivisionScoped.Division)).CurrentValue = firm.Division;
                 if (field.Name is not null)
                     row.Property(field.Name.Name).CurrentValue = firm.Name;
                 foreach (var (label, text) in firm.Facts)

@@ -81,7 +81,7 @@ public static class ListFilters
 
     /// <summary>Rows of a division and of all divisions below it.</summary>
     public static IQueryable<T> InDivision<T>(this IQueryable<T> rows, string? division)
-        where T : class, IScoped => rows.InDivision(division, row => row.Division);
+        where T : class, IDivisionScoped => rows.InDivision(division, row => row.Division);
 
     /// <summary>The same for rows that keep their division under another name.</summary>
     public static IQueryable<T> InDivision<T>(this IQueryable<T> rows, string? division, Expression<Func<T, string>> field)

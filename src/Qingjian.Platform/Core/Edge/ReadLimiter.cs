@@ -37,7 +37,7 @@ internal sealed class ReadLimiter : IDisposable
             await next(http);
             return;
         }
-        var (turns, longest) = http.Request.Headers.ContainsKey(Unasked.Header) ? (unasked, LongestUnasked) : (asked, Longest);
+        var (turns, longest) = http.Request.Headers.ContainsKey(AutomaticRefresh.Header) ? (unasked, LongestUnasked) : (asked, Longest);
         using var turn = await turns.AcquireAsync(1, http.RequestAborted);
         // It goes behind the people who are waiting, but keeps none of their turns.
         if (turns == unasked)

@@ -18,12 +18,12 @@ public enum CellKind
     /// <summary>The day alone.</summary>
     Date,
 
-    /// <summary>A value of an enumeration, or a <see cref="Toned"/> word, in its colour.</summary>
+    /// <summary>A value of an enumeration, or a <see cref="ColouredLabel"/> word, in its colour.</summary>
     State,
 }
 
 /// <summary>A word with its colour, for a column whose state is worked out. The export has the word alone.</summary>
-public sealed record Toned(string Word, Vocabulary.Tone Tone = Vocabulary.Tone.Plain);
+public sealed record ColouredLabel(string Word, Vocabulary.Tone Tone = Vocabulary.Tone.Plain);
 
 /// <summary>One column of a list, for its page and its export alike.</summary>
 /// <param name="title">Heading, with the unit where the values have one, e.g. 限值（mg/m³）.</param>

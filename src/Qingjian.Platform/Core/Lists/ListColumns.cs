@@ -12,7 +12,7 @@ internal sealed class ListColumns<TRow> : OrderedDictionary<string, ListColumn<T
     private const double UsualWidth = 18,
         ParagraphWidth = 40;
 
-    private static readonly ConcurrentDictionary<Enum, Toned> Words = [];
+    private static readonly ConcurrentDictionary<Enum, ColouredLabel> Words = [];
 
     /// <exception cref="ArgumentException">A column has no value of its own, and the row no field of its name.</exception>
     public SheetColumns<TRow> ForSheet()
@@ -23,7 +23,7 @@ internal sealed class ListColumns<TRow> : OrderedDictionary<string, ListColumn<T
             var value = ValueOf(key, column);
             sheet[key] = new(
                 column.Title,
-                row => Plain(value(row)) is var cell && cell is Toned toned ? toned.Word : cell,
+                row => Plain(value(row)) is var cell && cell is ColouredLabel toned ? toned.Word : cell,
                 column.Width > 0 ? Math.Max(column.Width, column.As == CellKind.Time ? UsualWidth : 0)
                     : column.Paragraph ? ParagraphWidth
                     : UsualWidth
@@ -52,7 +52,7 @@ internal sealed class ListColumns<TRow> : OrderedDictionary<string, ListColumn<T
             where !each.Value.Hidden
             let text = Plain(ValueOf(each.Key, each.Value)(row)) switch
             {
-                Toned toned => toned.Word,
+                ColouredLabel toned => toned.Word,
                 bool yes => yes ? "是" : "否",
                 DateOnly day => day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
                 DateTimeOffset at => BeijingTime
@@ -105,7 +105,7 @@ internal sealed class ListColumns<TRow> : OrderedDictionary<string, ListColumn<T
         typeof(TRow).GetProperty(key, BindingFlags.Public | BindingFlags.Instance | BindingFlags.IgnoreCase)
         ?? throw new ArgumentException($"{typeof(TRow).FullName} has no field {key}. Give the column a value.");
 
-    private static Toned WordOf(Enum value)
+    private static ColouredLabel WordOf(Enum value)
     {
         var said = EnumLabels.Of(value.GetType())[value.ToString()];
         return new(said.Word, said.Tone);

@@ -145,7 +145,7 @@ public sealed partial class ListDefinition<T, TRow>
 
     private string? Unasked => Sort ?? (At is null ? null : "-" + Latest);
 
-    private static bool IsCounty(MemberExpression field) => field.Member.Name == nameof(IScoped.Division);
+    private static bool IsCounty(MemberExpression field) => field.Member.Name == nameof(IDivisionScoped.Division);
 
     private static List<MemberExpression> SharedFields() =>
         [

@@ -6,7 +6,7 @@ namespace Qingjian.Platform.Lives;
 /// An entity with a state machine, such as an order, a task or a case. Its state changes only through a declared act; <see cref="ModuleDb.Commit"/> refuses
 /// any other change of it.
 /// </summary>
-public interface IStateful : IScoped, IVersioned
+public interface IStateful : IDivisionScoped, IVersioned
 {
     /// <summary>Id of the thing.</summary>
     string Id { get; }

@@ -13,7 +13,7 @@ public sealed record Tally(string Title, string Unit, string Definition, string 
 {
     /// <summary>Counts rows by their division in one query.</summary>
     public static async Task<IReadOnlyDictionary<string, int>> Count<T>(IQueryable<T> rows, CancellationToken ct)
-        where T : class, IScoped =>
+        where T : class, IDivisionScoped =>
         await rows.GroupBy(row => row.Division)
             .Select(group => new { group.Key, Count = group.Count() })
             .ToDictionaryAsync(group => group.Key, group => group.Count, ct);

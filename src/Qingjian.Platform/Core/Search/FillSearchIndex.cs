@@ -61,7 +61,7 @@ internal sealed class FillSearchIndex(MainDatabase database, IServiceProvider sc
         string[] columns =
         [
             "thing.id",
-            Stored(nameof(IScoped.Division)),
+            Stored(nameof(IDivisionScoped.Division)),
             Stored(nameof(IShared.Guests)),
             .. SearchRow.FieldsOf(table.Type).Select(field => Stored(field.Name)),
             .. table.HasTitle ? ["turn.title", "turn.matter", "turn.from_whom", "turn.tag", "turn.kind"] : Array.Empty<string>(),

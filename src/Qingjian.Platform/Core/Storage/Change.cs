@@ -52,11 +52,11 @@ internal sealed class Change
     private void Add(EntityEntry entry)
     {
         Removes |= entry is { State: EntityState.Deleted, Entity: IStateful };
-        if (entry.Entity is IScoped scoped)
+        if (entry.Entity is IDivisionScoped scoped)
             Areas.Add(scoped.Division);
         foreach (var property in entry.Metadata.GetProperties().Where(each => each.ClrType == typeof(string)))
         foreach (var value in new[] { entry.CurrentValues[property], entry.OriginalValues[property] }.OfType<string>())
-            if (property.Name == nameof(IScoped.Division))
+            if (property.Name == nameof(IDivisionScoped.Division))
                 Areas.Add(value);
             else if (property.Name == nameof(IShared.Guests))
                 Ids.UnionWith(NameList.In(value));

@@ -157,7 +157,7 @@ public sealed record TracedChange(
     private static bool IsStamp(IProperty column) =>
         column.Name == nameof(IVersioned.Version)
         || (column.Name == nameof(ISequenced.Position) && column.DeclaringType.ClrType.IsAssignableTo(typeof(ISequenced)))
-        || (column.Name == nameof(IKept.Since) && column.DeclaringType.ClrType.IsAssignableTo(typeof(IKept)));
+        || (column.Name == nameof(IKeepsHistory.Since) && column.DeclaringType.ClrType.IsAssignableTo(typeof(IKeepsHistory)));
 
     // A derived record names the version that it was made from. Empty columns are left out, so that a column added later changes no digest.
     private static string DigestOf(PropertyValues values, IReadOnlyDictionary<string, string?>? only)

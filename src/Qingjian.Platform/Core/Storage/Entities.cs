@@ -1,16 +1,16 @@
 namespace Qingjian.Platform.Storage;
 
 /// <summary>A row that belongs to an administrative division (6 to 12 digits). Foreign rows are invisible.</summary>
-public interface IScoped
+public interface IDivisionScoped
 {
     /// <summary>Division code of the object.</summary>
     string Division { get; }
 }
 
 /// <summary>A row of the whole house, such as a rule: it has no area, and whoever holds the duty sees it.</summary>
-public interface IInstallationWide : IScoped
+public interface IInstallationWide : IDivisionScoped
 {
-    string IScoped.Division => "";
+    string IDivisionScoped.Division => "";
 }
 
 /// <summary>A row that belongs to one enterprise: enterprise users see only their own.</summary>

@@ -5,7 +5,7 @@ namespace Qingjian.Platform.Storage;
 
 /// <summary>A row whose earlier states are kept, so that its file can be read as it stood at any moment (<see cref="ModuleDb.AsOf"/>).
 /// Its type bears a <see cref="StoredNameAttribute"/>.</summary>
-public interface IKept
+public interface IKeepsHistory
 {
     /// <summary>Random id.</summary>
     string Id { get; }
@@ -38,7 +38,7 @@ internal sealed class FormerRow
     public static IReadOnlyList<FormerRow> Of(ChangeTracker changes, DateTimeOffset now)
     {
         var former = new List<FormerRow>();
-        foreach (var entry in changes.Entries<IKept>())
+        foreach (var entry in changes.Entries<IKeepsHistory>())
         {
             if (entry.State == EntityState.Deleted || (entry.State == EntityState.Modified && IsOther(entry)))
                 former.Add(Of(entry, now));
@@ -54,9 +54,9 @@ internal sealed class FormerRow
 
     public object Read(Type type) => JsonSerializer.Deserialize(Row, type, StoredJson.Options)!;
 
-    private static FormerRow Of(EntityEntry<IKept> entry, DateTimeOffset now)
+    private static FormerRow Of(EntityEntry<IKeepsHistory> entry, DateTimeOffset now)
     {
-        var row = (IKept)entry.OriginalValues.ToObject();
+        var row = (IKeepsHistory)entry.OriginalValues.ToObject();
         return new()
         {
             Id = NewId.Make(),
@@ -72,7 +72,7 @@ internal sealed class FormerRow
     // An edit that changes nothing marks the whole row all the same.
     private static bool IsOther(EntityEntry entry) =>
         entry.Properties.Any(property =>
-            property.Metadata.Name is not nameof(IVersioned.Version) and not nameof(IKept.Since)
+            property.Metadata.Name is not nameof(IVersioned.Version) and not nameof(IKeepsHistory.Since)
             && !property.Metadata.GetValueComparer().Equals(property.OriginalValue, property.CurrentValue)
         );
 }

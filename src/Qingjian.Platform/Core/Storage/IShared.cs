@@ -2,7 +2,7 @@ namespace Qingjian.Platform.Storage;
 
 /// <summary>A row that some outside its area see too: the county that takes part in a campaign, the bureau that is asked for help. Of its acts they take
 /// only those that its life declares for guests.</summary>
-public interface IShared : IScoped
+public interface IShared : IDivisionScoped
 {
     /// <summary>Ids of persons and six-digit codes of the areas of posts, as <see cref="NameList.Of"/> writes them.</summary>
     string Guests { get; }

@@ -58,7 +58,7 @@ public sealed class MainDatabase : IDisposable
     public DatabaseDamage Damage { get; }
 
     /// <summary>Rings after each commit of a module.</summary>
-    internal CommitBell Committed { get; } = new();
+    internal CommitSignal Committed { get; } = new();
 
     /// <summary>Which tables the modules have written.</summary>
     internal TableWrites Writes { get; } = new();

@@ -93,8 +93,8 @@ public abstract partial class ModuleDb
                 lines.Add(EntryOf(item, item.ObjectType ?? audit.ObjectType, item.ObjectId ?? audit.ObjectId, now, audit.Area));
         }
         foreach (var row in changed)
-            if (VouchedTable.Of(row.Metadata)?.Written(row) is { } item)
-                lines.Add(EntryOf(item, item.ObjectType!, item.ObjectId!, now, row.Entity is IScoped scoped ? AreaOf(scoped) : null));
+            if (TamperEvidentTable.Of(row.Metadata)?.Written(row) is { } item)
+                lines.Add(EntryOf(item, item.ObjectType!, item.ObjectId!, now, row.Entity is IDivisionScoped scoped ? AreaOf(scoped) : null));
         foreach (var step in steps)
         {
             var entry = EntryOf(WorkflowRecords.EvidenceOf(step), step.ObjectType, step.ObjectId, now);
@@ -211,7 +211,7 @@ public abstract partial class ModuleDb
         }
         catch (Exception fault)
         {
-            Mishaps.RecordFailed(fault);
+            ErrorCounters.RecordFailed(fault);
             throw;
         }
         finally
@@ -236,11 +236,11 @@ public abstract partial class ModuleDb
     // The area of the object, if it is among the rows at hand; otherwise that of another row at hand, or of whoever acts.
     private (string Division, string? EnterpriseId) AreaOf(string objectId)
     {
-        var rows = ChangeTracker.Entries<IScoped>().ToList();
+        var rows = ChangeTracker.Entries<IDivisionScoped>().ToList();
         var row = rows.Find(e => e.Metadata.FindPrimaryKey()!.Properties is [var key] && e.CurrentValues[key] is string id && id == objectId)
             ?? rows.FirstOrDefault();
         return row is null or { Entity: IInstallationWide } ? (caller.Current.Division, caller.Current.EnterpriseId) : AreaOf(row.Entity);
     }
 
-    private static (string Division, string? EnterpriseId) AreaOf(IScoped row) => (row.Division, (row as IOfEnterprise)?.EnterpriseId);
+    private static (string Division, string? EnterpriseId) AreaOf(IDivisionScoped row) => (row.Division, (row as IOfEnterprise)?.EnterpriseId);
 }

@@ -7,7 +7,7 @@ public abstract partial class ModuleDb
 {
     /// <summary>How a kept row stood before it was changed between two moments; null when it was not.</summary>
     public async Task<T?> Before<T>(T row, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
-        where T : class, IKept
+        where T : class, IKeepsHistory
     {
         ArgumentNullException.ThrowIfNull(row);
         var former = await Set<FormerRow>()
@@ -20,7 +20,7 @@ public abstract partial class ModuleDb
 
     /// <summary>The states that a kept row had before this one, the oldest first.</summary>
     public async Task<List<T>> EarlierStates<T>(T row, CancellationToken ct)
-        where T : class, IKept
+        where T : class, IKeepsHistory
     {
         ArgumentNullException.ThrowIfNull(row);
         var (id, file, since) = (row.Id, row.FileId, row.Since);
@@ -30,11 +30,11 @@ public abstract partial class ModuleDb
 
     /// <summary>The rows of some files as they stood at a moment: those that have not changed since, and the former states of the others.</summary>
     /// <param name="rows">The present rows of these files.</param>
-    /// <param name="files">Their <see cref="IKept.FileId"/>; null for all files.</param>
+    /// <param name="files">Their <see cref="IKeepsHistory.FileId"/>; null for all files.</param>
     /// <param name="moment">The moment; null for now.</param>
     /// <param name="ct">Cancels.</param>
     public async Task<List<T>> AsOf<T>(IQueryable<T> rows, IReadOnlyCollection<string>? files, DateTimeOffset? moment, CancellationToken ct)
-        where T : class, IKept
+        where T : class, IKeepsHistory
     {
         if (moment is not { } then)
             return await rows.AsNoTracking().ToListAsync(ct);
@@ -50,7 +50,7 @@ public abstract partial class ModuleDb
         bool IsSeen(T row) =>
             files is not null
             || (
-                (row is not IScoped scoped || scoped.Division.StartsWith(ScopeDivision, StringComparison.Ordinal))
+                (row is not IDivisionScoped scoped || scoped.Division.StartsWith(ScopeDivision, StringComparison.Ordinal))
                 && (ScopeEnterprise is null || row.FileId == ScopeEnterprise || ScopeEnterprises.Contains(row.FileId))
             );
     }

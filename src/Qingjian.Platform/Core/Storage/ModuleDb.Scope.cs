@@ -58,7 +58,7 @@ public abstract partial class ModuleDb
     private LambdaExpression? Filter(IReadOnlyEntityType type)
     {
         var entity = type.ClrType;
-        var scoped = typeof(IScoped).IsAssignableFrom(entity) && !typeof(IInstallationWide).IsAssignableFrom(entity);
+        var scoped = typeof(IDivisionScoped).IsAssignableFrom(entity) && !typeof(IInstallationWide).IsAssignableFrom(entity);
         var owned = typeof(IOfEnterprise).IsAssignableFrom(entity);
         // Whatever is about an enterprise names it so, also what enterprises do not see; the house's own rows are for all.
         var chosen =
@@ -71,7 +71,7 @@ public abstract partial class ModuleDb
         Expression? body = null;
         if (scoped)
             body = Expression.Call(
-                Expression.Property(row, nameof(IScoped.Division)),
+                Expression.Property(row, nameof(IDivisionScoped.Division)),
                 nameof(string.StartsWith),
                 null,
                 Expression.Property(

@@ -220,7 +220,7 @@ public sealed class PostgresServers : DbDataSource
         }
 
         public string Address { get; }
-        public PostgresLines Lines { get; } = new();
+        public PostgresConnections Lines { get; } = new();
         public NpgsqlDataSource Pool { get; }
         public bool Asked { get; set; }
         public Exception? Fault { get; set; }

@@ -8,7 +8,7 @@ using Qingjian.Platform.Secrets;
 namespace Qingjian.Platform.Storage;
 
 /// <summary>A row that the search box finds although it has no life. Its module names it with <see cref="SearchedTable"/>.</summary>
-public interface ISearched : IScoped
+public interface ISearched : IDivisionScoped
 {
     /// <summary>Its own, or that of the thing of which it knows further numbers.</summary>
     string Id { get; }
@@ -52,7 +52,7 @@ internal sealed class SearchRow
                 [
                     .. type.GetProperties()
                         .Where(field => field.ClrType == typeof(string) && field.PropertyInfo?.IsDefined(typeof(EncryptedAttribute)) == false)
-                        .Where(field => field.Name is not (nameof(IScoped.Division) or nameof(IShared.Guests)))
+                        .Where(field => field.Name is not (nameof(IDivisionScoped.Division) or nameof(IShared.Guests)))
                         .Where(field => !field.Name.EndsWith("Id", StringComparison.Ordinal)),
                 ]
         );
@@ -86,7 +86,7 @@ internal sealed class SearchRow
             var texts = FieldsOf(entry.Metadata).Select(field => (string?)entry.CurrentValues[field]);
             var row = new SearchRow { Thing = type.Name, ThingId = id }.Saying(
                 type,
-                ((IScoped)entry.Entity).Division,
+                ((IDivisionScoped)entry.Entity).Division,
                 (entry.Entity as IShared)?.Guests ?? "",
                 texts.Concat(Titles(entry).SelectMany(inboxEntry => inboxEntry.Texts()))
             );
@@ -105,7 +105,7 @@ internal sealed class SearchRow
             entry.State != EntityState.Modified
             || entry.Properties.Any(field =>
                 field.IsModified
-                && (field.Metadata.Name is nameof(IScoped.Division) or nameof(IShared.Guests) || FieldsOf(entry.Metadata).Contains(field.Metadata))
+                && (field.Metadata.Name is nameof(IDivisionScoped.Division) or nameof(IShared.Guests) || FieldsOf(entry.Metadata).Contains(field.Metadata))
             )
             || Titles(entry).Select(db.Entry).Any(turn => turn.State == EntityState.Detached || OfTurn.Any(name => turn.Property(name).IsModified));
     }

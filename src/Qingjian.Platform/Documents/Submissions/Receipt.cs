@@ -4,7 +4,7 @@ namespace Qingjian.Platform.Submissions;
 
 /// <summary>回执: proof that an enterprise stated something, when, and with which content. Written in the commit of the statement itself and never changed; its
 /// text stands in the evidence log, so anybody who holds it can have it checked.</summary>
-internal sealed class Receipt : IScoped, IOfEnterprise
+internal sealed class Receipt : IDivisionScoped, IOfEnterprise
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -1,20 +1,20 @@
 namespace Qingjian.Platform.Files.Containers;
 
 /// <summary>A box of an MP4 or MOV file: its name, where its content begins and where it ends.</summary>
-internal sealed record Box(Tape Tape, string Name, long Start, long End)
+internal sealed record Box(ChunkedReader Tape, string Name, long Start, long End)
 {
     /// <summary>The box that begins here, as long as it says it is; null where none can.</summary>
-    public static Box? At(Tape tape, long at, long end)
+    public static Box? At(ChunkedReader reader, long at, long end)
     {
         if (end - at < 8)
             return null;
-        var (size, head) = tape.Big(at, 4) switch
+        var (size, head) = reader.Big(at, 4) switch
         {
             0 => (end - at, 8),
-            1 => (tape.Big(at + 8, 8), 16),
+            1 => (reader.Big(at + 8, 8), 16),
             var told => (told, 8),
         };
-        return size < head || size > long.MaxValue - at ? null : new Box(tape, tape.Tag(at + 4), at + head, at + size);
+        return size < head || size > long.MaxValue - at ? null : new Box(reader, reader.Tag(at + 4), at + head, at + size);
     }
 
     /// <param name="skipped">Bytes of its own before the first box within.</param>

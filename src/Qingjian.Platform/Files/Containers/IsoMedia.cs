@@ -5,13 +5,13 @@ internal static class IsoMedia
 {
     private const int MaxTracks = 32;
 
-    public static MediaFacts Walk(Tape tape)
+    public static MediaFacts Walk(ChunkedReader reader)
     {
-        var movie = Boxes(tape).FirstOrDefault(static box => box.Name == "moov") ?? throw UnopenableException.NoIndex();
+        var movie = Boxes(reader).FirstOrDefault(static box => box.Name == "moov") ?? throw UnopenableException.NoIndex();
         var tracks = movie.Within().Where(static box => box.Name == "trak").Take(MaxTracks).Select(Track.Of).OfType<Track>().ToList();
         var main = tracks.Find(static track => track.IsFilm) ?? tracks.FirstOrDefault() ?? throw UnopenableException.Hollow();
         var indexed = tracks.Max(static track => track.IndexedSeconds());
-        var length = Tape.Lasting(indexed + (FragmentTicks(tape, movie, main.Id) / main.Scale));
+        var length = ChunkedReader.Lasting(indexed + (FragmentTicks(reader, movie, main.Id) / main.Scale));
 
         var form = main.Table.Need("stsd").Within(8).FirstOrDefault() ?? throw UnopenableException.Damaged();
         return IsoTags.Read(movie, length) with
@@ -24,21 +24,21 @@ internal static class IsoMedia
     }
 
     // Recorders append tails of their own, which are no boxes: only pictures and index have to be whole.
-    private static IEnumerable<Box> Boxes(Tape tape)
+    private static IEnumerable<Box> Boxes(ChunkedReader reader)
     {
-        for (var box = Box.At(tape, 0, tape.Length); box is not null; box = Box.At(tape, box.End, tape.Length))
+        for (var box = Box.At(reader, 0, reader.Length); box is not null; box = Box.At(reader, box.End, reader.Length))
         {
-            if (box.End > tape.Length && box.Name is "mdat" or "moov" or "moof")
+            if (box.End > reader.Length && box.Name is "mdat" or "moov" or "moof")
                 throw UnopenableException.Cut();
             yield return box;
         }
     }
 
-    private static double FragmentTicks(Tape tape, Box movie, long track)
+    private static double FragmentTicks(ChunkedReader reader, Box movie, long track)
     {
         var usual = movie.Find("mvex")?.Within().FirstOrDefault(box => box.Name == "trex" && box.Number(4) == track)?.Number(12) ?? 0;
         var (ticks, awaited) = (0.0, false);
-        foreach (var box in Boxes(tape))
+        foreach (var box in Boxes(reader))
         {
             awaited = box.Name == "moof" || (awaited && box.Name != "mdat");
             if (box.Name == "moof")

@@ -21,22 +21,22 @@ internal static class Matroska
         Block = 0xA1;
     private static readonly DateTimeOffset Epoch = new(2001, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
-    public static MediaFacts Walk(Tape tape)
+    public static MediaFacts Walk(ChunkedReader reader)
     {
         var facts = MediaFacts.None;
         var (codec, nanoseconds, cluster, told, first, last) = ("", 1e6, 0.0, 0.0, double.MaxValue, double.MinValue);
-        for (long at = 0, end = tape.Length; at < end; )
+        for (long at = 0, end = reader.Length; at < end; )
         {
-            var id = Number(tape, ref at, out _);
-            var size = Number(tape, ref at, out var bits) & ((1L << bits) - 1);
+            var id = Number(reader, ref at, out _);
+            var size = Number(reader, ref at, out var bits) & ((1L << bits) - 1);
             var isOpen = size == (1L << bits) - 1 && id is Segment or Cluster;
             if (!isOpen)
-                tape.Demand(at, size);
+                reader.Demand(at, size);
             if (id == Segment && !isOpen)
                 end = at + size;
             if (id is Segment or Info or Tracks or TrackEntry or Video or Cluster or BlockGroup)
                 continue;
-            long Value() => size <= 8 ? tape.Big(at, (int)size) : throw UnopenableException.Damaged();
+            long Value() => size <= 8 ? reader.Big(at, (int)size) : throw UnopenableException.Damaged();
             switch (id)
             {
                 case TimestampScale:
@@ -48,7 +48,7 @@ internal static class Matroska
                 case DateUtc:
                     facts = facts with { MadeAt = Epoch.AddTicks(Value() / 100) };
                     break;
-                case CodecId when tape.Text(at, at + size) is ['V' or 'A', '_', ..] named && (codec == "" || (codec[0], named[0]) is ('A', 'V')):
+                case CodecId when reader.Text(at, at + size) is ['V' or 'A', '_', ..] named && (codec == "" || (codec[0], named[0]) is ('A', 'V')):
                     codec = named;
                     break;
                 case PixelWidth:
@@ -62,8 +62,8 @@ internal static class Matroska
                     break;
                 case SimpleBlock or Block:
                     var afterTrack = at;
-                    Number(tape, ref afterTrack, out _);
-                    var time = cluster + (short)tape.Big(afterTrack, 2);
+                    Number(reader, ref afterTrack, out _);
+                    var time = cluster + (short)reader.Big(afterTrack, 2);
                     (first, last) = (Math.Min(first, time), Math.Max(last, time));
                     break;
             }
@@ -71,18 +71,18 @@ internal static class Matroska
         }
         if (codec == "" || last < first)
             throw UnopenableException.Hollow();
-        return facts with { Codec = CodecOf(codec), Length = Tape.Lasting(Math.Max(told, last - first) * nanoseconds / 1e9) };
+        return facts with { Codec = CodecOf(codec), Length = ChunkedReader.Lasting(Math.Max(told, last - first) * nanoseconds / 1e9) };
     }
 
     // The noughts before the first one say how many bytes follow.
-    private static long Number(Tape tape, ref long at, out int bits)
+    private static long Number(ChunkedReader reader, ref long at, out int bits)
     {
-        var bytes = byte.LeadingZeroCount((byte)tape.Big(at, 1)) + 1;
+        var bytes = byte.LeadingZeroCount((byte)reader.Big(at, 1)) + 1;
         if (bytes > 8)
             throw UnopenableException.Damaged();
         bits = bytes * 7;
         at += bytes;
-        return tape.Big(at - bytes, bytes);
+        return reader.Big(at - bytes, bytes);
     }
 
     private static string CodecOf(string id) =>

@@ -10,41 +10,41 @@ internal static class SoundFrames
     private static readonly int[] NarrowAmrBytes = [13, 14, 16, 18, 20, 21, 27, 32, 6, 0, 0, 0, 0, 0, 0, 1];
     private static readonly int[] WideAmrBytes = [18, 24, 33, 37, 41, 47, 51, 59, 61, 6, 0, 0, 0, 0, 1, 1];
 
-    public static MediaFacts WalkMp3(Tape tape) => Walk(tape, "MP3", AfterTitle(tape), at => Mp3Frame(tape.Big(at, 3)));
+    public static MediaFacts WalkMp3(ChunkedReader reader) => Walk(reader, "MP3", AfterTitle(reader), at => Mp3Frame(reader.Big(at, 3)));
 
-    public static MediaFacts WalkAac(Tape tape) => Walk(tape, "AAC", AfterTitle(tape), at => AacFrame(tape.Big(at, 7)));
+    public static MediaFacts WalkAac(ChunkedReader reader) => Walk(reader, "AAC", AfterTitle(reader), at => AacFrame(reader.Big(at, 7)));
 
-    public static MediaFacts WalkAmr(Tape tape)
+    public static MediaFacts WalkAmr(ChunkedReader reader)
     {
-        var (start, bytes) = tape.Has(0, "#!AMR-WB\n"u8) ? (9, WideAmrBytes) : (6, NarrowAmrBytes);
-        return Walk(tape, "AMR", start, at => (bytes[(tape.Big(at, 1) >> 3) & 15], 0.02));
+        var (start, bytes) = reader.Has(0, "#!AMR-WB\n"u8) ? (9, WideAmrBytes) : (6, NarrowAmrBytes);
+        return Walk(reader, "AMR", start, at => (bytes[(reader.Big(at, 1) >> 3) & 15], 0.02));
     }
 
-    private static MediaFacts Walk(Tape tape, string codec, long at, Func<long, (long Bytes, double Seconds)> frameAt)
+    private static MediaFacts Walk(ChunkedReader reader, string codec, long at, Func<long, (long Bytes, double Seconds)> frameAt)
     {
         var seconds = 0.0;
-        tape.Demand(at, 0);
-        while (at < tape.Length && frameAt(at) is { Bytes: > 0 } frame)
+        reader.Demand(at, 0);
+        while (at < reader.Length && frameAt(at) is { Bytes: > 0 } frame)
         {
-            tape.Demand(at, frame.Bytes);
+            reader.Demand(at, frame.Bytes);
             (at, seconds) = (at + frame.Bytes, seconds + frame.Seconds);
         }
         // Titles and padding may follow the sound.
-        if (tape.Length - at > Math.Max(512, tape.Length / 100) && !tape.Has(at, "APETAGEX"u8))
+        if (reader.Length - at > Math.Max(512, reader.Length / 100) && !reader.Has(at, "APETAGEX"u8))
             throw UnopenableException.Damaged();
-        return MediaFacts.None with { Codec = codec, Length = Tape.Lasting(seconds.RoundTo(3)) };
+        return MediaFacts.None with { Codec = codec, Length = ChunkedReader.Lasting(seconds.RoundTo(3)) };
     }
 
     // An ID3 tag says its size in four times seven bits; noughts may pad it further.
-    private static long AfterTitle(Tape tape)
+    private static long AfterTitle(ChunkedReader reader)
     {
         var at = 0L;
-        while (tape.Has(at, "ID3"u8))
+        while (reader.Has(at, "ID3"u8))
         {
-            var size = tape.Big(at + 6, 4);
+            var size = reader.Big(at + 6, 4);
             at += 10 + ((size & 0x7F) | ((size >> 1) & 0x3F80) | ((size >> 2) & 0x1FC000) | ((size >> 3) & 0xFE00000));
         }
-        while (tape.Has(at, [0]))
+        while (reader.Has(at, [0]))
             at++;
         return at;
     }

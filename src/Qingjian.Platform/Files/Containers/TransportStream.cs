@@ -17,19 +17,19 @@ internal sealed class TransportStream
         pictures;
     private DateTimeOffset? madeAt;
 
-    public static MediaFacts Walk(Tape tape)
+    public static MediaFacts Walk(ChunkedReader reader)
     {
-        var lead = tape.Has(0, "G"u8) && tape.Has(Packet, "G"u8) ? 0 : 4;
-        if (tape.Length % (lead + Packet) != 0)
+        var lead = reader.Has(0, "G"u8) && reader.Has(Packet, "G"u8) ? 0 : 4;
+        if (reader.Length % (lead + Packet) != 0)
             throw UnopenableException.Cut();
         var stream = new TransportStream();
-        for (long at = lead; at < tape.Length; at += lead + Packet)
-            stream.Read(tape.Bytes(at, Packet));
+        for (long at = lead; at < reader.Length; at += lead + Packet)
+            stream.Read(reader.Bytes(at, Packet));
         if (stream.pictures < 2)
             throw UnopenableException.Hollow();
         // The last picture is shown as long as the others.
         var seconds = (stream.latest - stream.earliest) / 90_000.0 * stream.pictures / (stream.pictures - 1);
-        return MediaFacts.None with { Codec = stream.codec, Length = Tape.Lasting(seconds), MadeAt = stream.madeAt };
+        return MediaFacts.None with { Codec = stream.codec, Length = ChunkedReader.Lasting(seconds), MadeAt = stream.madeAt };
     }
 
     private void Read(ReadOnlySpan<byte> packet)

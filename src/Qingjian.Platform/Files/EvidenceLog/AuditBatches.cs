@@ -8,7 +8,7 @@ namespace Qingjian.Platform.EvidenceLog;
 /// <summary>Copies the audit trail into the evidence log: every minute, up to 1,000 records as one entry that holds the Merkle root of
 /// their hashes. Not an act of anybody, so it leaves no record of its own.</summary>
 [Job("审计记录存证")]
-internal sealed class AuditBatches(PlatformDb db, TimeProvider clock) : IRecurring
+internal sealed class AuditBatches(PlatformDb db, TimeProvider clock) : IRecurringJob
 {
     private const int Max = 1000;
 

@@ -5,7 +5,7 @@ namespace Qingjian.Platform.Exports;
 
 /// <summary>Deletes the exports whose time is over, with their files.</summary>
 [Job("清除过期的导出文件")]
-internal sealed class ForgetExports(PlatformDb db, ExportFiles files) : IRecurring
+internal sealed class ForgetExports(PlatformDb db, ExportFiles files) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromHours(1);
 

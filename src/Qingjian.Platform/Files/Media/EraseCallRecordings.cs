@@ -7,7 +7,7 @@ namespace Qingjian.Platform.Media;
 /// <summary>Officers are told that what nobody marked is deleted after a day. That has to hold also where the media server no longer runs.
 /// Recordings go sooner when they are too large or the disk runs low.</summary>
 [Job("删除过期的连线录像", InEach = NodeRoles.Web | NodeRoles.Worker)]
-internal sealed class EraseCallRecordings(MediaProcess process, TimeProvider clock) : IRecurring
+internal sealed class EraseCallRecordings(MediaProcess process, TimeProvider clock) : IRecurringJob
 {
     private const long MaxBytes = 20L << 30;
 

@@ -16,7 +16,7 @@ internal sealed class MediaHealth(IOptions<MediaOptions> options, MediaServer se
         var advice = await Advice(ct);
         var part = new HealthPart(
             "视频服务",
-            Soundness.Sound,
+            HealthLevel.Sound,
             advice is null ? "运行中" : "没有应答",
             $"实时画面和视频连线使用 {options.Value.Port} 端口（UDP 和 TCP）。"
         )
@@ -24,13 +24,13 @@ internal sealed class MediaHealth(IOptions<MediaOptions> options, MediaServer se
             Path = "/settings?open=media",
         };
         if (advice is not null)
-            return [part.Unless(true, Soundness.Faulty, advice)];
+            return [part.Unless(true, HealthLevel.Faulty, advice)];
         var ports = await UnwantedPorts(ct);
         return
         [
             part.Unless(
                 ports.Length > 0,
-                Soundness.Doubtful,
+                HealthLevel.Doubtful,
                 $"这一版 MediaMTX 另外开放了用不到的端口（{ports}）。请机房人员换用 1.17 版，或者用防火墙挡住它们。"
             ),
         ];

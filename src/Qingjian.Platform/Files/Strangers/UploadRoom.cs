@@ -38,7 +38,7 @@ internal static class UploadRoom
 
     private static async Task WithinBudget(HttpContext http, RequestDelegate next)
     {
-        var (budget, limit) = (http.RequestServices.GetRequiredService<StrangerBudget>(), http.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>());
+        var (budget, limit) = (http.RequestServices.GetRequiredService<PublicUploadBudget>(), http.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>());
         var max = limit.MaxRequestBodySize ?? FileKinds.Max;
         if (await budget.Take(http.Connection.RemoteIpAddress, http.Request.ContentLength, max, http.RequestAborted) is not { } claim)
         {
@@ -54,7 +54,7 @@ internal static class UploadRoom
         }
         finally
         {
-            await budget.Settle(claim, http.RequestServices.GetRequiredService<StrangerFiles>().Noted);
+            await budget.Settle(claim, http.RequestServices.GetRequiredService<PublicUploads>().Noted);
         }
     }
 

@@ -25,7 +25,7 @@ internal sealed record AssistantOptions
     public int? MaxTokens { get; set; }
 
     /// <summary>Inner networks that may be called, also by plain HTTP. No page sets it.</summary>
-    public string Networks { get; set; } = OutwardLine.PrivateNetworks;
+    public string Networks { get; set; } = OutboundConnection.PrivateNetworks;
 
     public bool IsOn() => Enabled && Model.Length > 0 && Endpoint() is not null;
 

@@ -110,7 +110,7 @@ internal static class AssistantSettings
         };
         if (set.Address.Length > 300 || set.Endpoint() is not { } endpoint)
             return Wrong("address", "请填写以 https:// 或者 http:// 开头的服务地址，不带账号、密钥和问号后面的内容。");
-        if (set.Enabled && new OutwardLine(set.Networks).Refuses(endpoint.DnsSafeHost, listedOnly: endpoint.Scheme == Uri.UriSchemeHttp))
+        if (set.Enabled && new OutboundConnection(set.Networks).Refuses(endpoint.DnsSafeHost, listedOnly: endpoint.Scheme == Uri.UriSchemeHttp))
             return Wrong("address", ModelRefusals.Address.Message);
         if (set.Model.Length is 0 or > 200)
             return Wrong("model", "请照提供服务的单位所给的写法填写模型名称。");

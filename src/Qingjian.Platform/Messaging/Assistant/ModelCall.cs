@@ -23,7 +23,7 @@ internal enum ModelCallResult
 }
 
 /// <summary>The log of one call. It is committed before anything is sent.</summary>
-internal sealed class ModelCall : IScoped
+internal sealed class ModelCall : IDivisionScoped
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -45,7 +45,7 @@ internal sealed class ModelExchange(AssistantOptions service, TimeProvider clock
             ConnectTimeout = TimeSpan.FromSeconds(15),
             MaxResponseDrainSize = 0,
         };
-        using var http = new HttpClient(new CompatibleService(new OutwardLine(service.Networks).Guard(line, httpsOnly: true), service.Key != "", any.Token));
+        using var http = new HttpClient(new CompatibleService(new OutboundConnection(service.Networks).Guard(line, httpsOnly: true), service.Key != "", any.Token));
         http.Timeout = Timeout.InfiniteTimeSpan;
         using var client = Client(http);
         try

@@ -12,7 +12,7 @@ internal static class LiveEndpoint
 
     [NoReadLimit]
     private static async Task Listen(
-        LiveLines lines,
+        LiveConnections lines,
         CallerContext caller,
         ISignedIn signedIn,
         IHostApplicationLifetime program,
@@ -24,7 +24,7 @@ internal static class LiveEndpoint
         // nginx would else keep the events back until it has a full buffer.
         response.Headers["X-Accel-Buffering"] = "no";
         response.HttpContext.Features.GetRequiredFeature<IHttpResponseBodyFeature>().DisableBuffering();
-        var line = new LiveLine(caller.Current, signedIn.SessionName) { HeartbeatEvery = lines.HeartbeatEvery };
+        var line = new LiveConnection(caller.Current, signedIn.SessionName) { HeartbeatEvery = lines.HeartbeatEvery };
         // An open line is a request under way: the web server would wait for its end as long as it may.
         await using var end = program.ApplicationStopping.Register(line.End);
         lines.Add(line);

@@ -89,11 +89,11 @@ internal static class AliyunSms
     }
 
     /// <summary>What the service made of it; null when the answer is none of its own.</summary>
-    public static Reception? Read(JsonElement answer)
+    public static DeliveryResult? Read(JsonElement answer)
     {
         if (!answer.TryGetProperty("Code", out var code))
             return null;
-        return code.ValueEquals("OK") ? Reception.Taken with { Reference = answer.GetProperty("BizId").GetString() } : Refusals.Of(answer);
+        return code.ValueEquals("OK") ? DeliveryResult.Taken with { Reference = answer.GetProperty("BizId").GetString() } : Refusals.Of(answer);
     }
 
     private static string Query(IEnumerable<(string Name, string Value)> values) =>

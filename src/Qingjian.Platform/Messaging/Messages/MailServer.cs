@@ -14,7 +14,7 @@ internal sealed class MailServer(Certificates certificates, IOptions<MessageOpti
     public static bool IsEncrypted(ChannelSettings settings) => settings.StartTls || EncryptedPorts.Contains(settings.Port);
 
     /// <exception cref="SslHandshakeException">The server could not be trusted.</exception>
-    public async Task<Reception> Deliver(ChannelSettings settings, string password, OutsideMessage message, CancellationToken ct)
+    public async Task<DeliveryResult> Deliver(ChannelSettings settings, string password, OutsideMessage message, CancellationToken ct)
     {
         var from = MailboxAddress.Parse(settings.From);
         using var mail = new MimeMessage { Subject = $"清鉴平台提醒 {message.Number}".Trim(), MessageId = $"{message.Id}@{from.Domain}" };
@@ -32,7 +32,7 @@ internal sealed class MailServer(Certificates certificates, IOptions<MessageOpti
             return new($"邮件服务器没有收下：{Said(refusal)}", Over: (int)refusal.StatusCode >= 500);
         }
         await Close(server, ct);
-        return Reception.Taken;
+        return DeliveryResult.Taken;
     }
 
     /// <summary>Opens a line and closes it again, to see the certificate.</summary>

@@ -168,7 +168,7 @@ internal sealed class MessageChannel : IVersioned
 }
 
 /// <summary>Who is told of what over which channel.</summary>
-internal sealed class MessageSubscription : IScoped
+internal sealed class MessageSubscription : IDivisionScoped
 {
     public required string Id { get; init; }
     public required string ChannelId { get; init; }

@@ -23,5 +23,5 @@ public sealed class MessageOptions
     /// public addresses, and use no proxy. Without TLS they reach only these.</summary>
     public string Networks { get; set; } = "";
 
-    internal OutwardLine Line => new(Networks);
+    internal OutboundConnection Line => new(Networks);
 }

@@ -56,7 +56,7 @@ internal static class MessageRecords
         ["number"] = new("编号", 24),
         ["state"] = new("状态"),
         ["kindWord"] = new("类别", 17),
-        ["level"] = new("级别", r => new Toned(MessageLevel.WordOf(r.Level), ToneOf(r.Level)), 11) { As = CellKind.State },
+        ["level"] = new("级别", r => new ColouredLabel(MessageLevel.WordOf(r.Level), ToneOf(r.Level)), 11) { As = CellKind.State },
         ["channelName"] = new("通道", 19),
         ["contact"] = new("收件人", 24),
         ["address"] = new("地址", 20) { EmptyText = "整个群" },

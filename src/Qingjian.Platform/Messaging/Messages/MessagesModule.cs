@@ -15,9 +15,9 @@ internal static class MessagesModule
             .BindChecked("Messages")
             .Validate(mine => Networks.AreReadable(mine.Networks), "Messages:Networks 应为地址或者网段，用逗号隔开，例如 10.5.0.7,10.20.0.0/24。")
             .ValidateOnStart();
-        services.AddSingleton<Certificates>().AddSingleton<MailServer>().AddSingleton<Courier>().AddSingleton<SendMessages>();
+        services.AddSingleton<Certificates>().AddSingleton<MailServer>().AddSingleton<MessageSender>().AddSingleton<SendMessages>();
         services.AddRecurring<WatchReceivers>(WatchReceivers.Every).AddScoped<IInboxSource, ReceiverInbox>();
-        services.AddScoped(scope => new PublicMail(scope.GetRequiredService<PlatformDb>(), scope.GetRequiredService<Courier>()));
+        services.AddScoped(scope => new PublicMail(scope.GetRequiredService<PlatformDb>(), scope.GetRequiredService<MessageSender>()));
         services.AddHandler<OutsideNotice, PlaceMessages>();
         if (Background.Wanted)
             services.AddHostedService(all => all.GetRequiredService<SendMessages>());

@@ -35,7 +35,7 @@ internal enum MessageState
 }
 
 /// <summary>One message to one contact. Kept as it was sent.</summary>
-internal sealed class OutsideMessage : IScoped
+internal sealed class OutsideMessage : IDivisionScoped
 {
     public long Position { get; init; }
     public required string Id { get; init; }

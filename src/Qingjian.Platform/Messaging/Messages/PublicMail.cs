@@ -21,9 +21,9 @@ public enum Posted
 public sealed class PublicMail
 {
     private readonly PlatformDb db;
-    private readonly Courier courier;
+    private readonly MessageSender sender;
 
-    internal PublicMail(PlatformDb db, Courier courier) => (this.db, this.courier) = (db, courier);
+    internal PublicMail(PlatformDb db, MessageSender sender) => (this.db, this.sender) = (db, sender);
 
     /// <summary>Whether somebody has set up a mail channel and switched it on.</summary>
     public Task<bool> IsThere(CancellationToken ct) => db.Channels.AnyAsync(channel => channel.Enabled && channel.Kind == ChannelKind.Email, ct);
@@ -47,7 +47,7 @@ public sealed class PublicMail
         if (await db.Channels.AsNoTracking().FirstOrDefaultAsync(each => each.Enabled && each.Kind == ChannelKind.Email, ct) is not { } channel)
             return Posted.Later;
         var mail = PlaceMessages.New(channel, "", address, new("public", "", subject, "", null, []), text, db.Now, null, test: true);
-        var answer = await courier.Deliver(channel, mail, ct);
+        var answer = await sender.Deliver(channel, mail, ct);
         return answer.Fault is null ? Posted.Taken
             : answer.Over ? Posted.Never
             : Posted.Later;

@@ -13,7 +13,7 @@ internal sealed class SendMessages(
     MainDatabase database,
     Node node,
     Leases leases,
-    Courier courier,
+    MessageSender sender,
     IOptions<MessageOptions> options,
     LiveSignals live,
     ClockHold hold,
@@ -94,7 +94,7 @@ internal sealed class SendMessages(
     private static IQueryable<MessageChannel> Free(PlatformDb db, DateTimeOffset now)
     {
         // No pause is that long, so the clock was ahead when it began.
-        var impossible = now + 2 * Courier.LongestPause;
+        var impossible = now + 2 * MessageSender.LongestPause;
         return db.Channels.Where(channel => channel.FreeAt == null || channel.FreeAt <= now || channel.FreeAt > impossible);
     }
 
@@ -141,9 +141,9 @@ internal sealed class SendMessages(
             return;
         var message = await db.Messages.SingleAsync(m => m.Id == id, ct);
         var came =
-            await ReceiverLeft(message, db, scope.ServiceProvider, ct) ? new Reception("接收人已经不在这个岗位，或者换了接收账号，不再发送", Over: true)
-            : channel.Enabled ? await courier.Deliver(channel, message, ct)
-            : new Reception("通道已停用");
+            await ReceiverLeft(message, db, scope.ServiceProvider, ct) ? new DeliveryResult("接收人已经不在这个岗位，或者换了接收账号，不再发送", Over: true)
+            : channel.Enabled ? await sender.Deliver(channel, message, ct)
+            : new DeliveryResult("通道已停用");
         now = clock.GetUtcNow();
         if (came.Pause is { } pause)
         {
@@ -166,7 +166,7 @@ internal sealed class SendMessages(
     }
 
     /// <summary>What an attempt leads to: sent, tried again later, or dead.</summary>
-    internal static AuditRecord Settle(OutsideMessage message, MessageChannel channel, Reception came, DateTimeOffset now, int[] waits)
+    internal static AuditRecord Settle(OutsideMessage message, MessageChannel channel, DeliveryResult came, DateTimeOffset now, int[] waits)
     {
         message.Fault = came.Fault;
         if (came.Pause is { } pause && !message.Test)

@@ -19,9 +19,9 @@ internal sealed class ServiceRefusals(IReadOnlyDictionary<string, (string Says, 
     private static readonly TimeSpan Rest = TimeSpan.FromMinutes(1);
 
     /// <param name="answer">Has the refusal in <c>Code</c> and <c>Message</c>, as both services write it.</param>
-    public Reception Of(JsonElement answer) => Of(answer.GetProperty("Code").GetString() ?? "", $"{answer.GetProperty("Message")}");
+    public DeliveryResult Of(JsonElement answer) => Of(answer.GetProperty("Code").GetString() ?? "", $"{answer.GetProperty("Message")}");
 
-    public Reception Of(string code, string message)
+    public DeliveryResult Of(string code, string message)
     {
         for (var name = code; name.Length > 0; name = name[..Math.Max(0, name.LastIndexOf('.'))])
             if (known.TryGetValue(name, out var refusal))

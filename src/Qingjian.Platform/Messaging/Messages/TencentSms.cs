@@ -92,7 +92,7 @@ internal static class TencentSms
     }
 
     /// <summary>What the service made of it; null when the answer is none of its own.</summary>
-    public static Reception? Read(JsonElement answer)
+    public static DeliveryResult? Read(JsonElement answer)
     {
         if (!answer.TryGetProperty("Response", out var response))
             return null;
@@ -101,7 +101,7 @@ internal static class TencentSms
         if (!response.TryGetProperty("SendStatusSet", out var each) || each.ValueKind != JsonValueKind.Array || each.GetArrayLength() == 0)
             return null;
         return each[0].GetProperty("Code").ValueEquals("Ok")
-            ? Reception.Taken with
+            ? DeliveryResult.Taken with
             {
                 Reference = each[0].GetProperty("SerialNo").GetString(),
             }

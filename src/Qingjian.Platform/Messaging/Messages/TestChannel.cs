@@ -25,7 +25,7 @@ internal static class TestChannel
         string id,
         Request request,
         PlatformDb db,
-        Courier courier,
+        MessageSender sender,
         IEnumerable<MessageKind> kinds,
         LiveSignals live,
         CancellationToken ct
@@ -51,7 +51,7 @@ internal static class TestChannel
             null,
             test: true
         );
-        var came = await courier.Deliver(channel, message, ct);
+        var came = await sender.Deliver(channel, message, ct);
         SendMessages.Settle(message, channel, came, db.Now, []);
         db.Messages.Add(message);
         var title = $"测试消息通道“{channel.Name}”：{(came.Fault is null ? "已发出" : "没有发出")}";

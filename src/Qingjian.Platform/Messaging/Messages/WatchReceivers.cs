@@ -6,7 +6,7 @@ namespace Qingjian.Platform.Messages;
 
 /// <summary>Looks at the certificates of receivers before a message needs them: an alarm in the night is no time to learn that one has ended.</summary>
 [Job("检查消息通道的证书", InEach = NodeRoles.Web)]
-internal sealed class WatchReceivers(PlatformDb db, Courier courier, ILogger<WatchReceivers> log) : IRecurring
+internal sealed class WatchReceivers(PlatformDb db, MessageSender sender, ILogger<WatchReceivers> log) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromHours(6);
 
@@ -15,7 +15,7 @@ internal sealed class WatchReceivers(PlatformDb db, Courier courier, ILogger<Wat
         foreach (var channel in await db.Channels.AsNoTracking().Where(channel => channel.Enabled).ToListAsync(ct))
             try
             {
-                await courier.Look(channel, ct);
+                await sender.Look(channel, ct);
             }
             // Whoever cannot be reached now is told of when a message fails.
             catch (Exception fault) when (!ct.IsCancellationRequested)

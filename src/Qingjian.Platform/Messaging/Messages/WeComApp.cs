@@ -39,11 +39,11 @@ internal sealed class WeComApp(TimeProvider clock)
     /// <param name="secret">Its secret.</param>
     /// <param name="message">To the member whose account is the address.</param>
     /// <param name="call">Sends a request and reads the answer, which is null where it is none of the service's own.</param>
-    public async Task<Reception> Deliver(
+    public async Task<DeliveryResult> Deliver(
         MessageChannel channel,
         string secret,
         OutsideMessage message,
-        Func<HttpRequestMessage, Func<JsonElement, Reception?>, Task<Reception>> call
+        Func<HttpRequestMessage, Func<JsonElement, DeliveryResult?>, Task<DeliveryResult>> call
     )
     {
         var (home, settings) = (channel.Address.TrimEnd('/'), channel.Settings);
@@ -89,7 +89,7 @@ internal sealed class WeComApp(TimeProvider clock)
         return new(JsonSerializer.Serialize(body, StoredJson.Options), Encoding.UTF8, "application/json");
     }
 
-    private static Reception? Read(JsonElement answer, Action taken)
+    private static DeliveryResult? Read(JsonElement answer, Action taken)
     {
         if (CodeOf(answer) is not { } code)
             return null;
@@ -98,7 +98,7 @@ internal sealed class WeComApp(TimeProvider clock)
         if (Names(answer, "invaliduser") || Names(answer, "unlicenseduser"))
             return new(Unseen, Over: true);
         taken();
-        return Reception.Taken;
+        return DeliveryResult.Taken;
     }
 
     private string? Keep((string, string) key, JsonElement answer)

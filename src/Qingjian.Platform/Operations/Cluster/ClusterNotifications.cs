@@ -21,14 +21,14 @@ public sealed class ClusterNotifications(MainDatabase database, Node node, ILogg
     private readonly string own = Guid.NewGuid().ToString("N") + ' ';
     private readonly ConcurrentDictionary<string, bool> untold = new(StringComparer.Ordinal);
     private readonly ConcurrentQueue<(string Prefix, Action<string?> Hear)> listeners = new();
-    private readonly Bell bell = new();
+    private readonly WakeSignal signal = new();
 
     /// <summary>Tells the other programs, soon and without waiting. Call it after the commit that it is about.</summary>
     /// <param name="topic">Within <see cref="Longest"/>, such as <c>law</c> or <c>live.orders</c>.</param>
     public void Notify(string topic)
     {
         if (node.Clustered && untold.TryAdd(topic, true))
-            bell.Ring();
+            signal.Ring();
     }
 
     /// <summary>Hears what other programs tell, for as long as this one runs.</summary>
@@ -42,7 +42,7 @@ public sealed class ClusterNotifications(MainDatabase database, Node node, ILogg
     {
         if (!node.Clustered)
             return;
-        var heard = new Bell();
+        var heard = new WakeSignal();
         On(topic, _ => heard.Ring());
         while (true)
             try
@@ -120,7 +120,7 @@ public sealed class ClusterNotifications(MainDatabase database, Node node, ILogg
         while (true)
         {
             if (untold.IsEmpty)
-                await bell.Wait(TimeSpan.FromMinutes(1), ct);
+                await signal.Wait(TimeSpan.FromMinutes(1), ct);
             var topics = untold.Keys.Where(topic => untold.TryRemove(topic, out _)).ToArray();
             await using var tell = new NpgsqlCommand("SELECT pg_notify('qingjian', $1 || topic) FROM unnest($2) topic", session);
             tell.Parameters.Add(new() { Value = own });

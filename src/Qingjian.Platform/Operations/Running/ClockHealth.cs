@@ -11,7 +11,7 @@ internal sealed class ClockHealth(MainDatabase database, MachineClock witnesses,
     public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct)
     {
         if (hold.Notice is { } notice)
-            return [new("时钟", Soundness.Faulty, "日期待确认", $"{notice}。") { Advice = "请校正服务器的时钟；如时间无误，请在页面顶部确认日期。" }];
+            return [new("时钟", HealthLevel.Faulty, "日期待确认", $"{notice}。") { Advice = "请校正服务器的时钟；如时间无误，请在页面顶部确认日期。" }];
         var (asked, said, answered) = (clock.GetUtcNow(), await AskDatabaseClock.Time(database, ct), clock.GetUtcNow());
         return [Part(witnesses.Doubted(), said is { } time ? Ahead(asked, time, answered) : null)];
     }
@@ -27,13 +27,13 @@ internal sealed class ClockHealth(MainDatabase database, MachineClock witnesses,
     {
         const string advice = "时钟不准会拒收数采仪的数据，并使各项时限算错。请让每台服务器都向授时服务器对时。";
         if (doubt is not null)
-            return new("时钟", Soundness.Faulty, "可能不准", $"{doubt}。") { Advice = advice };
+            return new("时钟", HealthLevel.Faulty, "可能不准", $"{doubt}。") { Advice = advice };
         if (ahead is not { } off)
-            return new("时钟", Soundness.Sound, "未见偏差", "与数采仪和消息服务器的时间比对，只能发现一分钟以上的偏差。");
+            return new("时钟", HealthLevel.Sound, "未见偏差", "与数采仪和消息服务器的时间比对，只能发现一分钟以上的偏差。");
         var figure = $"{(off >= TimeSpan.Zero ? "快" : "慢")} {off.Duration().TotalSeconds:0.0} 秒";
-        return new HealthPart("时钟", Soundness.Sound, off.Duration().TotalSeconds < 0.05 ? "一致" : figure, "与数据库服务器的时间相比。").Unless(
+        return new HealthPart("时钟", HealthLevel.Sound, off.Duration().TotalSeconds < 0.05 ? "一致" : figure, "与数据库服务器的时间相比。").Unless(
             off.Duration() > Limit,
-            Soundness.Faulty,
+            HealthLevel.Faulty,
             advice
         );
     }

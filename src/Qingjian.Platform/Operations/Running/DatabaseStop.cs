@@ -17,7 +17,7 @@ public sealed record DatabaseStop(DateTimeOffset Since, DateTimeOffset Until)
     internal HealthPart? PartAt(DateTimeOffset now) =>
         (now - Until).Duration() >= ShownFor
             ? null
-            : new("数据库中断", Soundness.Faulty, $"约 {(Until - Since).TotalMinutes:0} 分钟", $"有程序发现{InWords()}。")
+            : new("数据库中断", HealthLevel.Faulty, $"约 {(Until - Since).TotalMinutes:0} 分钟", $"有程序发现{InWords()}。")
             {
                 Advice = "请查明数据库服务器或者网络为什么停止。同时出现的任务失败、应答过慢多半由此引起。恢复十分钟后此项自动解除。",
                 OfHouse = true,

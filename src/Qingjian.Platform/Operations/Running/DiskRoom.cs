@@ -1,5 +1,5 @@
 using Qingjian.Platform.Storage;
-using static Qingjian.Platform.Running.Soundness;
+using static Qingjian.Platform.Running.HealthLevel;
 
 namespace Qingjian.Platform.Running;
 

@@ -8,9 +8,9 @@ internal static class ForgetProgram
 {
     internal sealed record Request(string Id);
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, Pulse pulse, PlatformDb db, CancellationToken ct)
+    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, ProcessHealth processHealth, PlatformDb db, CancellationToken ct)
     {
-        if ((await pulse.Others(db, ct)).Find(report => report.Id == request.Id) is not { } gone)
+        if ((await processHealth.Others(db, ct)).Find(report => report.Id == request.Id) is not { } gone)
             return Problems.NotFound();
         if (!gone.IsSilent(db.Now))
             return Refusal.Of("program-running", "这个程序还在报告运行状况。请先停止它，五分钟后再试。").ToProblem();

@@ -1,7 +1,7 @@
 namespace Qingjian.Platform.Running;
 
 /// <summary>How a part of the installation is; the worse, the greater.</summary>
-public enum Soundness
+public enum HealthLevel
 {
     /// <summary>Nothing to do.</summary>
     [Label("正常", Tone.Good)]
@@ -21,7 +21,7 @@ public enum Soundness
 /// <param name="State">How it is.</param>
 /// <param name="Figure">What is seen at a glance, e.g. 剩余 120 GB.</param>
 /// <param name="Detail">A sentence on it.</param>
-public sealed record HealthPart(string Name, Soundness State, string Figure, string Detail)
+public sealed record HealthPart(string Name, HealthLevel State, string Figure, string Detail)
 {
     /// <summary>What to do; null while it is sound.</summary>
     public string? Advice { get; init; }
@@ -39,7 +39,7 @@ public sealed record HealthPart(string Name, Soundness State, string Figure, str
     public bool Grave { get; init; }
 
     /// <summary>The same, not sound if something holds; the worst that is said of it counts.</summary>
-    public HealthPart Unless(bool holds, Soundness state, string advice) => holds && state > State ? this with { State = state, Advice = advice } : this;
+    public HealthPart Unless(bool holds, HealthLevel state, string advice) => holds && state > State ? this with { State = state, Advice = advice } : this;
 
     /// <summary>A size as people read it.</summary>
     public static string Size(long bytes) => bytes >= 1L << 30 ? $"{bytes / (double)(1L << 30):0.#} GB" : $"{bytes / (double)(1 << 20):0.#} MB";

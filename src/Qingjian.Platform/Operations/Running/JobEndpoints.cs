@@ -76,11 +76,11 @@ internal static class JobEndpoints
         return TypedResults.NoContent();
     }
 
-    private static async Task<List<Row>> Found(ListQuery query, Jobs jobs, Pulse pulse, PlatformDb db, CancellationToken ct)
+    private static async Task<List<Row>> Found(ListQuery query, Jobs jobs, ProcessHealth processHealth, PlatformDb db, CancellationToken ct)
     {
-        var others = (await pulse.Others(db, ct)).FindAll(report => report.At >= db.Now - Pulse.Silent);
+        var others = (await processHealth.Others(db, ct)).FindAll(report => report.At >= db.Now - ProcessHealth.Silent);
         var runs = jobs
-            .Runs.Select(run => (Run: run, Machine: pulse.Name))
+            .Runs.Select(run => (Run: run, Machine: processHealth.Name))
             .Concat(others.SelectMany(report => report.Jobs.Select(run => (Run: run, report.Machine))))
             .ToLookup(each => each.Run.Key);
         // Unasked, what fails stands first and the others keep their places.

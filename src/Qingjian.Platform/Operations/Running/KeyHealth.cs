@@ -1,7 +1,7 @@
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Secrets;
 using Qingjian.Platform.Storage;
-using static Qingjian.Platform.Running.Soundness;
+using static Qingjian.Platform.Running.HealthLevel;
 
 namespace Qingjian.Platform.Running;
 

@@ -2,12 +2,12 @@ using Microsoft.Extensions.Configuration;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
-using static Qingjian.Platform.Running.Soundness;
+using static Qingjian.Platform.Running.HealthLevel;
 
 namespace Qingjian.Platform.Running;
 
 /// <summary>What each program has for itself: its disk, its hold on the evidence log, its jobs.</summary>
-internal sealed class MachineHealth(PlatformDb db, Pulse pulse, LocalEvidenceLog log, Jobs jobs, IConfiguration settings) : IHealthSource
+internal sealed class MachineHealth(PlatformDb db, ProcessHealth processHealth, LocalEvidenceLog log, Jobs jobs, IConfiguration settings) : IHealthSource
 {
     // A job that fails once is tried again, and mostly that is the end of it.
     private const int FailuresInRow = 3;
@@ -16,7 +16,7 @@ internal sealed class MachineHealth(PlatformDb db, Pulse pulse, LocalEvidenceLog
 
     private async Task<HealthPart> Disk(CancellationToken ct)
     {
-        var (disk, id, since) = (pulse.Disk, pulse.Id, (db.Now - DiskRoom.Watched).ToUnixTimeMilliseconds());
+        var (disk, id, since) = (processHealth.Disk, processHealth.Id, (db.Now - DiskRoom.Watched).ToUnixTimeMilliseconds());
         var beats = await db.Set<Beat>().AsNoTracking().Where(beat => beat.Program == id && beat.At >= since).OrderBy(beat => beat.At).ToListAsync(ct);
         return DiskRoom.Part(disk.AvailableFreeSpace, disk.TotalSize - disk.TotalFreeSpace, beats, DiskReserve.Of(disk));
     }

@@ -11,7 +11,7 @@ namespace Qingjian.Platform.Running;
 
 /// <summary>The metrics of the plumbing. Reading them never asks the database, so they answer while it is away; what lies there is as of the last
 /// minute.</summary>
-internal sealed class PlatformMetrics(IMeterFactory meters, Pulse pulse, StandbyWatch watch, TimeProvider clock) : IHostedService
+internal sealed class PlatformMetrics(IMeterFactory meters, ProcessHealth processHealth, StandbyWatch watch, TimeProvider clock) : IHostedService
 {
     /// <param name="LogLag">How long the oldest entry has waited for the evidence log.</param>
     internal sealed record Figures(
@@ -30,10 +30,10 @@ internal sealed class PlatformMetrics(IMeterFactory meters, Pulse pulse, Standby
     public Task StartAsync(CancellationToken ct)
     {
         var meter = meters.Create("Qingjian.House");
-        meter.CreateObservableCounter("qingjian.audit.failures", () => Mishaps.Records, description: "Acts that could not be written with their record");
-        meter.CreateObservableCounter("qingjian.sign_in.failures", () => Mishaps.SignIns, description: "Attempts to sign in that failed");
-        Gauge("disk.free", "By", "Free on the disk of the data folder", () => pulse.Disk.AvailableFreeSpace);
-        Gauge("report.age", "s", "Since this program last wrote its report into the database", () => Age(pulse.Last?.At ?? startedAt));
+        meter.CreateObservableCounter("qingjian.audit.failures", () => ErrorCounters.Records, description: "Acts that could not be written with their record");
+        meter.CreateObservableCounter("qingjian.sign_in.failures", () => ErrorCounters.SignIns, description: "Attempts to sign in that failed");
+        Gauge("disk.free", "By", "Free on the disk of the data folder", () => processHealth.Disk.AvailableFreeSpace);
+        Gauge("report.age", "s", "Since this program last wrote its report into the database", () => Age(processHealth.Last?.At ?? startedAt));
         Gauge("facts.waiting", null, "Facts not yet heard", () => Last?.Facts);
         Gauge("evidence.lag", "s", "How long the oldest entry has waited for the evidence log", () => Last?.LogLag.TotalSeconds);
         Gauge("evidence.checkpoint.age", "s", "Since the last checkpoint was signed", () => Age(Last?.SignedAt));
@@ -51,7 +51,7 @@ internal sealed class PlatformMetrics(IMeterFactory meters, Pulse pulse, Standby
         );
         meter.CreateObservableGauge(
             "qingjian.health",
-            () => from part in pulse.Last?.Parts ?? [] select new Measurement<int>((int)part.State, KeyValuePair.Create<string, object?>("part", part.Name)),
+            () => from part in processHealth.Last?.Parts ?? [] select new Measurement<int>((int)part.State, KeyValuePair.Create<string, object?>("part", part.Name)),
             description: "0 sound, 1 doubtful, 2 faulty"
         );
         return Task.CompletedTask;
@@ -67,7 +67,7 @@ internal sealed class PlatformMetrics(IMeterFactory meters, Pulse pulse, Standby
 
 /// <summary>Reads from the database what the metrics tell of it.</summary>
 [Job("更新运行指标", InEach = Node.AnyRole, StoresNothing = true)]
-internal sealed class MeasureHouse(PlatformMetrics meters, PlatformDb db, LocalEvidenceLog log, BackupBook backups, Standbys standbys) : IRecurring
+internal sealed class MeasureHouse(PlatformMetrics meters, PlatformDb db, LocalEvidenceLog log, BackupBook backups, Standbys standbys) : IRecurringJob
 {
     public async Task Run(CancellationToken ct)
     {

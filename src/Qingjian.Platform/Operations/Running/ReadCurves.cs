@@ -32,7 +32,7 @@ internal static class ReadCurves
         var minutes = (int)Math.Ceiling(span.TotalMinutes / MaxSteps);
         var (since, step) = ((now - span).ToUnixTimeMilliseconds(), minutes * 60_000L);
         List<Curve> curves = [];
-        foreach (var program in await Pulse.Stored(db, ct))
+        foreach (var program in await ProcessHealth.Stored(db, ct))
         {
             var points = await db.Set<Beat>()
                 .Where(beat => beat.Program == program.Id && beat.At >= since)

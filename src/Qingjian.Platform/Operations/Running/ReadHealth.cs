@@ -10,7 +10,7 @@ internal static class ReadHealth
     /// <param name="Programs">The one that answers first.</param>
     /// <param name="AlarmsHeard">Somebody is told of alarms outside the house.</param>
     internal sealed record View(
-        Soundness State,
+        HealthLevel State,
         DateTimeOffset At,
         IReadOnlyList<HealthPart> Parts,
         IReadOnlyList<Process> Programs,
@@ -30,12 +30,12 @@ internal static class ReadHealth
         IReadOnlyList<string> Roles
     );
 
-    public static async Task<Ok<View>> Handle(Pulse pulse, Standbys standbys, StandbyWatch watch, TellAlarm tell, PlatformDb db, CancellationToken ct)
+    public static async Task<Ok<View>> Handle(ProcessHealth processHealth, Standbys standbys, StandbyWatch watch, TellAlarm tell, PlatformDb db, CancellationToken ct)
     {
-        var own = await pulse.Look(ct);
+        var own = await processHealth.Look(ct);
         List<Process> programs =
         [
-            .. (await pulse.Others(db, ct))
+            .. (await processHealth.Others(db, ct))
                 .Prepend(own)
                 .Select(report => new Process(
                     report.Id,
@@ -59,10 +59,10 @@ internal static class ReadHealth
     private static List<HealthPart> PartsOf(ProgramReport report, ProgramReport own)
     {
         if (report.IsSilent(own.At))
-            return report.Roles.Count > 0 ? [] : [MissedPrograms.Part("程序", Soundness.Doubtful, report)];
+            return report.Roles.Count > 0 ? [] : [MissedPrograms.Part("程序", HealthLevel.Doubtful, report)];
         List<HealthPart> parts = [.. report.Parts.Where(part => !part.OfHouse)];
         if (report.Version != own.Version)
-            parts.Add(new("版本", Soundness.Doubtful, "不一致", "它与正在回答的程序不是同一版本。") { Advice = "请把所有程序升级到同一版本。" });
+            parts.Add(new("版本", HealthLevel.Doubtful, "不一致", "它与正在回答的程序不是同一版本。") { Advice = "请把所有程序升级到同一版本。" });
         return parts;
     }
 

@@ -12,7 +12,7 @@ internal static class RunningModule
 {
     public static void AddRunning(this IServiceCollection services)
     {
-        services.AddSingleton<Pulse>().AddRecurring<TellPulse>(TimeSpan.FromMinutes(1));
+        services.AddSingleton<ProcessHealth>().AddRecurring<TellPulse>(TimeSpan.FromMinutes(1));
         services.AddScoped<IHealthSource, BacklogHealth>().AddScoped<IHealthSource, MachineHealth>();
         services.AddScoped<IHealthSource, ClockHealth>().AddScoped<IHealthSource, MissedPrograms>();
         services.AddScoped<IHealthSource, KeyHealth>().AddScoped<IHealthSource, DatabaseStopHealth>();
@@ -21,7 +21,7 @@ internal static class RunningModule
         services.AddSingleton(TellAlarm.Message).AddScoped<Clocks.IClockHoldListener, TellClockHold>();
         services.AddSingleton<PlatformMetrics>().AddRecurring<MeasureHouse>(TimeSpan.FromMinutes(1));
         services.AddScoped(all => new BackupBook(all.GetRequiredService<PlatformDb>()));
-        services.AddSingleton(new JobsReport(typeof(TellPulse))).AddSingleton(all => new EarlierRuns(all.GetRequiredService<Pulse>().EarlierRuns));
+        services.AddSingleton(new JobsReport(typeof(TellPulse))).AddSingleton(all => new EarlierRuns(all.GetRequiredService<ProcessHealth>().EarlierRuns));
         if (Background.Wanted)
             services
                 .AddHostedService(all => all.GetRequiredService<Jobs>())

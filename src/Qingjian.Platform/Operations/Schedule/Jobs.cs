@@ -166,14 +166,14 @@ public sealed class Jobs : BackgroundService
         hold?.WatchThisWork();
         using var trace = Traces.StartActivity(job.Name);
         var began = Stopwatch.GetTimestamp();
-        IRecurring? work = null;
+        IRecurringJob? work = null;
         var retry = TimeSpan.Zero;
         slot.Change(run => run with { Running = true, StartedAt = clock.GetUtcNow(), NextAt = next ?? run.NextAt });
         try
         {
             await using var scope = scopes.AsSystem();
             slot.EarlyRun?.Dispose();
-            work = (IRecurring)scope.ServiceProvider.GetRequiredService(job);
+            work = (IRecurringJob)scope.ServiceProvider.GetRequiredService(job);
             await work.Run(ct);
 
             slot.Change(run => run with { Failing = 0 });

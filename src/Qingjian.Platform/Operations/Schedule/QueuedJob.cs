@@ -6,7 +6,7 @@ namespace Qingjian.Platform.Schedule;
 /// <summary>A job that looks only at what has changed. Triggers put the ids of changed rows into its <see cref="JobQueue"/>. Each new build also looks at
 /// everything once. Work may be repeated after a crash, so doing it twice must change nothing.</summary>
 /// <param name="queueName">The name of its queue, as the triggers write it.</param>
-public abstract class QueuedJob(string queueName) : IRecurring
+public abstract class QueuedJob(string queueName) : IRecurringJob
 {
     private const int MaxRead = 20_000,
         AtOnce = 500,

@@ -5,13 +5,13 @@ namespace Qingjian.Platform.Schedule;
 
 /// <summary>Work that comes back: closing days, climbing overdue orders, watching links. Each run finds what is due from tables, so a missed run is caught up
 /// by the next.</summary>
-public interface IRecurring
+public interface IRecurringJob
 {
     /// <summary>One run, as the system, in a scope of its own.</summary>
     Task Run(CancellationToken ct);
 }
 
-/// <summary>Above an <see cref="IRecurring"/>: its name in the list of the system administrator.</summary>
+/// <summary>Above an <see cref="IRecurringJob"/>: its name in the list of the system administrator.</summary>
 /// <param name="title">What it does, in Chinese.</param>
 [AttributeUsage(AttributeTargets.Class, Inherited = false)]
 public sealed class JobAttribute(string title) : Attribute
@@ -32,7 +32,7 @@ public static class Recurring
 {
     /// <summary>Runs <typeparamref name="T"/> every <paramref name="every"/>, and soon after a start when it is due; never two runs at once.</summary>
     public static IServiceCollection AddRecurring<T>(this IServiceCollection services, TimeSpan every)
-        where T : class, IRecurring
+        where T : class, IRecurringJob
     {
         services.AddScoped<T>().AddSingleton(new JobKind(typeof(T), every)).TryAddSingleton(all => new Jobs(all));
         return services;

@@ -17,7 +17,7 @@ internal sealed record KeyWalk(int KeyNumber, string Name, long Total, long Done
 /// <summary>Brings every encrypted column under the newest key, also what an earlier version stored in clear. Each value is exchanged by a statement of its
 /// own, so nobody waits for it, and it may be cut off or run twice at any moment.</summary>
 [Job("敏感数据加密和换钥")]
-internal sealed class Reencrypt(PlatformDb db, MainDatabase store, DataKeys keys, SecretBox box, TimeProvider clock, IServiceProvider scope) : IRecurring
+internal sealed class Reencrypt(PlatformDb db, MainDatabase store, DataKeys keys, SecretBox box, TimeProvider clock, IServiceProvider scope) : IRecurringJob
 {
     public const int AtOnce = 100;
     private const string Beginning = "[]";

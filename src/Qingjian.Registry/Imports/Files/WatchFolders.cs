@@ -8,7 +8,7 @@ namespace Qingjian.Registry.Imports;
 /// off loses none; what it has kept and not yet read shows as a batch that waits.</summary>
 [Job("自动导入文件夹里的表格")]
 internal sealed class WatchFolders(RegistryDb db, IPostHolders holders, IServiceScopeFactory scopes, IOptions<ImportOptions> options, MainDatabase database)
-    : IRecurring
+    : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(2);
 

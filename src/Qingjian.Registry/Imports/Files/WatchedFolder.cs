@@ -10,7 +10,7 @@ internal sealed class ImportOptions
 }
 
 /// <summary>自动导入: a bureau has the files that are put into its folder on the server imported unattended, in the name of the post that asked for it.</summary>
-internal sealed class WatchedFolder : IScoped, IVersioned
+internal sealed class WatchedFolder : IDivisionScoped, IVersioned
 {
     public required string Division { get; init; }
     public required string Kind { get; init; }

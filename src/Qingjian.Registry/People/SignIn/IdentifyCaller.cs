@@ -72,5 +72,5 @@ internal static class IdentifyCaller
 
     // What a page fetches because something changed says nothing of a person being there (GB/T 22239: an idle session ends).
     private static bool IsAsked(HttpRequest request) =>
-        !request.Headers.ContainsKey(Unasked.Header) && request.Path != "/api/live" && !ScreenKey.Opens(request);
+        !request.Headers.ContainsKey(AutomaticRefresh.Header) && request.Path != "/api/live" && !ScreenKey.Opens(request);
 }

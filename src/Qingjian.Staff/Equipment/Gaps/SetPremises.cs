@@ -1,7 +1,7 @@
 namespace Qingjian.Staff.Equipment.Gaps;
 
 /// <summary>What the standard asks of an organisation and the house cannot know.</summary>
-internal sealed class Premises : IScoped
+internal sealed class Premises : IDivisionScoped
 {
     /// <summary>That of the organisation.</summary>
     public required string Id { get; init; }

@@ -18,7 +18,7 @@ internal enum ExamQuestionKind
 }
 
 /// <summary>A question in the bank of a course. The division is the centre's, and no area below is its guest.</summary>
-internal sealed class ExamQuestion : IScoped, IVersioned
+internal sealed class ExamQuestion : IDivisionScoped, IVersioned
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

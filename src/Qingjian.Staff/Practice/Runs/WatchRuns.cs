@@ -2,7 +2,7 @@ namespace Qingjian.Staff.Practice.Runs;
 
 /// <summary>Ends the runs whose time is up and whose page was closed.</summary>
 [Job("结束到时的模拟实训")]
-internal sealed class WatchRuns(StaffDb db, Workflow<SceneRun> workflow) : IRecurring
+internal sealed class WatchRuns(StaffDb db, Workflow<SceneRun> workflow) : IRecurringJob
 {
     public async Task Run(CancellationToken ct)
     {

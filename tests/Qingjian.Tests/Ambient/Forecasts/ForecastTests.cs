@@ -72,7 +72,7 @@ public abstract partial class ForecastTests(HostFixture host)
         ).Id();
 
     private async Task Run<TJob>()
-        where TJob : IRecurring
+        where TJob : IRecurringJob
     {
         await host.InScope(async services =>
         {

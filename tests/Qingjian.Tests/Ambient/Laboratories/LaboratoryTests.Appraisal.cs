@@ -184,7 +184,7 @@ public abstract partial class LaboratoryTests
                 if (row is MonitoringPlan again)
                     services.GetRequiredService<Workflow<MonitoringPlan>>().AddNew(again, "begin", "测试");
                 var stopped = await Should.ThrowAsync<DbUpdateException>(() => db.Commit(new AuditRecord("test.second", "test", "test", "测试"), default));
-                await ActivatorUtilities.CreateInstance<Breakage>(services).TryHandleAsync(http, stopped, default);
+                await ActivatorUtilities.CreateInstance<UnhandledErrors>(services).TryHandleAsync(http, stopped, default);
                 return http.Response.StatusCode;
             });
 

@@ -284,7 +284,7 @@ public abstract partial class PastTests(HostFixture host)
     }
 
     private Task<int> Run<TJob>()
-        where TJob : Qingjian.Platform.Schedule.IRecurring =>
+        where TJob : Qingjian.Platform.Schedule.IRecurringJob =>
         host.InScope(async all =>
         {
             await ActivatorUtilities.CreateInstance<TJob>(all).Run(default);

@@ -405,7 +405,7 @@ public sealed class QualityOnSqlite(SqliteHost host) : QualityTests(host), IClas
         };
 
     private Task<int> Run<TJob>()
-        where TJob : IRecurring =>
+        where TJob : IRecurringJob =>
         Host.InScope(async all =>
         {
             await all.GetRequiredService<TJob>().Run(default);

@@ -62,7 +62,7 @@ internal sealed class Callers : ILoggerProvider, ILogger
     }
 
     public ILogger CreateLogger(string categoryName) =>
-        categoryName == typeof(Breakage).FullName ? this : Microsoft.Extensions.Logging.Abstractions.NullLogger.Instance;
+        categoryName == typeof(UnhandledErrors).FullName ? this : Microsoft.Extensions.Logging.Abstractions.NullLogger.Instance;
 
     public void Log<TState>(LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter) =>
         fault = exception;

@@ -144,7 +144,7 @@ public abstract class ScheduledBackupTests(HostFixture host) : IDisposable
     private static string StateOf(JsonElement view, string part) => view.GetProperty(part).Text("state");
 
     private async Task<JsonElement> After<TJob>(int minutes)
-        where TJob : IRecurring
+        where TJob : IRecurringJob
     {
         host.Clock.Advance(TimeSpan.FromMinutes(minutes));
         await using (var scope = host.Services.AsSystem())

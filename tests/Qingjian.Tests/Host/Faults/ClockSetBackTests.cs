@@ -22,7 +22,7 @@ public sealed class ClockSetBackTests
         public override DateTimeOffset GetUtcNow() => base.GetUtcNow().AddDays(Days);
     }
 
-    private sealed class Job(SemaphoreSlim ran) : IRecurring
+    private sealed class Job(SemaphoreSlim ran) : IRecurringJob
     {
         public Task Run(CancellationToken ct) => Task.FromResult(ran.Release());
     }
@@ -56,7 +56,7 @@ public sealed class ClockSetBackTests
     [Fact]
     public void An_address_that_was_slowed_down_is_let_in()
     {
-        var (door, now) = (new Doorkeeper(new GatewayOptions()), new DateTimeOffset(2026, 11, 18, 10, 0, 0, TimeSpan.Zero));
+        var (door, now) = (new ConnectionLimits(new GatewayOptions()), new DateTimeOffset(2026, 11, 18, 10, 0, 0, TimeSpan.Zero));
         door.SlowDown(IPAddress.Loopback, now);
         door.Enter(IPAddress.Loopback, now).ShouldBe("slow-accept");
         door.Enter(IPAddress.Loopback, now.AddDays(-1)).ShouldBeNull();

@@ -98,13 +98,13 @@ public sealed class TelemetryTests(WatchedHost host) : IClassFixture<WatchedHost
     [Fact]
     public async Task Answers_that_were_slow_in_the_last_beat_make_the_gateway_faulty()
     {
-        var (jobs, pulse) = (host.Services.GetRequiredService<Jobs>(), host.Services.GetRequiredService<Pulse>());
+        var (jobs, processHealth) = (host.Services.GetRequiredService<Jobs>(), host.Services.GetRequiredService<ProcessHealth>());
         await jobs.Run(typeof(TellPulse), null, default);
         host.Services.GetRequiredService<GatewayHealth>().Waited(TimeSpan.FromSeconds(2.5));
         await jobs.Run(typeof(TellPulse), null, default);
-        pulse.Last!.Parts.ShouldContain(part => part.Figure == "应答过慢" && part.State == Soundness.Faulty);
+        processHealth.Last!.Parts.ShouldContain(part => part.Figure == "应答过慢" && part.State == HealthLevel.Faulty);
         await jobs.Run(typeof(TellPulse), null, default);
-        pulse.Last.Parts.ShouldNotContain(part => part.Figure == "应答过慢");
+        processHealth.Last.Parts.ShouldNotContain(part => part.Figure == "应答过慢");
     }
 
     [Fact]

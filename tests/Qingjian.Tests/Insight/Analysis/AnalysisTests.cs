@@ -366,7 +366,7 @@ public abstract class AnalysisTests(HostFixture host) : MessageScenes(host)
     }
 
     private Task<bool> Run<TJob>()
-        where TJob : IRecurring =>
+        where TJob : IRecurringJob =>
         Host.InScope(async services =>
         {
             await services.GetRequiredService<TJob>().Run(default);

@@ -61,7 +61,7 @@ internal sealed record WorkedQuarter(CaseStory City, CaseStory Branch, CaseStory
     }
 
     public Task Run<T>()
-        where T : IRecurring =>
+        where T : IRecurringJob =>
         City.Host.InScope(async all =>
         {
             await all.GetRequiredService<T>().Run(default);

@@ -25,7 +25,7 @@ using Xunit;
 namespace Qingjian.Tests.Matters.Complaints;
 
 /// <summary>An informant is sealed however he arrives, and strangers have a budget.</summary>
-[Drives(typeof(LookAtReporter), typeof(ReopenComplaint), typeof(DetachFiles), typeof(RemoveDeclinedFiles), typeof(StrangerSettings))]
+[Drives(typeof(LookAtReporter), typeof(ReopenComplaint), typeof(DetachFiles), typeof(RemoveDeclinedFiles), typeof(PublicUploadSettings))]
 public abstract class InformantTests(HostFixture host)
 {
     private const string Public = "/api/public/complaints",
@@ -240,7 +240,7 @@ public abstract class InformantTests(HostFixture host)
 
         // Senders at other addresses, all at once, share what is left of the day.
         await Budget(address: 2, daily: 5);
-        var budget = host.Services.GetRequiredService<StrangerBudget>();
+        var budget = host.Services.GetRequiredService<PublicUploadBudget>();
         var claims = await Task.WhenAll(Enumerable.Range(1, 8).Select(last => Task.Run(() => budget.Take(new([192, 0, 2, (byte)last]), 1 << 20, 0, default))));
         claims.Count(claim => claim is not null).ShouldBe(3);
 

@@ -233,7 +233,7 @@ internal sealed class DrawQuarter(HostFixture host)
         ];
 
     public Task Run<TJob>()
-        where TJob : IRecurring =>
+        where TJob : IRecurringJob =>
         host.InScope(async services =>
         {
             await services.GetRequiredService<TJob>().Run(default);

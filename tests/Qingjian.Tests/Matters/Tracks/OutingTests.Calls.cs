@@ -30,11 +30,11 @@ public abstract partial class OutingTests
             (await admin.PutAsJsonAsync("/api/settings/media", new MediaSettings.Request(0, true, port, hosts)).Code()).ShouldBe("media-setting");
 
         await using var media = await MediaStandIn.Start(host);
-        (await Health()).Single().State.ShouldBe(Soundness.Sound);
+        (await Health()).Single().State.ShouldBe(HealthLevel.Sound);
         media.Global = new { later = true, laterQUICAddress = ":8899" };
         (await Health()).Single().Advice.ShouldNotBeNull().ShouldContain("用不到的端口（later :8899）");
         media.Down = true;
-        (await Health()).Single().State.ShouldBe(Soundness.Faulty);
+        (await Health()).Single().State.ShouldBe(HealthLevel.Faulty);
         (await admin.Read("/api/settings/media")).Text("advice").ShouldContain("没有安装 MediaMTX");
 
         Task<IReadOnlyList<HealthPart>> Health() => host.InScope(scope => scope.GetRequiredService<MediaHealth>().Look(default));

@@ -318,7 +318,7 @@ public abstract partial class OutingTests(HostFixture host) : IAsyncLifetime
         host.InScope(scope => scope.GetRequiredService<MattersDb>().Set<TrackStretch>().Where(stretch => stretch.TaskId == id).ToListAsync());
 
     private Task<bool> Run<T>()
-        where T : IRecurring =>
+        where T : IRecurringJob =>
         host.InScope(async scope =>
         {
             await scope.GetRequiredService<T>().Run(default);

@@ -214,7 +214,7 @@ internal sealed class Office(HostFixture host)
     }
 
     public Task Run<TJob>()
-        where TJob : IRecurring =>
+        where TJob : IRecurringJob =>
         host.InScope(async services =>
         {
             await services.GetRequiredService<TJob>().Run(default);

@@ -119,7 +119,7 @@ public abstract class ClockHoldTests(HostFixture host) : IAsyncLifetime
         records[1].Reason.ShouldBe("时钟已校正");
     }
 
-    private sealed class JumpingJob(PlatformDb db, TimeProvider clock) : IRecurring
+    private sealed class JumpingJob(PlatformDb db, TimeProvider clock) : IRecurringJob
     {
         public Task Run(CancellationToken ct)
         {

@@ -15,7 +15,7 @@ internal sealed class BareProgram : IAsyncDisposable
     private readonly IHost host;
     private int runs;
 
-    internal sealed class Count(BareProgram program) : IRecurring
+    internal sealed class Count(BareProgram program) : IRecurringJob
     {
         public Task Run(CancellationToken ct) => Task.FromResult(Interlocked.Increment(ref program.runs));
     }

@@ -39,7 +39,7 @@ public sealed class ReadLimiterTests : IDisposable
         for (var page = 0; page < 9; page++)
         {
             var again = Request();
-            again.Request.Headers[Unasked.Header] = "1";
+            again.Request.Headers[AutomaticRefresh.Header] = "1";
             _ = Ask(turns, again);
         }
         begun.ShouldBe(1);
@@ -52,7 +52,7 @@ public sealed class ReadLimiterTests : IDisposable
     {
         var people = Enumerable.Range(0, 5).Select(_ => Ask(turns, Request())).ToList();
         var again = Request();
-        again.Request.Headers[Unasked.Header] = "1";
+        again.Request.Headers[AutomaticRefresh.Header] = "1";
         var page = Ask(turns, again);
         begun.ShouldBe(4);
         answered.SetResult();

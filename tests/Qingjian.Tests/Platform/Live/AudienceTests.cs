@@ -144,7 +144,7 @@ public sealed class AudienceTests(AudienceTests.Crowded host) : IClassFixture<Au
     private Task<OpenPage> Page(Role role, string area, string? person = null)
     {
         // In a slow run a heartbeat would ring the inbox.
-        host.Services.GetRequiredService<LiveLines>().HeartbeatEvery = Timeout.InfiniteTimeSpan;
+        host.Services.GetRequiredService<LiveConnections>().HeartbeatEvery = Timeout.InfiniteTimeSpan;
         return OpenPage.Of(host.As(role, area, personId: person));
     }
 

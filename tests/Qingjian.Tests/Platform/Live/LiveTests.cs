@@ -71,7 +71,7 @@ public sealed class LiveTests(SqliteHost host) : IClassFixture<SqliteHost>
     [Fact]
     public async Task A_quiet_line_has_a_heartbeat()
     {
-        var line = new LiveLine(Caller.System, null) { HeartbeatEvery = TimeSpan.FromMilliseconds(20) };
+        var line = new LiveConnection(Caller.System, null) { HeartbeatEvery = TimeSpan.FromMilliseconds(20) };
         using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(1));
         await using var topics = line.Listen(limit.Token).GetAsyncEnumerator(limit.Token);
         (await topics.MoveNextAsync()).ShouldBeTrue();
@@ -81,9 +81,9 @@ public sealed class LiveTests(SqliteHost host) : IClassFixture<SqliteHost>
     [Fact]
     public async Task A_slow_reader_loses_nothing()
     {
-        var line = new LiveLine(Caller.System, null);
+        var line = new LiveConnection(Caller.System, null);
         line.Tell([new Look("cases", ["a"]), new("cases", ["b"]), new("tasks"), new("tasks", ["c"]), new("orders", ["d"]), new("orders")]);
-        line.Tell(Enumerable.Range(0, 5 * LiveLine.MaxIds).Select(number => new Look("clues", [$"{number}"])));
+        line.Tell(Enumerable.Range(0, 5 * LiveConnection.MaxIds).Select(number => new Look("clues", [$"{number}"])));
         var told = await line.Listen(default).FirstAsync();
         told.Select(look => $"{look.Topic} {string.Concat(look.Ids ?? ["all"])}").ShouldBe(["cases ab", "tasks all", "orders all", "clues all"]);
     }

@@ -18,7 +18,7 @@ public sealed class HealthRuleTests
         ProgramReport? last = null;
         var seen = beats.Select(beat =>
         {
-            last = new ProgramReport("a", "a", "1", Now, Now, [new("磁盘", beat == 'x' ? Soundness.Faulty : Soundness.Doubtful, "", "")], []).After(last);
+            last = new ProgramReport("a", "a", "1", Now, Now, [new("磁盘", beat == 'x' ? HealthLevel.Faulty : HealthLevel.Doubtful, "", "")], []).After(last);
             return last.Lasting.Count == 0 ? '.' : 'A';
         });
         string.Concat(seen).ShouldBe(lasting);
@@ -27,13 +27,13 @@ public sealed class HealthRuleTests
     [Fact]
     public void A_disk_is_faulty_below_15_per_cent_or_when_it_steadily_fills_within_a_day()
     {
-        (Part(21).State, Part(16).State, Part(14).State).ShouldBe((Soundness.Sound, Soundness.Doubtful, Soundness.Faulty));
+        (Part(21).State, Part(16).State, Part(14).State).ShouldBe((HealthLevel.Sound, HealthLevel.Doubtful, HealthLevel.Faulty));
         (Part(14).Grave, Part(4).Grave).ShouldBe((false, true));
         var filling = Part(60, minute => minute * GB / 20);
-        (filling.State, filling.Detail.Contains("约 20 小时", StringComparison.Ordinal)).ShouldBe((Soundness.Faulty, true));
-        Part(60, minute => minute * GB / 30).State.ShouldBe(Soundness.Sound, "30 hours are left");
-        Part(60, minute => minute > 50 ? 20 * GB : 0).State.ShouldBe(Soundness.Sound, "one backup is no rate");
-        Part(60, minute => minute * GB, minutes: 10).State.ShouldBe(Soundness.Sound, "ten minutes are no rate");
+        (filling.State, filling.Detail.Contains("约 20 小时", StringComparison.Ordinal)).ShouldBe((HealthLevel.Faulty, true));
+        Part(60, minute => minute * GB / 30).State.ShouldBe(HealthLevel.Sound, "30 hours are left");
+        Part(60, minute => minute > 50 ? 20 * GB : 0).State.ShouldBe(HealthLevel.Sound, "one backup is no rate");
+        Part(60, minute => minute * GB, minutes: 10).State.ShouldBe(HealthLevel.Sound, "ten minutes are no rate");
 
         static HealthPart Part(long free, Func<int, long>? written = null, int minutes = 60) =>
             DiskRoom.Part(
@@ -60,7 +60,7 @@ public sealed class HealthRuleTests
     public void A_clock_is_wrong_beyond_two_seconds_and_not_by_a_slow_answer(double said, double answered, string figure, bool faulty)
     {
         var part = ClockHealth.Part(null, ClockHealth.Ahead(Now, Now.AddSeconds(said), Now.AddSeconds(answered)));
-        (part.Figure, part.State == Soundness.Faulty).ShouldBe((figure, faulty));
+        (part.Figure, part.State == HealthLevel.Faulty).ShouldBe((figure, faulty));
     }
 
     [Theory]
@@ -74,27 +74,27 @@ public sealed class HealthRuleTests
     {
         var all = Standbys.With([new("s2", StandbyState.Synchronous, 0, 0)], named, primary);
         string.Concat(all.Where(one => one.State == StandbyState.Missing).Select(one => one.Name)).ShouldBe(missing);
-        Standbys.Part(all).State.ShouldBe(missing.Length > 0 ? Soundness.Faulty : Soundness.Sound);
+        Standbys.Part(all).State.ShouldBe(missing.Length > 0 ? HealthLevel.Faulty : HealthLevel.Sound);
     }
 
     [Fact]
     public void A_database_whose_commits_wait_for_no_standby_is_in_doubt()
     {
-        Standbys.Part([]).State.ShouldBe(Soundness.Doubtful);
+        Standbys.Part([]).State.ShouldBe(HealthLevel.Doubtful);
         Standbys.Part([new("s2", StandbyState.Asynchronous, 0, 0)]).Advice!.ShouldContain("synchronous_standby_names");
-        Standbys.Part([new("s2", StandbyState.Asynchronous, 0, 0), new("s3", StandbyState.Synchronous, 0, 0)]).State.ShouldBe(Soundness.Sound);
+        Standbys.Part([new("s2", StandbyState.Asynchronous, 0, 0), new("s3", StandbyState.Synchronous, 0, 0)]).State.ShouldBe(HealthLevel.Sound);
     }
 
     [Fact]
     public void A_cluster_without_a_synchronous_standby_raises_the_highest_alarm()
     {
-        Of().ShouldBe((Soundness.Faulty, true));
-        Of(StandbyState.Asynchronous).ShouldBe((Soundness.Faulty, true));
-        Of(StandbyState.CatchingUp).ShouldBe((Soundness.Faulty, true));
-        Of(StandbyState.Synchronous, StandbyState.Missing).ShouldBe((Soundness.Faulty, false));
-        Of(StandbyState.Synchronous, StandbyState.Asynchronous).ShouldBe((Soundness.Sound, false));
+        Of().ShouldBe((HealthLevel.Faulty, true));
+        Of(StandbyState.Asynchronous).ShouldBe((HealthLevel.Faulty, true));
+        Of(StandbyState.CatchingUp).ShouldBe((HealthLevel.Faulty, true));
+        Of(StandbyState.Synchronous, StandbyState.Missing).ShouldBe((HealthLevel.Faulty, false));
+        Of(StandbyState.Synchronous, StandbyState.Asynchronous).ShouldBe((HealthLevel.Sound, false));
 
-        static (Soundness, bool) Of(params StandbyState[] states)
+        static (HealthLevel, bool) Of(params StandbyState[] states)
         {
             var part = Standbys.Part([.. states.Select(state => new Standby("s", state, 0, 0))], needed: true);
             return (part.State, part.Grave);
@@ -104,8 +104,8 @@ public sealed class HealthRuleTests
     [Fact]
     public void While_nothing_can_be_written_the_standby_comes_first_and_other_advice_points_to_it()
     {
-        var (sound, cause) = (new HealthPart("磁盘", Soundness.Sound, "", ""), Standbys.Part([], needed: true));
-        var shown = Standbys.CauseFirst([sound, sound.Unless(true, Soundness.Faulty, "请重启程序。"), cause]);
+        var (sound, cause) = (new HealthPart("磁盘", HealthLevel.Sound, "", ""), Standbys.Part([], needed: true));
+        var shown = Standbys.CauseFirst([sound, sound.Unless(true, HealthLevel.Faulty, "请重启程序。"), cause]);
         shown.Select(part => part.Advice).ShouldBe([cause.Advice, null, "请先恢复数据库备库。恢复后如果仍有此项：请重启程序。"]);
     }
 
@@ -115,7 +115,7 @@ public sealed class HealthRuleTests
         var since = new DateTimeOffset(2026, 11, 17, 23, 6, 0, TimeSpan.Zero);
         var stop = new DatabaseStop(since, since.AddMinutes(5));
         var part = stop.PartAt(since.AddMinutes(14)).ShouldNotBeNull();
-        (part.State, part.Figure).ShouldBe((Soundness.Faulty, "约 5 分钟"));
+        (part.State, part.Figure).ShouldBe((HealthLevel.Faulty, "约 5 分钟"));
         part.Detail.ShouldContain("数据库自11月18日07:06至11月18日07:11不能写入");
         stop.PartAt(since.AddMinutes(15)).ShouldBeNull();
         stop.Explains(since.AddSeconds(-30), since.AddMinutes(6)).ShouldBeTrue();
@@ -123,5 +123,5 @@ public sealed class HealthRuleTests
     }
 
     [Fact]
-    public void A_standby_is_faulty_a_minute_behind() => Standbys.Part([new("s2", StandbyState.Asynchronous, 61, GB)]).State.ShouldBe(Soundness.Faulty);
+    public void A_standby_is_faulty_a_minute_behind() => Standbys.Part([new("s2", StandbyState.Asynchronous, 61, GB)]).State.ShouldBe(HealthLevel.Faulty);
 }

@@ -73,7 +73,7 @@ public abstract class SystemAlarmTests(HostFixture host) : MessageScenes(host)
     public async Task What_several_programs_see_is_one_alarm_and_one_that_vanishes_is_missed()
     {
         using var admin = await Host.As(Role.SystemAdministrator);
-        var broken = new HealthPart("打印机", Soundness.Faulty, "卡纸", "");
+        var broken = new HealthPart("打印机", HealthLevel.Faulty, "卡纸", "");
         await Report("w1", broken);
         await Minutes(1);
         await admin.Take($"/api/system-alarms/{(await Alarms(admin, "打印机")).Single().Id()}", "take").Done();
@@ -83,7 +83,7 @@ public abstract class SystemAlarmTests(HostFixture host) : MessageScenes(host)
         (alarm.Text("state"), alarm.Text("where")).ShouldBe(("raised", "w1、w2"));
         (await Forget("w1").Code()).ShouldBe("program-running");
 
-        Host.Clock.Advance(Pulse.Silent);
+        Host.Clock.Advance(ProcessHealth.Silent);
         await Report("w2");
         await Minutes(2);
         (await Alarms(admin, "程序 w")).Select(each => (each.Text("part"), each.Text("state"))).ShouldBe([("程序 w1", "raised")]);
@@ -92,7 +92,7 @@ public abstract class SystemAlarmTests(HostFixture host) : MessageScenes(host)
         await Forget("w1").Done();
         await Minutes(2);
         (await Alarms(admin, "程序 w")).Concat(await Alarms(admin, "打印机")).Select(each => each.Text("state")).ShouldBe(["over", "over"]);
-        Host.Clock.Advance(Pulse.Silent);
+        Host.Clock.Advance(ProcessHealth.Silent);
         await Forget("w2").Done();
 
         Task<HttpResponseMessage> Forget(string name) => admin.PostAsJsonAsync("/api/system-health/forget", new { id = $"named {name}" });
@@ -103,7 +103,7 @@ public abstract class SystemAlarmTests(HostFixture host) : MessageScenes(host)
     {
         using var admin = await Host.As(Role.SystemAdministrator);
         var (id, start) = (
-            Host.Services.GetRequiredService<Pulse>().Id,
+            Host.Services.GetRequiredService<ProcessHealth>().Id,
             DateTimeOffset.UnixEpoch.AddDays((Host.Clock.GetUtcNow() - DateTimeOffset.UnixEpoch).Days + 8)
         );
         await Minutes(1);
@@ -157,7 +157,7 @@ public abstract class SystemAlarmTests(HostFixture host) : MessageScenes(host)
     private static Task<JsonElement> Health(HttpClient admin) => admin.GetAsync("/api/system-health").Done();
 
     private Task<int> Run<TJob>()
-        where TJob : IRecurring =>
+        where TJob : IRecurringJob =>
         Host.InScope(async all =>
         {
             await all.GetRequiredService<TJob>().Run(default);
@@ -184,7 +184,7 @@ public abstract class SystemAlarmTests(HostFixture host) : MessageScenes(host)
     private Task<int> Report(string name, params HealthPart[] lasting)
     {
         var (id, now) = ($"named {name}", Host.Clock.GetUtcNow());
-        var report = new ProgramReport(id, name, Pulse.Version, now, now, lasting, []) { Roles = ["worker"], Lasting = lasting };
+        var report = new ProgramReport(id, name, ProcessHealth.Version, now, now, lasting, []) { Roles = ["worker"], Lasting = lasting };
         var text = JsonSerializer.Serialize(report, JsonSerializerOptions.Web);
         return Host.InScope(all =>
             all.GetRequiredService<PlatformDb>()

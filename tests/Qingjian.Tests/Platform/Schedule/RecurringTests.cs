@@ -17,7 +17,7 @@ public sealed class RecurringTests
     private readonly ConcurrentQueue<string> ran = [];
     private readonly TaskCompletionSource released = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    private class Job(RecurringTests test) : IRecurring
+    private class Job(RecurringTests test) : IRecurringJob
     {
         public async Task Run(CancellationToken ct)
         {
@@ -31,7 +31,7 @@ public sealed class RecurringTests
 
     private sealed class Last(RecurringTests test) : Job(test);
 
-    private sealed class CutOff(RecurringTests test) : IRecurring
+    private sealed class CutOff(RecurringTests test) : IRecurringJob
     {
         public Task Run(CancellationToken ct)
         {

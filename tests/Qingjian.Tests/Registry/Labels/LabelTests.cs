@@ -119,7 +119,7 @@ public abstract class LabelTests(HostFixture host)
     }
 
     private Task<bool> Run<TJob>()
-        where TJob : IRecurring =>
+        where TJob : IRecurringJob =>
         host.InScope(async services =>
         {
             await services.GetRequiredService<TJob>().Run(default);

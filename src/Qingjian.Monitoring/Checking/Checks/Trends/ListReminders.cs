@@ -68,7 +68,7 @@ internal static class ListReminders
         ["limitName"] = new("限值依据", 36),
         ["seenAt"] = new("企业查看时间") { EmptyText = "未查看" },
         ["seenBy"] = new("查看人", 12) { EmptyText = "未查看" },
-        ["exceeded"] = new("当日之后是否超标", r => r.Exceeded ? new Toned("超标", Tone.Bad) : new Toned("没有超标", Tone.Good), 15) { As = CellKind.State },
+        ["exceeded"] = new("当日之后是否超标", r => r.Exceeded ? new ColouredLabel("超标", Tone.Bad) : new ColouredLabel("没有超标", Tone.Good), 15) { As = CellKind.State },
     };
 
     public static void Map(RouteGroupBuilder reminders)

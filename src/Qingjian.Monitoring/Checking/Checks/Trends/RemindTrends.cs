@@ -20,7 +20,7 @@ internal sealed class RemindTrends(
     Rulebook book,
     LiveSignals live,
     TimeProvider clock
-) : IRecurring
+) : IRecurringJob
 {
     /// <summary>How often arrived hours are looked at.</summary>
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(10);

@@ -3,7 +3,7 @@ using Qingjian.Judgement;
 namespace Qingjian.Monitoring.Checking.Checks.Trends;
 
 /// <summary>苗头性问题提醒: what an enterprise was told before a limit was exceeded. Never changed, save for its receipt.</summary>
-internal sealed class TrendReminder : IScoped, IOfEnterprise, IVersioned
+internal sealed class TrendReminder : IDivisionScoped, IOfEnterprise, IVersioned
 {
     public required string Id { get; init; }
     public long Version { get; set; }

@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Devices.Meters.Controls;
 /// <summary>停限产核查: assesses each day of each enterprise under an order when the day is over, and for some days after again, because readings may come
 /// late.</summary>
 [Job("停限产逐日核查")]
-internal sealed class AssessOrders(MonitoringDb db, MeterPower power, Rulebook book, LiveSignals live) : IRecurring
+internal sealed class AssessOrders(MonitoringDb db, MeterPower power, Rulebook book, LiveSignals live) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan Again = TimeSpan.FromDays(5);

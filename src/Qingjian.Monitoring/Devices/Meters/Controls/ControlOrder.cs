@@ -72,7 +72,7 @@ internal sealed class ControlOrder : IVersioned
 }
 
 /// <summary>An enterprise under an order.</summary>
-internal sealed class ControlTarget : IScoped, IOfEnterprise, IVersioned
+internal sealed class ControlTarget : IDivisionScoped, IOfEnterprise, IVersioned
 {
     public required string Id { get; init; }
     public required string OrderId { get; init; }
@@ -95,7 +95,7 @@ internal sealed class ControlTarget : IScoped, IOfEnterprise, IVersioned
 }
 
 /// <summary>One Beijing day of one enterprise under an order.</summary>
-internal sealed class ControlDay : IScoped, IOfEnterprise
+internal sealed class ControlDay : IDivisionScoped, IOfEnterprise
 {
     public required string Id { get; init; }
     public required string TargetId { get; init; }

@@ -128,7 +128,7 @@ internal sealed class DraftTrial : IVersioned
 }
 
 /// <summary>One verdict that the draft would change.</summary>
-internal sealed class DraftDifference : IScoped, IOfEnterprise
+internal sealed class DraftDifference : IDivisionScoped, IOfEnterprise
 {
     public long Position { get; init; }
     public required string TrialId { get; init; }

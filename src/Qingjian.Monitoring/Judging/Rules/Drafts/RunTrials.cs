@@ -37,7 +37,7 @@ internal sealed class RunTrials(
     IClueTrial clues,
     TrialProgress progress,
     Workflow<RuleDraft> workflow
-) : IRecurring
+) : IRecurringJob
 {
     /// <summary>Differences listed one by one; beyond it they are only counted.</summary>
     internal const int MaxListed = 50_000;

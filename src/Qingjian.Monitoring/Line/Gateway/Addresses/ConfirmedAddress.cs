@@ -1,7 +1,7 @@
 namespace Qingjian.Monitoring.Line.Gateway.Addresses;
 
 /// <summary>An address an engineer has found to be a monitor's own.</summary>
-internal sealed class ConfirmedAddress : IScoped, IOfEnterprise
+internal sealed class ConfirmedAddress : IDivisionScoped, IOfEnterprise
 {
     public required string Id { get; init; }
     public required string Division { get; set; }

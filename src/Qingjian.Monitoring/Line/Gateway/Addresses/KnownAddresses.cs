@@ -11,7 +11,7 @@ namespace Qingjian.Monitoring.Line.Gateway.Addresses;
 /// from elsewhere is stored and answered like any other and marked 来源未核实, for MN and PW travel in clear and prove nothing.</summary>
 internal sealed class KnownAddresses(IOptions<GatewayOptions> options)
 {
-    private readonly IReadOnlyList<IPNetwork> trusted = [.. options.Value.TrustedNetworks.Select(Doorkeeper.NetworkOf)];
+    private readonly IReadOnlyList<IPNetwork> trusted = [.. options.Value.TrustedNetworks.Select(ConnectionLimits.NetworkOf)];
     private volatile FrozenDictionary<string, FrozenSet<IPAddress>> confirmed = FrozenDictionary<string, FrozenSet<IPAddress>>.Empty;
     private long generation;
 

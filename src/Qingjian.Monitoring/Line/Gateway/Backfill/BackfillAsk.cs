@@ -1,7 +1,7 @@
 namespace Qingjian.Monitoring.Line.Gateway.Backfill;
 
 /// <summary>One request of the gateway for missing data, after its end. Never changed.</summary>
-internal sealed class BackfillAsk : IScoped, IOfEnterprise
+internal sealed class BackfillAsk : IDivisionScoped, IOfEnterprise
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -65,9 +65,9 @@ internal static class ListAsks
         ["result"] = new(
             "补数情况",
             a =>
-                a.Got >= a.Periods ? new Toned("全部补到", Tone.Good)
-                : a.Got > 0 ? new Toned("部分补到", Tone.Near)
-                : new Toned("未补到", Tone.Bad),
+                a.Got >= a.Periods ? new ColouredLabel("全部补到", Tone.Good)
+                : a.Got > 0 ? new ColouredLabel("部分补到", Tone.Near)
+                : new ColouredLabel("未补到", Tone.Bad),
             15
         )
         {

@@ -182,7 +182,7 @@ internal sealed class SetClocks(
 
 /// <summary>Looks for clocks that are off, and for requests that had to wait.</summary>
 [Job("数采仪对时检查")]
-internal sealed class WatchClocks(SetClocks clocks) : IRecurring
+internal sealed class WatchClocks(SetClocks clocks) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(1);
 

@@ -37,7 +37,7 @@ internal enum ConversationState
 }
 
 /// <summary>A command sent to a logger and all that was said.</summary>
-internal sealed class Conversation : IScoped, IOfEnterprise
+internal sealed class Conversation : IDivisionScoped, IOfEnterprise
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -4,7 +4,7 @@ using Qingjian.Monitoring.Contract;
 namespace Qingjian.Monitoring.Line.Gateway.Past;
 
 /// <summary>What one imported file says of one outlet. It is also the order to judge those days, and remembers how far that has come.</summary>
-internal sealed class ImportedSpan : IScoped, IOfEnterprise, IVersioned
+internal sealed class ImportedSpan : IDivisionScoped, IOfEnterprise, IVersioned
 {
     public required string OutletId { get; init; }
 

@@ -4,7 +4,7 @@ namespace Qingjian.Monitoring.Line.Gateway.Past;
 
 /// <summary>A period as earlier versions imported it, with one flag and without its file. It is shown where no <see cref="ImportedRow"/> lies over it, and
 /// never judged.</summary>
-internal sealed class PastReading : IScoped, IOfEnterprise
+internal sealed class PastReading : IDivisionScoped, IOfEnterprise
 {
     public required string OutletId { get; init; }
     public PeriodKind Kind { get; init; }

@@ -2,7 +2,7 @@ namespace Qingjian.Monitoring.Line.Gateway.Quarantine;
 
 /// <summary>Stores the packets that were held while the passwords of their loggers could not be read, once they can.</summary>
 [Job("密钥找回后补收报文")]
-internal sealed class ReleaseAfterKeyLoss(ReplayQuarantined replay, GatewayDb db, LiveSignals live) : IRecurring
+internal sealed class ReleaseAfterKeyLoss(ReplayQuarantined replay, GatewayDb db, LiveSignals live) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(5);
 

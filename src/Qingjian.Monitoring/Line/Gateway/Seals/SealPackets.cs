@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Line.Gateway.Seals;
 /// <summary>原始报文存证: once a minute the packets stored since enter the evidence log as roots over at most a thousand each.
 /// Changing, adding or taking away a packet afterwards no longer fits its root.</summary>
 [Job("原始报文存证")]
-internal sealed class SealPackets(IRawStore raw, GatewayDb db) : IRecurring
+internal sealed class SealPackets(IRawStore raw, GatewayDb db) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(1);
     private const int MaxPackets = 1000,

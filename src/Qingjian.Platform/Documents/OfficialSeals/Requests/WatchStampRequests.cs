@@ -20,7 +20,7 @@ internal sealed class WatchStampRequests(
     Workflow<Countersignature> signatures,
     StampRouting routing,
     PdfConverter converter
-) : IRecurring, IHandle<StampingChanged>
+) : IRecurringJob, IHandle<StampingChanged>
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(2);
     private const int ConvertedAhead = 20;

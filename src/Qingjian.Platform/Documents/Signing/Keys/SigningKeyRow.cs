@@ -35,7 +35,7 @@ public sealed record SigningKeyView(
 );
 
 /// <summary>A signing key. It is never deleted, because papers that it signed are recognised by its certificates.</summary>
-internal sealed class SigningKeyRow : IVersioned, IScoped
+internal sealed class SigningKeyRow : IVersioned, IDivisionScoped
 {
     public string Id { get; init; } = NewId.Make();
     public long Version { get; set; }

@@ -24,7 +24,7 @@ internal sealed class EarlierRows(PlatformDb db, MainDatabase store, IServicePro
     public async Task<bool> Run(CancellationToken ct)
     {
         var caughtUp = await CaughtUp(db, ct);
-        var tables = VouchedTable.All(scope).Where(table => !caughtUp.Contains(table.Name)).ToList();
+        var tables = TamperEvidentTable.All(scope).Where(table => !caughtUp.Contains(table.Name)).ToList();
         if (tables.Count == 0)
             return true;
         foreach (var table in tables)
@@ -35,7 +35,7 @@ internal sealed class EarlierRows(PlatformDb db, MainDatabase store, IServicePro
         return true;
     }
 
-    private async Task Enter(VouchedTable table, (string Owner, RowRecord Record)[] rows, CancellationToken ct)
+    private async Task Enter(TamperEvidentTable table, (string Owner, RowRecord Record)[] rows, CancellationToken ct)
     {
         var owners = rows.Select(row => row.Owner).Distinct().ToList();
         var beside = await db

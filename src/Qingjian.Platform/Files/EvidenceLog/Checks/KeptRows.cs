@@ -20,7 +20,7 @@ internal sealed class KeptRows(PlatformDb db, MainDatabase store, IServiceProvid
                 known[record.Row] = new(entry.ObjectId, (known.GetValueOrDefault(record.Row)?.Records ?? 0) + 1, record.Columns is null);
 
         var caughtUp = await EarlierRows.CaughtUp(db, ct);
-        foreach (var table in VouchedTable.All(scope))
+        foreach (var table in TamperEvidentTable.All(scope))
         {
             await foreach (var (owner, today) in table.Rows(store, ct))
             {

@@ -61,7 +61,7 @@ internal static class RequestIntegrityCheck
 
 /// <summary>Runs the checks that were asked for: they may take hours, and one that a restart cut off begins again.</summary>
 [Job("执行存证全面核验")]
-internal sealed class RunHouseChecks(PlatformDb db, CheckIntegrity installation, LocalEvidenceLog log, LiveSignals live) : IRecurring
+internal sealed class RunHouseChecks(PlatformDb db, CheckIntegrity installation, LocalEvidenceLog log, LiveSignals live) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(10);
 

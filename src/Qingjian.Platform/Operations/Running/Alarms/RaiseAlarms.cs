@@ -9,7 +9,7 @@ namespace Qingjian.Platform.Running.Alarms;
 /// <summary>Makes the alarms agree with the reports of all programs. Any program does it, since any other may be what is missing; all read the same
 /// reports, and one at a time.</summary>
 [Job("发出和解除系统告警", InEach = Node.AnyRole)]
-internal sealed class RaiseAlarms(PlatformDb db, Workflow<SystemAlarm> workflow, TellAlarm tell, Leases leases, Node node, SendMessages messages) : IRecurring
+internal sealed class RaiseAlarms(PlatformDb db, Workflow<SystemAlarm> workflow, TellAlarm tell, Leases leases, Node node, SendMessages messages) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(30);
 
@@ -24,7 +24,7 @@ internal sealed class RaiseAlarms(PlatformDb db, Workflow<SystemAlarm> workflow,
 
     private async Task Agree(CancellationToken ct)
     {
-        var reports = await Pulse.Stored(db, ct);
+        var reports = await ProcessHealth.Stored(db, ct);
         // After a long stop nothing is known until the first beat.
         if (reports.TrueForAll(report => report.IsSilent(db.Now)))
             return;

@@ -28,7 +28,7 @@ internal sealed class FailedSignIns(SignInDb db, Policies policies, Tallies tall
     /// <summary>The same for a failure in which no secret was tried: it does not count against the address.</summary>
     public async Task Record(Account? account, string name, string why)
     {
-        Mishaps.SignInFailed();
+        ErrorCounters.SignInFailed();
         if (await tallies.Add(new(TallyKind.Told, ""), db.Now + Window) > OneByOne)
             await Untold(account);
         else
@@ -38,7 +38,7 @@ internal sealed class FailedSignIns(SignInDb db, Policies policies, Tallies tall
     /// <summary>Counts a failure for the next sum.</summary>
     public Task Sum(Account? account)
     {
-        Mishaps.SignInFailed();
+        ErrorCounters.SignInFailed();
         return Untold(account);
     }
 

@@ -4,7 +4,7 @@ namespace Qingjian.Registry.People.SignIn;
 
 /// <summary>Writes the sums of failed sign-ins that got no record of their own, and forgets counts that have lapsed.</summary>
 [Job("汇总登录失败的次数")]
-internal sealed class SumFailedSignIns(SignInDb db, Tallies tallies, AuditTrail audit) : IRecurring
+internal sealed class SumFailedSignIns(SignInDb db, Tallies tallies, AuditTrail audit) : IRecurringJob
 {
     public async Task Run(CancellationToken ct)
     {

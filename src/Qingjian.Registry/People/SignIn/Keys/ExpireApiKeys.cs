@@ -2,7 +2,7 @@ namespace Qingjian.Registry.People.SignIn;
 
 /// <summary>Says on a key that its last day has passed. Its calls are refused from that moment, whenever this runs.</summary>
 [Job("结束到期的接口密钥")]
-internal sealed class ExpireApiKeys(RegistryDb db, Workflow<ApiKey> workflow) : IRecurring
+internal sealed class ExpireApiKeys(RegistryDb db, Workflow<ApiKey> workflow) : IRecurringJob
 {
     public async Task Run(CancellationToken ct)
     {

@@ -134,7 +134,7 @@ internal static class IdentityService
             UseCookies = false,
             PooledConnectionLifetime = TimeSpan.FromMinutes(5),
         };
-        return own.Authority.Length > 0 ? line : new OutwardLine(own.Networks).Guard(line, httpsOnly: true);
+        return own.Authority.Length > 0 ? line : new OutboundConnection(own.Networks).Guard(line, httpsOnly: true);
     }
 
     // The handler takes an unsigned token on the word of TLS alone, and one that was made out to others too (Core 3.1.3.7).

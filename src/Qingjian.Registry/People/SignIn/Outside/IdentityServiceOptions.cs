@@ -19,7 +19,7 @@ public sealed class IdentityServiceOptions
     public int Seconds { get; set; } = 10;
 
     /// <summary>Inner addresses and networks that a service typed on the page may have. Plain HTTP goes to these alone.</summary>
-    public string Networks { get; set; } = OutwardLine.PrivateNetworks;
+    public string Networks { get; set; } = OutboundConnection.PrivateNetworks;
 
     /// <summary>The form of the page 统一身份认证 as JSON. Only that page writes it.</summary>
     public string Stored { get; set; } = "";

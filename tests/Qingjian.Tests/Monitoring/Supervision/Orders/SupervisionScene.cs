@@ -266,7 +266,7 @@ public sealed class SupervisionScene
     }
 
     public async Task Run<TJob>()
-        where TJob : IRecurring
+        where TJob : IRecurringJob
     {
         await Host.InScope(async services =>
         {

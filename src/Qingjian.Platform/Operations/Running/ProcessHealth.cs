@@ -35,7 +35,7 @@ internal sealed record ProgramReport(
     /// <summary>The parts that are worth an alarm: faulty at two beats in a row, and not yet well at two in a row.</summary>
     public IReadOnlyList<HealthPart> Lasting { get; init; } = [];
 
-    public bool IsSilent(DateTimeOffset now) => At < now - Pulse.Silent;
+    public bool IsSilent(DateTimeOffset now) => At < now - ProcessHealth.Silent;
 
     /// <summary>The same as the beat that follows another.</summary>
     public ProgramReport After(ProgramReport? earlier)
@@ -49,18 +49,18 @@ internal sealed record ProgramReport(
         return this with { Lasting = [.. begun.Concat(fading).DistinctBy(part => part.Name)] };
     }
 
-    private IEnumerable<HealthPart> Faulty() => Parts.Where(part => part.State == Soundness.Faulty);
+    private IEnumerable<HealthPart> Faulty() => Parts.Where(part => part.State == HealthLevel.Faulty);
 }
 
 /// <summary>How this program is, and what the others last said of themselves.</summary>
-internal sealed class Pulse(
+internal sealed class ProcessHealth(
     MainDatabase database,
     Node node,
     Jobs jobs,
     IEnumerable<ITrafficSource> lines,
     IServiceScopeFactory scopes,
     TimeProvider clock,
-    ILogger<Pulse> log
+    ILogger<ProcessHealth> log
 )
 {
     public static readonly TimeSpan Silent = TimeSpan.FromMinutes(5);
@@ -100,7 +100,7 @@ internal sealed class Pulse(
             }
         if (broken > 0)
             parts.Add(
-                new(ProgramReport.Blind, Soundness.Faulty, $"{broken} 项查不了", "这些部分的状况现在不明。")
+                new(ProgramReport.Blind, HealthLevel.Faulty, $"{broken} 项查不了", "这些部分的状况现在不明。")
                 {
                     Advice = "请查看这个程序的日志，或者联系技术支持。",
                 }
@@ -173,7 +173,7 @@ internal sealed class Pulse(
 
 /// <summary>Writes down how this program is.</summary>
 [Job("记录运行状况", InEach = Node.AnyRole)]
-internal sealed class TellPulse(Pulse pulse, PlatformDb db) : IRecurring
+internal sealed class TellPulse(ProcessHealth processHealth, PlatformDb db) : IRecurringJob
 {
-    public Task Run(CancellationToken ct) => pulse.Tell(db, ct);
+    public Task Run(CancellationToken ct) => processHealth.Tell(db, ct);
 }

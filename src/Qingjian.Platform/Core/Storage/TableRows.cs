@@ -6,7 +6,7 @@ namespace Qingjian.Platform.Storage;
 /// <param name="Table">In PostgreSQL, as it is written in a statement.</param>
 /// <param name="Columns">Likewise. The first belongs to the key: rows are compared and written again in slices of it.</param>
 /// <param name="Rows">Reads them, as often as it is called. A value is a long, a double, a string, bytes or null.</param>
-public sealed record Cargo(string Table, IReadOnlyList<string> Columns, Func<IEnumerable<object?[]>> Rows)
+public sealed record TableRows(string Table, IReadOnlyList<string> Columns, Func<IEnumerable<object?[]>> Rows)
 {
     /// <summary>Which rows of the table these are, as a condition. Whatever else meets it is taken out.</summary>
     public string Scope { get; init; } = "true";
@@ -22,7 +22,7 @@ public sealed record Cargo(string Table, IReadOnlyList<string> Columns, Func<IEn
 }
 
 /// <summary>Carries rows to PostgreSQL, for a module that keeps some in files of its own.</summary>
-public interface ICarrier
+public interface ITableCopier
 {
     /// <summary>The session that fills the new database.</summary>
     NpgsqlConnection Target { get; }
@@ -35,7 +35,7 @@ public interface ICarrier
 
     /// <summary>Makes the table hold these rows, writing only slices that differ, and reads back what it wrote.</summary>
     /// <exception cref="UnfitStoreException">A value has no place there, or came back changed.</exception>
-    void Carry(Cargo cargo);
+    void Carry(TableRows tableRows);
 
     /// <summary>Runs statements in the new database.</summary>
     void Run(string sql);

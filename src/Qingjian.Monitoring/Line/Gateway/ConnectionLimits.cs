@@ -4,7 +4,7 @@ using System.Net;
 namespace Qingjian.Monitoring.Line.Gateway;
 
 /// <summary>Who may connect: so many in all and from one address, slowly after bad frames.</summary>
-internal sealed class Doorkeeper
+internal sealed class ConnectionLimits
 {
     private readonly GatewayOptions options;
     private readonly List<IPNetwork> carriers = [];
@@ -13,7 +13,7 @@ internal sealed class Doorkeeper
     private readonly ConcurrentDictionary<IPAddress, byte> registered = new();
     private int total;
 
-    public Doorkeeper(GatewayOptions options)
+    public ConnectionLimits(GatewayOptions options)
     {
         this.options = options;
         foreach (var network in options.CarrierNetworks)

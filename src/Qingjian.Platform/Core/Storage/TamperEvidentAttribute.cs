@@ -5,7 +5,7 @@ namespace Qingjian.Platform.Storage;
 /// <param name="ownerType">Kind of the object that a row belongs to, as in its acts, e.g. <c>inspection</c>.</param>
 /// <param name="ownerId">Name of the property that holds the id of that object.</param>
 [AttributeUsage(AttributeTargets.Class, Inherited = false)]
-public sealed class VouchedAttribute(string ownerType, string ownerId) : Attribute
+public sealed class TamperEvidentAttribute(string ownerType, string ownerId) : Attribute
 {
     /// <summary>Kind of the object that a row belongs to.</summary>
     public string OwnerType { get; } = ownerType;

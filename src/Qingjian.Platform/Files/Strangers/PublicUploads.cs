@@ -6,7 +6,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Strangers;
 
 /// <summary>The files that strangers uploaded: the only ones that are ever removed. The evidence log keeps that each came, and that it went.</summary>
-public sealed class StrangerFiles
+public sealed class PublicUploads
 {
     // A backup copies log and rows first and contents last, so a content outlasts its row by longer than any backup takes.
     private static readonly TimeSpan Outlasts = TimeSpan.FromDays(2);
@@ -15,7 +15,7 @@ public sealed class StrangerFiles
     private readonly MainDatabase database;
     private readonly PlatformDb db;
 
-    internal StrangerFiles(IServiceProvider scope) =>
+    internal PublicUploads(IServiceProvider scope) =>
         (this.scope, database, db) = (scope, scope.GetRequiredService<MainDatabase>(), scope.GetRequiredService<PlatformDb>());
 
     /// <summary>Bytes that were noted in this scope.</summary>

@@ -6,7 +6,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Live;
 
 /// <summary>The open lines of this process. It hands each signal to those whom it concerns, and asks the database once for all of them.</summary>
-internal sealed class LiveLines(LiveSignals signals, IServiceScopeFactory scopes, ILogger<LiveLines> log) : BackgroundService
+internal sealed class LiveConnections(LiveSignals signals, IServiceScopeFactory scopes, ILogger<LiveConnections> log) : BackgroundService
 {
     private const int MaxWaiting = 1000;
 
@@ -17,19 +17,19 @@ internal sealed class LiveLines(LiveSignals signals, IServiceScopeFactory scopes
     private static readonly TimeSpan LongestLookUp = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan CheckEvery = TimeSpan.FromSeconds(25);
 
-    private readonly ConcurrentDictionary<LiveLine, bool> lines = new();
+    private readonly ConcurrentDictionary<LiveConnection, bool> lines = new();
     private readonly ConcurrentDictionary<string, bool> paced = new();
     private readonly ConcurrentQueue<LiveSignals.Signal> waiting = new();
-    private readonly Bell raised = new(),
+    private readonly WakeSignal raised = new(),
         changed = new(),
         people = new();
 
     /// <summary>For the lines that open from now on. Proxies cut a line that is silent for a minute.</summary>
     public TimeSpan HeartbeatEvery { get; set; } = TimeSpan.FromSeconds(25);
 
-    public void Add(LiveLine line) => lines[line] = true;
+    public void Add(LiveConnection line) => lines[line] = true;
 
-    public void Remove(LiveLine line) => lines.TryRemove(line, out _);
+    public void Remove(LiveConnection line) => lines.TryRemove(line, out _);
 
     public override Task StartAsync(CancellationToken ct)
     {
@@ -45,11 +45,11 @@ internal sealed class LiveLines(LiveSignals signals, IServiceScopeFactory scopes
             Repeat(people, CheckEvery, Pace, () => Ask((services, limit) => Check([.. lines.Keys], services, limit), stoppingToken))
         );
 
-        async Task Repeat(Bell bell, TimeSpan longest, TimeSpan rest, Func<Task> work)
+        async Task Repeat(WakeSignal signal, TimeSpan longest, TimeSpan rest, Func<Task> work)
         {
             while (true)
             {
-                await bell.Wait(longest, stoppingToken);
+                await signal.Wait(longest, stoppingToken);
                 await work();
                 await Task.Delay(rest, stoppingToken);
             }
@@ -108,7 +108,7 @@ internal sealed class LiveLines(LiveSignals signals, IServiceScopeFactory scopes
         }
     }
 
-    private static async Task Check(List<LiveLine> some, IServiceProvider services, CancellationToken ct)
+    private static async Task Check(List<LiveConnection> some, IServiceProvider services, CancellationToken ct)
     {
         if (some.Count == 0)
             return;

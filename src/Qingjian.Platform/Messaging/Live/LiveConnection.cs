@@ -10,7 +10,7 @@ namespace Qingjian.Platform.Live;
 internal sealed record Look(string Topic, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyCollection<string>? Ids = null);
 
 /// <summary>What one open page has still to be told. Signals of one topic are merged, so a slow reader loses none and holds up nobody.</summary>
-internal sealed class LiveLine(Caller reader, string? session)
+internal sealed class LiveConnection(Caller reader, string? session)
 {
     /// <summary>Beyond so many things the signal stands for all of its topic.</summary>
     public const int MaxIds = 100;

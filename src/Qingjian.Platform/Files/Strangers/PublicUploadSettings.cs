@@ -7,7 +7,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Strangers;
 
 /// <summary>What people who are not signed in may upload (configuration section <c>PublicUploads</c>).</summary>
-public sealed class StrangerOptions
+public sealed class PublicUploadOptions
 {
     /// <summary>From one address in a Beijing day.</summary>
     public int AddressMegabytes { get; set; } = 300;
@@ -20,7 +20,7 @@ public sealed class StrangerOptions
 }
 
 /// <summary>公众上传 on the page 系统设置.</summary>
-internal static class StrangerSettings
+internal static class PublicUploadSettings
 {
     private const string Section = "PublicUploads";
     private const int MaxMegabytes = 1_000_000,
@@ -35,8 +35,8 @@ internal static class StrangerSettings
 
     public static void AddStrangers(this IServiceCollection services)
     {
-        services.AddOptions<StrangerOptions>().BindConfiguration(Section);
-        services.AddSetting<StrangerOptions>(Group).AddSingleton<StrangerBudget>().AddScoped(scope => new StrangerFiles(scope));
+        services.AddOptions<PublicUploadOptions>().BindConfiguration(Section);
+        services.AddSetting<PublicUploadOptions>(Group).AddSingleton<PublicUploadBudget>().AddScoped(scope => new PublicUploads(scope));
     }
 
     public static void Map(IEndpointRouteBuilder app)
@@ -48,8 +48,8 @@ internal static class StrangerSettings
 
     private static async Task<Ok<View>> Show(
         SettingsStore settingsStore,
-        IOptions<StrangerOptions> options,
-        StrangerBudget budget,
+        IOptions<PublicUploadOptions> options,
+        PublicUploadBudget budget,
         MainDatabase database,
         CancellationToken ct
     )
@@ -72,9 +72,9 @@ internal static class StrangerSettings
         {
             Values =
             {
-                [$"{Section}:{nameof(StrangerOptions.AddressMegabytes)}"] = $"{choice.AddressMegabytes}",
-                [$"{Section}:{nameof(StrangerOptions.DailyMegabytes)}"] = $"{choice.DailyMegabytes}",
-                [$"{Section}:{nameof(StrangerOptions.DeclinedDays)}"] = $"{choice.DeclinedDays}",
+                [$"{Section}:{nameof(PublicUploadOptions.AddressMegabytes)}"] = $"{choice.AddressMegabytes}",
+                [$"{Section}:{nameof(PublicUploadOptions.DailyMegabytes)}"] = $"{choice.DailyMegabytes}",
+                [$"{Section}:{nameof(PublicUploadOptions.DeclinedDays)}"] = $"{choice.DeclinedDays}",
             },
         };
         return await settingsStore.Save(Group, change, ct);

@@ -5,16 +5,16 @@ namespace Qingjian.Platform.Storage;
 
 /// <summary>Rings when a transaction on the house was committed, so that whoever tells its facts or takes its entries into the log looks at once
 /// and need not look all the time.</summary>
-internal sealed class CommitBell : DbTransactionInterceptor
+internal sealed class CommitSignal : DbTransactionInterceptor
 {
     /// <summary>For the teller of facts.</summary>
-    public Bell Facts { get; } = new();
+    public WakeSignal Facts { get; } = new();
 
     /// <summary>For the writer of the evidence log.</summary>
-    public Bell Evidence { get; } = new();
+    public WakeSignal Evidence { get; } = new();
 
     /// <summary>For the sender of outside messages.</summary>
-    public Bell Messages { get; } = new();
+    public WakeSignal Messages { get; } = new();
 
     /// <summary>After each commit of this program.</summary>
     public event Action? Own;
@@ -42,7 +42,7 @@ internal sealed class CommitBell : DbTransactionInterceptor
 }
 
 /// <summary>A bell with one listener. Rung while nobody listens, it is heard by the next wait; rung many times, once.</summary>
-internal sealed class Bell
+internal sealed class WakeSignal
 {
     private TaskCompletionSource next = New();
 

@@ -6,11 +6,11 @@ namespace Qingjian.Platform.Storage;
 
 /// <summary>The open lines to one PostgreSQL server, so that they can be cut from our side. The driver has no way to do it: it cancels by asking the server,
 /// so on one that has fallen silent a command waits out its time limit and that of the cancelling, and a command without a limit waits for ever.</summary>
-internal sealed class PostgresLines
+internal sealed class PostgresConnections
 {
     private const string Connector = "Npgsql.Internal.NpgsqlConnector, Npgsql";
 
-    private readonly ConditionalWeakTable<Socket, PostgresLines> sockets = [];
+    private readonly ConditionalWeakTable<Socket, PostgresConnections> sockets = [];
 
     /// <param name="connection">Just opened. Its line is forgotten by itself once it is closed.</param>
     public void Add(NpgsqlConnection connection) => sockets.TryAdd(SocketOf(ConnectorOf(connection)), this);

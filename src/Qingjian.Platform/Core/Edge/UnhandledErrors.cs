@@ -8,7 +8,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Edge;
 
 /// <summary>The one place where exceptions meet HTTP: a number and a sentence to the person, the detail to the log.</summary>
-internal sealed class Breakage(ILogger<Breakage> log) : IExceptionHandler
+internal sealed class UnhandledErrors(ILogger<UnhandledErrors> log) : IExceptionHandler
 {
     private const int KeyInSqlite = 1555,
         UniqueInSqlite = 2067;

@@ -5,7 +5,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Strangers;
 
 /// <summary>Counts the bytes that strangers upload in a day, by address and in all. The counts lie in the database, so all processes share them.</summary>
-internal sealed class StrangerBudget(MainDatabase database, IOptions<StrangerOptions> options, TimeProvider clock)
+internal sealed class PublicUploadBudget(MainDatabase database, IOptions<PublicUploadOptions> options, TimeProvider clock)
 {
     private const string All = "all";
 

@@ -4,7 +4,7 @@ using Npgsql;
 namespace Qingjian.Platform.Measuring;
 
 /// <summary>What went wrong in this process since its start, counted for the metrics.</summary>
-public static class Mishaps
+public static class ErrorCounters
 {
     private const int Constraint = 19;
     private static long signIns,

@@ -6,9 +6,9 @@ using Qingjian.Platform.Secrets;
 
 namespace Qingjian.Platform.Storage;
 
-/// <summary>The table of a type that bears <see cref="VouchedAttribute"/>. Digests are taken of values as they lie in the store, so a later build that
+/// <summary>The table of a type that bears <see cref="TamperEvidentAttribute"/>. Digests are taken of values as they lie in the store, so a later build that
 /// would word a column otherwise still finds it whole. Of an encrypted column the clear value counts, so a new key changes no digest.</summary>
-internal sealed class VouchedTable(IEntityType type, VouchedAttribute vouched)
+internal sealed class TamperEvidentTable(IEntityType type, TamperEvidentAttribute vouched)
 {
     public string Name => type.GetTableName()!;
     public string OwnerType => vouched.OwnerType;
@@ -18,11 +18,11 @@ internal sealed class VouchedTable(IEntityType type, VouchedAttribute vouched)
         type.GetProperties().Where(column => column.Name is not (nameof(IVersioned.Version) or nameof(IOfEnterprise.EnterpriseId)));
 
     /// <summary>Null for a type that is not vouched for.</summary>
-    public static VouchedTable? Of(IEntityType type) => type.ClrType.GetCustomAttribute<VouchedAttribute>() is { } vouched ? new(type, vouched) : null;
+    public static TamperEvidentTable? Of(IEntityType type) => type.ClrType.GetCustomAttribute<TamperEvidentAttribute>() is { } vouched ? new(type, vouched) : null;
 
     /// <summary>Those of all modules.</summary>
-    public static List<VouchedTable> All(IServiceProvider scope) =>
-        [.. scope.GetServices<TablesOf>().SelectMany(tables => tables.Learn(scope).GetEntityTypes()).Select(Of).OfType<VouchedTable>()];
+    public static List<TamperEvidentTable> All(IServiceProvider scope) =>
+        [.. scope.GetServices<TablesOf>().SelectMany(tables => tables.Learn(scope).GetEntityTypes()).Select(Of).OfType<TamperEvidentTable>()];
 
     /// <summary>What the pending change writes into a row; null when it is nothing that is vouched for. Of a changed row only the columns that are written
     /// count: an act must not vouch for what somebody altered in the others.</summary>

@@ -6,7 +6,7 @@ namespace Qingjian.Platform.Edge;
 /// <summary>The line to an address that somebody typed. It reaches the internet and the networks that the operator listed, and nothing else. A name is
 /// resolved once and the address that was checked is the one that is called, since the name may stand for another a moment later.</summary>
 /// <param name="networks">Inner addresses and networks that may be called, as <see cref="Networks"/> reads them.</param>
-public sealed class OutwardLine(string networks)
+public sealed class OutboundConnection(string networks)
 {
     /// <summary>The private networks, so neither the machine itself nor a link-local address.</summary>
     public const string PrivateNetworks = "10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,100.64.0.0/10,fc00::/7";
@@ -79,5 +79,5 @@ public sealed class OutwardLine(string networks)
     }
 }
 
-/// <summary>An <see cref="OutwardLine"/> may not call an address. The message is for people, and does not tell what the name stands for.</summary>
+/// <summary>An <see cref="OutboundConnection"/> may not call an address. The message is for people, and does not tell what the name stands for.</summary>
 public sealed class RefusedAddressException() : IOException("这个地址不在允许连接的范围内。内网的地址和不加密的连接，请运维人员先把它列入允许的网段");

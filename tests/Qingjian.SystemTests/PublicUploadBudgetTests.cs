@@ -9,7 +9,7 @@ namespace Qingjian.SystemTests;
 
 /// <summary>P13: strangers exhaust neither memory nor disk, and on a full disk people still sign in and are told.</summary>
 [Trait("run", "full")]
-public sealed class StrangerBudgetTests(ITestOutputHelper output)
+public sealed class PublicUploadBudgetTests(ITestOutputHelper output)
 {
     private const string Complaints = "/api/public/complaints";
     private static readonly byte[] Png = [0x89, 0x50, 0x4E, 0x47, 0x0D, 0x0A, 0x1A, 0x0A];

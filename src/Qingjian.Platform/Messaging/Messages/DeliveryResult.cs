@@ -5,7 +5,7 @@ namespace Qingjian.Platform.Messages;
 /// <param name="Pause">The receiver was asked too often and takes nothing for so long: this was no attempt.</param>
 /// <param name="Over">Not sent again by itself: it may have been taken, or the answer would be the same each time.</param>
 /// <param name="Reference">What names the message in later reports of the receiver; null when nothing does.</param>
-internal sealed record Reception(string? Fault, TimeSpan? Pause = null, bool Over = false, string? Reference = null)
+internal sealed record DeliveryResult(string? Fault, TimeSpan? Pause = null, bool Over = false, string? Reference = null)
 {
-    public static readonly Reception Taken = new((string?)null);
+    public static readonly DeliveryResult Taken = new((string?)null);
 }

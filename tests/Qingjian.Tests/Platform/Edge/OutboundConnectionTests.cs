@@ -7,7 +7,7 @@ using Xunit;
 namespace Qingjian.Tests.Platform.Edge;
 
 /// <summary>Resolver and connector are fakes: whatever the line decides, nothing is dialled.</summary>
-public sealed class OutwardLineTests
+public sealed class OutboundConnectionTests
 {
     private readonly List<string> dialled = [];
     private int lookUps;
@@ -64,13 +64,13 @@ public sealed class OutwardLineTests
     [Fact]
     public void A_guarded_handler_follows_no_redirect_and_asks_no_proxy()
     {
-        using var handler = new OutwardLine("").Guard(new(), httpsOnly: true);
+        using var handler = new OutboundConnection("").Guard(new(), httpsOnly: true);
         (handler.AllowAutoRedirect, handler.UseProxy).ShouldBe((false, false));
     }
 
     private async Task<Exception?> Call(string url, string networks, params string[] named)
     {
-        var line = new OutwardLine(networks)
+        var line = new OutboundConnection(networks)
         {
             Resolve = (_, _) =>
             {

@@ -4,7 +4,7 @@ namespace Qingjian.Platform.Storage;
 
 /// <summary>Holds some room on the disk of the data folder, and gives it up when the disk is full although the reserve was heeded: something else has filled
 /// it. The file has no name, so no backup meets it, and the room is free again when the program ends.</summary>
-internal sealed class Ballast(MainDatabase database, ILogger<Ballast> log) : BackgroundService
+internal sealed class DiskBallast(MainDatabase database, ILogger<DiskBallast> log) : BackgroundService
 {
     private static readonly TimeSpan Every = TimeSpan.FromSeconds(1);
     private FileStream? held;

@@ -9,7 +9,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Messages;
 
 /// <summary>Hands one message to one receiver and says what came of it. Only a stop breaks it off with an exception.</summary>
-internal sealed partial class Courier : IDisposable
+internal sealed partial class MessageSender : IDisposable
 {
     private static readonly TimeSpan UsualPause = TimeSpan.FromMinutes(1);
     public static readonly TimeSpan LongestPause = TimeSpan.FromHours(1);
@@ -25,7 +25,7 @@ internal sealed partial class Courier : IDisposable
     private readonly WeComApp weCom;
     private readonly HttpClient http;
 
-    public Courier(SecretBox box, IOptions<MessageOptions> options, TimeProvider clock, MachineClock machineClock, Certificates certificates, MailServer mail)
+    public MessageSender(SecretBox box, IOptions<MessageOptions> options, TimeProvider clock, MachineClock machineClock, Certificates certificates, MailServer mail)
     {
         (this.box, this.options, this.clock, this.machineClock, this.certificates, this.mail) = (box, options, clock, machineClock, certificates, mail);
         weCom = new(clock);
@@ -42,7 +42,7 @@ internal sealed partial class Courier : IDisposable
         http = new(new TextAnswers(handler, 4 << 20)) { Timeout = Timeout.InfiniteTimeSpan };
     }
 
-    public async Task<Reception> Deliver(MessageChannel channel, OutsideMessage message, CancellationToken ct)
+    public async Task<DeliveryResult> Deliver(MessageChannel channel, OutsideMessage message, CancellationToken ct)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
         limit.CancelAfter(TimeSpan.FromSeconds(options.Value.AnswerSeconds));
@@ -119,7 +119,7 @@ internal sealed partial class Courier : IDisposable
 
     private string Open(string? secret) => secret is null ? "" : box.Open(secret);
 
-    private async Task<Reception> Text(ChannelSettings settings, string token, OutsideMessage message, CancellationToken ct)
+    private async Task<DeliveryResult> Text(ChannelSettings settings, string token, OutsideMessage message, CancellationToken ct)
     {
         using var request = GatewayCall.Make(settings, token, message);
         using var answer = await http.SendAsync(request, ct);
@@ -130,7 +130,7 @@ internal sealed partial class Courier : IDisposable
         if (MessageChannel.MissingOf(ChannelKind.Sms, settings) is { } missing)
             return new($"不能确定对方是否收下，网关答复：{Short(said)}。{missing}", Over: true);
         return Says(settings.Success)
-            ? Reception.Taken with
+            ? DeliveryResult.Taken with
             {
                 Reference = said.Length > LongestReference ? said[..LongestReference] : said,
             }
@@ -140,7 +140,7 @@ internal sealed partial class Courier : IDisposable
     }
 
     // The codes of a service say more than its status, also with a status of refusal.
-    private async Task<Reception> Service(HttpRequestMessage call, Func<JsonElement, Reception?> read, CancellationToken ct, string who = "短信服务")
+    private async Task<DeliveryResult> Service(HttpRequestMessage call, Func<JsonElement, DeliveryResult?> read, CancellationToken ct, string who = "短信服务")
     {
         using var request = call;
         using var answer = await http.SendAsync(request, ct);
@@ -150,7 +150,7 @@ internal sealed partial class Courier : IDisposable
         return (json is null ? null : read(json.RootElement)) ?? Refused(answer, who) ?? new($"{who}没有说明是否收下，可能已经发出：{Short(said)}", Over: true);
     }
 
-    private async Task<Reception> Robot(MessageChannel channel, string token, string key, OutsideMessage message, CancellationToken ct)
+    private async Task<DeliveryResult> Robot(MessageChannel channel, string token, string key, OutsideMessage message, CancellationToken ct)
     {
         var now = clock.GetUtcNow();
         var url = channel.Settings.Url.Replace("{密钥}", Uri.EscapeDataString(token), StringComparison.Ordinal);
@@ -184,13 +184,13 @@ internal sealed partial class Courier : IDisposable
             return new($"机器人说发得太快：{Short(said)}", pause);
         if (Refused(answer, "机器人") is { } refused)
             return refused;
-        return codes.Contains(0) ? Reception.Taken
+        return codes.Contains(0) ? DeliveryResult.Taken
             : codes.Count == 0 ? new($"机器人没有说明是否收下，可能已经送达：{Short(said)}", Over: true)
             // -1 is "busy". Any other code names a fault of the address, the key, the keyword or the words, which stays until somebody mends it.
             : new($"机器人没有收下：{Short(said)}", Over: !codes.Contains(-1));
     }
 
-    private Reception? Refused(HttpResponseMessage answer, string who)
+    private DeliveryResult? Refused(HttpResponseMessage answer, string who)
     {
         var status = (int)answer.StatusCode;
         if (

@@ -4,7 +4,7 @@ using System.Threading.RateLimiting;
 namespace Qingjian.Platform.Edge;
 
 /// <summary>Holds back whoever floods an open endpoint. Each process counts for itself: this spares the house, nothing depends on it.</summary>
-public static class Flooding
+public static class RateLimits
 {
     /// <summary>Answers 429 beyond so many calls an hour from one address.</summary>
     /// <param name="endpoint">Endpoint.</param>

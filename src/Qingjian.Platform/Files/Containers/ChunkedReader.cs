@@ -1,7 +1,7 @@
 namespace Qingjian.Platform.Files.Containers;
 
 /// <summary>A file of any length read in small pieces. Whatever lies beyond its end is named as a cut file.</summary>
-internal sealed class Tape(Stream content)
+internal sealed class ChunkedReader(Stream content)
 {
     private readonly byte[] piece = new byte[1024];
 
