@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Monitoring.Line.Gateway.Backfill;
+using Qingjian.Monitoring.Ingestion.Gateway.Backfill;
 using Qingjian.Simulator.Loggers;
 using Qingjian.Vocabulary;
 using Link = Qingjian.Simulator.Loggers.Link;

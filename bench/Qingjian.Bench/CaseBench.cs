@@ -2,10 +2,10 @@ using System.Diagnostics;
 using System.Globalization;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Cases.Ordinary.Timing;
+using Qingjian.Cases.Ordinary.TimeLimits;
 using Qingjian.Matters;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Registry;
 using static Qingjian.Bench.Asking;
 

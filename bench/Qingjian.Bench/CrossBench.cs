@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters;
 using Qingjian.Matters.CrossChecks.Hits;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Bench;

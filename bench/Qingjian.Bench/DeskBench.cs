@@ -4,12 +4,12 @@ using System.Text;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring;
 using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Ingestion.Gateway.Raw;
+using Qingjian.Monitoring.Ingestion.Readings;
 using Qingjian.Monitoring.Judging.Marks;
-using Qingjian.Monitoring.Line.Gateway.Raw;
-using Qingjian.Monitoring.Line.Readings;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Bench;

@@ -5,9 +5,11 @@ using Microsoft.Extensions.DependencyInjection;
 using PdfSharp.Drawing;
 using PdfSharp.Pdf;
 using PdfSharp.Pdf.IO;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Documents.Papers;
+using Qingjian.Platform.Documents.Papers.Issuing;
+using Qingjian.Platform.Documents.Papers.Writing;
 using Qingjian.Platform.Files;
-using Qingjian.Platform.Papers;
 
 namespace Qingjian.Bench;
 

@@ -4,10 +4,10 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Bench.Whole;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Quality.Tallies;
+using Qingjian.Cases.Quality.Statistics;
 using Qingjian.Matters;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Registry;
 
 namespace Qingjian.Bench;

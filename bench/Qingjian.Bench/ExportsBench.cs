@@ -4,7 +4,7 @@ using System.Text;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring.Importing;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 
 namespace Qingjian.Bench;
 

@@ -5,9 +5,9 @@ using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Archiving;
 using Qingjian.Cases.Binding;
 using Qingjian.Matters;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Workflows;
 using Qingjian.Platform.Files;
-using Qingjian.Platform.Lives;
 using Qingjian.Registry;
 
 namespace Qingjian.Bench;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Bench;
 

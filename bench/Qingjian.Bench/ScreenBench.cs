@@ -2,8 +2,8 @@ using System.Diagnostics;
 using System.Globalization;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Monitoring.Line.Readings;
-using Qingjian.Platform.Access;
+using Qingjian.Monitoring.Ingestion.Readings;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Bench;

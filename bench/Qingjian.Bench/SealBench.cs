@@ -1,10 +1,14 @@
 using System.Diagnostics;
 using System.Globalization;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Ofd;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Signing;
-using Qingjian.Platform.Stamping;
+using Qingjian.Platform.Documents.Ofd;
+using Qingjian.Platform.Documents.Papers;
+using Qingjian.Platform.Documents.Papers.Issuing;
+using Qingjian.Platform.Documents.Papers.Writing;
+using Qingjian.Platform.Documents.Signing;
+using Qingjian.Platform.Documents.Signing.Formats;
+using Qingjian.Platform.Documents.Signing.Keys;
+using Qingjian.Platform.Documents.Stamping;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Bench;

@@ -4,9 +4,9 @@ using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Monitoring.Line.Readings;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
+using Qingjian.Monitoring.Ingestion.Readings;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Registry;
 using Qingjian.Vocabulary;
 

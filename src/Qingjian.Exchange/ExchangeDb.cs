@@ -1,6 +1,6 @@
 using Qingjian.Exchange.Batches;
-using Qingjian.Exchange.Entering;
 using Qingjian.Exchange.Forms;
+using Qingjian.Exchange.OutsideEntries;
 using Qingjian.Exchange.Parcels;
 using Qingjian.Exchange.Returns;
 

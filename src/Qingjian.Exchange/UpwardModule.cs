@@ -1,14 +1,14 @@
 using Qingjian.Exchange.Batches;
-using Qingjian.Exchange.Entering;
 using Qingjian.Exchange.Forms;
+using Qingjian.Exchange.OutsideEntries;
 using Qingjian.Exchange.Parcels;
 using Qingjian.Exchange.Receipts;
 using Qingjian.Exchange.Returns;
 using Qingjian.Platform;
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Undo;
-using Qingjian.Platform.Upward;
+using Qingjian.Platform.Core.Undo;
+using Qingjian.Platform.Files.EvidenceLog;
+using Qingjian.Platform.Messaging.Inbox;
+using Qingjian.Platform.Messaging.Upward;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Exchange;

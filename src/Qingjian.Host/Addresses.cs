@@ -1,5 +1,5 @@
 using System.Net;
-using Qingjian.Host.Phones;
+using Qingjian.Host.Tls;
 using Qingjian.Registry;
 
 namespace Qingjian.Host;

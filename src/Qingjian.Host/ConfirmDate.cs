@@ -1,5 +1,5 @@
 using Qingjian.Host.Backup;
-using Qingjian.Platform.Clocks;
+using Qingjian.Platform.Core.Clocks;
 
 namespace Qingjian.Host;
 

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Diagnostics.HealthChecks;
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Running;
+using Qingjian.Platform.Operations.Cluster;
+using Qingjian.Platform.Operations.Health;
 
 namespace Qingjian.Host;
 

@@ -1,6 +1,6 @@
 using Qingjian.Matters;
-using Qingjian.Monitoring;
 using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Judging;
 using Qingjian.Platform;
 
 namespace Qingjian.Host;

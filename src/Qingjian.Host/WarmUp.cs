@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using Qingjian.Platform;
-using Qingjian.Platform.Cluster;
+using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Host;
 

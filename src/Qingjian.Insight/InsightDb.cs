@@ -11,7 +11,7 @@ using Qingjian.Insight.Reports;
 using Qingjian.Insight.Sources;
 using Qingjian.Insight.Typical;
 using Qingjian.Insight.Yearly;
-using Qingjian.Platform.Masking;
+using Qingjian.Platform.Documents.Masking;
 
 namespace Qingjian.Insight;
 

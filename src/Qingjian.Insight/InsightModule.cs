@@ -19,13 +19,13 @@ using Qingjian.Insight.Sources;
 using Qingjian.Insight.Typical;
 using Qingjian.Insight.Yearly;
 using Qingjian.Matters.Contract;
-using Qingjian.Monitoring;
+using Qingjian.Monitoring.Judging;
 using Qingjian.Platform;
-using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Guide;
-using Qingjian.Platform.Messages;
-using Qingjian.Platform.Settings;
-using Qingjian.Platform.Upward;
+using Qingjian.Platform.Core.Datasets;
+using Qingjian.Platform.Core.Settings;
+using Qingjian.Platform.Messaging.Messages;
+using Qingjian.Platform.Messaging.Upward;
+using Qingjian.Platform.Operations.Guide;
 
 namespace Qingjian.Insight;
 

@@ -1,6 +1,6 @@
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Inquiry.Inspections;
-using Qingjian.Platform.Overview;
+using Qingjian.Platform.Core.Overview;
 
 namespace Qingjian.Matters;
 

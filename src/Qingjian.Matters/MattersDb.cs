@@ -4,7 +4,7 @@ using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Matters.Inquiry.ThirdParties;
-using Qingjian.Platform.Masking;
+using Qingjian.Platform.Documents.Masking;
 
 namespace Qingjian.Matters;
 

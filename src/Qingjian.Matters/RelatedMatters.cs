@@ -1,6 +1,6 @@
 using Qingjian.Matters.Complaints;
 using Qingjian.Matters.Rectification;
-using Qingjian.Platform.Search;
+using Qingjian.Platform.Core.Search;
 
 namespace Qingjian.Matters;
 

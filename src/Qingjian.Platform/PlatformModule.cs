@@ -1,39 +1,40 @@
 using Microsoft.EntityFrameworkCore.Metadata;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Assistant;
-using Qingjian.Platform.Audit;
-using Qingjian.Platform.Clocks;
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Corrections;
-using Qingjian.Platform.Duplicates;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Exports;
-using Qingjian.Platform.Facts;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Audit;
+using Qingjian.Platform.Core.Bulk;
+using Qingjian.Platform.Core.Clocks;
+using Qingjian.Platform.Core.Corrections;
+using Qingjian.Platform.Core.Duplicates;
+using Qingjian.Platform.Core.Events;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Search;
+using Qingjian.Platform.Core.Settings;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Documents.OfficialSeals;
+using Qingjian.Platform.Documents.PaperFonts;
+using Qingjian.Platform.Documents.Papers.Issuing;
+using Qingjian.Platform.Documents.Signing;
+using Qingjian.Platform.Documents.Stamping;
+using Qingjian.Platform.Documents.Submissions;
 using Qingjian.Platform.Files;
-using Qingjian.Platform.Guide;
-using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Many;
-using Qingjian.Platform.Media;
-using Qingjian.Platform.Messages;
-using Qingjian.Platform.OfficialSeals;
-using Qingjian.Platform.PaperFonts;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Running;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Search;
-using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Settings;
-using Qingjian.Platform.SettingsPage;
-using Qingjian.Platform.Signing;
-using Qingjian.Platform.Stamping;
-using Qingjian.Platform.Storage;
-using Qingjian.Platform.Strangers;
-using Qingjian.Platform.Submissions;
+using Qingjian.Platform.Files.EvidenceLog;
+using Qingjian.Platform.Files.EvidenceLog.Checks;
+using Qingjian.Platform.Files.Exports;
+using Qingjian.Platform.Files.Media;
+using Qingjian.Platform.Files.PublicUpload;
+using Qingjian.Platform.Messaging.Assistant;
+using Qingjian.Platform.Messaging.Inbox;
+using Qingjian.Platform.Messaging.Live;
+using Qingjian.Platform.Messaging.Messages;
+using Qingjian.Platform.Operations.Cluster;
+using Qingjian.Platform.Operations.Guide;
+using Qingjian.Platform.Operations.Health;
+using Qingjian.Platform.Operations.Schedule;
+using Qingjian.Platform.Operations.Secrets;
+using Qingjian.Platform.Operations.SettingsPage;
 
 namespace Qingjian.Platform;
 
@@ -66,7 +67,7 @@ public static class PlatformModule
         services.AddModuleDb<PlatformDb>("platform");
         services.AddScoped<CallerContext>();
         services.AddScoped<StoredInbox>().AddScoped<KeptInbox>().AddSingleton<OpenInboxEntries>().AddMatterSearch();
-        services.AddSingleton<Law.OwnLaw>();
+        services.AddSingleton<Core.Law.OwnLaw>();
         services.AddScoped(scope => new StepFeed(scope.GetRequiredService<PlatformDb>()));
         services.AddScoped(scope => new AuditTrail(scope.GetRequiredService<PlatformDb>()));
         services.AddScoped(scope => new FileStore(scope.GetRequiredService<PlatformDb>(), scope.GetRequiredService<MainDatabase>(), scope));
@@ -85,16 +86,16 @@ public static class PlatformModule
         services.AddScoped<IInboxSource, FontInbox>().AddRecurring<LookAtFonts>(LookAtFonts.Every);
         services.AddSingleton<MachineClock>().AddRecurring<AskDatabaseClock>(AskDatabaseClock.Every).AddClockHold();
         services.AddScoped<IInboxSource, JumpInbox>().AddScoped<IInboxSource, NumberCheckInbox>().AddScoped<IInboxSource, OldDuplicateInbox>();
-        services.AddScoped<WholeInbox>().AddSetting(Menu.MenuModule.Parts);
+        services.AddScoped<WholeInbox>().AddSetting(Core.Menu.MenuModule.Parts);
         services.AddSingleton<Dispatcher>();
         if (Background.Wanted)
             services.AddHostedService(all => all.GetRequiredService<Dispatcher>()).AddHostedService<DiskBallast>();
         services.AddSecrets();
         services.AddSigning(configuration);
         services.AddSettings().AddSettingsPage();
-        services.AddEvidenceLog().AddScoped<IKeptEvidence, Lives.KeptSteps>();
+        services.AddEvidenceLog().AddScoped<IKeptEvidence, Core.Workflows.KeptSteps>();
         services.AddMessages();
-        services.AddScoped(all => new Lives.StepProofs(
+        services.AddScoped(all => new Core.Workflows.StepProofs(
             all.GetRequiredService<PlatformDb>(),
             all.GetRequiredService<LocalEvidenceLog>(),
             all.GetRequiredService<Sequencer>()
@@ -168,11 +169,11 @@ public static class PlatformModule
         FileEndpoints.Map(app);
         LiveEndpoint.Map(app);
         InboxEndpoints.Map(app);
-        Menu.MenuModule.Map(app);
+        Core.Menu.MenuModule.Map(app);
         app.MapMatterSearch();
-        AuditDesk.AuditEndpoints.Map(app);
-        Overview.OverviewEndpoint.Map(app);
-        Overview.StagesEndpoint.Map(app);
+        Operations.AuditLog.AuditEndpoints.Map(app);
+        Core.Overview.OverviewEndpoint.Map(app);
+        Core.Overview.StagesEndpoint.Map(app);
         PendingEvents.Map(app);
         app.MapEvidenceLog();
         app.MapMessages();

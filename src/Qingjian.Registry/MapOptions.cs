@@ -1,5 +1,5 @@
 using System.ComponentModel.DataAnnotations;
-using Qingjian.Platform.Settings;
+using Qingjian.Platform.Core.Settings;
 
 namespace Qingjian.Registry;
 
@@ -24,12 +24,12 @@ public sealed class MapOptions : IValidatableObject
 
     /// <summary>Inner addresses and networks that a service typed on the page may have, with commas between them. By default the private networks, so
     /// never the machine itself or a link-local address.</summary>
-    public string Networks { get; set; } = Platform.Edge.OutboundConnection.PrivateNetworks;
+    public string Networks { get; set; } = Platform.Core.Http.OutboundConnection.PrivateNetworks;
 
     /// <inheritdoc/>
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext) =>
         Base.Select(map => map.Fault())
-            .Append(Platform.Edge.Networks.AreReadable(Networks) ? null : "Map:Networks 应为地址或者网段，用逗号隔开。")
+            .Append(Platform.Core.Http.Networks.AreReadable(Networks) ? null : "Map:Networks 应为地址或者网段，用逗号隔开。")
             .OfType<string>()
             .Select(fault => new ValidationResult(fault));
 }

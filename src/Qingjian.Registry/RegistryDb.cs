@@ -1,5 +1,5 @@
 using Qingjian.Registry.People;
-using Qingjian.Registry.People.SignIn;
+using Qingjian.Registry.People.SignIn.Keys;
 using Qingjian.Registry.Sources;
 using Monitor = Qingjian.Registry.Sources.Monitor;
 
@@ -112,7 +112,7 @@ internal sealed class RegistryDb(DbContextOptions<RegistryDb> options, CallerCon
             });
             layout.Property(l => l.Choices).AsJson();
         });
-        modelBuilder.Entity<Imports.WatchedFolder>().HasKey(f => new { f.Division, f.Kind });
+        modelBuilder.Entity<Imports.Files.WatchedFolder>().HasKey(f => new { f.Division, f.Kind });
         modelBuilder.Entity<ApiKey>().Property(key => key.Duties).AsJson();
         modelBuilder.Entity<Webhooks.Webhook>().Property(hook => hook.Kinds).AsJson();
         modelBuilder.Entity<Webhooks.WebhookDelivery>(delivery =>

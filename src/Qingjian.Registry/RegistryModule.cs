@@ -1,12 +1,12 @@
 using Microsoft.Extensions.Configuration;
 using Qingjian.Platform;
-using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Guide;
-using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Overview;
-using Qingjian.Platform.Settings;
-using Qingjian.Platform.Undo;
-using Qingjian.Platform.Upward;
+using Qingjian.Platform.Core.Datasets;
+using Qingjian.Platform.Core.Overview;
+using Qingjian.Platform.Core.Settings;
+using Qingjian.Platform.Core.Undo;
+using Qingjian.Platform.Messaging.Inbox;
+using Qingjian.Platform.Messaging.Upward;
+using Qingjian.Platform.Operations.Guide;
 using Qingjian.Registry.Cameras;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
@@ -17,6 +17,7 @@ using Qingjian.Registry.Entries;
 using Qingjian.Registry.Grids;
 using Qingjian.Registry.Home;
 using Qingjian.Registry.Imports;
+using Qingjian.Registry.Imports.Files;
 using Qingjian.Registry.Labels;
 using Qingjian.Registry.Law;
 using Qingjian.Registry.Listings;
@@ -116,7 +117,7 @@ public static class RegistryModule
             .AddScoped<IImportKind, OutletImport>()
             .AddScoped<IImportKind, MonitorImport>()
             .AddScoped<IImportKind, LimitImport>()
-            .AddScoped<Platform.Guide.IOpeningSource, MissingStandards>()
+            .AddScoped<Platform.Operations.Guide.IOpeningSource, MissingStandards>()
             .AddScoped<IImportKind, VehicleImport>()
             .AddScoped<VehicleImport>()
             .AddScoped<IImportKind, ZoneImport>()
@@ -127,7 +128,7 @@ public static class RegistryModule
             .AddScoped<CheckImport>()
             .AddScoped<TakeImport>()
             .AddScoped<ReadFiles>()
-            .AddScoped<Platform.Inbox.IInboxSource, WaitingFilesInbox>()
+            .AddScoped<Platform.Messaging.Inbox.IInboxSource, WaitingFilesInbox>()
             .AddSingleton<TakeImports>();
         services.AddOptions<ImportOptions>().Bind(configuration.GetSection("Imports"));
         services.AddRecurring<WatchFolders>(WatchFolders.Every);

@@ -2,12 +2,19 @@ using Microsoft.AspNetCore.Identity;
 using Microsoft.AspNetCore.Identity.EntityFrameworkCore;
 using Microsoft.Extensions.Configuration;
 using Qingjian.Platform;
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Messages;
+using Qingjian.Platform.Messaging.Inbox;
+using Qingjian.Platform.Messaging.Messages;
+using Qingjian.Platform.Operations.Cluster;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.People;
 using Qingjian.Registry.People.SignIn;
+using Qingjian.Registry.People.SignIn.Factors;
+using Qingjian.Registry.People.SignIn.Guessing;
+using Qingjian.Registry.People.SignIn.Keys;
+using Qingjian.Registry.People.SignIn.Office;
+using Qingjian.Registry.People.SignIn.Outside;
+using Qingjian.Registry.People.SignIn.Policy;
+using Qingjian.Registry.People.SignIn.Review;
 using Qingjian.Registry.Staffing;
 using Qingjian.Registry.Webhooks;
 
@@ -62,12 +69,12 @@ public static class SignInModule
             services.AddHostedService(all => all.GetRequiredService<KeyUse>());
         return services
             .AddScoped<Sessions>()
-            .AddScoped<Platform.Clocks.IClockHoldListener, EndFutureSessions>()
+            .AddScoped<Platform.Core.Clocks.IClockHoldListener, EndFutureSessions>()
             .AddScoped<IPostHolders, PostHolders>()
             .AddScoped<ISignedIn, SignedInPeople>()
-            .AddScoped<Platform.Corrections.ICorrectionLookups, CorrectionLookups>()
+            .AddScoped<Platform.Core.Corrections.ICorrectionLookups, CorrectionLookups>()
             .AddScoped<IEndedPosts, PostHolders>()
-            .AddScoped<Platform.OfficialSeals.IOfficials, People.Officials>()
+            .AddScoped<Platform.Documents.OfficialSeals.Seals.IOfficials, People.Officials>()
             .AddScoped<FindDoubtfulAccess>()
             .AddScoped<IInboxSource, LeaversInbox>()
             .AddScoped<Accounts>()
@@ -127,7 +134,7 @@ public static class SignInModule
     /// <summary>Whether the key of another system can be given the right to a call.</summary>
     /// <param name="call">Method and route, e.g. <c>POST /api/clues</c>.</param>
     /// <param name="asked">The duty of its endpoint.</param>
-    public static bool OpensToKeys(string call, Platform.Access.Permission asked) => KeyRights.Opens(call, asked);
+    public static bool OpensToKeys(string call, Platform.Core.Access.Permission asked) => KeyRights.Opens(call, asked);
 
     /// <summary>Whether an endpoint with this metadata refuses tokens, so that only a signed-in browser can call it.</summary>
     public static bool IsForBrowsers(IEnumerable<object> metadata) => metadata.OfType<Reauthentication>().LastOrDefault() == Reauthentication.Always;

@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
-using Qingjian.Monitoring.Line.Gateway.Raw;
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Storage;
+using Qingjian.Monitoring.Ingestion.Gateway.Raw;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Cluster;
 using Qingjian.SystemTests.Loggers;
 using Qingjian.SystemTests.Running;
 using Qingjian.Tests.Fixtures;

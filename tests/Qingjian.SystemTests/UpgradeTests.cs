@@ -5,7 +5,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using Qingjian.Host;
 using Qingjian.Host.Backup;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.SystemTests.Running;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Released;

@@ -2,6 +2,8 @@ using System.Diagnostics;
 using System.Globalization;
 using Qingjian.Bench.Detection.HeldOut;
 using Qingjian.Judgement;
+using Qingjian.Judgement.Patterns;
+using Qingjian.Judgement.Rules;
 
 namespace Qingjian.Bench.Detection;
 

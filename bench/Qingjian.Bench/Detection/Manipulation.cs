@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Patterns;
 
 namespace Qingjian.Bench.Detection;
 

@@ -1,4 +1,6 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Patterns;
+using Qingjian.Judgement.Patterns.Daily;
+using Qingjian.Judgement.Supervision;
 using Morning = Qingjian.Bench.Detection.MorningMonth.Morning;
 
 namespace Qingjian.Bench.Detection;

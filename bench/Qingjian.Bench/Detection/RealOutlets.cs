@@ -1,5 +1,5 @@
 using System.Globalization;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Patterns;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Bench.Detection;

@@ -1,8 +1,8 @@
 using System.Text;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Monitoring.Line.Gateway.Raw;
-using Qingjian.Monitoring.Line.Readings;
-using Qingjian.Monitoring.Line.Storage;
+using Qingjian.Monitoring.Ingestion.Gateway.Raw;
+using Qingjian.Monitoring.Ingestion.Readings;
+using Qingjian.Monitoring.Ingestion.Storage;
 
 namespace Qingjian.Bench.Nation;
 

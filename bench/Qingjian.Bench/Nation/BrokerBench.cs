@@ -1,6 +1,6 @@
 using System.Buffers;
 using System.Diagnostics;
-using Qingjian.Monitoring.Line.Gateway.Raw;
+using Qingjian.Monitoring.Ingestion.Gateway.Raw;
 using Qingjian.Simulator.Loggers;
 using RabbitMQ.Client;
 using RabbitMQ.Client.Events;

@@ -1,7 +1,7 @@
 using Npgsql;
-using Qingjian.Monitoring.Line.Gateway.Raw;
-using Qingjian.Monitoring.Line.Readings;
-using Qingjian.Platform.Storage;
+using Qingjian.Monitoring.Ingestion.Gateway.Raw;
+using Qingjian.Monitoring.Ingestion.Readings;
+using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Bench.Nation;
 

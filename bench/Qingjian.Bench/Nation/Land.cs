@@ -3,15 +3,15 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring;
 using Qingjian.Monitoring.Checking.AlarmConditions;
+using Qingjian.Monitoring.Ingestion.Clustering;
+using Qingjian.Monitoring.Ingestion.Gateway.Raw;
+using Qingjian.Monitoring.Ingestion.Readings;
+using Qingjian.Monitoring.Ingestion.Storage;
 using Qingjian.Monitoring.Judging.Exceedance;
-using Qingjian.Monitoring.Line.Gateway.Raw;
-using Qingjian.Monitoring.Line.Readings;
-using Qingjian.Monitoring.Line.Sharing;
-using Qingjian.Monitoring.Line.Storage;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Facts;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Events;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Bench.Nation;
 
@@ -98,7 +98,7 @@ internal sealed class Land(CrowdInstallation front, IReadOnlyList<CrowdInstallat
     public async Task<(long Hours, int FactsWaiting)> SoFar()
     {
         await using var scope = front.Services.GetRequiredService<IServiceScopeFactory>().AsSystem();
-        var (db, hour) = (scope.ServiceProvider.GetRequiredService<PlatformDb>(), (int)Judgement.LimitPeriod.Hour);
+        var (db, hour) = (scope.ServiceProvider.GetRequiredService<PlatformDb>(), (int)Judgement.Limits.LimitPeriod.Hour);
         var hours = await db.Database.SqlQuery<long>($"""SELECT count(*) AS "Value" FROM monitoring_judged WHERE period = {hour}""").SingleAsync();
         return (hours, await db.Outbox.CountAsync(row => row.ToldAt == null));
     }
@@ -108,7 +108,7 @@ internal sealed class Land(CrowdInstallation front, IReadOnlyList<CrowdInstallat
     {
         await using var scope = front.Services.GetRequiredService<IServiceScopeFactory>().AsSystem();
         var db = scope.ServiceProvider.GetRequiredService<MonitoringDb>();
-        var hours = await new JudgedRows(db).Read(Judgement.LimitPeriod.Hour, null, 0, int.MaxValue, default);
+        var hours = await new JudgedRows(db).Read(Judgement.Limits.LimitPeriod.Hour, null, 0, int.MaxValue, default);
         return (hours.Count, await db.Orders.CountAsync(), await db.Set<AlarmStanding>().CountAsync());
     }
 

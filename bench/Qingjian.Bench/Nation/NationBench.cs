@@ -1,10 +1,10 @@
 using System.Diagnostics;
 using System.Globalization;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Monitoring.Line.Gateway;
-using Qingjian.Monitoring.Line.Gateway.Raw;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Schedule;
+using Qingjian.Monitoring.Ingestion.Gateway;
+using Qingjian.Monitoring.Ingestion.Gateway.Raw;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Operations.Schedule;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Bench.Nation;

@@ -1,5 +1,5 @@
 using Microsoft.Extensions.Options;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 using static Qingjian.Bench.Whole.Copies;
 
 namespace Qingjian.Bench.Whole;

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 
 namespace Qingjian.Bench.Whole;
 

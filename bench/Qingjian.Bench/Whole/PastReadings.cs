@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Monitoring.Line.Readings;
-using Qingjian.Monitoring.Line.Storage;
-using Qingjian.Platform.Storage;
+using Qingjian.Monitoring.Ingestion.Readings;
+using Qingjian.Monitoring.Ingestion.Storage;
+using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Bench.Whole;
 

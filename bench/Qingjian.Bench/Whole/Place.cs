@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Simulator.Plants;
 using Qingjian.Vocabulary;
 

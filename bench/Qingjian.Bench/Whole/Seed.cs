@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.OfficialSeals;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Documents.OfficialSeals.Signatures;
 using Qingjian.Registry;
 using Qingjian.Simulator.Loggers;
 using Qingjian.Simulator.People;

@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Registry;
 using Qingjian.Vocabulary;
 

@@ -1,5 +1,5 @@
 using Qingjian.Ambient.Episodes.Plan;
-using Qingjian.Platform.Messages;
+using Qingjian.Platform.Messaging.Messages;
 
 namespace Qingjian.Ambient.Episodes;
 

@@ -1,6 +1,6 @@
 using Qingjian.Ambient.Episodes.Plan;
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Messages;
+using Qingjian.Platform.Files.EvidenceLog;
+using Qingjian.Platform.Messaging.Messages;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Ambient.Episodes;

@@ -1,5 +1,5 @@
 using Qingjian.Ambient.Contract;
-using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Ambient.Forecasts;
 

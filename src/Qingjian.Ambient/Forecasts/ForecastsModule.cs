@@ -1,7 +1,7 @@
-using Qingjian.Platform.Datasets;
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Law;
-using Qingjian.Platform.Undo;
+using Qingjian.Platform.Core.Datasets;
+using Qingjian.Platform.Core.Law;
+using Qingjian.Platform.Core.Undo;
+using Qingjian.Platform.Files.EvidenceLog;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Ambient.Forecasts;

@@ -1,4 +1,4 @@
-using Qingjian.Platform.Law;
+using Qingjian.Platform.Core.Law;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Ambient.Forecasts;

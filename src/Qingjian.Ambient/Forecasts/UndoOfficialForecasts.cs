@@ -1,5 +1,5 @@
-using Qingjian.Platform.Law;
-using Qingjian.Platform.Undo;
+using Qingjian.Platform.Core.Law;
+using Qingjian.Platform.Core.Undo;
 
 namespace Qingjian.Ambient.Forecasts;
 

@@ -1,8 +1,8 @@
 using Qingjian.Ambient.Laboratories.Records;
 using Qingjian.Ambient.Laboratories.Stations;
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Datasets;
-using Qingjian.Platform.EvidenceLog;
+using Qingjian.Platform.Core.Datasets;
+using Qingjian.Platform.Files.EvidenceLog;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Ambient.Laboratories;

@@ -1,6 +1,6 @@
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Sites;
-using Qingjian.Platform.Law;
+using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Ambient.Release;
 

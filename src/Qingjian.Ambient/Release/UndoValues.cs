@@ -1,6 +1,6 @@
 using Qingjian.Ambient.Sites;
 using Qingjian.Ambient.Tracing;
-using Qingjian.Platform.Undo;
+using Qingjian.Platform.Core.Undo;
 
 namespace Qingjian.Ambient.Release;
 

@@ -1,5 +1,5 @@
 using Qingjian.Ambient.Contract;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Ambient.Sites;
 

@@ -1,5 +1,5 @@
 using Qingjian.Ambient.Contract;
-using Qingjian.Platform.Law;
+using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Ambient.Sites;
 

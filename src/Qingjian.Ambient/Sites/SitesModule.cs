@@ -1,7 +1,7 @@
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Standards;
-using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Undo;
+using Qingjian.Platform.Core.Datasets;
+using Qingjian.Platform.Core.Undo;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Ambient.Sites;

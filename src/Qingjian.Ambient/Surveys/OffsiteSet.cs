@@ -1,4 +1,4 @@
-using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Ambient.Surveys;
 

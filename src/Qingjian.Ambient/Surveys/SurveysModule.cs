@@ -1,5 +1,5 @@
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Core.Datasets;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Ambient.Surveys;

@@ -1,6 +1,6 @@
 using Qingjian.Matters.Contract;
 using static Qingjian.Ambient.Tracing.TraceState;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Ambient.Tracing;
 

@@ -1,5 +1,5 @@
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Ambient.Tracing;
 

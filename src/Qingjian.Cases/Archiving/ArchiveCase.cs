@@ -1,7 +1,8 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Accounts;
-using Qingjian.Cases.Ordinary.Beside;
-using Qingjian.Platform.OfficialSeals;
+using Qingjian.Cases.Ordinary.ClosingStage;
+using Qingjian.Cases.Ordinary.SubProcedures;
+using Qingjian.Platform.Documents.OfficialSeals.Seals;
 
 namespace Qingjian.Cases.Archiving;
 

@@ -1,4 +1,4 @@
-using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.ClosingStage;
 
 namespace Qingjian.Cases.Archiving;
 

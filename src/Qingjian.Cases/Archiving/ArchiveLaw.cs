@@ -1,5 +1,6 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Law;
+using Qingjian.Cases.Ordinary.ClosingStage;
+using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Cases.Archiving;
 

@@ -1,4 +1,4 @@
-using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.ClosingStage;
 using Qingjian.Evidence.Bundles;
 
 namespace Qingjian.Cases.Archiving;

@@ -1,5 +1,5 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Summary;
+using Qingjian.Cases.SpotPenalties;
 
 namespace Qingjian.Cases.Archiving;
 

@@ -1,5 +1,5 @@
 using Qingjian.Cases.Binding;
-using Qingjian.Platform.OfficialSeals;
+using Qingjian.Platform.Documents.OfficialSeals;
 
 namespace Qingjian.Cases.Archiving;
 

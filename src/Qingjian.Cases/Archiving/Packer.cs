@@ -3,8 +3,8 @@ using Qingjian.Cases.Ordinary;
 using Qingjian.Evidence.Bundles;
 using Qingjian.Evidence.Entries;
 using Qingjian.Evidence.Verification;
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.OfficialSeals;
+using Qingjian.Platform.Documents.OfficialSeals;
+using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Cases.Archiving;
 

@@ -1,7 +1,7 @@
 using Qingjian.Cases.Binding;
 using Qingjian.Evidence.Bundles;
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Signing;
+using Qingjian.Platform.Documents.Signing.Formats;
+using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Cases.Archiving;
 

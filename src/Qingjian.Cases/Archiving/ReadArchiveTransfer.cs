@@ -1,6 +1,6 @@
 using System.IO.Compression;
-using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Audit;
+using Qingjian.Cases.Ordinary.ClosingStage;
+using Qingjian.Platform.Core.Audit;
 
 namespace Qingjian.Cases.Archiving;
 

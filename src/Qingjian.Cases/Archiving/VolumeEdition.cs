@@ -1,5 +1,5 @@
 using Qingjian.Cases.Binding;
-using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.ClosingStage;
 
 namespace Qingjian.Cases.Archiving;
 

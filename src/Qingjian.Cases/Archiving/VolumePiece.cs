@@ -1,5 +1,5 @@
 using Qingjian.Cases.Binding;
-using Qingjian.Platform.EvidenceLog;
+using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Cases.Archiving;
 

@@ -1,4 +1,6 @@
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.ClosingStage;
+using Qingjian.Cases.Ordinary.Officers;
 
 namespace Qingjian.Cases.Archiving;
 

@@ -1,7 +1,6 @@
-using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Accounts;
-using Qingjian.Cases.Ordinary.Beside;
 using Qingjian.Cases.Ordinary.SiteOrders;
+using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Archiving;
 

@@ -1,8 +1,11 @@
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.NoticeStage;
+using Qingjian.Cases.Ordinary.Parties;
+using Qingjian.Judgement.Causes;
 using Qingjian.Matters.Drafting;
 using Qingjian.Matters.Drafting.Checking;
 using Qingjian.Matters.Handbook;
-using Qingjian.Platform.Assistant;
+using Qingjian.Platform.Messaging.Assistant;
 
 namespace Qingjian.Cases.Assistant;
 

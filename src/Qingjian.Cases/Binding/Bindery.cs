@@ -1,7 +1,7 @@
 using System.IO.Compression;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Matters.Inquiry.Inspections;
-using Qingjian.Platform.EvidenceLog;
+using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Cases.Binding;
 

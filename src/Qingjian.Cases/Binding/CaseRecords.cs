@@ -1,5 +1,7 @@
 using Qingjian.Cases.Ordinary;
-using static Qingjian.Platform.Papers.Passages;
+using Qingjian.Cases.Ordinary.ClosingStage;
+using Qingjian.Platform.Documents.Papers.Writing;
+using static Qingjian.Platform.Documents.Papers.Passages;
 
 namespace Qingjian.Cases.Binding;
 

@@ -4,8 +4,9 @@ using Qingjian.Matters.Assistance;
 using Qingjian.Matters.Contract;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Samples;
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.OfficialSeals;
+using Qingjian.Platform.Documents.OfficialSeals.Signatures;
+using Qingjian.Platform.Documents.Papers.Writing;
+using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Cases.Binding;
 

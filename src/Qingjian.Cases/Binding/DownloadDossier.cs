@@ -1,5 +1,5 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Audit;
+using Qingjian.Platform.Core.Audit;
 
 namespace Qingjian.Cases.Binding;
 

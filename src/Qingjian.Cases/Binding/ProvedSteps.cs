@@ -1,4 +1,5 @@
 using Qingjian.Cases.Ordinary;
+using Qingjian.Platform.Documents.Papers.Writing;
 
 namespace Qingjian.Cases.Binding;
 

@@ -1,5 +1,6 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Ordinary.Choosing;
+using Qingjian.Cases.Ordinary.CauseSelection;
+using Qingjian.Judgement.Causes;
 
 namespace Qingjian.Cases.Catalogue;
 

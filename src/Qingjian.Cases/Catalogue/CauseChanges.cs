@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Causes;
+
 namespace Qingjian.Cases.Catalogue;
 
 /// <summary>One thing that two versions of a cause say differently.</summary>

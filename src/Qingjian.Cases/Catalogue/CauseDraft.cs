@@ -1,4 +1,5 @@
-using Qingjian.Platform.Law;
+using Qingjian.Judgement.Causes;
+using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Cases.Catalogue;
 

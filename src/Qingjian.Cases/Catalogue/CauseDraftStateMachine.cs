@@ -1,6 +1,6 @@
 using Qingjian.Matters.Handbook;
 using static Qingjian.Cases.Catalogue.CauseDraftState;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Cases.Catalogue;
 

@@ -1,4 +1,5 @@
-using Qingjian.Cases.Ordinary.Proving;
+using Qingjian.Cases.Ordinary.Proof;
+using Qingjian.Judgement.Causes;
 using Qingjian.Matters.Handbook;
 
 namespace Qingjian.Cases.Catalogue;

@@ -1,3 +1,4 @@
+using Qingjian.Judgement.Causes;
 using Qingjian.Matters.Handbook;
 
 namespace Qingjian.Cases.Catalogue;

@@ -1,4 +1,5 @@
-using Qingjian.Cases.Ordinary.Choosing;
+using Qingjian.Cases.Ordinary.CauseSelection;
+using Qingjian.Judgement.Causes;
 using Qingjian.Matters.Handbook;
 
 namespace Qingjian.Cases.Catalogue;

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
-using Qingjian.Platform.Law;
+using Qingjian.Judgement.Causes;
+using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Cases.Catalogue;
 

@@ -1,5 +1,7 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Inbox;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Judgement.Causes;
+using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Cases.Catalogue;
 

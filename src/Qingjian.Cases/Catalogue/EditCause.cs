@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Causes;
+
 namespace Qingjian.Cases.Catalogue;
 
 /// <summary>What the form of a draft asks while somebody types. An unfinished cause is saved too; its faults only keep it from being sent.</summary>

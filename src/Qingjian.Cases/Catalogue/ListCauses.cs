@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Causes;
+
 namespace Qingjian.Cases.Catalogue;
 
 /// <summary>案由库: every cause, and those that are still being written.</summary>

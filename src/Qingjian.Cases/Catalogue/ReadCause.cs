@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Causes;
+
 namespace Qingjian.Cases.Catalogue;
 
 /// <summary>The page of one cause: one of its versions, held against the texts.</summary>

@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Causes;
+
 namespace Qingjian.Cases.Catalogue;
 
 /// <summary>Offers what the words that a lawyer selected in an article say. It only fills the form, which he reads before he sends it.</summary>

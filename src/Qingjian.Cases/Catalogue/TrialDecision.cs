@@ -1,6 +1,9 @@
 using Qingjian.Cases.Guide;
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.FilingStage;
+using Qingjian.Cases.Ordinary.Law;
 using Qingjian.Cases.Ordinary.Papers;
+using Qingjian.Judgement.Causes;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Handbook;
 

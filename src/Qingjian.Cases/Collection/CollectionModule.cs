@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Accounts;
 using Qingjian.Cases.Ordinary.Approving;
 using Qingjian.Registry.Contract.Imports;
 using static Qingjian.Cases.Ordinary.CaseState;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Cases.Collection;
 

@@ -1,7 +1,8 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Accounts;
+using Qingjian.Judgement.Deadlines;
 using static Qingjian.Cases.Ordinary.Papers.CaseText;
-using static Qingjian.Platform.Papers.Passages;
+using static Qingjian.Platform.Documents.Papers.Passages;
 
 namespace Qingjian.Cases.Collection;
 

@@ -1,4 +1,5 @@
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Accounts;
 
 namespace Qingjian.Cases.Collection;
 

@@ -1,6 +1,7 @@
 using Qingjian.Cases.Collection.Ledger;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Accounts;
+using Qingjian.Cases.Ordinary.ClosingStage;
 
 namespace Qingjian.Cases.Collection;
 

@@ -1,5 +1,7 @@
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Accounts;
 using Qingjian.Cases.Ordinary.Approving;
+using Qingjian.Cases.Ordinary.Officers;
 
 namespace Qingjian.Cases.Collection;
 

@@ -1,6 +1,7 @@
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Accounts;
 using Qingjian.Cases.Redress;
-using Qingjian.Cases.Summary;
+using Qingjian.Cases.SpotPenalties;
 
 namespace Qingjian.Cases.Corrections;
 

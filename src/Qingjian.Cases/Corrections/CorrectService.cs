@@ -2,10 +2,13 @@ using Qingjian.Cases.Measures;
 using Qingjian.Cases.Measures.Curbs;
 using Qingjian.Cases.Measures.Seizures;
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Accounts;
+using Qingjian.Cases.Ordinary.InvestigationStage;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Ordinary.Serving;
+using Qingjian.Judgement.Deadlines;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Platform.OfficialSeals;
+using Qingjian.Platform.Documents.OfficialSeals.Seals;
 
 namespace Qingjian.Cases.Corrections;
 

@@ -1,8 +1,12 @@
-using Qingjian.Cases.Discretion.Likeness;
+using Qingjian.Cases.Discretion.SimilarCases;
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.FilingStage;
+using Qingjian.Cases.Ordinary.InvestigationStage;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Judgement.Discretion;
 using Qingjian.Matters.Complaints;
+using Qingjian.Matters.ImportedHistory;
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Matters.Past;
 
 namespace Qingjian.Cases.Discretion;
 

@@ -1,6 +1,9 @@
-using Qingjian.Cases.Discretion.Likeness;
 using Qingjian.Cases.Discretion.Lists;
+using Qingjian.Cases.Discretion.SimilarCases;
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.InvestigationStage;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Judgement.Discretion;
 
 namespace Qingjian.Cases.Discretion;
 

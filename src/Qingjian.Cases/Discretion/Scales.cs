@@ -1,6 +1,8 @@
-using Qingjian.Cases.Discretion.Likeness;
+using Qingjian.Cases.Discretion.SimilarCases;
 using Qingjian.Cases.Discretion.Tables;
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Judgement.Discretion;
 
 namespace Qingjian.Cases.Discretion;
 

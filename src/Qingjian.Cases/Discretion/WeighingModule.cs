@@ -1,10 +1,12 @@
-using Qingjian.Cases.Discretion.Likeness;
 using Qingjian.Cases.Discretion.Lists;
 using Qingjian.Cases.Discretion.Sheets;
+using Qingjian.Cases.Discretion.SimilarCases;
 using Qingjian.Cases.Discretion.Tables;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Guide;
-using static Qingjian.Platform.Lives.Transition;
+using Qingjian.Cases.Ordinary.InvestigationStage;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Platform.Operations.Guide;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Cases.Discretion;
 

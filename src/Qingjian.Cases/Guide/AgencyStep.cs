@@ -1,5 +1,6 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Guide;
+using Qingjian.Platform.Documents.Papers.Numbers;
+using Qingjian.Platform.Operations.Guide;
 
 namespace Qingjian.Cases.Guide;
 

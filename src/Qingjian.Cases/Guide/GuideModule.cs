@@ -1,5 +1,5 @@
-using Qingjian.Platform.Guide;
-using Qingjian.Platform.Inbox;
+using Qingjian.Platform.Messaging.Inbox;
+using Qingjian.Platform.Operations.Guide;
 
 namespace Qingjian.Cases.Guide;
 
@@ -11,7 +11,7 @@ internal static class GuideModule
             .AddRows(model => model.Entity<Rehearsal>().Property(each => each.Roles).AsJson())
             .AddWorkflow<MattersDb, Rehearsal>(RehearsalStateMachine.Table)
             .Corrects<Rehearsal>(it => it.NotCorrected("演练只是试走一遍，不留业务数据。").WithdrawnBy("abandon"))
-            .AddSingleton<IHeadTitles>(all => all.GetRequiredService<Ordinary.Heads>())
+            .AddSingleton<IHeadTitles>(all => all.GetRequiredService<Ordinary.Officers.Heads>())
             .AddScoped<OpeningParts>()
             .AddScoped<IOpeningSource, AgencyStep>()
             .AddScoped<IOpeningSource, RehearsalStep>()

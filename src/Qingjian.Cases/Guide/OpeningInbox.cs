@@ -1,5 +1,5 @@
-using Qingjian.Platform.Guide;
-using Qingjian.Platform.Inbox;
+using Qingjian.Platform.Messaging.Inbox;
+using Qingjian.Platform.Operations.Guide;
 
 namespace Qingjian.Cases.Guide;
 

@@ -1,4 +1,4 @@
-using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Officers;
 
 namespace Qingjian.Cases.Guide;
 

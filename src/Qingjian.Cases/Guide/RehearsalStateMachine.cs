@@ -1,6 +1,6 @@
-using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Guide;
-using static Qingjian.Platform.Lives.Transition;
+using Qingjian.Cases.Ordinary.Officers;
+using Qingjian.Platform.Operations.Guide;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Cases.Guide;
 

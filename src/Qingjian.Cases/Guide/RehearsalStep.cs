@@ -1,4 +1,4 @@
-using Qingjian.Platform.Guide;
+using Qingjian.Platform.Operations.Guide;
 
 namespace Qingjian.Cases.Guide;
 

@@ -1,6 +1,9 @@
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Law;
 using Qingjian.Cases.Ordinary.Papers;
+using Qingjian.Cases.Ordinary.Parties;
 using Qingjian.Matters.Deadlines;
+using Qingjian.Platform.Documents.Papers.Numbers;
 
 namespace Qingjian.Cases.Guide;
 

@@ -1,6 +1,6 @@
 using Qingjian.Cases.Ordinary;
 using static Qingjian.Cases.Ordinary.Papers.CaseText;
-using static Qingjian.Platform.Papers.Passages;
+using static Qingjian.Platform.Documents.Papers.Passages;
 
 namespace Qingjian.Cases.Measures;
 

@@ -5,8 +5,8 @@ using Qingjian.Cases.Measures.DailyFines;
 using Qingjian.Cases.Measures.Preservations;
 using Qingjian.Cases.Measures.Seizures;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Ordinary.Beside;
-using static Qingjian.Platform.Lives.Transition;
+using Qingjian.Cases.Ordinary.SubProcedures;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Cases.Measures;
 
@@ -19,7 +19,7 @@ internal static class MeasuresModule
             .AddRows(Map)
             .AddSingleton<MeasureLaw>()
             .AddScoped<CurbTrust>()
-            .AddScoped<Platform.Inbox.IInboxSource, CurbTrustInbox>()
+            .AddScoped<Platform.Messaging.Inbox.IInboxSource, CurbTrustInbox>()
             .AddScoped<DailyReckoning>()
             .AddSingleton<CountedKinds>()
             .AddScoped<IBriefs, Seizures.SeizureBriefs>();

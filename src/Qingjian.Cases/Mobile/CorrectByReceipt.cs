@@ -1,6 +1,6 @@
 using Qingjian.Cases.Corrections;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Summary;
+using Qingjian.Cases.SpotPenalties;
 
 namespace Qingjian.Cases.Mobile;
 

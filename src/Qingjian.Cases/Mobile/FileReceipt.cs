@@ -1,7 +1,9 @@
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.DecisionStage;
+using Qingjian.Cases.Ordinary.NoticeStage;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Ordinary.Serving;
-using Qingjian.Cases.Summary;
+using Qingjian.Cases.SpotPenalties;
 
 namespace Qingjian.Cases.Mobile;
 

@@ -1,8 +1,9 @@
 using Qingjian.Cases.Collection.Ledger;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Ordinary.Beside;
+using Qingjian.Cases.Ordinary.Parties;
 using Qingjian.Cases.Ordinary.SiteOrders;
-using Qingjian.Cases.Summary;
+using Qingjian.Cases.Ordinary.SubProcedures;
+using Qingjian.Cases.SpotPenalties;
 using Qingjian.Matters.Mobile.Sightings;
 
 namespace Qingjian.Cases.Mobile;

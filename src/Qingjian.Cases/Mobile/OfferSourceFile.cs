@@ -1,4 +1,6 @@
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.FilingStage;
+using Qingjian.Cases.Ordinary.Parties;
 using Qingjian.Cases.Ordinary.SiteOrders;
 using Qingjian.Matters.Campaigns;
 using Qingjian.Matters.Inquiry.Clues;

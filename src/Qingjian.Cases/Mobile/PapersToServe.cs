@@ -1,7 +1,10 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Ordinary.Beside;
+using Qingjian.Cases.Ordinary.Officers;
+using Qingjian.Cases.Ordinary.Parties;
 using Qingjian.Cases.Ordinary.SiteOrders;
-using Qingjian.Cases.Summary;
+using Qingjian.Cases.Ordinary.SubProcedures;
+using Qingjian.Cases.SpotPenalties;
+using Qingjian.Judgement.Causes;
 using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Cases.Mobile;

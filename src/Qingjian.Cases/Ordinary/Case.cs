@@ -1,9 +1,16 @@
 using System.Text.Json.Serialization;
 using Qingjian.Cases.Ordinary.Accounts;
-using Qingjian.Cases.Ordinary.Beside;
-using Qingjian.Cases.Ordinary.Responsible;
+using Qingjian.Cases.Ordinary.ClosingStage;
+using Qingjian.Cases.Ordinary.FilingStage;
+using Qingjian.Cases.Ordinary.InvestigationStage;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.NoticeStage;
+using Qingjian.Cases.Ordinary.Officers;
+using Qingjian.Cases.Ordinary.Parties;
+using Qingjian.Cases.Ordinary.ResponsiblePersons;
+using Qingjian.Cases.Ordinary.SubProcedures;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Cases.Ordinary;
 

@@ -1,4 +1,5 @@
 using Qingjian.Cases.Ordinary.Approving;
+using Qingjian.Cases.Ordinary.Officers;
 
 namespace Qingjian.Cases.Ordinary;
 

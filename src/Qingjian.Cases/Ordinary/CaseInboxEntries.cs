@@ -1,5 +1,10 @@
 using Qingjian.Cases.Ordinary.Accounts;
-using Qingjian.Cases.Ordinary.Choosing;
+using Qingjian.Cases.Ordinary.CauseSelection;
+using Qingjian.Cases.Ordinary.FilingStage;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.NoticeStage;
+using Qingjian.Cases.Ordinary.Officers;
+using Qingjian.Cases.Ordinary.Parties;
 using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Ordinary;

@@ -1,3 +1,7 @@
+using Qingjian.Cases.Ordinary.FilingStage;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.NoticeStage;
+
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>The rules that several steps of a case share. Each step names those that it has in its own list.</summary>

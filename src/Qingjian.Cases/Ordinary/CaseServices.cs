@@ -1,10 +1,15 @@
 using Qingjian.Cases.Ordinary.Approving;
-using Qingjian.Cases.Ordinary.Beside;
-using Qingjian.Cases.Ordinary.Choosing;
+using Qingjian.Cases.Ordinary.CauseSelection;
+using Qingjian.Cases.Ordinary.FilingStage;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.Officers;
 using Qingjian.Cases.Ordinary.Papers;
+using Qingjian.Cases.Ordinary.Parties;
+using Qingjian.Cases.Ordinary.SubProcedures;
 using Qingjian.Matters.Contract;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Platform.OfficialSeals;
+using Qingjian.Platform.Documents.OfficialSeals.Seals;
+using Qingjian.Platform.Documents.Papers.Numbers;
 
 namespace Qingjian.Cases.Ordinary;
 

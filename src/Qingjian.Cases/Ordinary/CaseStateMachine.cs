@@ -1,10 +1,17 @@
+using Qingjian.Cases.Ordinary.ClosingStage;
+using Qingjian.Cases.Ordinary.DecisionStage;
+using Qingjian.Cases.Ordinary.FilingStage;
 using Qingjian.Cases.Ordinary.Interviews;
-using Qingjian.Cases.Ordinary.Proving;
-using Qingjian.Cases.Ordinary.Responsible;
+using Qingjian.Cases.Ordinary.InvestigationStage;
+using Qingjian.Cases.Ordinary.NoticeStage;
+using Qingjian.Cases.Ordinary.Officers;
+using Qingjian.Cases.Ordinary.Parties;
+using Qingjian.Cases.Ordinary.Proof;
+using Qingjian.Cases.Ordinary.ResponsiblePersons;
 using Qingjian.Cases.Ordinary.Serving;
 using Qingjian.Cases.Ordinary.SiteOrders;
 using static Qingjian.Cases.Ordinary.CaseState;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Cases.Ordinary;
 

@@ -138,7 +138,7 @@ internal sealed class CaseSteps(StateMachine<Case> stateMachine, IEnumerable<Fir
             each => each.Code
         );
         var acts = stateMachine
-            .Declared.Select(act => (act.Kind, act.Label, act.Class))
+            .Declared.Select(act => (act.Kind, Word: act.Label, act.Class))
             .Concat(openings.Select(each => (each.Kind, each.Word, each.Class)))
             .Distinct()
             .ToLookup(act => act.Kind);

@@ -1,7 +1,7 @@
 using Qingjian.Cases.Ordinary.Approving;
-using Qingjian.Cases.Ordinary.Choosing;
+using Qingjian.Cases.Ordinary.CauseSelection;
 using Qingjian.Cases.Ordinary.Labels;
-using Qingjian.Cases.Ordinary.Proving;
+using Qingjian.Cases.Ordinary.Proof;
 using Qingjian.Cases.Ordinary.Serving;
 
 namespace Qingjian.Cases.Ordinary;

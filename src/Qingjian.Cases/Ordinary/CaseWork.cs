@@ -1,10 +1,17 @@
 using Qingjian.Cases.Ordinary.Approving;
-using Qingjian.Cases.Ordinary.Beside;
+using Qingjian.Cases.Ordinary.ClosingStage;
+using Qingjian.Cases.Ordinary.InvestigationStage;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.Officers;
 using Qingjian.Cases.Ordinary.Papers;
+using Qingjian.Cases.Ordinary.Parties;
+using Qingjian.Cases.Ordinary.SubProcedures;
+using Qingjian.Judgement.Deadlines;
 using Qingjian.Matters.Contract;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.OfficialSeals;
+using Qingjian.Platform.Documents.OfficialSeals.Seals;
+using Qingjian.Platform.Documents.OfficialSeals.Signatures;
 
 namespace Qingjian.Cases.Ordinary;
 

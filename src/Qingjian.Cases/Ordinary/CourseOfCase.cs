@@ -1,3 +1,4 @@
+using Qingjian.Cases.Ordinary.InvestigationStage;
 using Qingjian.Cases.Ordinary.SiteOrders;
 using Qingjian.Matters.Complaints;
 

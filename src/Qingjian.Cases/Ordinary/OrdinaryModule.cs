@@ -2,27 +2,34 @@ using Microsoft.Extensions.Configuration;
 using Qingjian.Cases.Contract;
 using Qingjian.Cases.Ordinary.Accounts;
 using Qingjian.Cases.Ordinary.Approving;
-using Qingjian.Cases.Ordinary.Beside;
-using Qingjian.Cases.Ordinary.Choosing;
+using Qingjian.Cases.Ordinary.CauseSelection;
+using Qingjian.Cases.Ordinary.ClosingStage;
+using Qingjian.Cases.Ordinary.DecisionStage;
+using Qingjian.Cases.Ordinary.FilingStage;
 using Qingjian.Cases.Ordinary.Interviews;
+using Qingjian.Cases.Ordinary.InvestigationStage;
 using Qingjian.Cases.Ordinary.Labels;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.Officers;
 using Qingjian.Cases.Ordinary.Pages;
 using Qingjian.Cases.Ordinary.Papers;
-using Qingjian.Cases.Ordinary.Proving;
-using Qingjian.Cases.Ordinary.Responsible;
+using Qingjian.Cases.Ordinary.Proof;
+using Qingjian.Cases.Ordinary.ResponsiblePersons;
 using Qingjian.Cases.Ordinary.Serving;
 using Qingjian.Cases.Ordinary.SiteOrders;
-using Qingjian.Cases.Ordinary.Timing;
+using Qingjian.Cases.Ordinary.SubProcedures;
+using Qingjian.Cases.Ordinary.TimeLimits;
 using Qingjian.Matters.Contract;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Messages;
-using Qingjian.Platform.OfficialSeals;
-using Qingjian.Platform.Overview;
-using Qingjian.Platform.Settings;
-using Qingjian.Platform.Upward;
+using Qingjian.Platform.Core.Overview;
+using Qingjian.Platform.Core.Settings;
+using Qingjian.Platform.Documents.OfficialSeals.Requests;
+using Qingjian.Platform.Files.EvidenceLog;
+using Qingjian.Platform.Files.EvidenceLog.Checks;
+using Qingjian.Platform.Messaging.Inbox;
+using Qingjian.Platform.Messaging.Messages;
+using Qingjian.Platform.Messaging.Upward;
 
 namespace Qingjian.Cases.Ordinary;
 
@@ -44,7 +51,7 @@ internal static class OrdinaryModule
         services
             .AddScoped<Mandates>()
             .AddScoped<PenaltyRules>()
-            .AddScoped<Proving.ImportedDataRule>()
+            .AddScoped<Proof.ImportedDataRule>()
             .AddScoped<CaseSteps>()
             .AddScoped<IAdvisable, AdvisedCases>();
         services.AddSingleton(new FirstStep("case.propose-filing", "提请立案", typeof(ProposeFiling), CaseStage.Filing));

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Reflection;
+using Qingjian.Cases.Ordinary.Parties;
 
 namespace Qingjian.Cases.Ordinary;
 

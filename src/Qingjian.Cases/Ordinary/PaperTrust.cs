@@ -1,3 +1,5 @@
+using Qingjian.Cases.Ordinary.Law;
+
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>Keeps papers from resting on rules written from memory, which the legal desk must first confirm, once; and from naming no duty that was

@@ -1,3 +1,6 @@
+using Qingjian.Cases.Ordinary.DecisionStage;
+using Qingjian.Cases.Ordinary.InvestigationStage;
+using Qingjian.Cases.Ordinary.NoticeStage;
 using Qingjian.Cases.Ordinary.Serving;
 
 namespace Qingjian.Cases.Ordinary;

@@ -1,7 +1,10 @@
 using System.Runtime.CompilerServices;
 using Qingjian.Cases.Ordinary.Accounts;
+using Qingjian.Cases.Ordinary.Law;
 using Qingjian.Cases.Ordinary.Papers;
-using Qingjian.Platform.Upward;
+using Qingjian.Cases.Ordinary.Parties;
+using Qingjian.Judgement.Causes;
+using Qingjian.Platform.Messaging.Upward;
 
 namespace Qingjian.Cases.Ordinary;
 

@@ -1,5 +1,7 @@
+using Qingjian.Cases.Ordinary.NoticeStage;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Ordinary.Serving;
+using Qingjian.Judgement.Deadlines;
 using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Ordinary;

@@ -1,5 +1,6 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Quality.Tallies;
+using Qingjian.Cases.Ordinary.Officers;
+using Qingjian.Cases.Quality.Statistics;
 using Qingjian.Evidence.Draws;
 using Qingjian.Matters.Inquiry.Inspections;
 
@@ -58,7 +59,7 @@ internal sealed class AgencyWork(MattersDb db, IOfficers officers)
     /// <summary>A case in any state or a sealed record, by its number as people type it; null where the agency has none.</summary>
     public async Task<(OversightSampleKind Kind, string Id)?> Named(OversightRound round, string typed, CancellationToken ct)
     {
-        var pattern = Platform.Edge.Listing.Pattern(UserInput.Narrow(typed).Replace(" ", "", StringComparison.Ordinal));
+        var pattern = Platform.Core.Http.Listing.Pattern(UserInput.Narrow(typed).Replace(" ", "", StringComparison.Ordinal));
         foreach (var caseFile in await Cases(round).Where(each => EF.Functions.Like(each.Number, pattern, "\\")).ToListAsync(ct))
             if (await IsOf(round, Handlers(caseFile.Roles), ct))
                 return (OversightSampleKind.Case, caseFile.Id);

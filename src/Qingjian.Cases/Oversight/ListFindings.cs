@@ -1,5 +1,5 @@
 using System.Linq.Expressions;
-using Qingjian.Platform.Overview;
+using Qingjian.Platform.Core.Overview;
 
 namespace Qingjian.Cases.Oversight;
 

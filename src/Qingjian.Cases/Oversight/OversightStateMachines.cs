@@ -1,4 +1,4 @@
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 using Finding = Qingjian.Cases.Oversight.OversightFindingState;
 using Round = Qingjian.Cases.Oversight.OversightState;
 

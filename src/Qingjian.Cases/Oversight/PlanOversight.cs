@@ -1,6 +1,6 @@
 using Qingjian.Cases.Quality.Scoring;
 using Qingjian.Evidence.Draws;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Cases.Oversight;
 

@@ -1,3 +1,4 @@
+using Qingjian.Cases.PaperChecks.Files;
 using Qingjian.Judgement.Proofreading;
 
 namespace Qingjian.Cases.PaperChecks;

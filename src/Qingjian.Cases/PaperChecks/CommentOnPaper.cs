@@ -1,4 +1,5 @@
 using Qingjian.Judgement.Proofreading;
+using Qingjian.Platform.Documents.Papers.Writing;
 
 namespace Qingjian.Cases.PaperChecks;
 

@@ -1,5 +1,5 @@
 using Qingjian.Judgement.Proofreading;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Cases.PaperChecks;
 

@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Mvc;
+using Qingjian.Cases.PaperChecks.Files;
 using Qingjian.Judgement.Proofreading;
 
 namespace Qingjian.Cases.PaperChecks;

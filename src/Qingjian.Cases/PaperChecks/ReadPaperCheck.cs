@@ -1,3 +1,4 @@
+using Qingjian.Judgement.Causes;
 using Qingjian.Judgement.Proofreading;
 
 namespace Qingjian.Cases.PaperChecks;

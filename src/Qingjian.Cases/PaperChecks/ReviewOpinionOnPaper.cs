@@ -1,5 +1,6 @@
 using Qingjian.Judgement.Proofreading;
-using static Qingjian.Platform.Papers.Passages;
+using Qingjian.Platform.Documents.Papers.Writing;
+using static Qingjian.Platform.Documents.Papers.Passages;
 
 namespace Qingjian.Cases.PaperChecks;
 

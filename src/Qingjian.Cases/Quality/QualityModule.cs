@@ -1,9 +1,9 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Quality.Checks;
 using Qingjian.Cases.Quality.Scoring;
-using Qingjian.Cases.Quality.Tallies;
+using Qingjian.Cases.Quality.Statistics;
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Cases.Quality;
 

@@ -1,4 +1,4 @@
-using Qingjian.Cases.Ordinary.Proving;
+using Qingjian.Cases.Ordinary.Proof;
 using Qingjian.Cases.Quality.Checks;
 using Qingjian.Cases.Quality.Scoring;
 

@@ -1,7 +1,11 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Accounts;
 using Qingjian.Cases.Ordinary.Approving;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.NoticeStage;
+using Qingjian.Cases.Ordinary.Officers;
 using Qingjian.Cases.Ordinary.Papers;
+using Qingjian.Judgement.Causes;
 
 namespace Qingjian.Cases.Redress;
 

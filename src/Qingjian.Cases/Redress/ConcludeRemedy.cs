@@ -1,7 +1,7 @@
 using Qingjian.Cases.Collection;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Accounts;
-using Qingjian.Cases.Ordinary.Beside;
+using Qingjian.Cases.Ordinary.SubProcedures;
 using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Redress;

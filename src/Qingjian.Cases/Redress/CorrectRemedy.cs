@@ -1,4 +1,5 @@
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Accounts;
 using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Redress;

@@ -1,6 +1,6 @@
 using Qingjian.Cases.Collection;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Ordinary.Beside;
+using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Redress;
 

@@ -1,8 +1,8 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Ordinary.Beside;
+using Qingjian.Cases.Ordinary.SubProcedures;
 using static Qingjian.Cases.Ordinary.CaseState;
 using static Qingjian.Cases.Redress.RemedyState;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Cases.Redress;
 

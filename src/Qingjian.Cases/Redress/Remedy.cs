@@ -1,5 +1,5 @@
 using Qingjian.Cases.Ordinary.Accounts;
-using Qingjian.Cases.Ordinary.Beside;
+using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Redress;
 

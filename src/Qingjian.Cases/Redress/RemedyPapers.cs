@@ -1,7 +1,10 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Accounts;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.Parties;
+using Qingjian.Judgement.Deadlines;
 using static Qingjian.Cases.Ordinary.Papers.CaseText;
-using static Qingjian.Platform.Papers.Passages;
+using static Qingjian.Platform.Documents.Papers.Passages;
 
 namespace Qingjian.Cases.Redress;
 

@@ -1,5 +1,6 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Ordinary.Beside;
+using Qingjian.Cases.Ordinary.Accounts;
+using Qingjian.Cases.Ordinary.SubProcedures;
 using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Redress;

@@ -1,5 +1,8 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Accounts;
+using Qingjian.Cases.Ordinary.ClosingStage;
+using Qingjian.Cases.Ordinary.DecisionStage;
+using Qingjian.Cases.Ordinary.Law;
 using Qingjian.Cases.Ordinary.Serving;
 using Qingjian.Matters.Contract;
 

@@ -1,5 +1,7 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Approving;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.Officers;
 using Qingjian.Cases.Transfers.Crime;
 
 namespace Qingjian.Cases.Transfers;

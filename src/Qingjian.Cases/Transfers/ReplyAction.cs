@@ -1,6 +1,6 @@
 using Qingjian.Cases.Measures;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Ordinary.Beside;
+using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Transfers;
 

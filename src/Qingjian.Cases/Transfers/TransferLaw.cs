@@ -1,7 +1,8 @@
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Law;
 using Qingjian.Cases.Transfers.Hints;
-using Qingjian.Platform.Law;
-using Aggravation = Qingjian.Judgement.Aggravation;
+using Qingjian.Platform.Core.Law;
+using Aggravation = Qingjian.Judgement.Causes.Aggravation;
 
 namespace Qingjian.Cases.Transfers;
 

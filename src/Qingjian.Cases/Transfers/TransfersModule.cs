@@ -2,15 +2,16 @@ using Qingjian.Cases.Corrections;
 using Qingjian.Cases.Measures.Counts;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Approving;
-using Qingjian.Cases.Ordinary.Beside;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.SubProcedures;
 using Qingjian.Cases.Transfers.Crime;
 using Qingjian.Cases.Transfers.Damage;
 using Qingjian.Cases.Transfers.Demands;
 using Qingjian.Cases.Transfers.Detention;
 using Qingjian.Cases.Transfers.Hints;
 using Qingjian.Cases.Transfers.Referrals;
-using Qingjian.Platform.Inbox;
-using static Qingjian.Platform.Lives.Transition;
+using Qingjian.Platform.Messaging.Inbox;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Cases.Transfers;
 

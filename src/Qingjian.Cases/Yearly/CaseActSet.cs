@@ -1,9 +1,10 @@
 using Qingjian.Cases.Measures.Seizures;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Summary;
+using Qingjian.Cases.Ordinary.ClosingStage;
+using Qingjian.Cases.SpotPenalties;
 using Qingjian.Cases.Transfers.Crime;
-using Qingjian.Platform.Datasets;
-using Measure = Qingjian.Platform.Datasets.Measure;
+using Qingjian.Platform.Core.Datasets;
+using Measure = Qingjian.Platform.Core.Datasets.Measure;
 
 namespace Qingjian.Cases.Yearly;
 

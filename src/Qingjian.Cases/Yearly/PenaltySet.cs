@@ -1,11 +1,12 @@
+using Qingjian.Cases.ImportedHistory;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Accounts;
-using Qingjian.Cases.Past;
-using Qingjian.Cases.Quality.Tallies;
-using Qingjian.Cases.Summary;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Quality.Statistics;
+using Qingjian.Cases.SpotPenalties;
+using Qingjian.Matters.ImportedHistory;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Matters.Past;
-using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Cases.Yearly;
 
@@ -56,7 +57,7 @@ internal sealed class PenaltySet(MattersDb db) : IDataset, IPenalisedCases
     {
         var (decided, undone) = (
             new TallyFilter().Of(slice, db).Select(tally => tally.Id),
-            db.Set<Quality.Tallies.UndoneDecision>().Select(each => each.CaseId)
+            db.Set<Quality.Statistics.UndoneDecision>().Select(each => each.CaseId)
         );
         var cases = await db.Set<Case>()
             .AsNoTracking()

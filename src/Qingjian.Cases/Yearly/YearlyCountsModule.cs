@@ -1,5 +1,5 @@
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Cases.Yearly;
 

@@ -1,7 +1,7 @@
-using Qingjian.Exchange.Entering;
 using Qingjian.Exchange.Forms;
+using Qingjian.Exchange.OutsideEntries;
 using Qingjian.Exchange.Returns;
-using Qingjian.Platform.Upward;
+using Qingjian.Platform.Messaging.Upward;
 
 namespace Qingjian.Exchange.Batches;
 

@@ -1,4 +1,4 @@
-using Qingjian.Platform.EvidenceLog;
+using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Exchange.Batches;
 

@@ -1,4 +1,4 @@
-using Qingjian.Exchange.Entering;
+using Qingjian.Exchange.OutsideEntries;
 using Qingjian.Exchange.Returns;
 
 namespace Qingjian.Exchange.Batches;

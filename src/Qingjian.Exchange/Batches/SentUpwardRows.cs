@@ -1,5 +1,5 @@
 using Qingjian.Exchange.Forms;
-using Qingjian.Platform.Upward;
+using Qingjian.Platform.Messaging.Upward;
 
 namespace Qingjian.Exchange.Batches;
 

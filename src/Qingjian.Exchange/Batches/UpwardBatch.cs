@@ -1,6 +1,6 @@
 using Qingjian.Exchange.Forms;
 using static Qingjian.Exchange.Batches.UpwardBatchState;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Exchange.Batches;
 

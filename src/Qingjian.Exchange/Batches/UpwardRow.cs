@@ -1,6 +1,6 @@
 using Qingjian.Exchange.Forms;
-using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Upward;
+using Qingjian.Platform.Messaging.Upward;
+using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Exchange.Batches;
 

@@ -1,5 +1,5 @@
-using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Upward;
+using Qingjian.Platform.Messaging.Upward;
+using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Exchange.Forms;
 

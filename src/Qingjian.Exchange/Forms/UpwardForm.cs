@@ -1,5 +1,5 @@
 using System.Text.Json.Serialization;
-using Qingjian.Platform.Upward;
+using Qingjian.Platform.Messaging.Upward;
 
 namespace Qingjian.Exchange.Forms;
 

@@ -1,5 +1,5 @@
-using Qingjian.Platform.Law;
-using Qingjian.Platform.Upward;
+using Qingjian.Platform.Core.Law;
+using Qingjian.Platform.Messaging.Upward;
 
 namespace Qingjian.Exchange.Forms;
 

@@ -1,5 +1,5 @@
 using Qingjian.Exchange.Series;
-using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Exchange.Packages;
 

@@ -1,5 +1,5 @@
 using Microsoft.AspNetCore.Http.Features;
-using Qingjian.Platform.Audit;
+using Qingjian.Platform.Core.Audit;
 
 namespace Qingjian.Exchange.Packages;
 

@@ -1,6 +1,6 @@
 using Qingjian.Exchange.Batches;
-using Qingjian.Platform.Audit;
-using Qingjian.Platform.EvidenceLog;
+using Qingjian.Platform.Core.Audit;
+using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Exchange.Parcels;
 

@@ -1,5 +1,5 @@
 using Qingjian.Exchange.Batches;
-using Qingjian.Platform.Upward;
+using Qingjian.Platform.Messaging.Upward;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Exchange.Parcels;

@@ -1,6 +1,6 @@
 using System.IO.Compression;
 using Qingjian.Exchange.Batches;
-using Qingjian.Platform.EvidenceLog;
+using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Exchange.Parcels;
 

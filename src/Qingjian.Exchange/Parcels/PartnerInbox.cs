@@ -1,7 +1,7 @@
 using Qingjian.Exchange.Batches;
 using Qingjian.Exchange.Forms;
-using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Upward;
+using Qingjian.Platform.Messaging.Inbox;
+using Qingjian.Platform.Messaging.Upward;
 
 namespace Qingjian.Exchange.Parcels;
 

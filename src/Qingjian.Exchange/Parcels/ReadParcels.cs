@@ -1,5 +1,5 @@
 using Qingjian.Exchange.Receipts;
-using Qingjian.Platform.Audit;
+using Qingjian.Platform.Core.Audit;
 
 namespace Qingjian.Exchange.Parcels;
 

@@ -1,7 +1,7 @@
 using Qingjian.Exchange.Batches;
-using Qingjian.Platform.Audit;
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Upward;
+using Qingjian.Platform.Core.Audit;
+using Qingjian.Platform.Files.EvidenceLog;
+using Qingjian.Platform.Messaging.Upward;
 
 namespace Qingjian.Exchange.Parcels;
 

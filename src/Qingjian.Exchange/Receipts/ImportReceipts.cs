@@ -1,6 +1,6 @@
 using Qingjian.Exchange.Batches;
 using Qingjian.Exchange.Returns;
-using Qingjian.Platform.Upward;
+using Qingjian.Platform.Messaging.Upward;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Exchange.Receipts;

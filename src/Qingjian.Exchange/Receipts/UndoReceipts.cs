@@ -1,6 +1,6 @@
 using Qingjian.Exchange.Batches;
 using Qingjian.Exchange.Returns;
-using Qingjian.Platform.Undo;
+using Qingjian.Platform.Core.Undo;
 
 namespace Qingjian.Exchange.Receipts;
 

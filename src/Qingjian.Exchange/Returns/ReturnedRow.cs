@@ -1,6 +1,6 @@
-using Qingjian.Platform.Upward;
+using Qingjian.Platform.Messaging.Upward;
 using static Qingjian.Exchange.Returns.ReturnedRowState;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Exchange.Returns;
 

@@ -1,6 +1,6 @@
-using Qingjian.Exchange.SensorThings.Answering;
-using Qingjian.Exchange.SensorThings.Asking;
 using Qingjian.Exchange.SensorThings.Model;
+using Qingjian.Exchange.SensorThings.Queries;
+using Qingjian.Exchange.SensorThings.Responses;
 using Qingjian.Exchange.Series;
 
 namespace Qingjian.Exchange.SensorThings;

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using Qingjian.Host.Backup.Library;
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Running;
+using Qingjian.Platform.Operations.Cluster;
+using Qingjian.Platform.Operations.Health;
 
 namespace Qingjian.Host.Backup;
 

@@ -1,7 +1,7 @@
 using Qingjian.Evidence.Log;
 using Qingjian.Evidence.Verification;
 using Qingjian.Host.Backup.Library;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Host.Backup;
 

@@ -1,6 +1,6 @@
-using Qingjian.Platform.Audit;
-using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Running;
+using Qingjian.Platform.Core.Audit;
+using Qingjian.Platform.Messaging.Inbox;
+using Qingjian.Platform.Operations.Health;
 
 namespace Qingjian.Host.Backup;
 

@@ -1,5 +1,5 @@
 using Npgsql;
-using Qingjian.Platform.EvidenceLog;
+using Qingjian.Platform.Files.EvidenceLog.Checks;
 
 namespace Qingjian.Host.Backup;
 

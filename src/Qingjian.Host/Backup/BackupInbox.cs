@@ -1,5 +1,5 @@
-using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Running;
+using Qingjian.Platform.Messaging.Inbox;
+using Qingjian.Platform.Operations.Health;
 
 namespace Qingjian.Host.Backup;
 

@@ -1,7 +1,8 @@
 using Qingjian.Evidence.Verification;
 using Qingjian.Host.Backup.Library;
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Running;
+using Qingjian.Platform.Files.EvidenceLog.Checks;
+using Qingjian.Platform.Files.EvidenceLog.Suites;
+using Qingjian.Platform.Operations.Health;
 
 namespace Qingjian.Host.Backup;
 

@@ -1,5 +1,5 @@
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Settings;
+using Qingjian.Platform.Core.Settings;
+using Qingjian.Platform.Files.EvidenceLog.Checks;
 
 namespace Qingjian.Host.Backup;
 

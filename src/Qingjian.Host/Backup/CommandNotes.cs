@@ -1,5 +1,5 @@
 using System.Data.Common;
-using Qingjian.Platform.Running;
+using Qingjian.Platform.Operations.Health;
 
 namespace Qingjian.Host.Backup;
 

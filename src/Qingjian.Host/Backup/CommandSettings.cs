@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.DataProtection.KeyManagement;
 using Qingjian.Host.Backup.Library;
-using Qingjian.Platform.Settings;
+using Qingjian.Platform.Core.Settings;
 
 namespace Qingjian.Host.Backup;
 

@@ -2,8 +2,8 @@ using System.Diagnostics;
 using Microsoft.Data.Sqlite;
 using Qingjian.Evidence.Verification;
 using Qingjian.Host.Backup.Library;
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Running;
+using Qingjian.Platform.Files.EvidenceLog.Checks;
+using Qingjian.Platform.Operations.Health;
 
 namespace Qingjian.Host.Backup;
 

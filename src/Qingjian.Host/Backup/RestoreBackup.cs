@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using Qingjian.Evidence.Verification;
 using Qingjian.Host.Backup.Library;
-using Qingjian.Platform.EvidenceLog;
+using Qingjian.Platform.Files.EvidenceLog.Checks;
 
 namespace Qingjian.Host.Backup;
 

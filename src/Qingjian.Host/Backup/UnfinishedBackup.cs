@@ -1,6 +1,6 @@
 using Qingjian.Evidence.Log;
 using Qingjian.Host.Backup.Library;
-using Qingjian.Platform.Running;
+using Qingjian.Platform.Operations.Health;
 
 namespace Qingjian.Host.Backup;
 

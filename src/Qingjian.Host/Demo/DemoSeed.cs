@@ -1,5 +1,9 @@
 using Qingjian.Matters;
-using Qingjian.Monitoring;
+using Qingjian.Monitoring.Checking;
+using Qingjian.Monitoring.Counting;
+using Qingjian.Monitoring.Devices;
+using Qingjian.Monitoring.Judging;
+using Qingjian.Monitoring.Supervision;
 using Qingjian.Registry;
 
 namespace Qingjian.Host.Demo;

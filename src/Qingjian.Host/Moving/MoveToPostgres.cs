@@ -2,8 +2,8 @@ using System.Diagnostics;
 using Npgsql;
 using Qingjian.Evidence.Verification;
 using Qingjian.Host.Backup;
-using Qingjian.Monitoring;
-using Qingjian.Platform.Audit;
+using Qingjian.Monitoring.Ingestion.Moving;
+using Qingjian.Platform.Core.Audit;
 
 namespace Qingjian.Host.Moving;
 

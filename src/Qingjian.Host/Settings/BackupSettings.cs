@@ -1,7 +1,7 @@
 using Qingjian.Host.Backup;
 using Qingjian.Host.Backup.Library;
-using Qingjian.Platform.Audit;
-using Qingjian.Platform.Settings;
+using Qingjian.Platform.Core.Audit;
+using Qingjian.Platform.Core.Settings;
 
 namespace Qingjian.Host.Settings;
 

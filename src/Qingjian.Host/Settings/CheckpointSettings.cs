@@ -1,6 +1,6 @@
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Running;
-using Qingjian.Platform.Settings;
+using Qingjian.Platform.Core.Settings;
+using Qingjian.Platform.Files.EvidenceLog;
+using Qingjian.Platform.Operations.Health;
 
 namespace Qingjian.Host.Settings;
 

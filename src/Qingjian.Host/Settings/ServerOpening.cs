@@ -1,8 +1,8 @@
 using Qingjian.Host.Backup;
-using Qingjian.Platform.Guide;
-using Qingjian.Platform.Running;
-using Qingjian.Platform.Settings;
-using Qingjian.Platform.SettingsPage;
+using Qingjian.Platform.Core.Settings;
+using Qingjian.Platform.Operations.Guide;
+using Qingjian.Platform.Operations.Health;
+using Qingjian.Platform.Operations.SettingsPage;
 using Qingjian.Registry;
 
 namespace Qingjian.Host.Settings;

@@ -1,9 +1,9 @@
 using Qingjian.Host.Backup;
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Guide;
-using Qingjian.Platform.Running;
-using Qingjian.Platform.Settings;
-using Qingjian.Platform.SettingsPage;
+using Qingjian.Platform.Core.Settings;
+using Qingjian.Platform.Files.EvidenceLog;
+using Qingjian.Platform.Operations.Guide;
+using Qingjian.Platform.Operations.Health;
+using Qingjian.Platform.Operations.SettingsPage;
 
 namespace Qingjian.Host.Settings;
 

@@ -1,7 +1,7 @@
-using Qingjian.Host.Phones;
-using Qingjian.Monitoring.Line.Gateway;
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Settings;
+using Qingjian.Host.Tls;
+using Qingjian.Monitoring.Ingestion.Gateway;
+using Qingjian.Platform.Core.Settings;
+using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Host.Settings;
 

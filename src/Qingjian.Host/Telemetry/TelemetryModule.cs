@@ -6,7 +6,7 @@ using OpenTelemetry.Metrics;
 using OpenTelemetry.Resources;
 using OpenTelemetry.Trace;
 using Qingjian.Platform;
-using Qingjian.Platform.Cluster;
+using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Host.Telemetry;
 

@@ -1,3 +1,5 @@
+using Qingjian.Platform.Documents.Papers.Writing;
+
 namespace Qingjian.Insight.Analysis;
 
 /// <summary>Answers as XLSX: a sheet for each with its words, all its rows, and its chart beside them.</summary>

@@ -1,3 +1,5 @@
+using Qingjian.Platform.Documents.Papers.Writing;
+
 namespace Qingjian.Insight.Analysis;
 
 /// <summary>An answer as the chart of a file. A map becomes bars.</summary>

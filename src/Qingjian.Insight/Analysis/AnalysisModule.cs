@@ -1,5 +1,5 @@
 using Qingjian.Insight.Counting;
-using Qingjian.Platform.Audit;
+using Qingjian.Platform.Core.Audit;
 
 namespace Qingjian.Insight.Analysis;
 

@@ -1,3 +1,5 @@
+using Qingjian.Platform.Documents.Papers.Writing;
+
 namespace Qingjian.Insight.Analysis;
 
 /// <summary>Answers as DOCX: for each its words, chart and table; the definitions at the end.</summary>

@@ -1,5 +1,5 @@
 using Qingjian.Insight.Counting;
-using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Insight.Analysis;
 

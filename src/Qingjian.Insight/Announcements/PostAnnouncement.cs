@@ -1,4 +1,5 @@
 using Qingjian.Insight.Disclosure;
+using Qingjian.Judgement.Deadlines;
 using Qingjian.Matters.Contract;
 
 namespace Qingjian.Insight.Announcements;

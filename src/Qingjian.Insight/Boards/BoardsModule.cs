@@ -1,5 +1,5 @@
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Messages;
+using Qingjian.Platform.Files.EvidenceLog;
+using Qingjian.Platform.Messaging.Messages;
 
 namespace Qingjian.Insight.Boards;
 

@@ -1,5 +1,5 @@
 using Qingjian.Insight.Analysis;
-using Qingjian.Platform.Messages;
+using Qingjian.Platform.Messaging.Messages;
 
 namespace Qingjian.Insight.Boards;
 

@@ -1,6 +1,6 @@
 using Qingjian.Insight.Disclosure;
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Upward;
+using Qingjian.Platform.Messaging.Upward;
 
 namespace Qingjian.Insight.Credit;
 

@@ -1,5 +1,5 @@
 using static Qingjian.Insight.DataRequests.CanvassReplyState;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Insight.DataRequests;
 

@@ -1,3 +1,4 @@
+using Qingjian.Judgement.Deadlines;
 using Qingjian.Matters.Contract;
 
 namespace Qingjian.Insight.Disclosure;

@@ -1,5 +1,5 @@
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Masking;
+using Qingjian.Platform.Documents.Masking;
 
 namespace Qingjian.Insight.Disclosure;
 
@@ -67,7 +67,7 @@ internal static class PublicText
         {
             // Fields that an earlier build let a person edit have no wording of their own.
             var worded = field.Edited ? field.Worded ?? field.After : null;
-            var masked = Platform.Masking.Mask.Text(worded ?? field.Before, rules);
+            var masked = Platform.Documents.Masking.Mask.Text(worded ?? field.Before, rules);
             return field with { After = masked.After, Hits = masked.Hits, Worded = worded };
         }
     }

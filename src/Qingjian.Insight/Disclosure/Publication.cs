@@ -16,7 +16,7 @@ internal sealed class Publication : IStateful<PublicationState>
     public required List<PublicField> Fields { get; set; }
 
     /// <summary>What persons decided of doubtful pieces.</summary>
-    public List<Platform.Masking.Decided> Decided { get; set; } = [];
+    public List<Platform.Documents.Masking.Decided> Decided { get; set; } = [];
     public DateOnly DecidedOn { get; init; }
 
     /// <summary>Of a decision that changes another: the day of the first. Its term runs from there, and it is no new penalty.</summary>

@@ -1,6 +1,6 @@
 using Qingjian.Matters.Contract;
 using static Qingjian.Insight.Disclosure.PublicationState;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Insight.Disclosure;
 

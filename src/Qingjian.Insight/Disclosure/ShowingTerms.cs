@@ -1,5 +1,5 @@
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Law;
+using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Insight.Disclosure;
 

@@ -1,5 +1,5 @@
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Masking;
+using Qingjian.Platform.Documents.Masking;
 
 namespace Qingjian.Insight.Disclosure;
 

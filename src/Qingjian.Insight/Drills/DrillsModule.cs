@@ -1,7 +1,7 @@
-using Qingjian.Platform.Undo;
+using Qingjian.Platform.Core.Undo;
 using Qingjian.Registry.Contract.Imports;
 using static Qingjian.Insight.Drills.DrillState;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Insight.Drills;
 

@@ -1,5 +1,5 @@
 using Qingjian.Insight.Evaluation;
-using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Insight.Drills;
 

@@ -1,6 +1,6 @@
 using Qingjian.Insight.Counting;
-using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Law;
+using Qingjian.Platform.Core.Datasets;
+using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Insight.Evaluation;
 

@@ -1,6 +1,6 @@
 using Qingjian.Insight.Sources;
-using Qingjian.Platform.Messages;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Messaging.Messages;
+using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Insight.Follows;
 

@@ -1,5 +1,5 @@
 using Qingjian.Insight.Disclosure;
-using static Qingjian.Platform.Papers.Passages;
+using static Qingjian.Platform.Documents.Papers.Passages;
 
 namespace Qingjian.Insight.Letters;
 

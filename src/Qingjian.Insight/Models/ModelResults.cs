@@ -1,7 +1,7 @@
 using Qingjian.Insight.Counting;
 using Qingjian.Insight.Evaluation;
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Insight.Models;
 

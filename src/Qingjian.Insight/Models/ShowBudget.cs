@@ -1,5 +1,7 @@
+using Qingjian.Judgement.Patterns;
+using Qingjian.Judgement.Patterns.Scoring;
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Insight.Models;
 

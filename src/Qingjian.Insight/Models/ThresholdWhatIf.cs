@@ -1,4 +1,5 @@
 using Qingjian.Insight.Evaluation;
+using Qingjian.Judgement.Patterns;
 using Qingjian.Matters.Contract;
 
 namespace Qingjian.Insight.Models;

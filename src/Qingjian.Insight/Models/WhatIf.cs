@@ -1,5 +1,6 @@
 using Qingjian.Insight.Counting;
 using Qingjian.Insight.Evaluation;
+using Qingjian.Judgement.Patterns;
 using Qingjian.Matters.Contract;
 
 namespace Qingjian.Insight.Models;

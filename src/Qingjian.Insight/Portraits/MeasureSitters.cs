@@ -1,6 +1,6 @@
 using Qingjian.Insight.Counting;
 using Qingjian.Insight.Evaluation;
-using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Insight.Portraits;
 

@@ -1,3 +1,6 @@
+using Qingjian.Judgement.Causes;
+using Qingjian.Judgement.Deadlines;
+using Qingjian.Judgement.Discretion;
 using Qingjian.Matters.Contract;
 
 namespace Qingjian.Insight.Publicity;

@@ -1,3 +1,5 @@
+using Qingjian.Platform.Documents.Papers.Writing;
+
 namespace Qingjian.Insight.Reports;
 
 /// <summary>A report as a paper: the words as edited, the tables and charts as counted.</summary>

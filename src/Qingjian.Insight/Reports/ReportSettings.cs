@@ -1,5 +1,5 @@
-using Qingjian.Platform.Settings;
-using Qingjian.Platform.SettingsPage;
+using Qingjian.Platform.Core.Settings;
+using Qingjian.Platform.Operations.SettingsPage;
 
 namespace Qingjian.Insight.Reports;
 

@@ -1,8 +1,8 @@
 using Qingjian.Insight.Disclosure;
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Masking;
+using Qingjian.Platform.Documents.Masking;
 using static Qingjian.Insight.Typical.TypicalCaseState;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Insight.Typical;
 

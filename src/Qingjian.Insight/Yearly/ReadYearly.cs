@@ -1,4 +1,4 @@
-using Qingjian.Platform.Audit;
+using Qingjian.Platform.Core.Audit;
 
 namespace Qingjian.Insight.Yearly;
 

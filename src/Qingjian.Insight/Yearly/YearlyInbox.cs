@@ -1,5 +1,5 @@
-using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Inbox;
+using Qingjian.Platform.Core.Datasets;
+using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Insight.Yearly;
 

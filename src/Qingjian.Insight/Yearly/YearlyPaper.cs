@@ -1,3 +1,5 @@
+using Qingjian.Platform.Documents.Papers.Writing;
+
 namespace Qingjian.Insight.Yearly;
 
 /// <summary>A yearly report as DOCX: its tables, then its words.</summary>

@@ -1,6 +1,6 @@
 using Qingjian.Insight.Counting;
 using static Qingjian.Insight.Yearly.YearlyState;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Insight.Yearly;
 

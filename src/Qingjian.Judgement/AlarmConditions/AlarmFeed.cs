@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.AlarmConditions;
 
 /// <summary>A value and the stretch it speaks for, Beijing clock. Hour and minute values speak for their period, a momentary one until the next, for a
 /// while.</summary>

@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Deadlines;
+
+namespace Qingjian.Judgement.AlarmConditions;
 
 /// <summary>A step of an alarm condition.</summary>
 /// <param name="Name">提示, 预警, 报警.</param>

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.AlarmConditions;
 
 /// <summary>What is wrong with an alarm condition as somebody wrote it.</summary>
 public static class AlarmRuleFaults

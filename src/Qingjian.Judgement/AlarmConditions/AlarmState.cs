@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.AlarmConditions;
 
 /// <summary>Where a condition stands for one outlet. Kept between looks; the next look goes on from it as if there had been no pause.</summary>
 /// <param name="At">Looked at up to here, Beijing clock.</param>

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.AlarmConditions;
 
 /// <summary>What a term of an alarm condition says.</summary>
 public enum AlarmTermKind

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.AlarmConditions;
 
 /// <summary>Whether a condition holds at a moment: yes, no, or not known. What is not known neither raises nor clears.</summary>
 internal static class AlarmTruth

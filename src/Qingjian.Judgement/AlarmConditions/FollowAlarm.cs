@@ -1,6 +1,7 @@
 using System.Globalization;
+using Qingjian.Judgement.Deadlines;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.AlarmConditions;
 
 /// <summary>Follows one condition of one outlet through time. No clock and no store: the same data give the same steps however the time is cut
 /// into looks, so a house that stopped and started again loses and doubles nothing.</summary>

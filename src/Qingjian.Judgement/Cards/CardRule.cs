@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Cards;
 
 /// <summary>How the two conditions of a yellow card are joined: the published text says 及, which can be read in two ways.</summary>
 public enum CardJoin

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Cards;
 
 /// <summary>Colour of a card.</summary>
 public enum CardColour

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Causes;
 
 /// <summary>What <see cref="ChoiceOfLaw"/> has to know of a case.</summary>
 /// <param name="ActTo">Day on which the act ended. An act that lasted across a change of law falls under the new law alone.</param>

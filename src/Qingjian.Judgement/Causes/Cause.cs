@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Causes;
 
 /// <summary>One row of the catalogue: a cause (案由) under the articles of one law.</summary>
 /// <param name="Entry">The cause.</param>

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Causes;
 
 /// <summary>What a bureau or a later release adds to a shipped cause without taking its place, so that later corrections still arrive.</summary>
 /// <param name="Code">Of the shipped cause.</param>

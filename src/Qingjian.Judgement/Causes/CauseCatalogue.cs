@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
+using Qingjian.Judgement.Rules;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Causes;
 
 /// <summary>The catalogue of causes that the law files in force on a day make together.</summary>
 public sealed class CauseCatalogue

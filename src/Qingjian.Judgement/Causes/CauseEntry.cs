@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Causes;
 
 /// <summary>案由 as a law file writes it: one act, with every article that has punished it or punishes it.</summary>
 /// <param name="Code">This project's V-code, or the code of a cause that the bureau added.</param>

@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Causes;
 
 /// <summary>One law file of the catalogue of causes.</summary>
 internal sealed record CauseFile(Rule Rule, IReadOnlyList<CauseEntry> Entries, IReadOnlyList<LeftOutArticle> LeftOut)

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Causes;
 
 /// <summary>A row that a text points to.</summary>
 /// <param name="Row">The row.</param>

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Causes;
 
 /// <summary>
 /// 从旧兼从轻 (行政处罚法 art 37, 生态环境法典 art 1057). The law of the day of the act applies unless the new law is lighter; equal means the old law, and

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Causes;
 
 /// <summary>A statutory range of fines in yuan.</summary>
 /// <param name="Min">Lowest fine; nought when the law names none.</param>

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Causes;
 
 /// <summary>档次: one range of fines of an article, with its condition and everything else that the article imposes there.</summary>
 public sealed record FineTier

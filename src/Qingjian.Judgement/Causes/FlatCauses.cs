@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Causes;
 
 /// <summary>Reads the earlier form of the catalogue, in which a row had one range and a summary in words. Stored cases and a bureau's own files may hold
 /// it. This is the only place that draws anything from such a summary.</summary>

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Causes;
 
 /// <summary>Which law holds for an act from before a change of law.</summary>
 public enum LawApplied

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Causes;
 
 /// <summary>Compares the penalties beside the fine. One counts where its condition holds, and the article orders it or the case imposes it.</summary>
 internal static class OtherPenalties

@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Causes;
 
 /// <summary>The papers that one file of <c>law/documents</c> adds or changes.</summary>
 internal sealed record PaperCatalogue(Rule Rule, IReadOnlyList<PaperKind> Papers)

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Causes;
 
 /// <summary>The older rows that punished the same act as a newer row of the catalogue.</summary>
 /// <param name="Row">Key of the newer row.</param>

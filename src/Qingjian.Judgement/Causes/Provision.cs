@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Causes;
 
 /// <summary>One tier of one row of the catalogue, as <see cref="ChoiceOfLaw"/> compares it.</summary>
 /// <param name="Row">As <see cref="Cause.Key"/>.</param>

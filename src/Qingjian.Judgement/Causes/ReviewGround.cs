@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Causes;
 
 /// <summary>When a row of the catalogue can be read in two ways, so that a case under it needs legal review.
 /// Every condition that is given has to hold.</summary>

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Causes;
 
 /// <summary>BM25 over Chinese text without a dictionary: its terms are characters, pairs of characters, and words in Latin letters.</summary>
 /// <typeparam name="TKey">Names a document.</typeparam>

@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Patterns;
+
+namespace Qingjian.Judgement.Checks;
 
 /// <summary>What one line showed over an hour.</summary>
 /// <param name="From">Beginning of the hour, Beijing clock.</param>

@@ -1,4 +1,7 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Patterns;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Checks;
 
 /// <summary>When an enterprise is reminded before a limit is exceeded (苗头性问题提醒).</summary>
 /// <param name="Rule">The law file.</param>

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Deadlines;
 
 /// <param name="End">The unshifted last day; null when a year is not loaded.</param>
 /// <param name="Paused">Days not counted.</param>

@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Deadlines;
 
 /// <summary>Time that is not counted, from a day included to a day excluded.</summary>
 /// <param name="From">First day not counted.</param>

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Deadlines;
 
 /// <summary>Computes statutory time limits; where the texts leave room, by the rulings U1 to U19 of <c>law/rulings</c>. Pure; the table of the start day
 /// and the loaded calendar answer. A day that no calendar covers is never guessed.</summary>

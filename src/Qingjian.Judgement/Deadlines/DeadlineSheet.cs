@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Deadlines;
 
 /// <summary>Collects the working of one deadline while it is computed.</summary>
 internal sealed class DeadlineSheet(DeadlineTable table, DeadlineRule rule, Rulings? rulings, WorkCalendar calendar)

@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Deadlines;
 
 /// <summary>How a limit counts.</summary>
 public enum DeadlineCalendar

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Deadlines;
 
 /// <summary>A payment on a Beijing day.</summary>
 public sealed record FinePayment(DateOnly On, Money Amount);

@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Causes;
+
+namespace Qingjian.Judgement.Deadlines;
 
 /// <summary>追责期限: which limit applies to an act (ruling U1). The law in force on the day the act ended decides.</summary>
 public static class Limitation

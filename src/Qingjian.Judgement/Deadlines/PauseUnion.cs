@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Deadlines;
 
 /// <summary>Days not counted: the union of pauses, clipped to (start, running last day] (ruling U5).</summary>
 internal static class PauseUnion

@@ -1,6 +1,7 @@
 using System.Globalization;
+using Qingjian.Judgement.Rules;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Deadlines;
 
 /// <summary>One day of the working calendar.</summary>
 /// <param name="IsWorkday">Make-up days (调休) counted.</param>

@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Causes;
+
+namespace Qingjian.Judgement.Discretion;
 
 /// <summary>从重, 从轻, 减轻.</summary>
 public enum AdjustmentKind

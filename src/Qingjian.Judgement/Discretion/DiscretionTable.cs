@@ -1,4 +1,7 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Causes;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Discretion;
 
 /// <summary>One grade of a factor.</summary>
 public sealed record DiscretionOption(string Id, string Text, decimal Percent)

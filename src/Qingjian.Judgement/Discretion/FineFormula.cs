@@ -2,7 +2,7 @@ using System.Globalization;
 using NCalc;
 using NCalc.Exceptions;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Discretion;
 
 /// <summary>
 /// The formula of a table: numbers, <c>+ - * / ^</c>, brackets, <c>min max mean pow floor ceil round</c>, the ids of its factors, and <c>LOW</c> and

@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Discretion;
 
 /// <summary>Where an amount between two units goes.</summary>
 public enum RoundingWay

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Discretion;
 
 /// <summary>One row of the calculation of a fine. The same table and choices give the same names in the same order under every statutory range.</summary>
 /// <param name="Name">The step, e.g. 法定下限, or the name of a factor.</param>

@@ -1,6 +1,7 @@
 using System.Globalization;
+using Qingjian.Judgement.Causes;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Discretion;
 
 /// <summary>Writes a calculation as rows from which the party can work out the fine again.</summary>
 internal static class FineSteps

@@ -1,7 +1,7 @@
 using System.Globalization;
 using NCalc;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Discretion;
 
 /// <summary>Writes the formula of a table for a reader: first with names, then with the numbers of the case.</summary>
 internal static class FormulaText

@@ -1,6 +1,7 @@
 using System.Text.Json;
+using Qingjian.Judgement.Rules;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Discretion;
 
 /// <summary>What a case file can know as a number, so that a grade or a condition follows from it. A greater number is graver.</summary>
 public enum KnownFact

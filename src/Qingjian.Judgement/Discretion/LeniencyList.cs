@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Discretion;
 
 /// <summary>What follows where the conditions of an item are met.</summary>
 public enum LeniencyKind

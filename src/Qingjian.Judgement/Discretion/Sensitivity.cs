@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Discretion;
 
 /// <summary>What the fine would be at one grade of a factor, all else as chosen.</summary>
 /// <param name="OptionId">The grade.</param>

@@ -1,4 +1,7 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Causes;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Discretion;
 
 /// <summary>A case whose fine is known from the issuer of a table (测试向量).</summary>
 /// <param name="Range">Statutory range; null for that of the table itself.</param>

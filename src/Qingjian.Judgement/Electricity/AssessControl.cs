@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Electricity;
 
 /// <summary>What an order demands.</summary>
 public enum ControlMeasure

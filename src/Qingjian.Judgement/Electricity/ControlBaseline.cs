@@ -1,6 +1,7 @@
 using System.Globalization;
+using Qingjian.Judgement.Patterns;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Electricity;
 
 /// <summary>Electricity of production on one Beijing day.</summary>
 /// <param name="Day">The day.</param>

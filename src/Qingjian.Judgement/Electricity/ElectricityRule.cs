@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Electricity;
 
 /// <summary>Settings of electricity monitoring (用电监控) in force on a day. Shares are of rated power or of the baseline, 0 to 1.</summary>
 /// <param name="Rule">The law file.</param>

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Electricity;
 
 /// <summary>Electricity used in a stretch of time.</summary>
 /// <param name="Kwh">kWh, from power times the time each reading speaks for.</param>

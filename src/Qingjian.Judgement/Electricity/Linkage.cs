@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Electricity;
 
 /// <summary>Which treatment devices must run.</summary>
 public enum LinkageRelation

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Electricity;
 
 /// <summary>What a device does, by its power.</summary>
 public enum MeterState

@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Patterns;
+
+namespace Qingjian.Judgement.Electricity;
 
 /// <summary>Power of several meters as one.</summary>
 public static class TogetherPower

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Exceedance;
 
 /// <summary>Whether one hour counts, decided in the order of the law: received, mark of the source, mark of the device,
 /// flag, valid minutes, plausible range; the authority's decision overrides all.</summary>

@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Limits;
+
+namespace Qingjian.Judgement.Exceedance;
 
 /// <summary>The value of an hour that is compared with one limit: converted or measured, in the limit's unit.</summary>
 internal static class ChooseValue

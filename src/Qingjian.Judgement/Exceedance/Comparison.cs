@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Limits;
+
+namespace Qingjian.Judgement.Exceedance;
 
 /// <summary>Compares one value with the limits that apply and says what it comes to.</summary>
 internal static class Comparison

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Exceedance;
 
 /// <summary>The formulas of HJ 212-2017 D2 for gas, in decimal arithmetic.</summary>
 public static class Conversion

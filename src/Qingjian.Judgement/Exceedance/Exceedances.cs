@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Exceedance;
 
 /// <summary>What several verdicts say, in as few sentences as it takes: papers name each exceeded hour, but factor and limit once.</summary>
 public static partial class Exceedances

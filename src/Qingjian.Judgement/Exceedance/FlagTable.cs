@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Exceedance;
 
 /// <summary>What a data flag (数据标记) means.</summary>
 /// <param name="Sent">The flag as the logger sent it.</param>

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Exceedance;
 
 /// <summary>In what state a logger gives the flow of waste gas.</summary>
 public enum FlowState

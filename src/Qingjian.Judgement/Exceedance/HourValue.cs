@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Exceedance;
 
 /// <summary>What a mark (标记) does to the data it covers.</summary>
 public enum MarkEffect

@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Limits;
+
+namespace Qingjian.Judgement.Exceedance;
 
 public static partial class Judge
 {

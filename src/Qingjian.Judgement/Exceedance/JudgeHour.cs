@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Limits;
+
+namespace Qingjian.Judgement.Exceedance;
 
 /// <summary>超标判定. Pure: values, marks and the rules of the day in, a verdict out.</summary>
 public static partial class Judge

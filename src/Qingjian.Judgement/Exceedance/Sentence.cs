@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Exceedance;
 
 /// <summary>One Chinese sentence that an enterprise understands.</summary>
 internal static class Sentence

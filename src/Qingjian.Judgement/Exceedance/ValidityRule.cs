@@ -1,4 +1,7 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Limits;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Exceedance;
 
 /// <summary>What counts as valid data of one medium.</summary>
 public sealed record ValidityRule(

@@ -1,4 +1,7 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Limits;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Exceedance;
 
 /// <summary>What a judgement came to.</summary>
 public enum VerdictOutcome

@@ -1,7 +1,9 @@
 using System.Globalization;
 using System.Runtime.CompilerServices;
+using Qingjian.Judgement.Limits;
+using Qingjian.Judgement.Rules;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Exceedance;
 
 /// <summary>Collects the lines, rulings and rules of one judgement while it is made. Without words it decides the same and writes nothing,
 /// so that years can be judged again in minutes.</summary>

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Forms;
 
 /// <summary>An answer as it was given.</summary>
 /// <param name="ItemId">Its question.</param>

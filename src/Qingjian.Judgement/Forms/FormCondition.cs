@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Forms;
 
 /// <summary>A condition on answers. The pages judge it in <c>web/src/ui/answers.ts</c>; <c>answers.examples.json</c> beside that file tests both.</summary>
 /// <param name="AnyOf">It holds when all tests of one of these lists hold. Without any list it never holds.</param>

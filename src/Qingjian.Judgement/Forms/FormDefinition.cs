@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Forms;
 
 /// <summary>A form as its law file says. Whoever answers it keeps the whole of it, so that answers are read beside the questions that were asked.</summary>
 /// <param name="Id">E.g. CK-CEM.</param>

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Forms;
 
 /// <summary>One thing that an officer may have seen when his answer is a finding. It enters the record only when he chooses it.</summary>
 /// <param name="Label">The few words on its button, e.g. 露天堆放.</param>

@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Forms;
 
 /// <summary>What the answers to a question write into the inspection record, as whole sentences.</summary>
 /// <param name="Part">Where in the record they stand. A “no” that points to a violation stands under 违法情况 instead.</param>

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Forms;
 
 /// <summary>The words of an inspection record as other papers take them over, where the party is the subject. The record itself never changes.</summary>
 public static partial class FoundFacts

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Forms;
 
 /// <summary>An answer below the detection limit, as laboratories write it: 未检出, ND, &lt;0.05 or 0.05L.</summary>
 /// <param name="Limit">The detection limit as written; null where it is not named.</param>

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Hearing;
 
 /// <summary>Why a penalty gives the party a right to a hearing (生态环境行政处罚办法 arts 46 and 89). Cases and the paper check both ask here.</summary>
 /// <param name="Kinds">The kinds of penalty that give it whatever their amount. A confiscation whose amount is unknown may be large, and is among them.</param>

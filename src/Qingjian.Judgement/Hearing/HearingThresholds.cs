@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Hearing;
 
 /// <summary>From which fine a hearing must be offered, for one area.</summary>
 /// <param name="Division">Division prefix it holds for; empty for the whole country.</param>

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Incineration;
 
 /// <summary>Hours of one furnace and quarter in which its monitor gave no valid data, marked and unmarked together, up to the end of a day
 /// (Order No. 10 article 12).</summary>

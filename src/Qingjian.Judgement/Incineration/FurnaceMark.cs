@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Incineration;
 
 /// <summary>A mark as it stands: the later edit already in place of the earlier.</summary>
 /// <param name="Code">Code of a <see cref="FurnaceMarkKind"/>.</param>

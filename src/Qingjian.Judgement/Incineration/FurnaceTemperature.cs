@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Patterns;
+
+namespace Qingjian.Judgement.Incineration;
 
 /// <summary>What the 5-minute means of a natural day come to.</summary>
 public enum LowTemperatureOutcome

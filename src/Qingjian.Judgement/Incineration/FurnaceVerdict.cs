@@ -1,6 +1,7 @@
 using System.Globalization;
+using Qingjian.Judgement.Exceedance;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Incineration;
 
 /// <summary>What articles 7, 11 and 12 of Order No. 10 make of a furnace and day, as verdicts beside those of its factors.</summary>
 public static class FurnaceVerdict

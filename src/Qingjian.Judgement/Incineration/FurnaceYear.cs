@@ -1,6 +1,6 @@
 using System.Numerics;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Incineration;
 
 /// <summary>What marks make of an hour of a furnace.</summary>
 public enum FurnaceHourKind

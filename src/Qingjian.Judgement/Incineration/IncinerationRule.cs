@@ -1,4 +1,7 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+using Qingjian.Judgement.Substitution;
+
+namespace Qingjian.Judgement.Incineration;
 
 /// <summary>What a mark of an incinerator does.</summary>
 public enum FurnaceEffect

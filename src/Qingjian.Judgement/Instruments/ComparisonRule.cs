@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Instruments;
 
 /// <summary>What a monitor may be off in one grade of concentration.</summary>
 /// <param name="Factors">HJ 212-2017 codes; empty for all of the unit that no other grade names.</param>

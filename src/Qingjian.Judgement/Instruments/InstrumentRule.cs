@@ -1,6 +1,7 @@
 using System.Globalization;
+using Qingjian.Judgement.Rules;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Instruments;
 
 /// <summary>What kind of check on an instrument was made.</summary>
 public enum InstrumentCheckKind

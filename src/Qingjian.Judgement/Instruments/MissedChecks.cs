@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Instruments;
 
 /// <summary>A calibration or verification that was due and not made.</summary>
 /// <param name="Factor">HJ 212-2017 code.</param>

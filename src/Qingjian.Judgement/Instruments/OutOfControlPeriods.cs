@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Instruments;
 
 /// <summary>失控时段 of one factor: its data do not count.</summary>
 /// <param name="Factor">HJ 212-2017 code.</param>

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Limits;
 
 /// <summary>The limits one value is compared with, and which of them names a violation.</summary>
 internal sealed record ApplicableLimits(IReadOnlyList<Limit> Limits)

@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Limits;
 
 /// <summary>A monitored factor as the law names it.</summary>
 /// <param name="Code">HJ 212-2017 code.</param>

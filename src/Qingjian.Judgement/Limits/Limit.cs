@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Limits;
 
 /// <summary>Who set a limit.</summary>
 public enum LimitAuthority

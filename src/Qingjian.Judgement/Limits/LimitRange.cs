@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Limits;
 
 /// <summary>A bound on a value: at most <see cref="High"/>, or between <see cref="Low"/> and <see cref="High"/>, ends included.</summary>
 public readonly record struct LimitRange(decimal? Low, decimal High)

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Limits;
 
 /// <summary>新建 or 现有: decides from which day a standard holds for an outlet.</summary>
 public enum SourceAge

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Limits;
 
 /// <summary>Why a limit was left out or changed while choosing.</summary>
 public sealed record LimitNote(string Code, string Text);

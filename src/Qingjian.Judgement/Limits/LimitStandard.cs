@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Limits;
 
 /// <summary>Another value of a limit under a condition that is known before judging.</summary>
 internal sealed record LimitVariant(

@@ -1,8 +1,9 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
+using Qingjian.Judgement.Rules;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Limits;
 
 /// <summary>Chooses the limits of an outlet for the day of the data. A standard that is not yet in force for the source
 /// (new or existing) gives no limit and a note that says so.</summary>

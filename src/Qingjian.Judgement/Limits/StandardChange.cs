@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Limits;
 
 /// <summary>An amendment or a successor of a shipped standard whose limits are not shipped.</summary>
 /// <param name="Standard">Number of the standard.</param>

@@ -1,6 +1,7 @@
 using System.Globalization;
+using Qingjian.Judgement.Exceedance;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Marks;
 
 /// <summary>What an outlet sent over a short stretch.</summary>
 /// <param name="At">Beginning, Beijing clock.</param>

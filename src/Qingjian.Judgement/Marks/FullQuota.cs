@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Incineration;
+
+namespace Qingjian.Judgement.Marks;
 
 /// <summary>A mark that asks for more than is left of the exempt hours of its furnace (K04).</summary>
 public static class FullQuota

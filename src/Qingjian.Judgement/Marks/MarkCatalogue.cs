@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Marks;
 
 /// <summary>The kinds of marks of one industry on a day (1+N: the general device rule and the industry's own conditions), with the time limits for making
 /// them.</summary>

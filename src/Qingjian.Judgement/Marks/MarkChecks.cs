@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Marks;
 
 /// <summary>One check on marks, with its settings.</summary>
 /// <param name="Code">K01…, shown to people.</param>

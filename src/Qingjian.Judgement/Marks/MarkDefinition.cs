@@ -1,4 +1,8 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Incineration;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Marks;
 
 /// <summary>What a mark speaks of.</summary>
 public enum MarkLevel

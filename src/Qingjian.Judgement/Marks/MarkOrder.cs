@@ -1,6 +1,7 @@
 using System.Globalization;
+using Qingjian.Judgement.Exceedance;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Marks;
 
 /// <summary>What does not fit together in the marks of one outlet, looked at without its data (notice 50 of 2019).</summary>
 public static class MarkOrder

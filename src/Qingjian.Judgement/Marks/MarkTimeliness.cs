@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Marks;
 
 /// <summary>An hour of which something that was due is not there, or does not count for a reason that the logger does not give.</summary>
 /// <param name="Hour">Beginning, Beijing clock.</param>

@@ -1,6 +1,8 @@
 using System.Globalization;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Rules;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Marks;
 
 /// <summary>What a day that was not marked in time comes to, as verdicts beside those of its factors. No violation by themselves: what is not marked in time
 /// counts as no objection to the data (notice 21 of 2022), and a plant has to mark timely (Order No. 10 article 4).</summary>

@@ -1,4 +1,7 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Incineration;
+using Qingjian.Judgement.Substitution;
+
+namespace Qingjian.Judgement.Marks;
 
 /// <summary>A mark on the time line of one outlet.</summary>
 /// <param name="Id">The mark.</param>

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Marks;
 
 /// <summary>A mark as somebody wants to make it. Times are Beijing clock, to the minute.</summary>
 /// <param name="Code">Kind.</param>

@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+
+namespace Qingjian.Judgement.Means;
 
 /// <summary>One shorter value as a mean is worked out from it.</summary>
 /// <param name="Value">As measured; null when missing.</param>

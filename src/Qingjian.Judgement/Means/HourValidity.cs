@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+
+namespace Qingjian.Judgement.Means;
 
 /// <summary>Whether an hour counts, by the order of decisions of validity.</summary>
 public static class HourValidity

@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Means;
 
 /// <summary>How minute, hour and day means are worked out from shorter values, in force on a day.</summary>
 /// <param name="Rule">The law file.</param>

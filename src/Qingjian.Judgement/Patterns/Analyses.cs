@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Patterns;
 
 /// <summary>The analyses behind the hours of a water factor. An analyser that works in cycles sends nothing between two analyses, or carries the last value on:
 /// neither makes a further analysis (ruling M53).</summary>

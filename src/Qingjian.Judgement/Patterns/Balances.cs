@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Instruments;
+
+namespace Qingjian.Judgement.Patterns;
 
 /// <summary>What went into a plant in a period and what came out, in the same units.</summary>
 /// <param name="From">Beginning.</param>

@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+
+namespace Qingjian.Judgement.Patterns;
 
 /// <summary>Patterns seen by what stands beside a value: conversion (P06), minutes (P11), an earlier value (P17), the state of the source (P22).</summary>
 internal static class Beside

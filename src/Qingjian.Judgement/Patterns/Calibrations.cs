@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Patterns;
 
 /// <summary>Abuse of calibration (P10): too much of a month, above all when the limit is near, too long, or with another level behind it.</summary>
 internal static class Calibrations

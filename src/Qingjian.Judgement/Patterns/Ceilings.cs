@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Patterns;
 
 /// <summary>Range clipping (P26): values pile up at one greatest value, and none lies above it.</summary>
 internal static class Ceilings

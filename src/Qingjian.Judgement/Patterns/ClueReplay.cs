@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Patterns.Scoring;
+
+namespace Qingjian.Judgement.Patterns;
 
 /// <summary>What other settings would have made of a clue.</summary>
 public enum ClueFate

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Patterns;
 
 /// <summary>Repeated segments (P13): a sequence of hours that equals another one of the last days, rounded to the last decimal.</summary>
 internal static class Copies

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Patterns;
 
 /// <summary>The values of a factor as plain numbers, one for every hour from a midnight on; NaN where there is none.</summary>
 internal sealed record Course(FactorSeries Series, DateTime First, double[] Values)

@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+
+namespace Qingjian.Judgement.Patterns;
 
 /// <summary>Faults that single hours show (D01 to D26). Successive hours with the same fault are one hit that names the worst of them.</summary>
 internal static class DataFaults

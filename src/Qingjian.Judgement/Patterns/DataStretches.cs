@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Patterns;
 
 /// <summary>Faults that stretches of hours and whole days show (D04 to D25).</summary>
 internal static class DataStretches

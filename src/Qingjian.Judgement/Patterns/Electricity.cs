@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Patterns;
 
 /// <summary>One hour of a meter beside the flow it drives.</summary>
 /// <param name="Start">Beginning, Beijing clock.</param>

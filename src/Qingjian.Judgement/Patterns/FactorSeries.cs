@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Patterns;
 
 /// <summary>One hour of one factor with what stood beside it.</summary>
 /// <param name="Start">Beginning, Beijing clock.</param>

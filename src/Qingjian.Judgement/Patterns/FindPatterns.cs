@@ -1,4 +1,7 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Patterns.LearnedModels;
+using Qingjian.Judgement.Patterns.Scoring;
+
+namespace Qingjian.Judgement.Patterns;
 
 /// <summary>Looks for anomaly patterns and faults of data in the hours of one outlet. Same hours, same hits, whatever the order of arrival.</summary>
 public static class FindPatterns

@@ -1,6 +1,6 @@
-using static Qingjian.Judgement.Course;
+using static Qingjian.Judgement.Patterns.Course;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Patterns;
 
 /// <summary>Patterns that a stretch of hours shows by itself: zero (P01), constant (P02), frozen pH (P20).</summary>
 internal static class Level

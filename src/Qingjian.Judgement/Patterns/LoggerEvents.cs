@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Patterns;
 
 /// <summary>A parameter of a device as it was uploaded (3020) or read (3019).</summary>
 /// <param name="At">When, Beijing clock.</param>

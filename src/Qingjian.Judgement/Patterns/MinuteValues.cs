@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Patterns;
 
 /// <summary>One minute value of a factor with the realtime values that fell into it.</summary>
 /// <param name="Start">Beginning, Beijing clock.</param>

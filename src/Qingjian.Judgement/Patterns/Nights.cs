@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Patterns;
 
 /// <summary>Night effect (P23): the nights differ from the days for two weeks, and the treatment draws less electricity at night.</summary>
 internal static class Nights

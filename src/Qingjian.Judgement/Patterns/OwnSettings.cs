@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Patterns;
 
 /// <summary>A bureau's tuning is stored as a whole copy of the shipped file. What it changed there is laid over each later shipped version,
 /// so an upgrade neither drops the bureau's numbers nor withholds new models from it.</summary>

@@ -1,6 +1,8 @@
 using System.Collections.Frozen;
+using Qingjian.Judgement.Patterns.Scoring;
+using Qingjian.Judgement.Rules;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Patterns;
 
 /// <summary>How heavy a finding weighs.</summary>
 public enum Severity

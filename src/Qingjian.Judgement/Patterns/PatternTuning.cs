@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Patterns;
 
 /// <summary>The settings of the patterns that a bureau tunes from what its officers found.</summary>
 public static class PatternTuning

@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Patterns.LearnedModels;
+
+namespace Qingjian.Judgement.Patterns;
 
 /// <summary>One hour of a line, with the band around it where there is one.</summary>
 public sealed record PicturePoint(DateTime At, decimal? Value, decimal? Low = null, decimal? High = null);

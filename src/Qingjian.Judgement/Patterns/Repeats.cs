@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Patterns;
 
 /// <summary>How usual it is for a factor to say the same twice. Coarse instruments and values near their floor do so for days.</summary>
 internal static class Repeats

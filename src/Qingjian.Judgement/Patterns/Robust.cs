@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Patterns;
 
 /// <summary>Statistics that a few wild hours do not move. NaN is an hour without a value and is left out.</summary>
 internal static class Robust

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Patterns;
 
 /// <summary>Water that has left its own temperature and stays at that of a room while the outlet discharges (P20): the probe may stand in a bottle.</summary>
 internal static class RoomTemperature

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Patterns;
 
 /// <summary>One quantity of an outlet by its hours, whether it came as a factor or stands beside the values of others.</summary>
 internal sealed class Signal(Dictionary<DateTime, double> values)

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Patterns;
 
 /// <summary>Patterns of how values lie: too even (P03), jumps (P04), pinned under the limit (P05), last digits (P14).</summary>
 internal static class Spread

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Patterns;
 
 /// <summary>The hours in which a source plainly stands still, although nobody marked them.</summary>
 internal static class Standstill

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Patterns;
 
 /// <summary>Several factors that become constant in the same hour, or two gases that move as one (P07): a sampling line that is bypassed, or a generator of
 /// numbers.</summary>

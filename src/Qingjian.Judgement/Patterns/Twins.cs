@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Patterns;
 
 /// <summary>The values of one factor of another plant, hour by hour; NaN where there is none. Small, as a night holds those of all plants at once.</summary>
 /// <param name="OutletId">Whose they are.</param>

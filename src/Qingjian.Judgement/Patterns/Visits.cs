@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Patterns.Scoring;
+
+namespace Qingjian.Judgement.Patterns;
 
 /// <summary>A level that changes when somebody comes: while officers inspect (P25), or after maintenance (P27). The change is held against the changes between
 /// the same hours of the days before, so that a plant which starts work at nine is not blamed for an inspection at nine.</summary>

@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Causes;
+
 namespace Qingjian.Judgement.Proofreading;
 
 /// <summary>Compares a place as a paper cites it with one of the catalogue. Papers leave out paragraphs and items that the catalogue names.</summary>

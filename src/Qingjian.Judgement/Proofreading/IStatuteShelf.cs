@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Causes;
+
 namespace Qingjian.Judgement.Proofreading;
 
 /// <summary>A law as running text cites it.</summary>

@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Causes;
+
 namespace Qingjian.Judgement.Proofreading;
 
 /// <summary>The two kinds of paper that can be checked.</summary>

@@ -1,3 +1,6 @@
+using Qingjian.Judgement.Proofreading.Checks;
+using Qingjian.Judgement.Proofreading.Reading;
+
 namespace Qingjian.Judgement.Proofreading;
 
 /// <summary>文书核查: reads a notice or a decision from its text, and holds what it says against the rules that the bureau's own cases obey.</summary>

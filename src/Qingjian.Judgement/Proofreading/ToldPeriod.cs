@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Qingjian.Judgement.Deadlines;
 
 namespace Qingjian.Judgement.Proofreading;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Rules;
 
 /// <summary>A check of the shipped law (<c>law/trust</c>). Published files never change, so it says anew how far they can be trusted.</summary>
 /// <param name="Day">On which it was made.</param>

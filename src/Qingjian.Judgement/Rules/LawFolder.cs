@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Rules;
 
 /// <summary>The bytes of one law file.</summary>
 /// <param name="Path">Path below the law folder, with forward slashes.</param>

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Rules;
 
 /// <summary>A JSON object of a law file. A wrong field is noted with file and field and read as empty, so one reading names every fault.</summary>
 internal sealed class LawNode(JsonElement element, string file, string at, List<Refusal> faults)
@@ -158,10 +158,10 @@ internal sealed class LawNode(JsonElement element, string file, string at, List<
     internal Trust Trust(string name = "trust") =>
         OneOf(
             name,
-            ("text", Judgement.Trust.Text),
-            ("second-hand", Judgement.Trust.SecondHand),
-            ("memory", Judgement.Trust.Memory),
-            (LawCheck.Setting, Judgement.Trust.Memory)
+            ("text", Rules.Trust.Text),
+            ("second-hand", Rules.Trust.SecondHand),
+            ("memory", Rules.Trust.Memory),
+            (LawCheck.Setting, Rules.Trust.Memory)
         );
 
     internal void Fault(string field, string message) =>

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Rules;
 
 /// <summary>The head of one law file: who issued it, where it stands, when it holds, how far it is trusted.</summary>
 /// <param name="Kind">limits, validity, deadlines, calendar, …</param>

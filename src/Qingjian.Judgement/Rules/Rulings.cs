@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Rules;
 
 /// <summary>One question that the texts leave open, and how this installation answers it.</summary>
 /// <param name="Code">A letter and a number (M42, U4, J7), named by the working that used it.</param>

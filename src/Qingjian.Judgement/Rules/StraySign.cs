@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Rules;
 
 /// <summary>The sign that an office program or a chat put into a law file: full-width, or not to be seen at all. A parser only says that
 /// something is wrong near it.</summary>

@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Rules;
 
 /// <summary>How far the wording of a rule can be trusted. Higher is weaker.</summary>
 public enum Trust

@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Sampling;
 
 /// <summary>Settings of automatic sample retention (超标留样) in force on a day.</summary>
 /// <param name="Rule">The law file.</param>

@@ -1,4 +1,7 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Electricity;
+using Qingjian.Judgement.Exceedance;
+
+namespace Qingjian.Judgement.Spans;
 
 /// <summary>What electricity shows of one day under an order to stop or limit production.</summary>
 /// <param name="Day">The day.</param>

@@ -1,4 +1,8 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Limits;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Spans;
 
 /// <summary>Whose exceedances are counted together.</summary>
 public enum PersistenceSubject

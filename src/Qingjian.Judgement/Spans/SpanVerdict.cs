@@ -1,6 +1,9 @@
 using System.Globalization;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Limits;
+using Qingjian.Judgement.Rules;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Spans;
 
 /// <summary>Verdicts that rest on more than an hour or a day: how often and by how much a limit was passed within a window, what a year emitted,
 /// what was used during an ordered stop. They stand on the day that completes them.</summary>

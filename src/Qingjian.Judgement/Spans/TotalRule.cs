@@ -1,4 +1,7 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Spans;
 
 /// <summary>When what a year emitted is warned of and judged against the permit (许可年排放量).</summary>
 /// <param name="Rule">The law file.</param>

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Substitution;
 
 /// <summary>What an hour is for the emission amount of one factor.</summary>
 public enum AmountState

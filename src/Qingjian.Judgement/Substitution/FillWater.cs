@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Patterns;
+
+namespace Qingjian.Judgement.Substitution;
 
 /// <summary>One analysis or flow value of water.</summary>
 /// <param name="Start">Beginning of the hour, Beijing clock.</param>

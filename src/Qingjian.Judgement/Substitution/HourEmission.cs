@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+
+namespace Qingjian.Judgement.Substitution;
 
 /// <summary>Emission of one hour: what the logger reports (Cou, the value of record) and what follows from concentration and flow (the check).</summary>
 /// <param name="Reported">kg as reported; null when the logger sends none.</param>

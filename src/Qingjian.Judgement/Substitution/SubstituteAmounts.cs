@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Substitution;
 
 /// <summary>What stands for an hour without a valid amount. The measured values stay untouched beside it.</summary>
 /// <param name="Start">Beginning of the hour, Beijing clock.</param>

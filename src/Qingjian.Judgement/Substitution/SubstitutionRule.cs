@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Substitution;
 
 /// <summary>How many valid amounts are looked at for a run of invalid hours.</summary>
 /// <param name="CaptureFrom">Lowest capture rate of the quarter, as a share of 1, inclusive.</param>

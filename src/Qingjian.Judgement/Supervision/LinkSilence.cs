@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Supervision;
 
 /// <summary>State of a monitor's link.</summary>
 public enum LinkState

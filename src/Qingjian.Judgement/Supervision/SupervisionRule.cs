@@ -1,4 +1,8 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Limits;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Supervision;
 
 /// <summary>事前预警, 事中调度, 事后处理.</summary>
 /// <param name="Code">warning, dispatch, handling.</param>

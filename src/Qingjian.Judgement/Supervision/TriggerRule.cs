@@ -1,4 +1,9 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Instruments;
+using Qingjian.Judgement.Limits;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Supervision;
 
 /// <summary>Which trigger a verdict pulls.</summary>
 /// <param name="Reasons">Reasons of verdicts; empty for any.</param>

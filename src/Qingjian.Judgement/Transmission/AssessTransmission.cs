@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+
+namespace Qingjian.Judgement.Transmission;
 
 /// <summary>One hour of one assessed factor as it stands, with the moment its first value came.</summary>
 /// <param name="Value">The hour; <see cref="HourValue.Received"/> is false when nothing came, its marks are those that hold.</param>

@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Transmission;
 
 /// <summary>What became of an hour that was due.</summary>
 public enum DueState

@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Transmission;
 
 /// <summary>One hour of one assessed factor that may be due.</summary>
 /// <param name="Factor">HJ 212-2017 code.</param>

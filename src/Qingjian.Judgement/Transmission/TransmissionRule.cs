@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Transmission;
 
 /// <summary>How transmission, validity and their product are counted.</summary>
 /// <param name="Rule">The law file.</param>

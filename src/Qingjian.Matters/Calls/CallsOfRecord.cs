@@ -1,5 +1,5 @@
 using Qingjian.Matters.Inquiry.Inspections;
-using Qingjian.Platform.EvidenceLog;
+using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Matters.Calls;
 

@@ -1,5 +1,5 @@
 using Qingjian.Matters.Tracks;
-using Qingjian.Platform.Media;
+using Qingjian.Platform.Files.Media;
 
 namespace Qingjian.Matters.Calls;
 

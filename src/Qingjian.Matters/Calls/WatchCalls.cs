@@ -1,6 +1,6 @@
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Matters.Tracks;
-using Qingjian.Platform.Media;
+using Qingjian.Platform.Files.Media;
 
 namespace Qingjian.Matters.Calls;
 

@@ -1,5 +1,5 @@
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Matters.Complaints;
 

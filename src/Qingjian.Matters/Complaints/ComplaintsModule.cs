@@ -2,9 +2,9 @@ using Qingjian.Matters.Complaints.Rewards;
 using Qingjian.Matters.Contract;
 using Qingjian.Matters.Corrections;
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Monitoring;
-using Qingjian.Platform.Assistant;
-using Qingjian.Platform.Datasets;
+using Qingjian.Monitoring.Judging;
+using Qingjian.Platform.Core.Datasets;
+using Qingjian.Platform.Messaging.Assistant;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.Complaints;
@@ -30,7 +30,7 @@ internal static class ComplaintsModule
             .AddRecurring<RemoveDeclinedFiles>(TimeSpan.FromHours(6))
             .AddScoped<IDataset, ComplaintSet>()
             .AddScoped<IImportKind, ImportComplaints>()
-            .AddScoped<Platform.Upward.IReportable, ReportableComplaints>()
+            .AddScoped<Platform.Messaging.Upward.IReportable, ReportableComplaints>()
             .AddScoped<IMapLayer, ComplaintsOnMap>()
             .AddScoped<INuisances, ReportedNuisances>()
             .AddWorkflow<MattersDb, Complaint>(ComplaintStateMachine.Table)

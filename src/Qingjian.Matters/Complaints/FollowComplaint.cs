@@ -1,5 +1,5 @@
 using Qingjian.Matters.Complaints.Rewards;
-using Qingjian.Platform.Strangers;
+using Qingjian.Platform.Files.PublicUpload;
 
 namespace Qingjian.Matters.Complaints;
 

@@ -2,7 +2,7 @@ using Qingjian.Matters.Forms;
 using Qingjian.Matters.Inquiry;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Masking;
+using Qingjian.Platform.Documents.Masking;
 
 namespace Qingjian.Matters.Complaints;
 

@@ -1,7 +1,7 @@
 using Qingjian.Matters.Complaints.Rewards;
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Platform.Assistant;
-using Qingjian.Platform.Masking;
+using Qingjian.Platform.Documents.Masking;
+using Qingjian.Platform.Messaging.Assistant;
 
 namespace Qingjian.Matters.Complaints;
 

@@ -1,5 +1,6 @@
+using Qingjian.Judgement.Deadlines;
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Matters.Complaints;
 

@@ -1,4 +1,4 @@
-using Qingjian.Platform.Strangers;
+using Qingjian.Platform.Files.PublicUpload;
 
 namespace Qingjian.Matters.Complaints;
 

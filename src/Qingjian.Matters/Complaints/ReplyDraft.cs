@@ -1,3 +1,4 @@
+using Qingjian.Judgement.Forms;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Rectification;
 

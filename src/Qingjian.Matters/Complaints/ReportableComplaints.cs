@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using Qingjian.Platform.Upward;
+using Qingjian.Platform.Messaging.Upward;
 
 namespace Qingjian.Matters.Complaints;
 

@@ -1,6 +1,6 @@
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Platform.Masking;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Documents.Masking;
+using Qingjian.Platform.Operations.Secrets;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.Complaints;

@@ -1,5 +1,5 @@
-using Qingjian.Platform.Assistant;
-using Qingjian.Platform.Masking;
+using Qingjian.Platform.Documents.Masking;
+using Qingjian.Platform.Messaging.Assistant;
 
 namespace Qingjian.Matters.Complaints;
 

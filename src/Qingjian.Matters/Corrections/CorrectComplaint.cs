@@ -1,7 +1,7 @@
 using Qingjian.Matters.Complaints;
 using Qingjian.Matters.Complaints.Rewards;
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Matters.Corrections;
 

@@ -3,7 +3,7 @@ using Qingjian.Matters.Inquiry;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Inquiry.OffSite;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.OfficialSeals;
+using Qingjian.Platform.Documents.OfficialSeals.Signatures;
 
 namespace Qingjian.Matters.Corrections;
 

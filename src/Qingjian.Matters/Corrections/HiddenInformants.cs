@@ -1,7 +1,7 @@
 using Qingjian.Matters.Complaints;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Masking;
+using Qingjian.Platform.Documents.Masking;
 
 namespace Qingjian.Matters.Corrections;
 

@@ -3,7 +3,7 @@ using Qingjian.Matters.CrossChecks.Hits;
 using Qingjian.Matters.CrossChecks.Settings;
 using Qingjian.Matters.CrossChecks.Tables;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.EvidenceLog;
+using Qingjian.Platform.Files.EvidenceLog;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.CrossChecks;

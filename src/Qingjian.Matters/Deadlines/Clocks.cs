@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Deadlines;
+
 namespace Qingjian.Matters.Deadlines;
 
 /// <summary>Starts, pauses, extends, ends and recomputes statutory clocks. The arithmetic is the engine's; here is only what happened when.</summary>

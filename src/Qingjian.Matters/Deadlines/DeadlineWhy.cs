@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Deadlines;
+
 namespace Qingjian.Matters.Deadlines;
 
 /// <summary>The working behind a deadline, as the pages open it: rules, inputs, arithmetic line by line.</summary>

@@ -1,9 +1,8 @@
-using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Deadlines.Calendar;
 using Qingjian.Platform;
-using Qingjian.Platform.Upward;
+using Qingjian.Platform.Messaging.Upward;
 
-namespace Qingjian.Matters;
+namespace Qingjian.Matters.Deadlines;
 
 /// <summary>The clocks of the law and the working calendar they count by.</summary>
 internal static class DeadlinesModule

@@ -1,4 +1,4 @@
-using Qingjian.Platform.Upward;
+using Qingjian.Platform.Messaging.Upward;
 
 namespace Qingjian.Matters.Deadlines;
 

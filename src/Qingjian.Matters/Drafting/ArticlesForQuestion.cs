@@ -1,3 +1,4 @@
+using Qingjian.Judgement.Causes;
 using Qingjian.Matters.Drafting.Checking;
 using Qingjian.Matters.Handbook;
 

@@ -1,6 +1,6 @@
 using Qingjian.Matters.Drafting.Checking;
 using Qingjian.Matters.Handbook;
-using Qingjian.Platform.Assistant;
+using Qingjian.Platform.Messaging.Assistant;
 
 namespace Qingjian.Matters.Drafting;
 

@@ -1,6 +1,6 @@
 using Qingjian.Matters.Complaints;
 using Qingjian.Matters.Drafting.Checking;
-using Qingjian.Platform.Assistant;
+using Qingjian.Platform.Messaging.Assistant;
 
 namespace Qingjian.Matters.Drafting;
 

@@ -1,7 +1,7 @@
 using Qingjian.Matters.Complaints;
 using Qingjian.Matters.Drafting.Checking;
 using Qingjian.Matters.Inquiry.Inspections;
-using Qingjian.Platform.Masking;
+using Qingjian.Platform.Documents.Masking;
 
 namespace Qingjian.Matters.Drafting;
 

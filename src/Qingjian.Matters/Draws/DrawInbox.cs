@@ -1,5 +1,5 @@
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Inbox;
+using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Matters.Draws;
 

@@ -1,6 +1,6 @@
 using Qingjian.Evidence.Draws;
 using Qingjian.Matters.Inquiry;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Matters.Draws;
 

@@ -1,5 +1,5 @@
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Secrets;
 using static Qingjian.Matters.Inquiry.Tasks.TaskState;
 
 namespace Qingjian.Matters.Draws;

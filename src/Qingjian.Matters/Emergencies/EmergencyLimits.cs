@@ -1,4 +1,5 @@
-using Qingjian.Platform.Law;
+using Qingjian.Judgement.Limits;
+using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Matters.Emergencies;
 

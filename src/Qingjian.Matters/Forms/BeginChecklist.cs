@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Forms;
+
 namespace Qingjian.Matters.Forms;
 
 /// <summary>起草: a draft begins empty, or as a copy of any checklist that the caller may read.</summary>

@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Forms;
+
 namespace Qingjian.Matters.Forms;
 
 /// <summary>What the import and the editor share: how a form becomes a draft, and what a draft still lacks.</summary>

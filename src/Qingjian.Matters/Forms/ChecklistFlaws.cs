@@ -1,3 +1,4 @@
+using Qingjian.Judgement.Forms;
 using Qingjian.Matters.Forms.XlsForms;
 
 namespace Qingjian.Matters.Forms;

@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Forms;
+
 namespace Qingjian.Matters.Forms;
 
 /// <summary>Which checklist holds where: a bureau's own before the shipped one.</summary>

@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Forms;
+
 namespace Qingjian.Matters.Forms;
 
 /// <summary>修改: its author saves the draft, finished or not.</summary>

@@ -1,3 +1,6 @@
+using Qingjian.Judgement.Forms;
+using Qingjian.Judgement.Limits;
+
 namespace Qingjian.Matters.Forms;
 
 /// <summary>The causes, factors and industries that a checklist may name on a day.</summary>

@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Forms;
+
 namespace Qingjian.Matters.Forms;
 
 /// <summary>Of the ways to write one form, the one that is stored: so a form is the same whether it was typed on the page or read from its workbook.</summary>

@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Causes;
+
 namespace Qingjian.Matters.Handbook;
 
 /// <summary>The whole catalogue of causes, held against the texts at hand.</summary>

@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Causes;
+
 namespace Qingjian.Matters.Handbook;
 
 /// <summary>How something that a cause says stands against the text.</summary>

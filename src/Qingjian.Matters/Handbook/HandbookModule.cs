@@ -1,7 +1,10 @@
 using System.Runtime.CompilerServices;
+using Qingjian.Judgement.Deadlines;
+using Qingjian.Judgement.Discretion;
+using Qingjian.Judgement.Limits;
 using Qingjian.Matters.Handbook.Loading;
 using Qingjian.Platform;
-using Qingjian.Platform.Guide;
+using Qingjian.Platform.Operations.Guide;
 
 namespace Qingjian.Matters.Handbook;
 

@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Causes;
+
 namespace Qingjian.Matters.Handbook;
 
 /// <summary>The words of a citation, for a form that shows the article beside what is entered.</summary>

@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Causes;
+
 namespace Qingjian.Matters.Handbook;
 
 /// <summary>Finds articles by their number, by their words, and by what officers call the causes that cite them.</summary>

@@ -1,5 +1,5 @@
 using Qingjian.Matters.Handbook.Loading;
-using Qingjian.Platform.Guide;
+using Qingjian.Platform.Operations.Guide;
 
 namespace Qingjian.Matters.Handbook;
 

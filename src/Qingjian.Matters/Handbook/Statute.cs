@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Limits;
+
 namespace Qingjian.Matters.Handbook;
 
 /// <summary>One version of a law, word for word, or the limits of a standard.</summary>

@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Causes;
+
 namespace Qingjian.Matters.Handbook;
 
 /// <summary>The words of the law: the excerpts that come with the program and the texts that the bureau loaded, by name and day.</summary>

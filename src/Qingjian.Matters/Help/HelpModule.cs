@@ -1,7 +1,7 @@
 using Qingjian.Matters.Help.Audits;
 using Qingjian.Matters.Help.Lessons;
 using Qingjian.Matters.Help.Requests;
-using Qingjian.Platform.Messages;
+using Qingjian.Platform.Messaging.Messages;
 
 namespace Qingjian.Matters.Help;
 

@@ -1,6 +1,6 @@
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Law;
+using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Matters.Inquiry;
 

@@ -1,7 +1,6 @@
 using Qingjian.Matters.Contract;
 using Qingjian.Matters.Corrections;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Matters.Inquiry;
 using Qingjian.Matters.Inquiry.Alerts;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Inquiry.Inspections;
@@ -10,13 +9,14 @@ using Qingjian.Matters.Inquiry.OffSite;
 using Qingjian.Matters.Inquiry.Outreach;
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Matters.Inquiry.ThirdParties;
-using Qingjian.Monitoring;
-using Qingjian.Platform.Datasets;
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Upward;
+using Qingjian.Monitoring.Judging;
+using Qingjian.Platform.Core.Datasets;
+using Qingjian.Platform.Files.EvidenceLog;
+using Qingjian.Platform.Files.EvidenceLog.Checks;
+using Qingjian.Platform.Messaging.Inbox;
+using Qingjian.Platform.Messaging.Upward;
 
-namespace Qingjian.Matters;
+namespace Qingjian.Matters.Inquiry;
 
 /// <summary>From a clue to what the officers found on site: clues, tasks, inspections.</summary>
 internal static class InquiryModule
@@ -62,7 +62,7 @@ internal static class InquiryModule
             .AddScoped<CrewFitness>()
             .AddScoped<IInboxSource, RecusalInbox>()
             .AddScoped<FreestOfficers>()
-            .AddScoped<Platform.OfficialSeals.IPaperBriefs, VisitBriefs>()
+            .AddScoped<Platform.Documents.OfficialSeals.Signatures.IPaperBriefs, VisitBriefs>()
             .AddScoped<ClueRegister>();
         services.AddHandler<ExceedanceUpheld, RaiseClueFromExceedance>().AddHandler<OrderUnanswered, RaiseClueFromUnanswered>();
         services.AddScoped<ImportedEvidence>().AddHandler<ExceedanceEnded, FollowWithdrawnVerdict>();

@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Forms;
+
 namespace Qingjian.Matters.Inquiry;
 
 /// <summary>A question as the law files of steps and matters write it; the fields are those of a checklist.</summary>

@@ -1,6 +1,6 @@
 using Qingjian.Matters.Recordings;
 using Qingjian.Matters.Tracks;
-using Qingjian.Platform.Law;
+using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Matters.Mobile;
 

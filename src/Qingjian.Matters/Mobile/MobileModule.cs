@@ -4,8 +4,8 @@ using Qingjian.Matters.Mobile.Notebooks;
 using Qingjian.Matters.Mobile.Packs;
 using Qingjian.Matters.Mobile.Phones;
 using Qingjian.Matters.Mobile.Sightings;
-using Qingjian.Platform.Datasets;
-using Qingjian.Platform.EvidenceLog;
+using Qingjian.Platform.Core.Datasets;
+using Qingjian.Platform.Files.EvidenceLog.Checks;
 
 namespace Qingjian.Matters.Mobile;
 

@@ -1,6 +1,6 @@
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Inquiry.OffSite;
-using Qingjian.Platform.Messages;
+using Qingjian.Platform.Messaging.Messages;
 
 namespace Qingjian.Matters.Permits;
 

@@ -1,6 +1,6 @@
 using Qingjian.Matters.Inquiry.Inspections;
-using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Messages;
+using Qingjian.Platform.Messaging.Inbox;
+using Qingjian.Platform.Messaging.Messages;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.Permits;
@@ -30,7 +30,7 @@ internal static class PermitsModule
             .AddScoped<IPermitChecklist, PermitChecklist>()
             .AddScoped<IPermitRenewals, PermitRenewals>()
             .AddScoped<IImportKind, ImportPermitReports>()
-            .AddScoped<Platform.Undo.UndoRule, UndoPermitDues>()
+            .AddScoped<Platform.Core.Undo.UndoRule, UndoPermitDues>()
             .AddScoped<IInboxSource, PermitInbox>()
             .AddMessageKind(RemindOfPermits.Kind, "许可事项提醒")
             .AddMessageKind(AnswerPermitQuestions.MessageKind, "许可情况问询")

@@ -1,6 +1,6 @@
 using Qingjian.Matters.Draws;
 using Qingjian.Matters.Inquiry;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Matters.Plans;
 

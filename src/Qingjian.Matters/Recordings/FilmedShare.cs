@@ -1,5 +1,5 @@
 using Qingjian.Matters.Inquiry.Inspections;
-using Qingjian.Platform.Overview;
+using Qingjian.Platform.Core.Overview;
 
 namespace Qingjian.Matters.Recordings;
 

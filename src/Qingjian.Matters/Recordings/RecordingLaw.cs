@@ -1,5 +1,5 @@
 using Qingjian.Matters.Inquiry.Inspections;
-using Qingjian.Platform.Law;
+using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Matters.Recordings;
 

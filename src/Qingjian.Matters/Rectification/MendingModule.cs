@@ -1,6 +1,6 @@
 using Qingjian.Matters.Corrections;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Core.Datasets;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.Rectification;

@@ -1,5 +1,6 @@
 using Qingjian.Matters.Inquiry.Inspections;
-using Qingjian.Platform.Audit;
+using Qingjian.Platform.Core.Audit;
+using Qingjian.Platform.Documents.Papers.Writing;
 
 namespace Qingjian.Matters.Samples;
 

@@ -1,3 +1,4 @@
+using Qingjian.Judgement.Patterns.Daily;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Inquiry.Tasks;
 

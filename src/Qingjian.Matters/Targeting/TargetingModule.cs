@@ -1,7 +1,7 @@
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Core.Datasets;
 using static Qingjian.Matters.Targeting.TargetListState;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Matters.Targeting;
 

@@ -1,5 +1,5 @@
 using Qingjian.Matters.Inquiry.Inspections;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Matters.Tracks;
 

@@ -1,6 +1,6 @@
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Audit;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Core.Audit;
+using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Matters.Tracks;
 

@@ -1,5 +1,5 @@
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Audit;
+using Qingjian.Platform.Core.Audit;
 
 namespace Qingjian.Matters.Tracks;
 

@@ -1,5 +1,5 @@
-using Qingjian.Platform.Audit;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Core.Audit;
+using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Matters.Tracks;
 

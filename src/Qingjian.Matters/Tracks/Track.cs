@@ -1,4 +1,4 @@
-using Qingjian.Platform.Shapes;
+using Qingjian.Platform.Files.Shapes;
 
 namespace Qingjian.Matters.Tracks;
 

@@ -1,4 +1,4 @@
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Matters.Tracks;
 

@@ -2,9 +2,9 @@ using Qingjian.Monitoring.Checking.AlarmConditions;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Supervision.DutyDesk;
 using Qingjian.Platform;
-using Qingjian.Platform.Messages;
+using Qingjian.Platform.Messaging.Messages;
 
-namespace Qingjian.Monitoring;
+namespace Qingjian.Monitoring.Checking;
 
 /// <summary>报警条件: conditions a bureau writes itself, followed as data arrive; what is raised goes to the duty desk and never becomes a verdict.</summary>
 public static class AlarmConditionsModule

@@ -3,10 +3,11 @@ using Qingjian.Monitoring.Checking.Checks.Trends;
 using Qingjian.Monitoring.Checking.Feedback;
 using Qingjian.Monitoring.Checking.Interventions;
 using Qingjian.Monitoring.Checking.Morning;
-using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Messages;
+using Qingjian.Monitoring.Supervision;
+using Qingjian.Platform.Messaging.Inbox;
+using Qingjian.Platform.Messaging.Messages;
 
-namespace Qingjian.Monitoring;
+namespace Qingjian.Monitoring.Checking;
 
 /// <summary>The catalogue of checks, what they found, an enterprise's own run of them, reminders of trends, and the traces of every hand on data.</summary>
 public static class ChecksModule

@@ -1,11 +1,12 @@
 using Qingjian.Monitoring.Checking.Checks;
 using Qingjian.Monitoring.Checking.Interventions;
 using Qingjian.Monitoring.Checking.Ledgers;
+using Qingjian.Monitoring.Counting;
 using Qingjian.Monitoring.Judging.Unjudged;
-using Qingjian.Platform.Undo;
+using Qingjian.Platform.Core.Undo;
 using Qingjian.Registry.Contract.Imports;
 
-namespace Qingjian.Monitoring;
+namespace Qingjian.Monitoring.Checking;
 
 /// <summary>台账, 进水口 and 物料衡算.</summary>
 public static class LedgersModule

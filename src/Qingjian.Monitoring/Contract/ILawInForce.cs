@@ -1,4 +1,5 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
 
 namespace Qingjian.Monitoring.Contract;
 

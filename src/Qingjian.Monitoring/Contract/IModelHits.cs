@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Patterns;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Contract;

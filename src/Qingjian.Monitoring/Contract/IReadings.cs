@@ -1,5 +1,5 @@
 using Qingjian.Hj212;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
 
 namespace Qingjian.Monitoring.Contract;
 

@@ -3,10 +3,11 @@ using Qingjian.Monitoring.Counting.Amounts;
 using Qingjian.Monitoring.Counting.Means;
 using Qingjian.Monitoring.Counting.Transmission;
 using Qingjian.Monitoring.Judging.Spans;
-using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Inbox;
+using Qingjian.Monitoring.Supervision;
+using Qingjian.Platform.Core.Datasets;
+using Qingjian.Platform.Messaging.Inbox;
 
-namespace Qingjian.Monitoring;
+namespace Qingjian.Monitoring.Counting;
 
 /// <summary>传输有效率, the gap calendar, and emission amounts.</summary>
 public static class TransmissionModule

@@ -1,16 +1,16 @@
 using Qingjian.Monitoring.Checking.Ledgers;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Monitoring.Devices;
 using Qingjian.Monitoring.Devices.Laboratory;
 using Qingjian.Monitoring.Devices.Meters;
 using Qingjian.Monitoring.Devices.Meters.Controls;
 using Qingjian.Monitoring.Devices.Samplers;
 using Qingjian.Monitoring.Judging.Quality;
-using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Inbox;
+using Qingjian.Monitoring.Supervision;
+using Qingjian.Platform.Core.Datasets;
+using Qingjian.Platform.Messaging.Inbox;
 using Qingjian.Registry.Contract.Imports;
 
-namespace Qingjian.Monitoring;
+namespace Qingjian.Monitoring.Devices;
 
 /// <summary>用电监控, 停限产核查 and 自动留样.</summary>
 public static class DevicesModule

@@ -1,6 +1,6 @@
 using Qingjian.Monitoring.Devices.Meters;
 using Qingjian.Monitoring.Devices.Samplers;
-using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Monitoring.Devices;
 

@@ -1,4 +1,4 @@
-using Qingjian.Monitoring.Line.Gateway;
+using Qingjian.Monitoring.Ingestion.Gateway;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 

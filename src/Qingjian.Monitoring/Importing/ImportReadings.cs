@@ -1,7 +1,7 @@
 using Qingjian.Monitoring.Contract;
-using Qingjian.Monitoring.Line.Gateway;
-using Qingjian.Monitoring.Line.Gateway.Past;
-using Qingjian.Platform.Undo;
+using Qingjian.Monitoring.Ingestion.Gateway;
+using Qingjian.Monitoring.Ingestion.Gateway.ImportedHistory;
+using Qingjian.Platform.Core.Undo;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 using static Qingjian.Monitoring.Importing.SeriesColumns;

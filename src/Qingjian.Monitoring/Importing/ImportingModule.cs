@@ -1,8 +1,7 @@
-using Qingjian.Monitoring.Importing;
-using Qingjian.Monitoring.Line.Gateway;
+using Qingjian.Monitoring.Ingestion.Gateway;
 using Qingjian.Registry.Contract.Imports;
 
-namespace Qingjian.Monitoring;
+namespace Qingjian.Monitoring.Importing;
 
 /// <summary>导入监测数据: exports of other platforms are read, stored and judged. The routes are those of all imports.</summary>
 public static class ImportingModule

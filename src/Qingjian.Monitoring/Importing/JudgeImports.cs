@@ -1,9 +1,9 @@
+using Qingjian.Monitoring.Ingestion.Gateway;
+using Qingjian.Monitoring.Ingestion.Gateway.ImportedHistory;
+using Qingjian.Monitoring.Ingestion.Readings;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Judging.Unjudged;
-using Qingjian.Monitoring.Line.Gateway;
-using Qingjian.Monitoring.Line.Gateway.Past;
-using Qingjian.Monitoring.Line.Readings;
-using LimitPeriod = Qingjian.Judgement.LimitPeriod;
+using LimitPeriod = Qingjian.Judgement.Limits.LimitPeriod;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Importing;

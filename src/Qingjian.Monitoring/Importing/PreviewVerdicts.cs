@@ -1,8 +1,9 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
 using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Ingestion.Gateway.ImportedHistory;
+using Qingjian.Monitoring.Ingestion.Readings;
 using Qingjian.Monitoring.Judging.Exceedance;
-using Qingjian.Monitoring.Line.Gateway.Past;
-using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;

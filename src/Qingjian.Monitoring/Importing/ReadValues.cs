@@ -1,5 +1,5 @@
-using Qingjian.Judgement;
-using Qingjian.Monitoring.Line.Gateway.Past;
+using Qingjian.Judgement.Limits;
+using Qingjian.Monitoring.Ingestion.Gateway.ImportedHistory;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 using static Qingjian.Monitoring.Importing.SeriesColumns;

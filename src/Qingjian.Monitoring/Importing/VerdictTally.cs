@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;

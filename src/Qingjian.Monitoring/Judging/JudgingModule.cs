@@ -1,4 +1,5 @@
 using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Ingestion.Readings;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Judging.Flags;
 using Qingjian.Monitoring.Judging.Incineration;
@@ -9,15 +10,14 @@ using Qingjian.Monitoring.Judging.Rules.Drafts;
 using Qingjian.Monitoring.Judging.Rules.Sheets;
 using Qingjian.Monitoring.Judging.Spans;
 using Qingjian.Monitoring.Judging.Unjudged;
-using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Platform;
-using Qingjian.Platform.Guide;
-using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Undo;
+using Qingjian.Platform.Core.Undo;
+using Qingjian.Platform.Messaging.Inbox;
+using Qingjian.Platform.Operations.Guide;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 
-namespace Qingjian.Monitoring;
+namespace Qingjian.Monitoring.Judging;
 
 /// <summary>Judging what the loggers report: the rules, marks and checks of instruments it is judged by, and the verdicts.</summary>
 public static class JudgingModule

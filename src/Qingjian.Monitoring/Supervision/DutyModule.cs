@@ -1,8 +1,8 @@
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Supervision.DutyDesk;
-using Qingjian.Platform.Messages;
+using Qingjian.Platform.Messaging.Messages;
 
-namespace Qingjian.Monitoring;
+namespace Qingjian.Monitoring.Supervision;
 
 /// <summary>值守: roster, alarm board and handover of the 24-hour desk.</summary>
 public static class DutyModule

@@ -1,7 +1,7 @@
 using Qingjian.Monitoring.Supervision.Sources;
 using Qingjian.Registry.Contract;
 
-namespace Qingjian.Monitoring;
+namespace Qingjian.Monitoring.Supervision;
 
 /// <summary>Gives Registry the catalogue of factors and the law's limits to check entries by.</summary>
 public static class SourceRulesModule

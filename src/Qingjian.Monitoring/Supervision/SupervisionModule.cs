@@ -1,21 +1,21 @@
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Monitoring.Line.Sharing;
+using Qingjian.Monitoring.Ingestion.Clustering;
 using Qingjian.Monitoring.Supervision.Cards;
 using Qingjian.Monitoring.Supervision.Latest;
 using Qingjian.Monitoring.Supervision.Orders;
-using Qingjian.Monitoring.Supervision.Rereading;
+using Qingjian.Monitoring.Supervision.Rejudging;
 using Qingjian.Monitoring.Supervision.Screen;
 using Qingjian.Monitoring.Supervision.Sources;
 using Qingjian.Monitoring.Supervision.Today;
 using Qingjian.Platform;
-using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Messages;
-using Qingjian.Platform.Overview;
+using Qingjian.Platform.Core.Datasets;
+using Qingjian.Platform.Core.Overview;
+using Qingjian.Platform.Messaging.Inbox;
+using Qingjian.Platform.Messaging.Messages;
 using Qingjian.Registry.Contract;
 
-namespace Qingjian.Monitoring;
+namespace Qingjian.Monitoring.Supervision;
 
 /// <summary>Supervision orders and cards that follow from what was judged, and those who tell of the rest.</summary>
 public static class SupervisionModule
@@ -34,7 +34,7 @@ public static class SupervisionModule
             .AddAttachments<MonitoringDb, OrderAnswer>(nameof(OrderAnswer.FileIds), Permission.ReadOrders);
         services.AddSingleton<ListeningSince>();
         services.AddScoped<DeliverOrder>().AddScoped<TellEvents>().AddScoped<ListSilences>().AddScoped<ISupervisionFigures, CountForReports>();
-        services.AddScoped<IOrders, Orders>().AddScoped<IInboxSource, LateExceedanceInbox>();
+        services.AddScoped<IOrders, Monitoring.Supervision.Orders.Orders>().AddScoped<IInboxSource, LateExceedanceInbox>();
         services.AddScoped<HoldOrders>().AddScoped<IInboxSource, HeldOrderInbox>().AddRecurring<ReleaseHeldOrders>(ReleaseHeldOrders.Every);
         services.AddRecurring<WithdrawExcused>(TimeSpan.FromMinutes(5));
         services

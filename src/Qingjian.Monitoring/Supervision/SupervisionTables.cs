@@ -1,7 +1,7 @@
 using Qingjian.Monitoring.Supervision.Cards;
 using Qingjian.Monitoring.Supervision.DutyDesk;
 using Qingjian.Monitoring.Supervision.Orders;
-using Qingjian.Monitoring.Supervision.Rereading;
+using Qingjian.Monitoring.Supervision.Rejudging;
 
 namespace Qingjian.Monitoring.Supervision;
 

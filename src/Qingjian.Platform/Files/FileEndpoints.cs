@@ -1,5 +1,5 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
 
 namespace Qingjian.Platform.Files;
 

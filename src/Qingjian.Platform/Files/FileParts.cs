@@ -1,7 +1,7 @@
 using Qingjian.Evidence.Log;
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Cluster;
+using Qingjian.Platform.Operations.Schedule;
 
 namespace Qingjian.Platform.Files;
 

@@ -1,5 +1,5 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Files;
 

@@ -1,6 +1,6 @@
 using Qingjian.Evidence.Log;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Files;
 
@@ -205,7 +205,7 @@ public sealed class FileStore
 
     /// <summary>Answers a file that the caller may see through a thing that names it, wherever it was uploaded; the route has checked the thing.</summary>
     public async Task<Results<FileStreamHttpResult, ProblemHttpResult>> ShowNamed(string id, HttpContext http, CancellationToken ct) =>
-        await FindNamed([id], ct) is [var found] ? Show(found, http) : Edge.Problems.NotFound();
+        await FindNamed([id], ct) is [var found] ? Show(found, http) : Core.Http.Problems.NotFound();
 
     // Whatever a file holds, it runs nothing under the address of the house.
     internal FileStreamHttpResult Show(StoredFile file, HttpContext http)

@@ -1,4 +1,4 @@
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Files;
 

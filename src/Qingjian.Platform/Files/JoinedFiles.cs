@@ -1,4 +1,4 @@
-using Qingjian.Platform.Edge;
+using Qingjian.Platform.Core.Http;
 
 namespace Qingjian.Platform.Files;
 

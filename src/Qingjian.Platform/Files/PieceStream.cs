@@ -1,7 +1,7 @@
 using Npgsql;
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Platform.Files;
 

@@ -1,6 +1,6 @@
 using Npgsql;
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Platform.Files;
 

@@ -1,5 +1,5 @@
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Platform.Files;
 

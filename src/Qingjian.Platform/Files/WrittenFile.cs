@@ -1,5 +1,5 @@
 using Org.BouncyCastle.Crypto.Digests;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Files;
 

@@ -1,6 +1,6 @@
-using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Messages;
-using Qingjian.Platform.Settings;
+using Qingjian.Platform.Core.Settings;
+using Qingjian.Platform.Messaging.Inbox;
+using Qingjian.Platform.Messaging.Messages;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Cameras;

@@ -1,4 +1,4 @@
-using Qingjian.Platform.Media;
+using Qingjian.Platform.Files.Media;
 
 namespace Qingjian.Registry.Cameras;
 

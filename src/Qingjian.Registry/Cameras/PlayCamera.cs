@@ -1,5 +1,5 @@
-using Qingjian.Platform.Audit;
-using Qingjian.Platform.Media;
+using Qingjian.Platform.Core.Audit;
+using Qingjian.Platform.Files.Media;
 
 namespace Qingjian.Registry.Cameras;
 

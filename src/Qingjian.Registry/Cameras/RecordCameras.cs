@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using Qingjian.Platform.Media;
+using Qingjian.Platform.Files.Media;
 
 namespace Qingjian.Registry.Cameras;
 

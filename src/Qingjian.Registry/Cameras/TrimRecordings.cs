@@ -1,5 +1,5 @@
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Media;
+using Qingjian.Platform.Files.Media;
+using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Registry.Cameras;
 

@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using Qingjian.Platform.Messages;
+using Qingjian.Platform.Messaging.Messages;
 
 namespace Qingjian.Registry.Cameras;
 

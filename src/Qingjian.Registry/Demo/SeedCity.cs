@@ -1,4 +1,5 @@
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Documents.Papers.Numbers;
+using Qingjian.Platform.Operations.Secrets;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Entries;
 using Qingjian.Registry.Law;

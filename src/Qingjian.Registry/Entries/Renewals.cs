@@ -1,5 +1,5 @@
 using System.Linq.Expressions;
-using Qingjian.Platform.Inbox;
+using Qingjian.Platform.Messaging.Inbox;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Law;
 

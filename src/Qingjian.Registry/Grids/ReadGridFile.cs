@@ -56,7 +56,7 @@ internal static class ReadGridFile
         var cells = new Cells(Columns, row);
         var name = UserInput.Line(row.Cells[0]) is { Length: > 0 } own ? own : row.Place();
         var area = cells.Shape(GeoSheets.Border, name, area: true, divisions, scope);
-        var read = cells.Close(new Dictionary<string, string>(), () => Task.FromResult<Platform.Storage.AuditRecord?>(null));
+        var read = cells.Close(new Dictionary<string, string>(), () => Task.FromResult<Platform.Core.Storage.AuditRecord?>(null));
         if (area is null)
             return new(name, [], read.Doubts.Count > 0 ? "平面坐标没有带号，请在表的标题里写明中央经线，如“中央经线111°”。" : read.Faults[0].Message);
         var thinned = area.NumPoints > Outline.MaxCorners ? $"已抽稀到{Outline.MaxCorners}个点以内。" : "";

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using Qingjian.Platform;
-using Qingjian.Platform.Guide;
+using Qingjian.Platform.Operations.Guide;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Home;

@@ -1,4 +1,4 @@
-using Qingjian.Platform.Shapes;
+using Qingjian.Platform.Files.Shapes;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Home;
@@ -63,7 +63,7 @@ internal sealed partial class MatchShapes
             .Select(value => byName[value].Where(one => sure.Exists(above => above.Code == one.Parent)).ToList())
             .Where(same => same.Count == 1)
             .Select(same => same[0]);
-        return sure.Concat(settled).MaxBy(one => Platform.Access.DivisionScope.Prefix(one.Code).Length);
+        return sure.Concat(settled).MaxBy(one => Platform.Core.Access.DivisionScope.Prefix(one.Code).Length);
     }
 
     private bool IsForeign(string code) => !byCode.Keys.Any(own => own.AsSpan(0, 4).SequenceEqual(code.AsSpan(0, 4)));

@@ -1,5 +1,5 @@
 using Microsoft.Extensions.Hosting;
-using Qingjian.Platform.Cluster;
+using Qingjian.Platform.Operations.Cluster;
 using Qingjian.Registry.Places;
 
 namespace Qingjian.Registry.Home;

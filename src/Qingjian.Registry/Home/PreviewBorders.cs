@@ -1,5 +1,5 @@
 using NetTopologySuite.Geometries;
-using Qingjian.Platform.Shapes;
+using Qingjian.Platform.Files.Shapes;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Places;
 

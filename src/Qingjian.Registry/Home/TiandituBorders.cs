@@ -1,6 +1,6 @@
 using NetTopologySuite.Geometries;
 using NetTopologySuite.IO;
-using Qingjian.Platform.Shapes;
+using Qingjian.Platform.Files.Shapes;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Home;

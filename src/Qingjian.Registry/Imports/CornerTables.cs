@@ -1,4 +1,4 @@
-using Qingjian.Platform.Shapes;
+using Qingjian.Platform.Files.Shapes;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Registry.Imports;

@@ -1,5 +1,5 @@
 using Microsoft.EntityFrameworkCore.Infrastructure;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Secrets;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Registry.Imports;

@@ -1,5 +1,8 @@
 using Qingjian.Registry.Contract.Imports;
+using Qingjian.Registry.Imports.Files;
 using Qingjian.Registry.People.SignIn;
+using Qingjian.Registry.People.SignIn.Factors;
+using Qingjian.Registry.People.SignIn.Policy;
 
 namespace Qingjian.Registry.Imports;
 

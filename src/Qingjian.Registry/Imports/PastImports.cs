@@ -1,5 +1,5 @@
-using Qingjian.Platform.Audit;
-using Qingjian.Platform.Undo;
+using Qingjian.Platform.Core.Audit;
+using Qingjian.Platform.Core.Undo;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Registry.Imports;

@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using Qingjian.Platform.Upward;
+using Qingjian.Platform.Messaging.Upward;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Law;
 

@@ -1,4 +1,4 @@
-using Qingjian.Platform.Cluster;
+using Qingjian.Platform.Operations.Cluster;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Registry.People.SignIn;
 

@@ -1,6 +1,6 @@
 using System.Threading.Channels;
 using Microsoft.Extensions.Hosting;
-using Qingjian.Platform.Cluster;
+using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Registry.Imports;
 

@@ -1,7 +1,9 @@
-using Qingjian.Platform.Undo;
+using Qingjian.Platform.Core.Undo;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Registry.People.SignIn;
+using Qingjian.Registry.People.SignIn.Factors;
+using Qingjian.Registry.People.SignIn.Policy;
 
 namespace Qingjian.Registry.Imports;
 

@@ -1,4 +1,4 @@
-using Qingjian.Platform.Undo;
+using Qingjian.Platform.Core.Undo;
 using Qingjian.Registry.Law;
 
 namespace Qingjian.Registry.Listings;

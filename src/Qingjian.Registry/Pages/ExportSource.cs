@@ -1,4 +1,5 @@
-using Qingjian.Platform.Audit;
+using Qingjian.Platform.Core.Audit;
+using Qingjian.Platform.Documents.Papers.Writing;
 
 namespace Qingjian.Registry.Pages;
 

@@ -1,5 +1,5 @@
-using Qingjian.Platform.Audit;
-using Qingjian.Platform.Masking;
+using Qingjian.Platform.Core.Audit;
+using Qingjian.Platform.Documents.Masking;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Sources;
 

@@ -1,4 +1,4 @@
-using Qingjian.Platform.Inbox;
+using Qingjian.Platform.Messaging.Inbox;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.People.SignIn;
 

@@ -1,4 +1,4 @@
-using Qingjian.Platform.OfficialSeals;
+using Qingjian.Platform.Documents.OfficialSeals.Seals;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.People.SignIn;
 

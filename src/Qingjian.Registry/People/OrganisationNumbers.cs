@@ -1,3 +1,4 @@
+using Qingjian.Platform.Documents.Papers.Numbers;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.People;

@@ -1,4 +1,4 @@
-using Qingjian.Platform.Audit;
+using Qingjian.Platform.Core.Audit;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Places;
 

@@ -1,4 +1,4 @@
-using Qingjian.Platform.Settings;
+using Qingjian.Platform.Core.Settings;
 
 namespace Qingjian.Registry.Places;
 

@@ -1,5 +1,5 @@
-using Qingjian.Platform.Settings;
-using Qingjian.Platform.SettingsPage;
+using Qingjian.Platform.Core.Settings;
+using Qingjian.Platform.Operations.SettingsPage;
 
 namespace Qingjian.Registry.Places;
 
@@ -76,7 +76,7 @@ internal static class MapSettings
         SettingsStore settingsStore,
         IOptions<MapOptions> options,
         FetchTiles tiles,
-        Platform.Audit.AuditTrail auditTrail,
+        Platform.Core.Audit.AuditTrail auditTrail,
         CancellationToken ct
     )
     {
@@ -86,7 +86,7 @@ internal static class MapSettings
             return why.ToProblem();
         if (maps.Count == 0)
             return Refusal.OfField("base-map-none", "kind", "请先选择一种底图。").ToProblem();
-        await auditTrail.Record(new Platform.Storage.AuditRecord("setting.try", "setting", MapOptions.Setting.Id, $"试取底图：{Said(maps)}"), ct);
+        await auditTrail.Record(new Platform.Core.Storage.AuditRecord("setting.try", "setting", MapOptions.Setting.Id, $"试取底图：{Said(maps)}"), ct);
         return (await FirstTile(maps[0], tiles, ct)).ToAnswer();
     }
 

@@ -1,7 +1,7 @@
 using NetTopologySuite.Geometries;
 using NetTopologySuite.Geometries.Utilities;
 using NetTopologySuite.Simplify;
-using Qingjian.Platform.Shapes;
+using Qingjian.Platform.Files.Shapes;
 using Qingjian.Registry.Contract;
 using Coordinates = Qingjian.Vocabulary.Coordinates;
 

@@ -1,4 +1,4 @@
-using Qingjian.Platform.Law;
+using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Registry.Risk;
 

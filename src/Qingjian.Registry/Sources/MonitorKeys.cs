@@ -1,4 +1,4 @@
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Secrets;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Stations;
 

@@ -1,6 +1,7 @@
-using Qingjian.Platform.Guide;
+using Qingjian.Platform.Operations.Guide;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.People.SignIn;
+using Qingjian.Registry.People.SignIn.Office;
 
 namespace Qingjian.Registry.Staffing;
 

@@ -1,4 +1,4 @@
-using Qingjian.Platform.Undo;
+using Qingjian.Platform.Core.Undo;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Registry.Imports;
 using Qingjian.Registry.People;

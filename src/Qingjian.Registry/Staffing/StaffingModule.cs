@@ -1,4 +1,4 @@
-using Qingjian.Platform.Guide;
+using Qingjian.Platform.Operations.Guide;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Registry.People.SignIn;

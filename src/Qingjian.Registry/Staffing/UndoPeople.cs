@@ -1,5 +1,5 @@
-using Qingjian.Platform.Audit;
-using Qingjian.Platform.Undo;
+using Qingjian.Platform.Core.Audit;
+using Qingjian.Platform.Core.Undo;
 using Qingjian.Registry.Imports;
 using Qingjian.Registry.People;
 using Qingjian.Registry.People.SignIn;

@@ -1,5 +1,5 @@
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Cluster;
+using Qingjian.Platform.Operations.Secrets;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Stations;

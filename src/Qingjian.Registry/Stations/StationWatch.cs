@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Hosting;
 using Qingjian.Platform;
-using Qingjian.Platform.Cluster;
+using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Registry.Stations;
 

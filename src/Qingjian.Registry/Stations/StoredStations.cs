@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 using System.Data.Common;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Secrets;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Stations;

@@ -1,5 +1,5 @@
 using Qingjian.Registry.Contract;
-using Qingjian.Registry.People.SignIn;
+using Qingjian.Registry.People.SignIn.Keys;
 
 namespace Qingjian.Registry.Webhooks;
 

@@ -1,5 +1,5 @@
 using Microsoft.Extensions.Hosting;
-using Qingjian.Platform.Cluster;
+using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Registry.Webhooks;
 

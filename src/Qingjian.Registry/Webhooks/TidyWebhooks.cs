@@ -1,4 +1,4 @@
-using Qingjian.Registry.People.SignIn;
+using Qingjian.Registry.People.SignIn.Keys;
 
 namespace Qingjian.Registry.Webhooks;
 

@@ -1,5 +1,5 @@
 using System.ComponentModel.DataAnnotations.Schema;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Registry.Webhooks;
 

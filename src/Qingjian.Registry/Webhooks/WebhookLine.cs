@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Http.Headers;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Registry.Webhooks;
 

@@ -1,6 +1,6 @@
 using Qingjian.Platform;
 using Qingjian.Registry.Contract;
-using Qingjian.Registry.People.SignIn;
+using Qingjian.Registry.People.SignIn.Keys;
 
 namespace Qingjian.Registry.Webhooks;
 

@@ -1,4 +1,4 @@
-using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Core.Datasets;
 using Qingjian.Staff.Agencies.ModelUnits;
 using Qingjian.Staff.Equipment.Gaps;
 

@@ -1,4 +1,4 @@
-using Qingjian.Platform.Overview;
+using Qingjian.Platform.Core.Overview;
 using Qingjian.Staff.Careers;
 
 namespace Qingjian.Staff.Agencies;

@@ -1,7 +1,7 @@
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Datasets;
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Undo;
+using Qingjian.Platform.Core.Datasets;
+using Qingjian.Platform.Core.Undo;
+using Qingjian.Platform.Files.EvidenceLog;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Staff.Equipment.Gaps;
 using Qingjian.Staff.Equipment.Models;

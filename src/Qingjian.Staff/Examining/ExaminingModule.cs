@@ -1,6 +1,6 @@
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Undo;
+using Qingjian.Platform.Core.Undo;
+using Qingjian.Platform.Files.EvidenceLog;
+using Qingjian.Platform.Messaging.Inbox;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Staff.Examining.Bank;
 using Qingjian.Staff.Examining.Exams;

@@ -1,5 +1,5 @@
-using Qingjian.Platform.Law;
-using Qingjian.Platform.Overview;
+using Qingjian.Platform.Core.Law;
+using Qingjian.Platform.Core.Overview;
 using Qingjian.Staff.Experts.Invitations;
 
 namespace Qingjian.Staff.Experts;

@@ -1,6 +1,6 @@
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Inbox;
+using Qingjian.Platform.Core.Datasets;
+using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Staff.Qualifying;
 

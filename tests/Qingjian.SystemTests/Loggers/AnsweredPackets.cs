@@ -1,6 +1,6 @@
 using System.Text;
 using Microsoft.Data.Sqlite;
-using Qingjian.Monitoring.Line.Gateway.Raw;
+using Qingjian.Monitoring.Ingestion.Gateway.Raw;
 using Shouldly;
 
 namespace Qingjian.SystemTests.Loggers;

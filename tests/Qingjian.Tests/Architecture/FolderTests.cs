@@ -5,80 +5,98 @@ using Xunit;
 
 namespace Qingjian.Tests.Architecture;
 
-/// <summary>Within a room too, arrows run one way: a folder names only folders below it, so that each can be read, changed and moved by itself.</summary>
+/// <summary>Dependencies between the folders of a project run one way, so that each folder can be read, changed and moved by itself.</summary>
 public sealed class FolderTests
 {
-    private const string Drawing = "docs/develop/architecture.md";
+    private const string Manual = "docs/develop/architecture.md";
+
+    private static readonly string Source = Path.Combine(HostFixture.Repository, "src");
 
     [Theory]
     [InlineData("Monitoring")]
     [InlineData("Matters")]
     [InlineData("Cases")]
-    public void A_wing_names_only_the_wings_below_it(string room)
+    public void A_feature_folder_uses_only_those_listed_before_it(string project)
     {
-        // The manual lists the wings of a room from the ground up.
-        var line = File.ReadLines(Path.Combine(HostFixture.Repository, Drawing)).Single(each => each.StartsWith($"- **{room}**:", StringComparison.Ordinal));
-        List<string> order = ["Contract", .. Regex.Matches(line, @"`(\w+)`").Select(wing => wing.Groups[1].Value)];
-        Arrows(room).SelectMany(arrow => new[] { arrow.From, arrow.To }).Except(order).ShouldBeEmpty($"Name the wing in {Drawing}, behind those that it uses.");
-        Arrows(room).Where(arrow => order.IndexOf(arrow.To) > order.IndexOf(arrow.From)).Select(arrow => arrow.ToString()).ShouldBeEmpty();
+        List<string> order = ["Contract", .. ReadOrder(project)];
+        var dependencies = FindDependencies(project, depth: 1);
+        dependencies.SelectMany(each => new[] { each.From, each.To }).Except(order).ShouldBeEmpty($"Name the folder in {Manual}, behind those that it uses.");
+        dependencies.Where(each => order.IndexOf(each.To) > order.IndexOf(each.From)).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public void A_stage_of_a_case_uses_only_earlier_stages()
+    {
+        var order = ReadOrder("Cases.Ordinary");
+        var between = FindDependencies("Cases.Ordinary", depth: 1).FindAll(each => order.Contains(each.From) && order.Contains(each.To));
+        between.ShouldNotBeEmpty();
+        between.Where(each => order.IndexOf(each.To) > order.IndexOf(each.From)).ShouldBeEmpty("What several stages share belongs beside them.");
     }
 
     [Theory]
-    [InlineData("Hj212")]
     [InlineData("Judgement")]
     [InlineData("Registry")]
     [InlineData("Insight")]
     [InlineData("Staff")]
     [InlineData("Ambient")]
     [InlineData("Exchange")]
-    // With each change Storage writes its record, facts, time line and turns, so it alone names the folders that read them.
-    [InlineData("Platform", "Storage")]
-    public void Folders_run_in_no_circle(string room, string? gate = null)
+    // Platform's folders lie in five groups. The commit writes audit records, events, history and inbox entries, so Storage alone may use their folders.
+    [InlineData("Platform", 2, "Core.Storage")]
+    public void Folders_form_no_cycle(string project, int depth = 1, string? exempt = null)
     {
-        var arrows = Arrows(room).Where(arrow => arrow.From != gate).ToLookup(arrow => arrow.From, arrow => arrow.To);
-        var circles = arrows.Select(from => from.Key).Where(from => Reach(from, arrows).Contains(from));
-        circles.ShouldBeEmpty();
+        var uses = FindDependencies(project, depth).Where(each => each.From != exempt).ToLookup(each => each.From, each => each.To);
+        uses.ShouldNotBeEmpty();
+        uses.Select(folder => folder.Key).Where(folder => FindReachable(folder, uses).Contains(folder)).ShouldBeEmpty();
     }
 
-    private static HashSet<string> Reach(string from, ILookup<string, string> arrows)
+    // The protocol library is published with one namespace.
+    [Fact]
+    public void Namespaces_follow_folders() =>
+        ReadFiles()
+            .Where(file => file.Namespace.Length > 0 && file.Namespace != "Qingjian.Hj212")
+            .Where(file => file.Namespace != Path.GetDirectoryName(file.Path)!.Replace(Path.DirectorySeparatorChar, '.'))
+            .Select(file => file.Path)
+            .ShouldBeEmpty();
+
+    private static List<string> ReadOrder(string parent)
     {
-        var (reached, next) = (new HashSet<string>(), new Stack<string>(arrows[from]));
+        var lines = File.ReadLines(Path.Combine(HostFixture.Repository, Manual));
+        var line = lines.Single(each => each.StartsWith($"- **{parent}**:", StringComparison.Ordinal));
+        return [.. Regex.Matches(line, @"`(\w+)`").Select(folder => folder.Groups[1].Value)];
+    }
+
+    private static HashSet<string> FindReachable(string from, ILookup<string, string> uses)
+    {
+        var (reached, next) = (new HashSet<string>(), new Stack<string>(uses[from]));
         while (next.TryPop(out var folder))
             if (reached.Add(folder))
-                foreach (var each in arrows[folder])
+                foreach (var each in uses[folder])
                     next.Push(each);
         return reached;
     }
 
-    private sealed record Arrow(string From, string To, string File)
-    {
-        public override string ToString() => $"{File} names {To}";
-    }
+    private sealed record Dependency(string From, string To, string File);
 
-    // A file names a folder when it uses its namespace. What lies in the room itself (its doors, its one context) joins the folders and may name them all.
-    private static List<Arrow> Arrows(string room)
+    // A file depends on the folders whose namespaces it uses. Module classes, and files that lie in the parent itself, join the folders and may use all.
+    private static List<Dependency> FindDependencies(string parent, int depth)
     {
-        var root = Path.Combine(HostFixture.Repository, "src", $"Qingjian.{room}");
-        var files = (
-            from file in Directory.EnumerateFiles(root, "*.cs", SearchOption.AllDirectories)
-            let path = Path.GetRelativePath(root, file)
-            where path.Split(Path.DirectorySeparatorChar)[0] is not ("obj" or "bin")
-            let text = File.ReadAllText(file)
-            let own = Regex.Match(text, $@"^namespace Qingjian\.{room}\.(\w+)", RegexOptions.Multiline).Groups[1].Value
-            where own.Length > 0
-            select (Path: path, Text: text, Own: own)
-        ).ToList();
-        var folders = files.Select(file => file.Own).ToHashSet();
+        var folder = $@"Qingjian\.{Regex.Escape(parent)}\.(\w+(?:\.\w+){{0,{depth - 1}}})";
+        var files = ReadFiles().Select(file => (file.Path, file.Text, Folder: Regex.Match(file.Namespace, $"^{folder}").Groups[1].Value)).ToList();
+        var folders = files.Select(file => file.Folder).ToHashSet();
         return
         [
             .. from file in files
-            where !file.Path.EndsWith("Module.cs", StringComparison.Ordinal)
-            from named in Regex
-                .Matches(file.Text, $@"^using (?:static )?Qingjian\.{room}\.(\w+)", RegexOptions.Multiline)
-                .Select(match => match.Groups[1].Value)
-                .Distinct()
-            where named != file.Own && folders.Contains(named)
-            select new Arrow(file.Own, named, file.Path),
+            where file.Folder.Length > 0 && !file.Path.EndsWith("Module.cs", StringComparison.Ordinal)
+            from used in Regex.Matches(file.Text, $"^using (?:static )?{folder}", RegexOptions.Multiline).Select(match => match.Groups[1].Value).Distinct()
+            where used != file.Folder && folders.Contains(used)
+            select new Dependency(file.Folder, used, file.Path),
         ];
     }
+
+    private static IEnumerable<(string Path, string Text, string Namespace)> ReadFiles() =>
+        from file in Directory.EnumerateFiles(Source, "*.cs", SearchOption.AllDirectories)
+        let path = Path.GetRelativePath(Source, file)
+        where path.Split(Path.DirectorySeparatorChar)[1] is not ("obj" or "bin")
+        let text = File.ReadAllText(file)
+        select (path, text, Regex.Match(text, @"^namespace ([\w.]+);", RegexOptions.Multiline).Groups[1].Value);
 }

@@ -1,7 +1,7 @@
 using System.Reflection;
 using System.Text.RegularExpressions;
-using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Edge;
+using Qingjian.Platform.Core.Datasets;
+using Qingjian.Platform.Core.Http;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;

@@ -111,7 +111,7 @@ public sealed class WallTests
     public void A_scope_for_the_house_itself_is_made_in_one_place()
     {
         var made = SourceFiles("src").Where(f => Code(f).Contains("<CallerContext>().Current = Caller.System;", StringComparison.Ordinal));
-        made.Select(Path.GetFileName).ShouldBe(["HouseScope.cs"], "scopes.AsHouse() does it");
+        made.Select(Path.GetFileName).ShouldBe(["SystemScope.cs"], "scopes.AsSystem() does it");
     }
 
     [Fact]

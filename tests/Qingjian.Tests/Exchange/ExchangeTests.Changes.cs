@@ -1,10 +1,10 @@
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Monitoring.Line.Readings;
-using Qingjian.Monitoring.Line.Storage;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.EvidenceLog;
+using Qingjian.Monitoring.Ingestion.Readings;
+using Qingjian.Monitoring.Ingestion.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Files.EvidenceLog;
 using Qingjian.Tests.Monitoring.Supervision.Orders;
 using Shouldly;
 using Xunit;

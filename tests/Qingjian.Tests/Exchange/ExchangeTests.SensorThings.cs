@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Qingjian.Exchange.SensorThings;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Registry;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Sources;

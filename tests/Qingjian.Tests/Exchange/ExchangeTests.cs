@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Monitoring.Supervision.Orders;
 using Qingjian.Tests.Registry.Imports;

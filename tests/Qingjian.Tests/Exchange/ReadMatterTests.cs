@@ -1,5 +1,5 @@
 using System.Net;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Cases.Transfers;
 using Qingjian.Tests.Fixtures;

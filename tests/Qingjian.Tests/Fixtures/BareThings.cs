@@ -4,13 +4,13 @@ using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Ambient;
 using Qingjian.Cases;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Ordinary.Beside;
+using Qingjian.Cases.Ordinary.SubProcedures;
 using Qingjian.Exchange;
 using Qingjian.Insight;
 using Qingjian.Matters;
 using Qingjian.Monitoring;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
 using Qingjian.Registry;
 using Qingjian.Staff;
 

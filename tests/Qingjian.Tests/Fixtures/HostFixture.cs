@@ -10,9 +10,9 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Qingjian.Cases.Contract;
 using Qingjian.Host;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Facts;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Events;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Registry.People.SignIn;
 using Xunit;
 

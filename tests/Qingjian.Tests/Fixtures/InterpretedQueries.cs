@@ -7,7 +7,7 @@ using Microsoft.EntityFrameworkCore.Query;
 using Microsoft.EntityFrameworkCore.Storage;
 using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
 #pragma warning disable EF9100 // Experimental: a change of Entity Framework would break the build of the tests, and not the program.
 

@@ -6,8 +6,8 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Media;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Files.Media;
 
 namespace Qingjian.Tests.Fixtures;
 

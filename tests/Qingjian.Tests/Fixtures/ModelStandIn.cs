@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Assistant;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Messaging.Assistant;
 using Qingjian.Simulator.Models;
 
 namespace Qingjian.Tests.Fixtures;

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Qingjian.Host;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Tests.Fixtures;
 

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Qingjian.Platform.Duplicates;
+using Qingjian.Platform.Core.Duplicates;
 
 namespace Qingjian.Tests.Fixtures;
 

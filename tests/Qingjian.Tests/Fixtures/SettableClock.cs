@@ -1,4 +1,4 @@
-using Qingjian.Platform.Clocks;
+using Qingjian.Platform.Core.Clocks;
 
 namespace Qingjian.Tests.Fixtures;
 

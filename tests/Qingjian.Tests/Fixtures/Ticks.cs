@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.Options;
 using Qingjian.Cases.Ordinary.Approving;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 using Shouldly;
 
 namespace Qingjian.Tests.Fixtures;

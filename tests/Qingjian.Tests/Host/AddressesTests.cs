@@ -1,6 +1,6 @@
 using System.Net;
 using Qingjian.Host;
-using Qingjian.Host.Phones;
+using Qingjian.Host.Tls;
 using Shouldly;
 using Xunit;
 

@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Lists;
+using Qingjian.Platform.Core.Lists;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

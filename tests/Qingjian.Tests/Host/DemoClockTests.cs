@@ -2,7 +2,7 @@ using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Host;
 using Qingjian.Host.Demo;
-using Qingjian.Platform.Schedule;
+using Qingjian.Platform.Operations.Schedule;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Monitoring.Line.Gateway;
+using Qingjian.Monitoring.Ingestion.Gateway;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

@@ -6,9 +6,9 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Json.Schema;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Platform.Facts;
+using Qingjian.Tests.Platform.Events;
 using Shouldly;
 using Xunit;
 

@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Causes;
 using Shouldly;
 using Xunit;
 

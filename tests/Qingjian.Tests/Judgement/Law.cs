@@ -1,5 +1,8 @@
 using System.Text;
 using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Limits;
+using Qingjian.Judgement.Rules;
 using Qingjian.Vocabulary;
 using Shouldly;
 

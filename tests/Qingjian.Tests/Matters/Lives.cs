@@ -1,4 +1,4 @@
-using Qingjian.Platform.Lives;
+using Qingjian.Platform.Core.Workflows;
 
 namespace Qingjian.Tests.Matters;
 

@@ -4,8 +4,8 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Audit;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Audit;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Host.Settings;
 using Shouldly;
@@ -71,7 +71,7 @@ public abstract class MainLineTests(HostFixture host)
         words.ShouldContain("检查前由机关负责人签批");
         // Three signatures and the photo on its sheet. The check code needs a public address: the one that the officer uses is never printed.
         (await Pictures()).ShouldBe((4, false));
-        using var administrator = await host.As(Qingjian.Platform.Access.Role.SystemAdministrator, "000000");
+        using var administrator = await host.As(Qingjian.Platform.Core.Access.Role.SystemAdministrator, "000000");
         await administrator.Set("public-address", new { address = "https://sthjj.example.test" }).Done();
         (await Pictures()).ShouldBe((4, true));
 

@@ -1,10 +1,10 @@
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Collection.Ledger;
 using Qingjian.Host;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Files.EvidenceLog.Checks;
+using Qingjian.Platform.Operations.Schedule;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

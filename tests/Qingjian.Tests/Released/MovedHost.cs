@@ -3,7 +3,7 @@ using System.IO.Compression;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Options;
 using Qingjian.Host.Moving;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

@@ -3,7 +3,7 @@ using System.Globalization;
 using System.Text.Json;
 using Microsoft.Data.Sqlite;
 using Npgsql;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Tests.Released;
 

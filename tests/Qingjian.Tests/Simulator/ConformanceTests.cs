@@ -1,5 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Monitoring.Line.Gateway;
+using Qingjian.Monitoring.Ingestion.Gateway;
 using Qingjian.Registry;
 using Qingjian.Simulator.Conformance;
 using Qingjian.Tests.Fixtures;

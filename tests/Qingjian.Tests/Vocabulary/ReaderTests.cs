@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using Qingjian.Ambient.Episodes.Plan;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Forms;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Imports;
 using Qingjian.Staff.Examining.Bank;

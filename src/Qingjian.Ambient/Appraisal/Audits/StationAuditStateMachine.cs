@@ -1,5 +1,5 @@
 using static Qingjian.Ambient.Appraisal.Audits.StationAuditState;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Ambient.Appraisal.Audits;
 

@@ -1,5 +1,5 @@
 using static Qingjian.Ambient.Appraisal.Plans.MonitoringPlanState;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Ambient.Appraisal.Plans;
 

@@ -1,5 +1,5 @@
 using Qingjian.Ambient.Appraisal.Audits;
-using Qingjian.Platform.Law;
+using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Ambient.Appraisal.Scores;
 

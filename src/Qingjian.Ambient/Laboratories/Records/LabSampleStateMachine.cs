@@ -1,5 +1,5 @@
 using static Qingjian.Ambient.Laboratories.Records.LabSampleState;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Ambient.Laboratories.Records;
 

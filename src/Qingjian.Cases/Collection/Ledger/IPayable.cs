@@ -1,5 +1,6 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Accounts;
+using Qingjian.Cases.Ordinary.ClosingStage;
 using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Collection.Ledger;

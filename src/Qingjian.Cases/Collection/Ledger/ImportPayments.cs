@@ -1,5 +1,5 @@
-using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Accounts;
+using Qingjian.Cases.Ordinary.ClosingStage;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Cases.Collection.Ledger;

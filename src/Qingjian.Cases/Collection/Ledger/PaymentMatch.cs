@@ -1,6 +1,6 @@
 using System.Linq.Expressions;
-using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Accounts;
+using Qingjian.Cases.Ordinary.ClosingStage;
 
 namespace Qingjian.Cases.Collection.Ledger;
 

@@ -1,4 +1,7 @@
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.InvestigationStage;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Judgement.Discretion;
 
 namespace Qingjian.Cases.Discretion.Lists;
 

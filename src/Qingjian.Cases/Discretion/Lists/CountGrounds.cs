@@ -1,6 +1,7 @@
 using Qingjian.Cases.Discretion.Tables;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Overview;
+using Qingjian.Judgement.Discretion;
+using Qingjian.Platform.Core.Overview;
 
 namespace Qingjian.Cases.Discretion.Lists;
 

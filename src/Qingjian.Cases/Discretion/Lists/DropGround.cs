@@ -1,4 +1,5 @@
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.InvestigationStage;
 
 namespace Qingjian.Cases.Discretion.Lists;
 

@@ -1,5 +1,7 @@
 using Qingjian.Cases.Discretion.Tables;
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Judgement.Discretion;
 
 namespace Qingjian.Cases.Discretion.Lists;
 

@@ -1,4 +1,6 @@
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.InvestigationStage;
+using Qingjian.Judgement.Discretion;
 
 namespace Qingjian.Cases.Discretion.Lists;
 

@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Discretion;
+
 namespace Qingjian.Cases.Discretion.Sheets;
 
 /// <summary>One fine of a cell such as 责令改正，处十万元以上三十万元以下罚款，对个人处五千元罚款.</summary>

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Qingjian.Cases.Discretion.Tables;
-using Qingjian.Cases.Ordinary.Choosing;
+using Qingjian.Cases.Ordinary.CauseSelection;
+using Qingjian.Judgement.Discretion;
 
 namespace Qingjian.Cases.Discretion.Sheets;
 

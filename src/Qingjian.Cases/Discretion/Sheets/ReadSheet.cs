@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Qingjian.Judgement.Causes;
 
 namespace Qingjian.Cases.Discretion.Sheets;
 

@@ -1,3 +1,6 @@
+using Qingjian.Judgement.Causes;
+using Qingjian.Judgement.Discretion;
+
 namespace Qingjian.Cases.Discretion.Sheets;
 
 /// <summary>

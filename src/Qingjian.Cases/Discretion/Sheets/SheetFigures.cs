@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Causes;
+using Qingjian.Judgement.Discretion;
 using Qingjian.Matters.Handbook;
 
 namespace Qingjian.Cases.Discretion.Sheets;

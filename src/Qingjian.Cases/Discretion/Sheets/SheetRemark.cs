@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Discretion;
+
 namespace Qingjian.Cases.Discretion.Sheets;
 
 /// <summary>Reads what the remark below a sheet says of rounding and of factors that do not apply.</summary>

@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Discretion;
+
 namespace Qingjian.Cases.Discretion.Tables;
 
 internal enum OwnTableState

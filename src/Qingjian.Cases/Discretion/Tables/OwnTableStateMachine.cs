@@ -1,5 +1,5 @@
 using static Qingjian.Cases.Discretion.Tables.OwnTableState;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Cases.Discretion.Tables;
 

@@ -1,3 +1,6 @@
+using Qingjian.Judgement.Causes;
+using Qingjian.Judgement.Discretion;
+
 namespace Qingjian.Cases.Discretion.Tables;
 
 /// <summary>Discretion tables to be read and downloaded: a bureau's own, and those of <c>law/discretion</c>.</summary>

@@ -1,4 +1,6 @@
 using System.Text.Json.Nodes;
+using Qingjian.Judgement.Causes;
+using Qingjian.Judgement.Discretion;
 using static Qingjian.Cases.Discretion.Tables.TableWords;
 
 namespace Qingjian.Cases.Discretion.Tables;

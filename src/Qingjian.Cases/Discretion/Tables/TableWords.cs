@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Qingjian.Judgement.Discretion;
 
 namespace Qingjian.Cases.Discretion.Tables;
 

@@ -1,3 +1,4 @@
+using Qingjian.Judgement.Discretion;
 using static Qingjian.Cases.Discretion.Tables.TableWords;
 
 namespace Qingjian.Cases.Discretion.Tables;

@@ -1,5 +1,7 @@
-using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Ordinary.Responsible;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.ResponsiblePersons;
+using Qingjian.Judgement.Causes;
+using Qingjian.Judgement.Discretion;
 using Qingjian.Matters.Handbook;
 
 namespace Qingjian.Cases.Discretion.Tables;

@@ -1,6 +1,6 @@
 using System.Linq.Expressions;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Ordinary.Beside;
+using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Measures.Counts;
 

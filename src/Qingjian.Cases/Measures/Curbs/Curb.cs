@@ -1,5 +1,6 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Approving;
+using Qingjian.Cases.Ordinary.Law;
 
 namespace Qingjian.Cases.Measures.Curbs;
 

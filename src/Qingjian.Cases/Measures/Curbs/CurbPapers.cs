@@ -1,6 +1,7 @@
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Law;
 using static Qingjian.Cases.Ordinary.Papers.CaseText;
-using static Qingjian.Platform.Papers.Passages;
+using static Qingjian.Platform.Documents.Papers.Passages;
 
 namespace Qingjian.Cases.Measures.Curbs;
 

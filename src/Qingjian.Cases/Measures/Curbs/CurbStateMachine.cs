@@ -1,8 +1,9 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Approving;
-using Qingjian.Cases.Ordinary.Beside;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.SubProcedures;
 using static Qingjian.Cases.Measures.Curbs.CurbState;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Cases.Measures.Curbs;
 

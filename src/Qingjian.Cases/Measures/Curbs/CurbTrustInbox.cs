@@ -1,5 +1,6 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Inbox;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Cases.Measures.Curbs;
 

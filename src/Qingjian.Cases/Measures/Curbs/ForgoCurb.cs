@@ -1,4 +1,6 @@
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.InvestigationStage;
+using Qingjian.Cases.Ordinary.Law;
 
 namespace Qingjian.Cases.Measures.Curbs;
 

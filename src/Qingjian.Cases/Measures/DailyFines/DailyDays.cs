@@ -1,4 +1,4 @@
-using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.InvestigationStage;
 using Qingjian.Cases.Ordinary.Papers;
 
 namespace Qingjian.Cases.Measures.DailyFines;

@@ -1,5 +1,8 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Ordinary.Beside;
+using Qingjian.Cases.Ordinary.InvestigationStage;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.SubProcedures;
+using Qingjian.Judgement.Deadlines;
 
 namespace Qingjian.Cases.Measures.DailyFines;
 

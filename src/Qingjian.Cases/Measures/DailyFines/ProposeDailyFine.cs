@@ -1,4 +1,6 @@
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.FilingStage;
+using Qingjian.Cases.Ordinary.InvestigationStage;
 
 namespace Qingjian.Cases.Measures.DailyFines;
 

@@ -1,6 +1,7 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Approving;
-using Qingjian.Cases.Ordinary.Beside;
+using Qingjian.Cases.Ordinary.Officers;
+using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Measures.Seizures;
 

@@ -1,7 +1,7 @@
 using Qingjian.Cases.Ordinary.Approving;
-using Qingjian.Cases.Ordinary.Beside;
+using Qingjian.Cases.Ordinary.SubProcedures;
 using static Qingjian.Cases.Measures.Seizures.SeizureState;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Cases.Measures.Seizures;
 

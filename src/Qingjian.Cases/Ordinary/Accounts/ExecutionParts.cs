@@ -1,3 +1,5 @@
+using Qingjian.Cases.Ordinary.ClosingStage;
+
 namespace Qingjian.Cases.Ordinary.Accounts;
 
 /// <summary>延期、分期缴纳 (办法30 art 74): the party's application, and the answer.</summary>

@@ -1,3 +1,6 @@
+using Qingjian.Cases.Ordinary.ClosingStage;
+using Qingjian.Judgement.Deadlines;
+
 namespace Qingjian.Cases.Ordinary.Accounts;
 
 /// <summary>A fine, or one instalment of it.</summary>

@@ -1,3 +1,5 @@
+using Qingjian.Cases.Ordinary.ClosingStage;
+
 namespace Qingjian.Cases.Ordinary.Accounts;
 
 /// <summary>What every payment is held against, typed or imported, on a case or on the spot.</summary>

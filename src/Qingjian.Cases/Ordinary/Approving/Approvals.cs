@@ -1,3 +1,4 @@
+using Qingjian.Cases.Ordinary.NoticeStage;
 using Qingjian.Cases.Ordinary.Papers;
 
 namespace Qingjian.Cases.Ordinary.Approving;

@@ -1,3 +1,7 @@
+using Qingjian.Cases.Ordinary.FilingStage;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.NoticeStage;
+
 namespace Qingjian.Cases.Ordinary.Approving;
 
 /// <summary>What the head of the agency reads before he files, extends, decides or closes a case. Only a plain filing is approved from its row.</summary>

@@ -1,7 +1,8 @@
-using Qingjian.Cases.Ordinary.Beside;
-using Qingjian.Cases.Ordinary.Choosing;
+using Qingjian.Cases.Ordinary.Accounts;
+using Qingjian.Cases.Ordinary.CauseSelection;
 using Qingjian.Cases.Ordinary.Papers;
-using Qingjian.Cases.Ordinary.Proving;
+using Qingjian.Cases.Ordinary.Proof;
+using Qingjian.Cases.Ordinary.SubProcedures;
 using Qingjian.Matters.Deadlines;
 using static Qingjian.Cases.Ordinary.Approving.ItemMaterial;
 using static Qingjian.Vocabulary.BeijingTime;

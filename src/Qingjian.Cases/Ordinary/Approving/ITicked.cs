@@ -1,3 +1,5 @@
+using Qingjian.Cases.Ordinary.NoticeStage;
+
 namespace Qingjian.Cases.Ordinary.Approving;
 
 /// <summary>The request of an act whose items stand in <c>law/approval-items</c>. The act need not check, keep or print them.</summary>

@@ -1,4 +1,4 @@
-using Qingjian.Cases.Ordinary.Proving;
+using Qingjian.Cases.Ordinary.Proof;
 
 namespace Qingjian.Cases.Ordinary.Approving;
 

@@ -1,3 +1,4 @@
+using Qingjian.Cases.Ordinary.Parties;
 using Qingjian.Matters.Forms;
 using Qingjian.Matters.Inquiry.Inspections;
 

@@ -1,6 +1,6 @@
-using Qingjian.Cases.Ordinary.Beside;
+using Qingjian.Cases.Ordinary.SubProcedures;
 using Qingjian.Matters.Inquiry.Inspections;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Cases.Ordinary.Interviews;
 

@@ -1,4 +1,4 @@
-using Qingjian.Cases.Ordinary.Beside;
+using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Ordinary.Interviews;
 

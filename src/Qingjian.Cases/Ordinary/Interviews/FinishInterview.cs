@@ -1,8 +1,8 @@
-using Qingjian.Cases.Ordinary.Beside;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Ordinary.Serving;
+using Qingjian.Cases.Ordinary.SubProcedures;
 using Qingjian.Matters.Inquiry.Inspections;
-using static Qingjian.Platform.Papers.Passages;
+using static Qingjian.Platform.Documents.Papers.Passages;
 
 namespace Qingjian.Cases.Ordinary.Interviews;
 

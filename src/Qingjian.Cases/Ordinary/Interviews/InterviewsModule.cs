@@ -1,7 +1,7 @@
-using Qingjian.Cases.Ordinary.Beside;
 using Qingjian.Cases.Ordinary.Serving;
+using Qingjian.Cases.Ordinary.SubProcedures;
 using static Qingjian.Cases.Ordinary.Interviews.InterviewState;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Cases.Ordinary.Interviews;
 

@@ -1,6 +1,6 @@
-using Qingjian.Platform.Inbox;
+using Qingjian.Platform.Messaging.Inbox;
 
-namespace Qingjian.Cases.Ordinary;
+namespace Qingjian.Cases.Ordinary.Law;
 
 /// <summary>Tells the legal desk each unconfirmed rule for which the notice of a case waits. No turn of the case: confirming a rule is no act on it.</summary>
 internal sealed class AwaitedRuleInbox(MattersDb db, IRuleConfirmations confirmations) : IInboxSource

@@ -1,4 +1,7 @@
-namespace Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Parties;
+using Qingjian.Judgement.Causes;
+
+namespace Qingjian.Cases.Ordinary.Law;
 
 /// <summary>A tier of the catalogue as it is applied to a party, with the fine where one is known.</summary>
 /// <param name="Compared">How it stands to the other law; null where the law has not changed.</param>

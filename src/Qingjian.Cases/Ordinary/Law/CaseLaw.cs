@@ -1,9 +1,12 @@
-using Qingjian.Cases.Ordinary.Choosing;
-using Qingjian.Cases.Ordinary.Responsible;
+using Qingjian.Cases.Ordinary.CauseSelection;
+using Qingjian.Cases.Ordinary.FilingStage;
+using Qingjian.Cases.Ordinary.ResponsiblePersons;
+using Qingjian.Judgement.Causes;
+using Qingjian.Judgement.Deadlines;
 using Qingjian.Judgement.Proofreading;
-using Qingjian.Platform.Law;
+using Qingjian.Platform.Core.Law;
 
-namespace Qingjian.Cases.Ordinary;
+namespace Qingjian.Cases.Ordinary.Law;
 
 /// <summary>A statutory limit in words, e.g. 90日.</summary>
 /// <param name="Limit">The limit.</param>

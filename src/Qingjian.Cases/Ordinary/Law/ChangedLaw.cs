@@ -1,4 +1,8 @@
-namespace Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.FilingStage;
+using Qingjian.Cases.Ordinary.Officers;
+using Qingjian.Judgement.Discretion;
+
+namespace Qingjian.Cases.Ordinary.Law;
 
 /// <summary>What follows for an undecided case when the law or the discretion table changes after its basis was chosen or its fine was weighed.</summary>
 internal static class ChangedLaw

@@ -1,6 +1,7 @@
-using Qingjian.Platform.Inbox;
+using Qingjian.Cases.Ordinary.Officers;
+using Qingjian.Platform.Messaging.Inbox;
 
-namespace Qingjian.Cases.Ordinary;
+namespace Qingjian.Cases.Ordinary.Law;
 
 /// <summary>Tells the officers of an undecided case of a new law or table, and whoever has to send the case back of a new law. The items are not stored,
 /// because a law comes into force without any act on the case.</summary>

@@ -1,4 +1,4 @@
-namespace Qingjian.Cases.Ordinary;
+namespace Qingjian.Cases.Ordinary.Law;
 
 /// <summary>The days that one order to rectify brings into a daily fine.</summary>
 /// <param name="PaperId">The order.</param>

@@ -1,7 +1,11 @@
-using Qingjian.Cases.Ordinary.Proving;
+using Qingjian.Cases.Ordinary.InvestigationStage;
+using Qingjian.Cases.Ordinary.NoticeStage;
+using Qingjian.Cases.Ordinary.Parties;
+using Qingjian.Cases.Ordinary.Proof;
+using Qingjian.Judgement.Discretion;
 using Qingjian.Matters.Deadlines;
 
-namespace Qingjian.Cases.Ordinary;
+namespace Qingjian.Cases.Ordinary.Law;
 
 /// <summary>
 /// Grounds on which courts and review bodies have cancelled penalties, and that no rule can decide. A case that shows one goes before the legal reviewer,

@@ -1,6 +1,6 @@
-using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Core.Datasets;
 
-namespace Qingjian.Cases.Ordinary;
+namespace Qingjian.Cases.Ordinary.Law;
 
 /// <summary>The one kind under which statistics count a penalty of several.</summary>
 internal static class HeaviestKind

@@ -1,4 +1,4 @@
-namespace Qingjian.Cases.Ordinary;
+namespace Qingjian.Cases.Ordinary.Law;
 
 /// <summary>A fine at the top of its range needs weighed reasons. Courts cancel one that rests on 情节较重 alone.</summary>
 internal static class HighestFine

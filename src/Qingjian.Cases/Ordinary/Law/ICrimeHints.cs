@@ -1,4 +1,4 @@
-namespace Qingjian.Cases.Ordinary;
+namespace Qingjian.Cases.Ordinary.Law;
 
 /// <summary>What has to be done next about a hint of a crime.</summary>
 /// <param name="Step">In Chinese.</param>

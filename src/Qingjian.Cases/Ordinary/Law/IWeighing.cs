@@ -1,4 +1,6 @@
-namespace Qingjian.Cases.Ordinary;
+using Qingjian.Judgement.Discretion;
+
+namespace Qingjian.Cases.Ordinary.Law;
 
 /// <summary>What the ordinary procedure asks when a fine is weighed.</summary>
 internal interface IWeighing

@@ -1,6 +1,6 @@
-using Qingjian.Platform.Law;
+using Qingjian.Platform.Core.Law;
 
-namespace Qingjian.Cases.Ordinary;
+namespace Qingjian.Cases.Ordinary.Law;
 
 /// <summary>What a branch (派出机构) may do in its own name, as <c>law/issuing-powers</c> says. To go beyond is a fatal defect.</summary>
 internal sealed class IssuingPowers(IOptions<StorageOptions> storage)

@@ -1,4 +1,7 @@
-namespace Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Parties;
+using Qingjian.Judgement.Causes;
+
+namespace Qingjian.Cases.Ordinary.Law;
 
 /// <summary>The chosen legal basis, with every candidate that was shown (rules 0.1, 0.2: the system never picks silently).</summary>
 internal sealed record LawChoice(LawCandidate Chosen, IReadOnlyList<LawCandidate> Candidates, string Reason, string ByName, DateTimeOffset At)

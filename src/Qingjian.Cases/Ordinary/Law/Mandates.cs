@@ -1,7 +1,8 @@
 using System.Text.Json.Serialization;
-using Qingjian.Cases.Ordinary.Beside;
+using Qingjian.Cases.Ordinary.FilingStage;
+using Qingjian.Cases.Ordinary.SubProcedures;
 
-namespace Qingjian.Cases.Ordinary;
+namespace Qingjian.Cases.Ordinary.Law;
 
 /// <summary>A step that an article orders beside the fine, and that the case has not taken.</summary>
 /// <param name="Step">What, e.g. 移送行政拘留.</param>

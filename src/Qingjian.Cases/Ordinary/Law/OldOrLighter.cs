@@ -1,4 +1,8 @@
-namespace Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.InvestigationStage;
+using Qingjian.Cases.Ordinary.Parties;
+using Qingjian.Judgement.Causes;
+
+namespace Qingjian.Cases.Ordinary.Law;
 
 /// <summary>How a chosen basis stands to the law on the other side of a change: an old one to the new law, a new one to the old.</summary>
 /// <param name="Options">The tiers of the other law that may answer to it, as far as their conditions hold.</param>

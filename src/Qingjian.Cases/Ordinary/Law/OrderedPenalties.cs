@@ -1,6 +1,7 @@
 using Qingjian.Cases.Ordinary.Papers;
+using Qingjian.Judgement.Causes;
 
-namespace Qingjian.Cases.Ordinary;
+namespace Qingjian.Cases.Ordinary.Law;
 
 /// <summary>The penalties that the chosen tiers order (应当), and that a penalty of the bureau lacks.</summary>
 internal static class OrderedPenalties

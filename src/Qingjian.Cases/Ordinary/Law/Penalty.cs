@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace Qingjian.Cases.Ordinary;
+namespace Qingjian.Cases.Ordinary.Law;
 
 /// <summary>A penalty: a warning, a fine, other kinds, or several of them.</summary>
 /// <param name="Warning">警告.</param>

@@ -1,4 +1,7 @@
-namespace Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.FilingStage;
+using Qingjian.Judgement.Causes;
+
+namespace Qingjian.Cases.Ordinary.Law;
 
 /// <summary>Kinds of penalty beside warning and fine (办法30 art 8). Which of them are heavy says <see cref="ThresholdForCase.Heavy"/>.</summary>
 internal static class PenaltyKinds

@@ -1,6 +1,7 @@
-using Qingjian.Cases.Ordinary.Proving;
+using Qingjian.Cases.Ordinary.Proof;
+using Qingjian.Judgement.Causes;
 
-namespace Qingjian.Cases.Ordinary;
+namespace Qingjian.Cases.Ordinary.Law;
 
 /// <summary>A penalty that is proposed or decided in a case.</summary>
 internal sealed record Proposal(CaseWork Work, Penalty Penalty)

@@ -1,4 +1,7 @@
-namespace Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Parties;
+using Qingjian.Judgement.Hearing;
+
+namespace Qingjian.Cases.Ordinary.Law;
 
 /// <summary>From which fine or confiscation a hearing must be offered. Figures come from <c>law/hearing</c>.</summary>
 /// <param name="Person">Yuan for a natural person.</param>

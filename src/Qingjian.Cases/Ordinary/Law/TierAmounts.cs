@@ -1,4 +1,4 @@
-namespace Qingjian.Cases.Ordinary;
+namespace Qingjian.Cases.Ordinary.Law;
 
 /// <summary>
 /// Tiers that part at an amount (违法所得50万元以上). Papers print that condition beside the amount of the case, so the two must agree. Only a condition

@@ -1,6 +1,6 @@
 using Qingjian.Cases.Ordinary.Accounts;
 
-namespace Qingjian.Cases.Ordinary;
+namespace Qingjian.Cases.Ordinary.Officers;
 
 /// <summary>Tells who was penalised, for what, and whose case is open.</summary>
 internal sealed class CaseConduct(MattersDb db) : IConduct

@@ -1,4 +1,4 @@
-namespace Qingjian.Cases.Ordinary;
+namespace Qingjian.Cases.Ordinary.Officers;
 
 /// <summary>A person on the case in a role that excludes others (<see cref="CaseSeparation"/>).</summary>
 internal sealed record CaseRole(string PersonId, string Name, CaseRoleKind Role, string? Certificate, string Post, DateOnly From);

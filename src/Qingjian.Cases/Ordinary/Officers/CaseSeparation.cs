@@ -1,6 +1,6 @@
-using static Qingjian.Cases.Ordinary.CaseRoleKind;
+using static Qingjian.Cases.Ordinary.Officers.CaseRoleKind;
 
-namespace Qingjian.Cases.Ordinary;
+namespace Qingjian.Cases.Ordinary.Officers;
 
 /// <summary>Separation of duties on one case (办法30 arts 38, 47; 评查细则 item 18). A hard rule: no role and no approval overrides it.</summary>
 internal static class CaseSeparation

@@ -1,7 +1,7 @@
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Ordinary.Serving;
 
-namespace Qingjian.Cases.Ordinary;
+namespace Qingjian.Cases.Ordinary.Officers;
 
 /// <summary>决定回避 (办法30 art 6): a head answers in writing. An officer who withdraws is replaced at once; a hearing is noticed anew without him.</summary>
 [Issues("RECUSAL")]

@@ -1,6 +1,6 @@
 using Qingjian.Matters.Inquiry.Tasks;
 
-namespace Qingjian.Cases.Ordinary;
+namespace Qingjian.Cases.Ordinary.Officers;
 
 /// <summary>Open tasks and cases take a corrected name, and say so in their time lines. Records, papers, evidence and ended matters keep the old one.</summary>
 [StoredName("FollowPersonName", Title = "在办任务和案件的人员姓名随之更正")]

@@ -1,6 +1,6 @@
-using Qingjian.Platform.Law;
+using Qingjian.Platform.Core.Law;
 
-namespace Qingjian.Cases.Ordinary;
+namespace Qingjian.Cases.Ordinary.Officers;
 
 /// <summary>What the heads (负责人) have to discuss and who votes as one, as <c>law/heads</c> says. Not every deputy has an account, so his title tells.</summary>
 internal sealed class Heads(IOptions<StorageOptions> storage) : IHeadTitles

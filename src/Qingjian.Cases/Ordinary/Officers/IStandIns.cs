@@ -1,4 +1,6 @@
-namespace Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Parties;
+
+namespace Qingjian.Cases.Ordinary.Officers;
 
 /// <summary>
 /// A penalty on the spot has no case, but from its handing over the law treats it like any served decision. A <see cref="Case"/> that is no row stands in

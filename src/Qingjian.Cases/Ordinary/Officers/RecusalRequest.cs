@@ -1,4 +1,4 @@
-namespace Qingjian.Cases.Ordinary;
+namespace Qingjian.Cases.Ordinary.Officers;
 
 /// <summary>申请回避 (处罚法 art 43, 办法30 art 6): the party, or an officer for himself, says who should not handle the case.</summary>
 /// <param name="PersonId">An officer of the case or somebody who is to sit in its hearing.</param>

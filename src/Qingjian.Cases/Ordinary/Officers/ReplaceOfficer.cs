@@ -1,4 +1,4 @@
-namespace Qingjian.Cases.Ordinary;
+namespace Qingjian.Cases.Ordinary.Officers;
 
 /// <summary>更换承办人: by a head, when an officer leaves, falls ill or loses his certificate.</summary>
 internal sealed class ReplaceOfficer(CaseServices services, Successor successor) : CaseAction<ReplaceOfficer.Request>(services)

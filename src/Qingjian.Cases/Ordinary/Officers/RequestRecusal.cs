@@ -1,4 +1,4 @@
-namespace Qingjian.Cases.Ordinary;
+namespace Qingjian.Cases.Ordinary.Officers;
 
 /// <summary>申请回避 (处罚法 art 43): by the party, or entered by an officer for it or for himself. The investigation goes on; the decision waits.</summary>
 internal sealed class RequestRecusal(CaseServices services) : CaseAction<RequestRecusal.Request>(services)

@@ -1,6 +1,6 @@
 using Qingjian.Matters.Inquiry.Tasks;
 
-namespace Qingjian.Cases.Ordinary;
+namespace Qingjian.Cases.Ordinary.Officers;
 
 /// <summary>Puts another officer in the place of one. Who has investigated stays apart from review and decision, and does not come back.</summary>
 internal sealed class Successor(IOfficers officers)

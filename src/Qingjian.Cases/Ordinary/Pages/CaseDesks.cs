@@ -1,4 +1,6 @@
-using Qingjian.Platform.OfficialSeals;
+using Qingjian.Cases.Ordinary.DecisionStage;
+using Qingjian.Cases.Ordinary.Officers;
+using Qingjian.Platform.Documents.OfficialSeals.Seals;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 

@@ -1,6 +1,11 @@
-using Qingjian.Cases.Ordinary.Beside;
-using Qingjian.Cases.Ordinary.Choosing;
-using Qingjian.Cases.Ordinary.Proving;
+using Qingjian.Cases.Ordinary.CauseSelection;
+using Qingjian.Cases.Ordinary.FilingStage;
+using Qingjian.Cases.Ordinary.InvestigationStage;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.NoticeStage;
+using Qingjian.Cases.Ordinary.Proof;
+using Qingjian.Cases.Ordinary.SubProcedures;
+using Qingjian.Judgement.Deadlines;
 using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Ordinary.Pages;

@@ -1,3 +1,6 @@
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Judgement.Causes;
+
 namespace Qingjian.Cases.Ordinary.Pages;
 
 /// <summary>What the party's lawyer would find in a file, and what may be lawful all the same: whoever signs is warned.</summary>

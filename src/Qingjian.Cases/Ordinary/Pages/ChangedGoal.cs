@@ -1,3 +1,5 @@
+using Qingjian.Cases.Ordinary.Law;
+
 namespace Qingjian.Cases.Ordinary.Pages;
 
 /// <summary>Adds to the goal of a case what has changed without an act on it: the law, the table, its officers and the time to ask the court.</summary>

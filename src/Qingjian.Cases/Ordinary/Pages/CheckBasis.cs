@@ -1,3 +1,6 @@
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Judgement.Causes;
+
 namespace Qingjian.Cases.Ordinary.Pages;
 
 /// <summary>What would follow from a tier, while the officer is still choosing. Nothing is kept.</summary>

@@ -1,5 +1,5 @@
 using Qingjian.Cases.Ordinary.Labels;
-using Qingjian.Platform.Overview;
+using Qingjian.Platform.Core.Overview;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 

@@ -1,4 +1,4 @@
-using Qingjian.Platform.Search;
+using Qingjian.Platform.Core.Search;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 

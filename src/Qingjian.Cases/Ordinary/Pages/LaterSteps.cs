@@ -1,3 +1,6 @@
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Judgement.Causes;
+
 namespace Qingjian.Cases.Ordinary.Pages;
 
 /// <summary>What a later step of a case will demand.</summary>

@@ -1,4 +1,4 @@
-using Qingjian.Cases.Ordinary.Choosing;
+using Qingjian.Cases.Ordinary.CauseSelection;
 using Qingjian.Cases.Ordinary.Labels;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Inquiry;

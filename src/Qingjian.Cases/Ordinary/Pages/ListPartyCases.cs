@@ -1,3 +1,4 @@
+using Qingjian.Cases.Ordinary.NoticeStage;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Matters.Deadlines;
 

@@ -1,4 +1,5 @@
 using Qingjian.Cases.Ordinary.Accounts;
+using Qingjian.Cases.Ordinary.FilingStage;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 

@@ -1,4 +1,8 @@
 using Qingjian.Cases.Ordinary.Accounts;
+using Qingjian.Cases.Ordinary.ClosingStage;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.NoticeStage;
+using Qingjian.Cases.Ordinary.Officers;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Ordinary.Serving;
 using Qingjian.Matters.Deadlines;

@@ -1,6 +1,11 @@
-using Qingjian.Cases.Ordinary.Choosing;
+using Qingjian.Cases.Ordinary.CauseSelection;
+using Qingjian.Cases.Ordinary.FilingStage;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.Officers;
 using Qingjian.Cases.Ordinary.Papers;
-using Qingjian.Cases.Ordinary.Proving;
+using Qingjian.Cases.Ordinary.Parties;
+using Qingjian.Cases.Ordinary.Proof;
+using Qingjian.Judgement.Causes;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 

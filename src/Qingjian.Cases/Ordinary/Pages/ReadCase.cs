@@ -1,12 +1,17 @@
 using Qingjian.Cases.Ordinary.Accounts;
-using Qingjian.Cases.Ordinary.Beside;
+using Qingjian.Cases.Ordinary.ClosingStage;
+using Qingjian.Cases.Ordinary.InvestigationStage;
 using Qingjian.Cases.Ordinary.Labels;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.Officers;
 using Qingjian.Cases.Ordinary.Papers;
-using Qingjian.Cases.Ordinary.Proving;
+using Qingjian.Cases.Ordinary.Parties;
+using Qingjian.Cases.Ordinary.Proof;
 using Qingjian.Cases.Ordinary.Serving;
+using Qingjian.Cases.Ordinary.SubProcedures;
 using Qingjian.Matters.Contract;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Platform.OfficialSeals;
+using Qingjian.Platform.Documents.OfficialSeals.Signatures;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 
@@ -283,7 +288,7 @@ internal static class ReadCase
         var threshold = law.Threshold(caseFile.Division, today);
         var debt = await debts.Of(caseFile, today, ct);
         var discussion = (caseFile.Notice?.Penalty ?? caseFile.Report?.Proposed) is { } penalty ? discussions.Of(caseFile, penalty, today).Why : null;
-        var doubts = await Ordinary.Doubts.Open(db, caseFile, ct);
+        var doubts = await Law.Doubts.Open(db, caseFile, ct);
         var needs = new CaseNeeds(CaseGuards.LegalReviewNeeded(caseFile) is not null || doubts.Count > 0, discussion is not null);
         var expected = caseFile.Decision is null && LaterSteps.Expected(caseFile) is { } likely && discussions.Of(caseFile, likely, today).Why is not null;
         var staff = await desks.Of(caseFile, ct);

@@ -1,5 +1,9 @@
 using Qingjian.Cases.Ordinary.Approving;
-using Qingjian.Cases.Ordinary.Proving;
+using Qingjian.Cases.Ordinary.ClosingStage;
+using Qingjian.Cases.Ordinary.FilingStage;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.Proof;
+using Qingjian.Judgement.Discretion;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 
@@ -94,7 +98,7 @@ internal static class ReadCaseChoices
                         Element = t.Element,
                     }),
                 ],
-                Ordinary.PenaltyKinds.All,
+                Law.PenaltyKinds.All,
                 approvals.Names("case.pass-review", today),
                 approvals.Names("case.pass-legal-review", today),
                 ProposeClosing.Grounds,

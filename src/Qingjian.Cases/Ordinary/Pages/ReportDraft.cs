@@ -1,5 +1,5 @@
 using Qingjian.Cases.Ordinary.Papers;
-using Qingjian.Cases.Ordinary.Proving;
+using Qingjian.Cases.Ordinary.Proof;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 

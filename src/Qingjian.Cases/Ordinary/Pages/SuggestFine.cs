@@ -1,3 +1,7 @@
+using Qingjian.Cases.Ordinary.InvestigationStage;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Judgement.Discretion;
+
 namespace Qingjian.Cases.Ordinary.Pages;
 
 /// <summary>What a discretion table would say for some choices; keeps nothing.</summary>
@@ -65,7 +69,7 @@ internal static class SuggestFine
         var adjustment = new Adjustment(request.Adjustment, request.AdjustmentPercent, request.Reason) { Cut = cut };
         if (
             !(await weighing.Table(caseFile, one, request.TableId, ct)).Try(out var table, out why)
-            || !Judgement.Discretion.Suggest(table, choices, adjustment).Try(out var result, out why)
+            || !Judgement.Discretion.Discretion.Suggest(table, choices, adjustment).Try(out var result, out why)
         )
             return why.ToProblem();
         var sways = Sensitivity.Of(table, choices, adjustment);

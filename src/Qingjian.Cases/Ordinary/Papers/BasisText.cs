@@ -1,3 +1,6 @@
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Judgement.Causes;
+
 namespace Qingjian.Cases.Ordinary.Papers;
 
 /// <summary>What a paper tells of the article that it rests on: tier, range, further penalties and what it has the bureau order.</summary>

@@ -1,3 +1,5 @@
+using Qingjian.Platform.Documents.Papers.Templates;
+
 namespace Qingjian.Cases.Ordinary.Papers;
 
 /// <summary>The papers whose templates have a placeholder for each section, and the words of a case that such a template may use.</summary>

@@ -1,3 +1,6 @@
+using Qingjian.Cases.Ordinary.Parties;
+using Qingjian.Judgement.Forms;
+
 namespace Qingjian.Cases.Ordinary.Papers;
 
 // A paper names who acted before it tells the facts, so the facts must not name him again.

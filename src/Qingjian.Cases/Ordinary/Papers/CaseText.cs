@@ -1,5 +1,11 @@
-using Qingjian.Cases.Ordinary.Responsible;
-using static Qingjian.Platform.Papers.Passages;
+using Qingjian.Cases.Ordinary.InvestigationStage;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.Parties;
+using Qingjian.Cases.Ordinary.ResponsiblePersons;
+using Qingjian.Judgement.Deadlines;
+using Qingjian.Judgement.Discretion;
+using Qingjian.Judgement.Forms;
+using static Qingjian.Platform.Documents.Papers.Passages;
 
 namespace Qingjian.Cases.Ordinary.Papers;
 

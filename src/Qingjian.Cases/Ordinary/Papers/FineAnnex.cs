@@ -1,3 +1,7 @@
+using Qingjian.Cases.Ordinary.InvestigationStage;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Judgement.Discretion;
+
 namespace Qingjian.Cases.Ordinary.Papers;
 
 /// <summary>The calculation of a fine as the papers print it, so that the party can work it out again. Nothing of an example table is printed.</summary>

@@ -1,5 +1,7 @@
+using Qingjian.Cases.Ordinary.InvestigationStage;
+using Qingjian.Cases.Ordinary.Law;
 using static Qingjian.Cases.Ordinary.Papers.CaseText;
-using static Qingjian.Platform.Papers.Passages;
+using static Qingjian.Platform.Documents.Papers.Passages;
 
 namespace Qingjian.Cases.Ordinary.Papers;
 
@@ -19,7 +21,7 @@ internal static class InvestigationReport
             Head("一、案件由来"),
             Body(
                 $"本案来源于{CaseSources.WordOf(caseFile.SourceCode)}{(caseFile.ImportedOn is null ? $"（{caseFile.ClueNumber}）" : "")}，{PaperWords.Of(caseFile.FoundOn)}发现，"
-                    + $"{PaperWords.Of(caseFile.FiledOn!.Value)}经批准立案（{caseFile.Number}）。调查人员：{Officers(caseFile)}。"
+                    + $"{PaperWords.Of(caseFile.FiledOn!.Value)}经批准立案（{caseFile.Number}）。调查人员：{CaseText.Officers(caseFile)}。"
             ),
             Head("二、当事人情况"),
             .. PartyLines(caseFile.Party),

@@ -1,3 +1,7 @@
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.Parties;
+using Qingjian.Judgement.Causes;
+
 namespace Qingjian.Cases.Ordinary.Papers;
 
 /// <summary>What a paper says of the law that it applies, and why, where the law changed during or after the act (处罚法 art 37).</summary>

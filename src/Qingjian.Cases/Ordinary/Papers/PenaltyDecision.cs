@@ -1,5 +1,7 @@
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Judgement.Deadlines;
 using static Qingjian.Cases.Ordinary.Papers.CaseText;
-using static Qingjian.Platform.Papers.Passages;
+using static Qingjian.Platform.Documents.Papers.Passages;
 
 namespace Qingjian.Cases.Ordinary.Papers;
 
@@ -21,7 +23,7 @@ internal static class PenaltyDecision
             Head("一、违法事实和证据"),
             .. FactsAndEvidence(caseFile, evidence, "经我局调查，你（单位）"),
             .. Gains(penalty),
-            .. caseFile.Investigators.Any() ? [Body($"本案由我局执法人员{Officers(caseFile)}调查。")] : Array.Empty<Block>(),
+            .. caseFile.Investigators.Any() ? [Body($"本案由我局执法人员{CaseText.Officers(caseFile)}调查。")] : Array.Empty<Block>(),
             Head("二、告知、陈述申辩和听证情况"),
             .. heard,
             .. Deliberated(caseFile),

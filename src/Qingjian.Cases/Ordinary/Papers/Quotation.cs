@@ -1,3 +1,5 @@
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Judgement.Causes;
 using Qingjian.Matters.Handbook;
 
 namespace Qingjian.Cases.Ordinary.Papers;

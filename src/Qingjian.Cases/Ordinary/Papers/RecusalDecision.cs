@@ -1,4 +1,5 @@
-using static Qingjian.Platform.Papers.Passages;
+using Qingjian.Cases.Ordinary.Officers;
+using static Qingjian.Platform.Documents.Papers.Passages;
 
 namespace Qingjian.Cases.Ordinary.Papers;
 

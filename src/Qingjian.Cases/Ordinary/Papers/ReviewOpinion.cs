@@ -1,5 +1,6 @@
 using Qingjian.Cases.Ordinary.Approving;
-using Qingjian.Cases.Ordinary.Choosing;
+using Qingjian.Cases.Ordinary.CauseSelection;
+using Qingjian.Cases.Ordinary.Law;
 
 namespace Qingjian.Cases.Ordinary.Papers;
 

@@ -1,3 +1,5 @@
+using Qingjian.Cases.Ordinary.NoticeStage;
+
 namespace Qingjian.Cases.Ordinary.Papers;
 
 /// <summary>陈述申辩复核意见 (DOC19, 办法30 art 45).</summary>

@@ -1,4 +1,6 @@
-namespace Qingjian.Cases.Ordinary;
+using Qingjian.Judgement.Causes;
+
+namespace Qingjian.Cases.Ordinary.Parties;
 
 /// <summary>补正当事人信息: completes or corrects what the papers say of the party. Papers that were served stay as they are. Another kind or identity is
 /// only proposed, for the head who filed the case filed it against the former one.</summary>
@@ -149,7 +151,7 @@ internal sealed class CorrectParty(CaseServices services, ISources sources) : Ca
             was.Post is { } held && request.Position is { } typed
                 ? held with
                 {
-                    Position = FormFields.ReadText<Responsible.ResponsibleInput>(nameof(request.Position), typed, faults),
+                    Position = FormFields.ReadText<ResponsiblePersons.ResponsibleInput>(nameof(request.Position), typed, faults),
                 }
                 : was.Post;
         return faults.Join() is { } refusal ? refusal : party with { Post = post };

@@ -1,6 +1,8 @@
+using Qingjian.Cases.Ordinary.NoticeStage;
+using Qingjian.Cases.Ordinary.Officers;
 using Qingjian.Cases.Ordinary.Serving;
 
-namespace Qingjian.Cases.Ordinary;
+namespace Qingjian.Cases.Ordinary.Parties;
 
 /// <summary>A head answers the proposal of another party.</summary>
 internal abstract class DecidePartyChange(CaseServices services) : CaseAction<ReasonRequest>(services)

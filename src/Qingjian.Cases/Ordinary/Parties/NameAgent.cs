@@ -1,4 +1,6 @@
-namespace Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.NoticeStage;
+
+namespace Qingjian.Cases.Ordinary.Parties;
 
 /// <summary>委托听证代理人 (处罚法 art 64 item 5): one or two, each with a power of attorney; by the party in its own account, or entered by an officer.</summary>
 internal sealed class NameAgent(CaseServices services, FileStore files) : CaseAction<NameAgent.Request>(services)

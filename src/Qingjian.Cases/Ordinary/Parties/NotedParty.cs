@@ -1,8 +1,9 @@
 using Qingjian.Cases.Ordinary.SiteOrders;
+using Qingjian.Judgement.Causes;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Mobile.Sightings;
 
-namespace Qingjian.Cases.Ordinary;
+namespace Qingjian.Cases.Ordinary.Parties;
 
 /// <summary>The party as officers noted it on site, with its kind. What they left out is empty.</summary>
 internal sealed record NotedParty(PartyForm Form, string Name, string CreditCode, string Representative, string IdNumber, string Address)

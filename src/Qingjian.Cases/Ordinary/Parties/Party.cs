@@ -1,7 +1,8 @@
+using Qingjian.Judgement.Causes;
 using Qingjian.Matters.Inquiry.Inspections;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Secrets;
 
-namespace Qingjian.Cases.Ordinary;
+namespace Qingjian.Cases.Ordinary.Parties;
 
 /// <summary>当事人 as an officer entered or corrected it. A 个体工商户 is kept as an organisation, with his credit code.</summary>
 internal sealed record Party(PartyKind Kind, string Name, string? CreditCode, string? LegalRepresentative, string Address, string? Phone)

@@ -1,4 +1,4 @@
-namespace Qingjian.Cases.Ordinary;
+namespace Qingjian.Cases.Ordinary.Parties;
 
 /// <summary>Papers are worded for any party, 你（单位）; when one is issued it says 你 or 你单位, as the kind of its party wants.</summary>
 internal static class PartyAddress

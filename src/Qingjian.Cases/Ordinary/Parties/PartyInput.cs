@@ -1,6 +1,7 @@
+using Qingjian.Judgement.Causes;
 using Qingjian.Matters.Inquiry.Inspections;
 
-namespace Qingjian.Cases.Ordinary;
+namespace Qingjian.Cases.Ordinary.Parties;
 
 /// <summary>当事人 as an officer enters it. Kind and name are enough to file; what papers need besides may follow until the notice.</summary>
 /// <param name="Form">Its kind, which is never guessed.</param>

@@ -1,4 +1,6 @@
 using Qingjian.Cases.Ordinary.Accounts;
+using Qingjian.Cases.Ordinary.NoticeStage;
+using Qingjian.Judgement.Deadlines;
 using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Ordinary.Serving;

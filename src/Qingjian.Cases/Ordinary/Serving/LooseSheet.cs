@@ -1,3 +1,5 @@
+using Qingjian.Platform.Documents.Papers.Writing;
+
 namespace Qingjian.Cases.Ordinary.Serving;
 
 /// <summary>A sheet that is printed to be signed, and not issued: what counts is its scan. Without a sheet each answer is a 404.</summary>

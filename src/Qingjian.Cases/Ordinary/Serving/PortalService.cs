@@ -1,4 +1,5 @@
-using Qingjian.Platform.OfficialSeals;
+using Qingjian.Platform.Documents.OfficialSeals.Requests;
+using Qingjian.Platform.Documents.OfficialSeals.Seals;
 
 namespace Qingjian.Cases.Ordinary.Serving;
 

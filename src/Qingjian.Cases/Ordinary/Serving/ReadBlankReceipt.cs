@@ -1,5 +1,6 @@
-using Qingjian.Cases.Ordinary.Beside;
+using Qingjian.Cases.Ordinary.Officers;
 using Qingjian.Cases.Ordinary.Papers;
+using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Ordinary.Serving;
 

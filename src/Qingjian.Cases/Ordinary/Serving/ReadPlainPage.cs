@@ -1,6 +1,7 @@
-using Qingjian.Cases.Ordinary.Beside;
 using Qingjian.Cases.Ordinary.Pages;
 using Qingjian.Cases.Ordinary.Papers;
+using Qingjian.Cases.Ordinary.SubProcedures;
+using Qingjian.Platform.Documents.Papers.Writing;
 
 namespace Qingjian.Cases.Ordinary.Serving;
 

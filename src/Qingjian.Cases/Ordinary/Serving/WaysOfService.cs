@@ -1,4 +1,4 @@
-using Qingjian.Platform.OfficialSeals;
+using Qingjian.Platform.Documents.OfficialSeals.Seals;
 
 namespace Qingjian.Cases.Ordinary.Serving;
 

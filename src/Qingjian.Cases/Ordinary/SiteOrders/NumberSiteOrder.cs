@@ -1,5 +1,7 @@
+using Qingjian.Cases.Ordinary.FilingStage;
 using Qingjian.Cases.Ordinary.Serving;
 using Qingjian.Matters.Mobile.Notebooks;
+using Qingjian.Platform.Documents.Papers.Numbers;
 
 namespace Qingjian.Cases.Ordinary.SiteOrders;
 

@@ -1,4 +1,7 @@
+using Qingjian.Cases.Ordinary.Law;
 using Qingjian.Cases.Ordinary.Papers;
+using Qingjian.Judgement.Causes;
+using Qingjian.Platform.Documents.Papers.Numbers;
 
 namespace Qingjian.Cases.Ordinary.SiteOrders;
 

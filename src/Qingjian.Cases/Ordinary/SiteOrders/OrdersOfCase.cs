@@ -1,3 +1,4 @@
+using Qingjian.Cases.Ordinary.InvestigationStage;
 using Qingjian.Cases.Ordinary.Papers;
 
 namespace Qingjian.Cases.Ordinary.SiteOrders;

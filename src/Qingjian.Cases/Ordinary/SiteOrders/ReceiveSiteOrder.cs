@@ -2,6 +2,7 @@ using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Ordinary.Serving;
 using Qingjian.Matters.Mobile.Notebooks;
 using Qingjian.Matters.Mobile.Sightings;
+using Qingjian.Platform.Documents.Papers.Numbers;
 
 namespace Qingjian.Cases.Ordinary.SiteOrders;
 

@@ -1,3 +1,5 @@
+using Qingjian.Cases.Ordinary.InvestigationStage;
+
 namespace Qingjian.Cases.Ordinary.SiteOrders;
 
 /// <summary>登记复查 of an order that has no case (按日办法 art 10).</summary>

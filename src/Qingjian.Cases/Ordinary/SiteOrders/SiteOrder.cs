@@ -1,3 +1,5 @@
+using Qingjian.Cases.Ordinary.InvestigationStage;
+
 namespace Qingjian.Cases.Ordinary.SiteOrders;
 
 internal enum SiteOrderState

@@ -1,3 +1,5 @@
+using Qingjian.Cases.Ordinary.InvestigationStage;
+using Qingjian.Platform.Documents.Papers.Numbers;
 using static Qingjian.Cases.Ordinary.SiteOrders.SiteOrderState;
 
 namespace Qingjian.Cases.Ordinary.SiteOrders;

@@ -1,3 +1,5 @@
+using Qingjian.Platform.Documents.Papers.Numbers;
+
 namespace Qingjian.Cases.Ordinary.SiteOrders;
 
 /// <summary>The numbers of orders from phones that the server did not give, so that no series gives one of them again.</summary>

@@ -1,3 +1,4 @@
+using Qingjian.Cases.Ordinary.InvestigationStage;
 using Qingjian.Matters.Rectification;
 
 namespace Qingjian.Cases.Ordinary.SiteOrders;

@@ -2,7 +2,7 @@ using System.IO.Compression;
 using UglyToad.PdfPig.Filters;
 using UglyToad.PdfPig.Tokens;
 
-namespace Qingjian.Cases.PaperChecks;
+namespace Qingjian.Cases.PaperChecks.Files;
 
 /// <summary>Unpacks the streams of one uploaded PDF only up to a bound, since a few bytes can unpack to more than the machine has.</summary>
 internal sealed class BoundedPdfFilters : IFilter, IFilterProvider

@@ -1,7 +1,7 @@
 using System.IO.Compression;
 using System.Xml;
 
-namespace Qingjian.Cases.PaperChecks;
+namespace Qingjian.Cases.PaperChecks.Files;
 
 /// <summary>The text objects of an OFD (GB/T 33190, 7.4 to 7.7 and 11.2), read as a stream so that no tree is made of what somebody uploaded.</summary>
 internal static class OfdText

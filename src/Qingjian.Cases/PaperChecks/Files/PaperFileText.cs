@@ -2,7 +2,7 @@ using System.IO.Compression;
 using System.Xml;
 using Qingjian.Matters.Handbook.Loading;
 
-namespace Qingjian.Cases.PaperChecks;
+namespace Qingjian.Cases.PaperChecks.Files;
 
 /// <summary>Takes the text out of an uploaded paper, or says why that cannot be done. The content tells what a file is, not its name.</summary>
 internal static class PaperFileText

@@ -2,7 +2,7 @@ using UglyToad.PdfPig;
 using UglyToad.PdfPig.Content;
 using UglyToad.PdfPig.Exceptions;
 
-namespace Qingjian.Cases.PaperChecks;
+namespace Qingjian.Cases.PaperChecks.Files;
 
 /// <summary>The text layer of a PDF, read by PdfPig. Slanted text is a watermark or a seal, and is left out.</summary>
 internal static class PdfText

@@ -1,4 +1,4 @@
-namespace Qingjian.Cases.PaperChecks;
+namespace Qingjian.Cases.PaperChecks.Files;
 
 /// <summary>Some characters on a printed page, in any one unit of length.</summary>
 /// <param name="Baseline">Counted downwards.</param>

@@ -1,4 +1,5 @@
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.FilingStage;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Recordings;

@@ -1,5 +1,7 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Ordinary.Proving;
+using Qingjian.Cases.Ordinary.FilingStage;
+using Qingjian.Cases.Ordinary.Officers;
+using Qingjian.Cases.Ordinary.Proof;
 using Qingjian.Matters.Samples;
 
 namespace Qingjian.Cases.Quality.Checks;

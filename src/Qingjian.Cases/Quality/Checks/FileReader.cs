@@ -1,6 +1,9 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Ordinary.Proving;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.Proof;
 using Qingjian.Cases.Ordinary.Serving;
+using Qingjian.Judgement.Deadlines;
+using Qingjian.Judgement.Discretion;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Samples;

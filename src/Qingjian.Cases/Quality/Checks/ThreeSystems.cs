@@ -1,5 +1,6 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Accounts;
+using Qingjian.Cases.Ordinary.FilingStage;
 using Qingjian.Cases.Ordinary.Pages;
 using Qingjian.Matters.Recordings;
 

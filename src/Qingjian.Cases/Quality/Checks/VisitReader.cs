@@ -2,7 +2,7 @@ using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Matters.Recordings;
 using Qingjian.Matters.Tracks;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Cases.Quality.Checks;
 

@@ -1,5 +1,6 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Ordinary.Proving;
+using Qingjian.Cases.Ordinary.Proof;
+using Qingjian.Judgement.Discretion;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Recordings;

@@ -1,7 +1,7 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Quality.Checks;
 using Qingjian.Matters.Draws;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Cases.Quality.Scoring;
 

@@ -1,5 +1,5 @@
 using Qingjian.Evidence.Draws;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Cases.Quality.Scoring;
 

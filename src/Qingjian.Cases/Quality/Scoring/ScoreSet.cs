@@ -1,6 +1,6 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Quality.Tallies;
-using Qingjian.Platform.Datasets;
+using Qingjian.Cases.Quality.Statistics;
+using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Cases.Quality.Scoring;
 

@@ -1,5 +1,5 @@
-using Qingjian.Cases.Quality.Tallies;
-using Qingjian.Platform.Overview;
+using Qingjian.Cases.Quality.Statistics;
+using Qingjian.Platform.Core.Overview;
 
 namespace Qingjian.Cases.Quality.Scoring;
 

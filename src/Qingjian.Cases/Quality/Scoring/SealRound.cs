@@ -1,7 +1,7 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Quality.Tallies;
+using Qingjian.Cases.Quality.Statistics;
 using Qingjian.Evidence.Draws;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Cases.Quality.Scoring;
 

@@ -1,6 +1,6 @@
 using Qingjian.Cases.Ordinary.Approving;
 using static Qingjian.Cases.Transfers.Crime.CrimeState;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Cases.Transfers.Crime;
 

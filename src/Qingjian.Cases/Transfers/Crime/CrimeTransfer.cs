@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
-using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Approving;
+using Qingjian.Cases.Ordinary.Law;
 using Qingjian.Cases.Transfers.Hints;
 using Qingjian.Matters.Deadlines;
 using static Qingjian.Cases.Transfers.Crime.CrimeState;

@@ -22,7 +22,7 @@ internal sealed class DeliverCrimeTransfer(CaseServices services, Materials mate
     protected override Task<Paper> Send(CrimeTransfer procedure, Request request, IReadOnlyList<MaterialLine> lines, CaseWork work)
     {
         (procedure.Recipient, procedure.Procuratorate) = (request.Police.Trim(), request.Procuratorate.Trim());
-        procedure.Recipients = NameList.Of([nameof(Platform.Access.Role.Police), nameof(Platform.Access.Role.Prosecutor)]);
+        procedure.Recipients = NameList.Of([nameof(Platform.Core.Access.Role.Police), nameof(Platform.Core.Access.Role.Prosecutor)]);
         procedure.AddressedTo = Area(work.Case, request.ToCounty);
         return work.Issue("DOC45", head => CrimePapers.Letter(work.Case, procedure, lines, work.Limits, head));
     }

@@ -1,5 +1,5 @@
 using Qingjian.Cases.Ordinary.Approving;
-using Qingjian.Cases.Ordinary.Beside;
+using Qingjian.Cases.Ordinary.SubProcedures;
 using static Qingjian.Cases.Transfers.Damage.DamageState;
 
 namespace Qingjian.Cases.Transfers.Damage;

@@ -1,5 +1,6 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Approving;
+using Qingjian.Cases.Ordinary.NoticeStage;
 using Qingjian.Cases.Ordinary.Papers;
 
 namespace Qingjian.Cases.Transfers.Damage;

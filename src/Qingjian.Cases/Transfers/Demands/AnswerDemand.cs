@@ -1,6 +1,6 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Transfers.Crime;
-using static Qingjian.Platform.Papers.Passages;
+using static Qingjian.Platform.Documents.Papers.Passages;
 
 namespace Qingjian.Cases.Transfers.Demands;
 

@@ -51,7 +51,7 @@ internal sealed class EnterDemand(CaseServices services) : CaseAction<EnterDeman
             Sender = work.Case.Agency.Name,
             Procuratorate = request.Procuratorate.Trim(),
             Number = request.Number.Trim(),
-            Recipients = NameList.Of([nameof(Platform.Access.Role.Prosecutor)]),
+            Recipients = NameList.Of([nameof(Platform.Core.Access.Role.Prosecutor)]),
             AddressedTo = work.Caller.IsOutside ? work.Caller.DivisionCode : work.Case.Agency.Division,
             TransferId = (await work.SubProcedures()).OfType<CrimeTransfer>().FirstOrDefault(crime => crime.Stands())?.Id,
         };

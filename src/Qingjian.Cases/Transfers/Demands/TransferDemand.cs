@@ -1,4 +1,5 @@
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Law;
 
 namespace Qingjian.Cases.Transfers.Demands;
 

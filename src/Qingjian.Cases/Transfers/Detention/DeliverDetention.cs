@@ -20,7 +20,7 @@ internal sealed class DeliverDetention(CaseServices services, Materials material
     protected override Task<Paper> Send(DetentionTransfer procedure, Request request, IReadOnlyList<MaterialLine> lines, CaseWork work)
     {
         (procedure.Recipient, procedure.AddressedTo) = (request.Police.Trim(), Area(work.Case, request.ToCounty));
-        procedure.Recipients = NameList.Of([nameof(Platform.Access.Role.Police)]);
+        procedure.Recipients = NameList.Of([nameof(Platform.Core.Access.Role.Police)]);
         return work.Issue("DOC43", head => DetentionPapers.Letter(work.Case, procedure, lines, work.Limits, head));
     }
 

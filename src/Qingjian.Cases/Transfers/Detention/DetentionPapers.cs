@@ -1,7 +1,8 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Papers;
+using Qingjian.Judgement.Deadlines;
 using static Qingjian.Cases.Transfers.TransferText;
-using static Qingjian.Platform.Papers.Passages;
+using static Qingjian.Platform.Documents.Papers.Passages;
 
 namespace Qingjian.Cases.Transfers.Detention;
 

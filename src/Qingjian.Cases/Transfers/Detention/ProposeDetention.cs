@@ -1,4 +1,5 @@
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Law;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Transfers.Crime;
 using Qingjian.Cases.Transfers.Demands;

@@ -1,4 +1,5 @@
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Law;
 using Qingjian.Cases.Transfers.Crime;
 
 namespace Qingjian.Cases.Transfers.Hints;

@@ -1,5 +1,6 @@
 using Qingjian.Cases.Ordinary;
-using static Qingjian.Platform.Papers.Passages;
+using Qingjian.Cases.Ordinary.Law;
+using static Qingjian.Platform.Documents.Papers.Passages;
 
 namespace Qingjian.Cases.Transfers.Referrals;
 

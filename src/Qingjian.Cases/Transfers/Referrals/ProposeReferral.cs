@@ -1,4 +1,6 @@
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Judgement.Causes;
 
 namespace Qingjian.Cases.Transfers.Referrals;
 

@@ -1,5 +1,7 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Ordinary.Beside;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.SubProcedures;
+using Qingjian.Judgement.Causes;
 
 namespace Qingjian.Cases.Transfers.Referrals;
 

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 using Qingjian.Evidence.Log;
-using Qingjian.Platform.EvidenceLog;
+using Qingjian.Platform.Files.EvidenceLog.Checks;
 
 namespace Qingjian.Host.Backup.Library;
 

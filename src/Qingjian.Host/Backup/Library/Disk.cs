@@ -1,4 +1,4 @@
-using Qingjian.Platform.Running;
+using Qingjian.Platform.Operations.Health;
 
 namespace Qingjian.Host.Backup.Library;
 

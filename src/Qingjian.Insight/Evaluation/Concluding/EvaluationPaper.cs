@@ -1,4 +1,5 @@
 using Qingjian.Insight.Evaluation.Improving;
+using Qingjian.Platform.Documents.Papers.Writing;
 
 namespace Qingjian.Insight.Evaluation.Concluding;
 

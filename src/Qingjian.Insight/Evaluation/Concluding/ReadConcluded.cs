@@ -1,5 +1,5 @@
 using Qingjian.Insight.Evaluation.Improving;
-using Qingjian.Platform.Audit;
+using Qingjian.Platform.Core.Audit;
 
 namespace Qingjian.Insight.Evaluation.Concluding;
 

@@ -1,5 +1,5 @@
 using static Qingjian.Insight.Evaluation.Improving.ImprovementState;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Insight.Evaluation.Improving;
 

@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Patterns.Scoring;
+
+namespace Qingjian.Judgement.Patterns.Daily;
 
 /// <summary>Where the matter of one outlet and cause stands.</summary>
 public enum MorningStage

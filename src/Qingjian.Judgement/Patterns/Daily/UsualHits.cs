@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Patterns.Scoring;
+
+namespace Qingjian.Judgement.Patterns.Daily;
 
 /// <summary>The gravest hit of one check, factor and direction that a person accepted as usual.</summary>
 /// <param name="Code">Its check.</param>

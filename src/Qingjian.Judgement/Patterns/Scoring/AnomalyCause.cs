@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Patterns.Scoring;
 
 /// <summary>What the hits of a cause point at.</summary>
 public enum AnomalyKind

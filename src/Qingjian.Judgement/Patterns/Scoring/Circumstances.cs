@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Patterns.Scoring;
 
 /// <summary>Gives a hit what the scoring asks of its factor: whether the direction means anything, and how near the limit the values were.</summary>
 internal static class Circumstances

@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Patterns.Daily;
+
+namespace Qingjian.Judgement.Patterns.Scoring;
 
 /// <summary>A clue that an outlet has raised.</summary>
 /// <param name="At">When, Beijing clock.</param>

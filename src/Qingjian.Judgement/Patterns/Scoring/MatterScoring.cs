@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Patterns.Scoring;
 
 /// <summary>A row of the measured table that turns a budget of false alarms into a threshold.</summary>
 /// <param name="Groundless">Groundless clues per 100 outlets and month.</param>

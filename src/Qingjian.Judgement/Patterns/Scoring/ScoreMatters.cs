@@ -1,4 +1,4 @@
-namespace Qingjian.Judgement;
+namespace Qingjian.Judgement.Patterns.Scoring;
 
 /// <summary>The hits of one outlet and cause, weighed together.</summary>
 /// <param name="Cause">What they are signs of.</param>

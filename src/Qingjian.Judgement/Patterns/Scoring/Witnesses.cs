@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+
+namespace Qingjian.Judgement.Patterns.Scoring;
 
 /// <summary>Why a hit is a question to the plant, and does not count towards a clue.</summary>
 public enum HitDoubt

@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement.Proofreading;
+using Qingjian.Judgement.Causes;
+
+namespace Qingjian.Judgement.Proofreading.Checks;
 
 /// <summary>Finds articles that do not exist or punish nothing, and duties that do not belong to the article that punishes.</summary>
 internal static class ArticleCheck

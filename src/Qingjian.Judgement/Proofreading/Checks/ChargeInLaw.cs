@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement.Proofreading;
+using Qingjian.Judgement.Causes;
+
+namespace Qingjian.Judgement.Proofreading.Checks;
 
 /// <summary>A tier of the catalogue that a paper may mean.</summary>
 internal sealed record MeantTier(Cause Row, FineTier Tier)

@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement.Proofreading;
+using Qingjian.Judgement.Proofreading.Reading;
+
+namespace Qingjian.Judgement.Proofreading.Checks;
 
 /// <summary>Checks that a paper has what the law has it state, and names what no text can show.</summary>
 internal static class ContentCheck

@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement.Proofreading;
+using Qingjian.Judgement.Deadlines;
+
+namespace Qingjian.Judgement.Proofreading.Checks;
 
 /// <summary>Checks the order of a paper's days, and counts the party's window, the time for the decision and the limitation by the deadline table.</summary>
 internal static class DayCheck

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
+using Qingjian.Judgement.Causes;
 
-namespace Qingjian.Judgement.Proofreading;
+namespace Qingjian.Judgement.Proofreading.Checks;
 
 /// <summary>Holds each fine against the range of its article, its figures against its capitals, and a sum against its parts.</summary>
 internal static partial class FineCheck

@@ -1,4 +1,7 @@
-namespace Qingjian.Judgement.Proofreading;
+using Qingjian.Judgement.Causes;
+using Qingjian.Judgement.Hearing;
+
+namespace Qingjian.Judgement.Proofreading.Checks;
 
 /// <summary>Checks that the party was told of its right to state its case and, for a heavy penalty, to be heard.</summary>
 internal static class HearingCheck

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Qingjian.Judgement.Proofreading;
+namespace Qingjian.Judgement.Proofreading.Checks;
 
 /// <summary>Finds laws that had been repealed when the act ended, or had not begun when the paper was made.</summary>
 internal static partial class LawInForceCheck

@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement.Proofreading;
+using Qingjian.Judgement.Causes;
+
+namespace Qingjian.Judgement.Proofreading.Checks;
 
 /// <summary>Asks <see cref="ChoiceOfLaw"/> whether the paper applies the right one of an old and a new law.</summary>
 internal static class OldAndNewCheck

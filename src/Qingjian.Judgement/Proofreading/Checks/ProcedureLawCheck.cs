@@ -1,4 +1,6 @@
-namespace Qingjian.Judgement.Proofreading;
+using Qingjian.Judgement.Causes;
+
+namespace Qingjian.Judgement.Proofreading.Checks;
 
 /// <summary>Finds what old forms carry along: repealed rules of procedure, and the numbers that articles had before the 行政处罚法 was revised in 2021.</summary>
 internal static class ProcedureLawCheck

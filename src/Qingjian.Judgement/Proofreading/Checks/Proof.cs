@@ -1,6 +1,9 @@
 using System.Globalization;
+using Qingjian.Judgement.Causes;
+using Qingjian.Judgement.Deadlines;
+using Qingjian.Judgement.Proofreading.Reading;
 
-namespace Qingjian.Judgement.Proofreading;
+namespace Qingjian.Judgement.Proofreading.Checks;
 
 /// <summary>One paper while it is checked: what the checks look at, and what they have found so far.</summary>
 internal sealed class Proof(PaperScan scan, PaperReading reading, Rulebook book, IStatuteShelf shelf, string division, DateOnly today)

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Qingjian.Judgement.Proofreading;
+namespace Qingjian.Judgement.Proofreading.Checks;
 
 /// <summary>Checks what a decision says on paying, on the late fee, and on review and suit.</summary>
 internal static partial class RemedyCheck

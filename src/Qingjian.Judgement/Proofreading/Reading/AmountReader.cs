@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Qingjian.Judgement.Proofreading;
+namespace Qingjian.Judgement.Proofreading.Reading;
 
 /// <summary>A sum of money in a paper.</summary>
 /// <param name="Yuan">In figures, where it is written twice.</param>

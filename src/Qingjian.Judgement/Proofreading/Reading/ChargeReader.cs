@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
+using Qingjian.Judgement.Causes;
 
-namespace Qingjian.Judgement.Proofreading;
+namespace Qingjian.Judgement.Proofreading.Reading;
 
 /// <summary>Reads which articles a paper says were broken and on which it punishes, one pair for each violation.</summary>
 internal sealed partial class ChargeReader(FlatText text, IReadOnlyList<CitedPlaces> cited, OperativePart operative, List<Found<ReadAmount>> amounts)

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Qingjian.Judgement.Proofreading;
+namespace Qingjian.Judgement.Proofreading.Reading;
 
 /// <summary>Finds the days in a paper, and tells by the words around each what happened on it.</summary>
 internal sealed partial class DayReader

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
 
-namespace Qingjian.Judgement.Proofreading;
+namespace Qingjian.Judgement.Proofreading.Reading;
 
 /// <summary>A value with the place in <see cref="FlatText.Plain"/> at which it was read.</summary>
 internal sealed record Found<T>(T Value, int Start, int End);

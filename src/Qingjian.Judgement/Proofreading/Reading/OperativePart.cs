@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
+using Qingjian.Judgement.Causes;
 
-namespace Qingjian.Judgement.Proofreading;
+namespace Qingjian.Judgement.Proofreading.Reading;
 
 /// <summary>主文: the sentences by which a paper imposes or proposes its penalty. Amounts elsewhere are calculations, comparisons or history.</summary>
 internal sealed partial class OperativePart

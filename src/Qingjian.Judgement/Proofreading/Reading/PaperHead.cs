@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
+using Qingjian.Judgement.Causes;
 
-namespace Qingjian.Judgement.Proofreading;
+namespace Qingjian.Judgement.Proofreading.Reading;
 
 /// <summary>Reads what a paper is, who made it and to whom it goes.</summary>
 internal static partial class PaperHead

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
+using Qingjian.Judgement.Proofreading.Checks;
 
-namespace Qingjian.Judgement.Proofreading;
+namespace Qingjian.Judgement.Proofreading.Reading;
 
 /// <summary>One pass over a paper: what it says, and where it says it.</summary>
 internal sealed partial class PaperScan

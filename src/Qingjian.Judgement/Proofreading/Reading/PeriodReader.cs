@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Qingjian.Judgement.Proofreading;
+namespace Qingjian.Judgement.Proofreading.Reading;
 
 /// <summary>Finds the times that a paper gives the party, each by the first thing that is to be done within it.</summary>
 internal sealed partial class PeriodReader

@@ -1,6 +1,6 @@
 using Qingjian.Matters.Complaints;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Overview;
+using Qingjian.Platform.Core.Overview;
 
 namespace Qingjian.Matters.Command.Screen;
 

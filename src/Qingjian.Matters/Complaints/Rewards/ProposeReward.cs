@@ -1,6 +1,6 @@
 using Qingjian.Matters.Contract;
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Platform.Law;
+using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Matters.Complaints.Rewards;
 

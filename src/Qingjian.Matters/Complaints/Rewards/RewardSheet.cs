@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Qingjian.Platform.Law;
+using Qingjian.Platform.Core.Law;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.Complaints.Rewards;

@@ -1,5 +1,5 @@
 using static Qingjian.Matters.Complaints.Rewards.RewardState;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Matters.Complaints.Rewards;
 

@@ -1,6 +1,6 @@
 using Qingjian.Matters.CrossChecks.Comparing;
 using static Qingjian.Matters.CrossChecks.Hits.CrossHitState;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Matters.CrossChecks.Hits;
 

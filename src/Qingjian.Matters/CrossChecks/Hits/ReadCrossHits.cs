@@ -2,7 +2,7 @@ using Qingjian.Matters.CrossChecks.Comparing;
 using Qingjian.Matters.CrossChecks.Settings;
 using Qingjian.Matters.CrossChecks.Tables;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Audit;
+using Qingjian.Platform.Core.Audit;
 
 namespace Qingjian.Matters.CrossChecks.Hits;
 

@@ -1,5 +1,5 @@
 using Qingjian.Matters.CrossChecks.Comparing;
-using Qingjian.Platform.Law;
+using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Matters.CrossChecks.Settings;
 

@@ -41,7 +41,7 @@ internal static class ReadCalendar
         );
     }
 
-    private static YearView View(Judgement.CalendarYear year, ILawInForce law, ILookup<int, CalendarYearRow> loadings) =>
+    private static YearView View(Judgement.Deadlines.CalendarYear year, ILawInForce law, ILookup<int, CalendarYearRow> loadings) =>
         new(
             year.Year,
             year.Provisional,

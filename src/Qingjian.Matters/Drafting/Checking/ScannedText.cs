@@ -1,5 +1,5 @@
 using Qingjian.Matters.Handbook;
-using Qingjian.Platform.Masking;
+using Qingjian.Platform.Documents.Masking;
 
 namespace Qingjian.Matters.Drafting.Checking;
 

@@ -1,4 +1,5 @@
-using Lists = System.Collections.Generic.List<System.Collections.Generic.List<Qingjian.Judgement.FormTest>>;
+using Qingjian.Judgement.Forms;
+using Lists = System.Collections.Generic.List<System.Collections.Generic.List<Qingjian.Judgement.Forms.FormTest>>;
 
 namespace Qingjian.Matters.Forms.XlsForms;
 

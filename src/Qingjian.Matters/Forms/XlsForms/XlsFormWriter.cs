@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Forms;
+
 namespace Qingjian.Matters.Forms.XlsForms;
 
 /// <summary>Writes a form as the XLSForm that <see cref="XlsForm.Read"/> reads back as the same form.</summary>

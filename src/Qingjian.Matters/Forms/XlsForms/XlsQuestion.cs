@@ -1,3 +1,4 @@
+using Qingjian.Judgement.Forms;
 using static Qingjian.Matters.Forms.XlsForms.XlsSheet;
 
 namespace Qingjian.Matters.Forms.XlsForms;

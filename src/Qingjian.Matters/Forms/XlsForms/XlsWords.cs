@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Forms;
+
 namespace Qingjian.Matters.Forms.XlsForms;
 
 /// <summary>What reader and writer of an XLSForm agree on.</summary>

@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Forms;
+
 namespace Qingjian.Matters.Help.Audits;
 
 internal static class ListAudits

@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Forms;
+
 namespace Qingjian.Matters.Help.Audits;
 
 /// <summary>提交自查. Each question answered with no becomes a problem to be mended.</summary>

@@ -1,5 +1,5 @@
 using static Qingjian.Matters.Help.Requests.HelpState;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Matters.Help.Requests;
 

@@ -1,5 +1,5 @@
 using Qingjian.Matters.Inquiry.Tasks;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Matters.Inquiry.Alerts;
 

@@ -1,4 +1,4 @@
-using Qingjian.Platform.Upward;
+using Qingjian.Platform.Messaging.Upward;
 using static Qingjian.Matters.Inquiry.Clues.CluesForPartner;
 
 namespace Qingjian.Matters.Inquiry.Clues;

@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Deadlines;
+
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>The clock from a clue to the decision on filing (办法30 art 18), by the deadline table in force on the day it was found.</summary>

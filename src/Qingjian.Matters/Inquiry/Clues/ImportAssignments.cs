@@ -1,4 +1,4 @@
-using Qingjian.Platform.Upward;
+using Qingjian.Platform.Messaging.Upward;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.Inquiry.Clues;

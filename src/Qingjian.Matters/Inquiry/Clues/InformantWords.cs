@@ -1,5 +1,5 @@
-using Qingjian.Platform.Masking;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Documents.Masking;
+using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Matters.Inquiry.Clues;
 

@@ -1,4 +1,4 @@
-using Qingjian.Platform.Masking;
+using Qingjian.Platform.Documents.Masking;
 
 namespace Qingjian.Matters.Inquiry.Clues;
 

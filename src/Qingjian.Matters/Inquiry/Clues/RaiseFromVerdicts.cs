@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Exceedance;
+
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>转为线索: exceedances that were judged too late for an order, as those of an imported month are, become one clue for each outlet and factor.</summary>

@@ -1,6 +1,7 @@
+using Qingjian.Judgement.Forms;
 using Qingjian.Matters.Forms;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Law;
+using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Matters.Inquiry.Inspections;
 

@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Forms;
+
 namespace Qingjian.Matters.Inquiry.Inspections;
 
 /// <summary>Adds the questions that follow from a source's permit to the checklist of a visit.</summary>

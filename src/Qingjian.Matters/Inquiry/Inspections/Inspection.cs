@@ -1,5 +1,6 @@
+using Qingjian.Judgement.Forms;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Matters.Inquiry.Inspections;
 

@@ -1,4 +1,4 @@
-using static Qingjian.Platform.Papers.Passages;
+using static Qingjian.Platform.Documents.Papers.Passages;
 
 namespace Qingjian.Matters.Inquiry.Inspections;
 

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Masking;
+using Qingjian.Platform.Documents.Masking;
+using Qingjian.Platform.Files.EvidenceLog.Checks;
 
 namespace Qingjian.Matters.Inquiry.Inspections;
 

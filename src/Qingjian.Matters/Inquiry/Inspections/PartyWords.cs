@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Causes;
+
 namespace Qingjian.Matters.Inquiry.Inspections;
 
 /// <summary>What forms and papers call the particulars of a kind of party.</summary>

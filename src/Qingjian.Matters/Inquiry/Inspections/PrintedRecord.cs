@@ -1,3 +1,5 @@
+using Qingjian.Platform.Documents.Papers.Writing;
+
 namespace Qingjian.Matters.Inquiry.Inspections;
 
 /// <summary>Sets a record as a paper, with what lies beside its row: photos, signatures, corrections.</summary>

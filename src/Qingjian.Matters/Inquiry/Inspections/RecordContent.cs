@@ -1,4 +1,6 @@
 using System.Text.Json.Serialization;
+using Qingjian.Judgement.Causes;
+using Qingjian.Judgement.Forms;
 
 namespace Qingjian.Matters.Inquiry.Inspections;
 

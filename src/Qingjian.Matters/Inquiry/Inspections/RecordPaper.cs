@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Causes;
+
 namespace Qingjian.Matters.Inquiry.Inspections;
 
 /// <summary>The record as a paper (DOC04), made of what was sealed and nothing else.</summary>

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Qingjian.Judgement.Forms;
 using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Inquiry.Inspections;

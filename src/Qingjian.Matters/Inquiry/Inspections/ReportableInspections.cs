@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
+using Qingjian.Judgement.Causes;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Upward;
+using Qingjian.Platform.Messaging.Upward;
 
 namespace Qingjian.Matters.Inquiry.Inspections;
 

@@ -1,5 +1,6 @@
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Core.Datasets;
+using Qingjian.Platform.Documents.Papers.Writing;
 
 namespace Qingjian.Matters.Inquiry.Linkage;
 

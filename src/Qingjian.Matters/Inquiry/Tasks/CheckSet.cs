@@ -1,7 +1,7 @@
 using System.Linq.Expressions;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Inquiry.OffSite;
-using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
 

@@ -1,5 +1,5 @@
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Platform.OfficialSeals;
+using Qingjian.Platform.Documents.OfficialSeals.Signatures;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
 

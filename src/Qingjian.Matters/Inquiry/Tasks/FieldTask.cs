@@ -1,3 +1,4 @@
+using Qingjian.Judgement.Forms;
 using Qingjian.Matters.Contract;
 
 namespace Qingjian.Matters.Inquiry.Tasks;

@@ -1,3 +1,5 @@
+using Qingjian.Judgement.Forms;
+
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>The form of a step as it was filled in.</summary>

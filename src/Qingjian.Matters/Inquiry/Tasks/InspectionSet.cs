@@ -1,5 +1,5 @@
 using System.Linq.Expressions;
-using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
 

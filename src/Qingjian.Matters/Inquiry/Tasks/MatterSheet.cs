@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
-using Qingjian.Platform.Law;
+using Qingjian.Judgement.Forms;
+using Qingjian.Platform.Core.Law;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.Inquiry.Tasks;

@@ -1,9 +1,10 @@
+using Qingjian.Judgement.Forms;
 using Qingjian.Matters.Contract;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Inquiry.Linkage;
-using Qingjian.Platform.Audit;
+using Qingjian.Platform.Core.Audit;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
 

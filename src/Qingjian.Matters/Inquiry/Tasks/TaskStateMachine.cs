@@ -2,7 +2,7 @@ using Qingjian.Matters.Inquiry.Alerts;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Inquiry.OffSite;
 using static Qingjian.Matters.Inquiry.Tasks.TaskState;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
 

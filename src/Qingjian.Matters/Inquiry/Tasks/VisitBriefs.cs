@@ -1,4 +1,4 @@
-using Qingjian.Platform.OfficialSeals;
+using Qingjian.Platform.Documents.OfficialSeals.Signatures;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
 

@@ -1,4 +1,4 @@
-using Qingjian.Platform.EvidenceLog;
+using Qingjian.Platform.Files.EvidenceLog.Checks;
 
 namespace Qingjian.Matters.Mobile.Notebooks;
 

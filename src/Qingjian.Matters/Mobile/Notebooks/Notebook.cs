@@ -1,6 +1,6 @@
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Mobile.Packs;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Matters.Mobile.Notebooks;
 

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Qingjian.Judgement.Forms;
 using Qingjian.Matters.Inquiry.Inspections;
 
 namespace Qingjian.Matters.Mobile.Notebooks;

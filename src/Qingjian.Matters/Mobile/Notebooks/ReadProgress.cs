@@ -1,3 +1,4 @@
+using Qingjian.Judgement.Forms;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Matters.Mobile.Packs;

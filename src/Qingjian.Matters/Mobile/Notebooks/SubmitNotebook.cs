@@ -1,6 +1,6 @@
 using Qingjian.Matters.Mobile.Phones;
 using Qingjian.Matters.Mobile.Sightings;
-using Qingjian.Platform.EvidenceLog;
+using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Matters.Mobile.Notebooks;
 

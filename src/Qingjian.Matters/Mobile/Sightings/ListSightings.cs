@@ -1,3 +1,4 @@
+using Qingjian.Judgement.Causes;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Mobile.Notebooks;
 

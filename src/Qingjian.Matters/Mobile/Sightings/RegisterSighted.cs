@@ -1,3 +1,4 @@
+using Qingjian.Judgement.Causes;
 using Qingjian.Matters.Campaigns;
 
 namespace Qingjian.Matters.Mobile.Sightings;

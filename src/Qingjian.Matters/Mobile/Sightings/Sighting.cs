@@ -1,4 +1,5 @@
-using Qingjian.Platform.Secrets;
+using Qingjian.Judgement.Causes;
+using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Matters.Mobile.Sightings;
 

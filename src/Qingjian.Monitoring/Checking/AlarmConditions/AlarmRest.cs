@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.AlarmConditions;
 using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Checking.AlarmConditions;

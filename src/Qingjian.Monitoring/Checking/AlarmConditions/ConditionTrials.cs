@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.AlarmConditions;
 
 namespace Qingjian.Monitoring.Checking.AlarmConditions;
 

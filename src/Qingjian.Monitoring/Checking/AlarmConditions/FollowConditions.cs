@@ -1,8 +1,9 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.AlarmConditions;
 using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Ingestion.Storage;
 using Qingjian.Monitoring.Judging.Exceedance;
-using Qingjian.Monitoring.Line.Storage;
-using Qingjian.Platform.Messages;
+using Qingjian.Platform.Messaging.Messages;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.AlarmConditions;

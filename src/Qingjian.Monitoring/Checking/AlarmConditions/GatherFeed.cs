@@ -1,11 +1,13 @@
 using Qingjian.Hj212;
 using Qingjian.Judgement;
+using Qingjian.Judgement.AlarmConditions;
+using Qingjian.Judgement.Limits;
 using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Ingestion.Outages;
+using Qingjian.Monitoring.Ingestion.Readings;
 using Qingjian.Monitoring.Judging.Exceedance;
-using Qingjian.Monitoring.Line.Outages;
-using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Registry.Contract;
-using LimitPeriod = Qingjian.Judgement.LimitPeriod;
+using LimitPeriod = Qingjian.Judgement.Limits.LimitPeriod;
 
 namespace Qingjian.Monitoring.Checking.AlarmConditions;
 

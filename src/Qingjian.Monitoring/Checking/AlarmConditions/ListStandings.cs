@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.AlarmConditions;
 using Qingjian.Monitoring.Judging.Exceedance;
 
 namespace Qingjian.Monitoring.Checking.AlarmConditions;

@@ -1,5 +1,5 @@
-using Qingjian.Judgement;
-using Qingjian.Monitoring.Line.Readings;
+using Qingjian.Judgement.AlarmConditions;
+using Qingjian.Monitoring.Ingestion.Readings;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.AlarmConditions;
@@ -13,7 +13,7 @@ internal static class ReadCondition
     internal sealed record File(
         ListConditions.Row Condition,
         AlarmScope Scope,
-        Judgement.AlarmRule Rule,
+        Judgement.AlarmConditions.AlarmRule Rule,
         IReadOnlyList<string> OutletNames,
         IReadOnlyList<ChangeView> Changes
     );

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Qingjian.Judgement;
+using Qingjian.Judgement.AlarmConditions;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.AlarmConditions;

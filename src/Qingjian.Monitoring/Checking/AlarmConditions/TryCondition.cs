@@ -1,6 +1,6 @@
-using Qingjian.Judgement;
-using Qingjian.Monitoring.Line.Readings;
-using Qingjian.Platform.Audit;
+using Qingjian.Judgement.AlarmConditions;
+using Qingjian.Monitoring.Ingestion.Readings;
+using Qingjian.Platform.Core.Audit;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.AlarmConditions;

@@ -1,8 +1,8 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.AlarmConditions;
 using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Ingestion.Clustering;
 using Qingjian.Monitoring.Judging.Exceedance;
-using Qingjian.Monitoring.Line.Sharing;
-using Qingjian.Platform.Cluster;
+using Qingjian.Platform.Operations.Cluster;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.AlarmConditions;

@@ -1,4 +1,6 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Electricity;
+using Qingjian.Judgement.Patterns;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Devices.Meters;
 using Qingjian.Registry.Contract;

@@ -1,8 +1,10 @@
 using Qingjian.Hj212;
 using Qingjian.Judgement;
-using Qingjian.Monitoring.Line.Gateway;
+using Qingjian.Judgement.Patterns;
+using Qingjian.Judgement.Rules;
+using Qingjian.Monitoring.Ingestion.Gateway;
 using Medium = Qingjian.Vocabulary.Medium;
-using Severity = Qingjian.Judgement.Severity;
+using Severity = Qingjian.Judgement.Patterns.Severity;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 

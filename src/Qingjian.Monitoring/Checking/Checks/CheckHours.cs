@@ -1,9 +1,11 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Patterns;
 using Qingjian.Monitoring.Checking.Ledgers;
 using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Ingestion.Gateway;
+using Qingjian.Monitoring.Ingestion.Readings;
 using Qingjian.Monitoring.Judging.Marks;
-using Qingjian.Monitoring.Line.Gateway;
-using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Registry.Contract;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 

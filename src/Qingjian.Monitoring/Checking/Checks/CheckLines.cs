@@ -1,10 +1,12 @@
 using System.Collections.Concurrent;
 using Qingjian.Hj212;
 using Qingjian.Judgement;
-using Qingjian.Monitoring.Line.Gateway;
-using Qingjian.Monitoring.Line.Outages;
-using Qingjian.Monitoring.Line.Readings;
-using Qingjian.Platform.Cluster;
+using Qingjian.Judgement.Checks;
+using Qingjian.Judgement.Supervision;
+using Qingjian.Monitoring.Ingestion.Gateway;
+using Qingjian.Monitoring.Ingestion.Outages;
+using Qingjian.Monitoring.Ingestion.Readings;
+using Qingjian.Platform.Operations.Cluster;
 using Qingjian.Registry.Contract;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 

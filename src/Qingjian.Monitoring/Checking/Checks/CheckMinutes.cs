@@ -1,4 +1,5 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Patterns;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Registry.Contract;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;

@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Marks;
+using Qingjian.Judgement.Patterns;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 

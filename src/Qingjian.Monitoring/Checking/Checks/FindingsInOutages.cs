@@ -1,4 +1,4 @@
-using Qingjian.Monitoring.Line.Outages;
+using Qingjian.Monitoring.Ingestion.Outages;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 

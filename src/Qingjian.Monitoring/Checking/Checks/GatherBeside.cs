@@ -1,10 +1,13 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Instruments;
+using Qingjian.Judgement.Marks;
+using Qingjian.Judgement.Patterns;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Devices.Laboratory;
 using Qingjian.Monitoring.Devices.Samplers;
 using Qingjian.Monitoring.Judging.Marks;
 using Qingjian.Registry.Contract;
-using FactorSeries = Qingjian.Judgement.FactorSeries;
+using FactorSeries = Qingjian.Judgement.Patterns.FactorSeries;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 

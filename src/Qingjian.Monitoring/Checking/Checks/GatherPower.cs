@@ -1,7 +1,9 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Electricity;
+using Qingjian.Judgement.Patterns;
 using Qingjian.Monitoring.Devices.Meters;
 using Qingjian.Registry.Contract;
-using FactorSeries = Qingjian.Judgement.FactorSeries;
+using FactorSeries = Qingjian.Judgement.Patterns.FactorSeries;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 

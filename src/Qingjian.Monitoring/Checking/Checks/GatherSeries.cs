@@ -1,12 +1,14 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Limits;
+using Qingjian.Judgement.Patterns;
 using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Ingestion.Gateway.ImportedHistory;
+using Qingjian.Monitoring.Ingestion.Readings;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Judging.Marks;
-using Qingjian.Monitoring.Line.Gateway.Past;
-using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Registry.Contract;
-using FactorSeries = Qingjian.Judgement.FactorSeries;
-using LimitPeriod = Qingjian.Judgement.LimitPeriod;
+using FactorSeries = Qingjian.Judgement.Patterns.FactorSeries;
+using LimitPeriod = Qingjian.Judgement.Limits.LimitPeriod;
 using Medium = Qingjian.Vocabulary.Medium;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 

@@ -1,4 +1,6 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Patterns;
+using Qingjian.Judgement.Patterns.Daily;
 using Qingjian.Monitoring.Checking.Ledgers;
 using Qingjian.Registry.Contract;
 

@@ -1,4 +1,5 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Patterns;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 

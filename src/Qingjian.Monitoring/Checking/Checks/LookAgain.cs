@@ -1,4 +1,5 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Patterns;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.Checks;

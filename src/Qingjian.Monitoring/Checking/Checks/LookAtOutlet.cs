@@ -1,6 +1,6 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Patterns;
+using Qingjian.Monitoring.Ingestion.Outages;
 using Qingjian.Monitoring.Judging.Marks;
-using Qingjian.Monitoring.Line.Outages;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.Checks;

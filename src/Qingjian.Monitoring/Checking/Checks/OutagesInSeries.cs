@@ -1,5 +1,5 @@
-using Qingjian.Judgement;
-using Qingjian.Monitoring.Line.Outages;
+using Qingjian.Judgement.Patterns;
+using Qingjian.Monitoring.Ingestion.Outages;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 

@@ -1,4 +1,7 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Patterns;
+using Qingjian.Judgement.Patterns.Daily;
+using Qingjian.Judgement.Patterns.Scoring;
 using Qingjian.Monitoring.Checking.Morning;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Registry.Contract;

@@ -1,4 +1,6 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Patterns;
+using Qingjian.Judgement.Patterns.Scoring;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 

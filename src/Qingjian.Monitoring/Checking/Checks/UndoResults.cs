@@ -1,5 +1,5 @@
 using Qingjian.Monitoring.Devices.Laboratory;
-using Qingjian.Platform.Undo;
+using Qingjian.Platform.Core.Undo;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 

@@ -1,4 +1,7 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Incineration;
+using Qingjian.Judgement.Rules;
 using Qingjian.Monitoring.Judging.Exceedance;
 
 namespace Qingjian.Monitoring.Checking.Checks;

@@ -1,8 +1,8 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Patterns;
 using Qingjian.Monitoring.Checking.Checks;
 using Qingjian.Monitoring.Judging.Rules.Drafts;
 using Qingjian.Registry.Contract;
-using LimitPeriod = Qingjian.Judgement.LimitPeriod;
+using LimitPeriod = Qingjian.Judgement.Limits.LimitPeriod;
 
 namespace Qingjian.Monitoring.Checking.Feedback;
 

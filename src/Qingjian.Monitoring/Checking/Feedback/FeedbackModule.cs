@@ -1,6 +1,6 @@
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Rules.Drafts;
-using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Core.Datasets;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.Feedback;

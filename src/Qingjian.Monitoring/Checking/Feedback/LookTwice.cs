@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Patterns;
 using Qingjian.Monitoring.Checking.Checks;
 using Qingjian.Registry.Contract;
 

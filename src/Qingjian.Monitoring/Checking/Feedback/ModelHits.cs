@@ -1,9 +1,9 @@
 using System.Linq.Expressions;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Patterns;
 using Qingjian.Monitoring.Checking.Checks;
 using Qingjian.Monitoring.Checking.Morning;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Core.Datasets;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.Feedback;

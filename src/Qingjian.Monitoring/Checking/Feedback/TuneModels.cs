@@ -1,6 +1,6 @@
 using System.Text.Encodings.Web;
 using System.Text.Json.Nodes;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Patterns;
 using Qingjian.Monitoring.Judging.Rules;
 using Qingjian.Monitoring.Judging.Rules.Drafts;
 

@@ -1,5 +1,5 @@
-using Qingjian.Monitoring.Line.Gateway;
-using Qingjian.Platform.Audit;
+using Qingjian.Monitoring.Ingestion.Gateway;
+using Qingjian.Platform.Core.Audit;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.Interventions;

@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
 using Qingjian.Monitoring.Judging.Marks;
 
 namespace Qingjian.Monitoring.Checking.Interventions;

@@ -1,8 +1,8 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
 using Qingjian.Monitoring.Checking.Checks;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Monitoring.Line.Gateway;
-using LimitPeriod = Qingjian.Judgement.LimitPeriod;
+using Qingjian.Monitoring.Ingestion.Gateway;
+using LimitPeriod = Qingjian.Judgement.Limits.LimitPeriod;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Checking.Interventions;

@@ -1,6 +1,6 @@
 using Qingjian.Monitoring.Checking.Checks;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Monitoring.Line.Readings;
+using Qingjian.Monitoring.Ingestion.Readings;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.Ledgers;

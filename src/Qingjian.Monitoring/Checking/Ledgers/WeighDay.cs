@@ -1,4 +1,6 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Means;
+using Qingjian.Judgement.Patterns;
+using Qingjian.Judgement.Substitution;
 using Qingjian.Monitoring.Counting.Amounts;
 using Medium = Qingjian.Vocabulary.Medium;
 

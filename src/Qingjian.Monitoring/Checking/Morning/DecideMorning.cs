@@ -1,6 +1,6 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Patterns.Daily;
 using Qingjian.Monitoring.Checking.Checks;
-using Qingjian.Platform.OfficialSeals;
+using Qingjian.Platform.Documents.OfficialSeals.Seals;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.Morning;

@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Patterns.Daily;
 
 namespace Qingjian.Monitoring.Checking.Morning;
 

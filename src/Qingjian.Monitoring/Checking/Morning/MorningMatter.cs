@@ -1,4 +1,5 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Patterns.Daily;
+using Qingjian.Judgement.Patterns.Scoring;
 using Qingjian.Monitoring.Checking.Checks;
 
 namespace Qingjian.Monitoring.Checking.Morning;

@@ -1,4 +1,5 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Patterns;
+using Qingjian.Judgement.Patterns.Daily;
 using Qingjian.Monitoring.Supervision.Orders;
 
 namespace Qingjian.Monitoring.Checking.Morning;

@@ -1,4 +1,5 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Patterns.Daily;
 
 namespace Qingjian.Monitoring.Checking.Morning;
 

@@ -1,4 +1,7 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Rules;
+using Qingjian.Judgement.Substitution;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Counting.Amounts;

@@ -1,4 +1,5 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Substitution;
 using Qingjian.Monitoring.Counting.Transmission;
 using Qingjian.Monitoring.Judging.Exceedance;
 

@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Substitution;
 using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Counting.Amounts;

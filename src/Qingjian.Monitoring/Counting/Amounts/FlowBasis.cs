@@ -1,5 +1,5 @@
 using Qingjian.Hj212;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
 using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Counting.Amounts;

@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
 using Qingjian.Monitoring.Counting.Transmission;
 
 namespace Qingjian.Monitoring.Counting.Amounts;

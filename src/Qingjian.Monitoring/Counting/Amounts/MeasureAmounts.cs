@@ -1,9 +1,11 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Substitution;
 using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Ingestion.Readings;
 using Qingjian.Monitoring.Judging.Exceedance;
-using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Registry.Contract;
-using LimitPeriod = Qingjian.Judgement.LimitPeriod;
+using LimitPeriod = Qingjian.Judgement.Limits.LimitPeriod;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Counting.Amounts;

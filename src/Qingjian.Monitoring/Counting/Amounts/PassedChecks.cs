@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Instruments;
 using Qingjian.Monitoring.Judging.Quality;
 
 namespace Qingjian.Monitoring.Counting.Amounts;

@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Substitution;
 
 namespace Qingjian.Monitoring.Counting.Amounts;
 

@@ -1,7 +1,7 @@
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Counting.Transmission;
+using Qingjian.Monitoring.Ingestion.Readings;
 using Qingjian.Monitoring.Judging.Exceedance;
-using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Counting.Means;

@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Means;
 using Qingjian.Monitoring.Counting.Amounts;
 
 namespace Qingjian.Monitoring.Counting.Means;

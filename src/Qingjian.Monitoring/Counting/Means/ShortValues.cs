@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Means;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Registry.Contract;
 using Medium = Qingjian.Vocabulary.Medium;

@@ -1,6 +1,8 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Means;
+using Qingjian.Monitoring.Ingestion.Readings;
 using Qingjian.Monitoring.Judging.Exceedance;
-using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Registry.Contract;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 

@@ -1,5 +1,6 @@
 using Qingjian.Judgement;
-using Qingjian.Monitoring.Line.Outages;
+using Qingjian.Judgement.Transmission;
+using Qingjian.Monitoring.Ingestion.Outages;
 
 namespace Qingjian.Monitoring.Counting.Transmission;
 

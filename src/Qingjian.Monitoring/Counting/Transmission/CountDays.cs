@@ -1,10 +1,12 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Transmission;
 using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Ingestion.Outages;
+using Qingjian.Monitoring.Ingestion.Readings;
 using Qingjian.Monitoring.Judging.Exceedance;
-using Qingjian.Monitoring.Line.Outages;
-using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Registry.Contract;
-using LimitPeriod = Qingjian.Judgement.LimitPeriod;
+using LimitPeriod = Qingjian.Judgement.Limits.LimitPeriod;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Counting.Transmission;

@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Transmission;
 
 namespace Qingjian.Monitoring.Counting.Transmission;
 

@@ -1,8 +1,8 @@
 using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Ingestion.Gateway;
+using Qingjian.Monitoring.Ingestion.Gateway.Raw;
+using Qingjian.Monitoring.Ingestion.Outages;
 using Qingjian.Monitoring.Judging.Exceedance;
-using Qingjian.Monitoring.Line.Gateway;
-using Qingjian.Monitoring.Line.Gateway.Raw;
-using Qingjian.Monitoring.Line.Outages;
 using Qingjian.Registry.Contract;
 using Rulebook = Qingjian.Judgement.Rulebook;
 

@@ -1,5 +1,5 @@
-using Qingjian.Monitoring.Line.Gateway;
-using Qingjian.Platform.Datasets;
+using Qingjian.Monitoring.Ingestion.Gateway;
+using Qingjian.Platform.Core.Datasets;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Counting.Transmission;

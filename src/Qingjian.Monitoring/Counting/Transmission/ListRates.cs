@@ -1,5 +1,8 @@
 using Qingjian.Judgement;
-using Qingjian.Monitoring.Line.Outages;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Rules;
+using Qingjian.Judgement.Transmission;
+using Qingjian.Monitoring.Ingestion.Outages;
 
 namespace Qingjian.Monitoring.Counting.Transmission;
 

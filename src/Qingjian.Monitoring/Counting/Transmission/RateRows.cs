@@ -1,4 +1,5 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Transmission;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Counting.Transmission;

@@ -1,5 +1,5 @@
-using Qingjian.Judgement;
-using Qingjian.Platform.Datasets;
+using Qingjian.Judgement.Transmission;
+using Qingjian.Platform.Core.Datasets;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Counting.Transmission;

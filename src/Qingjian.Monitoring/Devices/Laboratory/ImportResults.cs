@@ -1,5 +1,5 @@
-using Qingjian.Judgement;
-using Qingjian.Monitoring.Line.Readings;
+using Qingjian.Judgement.Limits;
+using Qingjian.Monitoring.Ingestion.Readings;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 

@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Electricity;
 
 namespace Qingjian.Monitoring.Devices.Meters;
 

@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Electricity;
 using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Devices.Meters;

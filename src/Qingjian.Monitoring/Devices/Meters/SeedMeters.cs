@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Electricity;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Devices.Meters.Controls;
 using Qingjian.Registry.Contract;

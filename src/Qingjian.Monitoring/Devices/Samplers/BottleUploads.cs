@@ -1,9 +1,9 @@
 using System.Buffers;
 using System.Collections.Concurrent;
 using Qingjian.Hj212;
-using Qingjian.Monitoring.Line.Gateway;
-using Qingjian.Monitoring.Line.Gateway.Raw;
-using Qingjian.Monitoring.Line.Storage;
+using Qingjian.Monitoring.Ingestion.Gateway;
+using Qingjian.Monitoring.Ingestion.Gateway.Raw;
+using Qingjian.Monitoring.Ingestion.Storage;
 
 namespace Qingjian.Monitoring.Devices.Samplers;
 

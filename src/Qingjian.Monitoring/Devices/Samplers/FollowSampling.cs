@@ -1,7 +1,8 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Sampling;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Monitoring.Line.Gateway;
-using Qingjian.Monitoring.Line.Gateway.Commands;
+using Qingjian.Monitoring.Ingestion.Gateway;
+using Qingjian.Monitoring.Ingestion.Gateway.Commands;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Devices.Samplers;

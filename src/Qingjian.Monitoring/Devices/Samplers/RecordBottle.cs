@@ -1,6 +1,6 @@
-using Qingjian.Judgement;
-using Qingjian.Monitoring.Line.Gateway;
-using Qingjian.Monitoring.Line.Gateway.Commands;
+using Qingjian.Judgement.Sampling;
+using Qingjian.Monitoring.Ingestion.Gateway;
+using Qingjian.Monitoring.Ingestion.Gateway.Commands;
 
 namespace Qingjian.Monitoring.Devices.Samplers;
 

@@ -1,4 +1,4 @@
-using Qingjian.Platform.Inbox;
+using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Monitoring.Devices.Samplers;
 

@@ -1,5 +1,5 @@
 using System.ComponentModel.DataAnnotations;
-using LimitPeriod = Qingjian.Judgement.LimitPeriod;
+using LimitPeriod = Qingjian.Judgement.Limits.LimitPeriod;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 

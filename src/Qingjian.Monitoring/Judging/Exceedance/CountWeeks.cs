@@ -1,5 +1,5 @@
-using Qingjian.Judgement;
-using LimitPeriod = Qingjian.Judgement.LimitPeriod;
+using Qingjian.Judgement.Exceedance;
+using LimitPeriod = Qingjian.Judgement.Limits.LimitPeriod;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 

@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Hosting;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Monitoring.Line.Sharing;
-using Qingjian.Monitoring.Line.Storage;
+using Qingjian.Monitoring.Ingestion.Clustering;
+using Qingjian.Monitoring.Ingestion.Storage;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;

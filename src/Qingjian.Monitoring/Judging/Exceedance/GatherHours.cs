@@ -1,6 +1,6 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Monitoring.Line.Readings;
+using Qingjian.Monitoring.Ingestion.Readings;
 using Qingjian.Registry.Contract;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 

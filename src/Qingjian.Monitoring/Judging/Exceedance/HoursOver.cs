@@ -1,6 +1,6 @@
 using System.Linq.Expressions;
-using Qingjian.Judgement;
-using Qingjian.Platform.Overview;
+using Qingjian.Judgement.Limits;
+using Qingjian.Platform.Core.Overview;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 

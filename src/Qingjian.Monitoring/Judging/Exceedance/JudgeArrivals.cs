@@ -1,7 +1,7 @@
 using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Ingestion.Clustering;
 using Qingjian.Monitoring.Judging.Flags;
 using Qingjian.Monitoring.Judging.Unjudged;
-using Qingjian.Monitoring.Line.Sharing;
 using Qingjian.Registry.Contract;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 

@@ -1,12 +1,12 @@
 using System.Runtime.CompilerServices;
 using Qingjian.Judgement;
+using Qingjian.Monitoring.Ingestion.Gateway.ImportedHistory;
+using Qingjian.Monitoring.Ingestion.Readings;
 using Qingjian.Monitoring.Judging.Incineration;
 using Qingjian.Monitoring.Judging.Marks;
 using Qingjian.Monitoring.Judging.Unjudged;
-using Qingjian.Monitoring.Line.Gateway.Past;
-using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Registry.Contract;
-using LimitPeriod = Qingjian.Judgement.LimitPeriod;
+using LimitPeriod = Qingjian.Judgement.Limits.LimitPeriod;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;

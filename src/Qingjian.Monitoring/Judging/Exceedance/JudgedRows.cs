@@ -1,8 +1,8 @@
 using System.Data.Common;
 using Microsoft.EntityFrameworkCore.Storage;
 using Npgsql;
-using Qingjian.Judgement;
-using Qingjian.Monitoring.Line.Storage;
+using Qingjian.Judgement.Limits;
+using Qingjian.Monitoring.Ingestion.Storage;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 

@@ -1,5 +1,5 @@
-using Qingjian.Monitoring.Line.Storage;
-using Qingjian.Platform.Cluster;
+using Qingjian.Monitoring.Ingestion.Storage;
+using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 

@@ -2,7 +2,7 @@ using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Incineration;
 using Qingjian.Monitoring.Judging.Marks;
 using Qingjian.Registry.Contract;
-using LimitPeriod = Qingjian.Judgement.LimitPeriod;
+using LimitPeriod = Qingjian.Judgement.Limits.LimitPeriod;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;

@@ -1,4 +1,6 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Limits;
+using Qingjian.Judgement.Rules;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 

@@ -1,4 +1,6 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Limits;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
@@ -56,12 +58,12 @@ internal sealed record OutletLaw(OutletDuties Duties, DayRules Rules, IReadOnlyL
             ],
         };
 
-    private static Judgement.LimitPeriod PeriodOf(Registry.Contract.LimitPeriod period) =>
+    private static Judgement.Limits.LimitPeriod PeriodOf(Registry.Contract.LimitPeriod period) =>
         period switch
         {
-            Registry.Contract.LimitPeriod.Hour => Judgement.LimitPeriod.Hour,
-            Registry.Contract.LimitPeriod.Day => Judgement.LimitPeriod.Day,
-            _ => Judgement.LimitPeriod.Instant,
+            Registry.Contract.LimitPeriod.Hour => Judgement.Limits.LimitPeriod.Hour,
+            Registry.Contract.LimitPeriod.Day => Judgement.Limits.LimitPeriod.Day,
+            _ => Judgement.Limits.LimitPeriod.Instant,
         };
 
     private static LimitAuthority AuthorityOf(LimitBasis basis) =>

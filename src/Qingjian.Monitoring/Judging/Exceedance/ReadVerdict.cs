@@ -1,4 +1,8 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Limits;
+using Qingjian.Judgement.Rules;
+using Qingjian.Judgement.Spans;
 using Qingjian.Monitoring.Judging.Rules;
 using Qingjian.Monitoring.Judging.Spans;
 

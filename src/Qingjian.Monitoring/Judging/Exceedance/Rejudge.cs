@@ -1,6 +1,8 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Limits;
 using Qingjian.Monitoring.Judging.Spans;
-using Qingjian.Platform.Audit;
+using Qingjian.Platform.Core.Audit;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 

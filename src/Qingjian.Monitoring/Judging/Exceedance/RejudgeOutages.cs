@@ -1,5 +1,6 @@
 using Qingjian.Judgement;
-using Qingjian.Monitoring.Line.Outages;
+using Qingjian.Judgement.Substitution;
+using Qingjian.Monitoring.Ingestion.Outages;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;

@@ -2,7 +2,7 @@ using Qingjian.Judgement;
 using Qingjian.Monitoring.Judging.Incineration;
 using Qingjian.Monitoring.Judging.Marks;
 using Qingjian.Registry.Contract;
-using LimitPeriod = Qingjian.Judgement.LimitPeriod;
+using LimitPeriod = Qingjian.Judgement.Limits.LimitPeriod;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 

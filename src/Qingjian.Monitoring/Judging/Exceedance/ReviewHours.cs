@@ -1,7 +1,7 @@
 using Qingjian.Hj212;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
 using Qingjian.Monitoring.Contract;
-using LimitPeriod = Qingjian.Judgement.LimitPeriod;
+using LimitPeriod = Qingjian.Judgement.Limits.LimitPeriod;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 

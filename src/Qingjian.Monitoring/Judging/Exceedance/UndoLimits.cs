@@ -1,5 +1,5 @@
-using Qingjian.Judgement;
-using Qingjian.Platform.Undo;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Platform.Core.Undo;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 

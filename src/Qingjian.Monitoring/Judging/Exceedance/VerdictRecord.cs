@@ -1,8 +1,11 @@
 using System.Linq.Expressions;
 using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Rules;
+using Qingjian.Judgement.Spans;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Registry.Contract;
-using LimitPeriod = Qingjian.Judgement.LimitPeriod;
+using LimitPeriod = Qingjian.Judgement.Limits.LimitPeriod;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 

@@ -1,6 +1,7 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
 using Qingjian.Registry.Contract;
-using LimitPeriod = Qingjian.Judgement.LimitPeriod;
+using LimitPeriod = Qingjian.Judgement.Limits.LimitPeriod;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 

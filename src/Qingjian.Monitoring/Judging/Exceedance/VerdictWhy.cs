@@ -1,5 +1,9 @@
 using Qingjian.Hj212;
 using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Limits;
+using Qingjian.Judgement.Rules;
+using Qingjian.Judgement.Spans;
 using Qingjian.Monitoring.Judging.Rules;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;

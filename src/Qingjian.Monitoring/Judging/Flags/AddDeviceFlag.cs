@@ -1,6 +1,7 @@
 using Qingjian.Hj212;
 using Qingjian.Judgement;
-using Qingjian.Monitoring.Line.Gateway;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Monitoring.Ingestion.Gateway;
 
 namespace Qingjian.Monitoring.Judging.Flags;
 

@@ -1,4 +1,4 @@
-using Qingjian.Monitoring.Line.Readings;
+using Qingjian.Monitoring.Ingestion.Readings;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Judging.Flags;

@@ -1,4 +1,4 @@
-using Qingjian.Monitoring.Line.Readings;
+using Qingjian.Monitoring.Ingestion.Readings;
 
 namespace Qingjian.Monitoring.Judging.Flags;
 

@@ -1,6 +1,6 @@
+using Qingjian.Monitoring.Ingestion.Readings;
+using Qingjian.Monitoring.Ingestion.Storage;
 using Qingjian.Monitoring.Judging.Exceedance;
-using Qingjian.Monitoring.Line.Readings;
-using Qingjian.Monitoring.Line.Storage;
 using Qingjian.Registry.Contract;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 

@@ -1,7 +1,8 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
 using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Ingestion.Readings;
 using Qingjian.Monitoring.Judging.Unjudged;
-using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Registry.Contract;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 

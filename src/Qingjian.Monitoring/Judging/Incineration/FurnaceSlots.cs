@@ -1,6 +1,6 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Incineration;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Monitoring.Line.Readings;
+using Qingjian.Monitoring.Ingestion.Readings;
 
 namespace Qingjian.Monitoring.Judging.Incineration;
 

@@ -1,4 +1,6 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Incineration;
+using Qingjian.Judgement.Marks;
+using Qingjian.Judgement.Substitution;
 using Qingjian.Monitoring.Judging.Marks;
 using Qingjian.Registry.Contract;
 

@@ -1,7 +1,8 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Incineration;
+using Qingjian.Judgement.Marks;
 using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Ingestion.Readings;
 using Qingjian.Monitoring.Judging.Marks;
-using Qingjian.Monitoring.Line.Readings;
 
 namespace Qingjian.Monitoring.Judging.Incineration;
 

@@ -1,8 +1,12 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Incineration;
+using Qingjian.Judgement.Marks;
+using Qingjian.Judgement.Substitution;
 using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Ingestion.Outages;
+using Qingjian.Monitoring.Ingestion.Readings;
 using Qingjian.Monitoring.Judging.Exceedance;
-using Qingjian.Monitoring.Line.Outages;
-using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Judging.Incineration;

@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Incineration;
 using Qingjian.Monitoring.Judging.Marks;
 
 namespace Qingjian.Monitoring.Judging.Incineration;

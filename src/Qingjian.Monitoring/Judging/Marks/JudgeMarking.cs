@@ -1,7 +1,9 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Marks;
 using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Ingestion.Outages;
 using Qingjian.Monitoring.Judging.Exceedance;
-using Qingjian.Monitoring.Line.Outages;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Judging.Marks;

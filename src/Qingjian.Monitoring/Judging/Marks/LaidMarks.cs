@@ -1,4 +1,6 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Incineration;
+using Qingjian.Judgement.Marks;
 
 namespace Qingjian.Monitoring.Judging.Marks;
 

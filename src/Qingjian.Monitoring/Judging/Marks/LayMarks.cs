@@ -1,4 +1,6 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Incineration;
+using Qingjian.Judgement.Marks;
 using Qingjian.Monitoring.Judging.Incineration;
 using Qingjian.Monitoring.Judging.Quality;
 using Qingjian.Registry.Contract;

@@ -1,5 +1,7 @@
 using System.Linq.Expressions;
 using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Marks;
 
 namespace Qingjian.Monitoring.Judging.Marks;
 

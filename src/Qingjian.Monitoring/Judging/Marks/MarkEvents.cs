@@ -1,4 +1,6 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Marks;
+using Qingjian.Judgement.Rules;
+using Qingjian.Judgement.Supervision;
 using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Judging.Marks;

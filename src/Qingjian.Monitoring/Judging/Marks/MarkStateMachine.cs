@@ -1,6 +1,6 @@
 using Qingjian.Monitoring.Contract;
 using static Qingjian.Monitoring.Judging.Marks.MarkState;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Monitoring.Judging.Marks;
 

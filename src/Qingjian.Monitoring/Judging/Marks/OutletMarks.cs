@@ -1,6 +1,8 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Incineration;
+using Qingjian.Judgement.Marks;
+using Qingjian.Monitoring.Ingestion.Gateway;
 using Qingjian.Monitoring.Judging.Incineration;
-using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Judging.Marks;

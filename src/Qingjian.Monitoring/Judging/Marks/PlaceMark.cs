@@ -1,4 +1,5 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Marks;
 
 namespace Qingjian.Monitoring.Judging.Marks;
 

@@ -1,6 +1,9 @@
-using Qingjian.Judgement;
-using Qingjian.Monitoring.Line.Gateway;
-using Qingjian.Monitoring.Line.Readings;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Incineration;
+using Qingjian.Judgement.Marks;
+using Qingjian.Judgement.Rules;
+using Qingjian.Monitoring.Ingestion.Gateway;
+using Qingjian.Monitoring.Ingestion.Readings;
 
 namespace Qingjian.Monitoring.Judging.Marks;
 

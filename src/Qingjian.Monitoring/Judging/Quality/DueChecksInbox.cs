@@ -1,5 +1,6 @@
 using Qingjian.Judgement;
-using Qingjian.Platform.Inbox;
+using Qingjian.Judgement.Instruments;
+using Qingjian.Platform.Messaging.Inbox;
 using Qingjian.Registry.Contract;
 using Medium = Qingjian.Vocabulary.Medium;
 

@@ -1,5 +1,6 @@
 using Qingjian.Judgement;
-using Qingjian.Monitoring.Line.Readings;
+using Qingjian.Judgement.Instruments;
+using Qingjian.Monitoring.Ingestion.Readings;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Judging.Quality;

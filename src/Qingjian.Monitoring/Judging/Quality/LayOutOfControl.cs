@@ -1,4 +1,7 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Instruments;
+using Qingjian.Judgement.Marks;
 using Qingjian.Monitoring.Judging.Marks;
 using Medium = Qingjian.Vocabulary.Medium;
 

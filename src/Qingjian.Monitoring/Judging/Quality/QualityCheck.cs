@@ -1,4 +1,5 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Instruments;
 
 namespace Qingjian.Monitoring.Judging.Quality;
 

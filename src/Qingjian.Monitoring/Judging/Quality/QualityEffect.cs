@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Instruments;
 using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Judging.Quality;

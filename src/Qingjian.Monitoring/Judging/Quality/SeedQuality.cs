@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Instruments;
 using Qingjian.Registry.Contract;
 using Medium = Qingjian.Vocabulary.Medium;
 

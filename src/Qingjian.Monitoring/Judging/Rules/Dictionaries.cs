@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Judging.Rules;

@@ -1,6 +1,7 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Law;
+using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Monitoring.Judging.Rules;
 

@@ -1,4 +1,5 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Judging.Rules;

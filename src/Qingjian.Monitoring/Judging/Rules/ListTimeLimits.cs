@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Deadlines;
+using Qingjian.Judgement.Rules;
 
 namespace Qingjian.Monitoring.Judging.Rules;
 

@@ -1,8 +1,9 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Rules.Drafts;
-using Qingjian.Platform.Guide;
-using Qingjian.Platform.Law;
+using Qingjian.Platform.Core.Law;
+using Qingjian.Platform.Operations.Guide;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Judging.Rules;

@@ -1,5 +1,5 @@
 using System.Collections.Frozen;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
 
 namespace Qingjian.Monitoring.Judging.Rules;
 

@@ -1,5 +1,6 @@
 using Qingjian.Judgement;
-using Qingjian.Platform.Law;
+using Qingjian.Judgement.Rules;
+using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Monitoring.Judging.Rules;
 

@@ -1,7 +1,8 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Spans;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Exceedance;
-using Qingjian.Platform.EvidenceLog;
+using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Monitoring.Judging.Spans;
 

@@ -1,4 +1,6 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Electricity;
+using Qingjian.Judgement.Spans;
 
 namespace Qingjian.Monitoring.Judging.Spans;
 

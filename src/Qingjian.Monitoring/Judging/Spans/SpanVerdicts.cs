@@ -1,4 +1,5 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Judging.Spans;

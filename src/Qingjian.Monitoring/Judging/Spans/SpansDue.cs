@@ -1,4 +1,5 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
 using Qingjian.Monitoring.Devices.Meters.Controls;
 
 namespace Qingjian.Monitoring.Judging.Spans;

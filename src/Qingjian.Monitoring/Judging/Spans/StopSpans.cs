@@ -1,4 +1,5 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Electricity;
+using Qingjian.Judgement.Spans;
 using Qingjian.Monitoring.Devices.Meters.Controls;
 using Qingjian.Registry.Contract;
 using Medium = Qingjian.Vocabulary.Medium;

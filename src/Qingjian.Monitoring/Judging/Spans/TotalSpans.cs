@@ -1,5 +1,5 @@
 using Qingjian.Hj212;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Spans;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Judging.Spans;

@@ -1,6 +1,6 @@
 using Qingjian.Judgement;
+using Qingjian.Monitoring.Ingestion.Gateway;
 using Qingjian.Monitoring.Judging.Exceedance;
-using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Judging.Unjudged;

@@ -1,5 +1,5 @@
-using Qingjian.Monitoring.Line.Readings;
-using Qingjian.Platform.Overview;
+using Qingjian.Monitoring.Ingestion.Readings;
+using Qingjian.Platform.Core.Overview;
 
 namespace Qingjian.Monitoring.Judging.Unjudged;
 

@@ -1,5 +1,5 @@
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Guide;
+using Qingjian.Platform.Operations.Guide;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Judging.Unjudged;

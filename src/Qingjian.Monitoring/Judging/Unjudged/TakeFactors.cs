@@ -1,5 +1,5 @@
+using Qingjian.Monitoring.Ingestion.Readings;
 using Qingjian.Monitoring.Judging.Exceedance;
-using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Judging.Unjudged;

@@ -1,5 +1,5 @@
 using Qingjian.Hj212;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Limits;
 
 namespace Qingjian.Monitoring.Judging.Unjudged;
 

@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Cards;
 
 namespace Qingjian.Monitoring.Supervision.Cards;
 

@@ -1,6 +1,6 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Electricity;
 using static Qingjian.Monitoring.Supervision.Cards.CardState;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Monitoring.Supervision.Cards;
 

@@ -1,7 +1,9 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Cards;
+using Qingjian.Judgement.Exceedance;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Registry.Contract;
-using LimitPeriod = Qingjian.Judgement.LimitPeriod;
+using LimitPeriod = Qingjian.Judgement.Limits.LimitPeriod;
 
 namespace Qingjian.Monitoring.Supervision.Cards;
 

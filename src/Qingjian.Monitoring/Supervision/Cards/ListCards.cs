@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Cards;
 using Qingjian.Monitoring.Devices.Meters.Controls;
 
 namespace Qingjian.Monitoring.Supervision.Cards;

@@ -1,7 +1,8 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Cards;
 using Qingjian.Monitoring.Counting.Amounts;
 using Qingjian.Monitoring.Counting.Transmission;
-using Qingjian.Platform.Law;
+using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Monitoring.Supervision.Cards;
 

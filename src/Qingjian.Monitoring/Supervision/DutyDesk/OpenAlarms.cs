@@ -1,5 +1,5 @@
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Messages;
+using Qingjian.Platform.Messaging.Messages;
 
 namespace Qingjian.Monitoring.Supervision.DutyDesk;
 

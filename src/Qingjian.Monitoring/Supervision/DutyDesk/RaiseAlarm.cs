@@ -1,8 +1,9 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Supervision.Orders;
-using Qingjian.Platform.Messages;
+using Qingjian.Platform.Messaging.Messages;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Supervision.DutyDesk;

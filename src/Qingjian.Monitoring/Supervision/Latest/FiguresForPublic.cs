@@ -1,13 +1,13 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Counting.Amounts;
 using Qingjian.Monitoring.Counting.Transmission;
+using Qingjian.Monitoring.Ingestion.Readings;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Judging.Unjudged;
-using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Monitoring.Supervision.Orders;
 using Qingjian.Registry.Contract;
-using LimitPeriod = Qingjian.Judgement.LimitPeriod;
+using LimitPeriod = Qingjian.Judgement.Limits.LimitPeriod;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Supervision.Latest;

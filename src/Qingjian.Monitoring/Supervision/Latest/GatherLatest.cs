@@ -1,12 +1,13 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Supervision;
 using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Ingestion.Gateway;
+using Qingjian.Monitoring.Ingestion.Readings;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Judging.Unjudged;
-using Qingjian.Monitoring.Line.Gateway;
-using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Monitoring.Supervision.Orders;
 using Qingjian.Registry.Contract;
-using LimitPeriod = Qingjian.Judgement.LimitPeriod;
+using LimitPeriod = Qingjian.Judgement.Limits.LimitPeriod;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Supervision.Latest;

@@ -1,5 +1,5 @@
 using Qingjian.Monitoring.Contract;
-using Qingjian.Monitoring.Line.Readings;
+using Qingjian.Monitoring.Ingestion.Readings;
 
 namespace Qingjian.Monitoring.Supervision.Latest;
 

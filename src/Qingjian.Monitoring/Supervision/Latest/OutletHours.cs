@@ -1,9 +1,9 @@
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Ingestion.Gateway;
 using Qingjian.Monitoring.Judging.Exceedance;
-using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Registry.Contract;
-using LimitPeriod = Qingjian.Judgement.LimitPeriod;
+using LimitPeriod = Qingjian.Judgement.Limits.LimitPeriod;
 using Medium = Qingjian.Vocabulary.Medium;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 

@@ -1,4 +1,5 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Judging.Unjudged;
@@ -96,16 +97,16 @@ internal sealed class CountForReports(
                         g.First().Division,
                         divisions.NameOf(g.First().Division),
                         [.. g.Select(v => v.FactorName).Distinct()],
-                        g.Count(v => v.Period != Judgement.LimitPeriod.Day),
-                        g.Count(v => v.Period == Judgement.LimitPeriod.Day),
+                        g.Count(v => v.Period != Judgement.Limits.LimitPeriod.Day),
+                        g.Count(v => v.Period == Judgement.Limits.LimitPeriod.Day),
                         g.Max(v => v.Multiple)
                     ))
                     .OrderByDescending(e => e.Days)
                     .ThenByDescending(e => e.Hours)
                     .ThenBy(e => e.Name, StringComparer.Ordinal),
             ],
-            verdicts.Count(v => v.Period != Judgement.LimitPeriod.Day),
-            verdicts.Count(v => v.Period == Judgement.LimitPeriod.Day),
+            verdicts.Count(v => v.Period != Judgement.Limits.LimitPeriod.Day),
+            verdicts.Count(v => v.Period == Judgement.Limits.LimitPeriod.Day),
             silent.Count,
             silent.Sum(logger => logger.Hours),
             alarms.Count,

@@ -1,4 +1,4 @@
-using Qingjian.Platform.OfficialSeals;
+using Qingjian.Platform.Documents.OfficialSeals.Seals;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Supervision.Orders;

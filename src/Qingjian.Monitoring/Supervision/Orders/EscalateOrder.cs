@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Supervision;
 using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Supervision.Orders;

@@ -1,4 +1,5 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Limits;
 using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Supervision.Orders;

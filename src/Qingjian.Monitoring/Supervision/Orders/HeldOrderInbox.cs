@@ -1,5 +1,5 @@
 using Qingjian.Monitoring.Judging.Rules;
-using Qingjian.Platform.Inbox;
+using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
 

@@ -1,4 +1,4 @@
-using Qingjian.Platform.Messages;
+using Qingjian.Platform.Messaging.Messages;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
 

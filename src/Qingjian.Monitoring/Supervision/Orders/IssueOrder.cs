@@ -1,8 +1,10 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+using Qingjian.Judgement.Supervision;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Counting.Transmission;
 using Qingjian.Monitoring.Judging.Exceedance;
-using Qingjian.Platform.Messages;
+using Qingjian.Platform.Messaging.Messages;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Supervision.Orders;

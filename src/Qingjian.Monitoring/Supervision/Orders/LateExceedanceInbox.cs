@@ -1,6 +1,6 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Limits;
 using Qingjian.Monitoring.Judging.Exceedance;
-using Qingjian.Platform.Inbox;
+using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
 

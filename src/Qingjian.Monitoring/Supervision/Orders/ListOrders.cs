@@ -1,5 +1,6 @@
 using System.Linq.Expressions;
 using Qingjian.Judgement;
+using Qingjian.Judgement.Supervision;
 using Qingjian.Monitoring.Judging.Exceedance;
 
 namespace Qingjian.Monitoring.Supervision.Orders;

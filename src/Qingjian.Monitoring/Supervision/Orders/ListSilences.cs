@@ -1,4 +1,4 @@
-using Qingjian.Monitoring.Line.Outages;
+using Qingjian.Monitoring.Ingestion.Outages;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Supervision.Orders;

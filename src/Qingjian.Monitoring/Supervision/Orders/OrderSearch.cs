@@ -1,4 +1,4 @@
-using Qingjian.Platform.Search;
+using Qingjian.Platform.Core.Search;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Supervision.Orders;

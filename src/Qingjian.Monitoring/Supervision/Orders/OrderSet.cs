@@ -1,5 +1,5 @@
 using Qingjian.Judgement;
-using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
 

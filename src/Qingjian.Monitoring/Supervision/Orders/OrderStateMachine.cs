@@ -1,5 +1,5 @@
 using static Qingjian.Monitoring.Supervision.Orders.OrderState;
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
 

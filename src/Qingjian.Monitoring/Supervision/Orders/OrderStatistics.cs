@@ -1,8 +1,9 @@
 using System.Linq.Expressions;
 using Qingjian.Judgement;
+using Qingjian.Judgement.Supervision;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Overview;
+using Qingjian.Platform.Core.Datasets;
+using Qingjian.Platform.Core.Overview;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Supervision.Orders;

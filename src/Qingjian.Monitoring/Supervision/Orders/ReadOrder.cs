@@ -1,4 +1,6 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Rules;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
@@ -241,7 +243,7 @@ internal static class ReadOrder
                 v =>
                     v.OutletId == order.OutletId
                     && v.Factor == order.Factor
-                    && v.Period == Judgement.LimitPeriod.Day
+                    && v.Period == Judgement.Limits.LimitPeriod.Day
                     && v.Outcome == VerdictOutcome.Exceeded
                     && v.SupersededAt == null
                     && v.StartAt >= from

@@ -1,4 +1,5 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Supervision;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
 

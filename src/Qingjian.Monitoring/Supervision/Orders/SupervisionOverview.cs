@@ -1,5 +1,5 @@
-using Qingjian.Judgement;
-using Qingjian.Platform.Overview;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Platform.Core.Overview;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
 

@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Supervision;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
 

@@ -1,4 +1,7 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Instruments;
+using Qingjian.Judgement.Rules;
+using Qingjian.Judgement.Supervision;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Quality;
 using Medium = Qingjian.Vocabulary.Medium;

@@ -1,4 +1,6 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Incineration;
+using Qingjian.Judgement.Rules;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Incineration;
 using Qingjian.Registry.Contract;

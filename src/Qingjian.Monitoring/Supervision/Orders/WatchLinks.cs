@@ -1,10 +1,12 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
+using Qingjian.Judgement.Supervision;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Counting.Transmission;
-using Qingjian.Monitoring.Line.Gateway;
-using Qingjian.Monitoring.Line.Outages;
-using Qingjian.Monitoring.Line.Readings;
-using Qingjian.Monitoring.Line.Sharing;
+using Qingjian.Monitoring.Ingestion.Clustering;
+using Qingjian.Monitoring.Ingestion.Gateway;
+using Qingjian.Monitoring.Ingestion.Outages;
+using Qingjian.Monitoring.Ingestion.Readings;
 using Qingjian.Registry.Contract;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
@@ -50,11 +52,11 @@ internal sealed class WatchLinks(
             var link = LinkSilence.At(last, now, station.RtdInterval, rule);
             var blamed = LinkSilence.At(ours.Excused(last, now), now, station.RtdInterval, rule);
             // A line that is silent through our fault alone is neither warned of nor said to be back.
-            if (blamed.State == Judgement.LinkState.Silent || link.State != Judgement.LinkState.Silent)
+            if (blamed.State == Judgement.Supervision.LinkState.Silent || link.State != Judgement.Supervision.LinkState.Silent)
                 await Warn(station, last, blamed, rule, warned, now, ct);
             if (open.TryGetValue(station.MonitorId, out var silence))
             {
-                var back = last > silence.Since && link.State != Judgement.LinkState.Silent ? last : TakenOver(station, silence, now);
+                var back = last > silence.Since && link.State != Judgement.Supervision.LinkState.Silent ? last : TakenOver(station, silence, now);
                 if (back is null)
                     continue;
                 db.Attach(silence).Entity.EndedAt = back;
@@ -134,7 +136,7 @@ internal sealed class WatchLinks(
         if (station.Bindings.FirstOrDefault(binding => binding.Record && binding.Holds(BeijingTime.DayOf(now))) is not { } binding)
             return;
         if (
-            link.State == Judgement.LinkState.Silent
+            link.State == Judgement.Supervision.LinkState.Silent
             && !link.OrderDue
             && !warned.Contains(binding.OutletId)
             && station is { State: MonitorState.Active, Idle: false }
@@ -156,7 +158,7 @@ internal sealed class WatchLinks(
                 ),
                 ct
             );
-        else if (link.State is Judgement.LinkState.Online or Judgement.LinkState.Late && warned.Contains(binding.OutletId))
+        else if (link.State is Judgement.Supervision.LinkState.Online or Judgement.Supervision.LinkState.Late && warned.Contains(binding.OutletId))
             await tell.End(Abnormal, binding.OutletId, "", $"数采仪{station.Mn}已恢复通讯", ct);
     }
 

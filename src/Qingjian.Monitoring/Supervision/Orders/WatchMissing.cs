@@ -1,9 +1,9 @@
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Counting.Transmission;
-using Qingjian.Monitoring.Line.Outages;
-using Qingjian.Monitoring.Line.Readings;
-using Qingjian.Monitoring.Line.Sharing;
+using Qingjian.Monitoring.Ingestion.Clustering;
+using Qingjian.Monitoring.Ingestion.Outages;
+using Qingjian.Monitoring.Ingestion.Readings;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Supervision.Orders;

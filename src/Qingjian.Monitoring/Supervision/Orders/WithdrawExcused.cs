@@ -1,6 +1,7 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Supervision;
+using Qingjian.Monitoring.Ingestion.Outages;
 using Qingjian.Monitoring.Judging.Exceedance;
-using Qingjian.Monitoring.Line.Outages;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Supervision.Orders;

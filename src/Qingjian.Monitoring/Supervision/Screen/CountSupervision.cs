@@ -1,6 +1,6 @@
 using Qingjian.Monitoring.Supervision.Cards;
 using Qingjian.Monitoring.Supervision.Orders;
-using Qingjian.Platform.Overview;
+using Qingjian.Platform.Core.Overview;
 
 namespace Qingjian.Monitoring.Supervision.Screen;
 

@@ -1,10 +1,10 @@
 using Qingjian.Hj212;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Incineration;
+using Qingjian.Monitoring.Ingestion.Readings;
 using Qingjian.Monitoring.Judging.Incineration;
-using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Monitoring.Supervision.DutyDesk;
 using Qingjian.Monitoring.Supervision.Latest;
-using Qingjian.Platform.Messages;
+using Qingjian.Platform.Messaging.Messages;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Supervision.Screen;

@@ -1,8 +1,8 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Supervision;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Monitoring.Line.Gateway;
+using Qingjian.Monitoring.Ingestion.Gateway;
 using Qingjian.Monitoring.Supervision.Latest;
-using Qingjian.Platform.Overview;
+using Qingjian.Platform.Core.Overview;
 
 namespace Qingjian.Monitoring.Supervision.Screen;
 

@@ -1,7 +1,7 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Limits;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Registry.Contract;
-using LimitPeriod = Qingjian.Judgement.LimitPeriod;
+using LimitPeriod = Qingjian.Judgement.Limits.LimitPeriod;
 
 namespace Qingjian.Monitoring.Supervision.Sources;
 

@@ -1,5 +1,5 @@
-using Qingjian.Judgement;
-using Qingjian.Monitoring.Line.Gateway;
+using Qingjian.Judgement.Supervision;
+using Qingjian.Monitoring.Ingestion.Gateway;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Supervision.Sources;

@@ -1,8 +1,8 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
 using Qingjian.Monitoring.Devices.Laboratory;
 using Qingjian.Monitoring.Supervision.Orders;
 using Qingjian.Registry.Contract;
-using LimitPeriod = Qingjian.Judgement.LimitPeriod;
+using LimitPeriod = Qingjian.Judgement.Limits.LimitPeriod;
 
 namespace Qingjian.Monitoring.Supervision.Sources;
 

@@ -1,5 +1,6 @@
 using Qingjian.Hj212;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Limits;
+using Qingjian.Judgement.Rules;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Registry.Contract;
 using ILawInForce = Qingjian.Monitoring.Contract.ILawInForce;

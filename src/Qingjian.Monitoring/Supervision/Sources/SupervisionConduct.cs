@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Cards;
 using Qingjian.Monitoring.Supervision.Cards;
 using Qingjian.Monitoring.Supervision.Orders;
 using Qingjian.Registry.Contract;

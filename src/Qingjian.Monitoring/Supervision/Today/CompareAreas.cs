@@ -1,8 +1,8 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Transmission;
 using Qingjian.Monitoring.Counting.Transmission;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Supervision.Orders;
-using Qingjian.Platform.Overview;
+using Qingjian.Platform.Core.Overview;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Supervision.Today;

@@ -3,7 +3,7 @@ using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Judging.Unjudged;
 using Qingjian.Monitoring.Supervision.Latest;
 using Qingjian.Monitoring.Supervision.Orders;
-using Qingjian.Platform.Overview;
+using Qingjian.Platform.Core.Overview;
 
 namespace Qingjian.Monitoring.Supervision.Today;
 

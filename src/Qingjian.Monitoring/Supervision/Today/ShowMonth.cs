@@ -1,6 +1,6 @@
 using Qingjian.Monitoring.Devices.Meters.Controls;
 using Qingjian.Monitoring.Judging.Exceedance;
-using Qingjian.Platform.Overview;
+using Qingjian.Platform.Core.Overview;
 
 namespace Qingjian.Monitoring.Supervision.Today;
 

@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Transmission;
 using Qingjian.Monitoring.Counting.Transmission;
 
 namespace Qingjian.Monitoring.Supervision.Today;

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Access;
+namespace Qingjian.Platform.Core.Access;
 
 /// <summary>Figures that several people share must not depend on who asks.</summary>
 public static class AreaReader

@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 
-namespace Qingjian.Platform.Access;
+namespace Qingjian.Platform.Core.Access;
 
 /// <summary>Who acts, in which post, and how far that post reaches.</summary>
 /// <param name="PersonId">Id of the person, or <c>system</c>.</param>
@@ -167,10 +167,10 @@ public sealed class CallerContext
     internal HashSet<string>? TasksRead { get; set; }
 
     /// <summary>The fact being heard, so that its receipt is written in the listener's own transaction.</summary>
-    internal Facts.Receipt? Receipt { get; set; }
+    internal Events.Receipt? Receipt { get; set; }
 
     /// <summary>What an enterprise states by the present request; null for every other request.</summary>
-    internal Submissions.Statement? Statement { get; set; }
+    internal Documents.Submissions.Statement? Statement { get; set; }
 }
 
 /// <summary>Trims a division code to the prefix that its scope test uses (GB/T 2260: two digits a level, then 3 and 3).</summary>

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Access;
+namespace Qingjian.Platform.Core.Access;
 
 /// <summary>What goes on in the name of a post, such as a subscription or an open connection, stops with it. Answered by the room that keeps the
 /// posts.</summary>

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Access;
+namespace Qingjian.Platform.Core.Access;
 
 /// <summary>A row with fields that not all its readers may know. Its list and its page pass it through this; such a field is no column of the export.</summary>
 public interface IShownByReader<out TRow>

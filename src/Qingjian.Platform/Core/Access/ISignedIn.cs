@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Access;
+namespace Qingjian.Platform.Core.Access;
 
 /// <summary>What a request that stays open for hours has to ask again about whoever made it.</summary>
 public interface ISignedIn

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Access;
+namespace Qingjian.Platform.Core.Access;
 
 /// <summary>What holds for the whole house belongs to whoever has the widest area. Answered by the room that keeps the posts.</summary>
 public interface ISuperiors

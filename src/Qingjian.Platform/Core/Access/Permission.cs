@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 
-namespace Qingjian.Platform.Access;
+namespace Qingjian.Platform.Core.Access;
 
 /// <summary>A permission. Every endpoint requires exactly one, or declares that it is open.</summary>
 public enum Permission

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Access;
+namespace Qingjian.Platform.Core.Access;
 
 /// <summary>What each duty lets somebody do, as an administrator reads it.</summary>
 public static class PermissionLabels

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Access;
+namespace Qingjian.Platform.Core.Access;
 
 /// <summary>On an endpoint that changes something only soon after a password or code was given, so that a browser left open gives no rights. Later it
 /// answers 428 <c>confirm-wanted</c>.</summary>

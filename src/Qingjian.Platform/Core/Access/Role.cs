@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Access;
+namespace Qingjian.Platform.Core.Access;
 
 /// <summary>What a post is. One person may hold several posts (<see cref="JoinedPost"/>); a role gives duties, the post gives the area.</summary>
 public enum Role

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Access;
+namespace Qingjian.Platform.Core.Access;
 
 /// <summary>A service scope that runs as the system user, who sees every area. Background work and the public pages use it.</summary>
 public static class SystemScope

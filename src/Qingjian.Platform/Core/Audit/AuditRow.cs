@@ -1,7 +1,7 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Audit;
+namespace Qingjian.Platform.Core.Audit;
 
 /// <summary>One record of the audit trail. Appended, never edited: there is no act that changes or removes one.</summary>
 public sealed class AuditRow

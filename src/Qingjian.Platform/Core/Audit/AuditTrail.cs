@@ -1,6 +1,6 @@
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Audit;
+namespace Qingjian.Platform.Core.Audit;
 
 /// <summary>Writes records that no business change carries: refusals, sign-ins, views of personal data, exports.</summary>
 public sealed class AuditTrail

@@ -1,7 +1,7 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Audit;
+namespace Qingjian.Platform.Core.Audit;
 
 /// <summary>Somebody saw a planned visit on a day.</summary>
 /// <param name="Name">His name.</param>

@@ -1,9 +1,9 @@
 using Npgsql;
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Cluster;
+using Qingjian.Platform.Operations.Schedule;
 
-namespace Qingjian.Platform.Clocks;
+namespace Qingjian.Platform.Core.Clocks;
 
 /// <summary>Asks a database on another machine what time it is.</summary>
 [Job("与数据库对时", InEach = Node.AnyRole, StoresNothing = true)]

@@ -1,9 +1,9 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Messaging.Live;
 
-namespace Qingjian.Platform.Clocks;
+namespace Qingjian.Platform.Core.Clocks;
 
 /// <summary>The hold after a jump of the clock: its check at the start, and its confirmation on the page and by a command.</summary>
 public static class ClockHoldModule

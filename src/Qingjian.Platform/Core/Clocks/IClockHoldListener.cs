@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Clocks;
+namespace Qingjian.Platform.Core.Clocks;
 
 /// <summary>Is called when a hold of the clock begins or ends, in the scope that then commits the record of it. Events are not delivered during a hold.
 /// </summary>

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Clocks;
+namespace Qingjian.Platform.Core.Clocks;
 
 /// <summary>A <see cref="TimeProvider"/> of a test or a benchmark, whose jumps stand for time that passes. The program itself has none.</summary>
 public interface ISimulatedClock

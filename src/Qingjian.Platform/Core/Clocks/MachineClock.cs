@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Runtime.InteropServices;
 
-namespace Qingjian.Platform.Clocks;
+namespace Qingjian.Platform.Core.Clocks;
 
 /// <summary>Watches the clock of this machine. A wrong one refuses the data of loggers, breaks the signatures of robots and falsifies every deadline. Others
 /// say what time it is: the servers that messages go to, the database, the loggers, and the kernel, which knows whether a time server sets it.</summary>

@@ -1,6 +1,6 @@
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Clocks;
+namespace Qingjian.Platform.Core.Clocks;
 
 /// <summary>The one row of <c>platform_clock</c>, which all programs of an installation share.</summary>
 /// <param name="At">The latest time that a program trusted. Only a confirmation moves it back.</param>

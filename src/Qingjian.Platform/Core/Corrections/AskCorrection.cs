@@ -1,11 +1,11 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Documents.Masking;
 using Qingjian.Platform.Files;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Masking;
-using Qingjian.Platform.Storage;
 
-namespace Qingjian.Platform.Corrections;
+namespace Qingjian.Platform.Core.Corrections;
 
 /// <summary>Shows what a correction would do, and makes it or asks for its approval.</summary>
 internal sealed class AskCorrection(

@@ -1,8 +1,8 @@
 using System.Reflection;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
 
-namespace Qingjian.Platform.Corrections;
+namespace Qingjian.Platform.Core.Corrections;
 
 /// <summary>One of the values that a field can take.</summary>
 /// <param name="Key">As it is stored.</param>

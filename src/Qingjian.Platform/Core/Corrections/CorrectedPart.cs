@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Corrections;
+namespace Qingjian.Platform.Core.Corrections;
 
 /// <summary>A value that is no property of the thing, but of something within it: the day of a service, the amount of a payment.</summary>
 /// <param name="Key">Names it in a request, and goes on naming the same while that waits. Begins with a small letter.</param>

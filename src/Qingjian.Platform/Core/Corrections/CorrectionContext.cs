@@ -1,8 +1,8 @@
 using System.Linq.Expressions;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
 
-namespace Qingjian.Platform.Corrections;
+namespace Qingjian.Platform.Core.Corrections;
 
 /// <summary>What one correction gathers from all things that it touches. It runs whole for a preview too, which then forgets the changes.</summary>
 internal sealed class CorrectionRun(string id, IServiceProvider services, IReadOnlyList<string> declined, CancellationToken ct)

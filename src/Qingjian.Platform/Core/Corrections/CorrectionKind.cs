@@ -1,11 +1,11 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Masking;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Rules;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Rules;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Documents.Masking;
+using Qingjian.Platform.Documents.Papers.Issuing;
 
-namespace Qingjian.Platform.Corrections;
+namespace Qingjian.Platform.Core.Corrections;
 
 /// <summary>A field with the value that it is to get; empty text empties it.</summary>
 internal sealed record CorrectionEntry(string Key, string Value);

@@ -1,7 +1,7 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
 
-namespace Qingjian.Platform.Corrections;
+namespace Qingjian.Platform.Core.Corrections;
 
 /// <summary>Finds the rules of a thing.</summary>
 internal sealed class CorrectionKinds(IEnumerable<ICorrectionKind> all, PlatformDb db)

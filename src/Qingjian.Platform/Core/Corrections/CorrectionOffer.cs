@@ -1,7 +1,7 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Corrections;
+namespace Qingjian.Platform.Core.Corrections;
 
 /// <summary>What the caller can do about a slip in one thing, and what was done. The page of every thing asks for it.</summary>
 /// <param name="Withdrawn">It was withdrawn.</param>

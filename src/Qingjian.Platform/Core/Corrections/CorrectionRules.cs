@@ -1,11 +1,11 @@
 using System.Linq.Expressions;
 using System.Reflection;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Rules;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Rules;
+using Qingjian.Platform.Core.Workflows;
 
-namespace Qingjian.Platform.Corrections;
+namespace Qingjian.Platform.Core.Corrections;
 
 /// <summary>
 /// How slips in one kind of thing are put right. It says of 更正 and of 撤回 each one of three things: how it is done here, which acts of the thing's own life

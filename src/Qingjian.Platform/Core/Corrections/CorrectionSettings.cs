@@ -1,9 +1,9 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Settings;
-using Qingjian.Platform.SettingsPage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Settings;
+using Qingjian.Platform.Operations.SettingsPage;
 
-namespace Qingjian.Platform.Corrections;
+namespace Qingjian.Platform.Core.Corrections;
 
 /// <summary>Who approves a correction of something that others rely on.</summary>
 public enum CorrectionApprover

@@ -1,10 +1,10 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-using static Qingjian.Platform.Corrections.CorrectionState;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
+using static Qingjian.Platform.Core.Corrections.CorrectionState;
 
-namespace Qingjian.Platform.Corrections;
+namespace Qingjian.Platform.Core.Corrections;
 
 /// <summary>A request waits for a second person. Who that is stands in its row, so the acts ask it themselves.</summary>
 internal static class CorrectionStateMachine

@@ -1,14 +1,14 @@
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Settings;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Documents.Submissions;
 using Qingjian.Platform.Files;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Running.Alarms;
-using Qingjian.Platform.Settings;
-using Qingjian.Platform.Storage;
-using Qingjian.Platform.Submissions;
+using Qingjian.Platform.Operations.Health.Alarms;
 
-namespace Qingjian.Platform.Corrections;
+namespace Qingjian.Platform.Core.Corrections;
 
 /// <summary>更正 and 撤回 of things with a life.</summary>
 public static class CorrectionsModule

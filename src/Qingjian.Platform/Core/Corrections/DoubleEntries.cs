@@ -1,6 +1,6 @@
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 
-namespace Qingjian.Platform.Corrections;
+namespace Qingjian.Platform.Core.Corrections;
 
 /// <summary>What a form holds, as far as it tells one matter from another.</summary>
 /// <param name="EnterpriseId">The enterprise, where one was chosen.</param>

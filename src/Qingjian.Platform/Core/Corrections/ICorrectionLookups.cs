@@ -1,6 +1,6 @@
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 
-namespace Qingjian.Platform.Corrections;
+namespace Qingjian.Platform.Core.Corrections;
 
 /// <summary>An enterprise that a correction names.</summary>
 /// <param name="Id">Its id.</param>

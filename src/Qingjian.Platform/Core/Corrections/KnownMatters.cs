@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Corrections;
+namespace Qingjian.Platform.Core.Corrections;
 
 /// <summary>Finds the likely double of each row of an import: among the open matters, and among the rows above it.</summary>
 public sealed class KnownMatters

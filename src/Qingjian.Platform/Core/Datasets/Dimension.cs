@@ -1,7 +1,7 @@
 using System.Linq.Expressions;
-using Qingjian.Platform.Edge;
+using Qingjian.Platform.Core.Http;
 
-namespace Qingjian.Platform.Datasets;
+namespace Qingjian.Platform.Core.Datasets;
 
 /// <summary>One value of a dimension.</summary>
 /// <param name="Key">What addresses say of it.</param>

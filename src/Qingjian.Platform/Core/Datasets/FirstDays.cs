@@ -1,7 +1,7 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
 
-namespace Qingjian.Platform.Datasets;
+namespace Qingjian.Platform.Core.Datasets;
 
 /// <summary>When the installation came into use.</summary>
 public static class FirstDays

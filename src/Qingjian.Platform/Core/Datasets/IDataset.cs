@@ -1,7 +1,7 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
 
-namespace Qingjian.Platform.Datasets;
+namespace Qingjian.Platform.Core.Datasets;
 
 /// <summary>A kind of rows that people count: reports, dashboards and evaluations all stand on these. Register with
 /// <c>AddScoped&lt;IDataset, …&gt;()</c>.</summary>

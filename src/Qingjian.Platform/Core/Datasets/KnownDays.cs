@@ -1,6 +1,6 @@
-using Qingjian.Platform.Edge;
+using Qingjian.Platform.Core.Http;
 
-namespace Qingjian.Platform.Datasets;
+namespace Qingjian.Platform.Core.Datasets;
 
 /// <summary>The days on which no row of some kind means that nothing happened. Of all other days nothing is known.</summary>
 /// <param name="Opened">The first day of the installation. It and all later days are known.</param>

@@ -1,6 +1,6 @@
 using System.Linq.Expressions;
 
-namespace Qingjian.Platform.Datasets;
+namespace Qingjian.Platform.Core.Datasets;
 
 /// <summary>How the values of rows become one number.</summary>
 public enum Aggregate

@@ -1,6 +1,6 @@
 using System.Linq.Expressions;
 
-namespace Qingjian.Platform.Datasets;
+namespace Qingjian.Platform.Core.Datasets;
 
 /// <summary>Splits the expression that makes a counted row in two: the columns that some of its fields need, and what makes these fields of them.</summary>
 internal sealed class RowGroups

@@ -1,9 +1,9 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Messaging.Inbox;
 
-namespace Qingjian.Platform.Duplicates;
+namespace Qingjian.Platform.Core.Duplicates;
 
 /// <summary>Tells the heads of enforcement, for thirty days after the upgrade, what was entered twice before unique indexes prevented it.</summary>
 internal sealed class OldDuplicateInbox(PlatformDb db, MainDatabase database) : IInboxSource

@@ -1,9 +1,9 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Cluster;
 
-namespace Qingjian.Platform.Duplicates;
+namespace Qingjian.Platform.Core.Duplicates;
 
 /// <summary>A POST that is sent again with the same <c>Idempotency-Key</c> gets the first answer and does nothing. A request that wrote nothing, such as
 /// a refused one, is not remembered.</summary>

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Duplicates;
+namespace Qingjian.Platform.Core.Duplicates;
 
 /// <summary>The answer to a request, as it is given again.</summary>
 internal sealed record StoredAnswer(int Status, string? ContentType, string? Disposition, byte[] Body)

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Law;
+namespace Qingjian.Platform.Core.Law;
 
 /// <summary>Some shipped files are the plan or the rule of one province. They hold there and nowhere else.</summary>
 public static class LawPlaces

@@ -1,6 +1,6 @@
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Law;
+namespace Qingjian.Platform.Core.Law;
 
 /// <summary>The versions of a law table that one room alone reads, shipped or the bureau's own. The folders are read once; a broken file stops the
 /// start.</summary>

@@ -1,7 +1,7 @@
 using System.Text.Encodings.Web;
 using System.Text.Json.Serialization;
 
-namespace Qingjian.Platform.Law;
+namespace Qingjian.Platform.Core.Law;
 
 /// <summary>The law files that the bureau uploaded as sheets and a second person put in force, as this program knows them now.</summary>
 public sealed class OwnLaw

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Lists;
+namespace Qingjian.Platform.Core.Lists;
 
 /// <summary>A row that is worked out in memory, as the thing of its list. A list orders equal things by their id; this has none, so equal rows stay in the
 /// order in which they came.</summary>

@@ -1,8 +1,8 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using Qingjian.Platform.Edge;
+using Qingjian.Platform.Core.Http;
 
-namespace Qingjian.Platform.Lists;
+namespace Qingjian.Platform.Core.Lists;
 
 /// <summary>One request for a list. It calls the methods of the declaration as the framework calls a handler: each parameter is given by its type, which
 /// is the query, the filter, the cancellation token, or a service.</summary>

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Lists;
+namespace Qingjian.Platform.Core.Lists;
 
 /// <summary>How a page shows a cell.</summary>
 public enum CellKind
@@ -58,7 +58,7 @@ public sealed class ListColumn<TRow>(string title, Func<TRow, object?>? value, d
     internal Func<TRow, object?>? Value => value;
 }
 
-/// <summary>On a field of a list's filter that is yes or no, or a <see cref="Edge.Word{TEnum}"/>: the page offers it beside the search field.</summary>
+/// <summary>On a field of a list's filter that is yes or no, or a <see cref="Http.Word{TEnum}"/>: the page offers it beside the search field.</summary>
 /// <param name="label">Beside the tick, e.g. 只看逾期; or what is chosen, e.g. 严重程度.</param>
 [AttributeUsage(AttributeTargets.Parameter)]
 public sealed class OfferedAttribute(string label) : Attribute

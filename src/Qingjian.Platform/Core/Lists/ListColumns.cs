@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
 using System.Reflection;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Sheets;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Files.Sheets;
 
-namespace Qingjian.Platform.Lists;
+namespace Qingjian.Platform.Core.Lists;
 
 /// <summary>The columns of a list by their keys, in the order of its export. They make the cells of the export and those that a page cannot read off a
 /// row.</summary>

@@ -1,8 +1,8 @@
 using System.Linq.Expressions;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Lists;
+namespace Qingjian.Platform.Core.Lists;
 
 // Reads all rows of the list, or the ticked ones, for its export.
 public sealed partial class ListDefinition<T, TRow>

@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using System.Linq.Expressions;
-using Qingjian.Platform.Edge;
+using Qingjian.Platform.Core.Http;
 
-namespace Qingjian.Platform.Lists;
+namespace Qingjian.Platform.Core.Lists;
 
 // Reads a page of the list.
 public sealed partial class ListDefinition<T, TRow>

@@ -1,11 +1,11 @@
 using System.Reflection;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Sheets;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Files.Sheets;
+using Qingjian.Platform.Operations.Secrets;
 
-namespace Qingjian.Platform.Lists;
+namespace Qingjian.Platform.Core.Lists;
 
 // Maps the endpoints of the list, and describes it to the pages.
 public sealed partial class ListDefinition<T, TRow>

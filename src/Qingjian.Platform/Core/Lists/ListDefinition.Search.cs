@@ -1,10 +1,10 @@
 using System.Linq.Expressions;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Secrets;
 
-namespace Qingjian.Platform.Lists;
+namespace Qingjian.Platform.Core.Lists;
 
 // Answers the one search from the rows, numbers, texts and columns of the list.
 public sealed partial class ListDefinition<T, TRow>

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Lists;
+namespace Qingjian.Platform.Core.Lists;
 
 /// <summary>Metadata of a list's endpoint. What it holds is made at the first search.</summary>
 internal sealed record Searchable(Func<SearchedList?> Make);

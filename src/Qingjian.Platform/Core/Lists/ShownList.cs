@@ -1,7 +1,7 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
 
-namespace Qingjian.Platform.Lists;
+namespace Qingjian.Platform.Core.Lists;
 
 /// <summary>What the interface document tells the pages of a list.</summary>
 /// <param name="Topic">Topic of the live signals upon which they look again.</param>
@@ -29,7 +29,7 @@ internal sealed record RowActions(Type Thing, IEnumerable<Permission> Duties);
 /// <summary>A <see cref="ListColumn{TRow}"/> as the pages get it.</summary>
 /// <param name="Key">Its name in an export's <c>columns</c>.</param>
 /// <param name="Label">Its heading.</param>
-/// <param name="WorkedOut">Its cells come beside the rows (<see cref="Edge.RowCells"/>).</param>
+/// <param name="WorkedOut">Its cells come beside the rows (<see cref="Http.RowCells"/>).</param>
 /// <param name="Kind">Null where the type of the field tells it.</param>
 public sealed record ShownColumn(string Key, string Label, bool WorkedOut, CellKind? Kind)
 {

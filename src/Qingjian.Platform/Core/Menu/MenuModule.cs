@@ -1,13 +1,13 @@
 using Microsoft.Extensions.Configuration;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Assistant;
-using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Settings;
-using Qingjian.Platform.SettingsPage;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Datasets;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Settings;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Messaging.Assistant;
+using Qingjian.Platform.Operations.SettingsPage;
 
-namespace Qingjian.Platform.Menu;
+namespace Qingjian.Platform.Core.Menu;
 
 /// <summary>我的常用 of one person, in his order; the same in all his posts.</summary>
 internal sealed class Favourites

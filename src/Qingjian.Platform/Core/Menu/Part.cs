@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Menu;
+namespace Qingjian.Platform.Core.Menu;
 
 /// <summary>What a bureau may switch off. That hides it from the menu and the search; its routes, its jobs and its rows in the inbox go on.</summary>
 internal enum Part

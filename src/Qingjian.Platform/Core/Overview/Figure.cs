@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Overview;
+namespace Qingjian.Platform.Core.Overview;
 
 /// <summary>A number that people read, with what it counts and the way to the rows behind it.</summary>
 /// <param name="Title">E.g. 反馈逾期.</param>

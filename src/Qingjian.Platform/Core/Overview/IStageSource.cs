@@ -1,6 +1,6 @@
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 
-namespace Qingjian.Platform.Overview;
+namespace Qingjian.Platform.Core.Overview;
 
 /// <summary>One step on the way from a supervision order to a penalty case.</summary>
 /// <param name="Order">Its place on the way, small first.</param>

@@ -1,7 +1,7 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
 
-namespace Qingjian.Platform.Overview;
+namespace Qingjian.Platform.Core.Overview;
 
 /// <summary>总览: the numbers of every room that the caller's post may see, each with the way to its rows.</summary>
 internal static class OverviewEndpoint

@@ -1,8 +1,8 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Overview;
+namespace Qingjian.Platform.Core.Overview;
 
 /// <summary>督办、线索和案件: how much came how far in the last 90 days, how long each step takes, and what waits.</summary>
 internal static class StagesEndpoint

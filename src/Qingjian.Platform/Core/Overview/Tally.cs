@@ -1,6 +1,6 @@
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Overview;
+namespace Qingjian.Platform.Core.Overview;
 
 /// <summary>A figure with its share in each division, so that a screen goes through the counties without asking again.</summary>
 /// <param name="Title">What is counted.</param>

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Rules;
+namespace Qingjian.Platform.Core.Rules;
 
 /// <summary>What people read of a rule, whatever it is a rule about.</summary>
 public abstract partial record RuleHeading

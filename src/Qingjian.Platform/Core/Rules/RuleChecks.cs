@@ -1,6 +1,6 @@
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Rules;
+namespace Qingjian.Platform.Core.Rules;
 
 /// <summary>Tests lists of rules. They bind every caller.</summary>
 public static class RuleChecks

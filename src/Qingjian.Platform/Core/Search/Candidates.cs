@@ -1,7 +1,7 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Search;
+namespace Qingjian.Platform.Core.Search;
 
 /// <summary>A row of the search index that has the words. Whether the caller may see it, or find it by them, its list says.</summary>
 internal sealed record Candidate(string Thing, string Id, string Words);

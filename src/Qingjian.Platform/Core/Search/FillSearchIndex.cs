@@ -1,8 +1,8 @@
 using Microsoft.EntityFrameworkCore.Metadata;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
 
-namespace Qingjian.Platform.Search;
+namespace Qingjian.Platform.Core.Search;
 
 /// <summary>Enters into the search index what an earlier build stored, the oldest first. It asks in plain SQL, because to translate a question for each
 /// kind of thing would take seconds.</summary>

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Search;
+namespace Qingjian.Platform.Core.Search;
 
 /// <summary>The one search index, for a search that is about one kind of thing.</summary>
 public interface IIndexedIds

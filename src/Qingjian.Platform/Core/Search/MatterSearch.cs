@@ -1,11 +1,11 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Lists;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Documents.Papers.Issuing;
 
-namespace Qingjian.Platform.Search;
+namespace Qingjian.Platform.Core.Search;
 
 /// <summary>Finds matters of every kind in the search index, and asks their lists about them, so that nobody finds what his lists would not show him.</summary>
 internal sealed class MatterSearch(

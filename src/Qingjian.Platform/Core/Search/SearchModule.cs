@@ -1,11 +1,11 @@
 using System.Text.Json.Serialization;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Lists;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Papers.Issuing;
 
-namespace Qingjian.Platform.Search;
+namespace Qingjian.Platform.Core.Search;
 
 /// <summary>Knows which matters came of one another, such as the clue, the task and the case of a complaint.</summary>
 public interface IRelatedMatters

@@ -1,9 +1,9 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
-using Qingjian.Platform.Lives;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Lists;
+using Qingjian.Platform.Core.Workflows;
 
-namespace Qingjian.Platform.Search;
+namespace Qingjian.Platform.Core.Search;
 
 /// <summary>A list that the one search asks.</summary>
 /// <param name="Life">Of its things; null for a list that only knows other numbers.</param>

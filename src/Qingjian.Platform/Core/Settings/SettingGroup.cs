@@ -1,7 +1,7 @@
-using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Secrets;
 
-namespace Qingjian.Platform.Settings;
+namespace Qingjian.Platform.Core.Settings;
 
 /// <summary>Settings that one form of the page 系统设置 stores together.</summary>
 /// <param name="Id">Of its row; never changes.</param>

@@ -1,8 +1,8 @@
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Hosting;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Settings;
+namespace Qingjian.Platform.Core.Settings;
 
 /// <summary>Settings that are stored in the database and changed on a page.</summary>
 public static class SettingsModule
@@ -25,7 +25,7 @@ public static class SettingsModule
     {
         var database = services.GetRequiredService<MainDatabase>();
         if (await database.HasTable("platform_setting", ct))
-            await SettingsStore.Recall(database, services.GetRequiredService<StoredSettings>(), services.GetRequiredService<Secrets.SecretBox>(), ct);
+            await SettingsStore.Recall(database, services.GetRequiredService<StoredSettings>(), services.GetRequiredService<Operations.Secrets.SecretBox>(), ct);
     }
 
     internal static IServiceCollection AddSettings(this IServiceCollection services)
@@ -41,14 +41,14 @@ public static class SettingsModule
             scope.GetRequiredService<PlatformDb>(),
             scope.GetRequiredService<MainDatabase>(),
             scope.GetRequiredService<StoredSettings>(),
-            scope.GetRequiredService<Secrets.SecretBox>(),
-            scope.GetRequiredService<Cluster.ClusterNotifications>(),
-            scope.GetRequiredService<Live.LiveSignals>()
+            scope.GetRequiredService<Operations.Secrets.SecretBox>(),
+            scope.GetRequiredService<Operations.Cluster.ClusterNotifications>(),
+            scope.GetRequiredService<Messaging.Live.LiveSignals>()
         ));
         return Background.Wanted ? services.AddHostedService<FollowOtherPrograms>() : services;
     }
 
-    private sealed class FollowOtherPrograms(Cluster.ClusterNotifications news, IServiceProvider services) : BackgroundService
+    private sealed class FollowOtherPrograms(Operations.Cluster.ClusterNotifications news, IServiceProvider services) : BackgroundService
     {
         protected override Task ExecuteAsync(CancellationToken stoppingToken) => news.Follow(StoredSettings.Topic, services.RecallSettings, stoppingToken);
     }

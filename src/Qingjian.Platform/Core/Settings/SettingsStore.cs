@@ -1,10 +1,10 @@
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Messaging.Live;
+using Qingjian.Platform.Operations.Cluster;
+using Qingjian.Platform.Operations.Secrets;
 
-namespace Qingjian.Platform.Settings;
+namespace Qingjian.Platform.Core.Settings;
 
 /// <summary>New values of a group. They replace all that was stored of it.</summary>
 /// <param name="Version">That the page showed.</param>

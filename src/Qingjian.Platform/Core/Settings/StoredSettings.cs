@@ -2,7 +2,7 @@ using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Configuration.CommandLine;
 using Microsoft.Extensions.Configuration.EnvironmentVariables;
 
-namespace Qingjian.Platform.Settings;
+namespace Qingjian.Platform.Core.Settings;
 
 /// <summary>The stored settings as a part of this program's configuration. A group that another source gives is left out whole, so that a list from a
 /// file is never mixed with a stored one.</summary>

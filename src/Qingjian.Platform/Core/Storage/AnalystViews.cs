@@ -1,6 +1,6 @@
 using System.Data.Common;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>
 /// The read-only views of PostgreSQL's schema <c>analytics</c>, which each module embeds as <c>Views.sql</c>. A view forbids changing the columns under it,

@@ -1,7 +1,7 @@
 using Qingjian.Evidence.Entries;
 using Qingjian.Evidence.Tree;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>The audit record of one operation, with the events and evidence entries that are written in the same transaction as the change.</summary>
 /// <param name="Kind">Dotted verb, e.g. <c>case.decide</c>.</param>
@@ -25,7 +25,7 @@ public sealed record AuditRecord(string Kind, string ObjectType, string ObjectId
     /// <summary>Stored files that are handed in, each with the id of the thing that takes it.</summary>
     internal List<(string To, string Id)> Files { get; } = [];
 
-    /// <summary>Tells a fact to whoever listens, after the commit. See <see cref="Qingjian.Platform.Facts"/>.</summary>
+    /// <summary>Tells a fact to whoever listens, after the commit. See <see cref="Events"/>.</summary>
     public AuditRecord Publish(object message)
     {
         Events.Add(message);
@@ -33,7 +33,7 @@ public sealed record AuditRecord(string Kind, string ObjectType, string ObjectId
     }
 
     /// <summary>Tells a fact no sooner than at an instant; it is stored with the commit all the same.</summary>
-    public AuditRecord Publish(object message, DateTimeOffset notBefore) => Publish(new Platform.Facts.HeldFact(message, notBefore));
+    public AuditRecord Publish(object message, DateTimeOffset notBefore) => Publish(new Events.HeldFact(message, notBefore));
 
     /// <summary>Takes over what another act brings to the commit; its entries keep their own object.</summary>
     internal void Merge(AuditRecord other)

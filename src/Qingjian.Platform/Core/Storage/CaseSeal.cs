@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
 using System.Reflection;
 using Microsoft.EntityFrameworkCore.Metadata;
-using Qingjian.Platform.Lives;
+using Qingjian.Platform.Core.Workflows;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>
 /// One thing of a sealed case: the case, a side track, a visit, a file. In every room, the queries of an official who is none of its readers find

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>Notes in the store for which build and which law its rows were last brought up to date, so that a start does that work once.</summary>
 public sealed class CaughtUp(MainDatabase database, IEnumerable<MigrationSource> modules, TimeProvider clock)

@@ -1,8 +1,8 @@
 using Microsoft.EntityFrameworkCore.ChangeTracking;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Workflows;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>What commits touched, as the rows stood before and after. Live signals find their readers by it; it never leaves the installation.</summary>
 internal sealed class Change

@@ -1,8 +1,8 @@
 using Microsoft.EntityFrameworkCore.ChangeTracking;
 using Microsoft.EntityFrameworkCore.Metadata;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Secrets;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>What one commit of an import wrote. It is stored in the same transaction, and shrinks as its rows are taken back.</summary>
 public sealed class ChangeTrace : IVersioned
@@ -49,7 +49,7 @@ public sealed class ChangeTrace : IVersioned
                 {
                     var from = same.Key as FileRowName;
                     // A thing that the row made names itself, so the trace need not keep words of the file.
-                    var made = same.Any(each => each is { Change.Way: TraceWay.Added, Entry.Entity: Lives.IStateful });
+                    var made = same.Any(each => each is { Change.Way: TraceWay.Added, Entry.Entity: Workflows.IStateful });
                     return (Order: from?.Order ?? 0, Row: new TracedFileRow(from?.Place, made ? null : from?.Label, [.. same.Select(each => each.Change)]));
                 })
                 .OrderBy(each => each.Order)

@@ -1,6 +1,6 @@
-using Qingjian.Platform.Lives;
+using Qingjian.Platform.Core.Workflows;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>A thing with a life that a <see cref="Change"/> names, as it is stored now.</summary>
 /// <param name="IsSecret">It is under a seal, or would give a planned visit away.</param>

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>Whether this program may act on its clock. It compares the clock with the last trusted time plus what a monotonic timer has counted since, so a
 /// jump counts from the instant at which it happens. While it is held, jobs, deletions, numbers and the steps of people wait.</summary>

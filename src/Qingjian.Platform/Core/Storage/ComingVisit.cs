@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>
 /// A planned visit whose officers have not arrived, or a thing that would give it away. It is a view of the tasks, so nothing has to keep it true. Whoever

@@ -1,7 +1,7 @@
 using System.Data.Common;
 using Microsoft.EntityFrameworkCore.Diagnostics;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>Rings when a transaction on the house was committed, so that whoever tells its facts or takes its entries into the log looks at once
 /// and need not look all the time.</summary>

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>The data folder cannot be used; the message says why and what to do, in Chinese.</summary>
 public sealed class DataFolderException(string sentence, Exception? reason = null) : IOException(sentence, reason)

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>The migrations that are written in C#, in the order in which they run. The number is stored once a migration has finished, so it is never
 /// changed or given again. A module registers the <see cref="IDataMigration"/> of each with the member as its key.</summary>

@@ -1,6 +1,6 @@
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>Runs each <see cref="DataMigration"/> that has not finished, and records those that finish.</summary>
 public sealed class DataMigrations(MainDatabase database, IServiceScopeFactory scopes, TimeProvider clock, ILogger<DataMigrations> log)

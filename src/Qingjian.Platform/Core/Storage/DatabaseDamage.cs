@@ -1,7 +1,7 @@
 using Microsoft.Data.Sqlite;
 using Npgsql;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>Whether the main database was found damaged. A file in the data folder remembers it, so that a restart does not serve it again.</summary>
 /// <param name="folder">The data folder.</param>

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Hosting;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>Holds some room on the disk of the data folder, and gives it up when the disk is full although the reserve was heeded: something else has filled
 /// it. The file has no name, so no backup meets it, and the room is free again when the program ends.</summary>

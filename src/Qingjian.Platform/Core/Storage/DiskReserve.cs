@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>A write was not begun because it would take from the reserve of the disk. It counts as a full disk.</summary>
 public sealed class DiskReserveException() : IOException("磁盘只剩保留空间，它留给登录和报警使用。请腾出空间或者扩容。", hresult: 28);

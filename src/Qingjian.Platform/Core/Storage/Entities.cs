@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>A row that belongs to an administrative division (6 to 12 digits). Foreign rows are invisible.</summary>
 public interface IDivisionScoped

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>Tells without reading it that a file is as it was: by length and time of its last change. Taken before the file is read.</summary>
 public static class FileStamp

@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore.ChangeTracking;
-using Qingjian.Platform.Facts;
+using Qingjian.Platform.Core.Events;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>A row whose earlier states are kept, so that its file can be read as it stood at any moment (<see cref="ModuleDb.AsOf"/>).
 /// Its type bears a <see cref="StoredNameAttribute"/>.</summary>

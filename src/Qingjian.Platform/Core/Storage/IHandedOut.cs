@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>A row that the bureau hands to another authority. A post of such an authority finds it only once it is addressed to its role and area.</summary>
 public interface IHandedOut : IDivisionScoped

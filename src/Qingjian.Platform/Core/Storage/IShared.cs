@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>A row that some outside its area see too: the county that takes part in a campaign, the bureau that is asked for help. Of its acts they take
 /// only those that its life declares for guests.</summary>

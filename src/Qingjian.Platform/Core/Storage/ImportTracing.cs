@@ -1,6 +1,6 @@
 using Microsoft.EntityFrameworkCore.ChangeTracking;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>Until it is disposed, each commit of a context stores a <see cref="ChangeTrace"/> of what it adds, changes and removes in the tables of the
 /// rooms. Plain SQL is not seen.</summary>
@@ -52,7 +52,7 @@ public sealed class ImportTracing : IDisposable
             {
                 ImportId = importId,
                 At = now,
-                LastStep = await db.Set<Lives.Step>().IgnoreQueryFilters().MaxAsync(step => (long?)step.Position, ct) ?? 0,
+                LastStep = await db.Set<Workflows.Step>().IgnoreQueryFilters().MaxAsync(step => (long?)step.Position, ct) ?? 0,
                 LastAudit = await db.Set<Audit.AuditRow>().IgnoreQueryFilters().MaxAsync(line => (long?)line.Position, ct) ?? 0,
                 Kinds = string.Join(' ', kinds.Distinct()),
                 Count = rows.Count,

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>The data folder lies on a file system that SQLite cannot trust.</summary>
 public sealed class NetworkDiskException(string folder, string fileSystem)

@@ -6,7 +6,7 @@ using Microsoft.EntityFrameworkCore.Storage;
 using Microsoft.Extensions.Caching.Memory;
 using Npgsql;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>The main database, which holds the business data (sources, people, orders, matters): one SQLite file or one PostgreSQL schema.</summary>
 public sealed class MainDatabase : IDisposable

@@ -3,7 +3,7 @@ using System.Data.Common;
 using System.Reflection;
 using Npgsql;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>
 /// Runs each module's numbered SQL files, embedded as <c>Migrations/NNNN-name.sql</c> or <c>NNNN-name.sqlite.sql</c> and <c>.postgres.sql</c>.

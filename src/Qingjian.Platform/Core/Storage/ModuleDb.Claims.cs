@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>A value that a check for duplicates has looked for. Of two commits that claim it at the same time, only the first succeeds.</summary>
 internal sealed class Claim : IVersioned

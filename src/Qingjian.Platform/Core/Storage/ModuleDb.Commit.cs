@@ -1,11 +1,11 @@
 using Microsoft.EntityFrameworkCore.ChangeTracking;
-using Qingjian.Platform.Audit;
-using Qingjian.Platform.Facts;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Measuring;
-using Qingjian.Platform.Submissions;
+using Qingjian.Platform.Core.Audit;
+using Qingjian.Platform.Core.Events;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Documents.Submissions;
+using Qingjian.Platform.Operations.Metrics;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 // The one way to write: a change with its record, evidence, facts and turns.
 public abstract partial class ModuleDb

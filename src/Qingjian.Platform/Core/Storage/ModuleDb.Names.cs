@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 // Where the tables of all rooms name an enterprise, an outlet or a person.
 public abstract partial class ModuleDb

@@ -1,6 +1,6 @@
-using Qingjian.Platform.Facts;
+using Qingjian.Platform.Core.Events;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 // How kept rows stood before.
 public abstract partial class ModuleDb

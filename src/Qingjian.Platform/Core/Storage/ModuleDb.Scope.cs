@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore.Metadata;
 using Microsoft.EntityFrameworkCore.Query;
 using Microsoft.EntityFrameworkCore.Query.SqlExpressions;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 // What the caller may see: the filter of every query.
 public abstract partial class ModuleDb
@@ -36,7 +36,7 @@ public abstract partial class ModuleDb
     /// <summary>Rows as a score, count or rule has to see them to be the same for every reader: those of all areas, and none that is sealed. What is
     /// joined to them is not filtered either. The caller narrows them to an enterprise that the reader may see.</summary>
     public IQueryable<T> OnRecord<T>()
-        where T : class, Lives.IStateful =>
+        where T : class, Workflows.IStateful =>
         Set<T>()
             .IgnoreQueryFilters()
             .AsNoTracking()

@@ -1,7 +1,7 @@
 using System.Linq.Expressions;
 using Microsoft.EntityFrameworkCore.Query;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>A thing that can be withdrawn as entered by mistake. From then on no query finds it, except those of its own page.</summary>
 public interface IWithdrawable;

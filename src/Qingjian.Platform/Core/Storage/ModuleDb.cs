@@ -1,10 +1,10 @@
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Storage;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Operations.Secrets;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>
 /// Base of each module's context. Three promises: a query sees only what the caller's post may see; a write goes through
@@ -28,7 +28,7 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
     internal CallerContext Context => caller;
 
     /// <summary>Whom new lines of time lines name instead of the caller.</summary>
-    internal Lives.OriginalActor? Doer { get; set; }
+    internal Workflows.OriginalActor? Doer { get; set; }
 
     /// <summary>Whoever looks at several enterprises acts on a thing of one of them in his post there.</summary>
     internal void StandFor(object entity) => Caller = Caller.For((entity as IOfEnterprise)?.EnterpriseId);

@@ -1,6 +1,6 @@
 using Npgsql;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>The two marks of a move from SQLite to PostgreSQL. They see to it that only one of the two is ever served, and never half of one.</summary>
 public static class MoveMarks

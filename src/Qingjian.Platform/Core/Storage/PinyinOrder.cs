@@ -3,7 +3,7 @@ using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore.Query.SqlExpressions;
 using SQLitePCL;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>Sorts texts by their bytes in GB 18030, where the 3,755 common characters stand in the order of their pinyin, and the others before and after
 /// them. No collation of ICU is on every server, and SQLite has none.</summary>

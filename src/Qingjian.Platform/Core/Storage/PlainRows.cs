@@ -2,7 +2,7 @@ using System.Data.Common;
 using Microsoft.Data.Sqlite;
 using Npgsql;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>Plain SQL for what the start reads before the ports open: Entity Framework takes seconds for its first query. One text serves both engines,
 /// and values stand in it as <c>@p0</c>, <c>@p1</c>. No caller's area applies. A statement is sent again where PostgreSQL ended the connection, so it must

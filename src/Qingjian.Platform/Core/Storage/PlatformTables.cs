@@ -1,14 +1,14 @@
 using System.Linq.Expressions;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Audit;
-using Qingjian.Platform.Facts;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Masking;
-using Qingjian.Platform.Messages;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Submissions;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Audit;
+using Qingjian.Platform.Core.Events;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Documents.Masking;
+using Qingjian.Platform.Documents.Papers.Issuing;
+using Qingjian.Platform.Documents.Submissions;
+using Qingjian.Platform.Messaging.Messages;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>The tables that every module's transaction may write: audit, outbox, inbox, evidence queue, time lines, turns and papers.</summary>
 internal static class PlatformTables
@@ -68,7 +68,7 @@ internal static class PlatformTables
         });
         model.Entity<SearchRow>().ToTable("platform_search").HasKey(row => row.Position);
         model.Entity<FormerRow>().ToTable("platform_former");
-        model.Entity<Submissions.Receipt>().ToTable("platform_receipt");
+        model.Entity<Documents.Submissions.Receipt>().ToTable("platform_receipt");
         model.Entity<Submission>(row =>
         {
             row.ToTable("platform_submission");
@@ -90,9 +90,9 @@ internal static class PlatformTables
         });
         model.Entity<ComingVisit>().ToView("platform_coming_visit").HasKey(visit => new { visit.ObjectId, visit.Number });
         model.Entity<CaseSeal>().ToTable("platform_case_seal").HasKey(seal => new { seal.CaseId, seal.ObjectId });
-        model.Entity<Guide.OpeningMark>().ToTable("platform_opening");
+        model.Entity<Operations.Guide.OpeningMark>().ToTable("platform_opening");
         PaperTables.Map(model);
-        OfficialSeals.OfficialSealsModule.MapTables(model);
+        Documents.OfficialSeals.OfficialSealsModule.MapTables(model);
         model.MayQuoteInformants(["TurnRow.Title", "TurnRow.FromWhom", "TurnRow.Matter"]);
     }
 }
@@ -178,22 +178,22 @@ internal sealed class PlatformDb(DbContextOptions<PlatformDb> options, CallerCon
     {
         modelBuilder.Entity<Files.StoredFile>().ToTable("platform_file");
         modelBuilder.Entity<Files.InformantFile>().Property(file => file.Blanks).AsJson();
-        modelBuilder.Entity<EvidenceLog.KeptCheckpoint>().ToTable("platform_checkpoint").HasKey(kept => kept.Hour);
-        modelBuilder.Entity<EvidenceLog.AuditPlace>().ToTable("platform_audit_batch").HasKey(place => place.RowPosition);
-        modelBuilder.Entity<EvidenceLog.HouseCheck>().ToTable("platform_house_check").Property(check => check.Result).AsJson();
-        modelBuilder.Entity<Secrets.DataKeyRow>().ToTable("platform_data_key").Property(key => key.Number).ValueGeneratedNever();
-        modelBuilder.Entity<Secrets.DataKeyRow>().HasKey(key => key.Number);
-        modelBuilder.Entity<Secrets.KeyWalk>().ToTable("platform_key_walk").HasKey(walk => new { walk.KeyNumber, walk.Name });
-        modelBuilder.Entity<Signing.SigningKeyRow>().ToTable("platform_signing_key");
-        modelBuilder.Entity<Running.ProgramRow>().ToTable("platform_program");
-        modelBuilder.Entity<Running.Beat>().HasKey(beat => new { beat.Program, beat.At });
-        modelBuilder.Entity<Running.Alarms.SystemAlarm>().Property(alarm => alarm.Programs).AsJson();
-        modelBuilder.Entity<Running.BackupNote>().ToTable("platform_backup");
+        modelBuilder.Entity<Files.EvidenceLog.KeptCheckpoint>().ToTable("platform_checkpoint").HasKey(kept => kept.Hour);
+        modelBuilder.Entity<Files.EvidenceLog.Checks.AuditPlace>().ToTable("platform_audit_batch").HasKey(place => place.RowPosition);
+        modelBuilder.Entity<Files.EvidenceLog.Checks.HouseCheck>().ToTable("platform_house_check").Property(check => check.Result).AsJson();
+        modelBuilder.Entity<Operations.Secrets.DataKeyRow>().ToTable("platform_data_key").Property(key => key.Number).ValueGeneratedNever();
+        modelBuilder.Entity<Operations.Secrets.DataKeyRow>().HasKey(key => key.Number);
+        modelBuilder.Entity<Operations.Secrets.KeyWalk>().ToTable("platform_key_walk").HasKey(walk => new { walk.KeyNumber, walk.Name });
+        modelBuilder.Entity<Documents.Signing.Keys.SigningKeyRow>().ToTable("platform_signing_key");
+        modelBuilder.Entity<Operations.Health.ProgramRow>().ToTable("platform_program");
+        modelBuilder.Entity<Operations.Health.Beat>().HasKey(beat => new { beat.Program, beat.At });
+        modelBuilder.Entity<Operations.Health.Alarms.SystemAlarm>().Property(alarm => alarm.Programs).AsJson();
+        modelBuilder.Entity<Operations.Health.BackupNote>().ToTable("platform_backup");
         modelBuilder.Entity<Settings.SettingRow>().ToTable("platform_setting");
-        modelBuilder.Entity<Exports.KeptExport>();
+        modelBuilder.Entity<Files.Exports.KeptExport>();
         modelBuilder.Entity<Menu.Favourites>().Property(row => row.Paths).AsJson();
-        modelBuilder.Entity<Assistant.ModelCall>().Property(call => call.About).AsJson();
-        modelBuilder.Entity<Running.DrillNote>().ToTable("platform_backup_drill");
+        modelBuilder.Entity<Messaging.Assistant.ModelCall>().Property(call => call.About).AsJson();
+        modelBuilder.Entity<Operations.Health.DrillNote>().ToTable("platform_backup_drill");
         modelBuilder.Entity<MessageChannel>(channel =>
         {
             channel.Property(c => c.Settings).AsJson();

@@ -2,7 +2,7 @@ using System.Net.Sockets;
 using System.Runtime.CompilerServices;
 using Npgsql;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>The open lines to one PostgreSQL server, so that they can be cut from our side. The driver has no way to do it: it cancels by asking the server,
 /// so on one that has fallen silent a command waits out its time limit and that of the cancelling, and a command without a limit waits for ever.</summary>

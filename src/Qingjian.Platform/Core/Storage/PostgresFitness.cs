@@ -1,6 +1,6 @@
 using Npgsql;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>What a PostgreSQL server must be and have switched on, so that what is committed survives a power cut and a silent disk fault
 /// is seen.</summary>

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using Npgsql;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>Advisory locks: one program at a time writes what a lock stands for. A lock lives as long as the session that took it.</summary>
 public static class PostgresLock

@@ -1,6 +1,6 @@
 using Npgsql;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>Gives the program's user three settings of the planner in its own database, unless somebody has chosen them already.</summary>
 internal static class PostgresPlanner

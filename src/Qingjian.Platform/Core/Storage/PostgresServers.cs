@@ -1,8 +1,8 @@
 using System.Data.Common;
 using Npgsql;
-using Qingjian.Platform.Edge;
+using Qingjian.Platform.Core.Http;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>Pooled connections to the PostgreSQL server that takes writes. Where the connection string names several, each is asked once a second
 /// and the primary is followed. The driver's own choice asks them one after the other, so that a machine without power

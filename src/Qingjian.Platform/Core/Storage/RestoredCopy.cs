@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>Whether the data were restored from a backup and nobody has declared them the real system yet. The original may still be running, so until then
 /// the program answers no logger, runs no job, sends nothing and takes no number.</summary>

@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore.Storage;
 using Npgsql;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>Reads again where PostgreSQL ended the line: after its restart each kept connection is dead and would cost somebody an error. Nothing is written
 /// twice: what changes rows, or runs in a transaction, is told as it failed.</summary>

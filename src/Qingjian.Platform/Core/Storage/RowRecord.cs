@@ -1,6 +1,6 @@
 using Qingjian.Evidence.Entries;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>What one commit wrote into a vouched row, as the evidence log keeps it.</summary>
 /// <param name="Row">Table and key, e.g. <c>matters_recording/9b1d…</c>.</param>

@@ -3,7 +3,7 @@ using System.Reflection;
 using Microsoft.EntityFrameworkCore.Query.SqlExpressions;
 using Microsoft.EntityFrameworkCore.Storage;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>On PostgreSQL the table has an index over the pairs of characters in these fields. A search within any of them uses it.</summary>
 /// <param name="fields">In the order in which the migration hands them to <c>search_pairs</c>.</param>

@@ -2,10 +2,10 @@ using System.Collections.Concurrent;
 using System.Reflection;
 using Microsoft.EntityFrameworkCore.ChangeTracking;
 using Microsoft.EntityFrameworkCore.Metadata;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Operations.Secrets;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>A row that the search box finds although it has no life. Its module names it with <see cref="SearchedTable"/>.</summary>
 public interface ISearched : IDivisionScoped

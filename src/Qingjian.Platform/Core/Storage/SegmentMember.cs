@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>A source that bears a label now. The register of sources makes the labels and shows their members to every room, so that whatever belongs to
 /// a source can be chosen by them (<see cref="ModuleDb.Segment"/>).</summary>

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>A request with an <c>Idempotency-Key</c> that has written something. The row is stored in the transaction of its first commit.</summary>
 internal sealed class SentRequest

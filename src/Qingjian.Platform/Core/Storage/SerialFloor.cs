@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>After a restore, serial numbers go on above 100,000 plus the minutes that have passed of their year. The floor comes from the clock,
 /// because the restored data know neither the series that began after the backup nor an earlier restore of the same backup.</summary>

@@ -1,7 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using System.Reflection;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>Reads a section of the settings and checks its annotations, with messages in Chinese that name the setting.</summary>
 public static class SettingChecks

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore.Diagnostics;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>Puts WAL and synchronous=FULL on each connection to the house file, and reads the answer back: what is committed is on disk.</summary>
 internal sealed class SqliteDurability : DbConnectionInterceptor

@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore.Diagnostics;
 using Microsoft.EntityFrameworkCore.Storage;
 using SQLitePCL;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>Ends the query of a person who has gone away. SQLite by itself reads on, and whoever reloads a slow page would start one more each time.</summary>
 internal sealed class SqliteInterrupts : DbCommandInterceptor

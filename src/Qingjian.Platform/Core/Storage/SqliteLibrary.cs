@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>The native SQLite library. Up to 3.51.2 it may damage a file when two connections commit or checkpoint at the same moment
 /// (sqlite.org, wal.html, "The WAL-Reset Bug"), which our writers do; 3.50.7 and 3.44.6 were mended as well.</summary>

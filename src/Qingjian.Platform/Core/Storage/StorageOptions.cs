@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>Where the house keeps its data (configuration section <c>Storage</c>).</summary>
 public sealed class StorageOptions

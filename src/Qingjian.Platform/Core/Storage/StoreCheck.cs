@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>Whether the database of house data answers.</summary>
 internal sealed class StoreCheck(MainDatabase database) : IHealthCheck

@@ -1,7 +1,7 @@
 using Microsoft.Data.Sqlite;
 using Npgsql;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>Tells what passes when the disk or the database is well again from a fault of the program. Causes are looked at too, however deep.</summary>
 public static class StoreTrouble

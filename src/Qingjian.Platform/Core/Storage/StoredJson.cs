@@ -1,7 +1,7 @@
 using System.Text.Encodings.Web;
 using System.Text.Json.Serialization;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>The one way the house writes JSON: camelCase, enums as camelCase words, Chinese as it is.</summary>
 public static class StoredJson

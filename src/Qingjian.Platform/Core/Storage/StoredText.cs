@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore.ChangeTracking;
-using Qingjian.Platform.Masking;
+using Qingjian.Platform.Documents.Masking;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>SQLite keeps U+0000 and half of a surrogate pair in some way, and PostgreSQL refuses them. What a caller sends with one is refused at the edge.
 /// What comes by another way, such as a packet, a phone's sealed note or a title that was cut, is stored with U+FFFD in its place on both.</summary>

@@ -1,6 +1,6 @@
 using Npgsql;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>Rows of an embedded house as one table of PostgreSQL is to hold them.</summary>
 /// <param name="Table">In PostgreSQL, as it is written in a statement.</param>

@@ -3,7 +3,7 @@ using System.Data.Common;
 using System.Runtime.CompilerServices;
 using Microsoft.EntityFrameworkCore.Diagnostics;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>Knows which tables were written since a given moment, and in which states the written rows were. A write counts once it is committed.</summary>
 internal sealed partial class TableWrites : IDbCommandInterceptor, IDbTransactionInterceptor, ISaveChangesInterceptor
@@ -84,7 +84,7 @@ internal sealed partial class TableWrites : IDbCommandInterceptor, IDbTransactio
             if (row.Entity is IVersioned && row.Metadata.FindProperty(StateProperty) is { } state)
                 writes.UnionWith([$"{table}:{row.OriginalValues[state]}", $"{table}:{row.CurrentValues[state]}"]);
             else
-                writes.Add(row.Entity is Lives.TurnRow entry ? TurnsOfThing + entry.ObjectId : $"{table}:{Any}");
+                writes.Add(row.Entity is Workflows.TurnRow entry ? TurnsOfThing + entry.ObjectId : $"{table}:{Any}");
         }
         return new(result);
     }

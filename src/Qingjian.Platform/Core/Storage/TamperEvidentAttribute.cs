@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>Rows of this type hold evidence. Each commit enters a digest of every column that it writes into the evidence log, and the check of the house
 /// holds the rows against these. They are written by <see cref="ModuleDb.Commit"/> alone: a change by plain SQL, also in a migration, is a fault.</summary>

@@ -2,9 +2,9 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using Microsoft.EntityFrameworkCore.ChangeTracking;
 using Microsoft.EntityFrameworkCore.Metadata;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Secrets;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>The table of a type that bears <see cref="TamperEvidentAttribute"/>. Digests are taken of values as they lie in the store, so a later build that
 /// would word a column otherwise still finds it whole. Of an encrypted column the clear value counts, so a new key changes no digest.</summary>

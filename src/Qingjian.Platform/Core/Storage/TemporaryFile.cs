@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>Files without a name, for what is too large to be made in memory.</summary>
 public static class TemporaryFile

@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
 
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>A write-ahead log of SQLite that goes on behind its last whole commit. SQLite drops that rest in silence: rightly after a power cut, but also
 /// when a disk has damaged commits that were answered. The format is described at the head of SQLite's <c>wal.c</c>.</summary>

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Storage;
+namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>A request whose body can be read, but holds a value that stands for nothing. Its act may still refuse it, by a code that programs know. It commits
 /// nothing, in any scope: where the act would take it, or breaks on it, the answer is 400.</summary>

@@ -1,10 +1,10 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Audit;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Audit;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Documents.Papers.Issuing;
 
-namespace Qingjian.Platform.Undo;
+namespace Qingjian.Platform.Core.Undo;
 
 /// <summary>Finds the records of an import that somebody has worked on since, and who did.</summary>
 internal static class LaterWork

@@ -1,8 +1,8 @@
 using Microsoft.EntityFrameworkCore.Metadata;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
 
-namespace Qingjian.Platform.Undo;
+namespace Qingjian.Platform.Core.Undo;
 
 /// <summary>Finds what names a record that an import made, in the tables of all rooms. A column names an <c>ExamQuestion</c> when it is called
 /// <c>exam_question_id</c> or <c>question_id</c>, has a foreign key to it, or a rule says so.</summary>

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Undo;
+namespace Qingjian.Platform.Core.Undo;
 
 /// <summary>A row of an import, as the page names it.</summary>
 /// <param name="Place">E.g. 第3行; null where it is not known.</param>

@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore.ChangeTracking;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Undo;
+namespace Qingjian.Platform.Core.Undo;
 
 /// <summary>What a room knows about taking back the records of one table, beyond what <see cref="UndoTraces"/> sees by itself: what follows from them
 /// without naming their id. A table may have rules of several rooms, and most have none. Register it as a scoped <see cref="UndoRule"/>.</summary>

@@ -2,10 +2,10 @@ using System.Linq.Expressions;
 using System.Reflection;
 using Microsoft.EntityFrameworkCore.ChangeTracking;
 using Microsoft.EntityFrameworkCore.Metadata;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
 
-namespace Qingjian.Platform.Undo;
+namespace Qingjian.Platform.Core.Undo;
 
 /// <summary>Takes an import back by its traces, the last first, each in a commit of its own. A row of the file goes whole, or stays whole: where somebody
 /// has worked on one of its records, something names one, or an <see cref="UndoRule"/> keeps one. What stays remains in its trace for a later try.

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Masking;
+namespace Qingjian.Platform.Documents.Masking;
 
 /// <summary>Homes, which are never published, and places below the township: those of violations and firms are told down to township and plant
 /// (ruling U14).</summary>

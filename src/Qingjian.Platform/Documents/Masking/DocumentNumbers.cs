@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Masking;
+namespace Qingjian.Platform.Documents.Masking;
 
 /// <summary>文号 and 案号 in a <see cref="PlainText"/>. The short name of an office looks like that of a person, but nothing in a number is personal.</summary>
 internal static partial class DocumentNumbers

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Masking;
+namespace Qingjian.Platform.Documents.Masking;
 
 /// <summary>Leaves out the clauses that describe an informant, before a text leaves the bureau. His job or his neighbours tell who he is as well as his
 /// name does.</summary>

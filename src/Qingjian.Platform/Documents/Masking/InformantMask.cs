@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Masking;
+namespace Qingjian.Platform.Documents.Masking;
 
 /// <summary>Hides one informant in any text: his numbers and accounts, his name and his home. What one of his texts gives away is hidden in the others too.
 /// Masking twice changes nothing.</summary>

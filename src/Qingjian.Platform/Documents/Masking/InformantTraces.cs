@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Masking;
+namespace Qingjian.Platform.Documents.Masking;
 
 /// <summary>Finds what leads to the informant in the words of a complaint. Unlike a publication, a complaint keeps the place, the people and the vehicles
 /// that it is about.</summary>

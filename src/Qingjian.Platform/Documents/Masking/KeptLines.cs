@@ -1,6 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 
-namespace Qingjian.Platform.Masking;
+namespace Qingjian.Platform.Documents.Masking;
 
 /// <summary>Lines of time lines and of the audit trail are never rewritten. Where one was stored with words of an informant, they are hidden when it is
 /// read.</summary>

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Masking;
+namespace Qingjian.Platform.Documents.Masking;
 
 /// <summary>Names in Latin letters: 拼音 in either order, and common English first names with what follows.</summary>
 internal static partial class LatinNames

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Masking;
+namespace Qingjian.Platform.Documents.Masking;
 
 /// <summary>What may stay as it is, and who must not be named.</summary>
 /// <param name="Keep">Texts that stay whole: party, credit code, legal representative, agency, document number, public telephone.</param>

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Masking;
+namespace Qingjian.Platform.Documents.Masking;
 
 /// <summary>Finds a name that stands directly before a document number. Read as one text, the two run into each other: the 明 of 李明惠市环罚 passes for a
 /// part of the place, and its 惠 for a part of the name. So the text is read up to where the number may begin.</summary>

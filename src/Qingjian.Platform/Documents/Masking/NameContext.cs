@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Masking;
+namespace Qingjian.Platform.Documents.Masking;
 
 /// <summary>How much the words around a piece of text speak for a name, in nats: 证人…说 very much, …镇 against it.</summary>
 internal sealed partial class NameContext(string text)

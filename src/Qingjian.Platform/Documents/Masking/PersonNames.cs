@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Masking;
+namespace Qingjian.Platform.Documents.Masking;
 
 /// <summary>
 /// Finds the names of people in Chinese text, without an office or a label before them. Each stretch of text is cut into the words, names and forms

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Masking;
+namespace Qingjian.Platform.Documents.Masking;
 
 /// <summary>Numbers and accounts of people: papers, telephones, bank and network accounts, plates, birth dates. Numbers of things (reports, permits,
 /// meters, samples) are told apart by the word before them and the unit behind them.</summary>

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Masking;
+namespace Qingjian.Platform.Documents.Masking;
 
 /// <summary>A piece of a <see cref="PlainText"/> that tells of a person.</summary>
 /// <param name="Start">First sign.</param>

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Masking;
+namespace Qingjian.Platform.Documents.Masking;
 
 /// <summary>Masking that can be undone. The same words get the same placeholder, such as [姓名1], in all texts of one question. Nobody reviews the result,
 /// so it hides more than <see cref="Mask"/>: words that were recognised once are hidden wherever they stand.</summary>

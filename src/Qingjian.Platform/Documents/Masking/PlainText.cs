@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Masking;
+namespace Qingjian.Platform.Documents.Masking;
 
 /// <summary>A text in one writing, as the rules read it: half-width signs, one kind of dash and of dot, no gaps inside Chinese words.
 /// Every place can be found again in the text as it was typed.</summary>

@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore.Metadata;
 using Microsoft.EntityFrameworkCore.Storage.ValueConversion;
 
-namespace Qingjian.Platform.Masking;
+namespace Qingjian.Platform.Documents.Masking;
 
 /// <summary>Columns into which the words of a complaint may have been copied. They are read through <see cref="StoredQuotes"/>, by whatever query, so
 /// pages, exports and new papers all get the masked text. Never name a column whose bytes are held against a digest.</summary>

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Masking;
+namespace Qingjian.Platform.Documents.Masking;
 
 /// <summary>Words that tell of health, minors or trade secrets (办法30 art 64). Whether they may be read depends on whom they are about, so a person
 /// decides.</summary>

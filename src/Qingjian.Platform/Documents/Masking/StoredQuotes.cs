@@ -1,8 +1,8 @@
 using System.Buffers;
 using System.Collections.Frozen;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Masking;
+namespace Qingjian.Platform.Documents.Masking;
 
 /// <summary>Words of an informant in a stored text, with the few characters on each side by which a copy of that text is recognised. The same name in
 /// another sentence is somebody else's.</summary>

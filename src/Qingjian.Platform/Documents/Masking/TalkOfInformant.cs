@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Masking;
+namespace Qingjian.Platform.Documents.Masking;
 
 /// <summary>Finds where a record speaks of somebody's complaining. It may say there, in any words, who he is, and a draft never needs that.</summary>
 public static partial class TalkOfInformant

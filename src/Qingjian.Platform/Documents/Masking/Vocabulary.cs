@@ -1,7 +1,7 @@
 using System.Collections.Frozen;
 using System.IO.Compression;
 
-namespace Qingjian.Platform.Masking;
+namespace Qingjian.Platform.Documents.Masking;
 
 /// <summary>What the masking knows of the language: common words, and the characters that names are made of. Each has a cost, the natural
 /// logarithm of how rare it is. Read once, when the first text is masked.</summary>

@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 using UglyToad.PdfPig.Filters;
 using UglyToad.PdfPig.Tokens;
 
-namespace Qingjian.Platform.Ofd;
+namespace Qingjian.Platform.Documents.Ofd;
 
 /// <summary>
 /// Works around a fault of PdfPig 0.1.16. Where a TrueType glyph is put together from others, it reads an offset of one byte without its sign, and that

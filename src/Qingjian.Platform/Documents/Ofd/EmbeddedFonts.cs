@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Ofd;
+namespace Qingjian.Platform.Documents.Ofd;
 
 /// <summary>Collects the glyphs of a document into fonts. A character that has two forms in one font begins a second font.</summary>
 /// <param name="tag">Ends each name, so that a reader takes no font of another open document for it.</param>

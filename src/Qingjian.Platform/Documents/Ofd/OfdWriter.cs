@@ -5,7 +5,7 @@ using Ofdrw.Net.Core.Models;
 using Ofdrw.Net.Packaging;
 using UglyToad.PdfPig.Core;
 
-namespace Qingjian.Platform.Ofd;
+namespace Qingjian.Platform.Documents.Ofd;
 
 /// <summary>Writes pages as an unsigned OFD (GB/T 33190) through Ofdrw.Net. That library is a preview, so no other class knows its model of a page.</summary>
 internal static class OfdWriter

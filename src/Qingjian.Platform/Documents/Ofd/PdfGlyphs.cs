@@ -1,7 +1,7 @@
 using UglyToad.PdfPig.Core;
 using UglyToad.PdfPig.PdfFonts;
 
-namespace Qingjian.Platform.Ofd;
+namespace Qingjian.Platform.Documents.Ofd;
 
 /// <summary>The outlines of the glyphs that a PDF embeds. Each is read once.</summary>
 internal sealed class PdfGlyphs

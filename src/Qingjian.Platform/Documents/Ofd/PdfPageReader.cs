@@ -9,7 +9,7 @@ using UglyToad.PdfPig.PdfFonts;
 using UglyToad.PdfPig.Tokens;
 using UglyToad.PdfPig.XObjects;
 
-namespace Qingjian.Platform.Ofd;
+namespace Qingjian.Platform.Documents.Ofd;
 
 /// <summary>Follows the painting of one page. Each way in which a PDF can paint either adds an item or throws, so nothing is left out unnoticed.</summary>
 internal sealed class PdfPageReader(PdfPages file, int number, CropBox crop, UserSpaceUnit unit, TransformationMatrix toSheet, PageBox sheet)

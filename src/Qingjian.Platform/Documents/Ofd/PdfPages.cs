@@ -10,7 +10,7 @@ using UglyToad.PdfPig.Parser.Parts;
 using UglyToad.PdfPig.Tokenization.Scanner;
 using UglyToad.PdfPig.Tokens;
 
-namespace Qingjian.Platform.Ofd;
+namespace Qingjian.Platform.Documents.Ofd;
 
 /// <summary>Reads the pages of a PDF that LibreOffice made of a paper. PdfPig creates one instance for each document.</summary>
 internal sealed class PdfPages(

@@ -3,7 +3,7 @@ using Qingjian.Platform.Files;
 using UglyToad.PdfPig.Content;
 using UglyToad.PdfPig.Tokens;
 
-namespace Qingjian.Platform.Ofd;
+namespace Qingjian.Platform.Documents.Ofd;
 
 /// <summary>The pictures of a PDF as JPEG or PNG files. One that stands on every page is read once.</summary>
 internal sealed class PdfPictures

@@ -1,6 +1,6 @@
 using UglyToad.PdfPig.Core;
 
-namespace Qingjian.Platform.Ofd;
+namespace Qingjian.Platform.Documents.Ofd;
 
 /// <summary>What a page shows, in the order of painting. Lengths are millimetres from its upper left corner.</summary>
 internal sealed record PrintedPage(double Width, double Height, IReadOnlyList<PageItem> Items);

@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 using System.Numerics;
 using UglyToad.PdfPig.Core;
 
-namespace Qingjian.Platform.Ofd;
+namespace Qingjian.Platform.Documents.Ofd;
 
 /// <summary>
 /// Writes glyphs as a TrueType font that is looked up by Unicode. The fonts in the PDF cannot be embedded as they are: LibreOffice cuts them into parts

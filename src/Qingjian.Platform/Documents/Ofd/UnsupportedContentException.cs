@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Ofd;
+namespace Qingjian.Platform.Documents.Ofd;
 
 /// <summary>A page shows something that its OFD would lack. The sentence follows the number of the page.</summary>
 internal sealed class UnsupportedContentException(string sentence) : Exception(sentence)

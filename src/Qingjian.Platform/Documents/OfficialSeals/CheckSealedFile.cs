@@ -1,10 +1,13 @@
 using Microsoft.AspNetCore.Mvc;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Signing;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.OfficialSeals.Seals;
+using Qingjian.Platform.Documents.Papers.Issuing;
+using Qingjian.Platform.Documents.Signing;
+using Qingjian.Platform.Documents.Signing.Formats;
+using Qingjian.Platform.Documents.Signing.Keys;
 
-namespace Qingjian.Platform.OfficialSeals;
+namespace Qingjian.Platform.Documents.OfficialSeals;
 
 /// <summary>Anybody may send a PDF or OFD as the body and ask whether it was sealed here. The file is not kept. Only an unchanged file finds its paper, and
 /// such a file bears the check code anyway.</summary>

@@ -1,14 +1,18 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Corrections;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Facts;
-using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Corrections;
+using Qingjian.Platform.Core.Events;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Documents.OfficialSeals.Requests;
+using Qingjian.Platform.Documents.OfficialSeals.Seals;
+using Qingjian.Platform.Documents.OfficialSeals.Signatures;
+using Qingjian.Platform.Documents.Papers.Issuing;
+using Qingjian.Platform.Documents.Papers.Templates;
+using Qingjian.Platform.Messaging.Inbox;
+using Qingjian.Platform.Operations.Schedule;
 
-namespace Qingjian.Platform.OfficialSeals;
+namespace Qingjian.Platform.Documents.OfficialSeals;
 
 /// <summary>Official seals, each use of them, and the signatures of officials on papers.</summary>
 internal static class OfficialSealsModule

@@ -1,8 +1,10 @@
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.OfficialSeals.Requests;
+using Qingjian.Platform.Documents.OfficialSeals.Signatures;
+using Qingjian.Platform.Documents.Papers.Issuing;
+using Qingjian.Platform.Files.EvidenceLog;
 
-namespace Qingjian.Platform.OfficialSeals;
+namespace Qingjian.Platform.Documents.OfficialSeals;
 
 /// <summary>What an archive has to know of the stamps and signatures on some papers.</summary>
 public static class PaperFormalities

@@ -1,6 +1,7 @@
-using Qingjian.Platform.Papers;
+using Qingjian.Platform.Documents.Papers;
+using Qingjian.Platform.Documents.Papers.Issuing;
 
-namespace Qingjian.Platform.OfficialSeals;
+namespace Qingjian.Platform.Documents.OfficialSeals;
 
 /// <summary>Whom a paper concerns, so that requests can be told apart in a list.</summary>
 internal static class PaperParty

@@ -1,9 +1,9 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Documents.Papers.Issuing;
+using Qingjian.Platform.Messaging.Inbox;
 
-namespace Qingjian.Platform.PaperFonts;
+namespace Qingjian.Platform.Documents.PaperFonts;
 
 /// <summary>Tells the system administrator that this machine has no Chinese font, until it has one.</summary>
 internal sealed class FontInbox(PaperFaces faces, CallerContext caller, TimeProvider clock) : IInboxSource

@@ -1,8 +1,8 @@
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Schedule;
+using Qingjian.Platform.Documents.Papers.Issuing;
+using Qingjian.Platform.Operations.Cluster;
+using Qingjian.Platform.Operations.Schedule;
 
-namespace Qingjian.Platform.PaperFonts;
+namespace Qingjian.Platform.Documents.PaperFonts;
 
 /// <summary>Looks from the start on whether this machine can print Chinese, so that nobody has to find out with a paper in hand.</summary>
 [Job("检查中文字体", InEach = NodeRoles.Web | NodeRoles.Worker, StoresNothing = true)]

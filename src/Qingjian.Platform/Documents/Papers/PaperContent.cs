@@ -1,7 +1,8 @@
 using System.Text.Json.Serialization;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Papers.Writing;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers;
 
 /// <summary>What a paper says, line by line: frozen as JSON when the paper is issued, and the only source of its printed forms.</summary>
 /// <param name="Code">Kind of paper, a code of <c>law/documents</c>.</param>

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers;
 
 /// <summary>How papers write dates, instants and amounts.</summary>
 public static class PaperWords

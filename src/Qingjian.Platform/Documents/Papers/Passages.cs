@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers;
 
 /// <summary>What the running text of a paper is put together from.</summary>
 public static class Passages

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Signing;
+namespace Qingjian.Platform.Documents.Signing;
 
 /// <summary>A private key with its certificate, wherever the key lies.</summary>
 public interface ISigningKey

@@ -7,7 +7,7 @@ using Org.BouncyCastle.Asn1.X9;
 using Org.BouncyCastle.Math;
 using Org.BouncyCastle.Security;
 
-namespace Qingjian.Platform.Signing;
+namespace Qingjian.Platform.Documents.Signing;
 
 /// <summary>How a key signs.</summary>
 public enum KeyAlgorithm

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Signing;
+namespace Qingjian.Platform.Documents.Signing;
 
 /// <summary>The readers of ASN.1, PEM and zip report malformed input with many unrelated types of exception.</summary>
 internal static class Malformed

@@ -1,8 +1,9 @@
 using Microsoft.Extensions.Configuration;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Signing.Keys;
 
-namespace Qingjian.Platform.Signing;
+namespace Qingjian.Platform.Documents.Signing;
 
 /// <summary>Signing keys and their certificates.</summary>
 internal static class SigningModule

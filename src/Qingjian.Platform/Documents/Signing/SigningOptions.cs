@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Signing;
+namespace Qingjian.Platform.Documents.Signing;
 
 /// <summary>The section <c>Signing</c> of the server's configuration. No page changes it, because a module is native code that the server runs.</summary>
 internal sealed class SigningOptions

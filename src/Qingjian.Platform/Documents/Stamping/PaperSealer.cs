@@ -1,7 +1,8 @@
-using Qingjian.Platform.Ofd;
-using Qingjian.Platform.Signing;
+using Qingjian.Platform.Documents.Ofd;
+using Qingjian.Platform.Documents.Signing;
+using Qingjian.Platform.Documents.Signing.Formats;
 
-namespace Qingjian.Platform.Stamping;
+namespace Qingjian.Platform.Documents.Stamping;
 
 /// <summary>What the sealed files say about one use of a seal.</summary>
 /// <param name="Agency">The agency's name as the paper prints it; the seal is put over it.</param>

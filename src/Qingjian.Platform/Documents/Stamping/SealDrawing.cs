@@ -1,8 +1,8 @@
 using ImageMagick;
 using ImageMagick.Drawing;
-using Qingjian.Platform.Papers;
+using Qingjian.Platform.Documents.Papers.Issuing;
 
-namespace Qingjian.Platform.Stamping;
+namespace Qingjian.Platform.Documents.Stamping;
 
 /// <summary>Draws a round seal: the agency's name along the rim from left to right, a star in the middle, and a line such as 行政执法专用章 below it.</summary>
 internal sealed class SealDrawing(PaperFaces faces)

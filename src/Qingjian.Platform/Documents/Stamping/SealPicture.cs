@@ -1,8 +1,8 @@
 using ImageMagick;
+using Qingjian.Platform.Documents.Signing.Formats;
 using Qingjian.Platform.Files;
-using Qingjian.Platform.Signing;
 
-namespace Qingjian.Platform.Stamping;
+namespace Qingjian.Platform.Documents.Stamping;
 
 /// <summary>The imprint of a seal: ink on a transparent ground.</summary>
 /// <param name="Millimetres">Its width on the page; the height follows from the picture.</param>

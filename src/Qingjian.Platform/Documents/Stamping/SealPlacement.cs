@@ -1,7 +1,7 @@
+using Qingjian.Platform.Documents.Ofd;
 using Qingjian.Platform.Files;
-using Qingjian.Platform.Ofd;
 
-namespace Qingjian.Platform.Stamping;
+namespace Qingjian.Platform.Documents.Stamping;
 
 /// <summary>Where a seal stands, in millimetres from the upper left corner of its page.</summary>
 /// <param name="Page">From 1.</param>

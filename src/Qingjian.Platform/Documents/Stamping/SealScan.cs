@@ -1,8 +1,8 @@
 using ImageMagick;
+using Qingjian.Platform.Documents.Ofd;
 using Qingjian.Platform.Files;
-using Qingjian.Platform.Ofd;
 
-namespace Qingjian.Platform.Stamping;
+namespace Qingjian.Platform.Documents.Stamping;
 
 /// <summary>Takes the red imprint of a seal out of a scan, a photo or a PNG. Paper, shadows, black print and the table around the sheet fall away.</summary>
 public static class SealScan

@@ -1,8 +1,8 @@
 using System.Collections;
 using System.Reflection;
-using Qingjian.Platform.Edge;
+using Qingjian.Platform.Core.Http;
 
-namespace Qingjian.Platform.Submissions;
+namespace Qingjian.Platform.Documents.Submissions;
 
 /// <summary>One field of a request as people read it.</summary>
 /// <param name="Label">What it is called.</param>
@@ -16,7 +16,7 @@ internal sealed record FilledIn(string Label, string Value, IReadOnlyList<string
             .. from parameter in request.GetType().GetConstructors().SelectMany(each => each.GetParameters())
             let label = parameter.GetCustomAttribute<SignerLabelAttribute>()?.Label
                 ?? parameter.GetCustomAttribute<FormFieldAttribute>()?.For(parameter.Name!).Label
-                ?? (parameter.Name == nameof(Lives.IHasReason.Reason) ? "理由" : null)
+                ?? (parameter.Name == nameof(Core.Workflows.IHasReason.Reason) ? "理由" : null)
             let value = request.GetType().GetProperty(parameter.Name!)?.GetValue(request)
             where label is not null
             let files = parameter.Name is "FileIds" or "Files" ? (value as IEnumerable<string> ?? []).ToList() : []

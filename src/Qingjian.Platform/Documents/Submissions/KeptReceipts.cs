@@ -1,7 +1,7 @@
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Files.EvidenceLog.Checks;
 
-namespace Qingjian.Platform.Submissions;
+namespace Qingjian.Platform.Documents.Submissions;
 
 /// <summary>Each receipt has the text that was entered.</summary>
 internal sealed class KeptReceipts(PlatformDb db) : IKeptEvidence

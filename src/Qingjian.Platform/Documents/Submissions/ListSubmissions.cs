@@ -1,7 +1,7 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Lists;
 
-namespace Qingjian.Platform.Submissions;
+namespace Qingjian.Platform.Documents.Submissions;
 
 internal static class ListSubmissions
 {

@@ -1,10 +1,12 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Lists;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Papers;
+using Qingjian.Platform.Documents.Papers.Issuing;
+using Qingjian.Platform.Documents.Papers.Writing;
 
-namespace Qingjian.Platform.Submissions;
+namespace Qingjian.Platform.Documents.Submissions;
 
 /// <summary>Receipts: for the enterprise its own, for officers those of their area.</summary>
 internal static class ReadReceipts

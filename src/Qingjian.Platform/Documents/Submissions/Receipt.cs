@@ -1,6 +1,6 @@
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Submissions;
+namespace Qingjian.Platform.Documents.Submissions;
 
 /// <summary>回执: proof that an enterprise stated something, when, and with which content. Written in the commit of the statement itself and never changed; its
 /// text stands in the evidence log, so anybody who holds it can have it checked.</summary>

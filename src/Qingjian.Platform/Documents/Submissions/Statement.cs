@@ -1,10 +1,11 @@
 using Qingjian.Evidence.Entries;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Documents.Papers;
+using Qingjian.Platform.Documents.Papers.Issuing;
 
-namespace Qingjian.Platform.Submissions;
+namespace Qingjian.Platform.Documents.Submissions;
 
 /// <summary>What an enterprise states by one request.</summary>
 /// <param name="bodySha256">Digest of the request's body.</param>

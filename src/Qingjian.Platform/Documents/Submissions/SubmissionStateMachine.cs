@@ -1,8 +1,8 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using static Qingjian.Platform.Submissions.SubmissionState;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Workflows;
+using static Qingjian.Platform.Documents.Submissions.SubmissionState;
 
-namespace Qingjian.Platform.Submissions;
+namespace Qingjian.Platform.Documents.Submissions;
 
 internal static class SubmissionStateMachine
 {

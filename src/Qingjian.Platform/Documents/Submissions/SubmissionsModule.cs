@@ -1,11 +1,11 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Documents.Papers.Issuing;
+using Qingjian.Platform.Files.EvidenceLog.Checks;
 
-namespace Qingjian.Platform.Submissions;
+namespace Qingjian.Platform.Documents.Submissions;
 
 /// <summary>What is filled in for enterprises and signed by them.</summary>
 internal static class SubmissionsModule

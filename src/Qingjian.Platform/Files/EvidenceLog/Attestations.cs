@@ -2,9 +2,9 @@ using Qingjian.Evidence.Entries;
 using Qingjian.Evidence.Notes;
 using Qingjian.Evidence.Tree;
 using Qingjian.Evidence.Verification;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog;
 
 /// <summary>Shows another house that an act of this one entered a content into the log.</summary>
 /// <param name="Checkpoint">The signed checkpoint, as it is published.</param>

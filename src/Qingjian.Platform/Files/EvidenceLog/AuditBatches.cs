@@ -1,9 +1,9 @@
 using Qingjian.Evidence.Entries;
-using Qingjian.Platform.Audit;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Audit;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Schedule;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog;
 
 /// <summary>Copies the audit trail into the evidence log: every minute, up to 1,000 records as one entry that holds the Merkle root of
 /// their hashes. Not an act of anybody, so it leaves no record of its own.</summary>

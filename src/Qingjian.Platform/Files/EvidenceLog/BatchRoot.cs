@@ -1,6 +1,6 @@
 using Qingjian.Evidence.Tree;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog;
 
 /// <summary>Root of a Merkle tree (RFC 6962) over the digests of a batch: one evidence entry stands for all of them, and each can be shown to belong to
 /// it.</summary>

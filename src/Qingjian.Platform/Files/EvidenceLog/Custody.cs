@@ -1,9 +1,9 @@
 using Qingjian.Evidence.Bundles;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Masking;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Masking;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog;
 
 /// <summary>Puts entries into words: who, and what he did. A record that names its person and title is believed first, because its digest stands in the
 /// log; the others are named by the audit trail.</summary>

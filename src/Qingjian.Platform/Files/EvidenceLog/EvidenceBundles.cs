@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog;
 
 /// <summary>An object whose entries belong into a bundle.</summary>
 /// <param name="Type">Object type as in its acts, e.g. <c>case</c>.</param>

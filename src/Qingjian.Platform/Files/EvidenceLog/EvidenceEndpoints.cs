@@ -1,11 +1,11 @@
 using System.Linq.Expressions;
 using Qingjian.Evidence.Entries;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Files.EvidenceLog.Checks;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog;
 
 /// <summary>The office's desk for evidence: what stands in the log of the objects one may see, and bundles of them.</summary>
 internal static class EvidenceEndpoints

@@ -1,7 +1,9 @@
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Files.EvidenceLog.Checks;
+using Qingjian.Platform.Files.EvidenceLog.Shared;
+using Qingjian.Platform.Operations.Schedule;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog;
 
 internal static class EvidenceLogModule
 {

@@ -1,9 +1,9 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Sheets;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Files.Sheets;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog;
 
 /// <summary>The entries of the evidence log as a table: the rows and columns that are on the screen, with whole digests.</summary>
 internal static class ExportEvidence

@@ -1,8 +1,8 @@
 using Qingjian.Evidence.Entries;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog;
 
 /// <summary>Where a published text stands in the log, asked by its digest. Only what was published can be found: of other records
 /// even the existence is nobody's business.</summary>

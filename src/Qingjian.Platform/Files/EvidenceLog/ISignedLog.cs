@@ -2,7 +2,7 @@ using Qingjian.Evidence.Log;
 using Qingjian.Evidence.Notes;
 using Qingjian.Evidence.Tree;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog;
 
 /// <summary>The log as it is read, wherever it lies. Its members are those of <see cref="TransparencyLog"/>; proofs are given for sizes that were signed.</summary>
 internal interface ISignedLog

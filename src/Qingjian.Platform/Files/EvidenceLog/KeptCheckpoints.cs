@@ -1,8 +1,8 @@
 using Qingjian.Evidence.Notes;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog;
 
 /// <summary>A checkpoint as it was published.</summary>
 internal sealed class KeptCheckpoint

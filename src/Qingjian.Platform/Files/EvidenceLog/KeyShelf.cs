@@ -1,6 +1,6 @@
-using Qingjian.Platform.Cluster;
+using Qingjian.Platform.Operations.Cluster;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog;
 
 /// <summary>Where the <see cref="LogKeys"/> lie: short texts by name.</summary>
 internal interface IKeyShelf

@@ -2,9 +2,10 @@ using Npgsql;
 using Qingjian.Evidence.Log;
 using Qingjian.Evidence.Notes;
 using Qingjian.Evidence.Verification;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Files.EvidenceLog.Shared;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog;
 
 /// <summary>Where the log of this house stands.</summary>
 internal enum LogState

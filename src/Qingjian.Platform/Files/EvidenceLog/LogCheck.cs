@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog;
 
 /// <summary>Whether the evidence log takes entries. A broken one stops nobody's work: its entries wait in the database until a person has looked.</summary>
 internal sealed class LogCheck(LocalEvidenceLog evidenceLog) : IHealthCheck

@@ -1,7 +1,7 @@
 using Qingjian.Evidence.Notes;
-using Qingjian.Platform.Edge;
+using Qingjian.Platform.Core.Http;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog;
 
 /// <summary>The public face of the log: anybody may hold us to what we signed. Entries hold ids and digests, no personal data. Only what
 /// a checkpoint covers is shown.</summary>

@@ -1,8 +1,8 @@
 using Qingjian.Evidence.Entries;
 using Qingjian.Evidence.Tree;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog;
 
 /// <summary>What a waiting row looks like in the log. A function of the row alone: the same row always gives the same bytes.</summary>
 internal static class LogEntries

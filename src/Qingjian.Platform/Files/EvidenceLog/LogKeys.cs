@@ -1,8 +1,9 @@
 using Qingjian.Evidence.Log;
 using Qingjian.Evidence.Notes;
 using Qingjian.Evidence.Tree;
+using Qingjian.Platform.Files.EvidenceLog.Suites;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog;
 
 /// <summary>The keys that sign the log: numbered, and made on first start. After a change of key the old one signs beside the new one for a day. Each
 /// signs twice: with ECDSA, which any browser checks, and with Ed25519, which witnesses of the C2SP standard ask for. The tree in

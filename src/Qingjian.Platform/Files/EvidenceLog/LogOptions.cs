@@ -1,7 +1,7 @@
 using System.ComponentModel.DataAnnotations;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog;
 
 /// <summary>The evidence log (configuration section <c>Evidence</c>).</summary>
 public sealed class LogOptions

@@ -1,8 +1,8 @@
 using Qingjian.Evidence.Entries;
 using Qingjian.Evidence.Log;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog;
 
 /// <summary>Moves waiting rows into the log, in their order. First the log has them durably, then the rows are marked: a crash between
 /// the two is made good by <see cref="Reconcile"/>, which knows an entry again by its id.</summary>

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog;
 
 /// <summary>Kinds of things in words, where things of all kinds stand together: what has a life brings its own word, the others are named here.</summary>
 public sealed class ObjectWords(IEnumerable<KindWord> living)

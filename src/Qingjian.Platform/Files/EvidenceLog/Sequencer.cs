@@ -1,10 +1,11 @@
 using Microsoft.Extensions.Hosting;
 using Qingjian.Evidence.Log;
 using Qingjian.Evidence.Notes;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Files.EvidenceLog.Shared;
+using Qingjian.Platform.Messaging.Live;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog;
 
 /// <summary>The one writer of the evidence log: moves waiting entries in, and signs a checkpoint every minute when the log grew, at once
 /// for a decision. A second program on the same folder stands by until the first is gone.

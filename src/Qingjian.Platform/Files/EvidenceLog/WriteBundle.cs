@@ -2,10 +2,9 @@ using Qingjian.Evidence.Bundles;
 using Qingjian.Evidence.Entries;
 using Qingjian.Evidence.Notes;
 using Qingjian.Evidence.Verification;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog;
 
 /// <summary>Hands a bundle out: describes what belongs to it, enters the handing-out with the digests of description and index, and writes the zip.</summary>
 internal sealed class WriteBundle(PlatformDb db, FileStore files, LocalEvidenceLog evidenceLog, Sequencer sequencer, Custody custody, ObjectWords words) : IEvidenceBundles

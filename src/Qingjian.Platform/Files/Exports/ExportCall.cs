@@ -1,8 +1,8 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Sheets;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Files.Sheets;
 
-namespace Qingjian.Platform.Exports;
+namespace Qingjian.Platform.Files.Exports;
 
 /// <summary>The request for an export, repeated within the program so that it can outlive the connection. Its answer goes to a temporary file.</summary>
 internal sealed class ExportCall : IAsyncDisposable

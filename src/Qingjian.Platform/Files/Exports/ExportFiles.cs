@@ -1,7 +1,6 @@
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Secrets;
 
-namespace Qingjian.Platform.Exports;
+namespace Qingjian.Platform.Files.Exports;
 
 /// <summary>The files of finished exports. They lie among the parts of uploads, which every process reaches and no backup holds. They are encrypted,
 /// because they may show what encrypted columns hold.</summary>

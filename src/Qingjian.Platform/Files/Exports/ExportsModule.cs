@@ -1,11 +1,11 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Sheets;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Files.Sheets;
+using Qingjian.Platform.Operations.Cluster;
+using Qingjian.Platform.Operations.Schedule;
 
-namespace Qingjian.Platform.Exports;
+namespace Qingjian.Platform.Files.Exports;
 
 /// <summary>我的导出: the caller's exports that went on in the background.</summary>
 internal static class ExportsModule

@@ -1,7 +1,7 @@
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Schedule;
 
-namespace Qingjian.Platform.Exports;
+namespace Qingjian.Platform.Files.Exports;
 
 /// <summary>Deletes the exports whose time is over, with their files.</summary>
 [Job("清除过期的导出文件")]

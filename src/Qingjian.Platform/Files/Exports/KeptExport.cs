@@ -1,6 +1,6 @@
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 
-namespace Qingjian.Platform.Exports;
+namespace Qingjian.Platform.Files.Exports;
 
 /// <summary>An export that went on in the background. It has ended when it has a size or a failure.</summary>
 internal sealed class KeptExport

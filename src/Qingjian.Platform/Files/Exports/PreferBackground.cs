@@ -1,8 +1,8 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Exports;
+namespace Qingjian.Platform.Files.Exports;
 
 /// <summary>Any <c>GET …/export</c> with <c>Prefer: respond-async</c> (RFC 7240) is answered as usual if it ends within a few seconds. Otherwise it is
 /// answered with 202 and goes on in the background.</summary>

@@ -1,10 +1,10 @@
 using System.Collections.Concurrent;
 using Microsoft.Extensions.Hosting;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Cluster;
 
-namespace Qingjian.Platform.Exports;
+namespace Qingjian.Platform.Files.Exports;
 
 /// <summary>The exports on which this process works in the background. Leases count them over all processes, and end with a process that is killed.</summary>
 internal sealed class RunningExports(

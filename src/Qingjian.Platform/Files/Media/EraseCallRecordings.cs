@@ -1,8 +1,8 @@
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Cluster;
+using Qingjian.Platform.Operations.Schedule;
 
-namespace Qingjian.Platform.Media;
+namespace Qingjian.Platform.Files.Media;
 
 /// <summary>Officers are told that what nobody marked is deleted after a day. That has to hold also where the media server no longer runs.
 /// Recordings go sooner when they are too large or the disk runs low.</summary>

@@ -1,6 +1,6 @@
 using System.Net;
 
-namespace Qingjian.Platform.Media;
+namespace Qingjian.Platform.Files.Media;
 
 /// <summary>The configuration of MediaMTX 1.17 to 1.20. Its only user is Qingjian, it listens to no protocol but WebRTC, and it asks no STUN server.</summary>
 internal static class MediaConfiguration

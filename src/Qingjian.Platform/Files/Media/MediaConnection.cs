@@ -1,6 +1,6 @@
 using System.Net;
 
-namespace Qingjian.Platform.Media;
+namespace Qingjian.Platform.Files.Media;
 
 /// <summary>The media server is switched off, does not answer or refuses. The message tells a user so in Chinese.</summary>
 public sealed class MediaServerException(string sentence, Exception? reason = null) : Exception(sentence, reason);

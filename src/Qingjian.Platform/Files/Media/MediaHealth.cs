@@ -1,7 +1,7 @@
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Running;
+using Qingjian.Platform.Operations.Cluster;
+using Qingjian.Platform.Operations.Health;
 
-namespace Qingjian.Platform.Media;
+namespace Qingjian.Platform.Files.Media;
 
 /// <summary>Whether this process reaches the media server. An installation that does without it has no such part.</summary>
 internal sealed class MediaHealth(IOptions<MediaOptions> options, MediaServer server, MediaConnection connection, MediaProcess process, Node node)

@@ -1,12 +1,12 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Audit;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Running;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Settings;
-using Qingjian.Platform.SettingsPage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Audit;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Settings;
+using Qingjian.Platform.Operations.Health;
+using Qingjian.Platform.Operations.Schedule;
+using Qingjian.Platform.Operations.SettingsPage;
 
-namespace Qingjian.Platform.Media;
+namespace Qingjian.Platform.Files.Media;
 
 /// <summary>Live video through MediaMTX, which is optional.</summary>
 internal static class MediaModule

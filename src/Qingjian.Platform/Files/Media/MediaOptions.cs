@@ -1,6 +1,6 @@
 using System.Net;
 
-namespace Qingjian.Platform.Media;
+namespace Qingjian.Platform.Files.Media;
 
 /// <summary>Settings of the optional media server, MediaMTX (configuration section <c>Media</c>).</summary>
 public sealed record MediaOptions

@@ -4,10 +4,10 @@ using System.Net;
 using System.Net.NetworkInformation;
 using System.Runtime.InteropServices;
 using Microsoft.Extensions.Hosting;
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Cluster;
 
-namespace Qingjian.Platform.Media;
+namespace Qingjian.Platform.Files.Media;
 
 /// <summary>Runs MediaMTX as a child process, and starts it again when it ends or its settings change. In a cluster one process of the machine that the
 /// settings name does so, and another takes over when that one ends.</summary>

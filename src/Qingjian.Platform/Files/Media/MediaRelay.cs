@@ -1,11 +1,11 @@
 using System.Net;
 using System.Net.Http.Headers;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Audit;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Audit;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Media;
+namespace Qingjian.Platform.Files.Media;
 
 /// <summary>Opens a WebRTC session, or renews one.</summary>
 /// <param name="Sdp">The browser's offer, to open a session.</param>

@@ -1,6 +1,6 @@
 using System.Net;
 
-namespace Qingjian.Platform.Media;
+namespace Qingjian.Platform.Files.Media;
 
 /// <summary>A stream that the media server fetches.</summary>
 /// <param name="Source">Its address with the credentials. The caller has checked that this address may be called.</param>

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
-using Qingjian.Platform.Cluster;
+using Qingjian.Platform.Operations.Cluster;
 
-namespace Qingjian.Platform.Media;
+namespace Qingjian.Platform.Files.Media;
 
 /// <summary>Ends picture and sound when the right to them ends. A page renews its session every ten seconds at the endpoint that opened it, where
 /// sign-in, permission and area are checked again. The process that runs the media server disconnects the sessions that are not renewed.</summary>

@@ -1,10 +1,10 @@
 using System.Net;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Settings;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Settings;
+using Qingjian.Platform.Operations.Cluster;
 
-namespace Qingjian.Platform.Media;
+namespace Qingjian.Platform.Files.Media;
 
 /// <summary>The form 视频服务 of 系统设置.</summary>
 internal static class MediaSettings

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Media;
+namespace Qingjian.Platform.Files.Media;
 
 /// <summary>The files that the media server records, one for each path and minute.</summary>
 public static class RecordingFiles

@@ -1,6 +1,6 @@
 using NetTopologySuite.Geometries;
 
-namespace Qingjian.Platform.Shapes;
+namespace Qingjian.Platform.Files.Shapes;
 
 /// <summary>The geometry objects of the ArcGIS REST interface, which its programs also save as files.</summary>
 internal static class ArcGisShapes

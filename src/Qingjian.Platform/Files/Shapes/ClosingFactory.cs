@@ -1,6 +1,6 @@
 using NetTopologySuite.Geometries;
 
-namespace Qingjian.Platform.Shapes;
+namespace Qingjian.Platform.Files.Shapes;
 
 /// <summary>Closes rings whose last corner does not repeat the first, as web maps export them. The library alone refuses those.</summary>
 internal sealed class ClosingFactory : GeometryFactory

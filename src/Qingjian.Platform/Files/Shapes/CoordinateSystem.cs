@@ -1,7 +1,7 @@
 using NetTopologySuite.Geometries;
 using Coordinates = Qingjian.Vocabulary.Coordinates;
 
-namespace Qingjian.Platform.Shapes;
+namespace Qingjian.Platform.Files.Shapes;
 
 /// <summary>What a map file says of its coordinates, and how they become degrees. CGCS2000 and WGS-84 count as the same. Other datums are refused: their
 /// conversion needs local parameters that are not public.</summary>

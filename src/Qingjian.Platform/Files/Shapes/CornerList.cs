@@ -1,7 +1,7 @@
 using NetTopologySuite.Geometries;
 using Coordinates = Qingjian.Vocabulary.Coordinates;
 
-namespace Qingjian.Platform.Shapes;
+namespace Qingjian.Platform.Files.Shapes;
 
 /// <summary>Corners as people list them: in decimal degrees, in minutes and seconds or in metres, with or without their numbers and heights. Semicolons and
 /// brackets part rings or lines, unless each of them holds one corner.</summary>

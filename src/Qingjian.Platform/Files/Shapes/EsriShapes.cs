@@ -3,7 +3,7 @@ using NetTopologySuite.IO.Esri.Dbf;
 using NetTopologySuite.IO.Esri.Shapefiles.Readers;
 using NetTopologySuite.IO.Esri.Shp;
 
-namespace Qingjian.Platform.Shapes;
+namespace Qingjian.Platform.Files.Shapes;
 
 /// <summary>One Shapefile: geometries in the .shp, attributes in the .dbf, the coordinate system in the .prj.</summary>
 internal static class EsriShapes

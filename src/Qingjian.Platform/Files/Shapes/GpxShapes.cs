@@ -1,7 +1,7 @@
 using System.Xml.Linq;
 using NetTopologySuite.Geometries;
 
-namespace Qingjian.Platform.Shapes;
+namespace Qingjian.Platform.Files.Shapes;
 
 /// <summary>The tracks, routes and waypoints of GPX 1.0 and 1.1, with their names.</summary>
 internal static class GpxShapes

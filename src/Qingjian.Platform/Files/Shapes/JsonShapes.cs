@@ -1,7 +1,7 @@
 using NetTopologySuite.Geometries;
 using NetTopologySuite.IO.Converters;
 
-namespace Qingjian.Platform.Shapes;
+namespace Qingjian.Platform.Files.Shapes;
 
 /// <summary>GeoJSON (RFC 7946, and the <c>crs</c> member of its 2008 form), TopoJSON 1.0, and the JSON of ArcGIS.</summary>
 internal static class JsonShapes

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Shapes;
+namespace Qingjian.Platform.Files.Shapes;
 
 /// <summary>Finds the false fixes of a track: points that no journey reaches from the others.</summary>
 public static class Jumps

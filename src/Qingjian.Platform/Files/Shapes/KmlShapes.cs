@@ -3,7 +3,7 @@ using System.Xml.Linq;
 using NetTopologySuite.Geometries;
 using NetTopologySuite.IO.KML;
 
-namespace Qingjian.Platform.Shapes;
+namespace Qingjian.Platform.Files.Shapes;
 
 /// <summary>The placemarks of KML 2.2, with their names and extended data. Links to other files are not followed.</summary>
 internal static partial class KmlShapes

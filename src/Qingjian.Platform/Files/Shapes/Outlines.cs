@@ -6,7 +6,7 @@ using NetTopologySuite.Operation.OverlayNG;
 using NetTopologySuite.Operation.Valid;
 using Coordinates = Qingjian.Vocabulary.Coordinates;
 
-namespace Qingjian.Platform.Shapes;
+namespace Qingjian.Platform.Files.Shapes;
 
 /// <summary>Makes one area or one line of whatever a file or a cell holds, in degrees. No stretch and no ground is added that was not drawn.</summary>
 public static class Outlines

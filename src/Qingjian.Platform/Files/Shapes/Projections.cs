@@ -2,7 +2,7 @@ using NetTopologySuite.Geometries;
 using NetTopologySuite.Geometries.Utilities;
 using Coordinates = Qingjian.Vocabulary.Coordinates;
 
-namespace Qingjian.Platform.Shapes;
+namespace Qingjian.Platform.Files.Shapes;
 
 /// <summary>From the metres of a map back to degrees on the ellipsoid of CGCS2000.</summary>
 public static class Projections

@@ -1,6 +1,6 @@
 using NetTopologySuite.Geometries;
 
-namespace Qingjian.Platform.Shapes;
+namespace Qingjian.Platform.Files.Shapes;
 
 /// <summary>One feature of a map file.</summary>
 /// <param name="Properties">Its attributes as text, in the order of the file.</param>

@@ -1,6 +1,6 @@
 using System.IO.Compression;
 
-namespace Qingjian.Platform.Shapes;
+namespace Qingjian.Platform.Files.Shapes;
 
 /// <summary>Reads map files, whatever their names say: GeoJSON, TopoJSON, the JSON of ArcGIS, KML, GPX, and zip archives of Shapefiles or of any of these
 /// (KMZ is one). Projected coordinates are converted to degrees.</summary>

@@ -2,7 +2,7 @@ using NetTopologySuite.Geometries;
 using NetTopologySuite.IO;
 using Coordinates = Qingjian.Vocabulary.Coordinates;
 
-namespace Qingjian.Platform.Shapes;
+namespace Qingjian.Platform.Files.Shapes;
 
 /// <summary>An area or a line as it stands in a cell: well-known text, GeoJSON, or a list of corners in degrees or in the metres of Gauss-Krüger. Words
 /// before it may name its coordinate system.</summary>

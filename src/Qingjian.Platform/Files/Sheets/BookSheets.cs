@@ -4,7 +4,7 @@ using System.Xml.Linq;
 using ExcelDataReader;
 using ExcelDataReader.Exceptions;
 
-namespace Qingjian.Platform.Sheets;
+namespace Qingjian.Platform.Files.Sheets;
 
 /// <summary>Reads workbooks of every age: xlsx, xlsb and the xls that older systems still send.</summary>
 internal static class BookSheets

@@ -1,6 +1,6 @@
 using CsvHelper;
 
-namespace Qingjian.Platform.Sheets;
+namespace Qingjian.Platform.Files.Sheets;
 
 /// <summary>Reads the rows of a CSV text. CsvHelper finds the separator: a comma, tab, semicolon or vertical bar.</summary>
 internal static class CsvRows

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Sheets;
+namespace Qingjian.Platform.Files.Sheets;
 
 /// <summary>How far the export of the present request has come. Another thread may read it meanwhile.</summary>
 public sealed class ExportProgress

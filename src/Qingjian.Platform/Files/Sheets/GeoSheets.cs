@@ -1,9 +1,9 @@
 using System.IO.Compression;
 using NetTopologySuite.Geometries;
 using NetTopologySuite.Geometries.Utilities;
-using Qingjian.Platform.Shapes;
+using Qingjian.Platform.Files.Shapes;
 
-namespace Qingjian.Platform.Sheets;
+namespace Qingjian.Platform.Files.Sheets;
 
 /// <summary>Shows a map file as a table: a row for each feature, a column for each of its properties, and its place. Areas and lines stand there as
 /// well-known text, which keeps their parts and holes.</summary>

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Sheets;
+namespace Qingjian.Platform.Files.Sheets;
 
 /// <summary>One table of a web page while its tags go by. Whatever is left open ends where the next thing of its kind begins, as in a browser.</summary>
 internal sealed class HtmlTable(SheetBudget budget)

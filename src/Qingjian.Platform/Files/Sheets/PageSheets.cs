@@ -6,7 +6,7 @@ using AngleSharp.Html.Parser;
 using AngleSharp.Html.Parser.Tokens;
 using AngleSharp.Text;
 
-namespace Qingjian.Platform.Sheets;
+namespace Qingjian.Platform.Files.Sheets;
 
 /// <summary>Reads tables of web pages and of XML workbooks, which monitoring systems export under the name of an xls.</summary>
 internal static class PageSheets

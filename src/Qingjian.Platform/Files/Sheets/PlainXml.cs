@@ -1,6 +1,6 @@
 using System.Xml;
 
-namespace Qingjian.Platform.Sheets;
+namespace Qingjian.Platform.Files.Sheets;
 
 /// <summary>XML that somebody uploaded: no DTD, and no deeper than an office program writes. The libraries walk a tree by recursion, and a stack that
 /// runs over ends the program.</summary>

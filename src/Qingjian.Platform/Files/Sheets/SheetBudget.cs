@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Sheets;
+namespace Qingjian.Platform.Files.Sheets;
 
 /// <summary>What one file may grow to while it is read, all its sheets together. A few bytes can name the same long text for every cell, or a far column for
 /// every row.</summary>

@@ -1,7 +1,7 @@
 using CsvHelper;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Sheets;
+namespace Qingjian.Platform.Files.Sheets;
 
 /// <summary>Hands a list to a person as xlsx or csv: title row, scope, maker and date, then headings and rows.</summary>
 public static class SheetExport

@@ -1,6 +1,6 @@
 using System.IO.Compression;
 
-namespace Qingjian.Platform.Sheets;
+namespace Qingjian.Platform.Files.Sheets;
 
 /// <summary>One table among those that were sent together.</summary>
 /// <param name="Name">With its folders, which may name a firm or a day.</param>

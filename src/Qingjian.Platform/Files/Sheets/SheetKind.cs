@@ -1,6 +1,6 @@
 using System.IO.Compression;
 
-namespace Qingjian.Platform.Sheets;
+namespace Qingjian.Platform.Files.Sheets;
 
 /// <summary>Tells what an uploaded file is by its first bytes, whatever its name says.</summary>
 internal static class SheetKind

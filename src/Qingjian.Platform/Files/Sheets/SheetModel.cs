@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Sheets;
+namespace Qingjian.Platform.Files.Sheets;
 
 /// <summary>One column of an exported list.</summary>
 /// <param name="Title">Heading, with the unit where the values have one, e.g. 限值（mg/m³）.</param>

@@ -1,6 +1,6 @@
-using Qingjian.Platform.Shapes;
+using Qingjian.Platform.Files.Shapes;
 
-namespace Qingjian.Platform.Sheets;
+namespace Qingjian.Platform.Files.Sheets;
 
 /// <summary>Reads tables as people save them: workbooks old and new, csv with any usual separator and encoding, tables of web pages, map files.
 /// What a cell shows is what is read.</summary>

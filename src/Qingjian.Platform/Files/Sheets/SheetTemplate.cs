@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Sheets;
+namespace Qingjian.Platform.Files.Sheets;
 
 /// <summary>One column of a table that people fill in.</summary>
 /// <param name="Title">Heading; the reader finds the column by it.</param>

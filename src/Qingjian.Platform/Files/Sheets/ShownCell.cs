@@ -1,6 +1,6 @@
 using ExcelDataReader;
 
-namespace Qingjian.Platform.Sheets;
+namespace Qingjian.Platform.Files.Sheets;
 
 /// <summary>The texts of one sheet's cells as their reader sees them on the screen.</summary>
 /// <param name="from1904">The workbook counts its days from 1904.</param>

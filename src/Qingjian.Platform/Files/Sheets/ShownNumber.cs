@@ -1,6 +1,6 @@
 using ExcelNumberFormat;
 
-namespace Qingjian.Platform.Sheets;
+namespace Qingjian.Platform.Files.Sheets;
 
 /// <summary>Numbers as one format of a workbook shows them: with its words and in its scale (2.68万元), but with all digits that were typed, and without what
 /// is only print, such as thousands commas, currency signs and fractions.</summary>

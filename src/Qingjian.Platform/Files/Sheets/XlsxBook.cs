@@ -3,7 +3,7 @@ using System.Xml;
 using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Spreadsheet;
 
-namespace Qingjian.Platform.Sheets;
+namespace Qingjian.Platform.Files.Sheets;
 
 /// <summary>Writes an xlsx file row by row: memory does not grow with the rows. Text is typed as text, numbers as numbers; never a formula.</summary>
 public sealed class XlsxBook : IDisposable

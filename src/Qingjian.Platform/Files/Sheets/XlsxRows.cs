@@ -1,6 +1,6 @@
 using System.Xml;
 
-namespace Qingjian.Platform.Sheets;
+namespace Qingjian.Platform.Files.Sheets;
 
 /// <summary>Writes the rows of a worksheet as XML text. The Open XML SDK makes several objects for each cell, and an export has millions of cells.</summary>
 /// <param name="xml">Stands within <c>x:sheetData</c>.</param>

@@ -1,6 +1,6 @@
 using DocumentFormat.OpenXml.Spreadsheet;
 
-namespace Qingjian.Platform.Sheets;
+namespace Qingjian.Platform.Files.Sheets;
 
 /// <summary>The few looks of our sheets.</summary>
 internal static class XlsxStyles

@@ -1,9 +1,9 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Settings;
-using Qingjian.Platform.SettingsPage;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Settings;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.SettingsPage;
 
-namespace Qingjian.Platform.Assistant;
+namespace Qingjian.Platform.Messaging.Assistant;
 
 /// <summary>智能助手: the connection to a language model, its settings and its log.</summary>
 internal static class AssistantModule

@@ -1,6 +1,6 @@
-using Qingjian.Platform.Edge;
+using Qingjian.Platform.Core.Http;
 
-namespace Qingjian.Platform.Assistant;
+namespace Qingjian.Platform.Messaging.Assistant;
 
 /// <summary>The section <c>Assistant</c> of the configuration.</summary>
 internal sealed record AssistantOptions

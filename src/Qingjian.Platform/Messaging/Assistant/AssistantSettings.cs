@@ -1,8 +1,8 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Settings;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Settings;
 
-namespace Qingjian.Platform.Assistant;
+namespace Qingjian.Platform.Messaging.Assistant;
 
 /// <summary>The form 智能助手 of 系统设置.</summary>
 internal static class AssistantSettings

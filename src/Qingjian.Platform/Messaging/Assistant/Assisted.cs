@@ -1,9 +1,9 @@
 using System.Reflection;
 using Microsoft.AspNetCore.Http.Json;
 using Microsoft.AspNetCore.Http.Metadata;
-using Qingjian.Platform.Edge;
+using Qingjian.Platform.Core.Http;
 
-namespace Qingjian.Platform.Assistant;
+namespace Qingjian.Platform.Messaging.Assistant;
 
 /// <summary>How far the model is. It carries no text, because that has not been checked yet.</summary>
 /// <param name="Stage"><c>waiting</c>, <c>thinking</c> or <c>writing</c>.</param>

@@ -3,7 +3,7 @@ using System.Net;
 using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
 
-namespace Qingjian.Platform.Assistant;
+namespace Qingjian.Platform.Messaging.Assistant;
 
 /// <summary>Evens out how compatible services differ from OpenAI's. The client library throws on an empty role or an unknown finish reason, passes over
 /// an error within a stream, and reads nothing from a service that does not stream.</summary>

@@ -1,8 +1,8 @@
 using System.Text.Encodings.Web;
-using Qingjian.Platform.Masking;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Masking;
 
-namespace Qingjian.Platform.Assistant;
+namespace Qingjian.Platform.Messaging.Assistant;
 
 /// <summary>The only way by which text reaches a language model. It refuses what may not leave, masks the rest, and logs it before it is sent.</summary>
 public sealed class LanguageModel

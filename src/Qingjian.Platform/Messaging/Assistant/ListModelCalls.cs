@@ -1,9 +1,9 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Lists;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Assistant;
+namespace Qingjian.Platform.Messaging.Assistant;
 
 /// <summary>智能助手调用记录. Administrators see that a call was made. Its text is for the person who made it and the heads of the area.</summary>
 internal static class ListModelCalls

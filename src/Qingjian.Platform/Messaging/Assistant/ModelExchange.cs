@@ -1,9 +1,9 @@
 using System.ClientModel;
 using System.ClientModel.Primitives;
 using Microsoft.Extensions.AI;
-using Qingjian.Platform.Edge;
+using Qingjian.Platform.Core.Http;
 
-namespace Qingjian.Platform.Assistant;
+namespace Qingjian.Platform.Messaging.Assistant;
 
 /// <summary>One request to the service and its answer. Only <see cref="LanguageModel"/> uses it.</summary>
 internal sealed class ModelExchange(AssistantOptions service, TimeProvider clock)

@@ -1,6 +1,6 @@
-using Qingjian.Platform.Masking;
+using Qingjian.Platform.Documents.Masking;
 
-namespace Qingjian.Platform.Assistant;
+namespace Qingjian.Platform.Messaging.Assistant;
 
 /// <summary>What a feature asks of the language model.</summary>
 /// <param name="Purpose">In Chinese, for the log.</param>

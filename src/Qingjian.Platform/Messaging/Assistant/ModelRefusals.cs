@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Assistant;
+namespace Qingjian.Platform.Messaging.Assistant;
 
 /// <summary>Why the assistant gives no answer, and what the user can do.</summary>
 public static partial class ModelRefusals

@@ -1,6 +1,6 @@
-using Qingjian.Platform.Lives;
+using Qingjian.Platform.Core.Workflows;
 
-namespace Qingjian.Platform.Inbox;
+namespace Qingjian.Platform.Messaging.Inbox;
 
 /// <summary>One line of the inbox.</summary>
 /// <param name="Kind">Chinese word for the kind of matter, e.g. 线索, 任务; also the filter.</param>

@@ -1,9 +1,9 @@
 using Microsoft.AspNetCore.Mvc;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Workflows;
 
-namespace Qingjian.Platform.Inbox;
+namespace Qingjian.Platform.Messaging.Inbox;
 
 /// <summary>The inbox of the post in force: turns and further sources together, what is due first on top.</summary>
 internal static class InboxEndpoints

@@ -1,7 +1,7 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Workflows;
 
-namespace Qingjian.Platform.Inbox;
+namespace Qingjian.Platform.Messaging.Inbox;
 
 /// <summary>Which open turns are asked for. Of each thing only the first fitting turn in a box counts.</summary>
 /// <param name="Addressed">Looks only at the box, the kind and type, the area and whose turn it is.</param>

@@ -1,8 +1,8 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
 
-namespace Qingjian.Platform.Inbox;
+namespace Qingjian.Platform.Messaging.Inbox;
 
 /// <summary>The caller's part of the <see cref="OpenInboxEntries"/>: the same rows that <see cref="StoredInbox"/> would find in the database.</summary>
 internal sealed class KeptInbox(PlatformDb db, OpenInboxEntries open)

@@ -1,6 +1,6 @@
-using Qingjian.Platform.Lives;
+using Qingjian.Platform.Core.Workflows;
 
-namespace Qingjian.Platform.Inbox;
+namespace Qingjian.Platform.Messaging.Inbox;
 
 /// <summary>待我签批: what waits for the caller's approval or signature. First comes what holds others up, then legal deadlines, then seals.</summary>
 internal static class ListSigning

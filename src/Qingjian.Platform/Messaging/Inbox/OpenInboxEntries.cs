@@ -1,9 +1,9 @@
 using System.Diagnostics;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
 
-namespace Qingjian.Platform.Inbox;
+namespace Qingjian.Platform.Messaging.Inbox;
 
 /// <summary>The open turns of the whole installation in memory, for requests that share answers. Every act writes this table, so an answer about all of it
 /// would never last. Here only the turns of the things that were written are read again.</summary>

@@ -1,10 +1,10 @@
 using System.Linq.Expressions;
 using Microsoft.EntityFrameworkCore.Query;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
 
-namespace Qingjian.Platform.Inbox;
+namespace Qingjian.Platform.Messaging.Inbox;
 
 /// <summary>The inbox of everything that has a life: one table says whose turn it is, so one question fills a box and one counts them all.</summary>
 internal sealed class StoredInbox(PlatformDb db, KeptInbox kept)

@@ -1,8 +1,8 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
 
-namespace Qingjian.Platform.Inbox;
+namespace Qingjian.Platform.Messaging.Inbox;
 
 /// <summary>Turns and further sources together. Rows, counts and kinds are all read here, so that they agree.</summary>
 internal sealed class WholeInbox(StoredInbox turns, IEnumerable<IInboxSource> sources, PlatformDb db)

@@ -1,7 +1,7 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Live;
+namespace Qingjian.Platform.Messaging.Live;
 
 /// <summary>Who hears of one change, and who is told which things it touched. In doubt somebody hears of it, and is not told which.</summary>
 /// <param name="topics">All that were raised with it.</param>

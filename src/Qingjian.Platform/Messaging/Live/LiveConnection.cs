@@ -1,9 +1,9 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json.Serialization;
 using System.Threading.Channels;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 
-namespace Qingjian.Platform.Live;
+namespace Qingjian.Platform.Messaging.Live;
 
 /// <summary>One event of the stream.</summary>
 /// <param name="Ids">The things that changed and those that they hang on; null when it may be any of the topic.</param>

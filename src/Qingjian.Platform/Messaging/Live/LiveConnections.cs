@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
 using Microsoft.Extensions.Hosting;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Live;
+namespace Qingjian.Platform.Messaging.Live;
 
 /// <summary>The open lines of this process. It hands each signal to those whom it concerns, and asks the database once for all of them.</summary>
 internal sealed class LiveConnections(LiveSignals signals, IServiceScopeFactory scopes, ILogger<LiveConnections> log) : BackgroundService

@@ -1,9 +1,9 @@
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.Hosting;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
 
-namespace Qingjian.Platform.Live;
+namespace Qingjian.Platform.Messaging.Live;
 
 /// <summary>The stream of server-sent events. The framework's own result would send each event by itself; here all that wait go in one write.</summary>
 internal static class LiveEndpoint

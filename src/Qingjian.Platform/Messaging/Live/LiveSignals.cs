@@ -1,7 +1,7 @@
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Cluster;
 
-namespace Qingjian.Platform.Live;
+namespace Qingjian.Platform.Messaging.Live;
 
 /// <summary>"Look again": tells the open pages of all processes that a topic changed.</summary>
 public sealed class LiveSignals

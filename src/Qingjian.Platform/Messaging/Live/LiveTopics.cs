@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Live;
+namespace Qingjian.Platform.Messaging.Live;
 
 /// <summary>The names of all live signals. The interface document carries them, and the pages can listen to no other.</summary>
 public static class LiveTopics

@@ -1,7 +1,7 @@
-using Qingjian.Platform.Storage;
-using static Qingjian.Platform.Messages.RefusalSort;
+using Qingjian.Platform.Core.Storage;
+using static Qingjian.Platform.Messaging.Messages.RefusalSort;
 
-namespace Qingjian.Platform.Messages;
+namespace Qingjian.Platform.Messaging.Messages;
 
 /// <summary>阿里云短信服务: SendSms of version 2017-05-25, signed by ACS3-HMAC-SHA256.</summary>
 internal static class AliyunSms

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Net.Security;
 using System.Security.Cryptography.X509Certificates;
 
-namespace Qingjian.Platform.Messages;
+namespace Qingjian.Platform.Messaging.Messages;
 
 /// <summary>The certificates that receivers last showed. Only good ones are accepted; what is wrong with the others is said in Chinese.</summary>
 internal sealed class Certificates(TimeProvider clock)

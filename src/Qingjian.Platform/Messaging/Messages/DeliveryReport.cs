@@ -1,6 +1,6 @@
 using System.Web;
 
-namespace Qingjian.Platform.Messages;
+namespace Qingjian.Platform.Messaging.Messages;
 
 /// <summary>What a gateway reports of one message.</summary>
 /// <param name="Names">All that stands in it; among it is what names the message.</param>

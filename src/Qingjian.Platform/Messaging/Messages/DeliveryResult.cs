@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Messages;
+namespace Qingjian.Platform.Messaging.Messages;
 
 /// <summary>What a receiver made of one message.</summary>
 /// <param name="Fault">Null when it was taken, else a Chinese sentence why not; never holds a secret.</param>

@@ -1,7 +1,7 @@
 using System.Net.Http.Headers;
 using System.Security;
 
-namespace Qingjian.Platform.Messages;
+namespace Qingjian.Platform.Messaging.Messages;
 
 /// <summary>The call that hands a text message to a gateway: each place is filled in as the media type of the body escapes it.</summary>
 internal static class GatewayCall

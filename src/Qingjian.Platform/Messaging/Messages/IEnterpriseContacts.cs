@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Messages;
+namespace Qingjian.Platform.Messaging.Messages;
 
 /// <summary>Who is told in person of everything that concerns an enterprise, without subscribing to it.</summary>
 public interface IEnterpriseContacts

@@ -3,7 +3,7 @@ using MailKit.Net.Smtp;
 using MailKit.Security;
 using MimeKit;
 
-namespace Qingjian.Platform.Messages;
+namespace Qingjian.Platform.Messaging.Messages;
 
 /// <summary>Hands a mail to the server of a channel: in plain text, with STARTTLS, or encrypted from the first byte where the port is one for that.</summary>
 internal sealed class MailServer(Certificates certificates, IOptions<MessageOptions> options)

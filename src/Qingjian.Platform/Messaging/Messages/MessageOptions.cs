@@ -1,7 +1,7 @@
 using System.ComponentModel.DataAnnotations;
-using Qingjian.Platform.Edge;
+using Qingjian.Platform.Core.Http;
 
-namespace Qingjian.Platform.Messages;
+namespace Qingjian.Platform.Messaging.Messages;
 
 /// <summary>Sending of outside messages (configuration section <c>Messages</c>).</summary>
 public sealed class MessageOptions

@@ -1,10 +1,10 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Lists;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Messaging.Live;
 
-namespace Qingjian.Platform.Messages;
+namespace Qingjian.Platform.Messaging.Messages;
 
 /// <summary>发送记录: every message with what came of it; a dead one can be sent again.</summary>
 internal static class MessageRecords

@@ -1,12 +1,12 @@
 using System.Net;
 using System.Net.Security;
 using System.Security.Authentication;
-using Qingjian.Platform.Clocks;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Clocks;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Secrets;
 
-namespace Qingjian.Platform.Messages;
+namespace Qingjian.Platform.Messaging.Messages;
 
 /// <summary>Hands one message to one receiver and says what came of it. Only a stop breaks it off with an exception.</summary>
 internal sealed partial class MessageSender : IDisposable

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Messages;
+namespace Qingjian.Platform.Messaging.Messages;
 
 /// <summary>Words of an outside message. Only kind, level, number and time can be said: there is no place for anything else.</summary>
 internal static partial class MessageText

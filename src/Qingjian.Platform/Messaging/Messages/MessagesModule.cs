@@ -1,10 +1,10 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Facts;
-using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Events;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Messaging.Inbox;
+using Qingjian.Platform.Operations.Schedule;
 
-namespace Qingjian.Platform.Messages;
+namespace Qingjian.Platform.Messaging.Messages;
 
 internal static class MessagesModule
 {

@@ -1,7 +1,7 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Facts;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Events;
 
-namespace Qingjian.Platform.Messages;
+namespace Qingjian.Platform.Messaging.Messages;
 
 /// <summary>Something that those who subscribed are to be told of outside the house. Tell it with the act that made it true
 /// (<c>act.Tell(new OutsideNotice(…))</c>): then neither is without the other. It carries no content of the matter: whoever is told signs in and

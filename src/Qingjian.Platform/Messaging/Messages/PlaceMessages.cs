@@ -1,10 +1,10 @@
 using Microsoft.Extensions.Configuration;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Facts;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Events;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Messaging.Live;
 
-namespace Qingjian.Platform.Messages;
+namespace Qingjian.Platform.Messaging.Messages;
 
 /// <summary>Puts a message into the outbox for each contact who wants a notice. Heard once, also after a crash: the receipt is in the same
 /// transaction.</summary>

@@ -1,7 +1,7 @@
 using MimeKit;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Messages;
+namespace Qingjian.Platform.Messaging.Messages;
 
 /// <summary>What became of a mail.</summary>
 public enum Posted

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Messages;
+namespace Qingjian.Platform.Messaging.Messages;
 
 /// <summary>静默时段: messages wait for its end, none is lost. The hours are Beijing time; a stretch over midnight is meant as it reads (22:00 to 07:00).</summary>
 internal static class QuietHours

@@ -1,11 +1,11 @@
 using Microsoft.AspNetCore.Mvc;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Messaging.Live;
+using Qingjian.Platform.Operations.Secrets;
 
-namespace Qingjian.Platform.Messages;
+namespace Qingjian.Platform.Messaging.Messages;
 
 /// <summary>Where a text gateway reports what became of the messages it took. The key in the address says that it is this gateway.</summary>
 internal static class Receipts

@@ -1,9 +1,9 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Messaging.Inbox;
 
-namespace Qingjian.Platform.Messages;
+namespace Qingjian.Platform.Messaging.Messages;
 
 /// <summary>Tells the system administrator of certificates that end soon or are refused.</summary>
 internal sealed class ReceiverInbox(PlatformDb db, Certificates certificates, TimeProvider clock) : IInboxSource

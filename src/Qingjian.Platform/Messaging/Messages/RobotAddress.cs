@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Messages;
+namespace Qingjian.Platform.Messaging.Messages;
 
 /// <summary>Makers hand out the address of a robot as a whole, with its key inside; whoever has it can write to the group. So the key is cut out and
 /// sealed.</summary>

@@ -1,10 +1,10 @@
 using Microsoft.Extensions.Hosting;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Messaging.Live;
+using Qingjian.Platform.Operations.Cluster;
 
-namespace Qingjian.Platform.Messages;
+namespace Qingjian.Platform.Messaging.Messages;
 
 /// <summary>Empties the outbox: takes each due message, hands it over, and writes what came of it. A message that was under way when the
 /// program died is taken again after its lease: so a receiver may get one twice (the mail's Message-ID tells), but never none.</summary>

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Messages;
+namespace Qingjian.Platform.Messaging.Messages;
 
 /// <summary>What becomes of a message that a text service refused.</summary>
 internal enum RefusalSort

@@ -1,9 +1,9 @@
 using System.Net.Mail;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Messages;
+namespace Qingjian.Platform.Messaging.Messages;
 
 /// <summary>消息订阅: each person chooses for the post in force what is sent where; an administrator lets the robot of a work group watch an area.</summary>
 internal static partial class SubscriptionActions

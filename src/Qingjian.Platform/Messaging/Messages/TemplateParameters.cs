@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Messages;
+namespace Qingjian.Platform.Messaging.Messages;
 
 /// <summary>What fills the places of a template that lies with a text service. An administrator writes them as <c>kind={类别}，number={编号}</c>, or without
 /// names where the service counts them.</summary>

@@ -1,8 +1,8 @@
 using System.Net.Http.Headers;
-using Qingjian.Platform.Storage;
-using static Qingjian.Platform.Messages.RefusalSort;
+using Qingjian.Platform.Core.Storage;
+using static Qingjian.Platform.Messaging.Messages.RefusalSort;
 
-namespace Qingjian.Platform.Messages;
+namespace Qingjian.Platform.Messaging.Messages;
 
 /// <summary>腾讯云短信: SendSms of version 2021-01-11, signed by TC3-HMAC-SHA256.</summary>
 internal static class TencentSms

@@ -1,8 +1,8 @@
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Cluster;
+using Qingjian.Platform.Operations.Schedule;
 
-namespace Qingjian.Platform.Messages;
+namespace Qingjian.Platform.Messaging.Messages;
 
 /// <summary>Looks at the certificates of receivers before a message needs them: an alarm in the night is no time to learn that one has ended.</summary>
 [Job("检查消息通道的证书", InEach = NodeRoles.Web)]

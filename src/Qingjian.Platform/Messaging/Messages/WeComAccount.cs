@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Messages;
+namespace Qingjian.Platform.Messaging.Messages;
 
 /// <summary>账号 of a member in the bureau's WeCom (userid).</summary>
 public static partial class WeComAccount

@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
-using Qingjian.Platform.Storage;
-using static Qingjian.Platform.Messages.RefusalSort;
+using Qingjian.Platform.Core.Storage;
+using static Qingjian.Platform.Messaging.Messages.RefusalSort;
 
-namespace Qingjian.Platform.Messages;
+namespace Qingjian.Platform.Messaging.Messages;
 
 /// <summary>企业微信应用消息: a text to one member, from an application that the bureau made there. Each call shows a token that the secret was exchanged for;
 /// it holds two hours, or less when the maker wants it so.</summary>

@@ -1,6 +1,6 @@
-using Qingjian.Platform.Facts;
+using Qingjian.Platform.Core.Events;
 
-namespace Qingjian.Platform.Upward;
+namespace Qingjian.Platform.Messaging.Upward;
 
 /// <summary>A bureau of another city or province that has an installation of its own.</summary>
 /// <param name="Area">Its division code.</param>

@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 
-namespace Qingjian.Platform.Upward;
+namespace Qingjian.Platform.Messaging.Upward;
 
 /// <summary>A kind of matter that can leave in the form of an upper platform. Register with <c>AddScoped&lt;IReportable, …&gt;()</c>.</summary>
 public interface IReportable

@@ -1,6 +1,6 @@
-using Qingjian.Platform.Facts;
+using Qingjian.Platform.Core.Events;
 
-namespace Qingjian.Platform.Upward;
+namespace Qingjian.Platform.Messaging.Upward;
 
 /// <summary>Rows that a room has sent to platforms, so that their receipts find them. Answers are scoped to the caller.</summary>
 public interface ISentRows

@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Configuration;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Cluster;
+namespace Qingjian.Platform.Operations.Cluster;
 
 internal static class ClusterModule
 {

@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
 using Microsoft.Extensions.Hosting;
 using Npgsql;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Cluster;
+namespace Qingjian.Platform.Operations.Cluster;
 
 /// <summary>"Look again" between the programs of a house, by <c>LISTEN</c> and <c>NOTIFY</c>. News carries a topic and at most ids. Told many times
 /// within 50 ms it may be heard once; what is told while a line is broken is lost, so after a break every listener is called. A program that serves

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Cluster;
+namespace Qingjian.Platform.Operations.Cluster;
 
 /// <summary>The place of this program among those that serve one house (configuration section <c>Cluster</c>).</summary>
 public sealed class ClusterOptions

@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using Microsoft.Extensions.Hosting;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Cluster;
+namespace Qingjian.Platform.Operations.Cluster;
 
 /// <summary>Holds the name of this program, so that no second one starts under it.</summary>
 internal sealed class KeepName(Node node, Leases leases) : BackgroundService

@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using Npgsql;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Cluster;
+namespace Qingjian.Platform.Operations.Cluster;
 
 /// <summary>Gives a named work to one holder at a time, among all programs of the house. A lease ends with its program at once, and 15 s after
 /// its machine fell silent. A program that was frozen learns of the loss only when it wakes, so what must never happen twice is also guarded

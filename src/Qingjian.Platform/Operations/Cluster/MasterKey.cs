@@ -1,6 +1,6 @@
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Cluster;
+namespace Qingjian.Platform.Operations.Cluster;
 
 /// <summary>The one secret of a cluster that lies outside its database: the file that <c>Storage:MasterKey</c> names, the same on every machine.
 /// What is wrong with it is an <see cref="OptionsValidationException"/> in words.</summary>

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Cluster;
+namespace Qingjian.Platform.Operations.Cluster;
 
 /// <summary>This program, as one of those that serve the house.</summary>
 public sealed class Node(IOptions<ClusterOptions> options)

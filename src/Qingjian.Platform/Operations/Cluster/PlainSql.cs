@@ -1,7 +1,7 @@
 using Npgsql;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Cluster;
+namespace Qingjian.Platform.Operations.Cluster;
 
 /// <summary>Commands for the tables that only a cluster uses; values stand in the text as <c>$1</c>, <c>$2</c>.</summary>
 internal static class PlainSql

@@ -1,6 +1,6 @@
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Cluster;
+namespace Qingjian.Platform.Operations.Cluster;
 
 /// <summary>The keys of a cluster's house, in the database under the master key. They are named as their files are below <c>keys</c> in a house that is
 /// served alone: <c>sealing/key-….xml</c>, <c>evidence/0001.pem</c>.</summary>

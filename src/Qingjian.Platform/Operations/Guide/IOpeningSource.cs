@@ -1,6 +1,6 @@
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 
-namespace Qingjian.Platform.Guide;
+namespace Qingjian.Platform.Operations.Guide;
 
 /// <summary>The steps of 开通向导, in the order in which the page shows them.</summary>
 public enum OpeningStep

@@ -1,11 +1,12 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.OfficialSeals;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Documents.OfficialSeals.Seals;
+using Qingjian.Platform.Documents.Papers.Issuing;
+using Qingjian.Platform.Documents.Papers.Numbers;
+using Qingjian.Platform.Messaging.Inbox;
 
-namespace Qingjian.Platform.Guide;
+namespace Qingjian.Platform.Operations.Guide;
 
 /// <summary>After a restore, asks the security administrator for the last document numbers of each agency in his area.</summary>
 internal sealed class NumberCheckInbox(PlatformDb db, IOfficials officials) : IInboxSource

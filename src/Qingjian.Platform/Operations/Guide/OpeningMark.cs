@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Guide;
+namespace Qingjian.Platform.Operations.Guide;
 
 /// <summary>When the first administrator was made. An installation that has this row keeps the opening guide in the inbox until it is done.</summary>
 public sealed class OpeningMark

@@ -1,6 +1,6 @@
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Schedule;
+namespace Qingjian.Platform.Operations.Schedule;
 
 /// <summary>The ids that wait for one <see cref="QueuedJob"/>. Writers only append, so they never wait for each other. The job deletes exactly the rows that
 /// it has read, so a change that commits late, or during the work, stays for the next run. These are no business data and leave no audit record.</summary>

@@ -1,7 +1,7 @@
 using System.Runtime.ExceptionServices;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Schedule;
+namespace Qingjian.Platform.Operations.Schedule;
 
 /// <summary>A job that looks only at what has changed. Triggers put the ids of changed rows into its <see cref="JobQueue"/>. Each new build also looks at
 /// everything once. Work may be repeated after a crash, so doing it twice must change nothing.</summary>

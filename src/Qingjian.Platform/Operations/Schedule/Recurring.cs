@@ -1,7 +1,7 @@
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using Qingjian.Platform.Cluster;
+using Qingjian.Platform.Operations.Cluster;
 
-namespace Qingjian.Platform.Schedule;
+namespace Qingjian.Platform.Operations.Schedule;
 
 /// <summary>Work that comes back: closing days, climbing overdue orders, watching links. Each run finds what is due from tables, so a missed run is caught up
 /// by the next.</summary>

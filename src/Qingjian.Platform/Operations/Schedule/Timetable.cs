@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Hosting;
 
-namespace Qingjian.Platform.Schedule;
+namespace Qingjian.Platform.Operations.Schedule;
 
 /// <summary>Reads the runs from before a restart that still count.</summary>
 internal sealed record EarlierRuns(Func<CancellationToken, Task<List<JobRun>>> Read);

@@ -1,7 +1,7 @@
 using System.Runtime.ExceptionServices;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Schedule;
+namespace Qingjian.Platform.Operations.Schedule;
 
 /// <summary>The loop of a job in which one failing row must not hold up the others.</summary>
 public static class WaitingRows

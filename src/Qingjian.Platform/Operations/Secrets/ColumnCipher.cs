@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Metadata;
 using Microsoft.EntityFrameworkCore.Storage.ValueConversion;
 
-namespace Qingjian.Platform.Secrets;
+namespace Qingjian.Platform.Operations.Secrets;
 
 /// <summary>Encrypts the properties that bear <see cref="EncryptedAttribute"/> on their way into the database, and decrypts them on their way out.</summary>
 internal static class ColumnCipher

@@ -4,7 +4,7 @@ using Org.BouncyCastle.Crypto.Engines;
 using Org.BouncyCastle.Crypto.Modes;
 using Org.BouncyCastle.Crypto.Parameters;
 
-namespace Qingjian.Platform.Secrets;
+namespace Qingjian.Platform.Operations.Secrets;
 
 /// <summary>What a data key encrypts with.</summary>
 public enum CipherSuite

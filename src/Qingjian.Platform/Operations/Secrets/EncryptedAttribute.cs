@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Secrets;
+namespace Qingjian.Platform.Operations.Secrets;
 
 /// <summary>The column lies encrypted; the program sees its clear value. For texts, JSON and bytes. The database cannot search, sort or compare it, and
 /// plain SQL cannot read it. Values that were stored in clear before are read, and encrypted in the background.</summary>

@@ -1,7 +1,7 @@
 using System.Data.Common;
 using Microsoft.EntityFrameworkCore.Metadata;
 
-namespace Qingjian.Platform.Secrets;
+namespace Qingjian.Platform.Operations.Secrets;
 
 /// <summary>The values of one encrypted column as they lie in the store, texts or bytes.</summary>
 internal sealed class EncryptedColumn(IEntityType type, IProperty property)

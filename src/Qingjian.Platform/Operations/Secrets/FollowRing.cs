@@ -1,8 +1,8 @@
 using Microsoft.AspNetCore.DataProtection.KeyManagement;
 using Microsoft.Extensions.Hosting;
-using Qingjian.Platform.Cluster;
+using Qingjian.Platform.Operations.Cluster;
 
-namespace Qingjian.Platform.Secrets;
+namespace Qingjian.Platform.Operations.Secrets;
 
 /// <summary>Reads the key ring again when another program added to it. By itself Data Protection looks once a day.</summary>
 internal sealed class FollowRing(ClusterNotifications news, SharedRing ring, IKeyManager keys, SecretBox box) : BackgroundService

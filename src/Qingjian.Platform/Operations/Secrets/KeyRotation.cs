@@ -1,8 +1,8 @@
 using Qingjian.Evidence.Entries;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Secrets;
+namespace Qingjian.Platform.Operations.Secrets;
 
 /// <summary>Makes data keys, and tells how far the newest has come.</summary>
 public sealed class KeyRotation

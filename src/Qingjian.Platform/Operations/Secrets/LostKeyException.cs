@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Secrets;
+namespace Qingjian.Platform.Operations.Secrets;
 
 /// <summary>A stored value does not open because the sealing key that it depends on is missing. The value itself is whole.</summary>
 /// <param name="inner">What the key ring said, if it was asked.</param>

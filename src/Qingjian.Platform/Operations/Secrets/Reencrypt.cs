@@ -1,8 +1,8 @@
 using System.Data.Common;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Schedule;
 
-namespace Qingjian.Platform.Secrets;
+namespace Qingjian.Platform.Operations.Secrets;
 
 /// <summary>How far one column has come under one key.</summary>
 /// <param name="KeyNumber">Number of the key.</param>

@@ -1,7 +1,7 @@
 using Qingjian.Evidence.Log;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Secrets;
+namespace Qingjian.Platform.Operations.Secrets;
 
 /// <summary>The files of the sealing keys of a house that is no cluster. Without them its data keys, and so its records and papers, do not open.</summary>
 public static class SealingFolder

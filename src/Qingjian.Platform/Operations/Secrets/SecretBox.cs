@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.DataProtection;
 
-namespace Qingjian.Platform.Secrets;
+namespace Qingjian.Platform.Operations.Secrets;
 
 /// <summary>Seals secrets that are to stay sealed in memory too, until the one place that needs them opens them. A column that keeps them bears
 /// <see cref="EncryptedAttribute"/> with <see cref="EncryptedAttribute.ByBox"/>, so that a new key reaches it.</summary>

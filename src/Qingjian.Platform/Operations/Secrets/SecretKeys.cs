@@ -1,11 +1,11 @@
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.AspNetCore.DataProtection.KeyManagement;
 using Microsoft.AspNetCore.DataProtection.Repositories;
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Cluster;
+using Qingjian.Platform.Operations.Schedule;
 
-namespace Qingjian.Platform.Secrets;
+namespace Qingjian.Platform.Operations.Secrets;
 
 internal static class SecretKeys
 {

@@ -1,9 +1,9 @@
 using System.Xml.Linq;
 using Microsoft.AspNetCore.DataProtection.Repositories;
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Cluster;
 
-namespace Qingjian.Platform.Secrets;
+namespace Qingjian.Platform.Operations.Secrets;
 
 /// <summary>The key ring of a cluster: in the database, and each change is told to the other programs.</summary>
 internal sealed class SharedRing(SharedKeys keys, ClusterNotifications news) : IXmlRepository

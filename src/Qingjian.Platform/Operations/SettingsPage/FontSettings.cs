@@ -1,10 +1,12 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Settings;
+using Qingjian.Platform.Documents.Papers;
+using Qingjian.Platform.Documents.Papers.Issuing;
+using Qingjian.Platform.Documents.Papers.Writing;
 using Qingjian.Platform.Files;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Settings;
 
-namespace Qingjian.Platform.SettingsPage;
+namespace Qingjian.Platform.Operations.SettingsPage;
 
 /// <summary>文书字体: fonts that the bureau uploads, and which font is printed for each face of the papers.</summary>
 internal static class FontSettings

@@ -1,8 +1,8 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Settings;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Settings;
+using Qingjian.Platform.Documents.Papers.Issuing;
 
-namespace Qingjian.Platform.SettingsPage;
+namespace Qingjian.Platform.Operations.SettingsPage;
 
 /// <summary>The forms of 系统设置 that belong to the plumbing. Other rooms add theirs beside their options.</summary>
 public static class SettingsPageModule

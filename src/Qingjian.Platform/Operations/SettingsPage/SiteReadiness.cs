@@ -1,11 +1,11 @@
 using Microsoft.Extensions.Configuration;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Guide;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Settings;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Settings;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Papers.Issuing;
+using Qingjian.Platform.Operations.Guide;
 
-namespace Qingjian.Platform.SettingsPage;
+namespace Qingjian.Platform.Operations.SettingsPage;
 
 /// <summary>What the opening guide says of the plumbing's settings; each answer is null where nothing is lacking. A choice to do without counts as done.
 /// </summary>

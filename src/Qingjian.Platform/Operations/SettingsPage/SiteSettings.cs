@@ -1,10 +1,10 @@
 using Microsoft.Extensions.Configuration;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Settings;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Settings;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.SettingsPage;
+namespace Qingjian.Platform.Operations.SettingsPage;
 
 /// <summary>The settings of a single value: the public address, and doing without message channels.</summary>
 internal static class SiteSettings

@@ -1,5 +1,5 @@
 using NetTopologySuite.Geometries;
-using Qingjian.Platform.Shapes;
+using Qingjian.Platform.Files.Shapes;
 using Coordinates = Qingjian.Vocabulary.Coordinates;
 
 namespace Qingjian.Registry.Contract.Imports;

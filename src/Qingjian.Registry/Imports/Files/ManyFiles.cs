@@ -1,7 +1,7 @@
 using Microsoft.AspNetCore.Mvc;
 using Qingjian.Registry.Contract.Imports;
 
-namespace Qingjian.Registry.Imports;
+namespace Qingjian.Registry.Imports.Files;
 
 /// <summary>一批文件: many exports that are checked, asked about, taken and taken back as one batch.</summary>
 internal static class ManyFiles

@@ -1,7 +1,7 @@
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 
-namespace Qingjian.Registry.Imports;
+namespace Qingjian.Registry.Imports.Files;
 
 /// <summary>Works through a batch of many files, one file at a time, with the layouts and answers that the bureau has asked to remember. No rows are kept
 /// in between, so the memory needed is that of the largest file.</summary>

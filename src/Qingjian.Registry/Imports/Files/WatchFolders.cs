@@ -1,8 +1,8 @@
-using Qingjian.Platform.Inbox;
+using Qingjian.Platform.Messaging.Inbox;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 
-namespace Qingjian.Registry.Imports;
+namespace Qingjian.Registry.Imports.Files;
 
 /// <summary>Takes what lies in each watched folder as one batch. A file is removed from the folder once it is in the store of files, so a run that breaks
 /// off loses none; what it has kept and not yet read shows as a batch that waits.</summary>

@@ -1,6 +1,6 @@
 using Qingjian.Registry.Contract.Imports;
 
-namespace Qingjian.Registry.Imports;
+namespace Qingjian.Registry.Imports.Files;
 
 /// <summary>Settings of imports (section <c>Imports</c>).</summary>
 internal sealed class ImportOptions

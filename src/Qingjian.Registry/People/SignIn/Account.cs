@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Identity;
+using Qingjian.Registry.People.SignIn.Policy;
 
 namespace Qingjian.Registry.People.SignIn;
 

@@ -1,4 +1,7 @@
 using Microsoft.AspNetCore.Identity;
+using Qingjian.Registry.People.SignIn.Guessing;
+using Qingjian.Registry.People.SignIn.Outside;
+using Qingjian.Registry.People.SignIn.Policy;
 
 namespace Qingjian.Registry.People.SignIn;
 

@@ -1,4 +1,6 @@
 using Microsoft.AspNetCore.Identity;
+using Qingjian.Registry.People.SignIn.Guessing;
+using Qingjian.Registry.People.SignIn.Policy;
 
 namespace Qingjian.Registry.People.SignIn;
 

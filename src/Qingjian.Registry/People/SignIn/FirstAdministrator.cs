@@ -1,4 +1,5 @@
-using Qingjian.Platform.Guide;
+using Qingjian.Platform.Operations.Guide;
+using Qingjian.Registry.People.SignIn.Policy;
 
 namespace Qingjian.Registry.People.SignIn;
 

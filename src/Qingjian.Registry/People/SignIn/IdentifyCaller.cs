@@ -1,3 +1,7 @@
+using Qingjian.Registry.People.SignIn.Factors;
+using Qingjian.Registry.People.SignIn.Keys;
+using Qingjian.Registry.People.SignIn.Policy;
+
 namespace Qingjian.Registry.People.SignIn;
 
 /// <summary>Sets the caller of each request from its session, token or key, nobody when there is none, and holds him to the policy.</summary>

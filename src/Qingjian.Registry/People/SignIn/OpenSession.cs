@@ -1,3 +1,6 @@
+using Qingjian.Registry.People.SignIn.Guessing;
+using Qingjian.Registry.People.SignIn.Policy;
+
 namespace Qingjian.Registry.People.SignIn;
 
 /// <summary>登录. One answer for wrong name, wrong password, locked and disabled.</summary>

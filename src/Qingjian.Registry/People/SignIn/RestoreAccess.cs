@@ -1,3 +1,6 @@
+using Qingjian.Registry.People.SignIn.Factors;
+using Qingjian.Registry.People.SignIn.Guessing;
+
 namespace Qingjian.Registry.People.SignIn;
 
 /// <summary>What the security administrator does for somebody who cannot get in, never for himself.</summary>

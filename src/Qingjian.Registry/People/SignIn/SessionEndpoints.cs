@@ -1,4 +1,6 @@
-using Qingjian.Platform.Inbox;
+using Qingjian.Platform.Messaging.Inbox;
+using Qingjian.Registry.People.SignIn.Factors;
+using Qingjian.Registry.People.SignIn.Policy;
 
 namespace Qingjian.Registry.People.SignIn;
 

@@ -1,4 +1,6 @@
-using Qingjian.Platform.Running;
+using Qingjian.Platform.Operations.Health;
+using Qingjian.Registry.People.SignIn.Guessing;
+using Qingjian.Registry.People.SignIn.Policy;
 
 namespace Qingjian.Registry.People.SignIn;
 

@@ -1,4 +1,9 @@
 using Microsoft.AspNetCore.Identity;
+using Qingjian.Registry.People.SignIn.Factors;
+using Qingjian.Registry.People.SignIn.Guessing;
+using Qingjian.Registry.People.SignIn.Keys;
+using Qingjian.Registry.People.SignIn.Office;
+using Qingjian.Registry.People.SignIn.Policy;
 
 namespace Qingjian.Registry.People.SignIn;
 

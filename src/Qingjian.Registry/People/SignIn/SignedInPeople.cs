@@ -1,3 +1,5 @@
+using Qingjian.Registry.People.SignIn.Policy;
+
 namespace Qingjian.Registry.People.SignIn;
 
 /// <summary>The sessions and posts of many people at once.</summary>

@@ -1,4 +1,4 @@
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 using static Qingjian.Staff.Agencies.ModelUnits.ModelUnitState;
 
 namespace Qingjian.Staff.Agencies.ModelUnits;

@@ -1,4 +1,4 @@
-using static Qingjian.Platform.Lives.Transition;
+using static Qingjian.Platform.Core.Workflows.Transition;
 using static Qingjian.Staff.Careers.Exemptions.ExemptionState;
 
 namespace Qingjian.Staff.Careers.Exemptions;

@@ -1,4 +1,4 @@
-using Qingjian.Platform.Undo;
+using Qingjian.Platform.Core.Undo;
 
 namespace Qingjian.Staff.Equipment.Models;
 

@@ -1,4 +1,4 @@
-using Qingjian.Platform.Undo;
+using Qingjian.Platform.Core.Undo;
 using Qingjian.Staff.Examining.Exams;
 using Qingjian.Staff.Examining.Sittings;
 

@@ -1,4 +1,4 @@
-using Qingjian.Platform.Overview;
+using Qingjian.Platform.Core.Overview;
 using Qingjian.Staff.Examining.Sittings;
 using Qingjian.Staff.Training;
 

@@ -1,4 +1,4 @@
-using Qingjian.Platform.Overview;
+using Qingjian.Platform.Core.Overview;
 
 namespace Qingjian.Staff.Practice.Runs;
 

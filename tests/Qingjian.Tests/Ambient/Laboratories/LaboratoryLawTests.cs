@@ -3,7 +3,7 @@ using Microsoft.Extensions.Options;
 using Qingjian.Ambient.Appraisal.Scores;
 using Qingjian.Ambient.Laboratories.Records;
 using Qingjian.Ambient.Laboratories.Stations;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

@@ -3,7 +3,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Ambient.Quality;
 using Qingjian.Ambient.Release;
 using Qingjian.Ambient.Sites;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Ambient.Sites;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Registry.Imports;

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Options;
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Quality;
 using Qingjian.Ambient.Standards;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Vocabulary;
 using Shouldly;

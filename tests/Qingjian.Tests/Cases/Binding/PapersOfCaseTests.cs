@@ -12,16 +12,16 @@ using Qingjian.Cases.Ordinary.Serving;
 using Qingjian.Matters;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Samples;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
-using Qingjian.Tests.Cases.Collection;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Documents.Papers.Issuing;
+using Qingjian.Platform.Documents.Papers.Numbers;
+using Qingjian.Platform.Documents.Papers.Templates;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
 using Qingjian.Tests.Platform.Papers;
-using Qingjian.Tests.Registry.Rivers;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
@@ -366,7 +366,7 @@ public sealed class PapersOfCaseOnSqlite(SqliteHost host) : PapersOfCaseTests(ho
                 Holder = "监测站",
                 Reports = [new("监字1号", new(2026, 9, 14), "88 mg/L", [new(report, "报告原件.png", "")], record.StartedAt)],
             };
-            var workflow = all.GetRequiredService<Qingjian.Platform.Lives.Workflow<FieldSample>>();
+            var workflow = all.GetRequiredService<Qingjian.Platform.Core.Workflows.Workflow<FieldSample>>();
             await workflow.Commit(sample, workflow.BeginCreate(sample, "take", "测试数据", default));
             return 0;
         });

@@ -1,6 +1,8 @@
 using System.Text;
 using Qingjian.Cases.Catalogue;
 using Qingjian.Judgement;
+using Qingjian.Judgement.Causes;
+using Qingjian.Judgement.Rules;
 using Qingjian.Matters.Handbook;
 using Shouldly;
 using Xunit;

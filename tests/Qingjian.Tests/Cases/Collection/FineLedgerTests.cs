@@ -1,6 +1,6 @@
 using Qingjian.Cases.Collection.Ledger;
-using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Accounts;
+using Qingjian.Cases.Ordinary.ClosingStage;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Qingjian.Platform.Sheets;
+using Qingjian.Platform.Files.Sheets;
 using Qingjian.Tests.Fixtures;
 
 namespace Qingjian.Tests.Cases.Discretion;

@@ -5,9 +5,9 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Discretion.Sheets;
 using Qingjian.Cases.Discretion.Tables;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Discretion;
 using Qingjian.Matters;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
 using Shouldly;
@@ -184,7 +184,7 @@ public sealed class ProvinceSheetTests(SqliteHost host, ITestOutputHelper output
         var table = Table(Read(Invented.Replace("9 万", "9 万元以下").Replace('|', '\t'))[1]).Under(new() { Min = 20_000, Max = 200_000 }, null);
         table.Factors[0].Options.Select(option => option.Text).ShouldBe(["没有记录，小", "没有记录，大"]);
         var chosen = new Dictionary<string, IReadOnlyList<string>> { ["F1"] = ["2"] };
-        Qingjian.Judgement.Discretion.Suggest(table, chosen, new(AdjustmentKind.Heavier, 50, "屡犯")).Try(out var result, out _).ShouldBeTrue();
+        Qingjian.Judgement.Discretion.Discretion.Suggest(table, chosen, new(AdjustmentKind.Heavier, 50, "屡犯")).Try(out var result, out _).ShouldBeTrue();
         (result.Base.Yuan, result.Final.Yuan, result.NeedsCollectiveDiscussion).ShouldBe((70_000m, 90_000m, false));
         (result.Allows(80_000, AdjustmentKind.Heavier), result.Allows(91_000, AdjustmentKind.Heavier)).ShouldBe((true, false));
         (result.Allows(50_000, AdjustmentKind.Lighter), result.Allows(49_000, AdjustmentKind.Lighter)).ShouldBe((true, false));
@@ -224,8 +224,7 @@ public sealed class ProvinceSheetTests(SqliteHost host, ITestOutputHelper output
             );
             var tier = TierChoice.All(Qingjian.Tests.Judgement.Law.Book, new(2026, 9, 1), "611000").First(each => own.TierKeys().Contains(each.Key));
             var choices = grades.Index().ToDictionary(each => $"F{each.Index + 1}", IReadOnlyList<string> (each) => [$"{each.Item}"]);
-            Qingjian
-                .Judgement.Discretion.Suggest(own.Read().Under(tier.Basis.Tier!.Fine!, counted), choices)
+            Qingjian.Judgement.Discretion.Discretion.Suggest(own.Read().Under(tier.Basis.Tier!.Fine!, counted), choices)
                 .Try(out var result, out var why)
                 .ShouldBeTrue(why?.Message);
             result.Unknown.ShouldBeEmpty();

@@ -1,7 +1,7 @@
 using System.Text;
 using Qingjian.Cases.Discretion.Sheets;
 using Qingjian.Cases.Discretion.Tables;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Discretion;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Judgement;
 using Shouldly;

@@ -1,11 +1,12 @@
 using System.Text;
 using System.Text.Json;
 using Qingjian.Cases.Discretion;
-using Qingjian.Cases.Discretion.Likeness;
 using Qingjian.Cases.Discretion.Lists;
+using Qingjian.Cases.Discretion.SimilarCases;
 using Qingjian.Cases.Discretion.Tables;
-using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Law;
 using Qingjian.Judgement;
+using Qingjian.Judgement.Discretion;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Judgement;

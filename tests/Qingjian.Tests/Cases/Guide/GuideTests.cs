@@ -1,10 +1,11 @@
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Guide;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Papers.Issuing;
+using Qingjian.Platform.Documents.Papers.Numbers;
+using Qingjian.Platform.Operations.Guide;
 using Qingjian.Registry.People;
 using Qingjian.Tests.Fixtures;
 using Shouldly;

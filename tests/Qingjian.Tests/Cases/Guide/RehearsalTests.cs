@@ -1,9 +1,9 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Guide;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Guide;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Guide;
 using Qingjian.Registry;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.People;

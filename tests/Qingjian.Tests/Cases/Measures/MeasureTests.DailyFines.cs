@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Measures;
 using Qingjian.Cases.Measures.DailyFines;
-using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.InvestigationStage;
 using Qingjian.Judgement;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Matters;

@@ -1,6 +1,8 @@
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.FilingStage;
+using Qingjian.Cases.Ordinary.Law;
 using Qingjian.Cases.Ordinary.Papers;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Causes;
 using Shouldly;
 using Xunit;
 

@@ -1,6 +1,6 @@
 using Qingjian.Cases;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

@@ -2,13 +2,14 @@ using System.Net;
 using System.Text.Json.Nodes;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.DecisionStage;
+using Qingjian.Cases.Ordinary.InvestigationStage;
+using Qingjian.Cases.Ordinary.NoticeStage;
 using Qingjian.Matters;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Papers;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Documents.Papers.Issuing;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
-using Qingjian.Tests.Registry.Rivers;
 using Shouldly;
 using Xunit;
 

@@ -1,11 +1,10 @@
 using System.Text.Json;
 using Qingjian.Cases.Ordinary.Labels;
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Registry.Labels;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Registry;
-using Qingjian.Tests.Registry.Rivers;
 using Shouldly;
 using Xunit;
 

@@ -1,13 +1,12 @@
 using System.IO.Compression;
 using System.Net;
 using System.Text.Json.Nodes;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Workflows;
 using Qingjian.Tests.Cases.Quality;
 using Qingjian.Tests.Cases.Transfers;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
-using Qingjian.Tests.Registry.Rivers;
 using Shouldly;
 using Xunit;
 

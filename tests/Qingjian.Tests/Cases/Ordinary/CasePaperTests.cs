@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text.Json.Nodes;
-using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.DecisionStage;
+using Qingjian.Cases.Ordinary.InvestigationStage;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
-using Qingjian.Tests.Registry.Rivers;
 using Shouldly;
 using Xunit;
 

@@ -4,9 +4,8 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Matters;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
-using Qingjian.Tests.Fixtures;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Tests.Cases.Ordinary;
 

@@ -1,10 +1,10 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.PaperChecks;
+using Qingjian.Cases.PaperChecks.Files;
 using Qingjian.Judgement.Proofreading;
 using Qingjian.Matters;
-using Qingjian.Platform.Papers;
+using Qingjian.Platform.Documents.Papers.Issuing;
 using Qingjian.Vocabulary;
 using Shouldly;
 using PenaltyCase = Qingjian.Cases.Ordinary.Case;

@@ -4,11 +4,10 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
-using Qingjian.Tests.Registry.Rivers;
 using Shouldly;
 
 namespace Qingjian.Tests.Cases.Ordinary;

@@ -1,13 +1,12 @@
 using System.Text.Json.Nodes;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Cases.Ordinary.Timing;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Audit;
-using Qingjian.Platform.Storage;
+using Qingjian.Cases.Ordinary.TimeLimits;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Audit;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
-using Qingjian.Tests.Registry.Rivers;
 using Shouldly;
 using Xunit;
 

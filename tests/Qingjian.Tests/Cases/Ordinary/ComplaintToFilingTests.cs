@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 using Qingjian.Cases.Mobile;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Rectification;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
 using Shouldly;

@@ -1,8 +1,10 @@
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.DecisionStage;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.NoticeStage;
 using Qingjian.Cases.Ordinary.Pages;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Vocabulary;
 using Shouldly;

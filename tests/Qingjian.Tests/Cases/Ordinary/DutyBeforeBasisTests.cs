@@ -1,6 +1,8 @@
 using System.Text.Json.Nodes;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Judgement;
+using Qingjian.Cases.Ordinary.FilingStage;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Judgement.Causes;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Judgement;
 using Shouldly;

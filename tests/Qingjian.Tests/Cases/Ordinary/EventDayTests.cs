@@ -1,4 +1,4 @@
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Cases.Collection;
 using Qingjian.Tests.Cases.Redress;
 using Qingjian.Tests.Cases.Transfers;

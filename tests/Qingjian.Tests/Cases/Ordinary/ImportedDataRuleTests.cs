@@ -1,10 +1,10 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
 using Qingjian.Matters;
 using Qingjian.Monitoring;
 using Qingjian.Monitoring.Judging.Exceedance;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Tests.Fixtures;
 using Xunit;
 using static Qingjian.Tests.Cases.Discretion.WeighingStory;

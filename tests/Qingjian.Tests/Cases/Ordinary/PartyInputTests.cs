@@ -1,6 +1,7 @@
-using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Ordinary.Responsible;
-using Qingjian.Judgement;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.Parties;
+using Qingjian.Cases.Ordinary.ResponsiblePersons;
+using Qingjian.Judgement.Causes;
 using Shouldly;
 using Xunit;
 

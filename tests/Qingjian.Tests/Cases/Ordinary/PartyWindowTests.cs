@@ -1,8 +1,9 @@
 using System.Text.Json.Nodes;
-using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Access;
+using Qingjian.Cases.Ordinary.DecisionStage;
+using Qingjian.Cases.Ordinary.InvestigationStage;
+using Qingjian.Cases.Ordinary.NoticeStage;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry.Rivers;
 using Shouldly;
 using Xunit;
 

@@ -1,10 +1,12 @@
-using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.ClosingStage;
+using Qingjian.Cases.Ordinary.DecisionStage;
+using Qingjian.Cases.Ordinary.FilingStage;
+using Qingjian.Cases.Ordinary.InvestigationStage;
 using Qingjian.Cases.Ordinary.Pages;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Insight.Yearly;
 using Qingjian.Tests.Matters;
-using Qingjian.Tests.Registry.Rivers;
 using Shouldly;
 using Xunit;
 

@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Tests.Matters;
-using Qingjian.Tests.Registry.Rivers;
 using Qingjian.Vocabulary;
 using Shouldly;
 

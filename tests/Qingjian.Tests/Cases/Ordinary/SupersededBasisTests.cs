@@ -1,5 +1,8 @@
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.FilingStage;
+using Qingjian.Cases.Ordinary.Law;
 using Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
 using Shouldly;
 using Xunit;
 

@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Ordinary.Proving;
+using Qingjian.Cases.Ordinary.Proof;
 using Qingjian.Cases.Transfers.Referrals;
 using Qingjian.Matters;
 using Qingjian.Vocabulary;

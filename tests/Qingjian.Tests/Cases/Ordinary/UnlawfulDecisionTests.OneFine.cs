@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using Qingjian.Tests.Cases.Past;
-using Qingjian.Tests.Cases.Summary;
+using Qingjian.Tests.Cases.ImportedHistory;
+using Qingjian.Tests.Cases.SpotPenalties;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

@@ -1,12 +1,12 @@
 using System.Text.Json.Nodes;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Law;
 using Qingjian.Matters;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Papers.Numbers;
 using Qingjian.Platform.Files;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
 using Qingjian.Registry;
 using Qingjian.Registry.Cameras;
 using Qingjian.Registry.Contract;

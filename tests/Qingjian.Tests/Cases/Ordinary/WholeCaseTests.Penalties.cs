@@ -1,4 +1,5 @@
-using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.Parties;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json.Nodes;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Shouldly;
 using Xunit;
 

@@ -1,8 +1,12 @@
 using System.Text.Json.Nodes;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Storage;
+using Qingjian.Cases.Ordinary.DecisionStage;
+using Qingjian.Cases.Ordinary.InvestigationStage;
+using Qingjian.Cases.Ordinary.NoticeStage;
+using Qingjian.Cases.Ordinary.Officers;
+using Qingjian.Cases.Ordinary.Parties;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Registry;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.People;

@@ -1,15 +1,14 @@
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.InvestigationStage;
 using Qingjian.Insight.Disclosure;
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Matters.Rectification;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Facts;
-using Qingjian.Platform.Lives;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Events;
+using Qingjian.Platform.Core.Workflows;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
-using Qingjian.Tests.Registry.Rivers;
 using Shouldly;
 using Xunit;
 

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Collection;
-using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Officers;
 using Qingjian.Cases.Redress;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Registry.Contract;

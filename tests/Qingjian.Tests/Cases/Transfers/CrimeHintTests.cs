@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Qingjian.Cases.Transfers.Hints;
-using Qingjian.Platform.Law;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Law;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

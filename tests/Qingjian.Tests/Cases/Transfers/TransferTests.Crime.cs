@@ -1,6 +1,6 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Transfers;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Cases.Collection;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;

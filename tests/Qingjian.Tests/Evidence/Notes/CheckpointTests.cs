@@ -4,7 +4,7 @@ using FsCheck;
 using FsCheck.Fluent;
 using Qingjian.Evidence.Notes;
 using Qingjian.Evidence.Tree;
-using Qingjian.Platform.EvidenceLog;
+using Qingjian.Platform.Files.EvidenceLog.Suites;
 using Shouldly;
 using Xunit;
 

@@ -1,5 +1,5 @@
 using Qingjian.Evidence.Tree;
-using Qingjian.Platform.EvidenceLog;
+using Qingjian.Platform.Files.EvidenceLog.Suites;
 using Shouldly;
 using Xunit;
 

@@ -1,5 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Exchange.Entering;
+using Qingjian.Exchange.OutsideEntries;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;

@@ -1,11 +1,11 @@
 using System.Net;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Exchange.Entering;
+using Qingjian.Exchange.OutsideEntries;
 using Qingjian.Matters;
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;

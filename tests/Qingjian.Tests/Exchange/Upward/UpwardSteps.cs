@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.Json;
-using Qingjian.Platform.Sheets;
+using Qingjian.Platform.Files.Sheets;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Registry.Imports;
 using Shouldly;

@@ -1,7 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Insight.Publicity;

@@ -4,7 +4,7 @@ using Qingjian.Exchange.Batches;
 using Qingjian.Exchange.Forms;
 using Qingjian.Exchange.Parcels;
 using Qingjian.Exchange.Returns;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Registry;
 using Qingjian.Tests.Registry.Imports;

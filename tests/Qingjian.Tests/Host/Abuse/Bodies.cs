@@ -4,7 +4,7 @@ using System.Text.Json.Serialization.Metadata;
 using Microsoft.AspNetCore.Http.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Qingjian.Platform.Edge;
+using Qingjian.Platform.Core.Http;
 using Qingjian.Tests.Fixtures;
 
 namespace Qingjian.Tests.Host.Abuse;

@@ -1,5 +1,5 @@
 using Qingjian.Host.Backup;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 using Shouldly;
 using Xunit;
 

@@ -1,8 +1,8 @@
 using System.Text;
 using Qingjian.Host.Backup;
 using Qingjian.Host.Backup.Library;
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Cluster;
 using Qingjian.Tests.Evidence;
 using Shouldly;
 using Xunit;

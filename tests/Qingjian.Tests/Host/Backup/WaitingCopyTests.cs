@@ -1,9 +1,9 @@
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Host.Backup;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Clocks;
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Clocks;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Files.EvidenceLog;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

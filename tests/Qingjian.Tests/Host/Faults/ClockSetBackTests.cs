@@ -2,11 +2,11 @@ using System.Net;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
-using Qingjian.Monitoring.Line.Gateway;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Clocks;
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Schedule;
+using Qingjian.Monitoring.Ingestion.Gateway;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Clocks;
+using Qingjian.Platform.Operations.Cluster;
+using Qingjian.Platform.Operations.Schedule;
 using Shouldly;
 using Xunit;
 

@@ -1,8 +1,8 @@
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Monitoring.Line.Gateway;
-using Qingjian.Monitoring.Line.Gateway.Raw;
+using Qingjian.Monitoring.Ingestion.Gateway;
+using Qingjian.Monitoring.Ingestion.Gateway.Raw;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Monitoring.Line.Gateway;
+using Qingjian.Tests.Monitoring.Ingestion.Gateway;
 using Shouldly;
 
 namespace Qingjian.Tests.Host.Faults;

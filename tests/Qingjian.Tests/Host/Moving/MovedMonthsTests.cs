@@ -1,11 +1,11 @@
 using System.Text;
 using Qingjian.Host.Moving;
-using Qingjian.Monitoring;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Monitoring.Line.Gateway.Raw;
-using Qingjian.Monitoring.Line.Readings;
-using Qingjian.Monitoring.Line.Storage;
-using Qingjian.Platform.Storage;
+using Qingjian.Monitoring.Ingestion.Gateway.Raw;
+using Qingjian.Monitoring.Ingestion.Moving;
+using Qingjian.Monitoring.Ingestion.Readings;
+using Qingjian.Monitoring.Ingestion.Storage;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

@@ -5,8 +5,8 @@ using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Http.Metadata;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
 using Qingjian.Tests.Fixtures;
 
 namespace Qingjian.Tests.Host.Secrecy;

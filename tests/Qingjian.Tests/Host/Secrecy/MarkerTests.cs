@@ -1,4 +1,4 @@
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Cases.Transfers;
 using Qingjian.Tests.Fixtures;

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Text;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.SettingsPage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Operations.SettingsPage;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

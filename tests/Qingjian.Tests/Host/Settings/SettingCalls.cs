@@ -2,9 +2,9 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Guide;
-using Qingjian.Platform.Settings;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Settings;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Guide;
 using Qingjian.Tests.Fixtures;
 
 namespace Qingjian.Tests.Host.Settings;

@@ -4,11 +4,11 @@ using Microsoft.Extensions.Options;
 using Qingjian.Host;
 using Qingjian.Insight.Follows;
 using Qingjian.Insight.Reports;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Settings;
-using Qingjian.Platform.SettingsPage;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Settings;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Papers.Issuing;
+using Qingjian.Platform.Operations.SettingsPage;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Platform.Cluster;
 using Shouldly;
@@ -118,7 +118,7 @@ public sealed class SettingsOfClusterTests
             await worker.Start();
             await using var scope = web.Get<IServiceScopeFactory>().AsSystem();
             var change = new SettingChange(0, "测试") { Secrets = { ["Site:PublicAddress"] = "https://sthjj.example.test" } };
-            await scope.ServiceProvider.GetRequiredService<SettingsStore>().Save(Qingjian.Platform.SettingsPage.SiteSettings.Address, change, default);
+            await scope.ServiceProvider.GetRequiredService<SettingsStore>().Save(Qingjian.Platform.Operations.SettingsPage.SiteSettings.Address, change, default);
 
             using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(1));
             while (worker.Get<IConfiguration>()["Site:PublicAddress"] is null)

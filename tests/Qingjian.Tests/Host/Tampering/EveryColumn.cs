@@ -1,8 +1,8 @@
 using System.Data.Common;
 using System.Globalization;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Files.EvidenceLog.Checks;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 

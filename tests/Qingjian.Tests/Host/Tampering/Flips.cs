@@ -1,6 +1,6 @@
 using System.Data.Common;
 using System.Globalization;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Tests.Host.Tampering;
 

@@ -1,5 +1,5 @@
 using Qingjian.Insight.Counting;
-using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Core.Datasets;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;

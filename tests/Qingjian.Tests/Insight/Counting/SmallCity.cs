@@ -1,6 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Cases.Quality.Tallies;
+using Qingjian.Cases.Quality.Statistics;
 using Qingjian.Matters;
 using Qingjian.Matters.Draws;
 using Qingjian.Matters.Emergencies;
@@ -10,8 +10,8 @@ using Qingjian.Monitoring;
 using Qingjian.Monitoring.Counting.Transmission;
 using Qingjian.Monitoring.Devices.Meters;
 using Qingjian.Monitoring.Devices.Samplers;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
 using Qingjian.Registry;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Entries;

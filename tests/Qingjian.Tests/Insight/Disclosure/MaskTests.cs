@@ -1,6 +1,6 @@
 using FsCheck;
 using FsCheck.Fluent;
-using Qingjian.Platform.Masking;
+using Qingjian.Platform.Documents.Masking;
 using Shouldly;
 using Xunit;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Qingjian.Platform.Masking;
+using Qingjian.Platform.Documents.Masking;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore;
 using Qingjian.Insight;
 using Qingjian.Insight.Drills;
 using Qingjian.Insight.Evaluation;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Cases.Quality;
 using Qingjian.Tests.Fixtures;
 using Shouldly;

@@ -2,7 +2,7 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Quality.Scoring;
 using Qingjian.Cases.Redress;
-using Qingjian.Cases.Summary;
+using Qingjian.Cases.SpotPenalties;
 using Qingjian.Insight;
 using Qingjian.Matters;
 using Qingjian.Matters.Complaints;

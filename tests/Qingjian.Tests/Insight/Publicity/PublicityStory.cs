@@ -6,7 +6,7 @@ using Qingjian.Insight.Announcements;
 using Qingjian.Insight.Disclosure;
 using Qingjian.Matters;
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;
 using Shouldly;

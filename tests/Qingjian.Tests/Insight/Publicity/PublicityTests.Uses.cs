@@ -1,11 +1,11 @@
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Parties;
 using Qingjian.Insight;
 using Qingjian.Insight.Disclosure;
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Sheets;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Files.Sheets;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;
 using Shouldly;

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using FsCheck;
 using FsCheck.Fluent;
-using Qingjian.Judgement;
-using Qingjian.Platform.Storage;
+using Qingjian.Judgement.AlarmConditions;
+using Qingjian.Platform.Core.Storage;
 using Shouldly;
 using Xunit;
 

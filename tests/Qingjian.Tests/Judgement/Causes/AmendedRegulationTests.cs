@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Causes;
 using Qingjian.Matters.Handbook;
 using Qingjian.Tests.Matters.Handbook;
 using Shouldly;

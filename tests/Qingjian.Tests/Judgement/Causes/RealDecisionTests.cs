@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Causes;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Vocabulary;
 using Shouldly;

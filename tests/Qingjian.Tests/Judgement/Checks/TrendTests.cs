@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Checks;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;

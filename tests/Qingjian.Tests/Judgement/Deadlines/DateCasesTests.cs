@@ -1,5 +1,5 @@
 using System.Globalization;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Deadlines;
 using Shouldly;
 using Xunit;
 

@@ -1,4 +1,6 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Deadlines;
+using Qingjian.Judgement.Rules;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;

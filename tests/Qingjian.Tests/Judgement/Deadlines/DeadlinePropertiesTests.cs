@@ -1,6 +1,7 @@
 using FsCheck;
 using FsCheck.Fluent;
 using Qingjian.Judgement;
+using Qingjian.Judgement.Deadlines;
 using Xunit;
 
 namespace Qingjian.Tests.Judgement;

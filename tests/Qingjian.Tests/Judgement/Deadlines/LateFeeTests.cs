@@ -1,6 +1,6 @@
 using FsCheck;
 using FsCheck.Fluent;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Deadlines;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;

@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Discretion;
 using Shouldly;
 using Xunit;
 

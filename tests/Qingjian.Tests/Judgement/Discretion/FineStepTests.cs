@@ -1,4 +1,5 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Causes;
+using Qingjian.Judgement.Discretion;
 using Shouldly;
 using Xunit;
 

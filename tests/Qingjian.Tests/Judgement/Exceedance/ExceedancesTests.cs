@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
 using Shouldly;
 using Xunit;
 

@@ -1,4 +1,5 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Rules;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;

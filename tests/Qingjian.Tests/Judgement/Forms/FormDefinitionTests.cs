@@ -1,4 +1,5 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Forms;
 using Shouldly;
 using Xunit;
 

@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Forms;
 using Shouldly;
 using Xunit;
 

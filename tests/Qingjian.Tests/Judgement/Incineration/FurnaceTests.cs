@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using FsCheck;
 using FsCheck.Fluent;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Incineration;
 using Shouldly;
 using Xunit;
 

@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Limits;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Limits;
+using Qingjian.Judgement.Rules;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Vocabulary;
 using Shouldly;

@@ -1,5 +1,8 @@
 using System.Text.Json;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Incineration;
+using Qingjian.Judgement.Marks;
+using Qingjian.Judgement.Rules;
 using Shouldly;
 using Xunit;
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Incineration;
+using Qingjian.Judgement.Marks;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;

@@ -1,6 +1,7 @@
 using FsCheck;
 using FsCheck.Fluent;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Incineration;
+using Qingjian.Judgement.Marks;
 using Shouldly;
 using Xunit;
 

@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Patterns;
 using Qingjian.Vocabulary;
 using static Qingjian.Tests.Judgement.Given;
 

@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Patterns;
 using static Qingjian.Tests.Judgement.Given;
 using static Qingjian.Tests.Judgement.QuietOutlet;
 

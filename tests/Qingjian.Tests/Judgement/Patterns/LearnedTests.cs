@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Patterns;
 using Shouldly;
 using Xunit;
 using static Qingjian.Tests.Judgement.ModelExamples;

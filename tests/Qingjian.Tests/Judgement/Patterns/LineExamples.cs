@@ -1,4 +1,5 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Checks;
+using Qingjian.Judgement.Patterns;
 using static Qingjian.Tests.Judgement.Given;
 
 namespace Qingjian.Tests.Judgement;

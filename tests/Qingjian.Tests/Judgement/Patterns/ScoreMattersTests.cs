@@ -1,4 +1,5 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Patterns;
+using Qingjian.Judgement.Patterns.Scoring;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Causes;
 using Qingjian.Judgement.Proofreading;
 using Qingjian.Vocabulary;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
 using Qingjian.Cases.PaperChecks;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Causes;
 using Qingjian.Judgement.Proofreading;
 using Qingjian.Matters.Handbook;
 using Qingjian.Tests.Matters.Handbook;

@@ -1,7 +1,9 @@
 using System.Text.Json;
 using Qingjian.Judgement;
-using Qingjian.Platform.Law;
-using Qingjian.Platform.Storage;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Rules;
+using Qingjian.Platform.Core.Law;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;

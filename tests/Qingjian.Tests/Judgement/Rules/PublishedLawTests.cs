@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
 using Shouldly;
 using Xunit;
 

@@ -1,6 +1,12 @@
 using System.Globalization;
 using System.Text.Json;
 using Qingjian.Judgement;
+using Qingjian.Judgement.Deadlines;
+using Qingjian.Judgement.Discretion;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Limits;
+using Qingjian.Judgement.Rules;
+using Qingjian.Judgement.Supervision;
 using Qingjian.Tests.Cases.Discretion;
 using Qingjian.Vocabulary;
 using Shouldly;

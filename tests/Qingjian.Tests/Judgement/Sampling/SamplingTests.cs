@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Sampling;
 using Shouldly;
 using Xunit;
 

@@ -2,7 +2,11 @@ using System.Globalization;
 using System.Text.Json;
 using FsCheck;
 using FsCheck.Fluent;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Electricity;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Limits;
+using Qingjian.Judgement.Rules;
+using Qingjian.Judgement.Spans;
 using Shouldly;
 using Xunit;
 

@@ -1,4 +1,5 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Substitution;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;

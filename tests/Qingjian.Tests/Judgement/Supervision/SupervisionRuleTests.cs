@@ -1,5 +1,8 @@
 using System.Text.Json;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Instruments;
+using Qingjian.Judgement.Limits;
+using Qingjian.Judgement.Supervision;
 using Shouldly;
 using Xunit;
 

@@ -1,6 +1,7 @@
 using FsCheck;
 using FsCheck.Fluent;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Transmission;
 using Shouldly;
 using Xunit;
 

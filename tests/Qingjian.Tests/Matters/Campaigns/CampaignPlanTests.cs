@@ -2,7 +2,7 @@ using System.Net;
 using System.Text.Json;
 using Qingjian.Matters.Campaigns;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

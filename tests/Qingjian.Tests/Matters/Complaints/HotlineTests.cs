@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Vocabulary;
 using Shouldly;

@@ -2,10 +2,10 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Corrections;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Corrections;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Papers.Issuing;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;
@@ -53,7 +53,7 @@ public abstract class SlipTests(HostFixture host)
             cancelled.Add(check.GetProperty("cancelled").GetBoolean());
         }
         cancelled.ShouldBe([true, false]);
-        (await InScope(db => Qingjian.Platform.Lives.OpenMatters.OpenOf(db, it.Wrong, ["complaint", "clue", "task"], null, default))).ShouldBeEmpty();
+        (await InScope(db => Qingjian.Platform.Core.Workflows.OpenMatters.OpenOf(db, it.Wrong, ["complaint", "clue", "task"], null, default))).ShouldBeEmpty();
         var line = (await it.Lead.Read($"/api/complaints/{complaint}")).GetProperty("steps")[0];
         line.Text("title").ShouldMatch("^更正被反映方：秦岭.*水泥有限公司 → 长宏.*食品加工厂$");
         line.Text("reason").ShouldContain("王执法申请，支队长批准");

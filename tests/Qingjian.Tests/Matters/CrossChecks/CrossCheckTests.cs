@@ -5,8 +5,8 @@ using Qingjian.Matters.CrossChecks.Comparing;
 using Qingjian.Matters.CrossChecks.Hits;
 using Qingjian.Matters.CrossChecks.Settings;
 using Qingjian.Matters.CrossChecks.Tables;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Sheets;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Files.Sheets;
 using Qingjian.Tests.Exchange.Upward;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Registry;
@@ -342,7 +342,7 @@ public abstract class CrossCheckTests(HostFixture host) : IAsyncLifetime
             var db = all.GetRequiredService<Qingjian.Matters.MattersDb>();
             return Task.FromResult((db.Set<CrossRow>().ToList(), db.Set<CrossName>().ToList()));
         });
-        JsonSerializer.Serialize(new { rows, names }, Qingjian.Platform.Law.OwnLaw.Json).ShouldNotMatch("保密|19800101");
+        JsonSerializer.Serialize(new { rows, names }, Qingjian.Platform.Core.Law.OwnLaw.Json).ShouldNotMatch("保密|19800101");
         rows.First(row => row.TableKey == "usage").N0.ShouldBe(15_000);
         names.ShouldContain(name => name.Name == "宏达汽修");
     }

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using Microsoft.VisualBasic.FileIO;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Causes;
 using Qingjian.Matters.Drafting;
 using Qingjian.Matters.Drafting.Checking;
 using Qingjian.Matters.Handbook;

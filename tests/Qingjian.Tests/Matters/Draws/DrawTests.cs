@@ -4,7 +4,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Evidence.Draws;
 using Qingjian.Matters.Draws;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Registry;
 using Shouldly;

@@ -1,5 +1,5 @@
 using Qingjian.Matters.Emergencies;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

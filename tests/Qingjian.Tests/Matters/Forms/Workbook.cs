@@ -1,4 +1,4 @@
-using Qingjian.Platform.Sheets;
+using Qingjian.Platform.Files.Sheets;
 
 namespace Qingjian.Tests.Matters.Forms;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Forms;
 using Qingjian.Matters.Forms;
 using Qingjian.Matters.Forms.XlsForms;
 using Qingjian.Registry.Contract;

@@ -1,7 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
-using Qingjian.Judgement;
-using Qingjian.Platform.Access;
+using Qingjian.Judgement.Exceedance;
+using Qingjian.Judgement.Limits;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Judgement;
 using Qingjian.Vocabulary;

@@ -3,7 +3,7 @@ using System.Net;
 using System.Text;
 using System.Text.Json;
 using Qingjian.Matters.Handbook;
-using Qingjian.Platform.Law;
+using Qingjian.Platform.Core.Law;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Vocabulary;
 

@@ -1,10 +1,10 @@
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters.Handbook;
 using Qingjian.Matters.Handbook.Loading;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Guide;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Cluster;
+using Qingjian.Platform.Operations.Guide;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

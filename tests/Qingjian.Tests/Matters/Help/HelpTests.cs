@@ -1,6 +1,6 @@
 using Qingjian.Matters.Help.Audits;
 using Qingjian.Matters.Help.Requests;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Registry;
 using Shouldly;

@@ -1,6 +1,6 @@
 using System.Text;
 using Qingjian.Matters.Help.Lessons;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Registry;
 using Shouldly;

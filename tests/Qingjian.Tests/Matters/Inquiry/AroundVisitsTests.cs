@@ -5,7 +5,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters.Inquiry.Alerts;
 using Qingjian.Matters.Inquiry.Outreach;
 using Qingjian.Matters.Inquiry.ThirdParties;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Registry.Grids;
 using Qingjian.Registry.People.SignIn;
 using Qingjian.Tests.Fixtures;

@@ -3,9 +3,8 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry.Rivers;
 using Shouldly;
 
 namespace Qingjian.Tests.Matters.Mobile;

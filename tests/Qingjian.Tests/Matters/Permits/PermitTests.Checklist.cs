@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters.Inquiry.Inspections;
-using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters.Mobile;
 using Qingjian.Tests.Registry;

@@ -1,9 +1,9 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters.Permits;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Schedule;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Registry;
 using Qingjian.Tests.Registry.Entries;

@@ -1,6 +1,6 @@
 using Qingjian.Matters.Draws;
 using Qingjian.Matters.Plans;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

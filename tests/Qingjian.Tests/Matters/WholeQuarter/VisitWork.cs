@@ -5,8 +5,8 @@ using Qingjian.Matters;
 using Qingjian.Matters.Draws;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 

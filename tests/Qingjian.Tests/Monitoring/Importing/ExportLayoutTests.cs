@@ -1,9 +1,9 @@
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring.Importing;
-using Qingjian.Monitoring.Line.Gateway;
-using Qingjian.Monitoring.Line.Gateway.Past;
-using Qingjian.Platform.Storage;
+using Qingjian.Monitoring.Ingestion.Gateway;
+using Qingjian.Monitoring.Ingestion.Gateway.ImportedHistory;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Registry;
 using Qingjian.Registry.Imports;
 using Qingjian.Tests.Fixtures;

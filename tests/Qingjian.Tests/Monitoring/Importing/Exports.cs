@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring.Importing;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Monitoring.Supervision.Orders;
 using Qingjian.Tests.Registry.Imports;
@@ -81,7 +81,7 @@ internal sealed record Exports(SupervisionScene Scene, HttpClient Engineer) : ID
     {
         var source = await Scene.Host.InScope(services =>
             services
-                .GetRequiredService<Qingjian.Monitoring.Line.Gateway.Past.ImportedReadings>()
+                .GetRequiredService<Qingjian.Monitoring.Ingestion.Gateway.ImportedHistory.ImportedReadings>()
                 .Of(Scene.OutletId, Enum.Parse<Qingjian.Monitoring.Contract.PeriodKind>(kind), At(from), At(to), default)
         );
         return source.ConvertAll(row =>

@@ -1,6 +1,6 @@
 using System.Text.Json;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Masking;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Documents.Masking;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
 using Shouldly;

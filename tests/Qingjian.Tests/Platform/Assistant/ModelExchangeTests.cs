@@ -1,4 +1,4 @@
-using Qingjian.Platform.Assistant;
+using Qingjian.Platform.Messaging.Assistant;
 using Qingjian.Simulator.Models;
 using Shouldly;
 using Xunit;

@@ -1,11 +1,11 @@
 using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Clocks;
-using Qingjian.Platform.Messages;
-using Qingjian.Platform.Running.Alarms;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Clocks;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Messaging.Messages;
+using Qingjian.Platform.Operations.Health.Alarms;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Host.Faults;
 using Qingjian.Tests.Platform.Messages;

@@ -1,4 +1,4 @@
-using Qingjian.Platform.Clocks;
+using Qingjian.Platform.Core.Clocks;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

@@ -2,10 +2,10 @@ using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Qingjian.Platform;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Joining;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.ClusterSetup;
+using Qingjian.Platform.Operations.Schedule;
 
 namespace Qingjian.Tests.Platform.Cluster;
 

@@ -1,8 +1,8 @@
 using System.Threading.Channels;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Cluster;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

@@ -1,11 +1,11 @@
 using System.Reflection;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Corrections;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Corrections;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

@@ -1,8 +1,8 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Qingjian.Evidence.Entries;
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Files.EvidenceLog;
 using Qingjian.Tests.Host.Tampering;
 using Shouldly;
 using Xunit;

@@ -4,9 +4,10 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Qingjian.Evidence.Verification;
 using Qingjian.Platform;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Files.EvidenceLog;
+using Qingjian.Platform.Files.EvidenceLog.Suites;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 

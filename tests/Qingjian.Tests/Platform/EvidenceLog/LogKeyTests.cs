@@ -1,5 +1,6 @@
 using Qingjian.Evidence.Notes;
-using Qingjian.Platform.EvidenceLog;
+using Qingjian.Platform.Files.EvidenceLog;
+using Qingjian.Platform.Files.EvidenceLog.Suites;
 using Shouldly;
 using Xunit;
 

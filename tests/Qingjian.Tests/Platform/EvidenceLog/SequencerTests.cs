@@ -2,8 +2,8 @@ using System.Runtime.Versioning;
 using Npgsql;
 using Qingjian.Evidence.Entries;
 using Qingjian.Evidence.Verification;
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Files.EvidenceLog;
 using Shouldly;
 using Xunit;
 

@@ -1,5 +1,5 @@
-using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Lives;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Messaging.Inbox;
 using Shouldly;
 using Xunit;
 

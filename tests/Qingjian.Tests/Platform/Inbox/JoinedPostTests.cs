@@ -2,8 +2,8 @@ using System.Net;
 using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Registry.People.SignIn;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;
@@ -61,7 +61,7 @@ public sealed class JoinedPostsOnSqlite(SqliteHost host) : IClassFixture<SqliteH
         var step = await host.InScope(services =>
             services
                 .GetRequiredService<PlatformDb>()
-                .Set<Qingjian.Platform.Lives.Step>()
+                .Set<Qingjian.Platform.Core.Workflows.Step>()
                 .SingleAsync(each => each.ObjectId == story.Case && each.Kind == "case.pass-review")
         );
         (step.PersonName, step.Post).ShouldBe(("曹兼任", nameof(Role.CaseReviewer)));

@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
@@ -125,7 +125,7 @@ public sealed class SigningOnSqlite(SqliteHost host) : IClassFixture<SqliteHost>
         Task<int> Change(Action<Case> change) =>
             host.InScope(async services =>
             {
-                var (db, workflow) = (services.GetRequiredService<MattersDb>(), services.GetRequiredService<Qingjian.Platform.Lives.Workflow<Case>>());
+                var (db, workflow) = (services.GetRequiredService<MattersDb>(), services.GetRequiredService<Qingjian.Platform.Core.Workflows.Workflow<Case>>());
                 var caseFile = await db.Set<Case>().SingleAsync(each => each.Id == story.Case);
                 change(caseFile);
                 await workflow.Commit(caseFile, workflow.BeginChange(caseFile, "test", "测试", default));
@@ -179,7 +179,7 @@ public sealed class SigningOnSqlite(SqliteHost host) : IClassFixture<SqliteHost>
         (await story.Leader.Take(request, "approve").Refused()).Problem.Text("title").ShouldContain("检查没有获得批准");
         await host.InScope(async all =>
         {
-            await all.GetRequiredService<Qingjian.Platform.OfficialSeals.WatchStampRequests>().Run(default);
+            await all.GetRequiredService<Qingjian.Platform.Documents.OfficialSeals.Requests.WatchStampRequests>().Run(default);
             return 0;
         });
         (await story.Leader.Box("todo")).ShouldNotContain(request.Split('/')[^1]);

@@ -1,4 +1,4 @@
-using Qingjian.Platform.Masking;
+using Qingjian.Platform.Documents.Masking;
 using Shouldly;
 using Xunit;
 

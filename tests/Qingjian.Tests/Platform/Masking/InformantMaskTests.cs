@@ -1,8 +1,8 @@
 using System.Text;
 using System.Text.Json;
 using ImageMagick;
+using Qingjian.Platform.Documents.Masking;
 using Qingjian.Platform.Files;
-using Qingjian.Platform.Masking;
 using Shouldly;
 using Xunit;
 

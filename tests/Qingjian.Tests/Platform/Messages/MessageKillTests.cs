@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using Microsoft.Data.Sqlite;
-using Qingjian.Platform.Messages;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Messaging.Messages;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Platform.EvidenceLog;
 using Shouldly;

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text;
 using System.Text.Json;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Messages;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Messaging.Messages;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

@@ -1,5 +1,5 @@
-using Qingjian.Platform.Messages;
-using Qingjian.Platform.Running.Alarms;
+using Qingjian.Platform.Messaging.Messages;
+using Qingjian.Platform.Operations.Health.Alarms;
 using Shouldly;
 using Xunit;
 

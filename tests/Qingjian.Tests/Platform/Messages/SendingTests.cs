@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Web;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Messages;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Messaging.Messages;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Vocabulary;
 using Shouldly;

@@ -1,8 +1,9 @@
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Signing;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Signing;
+using Qingjian.Platform.Documents.Signing.Keys;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;
 using Shouldly;

@@ -1,7 +1,8 @@
 using System.Text;
 using ImageMagick;
 using PdfSharp.Pdf;
-using Qingjian.Platform.Papers;
+using Qingjian.Platform.Documents.Papers.Issuing;
+using Qingjian.Platform.Documents.Papers.Writing;
 using Shouldly;
 using Xunit;
 

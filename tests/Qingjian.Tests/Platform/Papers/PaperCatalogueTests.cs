@@ -1,10 +1,9 @@
 using System.Reflection;
 using System.Text.RegularExpressions;
 using Qingjian.Judgement;
-using Qingjian.Platform.Papers;
+using Qingjian.Platform.Documents.Papers.Issuing;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Judgement;
-using Qingjian.Tests.Registry.Rivers;
 using Shouldly;
 using Xunit;
 

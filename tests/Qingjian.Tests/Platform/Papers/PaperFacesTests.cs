@@ -2,11 +2,13 @@ using System.Diagnostics;
 using System.Text;
 using System.Text.RegularExpressions;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Papers;
+using Qingjian.Platform.Documents.Papers;
+using Qingjian.Platform.Documents.Papers.Issuing;
+using Qingjian.Platform.Documents.Papers.Writing;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;
-using Paragraph = Qingjian.Platform.Papers.Paragraph;
+using Paragraph = Qingjian.Platform.Documents.Papers.Paragraph;
 
 namespace Qingjian.Tests.Platform.Papers;
 

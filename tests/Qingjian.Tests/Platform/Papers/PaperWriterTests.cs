@@ -2,11 +2,12 @@ using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Validation;
 using DocumentFormat.OpenXml.Wordprocessing;
 using ImageMagick;
-using Qingjian.Platform.Papers;
+using Qingjian.Platform.Documents.Papers;
+using Qingjian.Platform.Documents.Papers.Writing;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
-using Paragraph = Qingjian.Platform.Papers.Paragraph;
+using Paragraph = Qingjian.Platform.Documents.Papers.Paragraph;
 
 namespace Qingjian.Tests.Platform.Papers;
 

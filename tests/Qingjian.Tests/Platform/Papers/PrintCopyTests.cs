@@ -1,4 +1,4 @@
-using Qingjian.Platform.Papers;
+using Qingjian.Platform.Documents.Papers.Issuing;
 using Shouldly;
 using Xunit;
 

@@ -3,10 +3,13 @@ using System.IO.Compression;
 using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Validation;
-using Qingjian.Platform.Papers;
+using Qingjian.Platform.Documents.Papers;
+using Qingjian.Platform.Documents.Papers.Issuing;
+using Qingjian.Platform.Documents.Papers.Templates;
+using Qingjian.Platform.Documents.Papers.Writing;
 using Shouldly;
 using Xunit;
-using static Qingjian.Platform.Papers.Passages;
+using static Qingjian.Platform.Documents.Papers.Passages;
 using static Qingjian.Tests.Platform.Papers.EditedTemplate;
 using W = DocumentFormat.OpenXml.Wordprocessing;
 

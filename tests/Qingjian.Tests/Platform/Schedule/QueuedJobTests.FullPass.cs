@@ -1,6 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Schedule;
 using Qingjian.Tests.Cases.Collection;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;

@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Schedule;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;
@@ -29,7 +29,7 @@ public abstract partial class QueuedJobTests(HostFixture host)
         var last = new TaskCompletionSource();
         notes.During = ids => Task.FromResult(ids.Contains("e") && last.TrySetResult());
         await using var scope = host.Services.CreateAsyncScope();
-        var services = new ServiceCollection().AddLogging().AddScoped<Qingjian.Platform.Access.CallerContext>().AddSingleton(notes);
+        var services = new ServiceCollection().AddLogging().AddScoped<Qingjian.Platform.Core.Access.CallerContext>().AddSingleton(notes);
         services.AddSingleton(scope.ServiceProvider.GetRequiredService<PlatformDb>()).AddRecurring<Noting>(TimeSpan.FromDays(1));
         await using var provider = services.BuildServiceProvider();
         var jobs = provider.GetRequiredService<Jobs>();

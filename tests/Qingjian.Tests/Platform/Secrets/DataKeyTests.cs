@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Secrets;
 using Shouldly;
 using Xunit;
 

@@ -2,18 +2,18 @@ using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters.Inquiry.Inspections;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Registry.Contract;
 using Qingjian.Tests.Cases.Ordinary;
-using Qingjian.Tests.Cases.Summary;
+using Qingjian.Tests.Cases.SpotPenalties;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
 using Qingjian.Tests.Registry;
 using Qingjian.Tests.Registry.Imports;
 using Qingjian.Tests.Registry.People.SignIn;
 using Shouldly;
-using GatewayBench = Qingjian.Tests.Monitoring.Line.Gateway.GatewayBench;
-using GatewayHosts = Qingjian.Tests.Monitoring.Line.Gateway.GatewayHosts;
+using GatewayBench = Qingjian.Tests.Monitoring.Ingestion.Gateway.GatewayBench;
+using GatewayHosts = Qingjian.Tests.Monitoring.Ingestion.Gateway.GatewayHosts;
 
 namespace Qingjian.Tests.Platform.Secrets;
 

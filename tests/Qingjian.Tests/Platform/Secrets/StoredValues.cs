@@ -1,8 +1,8 @@
 using System.Data.Common;
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Secrets;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Host.Tampering;
 using Shouldly;

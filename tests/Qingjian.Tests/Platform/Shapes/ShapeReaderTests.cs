@@ -1,7 +1,7 @@
 using System.IO.Compression;
 using System.Text;
-using Qingjian.Platform.Shapes;
-using Qingjian.Platform.Sheets;
+using Qingjian.Platform.Files.Shapes;
+using Qingjian.Platform.Files.Sheets;
 using Shouldly;
 using Xunit;
 

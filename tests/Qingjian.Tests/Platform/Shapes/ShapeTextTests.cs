@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text;
 using NetTopologySuite.Geometries;
-using Qingjian.Platform.Shapes;
-using Qingjian.Platform.Sheets;
+using Qingjian.Platform.Files.Shapes;
+using Qingjian.Platform.Files.Sheets;
 using Qingjian.Registry.Places;
 using Qingjian.Vocabulary;
 using Shouldly;

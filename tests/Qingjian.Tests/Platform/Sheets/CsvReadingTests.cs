@@ -1,5 +1,5 @@
 using System.Text;
-using Qingjian.Platform.Sheets;
+using Qingjian.Platform.Files.Sheets;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;

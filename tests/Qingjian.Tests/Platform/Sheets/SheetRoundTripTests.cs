@@ -4,7 +4,7 @@ using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Validation;
 using FsCheck;
 using FsCheck.Fluent;
-using Qingjian.Platform.Sheets;
+using Qingjian.Platform.Files.Sheets;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;

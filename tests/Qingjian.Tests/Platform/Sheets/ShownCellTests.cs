@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.IO.Compression;
 using System.Security;
-using Qingjian.Platform.Sheets;
+using Qingjian.Platform.Files.Sheets;
 using Qingjian.Registry.Contract;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Vocabulary;

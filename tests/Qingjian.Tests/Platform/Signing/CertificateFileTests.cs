@@ -1,6 +1,7 @@
 using System.Text;
 using Org.BouncyCastle.Asn1.X509;
-using Qingjian.Platform.Signing;
+using Qingjian.Platform.Documents.Signing;
+using Qingjian.Platform.Documents.Signing.Keys;
 using Shouldly;
 using Xunit;
 using static Qingjian.Tests.Platform.Signing.SigningScene;

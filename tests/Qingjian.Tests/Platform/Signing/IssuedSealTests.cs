@@ -1,8 +1,10 @@
 using System.IO.Compression;
 using System.Text;
 using ImageMagick;
-using Qingjian.Platform.Signing;
-using Qingjian.Platform.Stamping;
+using Qingjian.Platform.Documents.Signing;
+using Qingjian.Platform.Documents.Signing.Formats;
+using Qingjian.Platform.Documents.Signing.Keys;
+using Qingjian.Platform.Documents.Stamping;
 using Shouldly;
 using Xunit;
 using static Qingjian.Tests.Platform.Signing.SigningScene;

@@ -1,7 +1,7 @@
 using Org.BouncyCastle.Asn1;
 using Org.BouncyCastle.Asn1.GM;
 using Org.BouncyCastle.X509;
-using Qingjian.Platform.Signing;
+using Qingjian.Platform.Documents.Signing;
 
 namespace Qingjian.Tests.Platform.Signing;
 

@@ -8,7 +8,9 @@ using Org.BouncyCastle.Crypto;
 using Org.BouncyCastle.Crypto.Operators;
 using Org.BouncyCastle.Math;
 using Org.BouncyCastle.X509;
-using Qingjian.Platform.Signing;
+using Qingjian.Platform.Documents.Signing;
+using Qingjian.Platform.Documents.Signing.Formats;
+using Qingjian.Platform.Documents.Signing.Keys;
 using Qingjian.Vocabulary;
 using Shouldly;
 

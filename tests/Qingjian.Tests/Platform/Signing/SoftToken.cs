@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Text;
-using Qingjian.Platform.Signing;
+using Qingjian.Platform.Documents.Signing;
+using Qingjian.Platform.Documents.Signing.Keys;
 
 namespace Qingjian.Tests.Platform.Signing;
 

@@ -1,6 +1,6 @@
 using ImageMagick;
 using ImageMagick.Drawing;
-using Qingjian.Platform.Stamping;
+using Qingjian.Platform.Documents.Stamping;
 using Shouldly;
 using Xunit;
 using static Qingjian.Tests.Platform.Stamping.PapersToSeal;

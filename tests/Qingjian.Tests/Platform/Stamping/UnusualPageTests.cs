@@ -1,6 +1,6 @@
 using PdfSharp.Drawing;
-using Qingjian.Platform.Ofd;
-using Qingjian.Platform.Stamping;
+using Qingjian.Platform.Documents.Ofd;
+using Qingjian.Platform.Documents.Stamping;
 using Shouldly;
 using UglyToad.PdfPig.Core;
 using Xunit;

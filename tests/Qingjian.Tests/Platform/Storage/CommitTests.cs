@@ -1,6 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Registry;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.People;

@@ -1,7 +1,7 @@
 using System.Data.Common;
 using Microsoft.Data.Sqlite;
 using Npgsql;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

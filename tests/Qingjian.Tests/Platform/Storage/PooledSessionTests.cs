@@ -1,6 +1,6 @@
-using Qingjian.Monitoring.Line.Gateway.Raw;
-using Qingjian.Monitoring.Line.Readings;
-using Qingjian.Platform.Storage;
+using Qingjian.Monitoring.Ingestion.Gateway.Raw;
+using Qingjian.Monitoring.Ingestion.Readings;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

@@ -1,8 +1,8 @@
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Qingjian.Host.Phones;
-using Qingjian.Platform.Storage;
+using Qingjian.Host.Tls;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Registry;
 using Shouldly;
 using Xunit;

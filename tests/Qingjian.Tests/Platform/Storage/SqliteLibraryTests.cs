@@ -1,5 +1,5 @@
 using Microsoft.Data.Sqlite;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 using Shouldly;
 using Xunit;
 

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text.Json;
 using Qingjian.Monitoring.Supervision.Orders;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
-using Qingjian.Platform.Submissions;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Submissions;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Monitoring.Supervision.Orders;
 using Qingjian.Tests.Registry;

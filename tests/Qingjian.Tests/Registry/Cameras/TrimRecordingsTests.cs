@@ -1,4 +1,4 @@
-using Qingjian.Platform.Media;
+using Qingjian.Platform.Files.Media;
 using Qingjian.Registry.Cameras;
 using Shouldly;
 using Xunit;

@@ -1,4 +1,4 @@
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Registry.Grids;
 using Qingjian.Tests.Fixtures;
 using Shouldly;

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text;
 using System.Text.Json;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Sheets;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Files.Sheets;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Registry.Imports;
 using Qingjian.Tests.Fixtures;

@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.Json;
-using Qingjian.Platform.Sheets;
+using Qingjian.Platform.Files.Sheets;
 using Qingjian.Registry.Imports;
 using Qingjian.Tests.Fixtures;
 using Shouldly;

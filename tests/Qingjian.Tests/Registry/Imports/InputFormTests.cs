@@ -116,7 +116,7 @@ public sealed class InputFormTests(SqliteHost host) : IClassFixture<SqliteHost>,
             var db = scope.GetRequiredService<RegistryDb>();
             var limits = await db.Limits.ToListAsync();
             db.Limits.RemoveRange(limits);
-            await db.Commit(new Qingjian.Platform.Storage.AuditRecord("test.clear", "outlet", "all", "清理"), default);
+            await db.Commit(new Qingjian.Platform.Core.Storage.AuditRecord("test.clear", "outlet", "all", "清理"), default);
             return limits;
         });
         string Text(decimal? value) => value?.ToString("0.###", CultureInfo.InvariantCulture) ?? "";

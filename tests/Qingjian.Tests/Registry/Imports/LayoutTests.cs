@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.Json;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Registry.Imports;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Monitoring.Supervision.Orders;

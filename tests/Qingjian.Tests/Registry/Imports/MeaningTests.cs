@@ -2,8 +2,8 @@ using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Ambient.Contract;
 using Qingjian.Matters.Complaints;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Sheets;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Files.Sheets;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Registry.Imports;
@@ -252,7 +252,7 @@ public sealed class MeaningTests(SqliteHost host) : IClassFixture<SqliteHost>, I
     {
         var cells = new Cells([new TemplateColumn("列", "")], new(2, [cell]) { Settled = chosen is null ? null : [new(0, cell, chosen)] });
         read(cells);
-        return cells.Close(new Dictionary<string, string>(), () => Task.FromResult<Qingjian.Platform.Storage.AuditRecord?>(null));
+        return cells.Close(new Dictionary<string, string>(), () => Task.FromResult<Qingjian.Platform.Core.Storage.AuditRecord?>(null));
     }
 
     private static string? Stored(string cell, Action<Cells> read) => Read(cell, read).Stored.SingleOrDefault()?.Value;

@@ -3,7 +3,7 @@ using System.Net;
 using System.Text;
 using System.Text.Json;
 using Qingjian.Ambient.Surveys;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Registry.Grids;
 using Qingjian.Registry.Places;
 using Qingjian.Tests.Fixtures;

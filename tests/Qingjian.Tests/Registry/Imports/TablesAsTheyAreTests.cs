@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Registry.Imports;
-using Qingjian.Tests.Cases.Past;
+using Qingjian.Tests.Cases.ImportedHistory;
 using Qingjian.Tests.Exchange.Upward;
 using Qingjian.Tests.Fixtures;
 using Shouldly;

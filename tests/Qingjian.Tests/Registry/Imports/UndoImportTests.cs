@@ -6,11 +6,11 @@ using Qingjian.Matters.Rectification;
 using Qingjian.Monitoring;
 using Qingjian.Monitoring.Checking.Checks;
 using Qingjian.Monitoring.Devices.Laboratory;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
-using Qingjian.Platform.Undo;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Undo;
+using Qingjian.Platform.Files.EvidenceLog.Checks;
+using Qingjian.Platform.Operations.Secrets;
 using Qingjian.Registry;
 using Qingjian.Registry.Imports;
 using Qingjian.Registry.Listings;
@@ -346,7 +346,7 @@ public abstract class UndoImportTests(HostFixture host)
         {
             var (db, id) = (all.GetRequiredService<RegistryDb>(), import.Split('/')[^1]);
             var reaches = await db.RiverReaches.ToListAsync();
-            var type = Qingjian.Platform.Facts.StoredNameAttribute.Of(typeof(RiverReach));
+            var type = Qingjian.Platform.Core.Events.StoredNameAttribute.Of(typeof(RiverReach));
             db.RemoveRange(await db.Set<ChangeTrace>().Where(trace => trace.ImportId == id).ToListAsync());
             db.Add(
                 new ImportTrace

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Schedule;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Operations.Schedule;
 using Qingjian.Registry.Labels;
 using Qingjian.Registry.Risk;
 using Qingjian.Tests.Fixtures;

@@ -2,7 +2,7 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring;
 using Qingjian.Monitoring.Supervision.Sources;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Imports;
 using Qingjian.Registry.Merging;
@@ -11,7 +11,6 @@ using Qingjian.Tests.Cases.Transfers;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Monitoring.Supervision.Orders;
 using Qingjian.Tests.Registry.Imports;
-using Qingjian.Tests.Registry.Rivers;
 using Shouldly;
 using Xunit;
 

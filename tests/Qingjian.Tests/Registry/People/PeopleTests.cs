@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.People;
 using Qingjian.Registry.People.SignIn;

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Guide;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Operations.Guide;
 using Qingjian.Registry.Home;
 using Qingjian.Tests.Fixtures;
 using Shouldly;

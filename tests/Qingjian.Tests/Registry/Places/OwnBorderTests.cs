@@ -1,8 +1,8 @@
 using System.Text;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Guide;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Operations.Guide;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Home;
 using Qingjian.Registry.Sources;

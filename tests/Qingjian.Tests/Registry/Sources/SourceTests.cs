@@ -3,7 +3,7 @@ using System.Text;
 using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Registry;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Places;
@@ -270,7 +270,7 @@ public abstract class SourceTests(HostFixture host)
         stations.Find(one.AsSpan(0, 24))!.EnterpriseName.ShouldBe("改了名的厂");
         (await engineer.GetStringAsync("/api/sources?q=改名的厂")).ShouldContain(one);
         (await engineer.Read($"/api/sources/{one}")).GetProperty("formerNames")[0].GetString().ShouldBe("改名的厂");
-        (await host.InScope(all => all.GetRequiredService<Qingjian.Platform.Edge.IEnterpriseNames>().RenamedTo("改了名", default))).ShouldContain(one);
+        (await host.InScope(all => all.GetRequiredService<Qingjian.Platform.Core.Http.IEnterpriseNames>().RenamedTo("改了名", default))).ShouldContain(one);
         await stations.Refresh(default);
         stations.Find(untouched.Mn).ShouldBeSameAs(untouched);
         await engineer.PostAsJsonAsync($"/api/sources/{one}/merge", new { intoId = other, reason = "同一家" }).Done();

@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.Json;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
 
 namespace Qingjian.Tests.Registry.Staffing;

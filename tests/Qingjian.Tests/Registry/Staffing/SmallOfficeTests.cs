@@ -1,8 +1,9 @@
 using System.Net;
 using System.Text.Json;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Registry;
-using Qingjian.Registry.People.SignIn;
+using Qingjian.Registry.People.SignIn.Office;
+using Qingjian.Registry.People.SignIn.Policy;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Registry.People.SignIn;
 using Shouldly;

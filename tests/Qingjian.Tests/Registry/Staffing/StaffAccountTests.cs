@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json;
-using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Access;
+using Qingjian.Cases.Ordinary.Officers;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Registry.People.SignIn;
 using Qingjian.Registry.Staffing;
 using Qingjian.Tests.Fixtures;

@@ -1,5 +1,5 @@
 using System.Net.Http.Headers;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Registry.Supply;
 using Qingjian.Tests.Fixtures;
 using Shouldly;

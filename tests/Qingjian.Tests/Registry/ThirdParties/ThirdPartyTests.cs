@@ -1,11 +1,10 @@
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Registry.ThirdParties;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Registry.Imports;
-using Qingjian.Tests.Registry.Rivers;
 using Shouldly;
 using Xunit;
 

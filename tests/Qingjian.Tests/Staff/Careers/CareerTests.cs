@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Registry.Contract;
 using Qingjian.Staff.Agencies;
 using Qingjian.Staff.Careers;

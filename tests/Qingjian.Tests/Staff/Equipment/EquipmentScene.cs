@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters.Inquiry.Inspections;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
 using Qingjian.Registry;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.People;

@@ -2,7 +2,7 @@ using System.Net;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters.Inquiry.Inspections;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Registry.Contract;
 using Qingjian.Staff.Equipment;
 using Qingjian.Staff.Equipment.Gaps;

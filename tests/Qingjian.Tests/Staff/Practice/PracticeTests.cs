@@ -1,14 +1,13 @@
 using System.Text.Json;
 using System.Xml.Linq;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Staff.Practice.Bases;
 using Qingjian.Staff.Practice.Runs;
 using Qingjian.Staff.Practice.Scenes;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
 using Qingjian.Tests.Staff.Equipment;
-using Qingjian.Tests.Staff.Training;
 using Shouldly;
 using Xunit;
 using static Qingjian.Tests.Staff.Training.TrainingSteps;
@@ -175,7 +174,7 @@ public abstract class PracticeTests(HostFixture host)
         }
     }
 
-    private static JsonElement Sent(params HotSpot[] spots) => JsonSerializer.SerializeToElement(spots, Qingjian.Platform.Storage.StoredJson.Options);
+    private static JsonElement Sent(params HotSpot[] spots) => JsonSerializer.SerializeToElement(spots, Qingjian.Platform.Core.Storage.StoredJson.Options);
 
     private static async Task<HttpResponseMessage> Do(HttpClient who, string run, string act, object body)
     {

@@ -1,5 +1,5 @@
 using System.Linq.Expressions;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Checks;
 using Qingjian.Monitoring.Supervision.Orders;
 
 namespace Qingjian.Monitoring.Checking.Checks.Trends;

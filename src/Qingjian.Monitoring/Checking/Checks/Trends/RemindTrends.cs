@@ -1,9 +1,12 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Checks;
+using Qingjian.Judgement.Limits;
+using Qingjian.Judgement.Rules;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Exceedance;
-using Qingjian.Platform.Messages;
+using Qingjian.Platform.Messaging.Messages;
 using Qingjian.Registry.Contract;
-using LimitPeriod = Qingjian.Judgement.LimitPeriod;
+using LimitPeriod = Qingjian.Judgement.Limits.LimitPeriod;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Checking.Checks.Trends;
@@ -92,7 +95,7 @@ internal sealed class RemindTrends(
                 if (hourly is null && daily is null)
                     continue;
                 var hours = series.Hours.Where(hour => hour.Value is not null).Select(hour => (hour.Start, hour.Value!.Value)).ToList();
-                foreach (var trend in Judgement.Trends.In(hours, now, hourly?.Range.High, daily?.Range.High, rule))
+                foreach (var trend in Judgement.Checks.Trends.In(hours, now, hourly?.Range.High, daily?.Range.High, rule))
                     if (told.Add((id, series.Factor, trend.Kind)))
                         await Tell(duty, series.Factor, trend, (trend.Kind == TrendKind.Rising ? hourly : daily)!, now, rule, ct);
             }

@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Checks;
 
 namespace Qingjian.Monitoring.Checking.Checks.Trends;
 

@@ -1,4 +1,5 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Electricity;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Registry.Contract;
 

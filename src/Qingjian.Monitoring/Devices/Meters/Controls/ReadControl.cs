@@ -1,4 +1,5 @@
 using Qingjian.Judgement;
+using Qingjian.Judgement.Electricity;
 
 namespace Qingjian.Monitoring.Devices.Meters.Controls;
 

@@ -1,7 +1,7 @@
-using Qingjian.Judgement;
-using Qingjian.Monitoring.Line.Storage;
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Law;
+using Qingjian.Judgement.Rules;
+using Qingjian.Monitoring.Ingestion.Storage;
+using Qingjian.Platform.Core.Law;
+using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 

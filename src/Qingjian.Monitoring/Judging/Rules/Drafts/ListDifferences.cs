@@ -1,5 +1,5 @@
 using System.Linq.Expressions;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Limits;
 
 namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 

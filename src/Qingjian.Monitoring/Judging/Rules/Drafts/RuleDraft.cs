@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
-using Qingjian.Judgement;
-using Qingjian.Platform.Law;
+using Qingjian.Judgement.Limits;
+using Qingjian.Judgement.Rules;
+using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 

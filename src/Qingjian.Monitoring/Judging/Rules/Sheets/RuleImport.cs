@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Rules.Drafts;
-using Qingjian.Platform.Law;
+using Qingjian.Platform.Core.Law;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Monitoring.Judging.Rules.Sheets;

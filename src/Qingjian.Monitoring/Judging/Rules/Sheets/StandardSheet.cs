@@ -1,6 +1,6 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Law;
+using Qingjian.Platform.Core.Law;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 

@@ -1,8 +1,8 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Documents.Papers.Issuing;
 
-namespace Qingjian.Platform.OfficialSeals;
+namespace Qingjian.Platform.Documents.OfficialSeals.Requests;
 
 /// <summary>作废盖章, before the paper is served. The files are given out no more, the public check says so, and the seal can be asked for anew.</summary>
 internal sealed class AnnulStamp(PlatformDb db, StampRouting routing, IArchivedPapers archive) : EntityAction<StampRequest, ReasonRequest>

@@ -1,8 +1,10 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Documents.OfficialSeals.Seals;
+using Qingjian.Platform.Documents.Papers;
+using Qingjian.Platform.Documents.Papers.Issuing;
 
-namespace Qingjian.Platform.OfficialSeals;
+namespace Qingjian.Platform.Documents.OfficialSeals.Requests;
 
 /// <summary>盖章. Whatever fails, nothing is written: the approval stays and the keeper tries again.</summary>
 internal sealed class ApplyStamp(PlatformDb db, StampRouting routing, Stamper stamper, PdfConverter converter) : EntityAction<StampRequest, EmptyRequest>

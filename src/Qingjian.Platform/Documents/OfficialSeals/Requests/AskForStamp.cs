@@ -1,10 +1,12 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Facts;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Events;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Documents.OfficialSeals.Seals;
+using Qingjian.Platform.Documents.Papers;
+using Qingjian.Platform.Documents.Papers.Issuing;
 
-namespace Qingjian.Platform.OfficialSeals;
+namespace Qingjian.Platform.Documents.OfficialSeals.Requests;
 
 /// <summary>A paper that must be served or stamped was issued by an agency that has a seal.</summary>
 /// <param name="InPerson">He did it himself, and nobody entered it for him.</param>

@@ -1,6 +1,6 @@
-using Qingjian.Platform.Papers;
+using Qingjian.Platform.Documents.Papers.Issuing;
 
-namespace Qingjian.Platform.OfficialSeals;
+namespace Qingjian.Platform.Documents.OfficialSeals.Requests;
 
 /// <summary>Nothing is added to a file that was archived. Answered by the project that keeps cases.</summary>
 public interface IArchivedPapers

@@ -1,6 +1,6 @@
-using Qingjian.Platform.Lives;
+using Qingjian.Platform.Core.Workflows;
 
-namespace Qingjian.Platform.OfficialSeals;
+namespace Qingjian.Platform.Documents.OfficialSeals.Requests;
 
 /// <summary>指定盖章人 for one paper, where the keepers are away or may not read it.</summary>
 internal sealed class NameStampStandIn(StampRouting routing) : EntityAction<StampRequest, NameStampStandIn.Request>

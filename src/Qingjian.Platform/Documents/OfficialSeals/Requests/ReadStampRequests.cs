@@ -1,10 +1,11 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Lists;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.OfficialSeals.Seals;
+using Qingjian.Platform.Documents.Papers.Issuing;
 
-namespace Qingjian.Platform.OfficialSeals;
+namespace Qingjian.Platform.Documents.OfficialSeals.Requests;
 
 /// <summary>用印登记簿, and how far single papers have come.</summary>
 internal static class ReadStampRequests

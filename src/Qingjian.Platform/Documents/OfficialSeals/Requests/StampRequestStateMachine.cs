@@ -1,8 +1,8 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using static Qingjian.Platform.OfficialSeals.StampRequestState;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Workflows;
+using static Qingjian.Platform.Documents.OfficialSeals.Requests.StampRequestState;
 
-namespace Qingjian.Platform.OfficialSeals;
+namespace Qingjian.Platform.Documents.OfficialSeals.Requests;
 
 /// <summary>The seal names who may approve and stamp, so the guards decide and the permission is only that of reading papers.</summary>
 internal static class StampRequestStateMachine

@@ -1,8 +1,10 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Documents.OfficialSeals.Seals;
+using Qingjian.Platform.Documents.OfficialSeals.Signatures;
+using Qingjian.Platform.Documents.Papers.Issuing;
 
-namespace Qingjian.Platform.OfficialSeals;
+namespace Qingjian.Platform.Documents.OfficialSeals.Requests;
 
 /// <summary>Who may act on a request, for whom it waits, and whether it is still wanted.</summary>
 internal sealed class StampRouting(PlatformDb db, PaperReaders readers, IArchivedPapers archive)

@@ -1,10 +1,11 @@
-using Qingjian.Platform.Facts;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Events;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Documents.OfficialSeals.Signatures;
+using Qingjian.Platform.Documents.Papers.Issuing;
+using Qingjian.Platform.Operations.Schedule;
 
-namespace Qingjian.Platform.OfficialSeals;
+namespace Qingjian.Platform.Documents.OfficialSeals.Requests;
 
 /// <summary>Something happened that may end open requests for a stamp, or put them before other people.</summary>
 /// <param name="Id">Of a seal, or of a thing that owns papers.</param>

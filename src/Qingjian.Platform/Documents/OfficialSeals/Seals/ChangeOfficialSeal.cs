@@ -1,6 +1,7 @@
-using Qingjian.Platform.Lives;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Documents.OfficialSeals.Requests;
 
-namespace Qingjian.Platform.OfficialSeals;
+namespace Qingjian.Platform.Documents.OfficialSeals.Seals;
 
 /// <summary>修改: other people, another picture or issued seal, or the key of a renewed certificate. What was stamped stays as it is.</summary>
 internal sealed class ChangeOfficialSeal(OfficialSealForm form, Stamper stamper) : EntityAction<OfficialSeal, ChangeOfficialSeal.Request>

@@ -1,7 +1,7 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Papers;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Documents.Papers.Issuing;
 
-namespace Qingjian.Platform.OfficialSeals;
+namespace Qingjian.Platform.Documents.OfficialSeals.Seals;
 
 /// <summary>What official seals ask of the project that keeps organisations and accounts.</summary>
 public interface IOfficials

@@ -1,9 +1,9 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Signing;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Documents.Signing.Formats;
+using Qingjian.Platform.Operations.Secrets;
 
-namespace Qingjian.Platform.OfficialSeals;
+namespace Qingjian.Platform.Documents.OfficialSeals.Seals;
 
 internal enum OfficialSealState
 {

@@ -1,11 +1,12 @@
-using Qingjian.Platform.Edge;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Rules;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Signing.Formats;
+using Qingjian.Platform.Documents.Signing.Keys;
+using Qingjian.Platform.Documents.Stamping;
 using Qingjian.Platform.Files;
-using Qingjian.Platform.Rules;
-using Qingjian.Platform.Signing;
-using Qingjian.Platform.Stamping;
-using Qingjian.Platform.Storage;
 
-namespace Qingjian.Platform.OfficialSeals;
+namespace Qingjian.Platform.Documents.OfficialSeals.Seals;
 
 /// <summary>What the head of an agency enters about its seal.</summary>
 /// <param name="PictureFileId">A scan or the picture that the maker of the seal gave.</param>

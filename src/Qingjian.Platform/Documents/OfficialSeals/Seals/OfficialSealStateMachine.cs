@@ -1,8 +1,9 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using static Qingjian.Platform.OfficialSeals.OfficialSealState;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Documents.OfficialSeals.Requests;
+using static Qingjian.Platform.Documents.OfficialSeals.Seals.OfficialSealState;
 
-namespace Qingjian.Platform.OfficialSeals;
+namespace Qingjian.Platform.Documents.OfficialSeals.Seals;
 
 internal static class OfficialSealStateMachine
 {

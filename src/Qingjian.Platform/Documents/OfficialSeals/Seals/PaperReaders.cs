@@ -1,8 +1,8 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Papers.Issuing;
 
-namespace Qingjian.Platform.OfficialSeals;
+namespace Qingjian.Platform.Documents.OfficialSeals.Seals;
 
 /// <summary>Finds the colleagues who can work on a seal or a paper today.</summary>
 internal sealed class PaperReaders(PlatformDb db, IOfficials officials, IServiceScopeFactory scopes)

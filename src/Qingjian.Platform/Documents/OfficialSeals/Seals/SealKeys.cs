@@ -1,7 +1,8 @@
-using Qingjian.Platform.Rules;
-using Qingjian.Platform.Signing;
+using Qingjian.Platform.Core.Rules;
+using Qingjian.Platform.Documents.Signing;
+using Qingjian.Platform.Documents.Signing.Keys;
 
-namespace Qingjian.Platform.OfficialSeals;
+namespace Qingjian.Platform.Documents.OfficialSeals.Seals;
 
 /// <summary>The key for each of a seal's two files.</summary>
 internal sealed record SealKeys(SigningKeyView Ofd, SigningKeyView Pdf)

@@ -1,11 +1,11 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Rules;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Rules;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Documents.Papers;
+using Qingjian.Platform.Messaging.Inbox;
 
-namespace Qingjian.Platform.OfficialSeals;
+namespace Qingjian.Platform.Documents.OfficialSeals.Seals;
 
 /// <summary>What stops a seal from working, or soon will. Its keepers and the heads find it in their inbox until it is mended.</summary>
 internal sealed class SealWarnings(PlatformDb db, Stamper stamper, PaperReaders readers, IOfficials officials) : IInboxSource

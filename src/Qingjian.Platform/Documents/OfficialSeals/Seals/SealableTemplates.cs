@@ -1,8 +1,9 @@
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Stamping;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Papers.Issuing;
+using Qingjian.Platform.Documents.Papers.Templates;
+using Qingjian.Platform.Documents.Stamping;
 
-namespace Qingjian.Platform.OfficialSeals;
+namespace Qingjian.Platform.Documents.OfficialSeals.Seals;
 
 /// <summary>An issued paper never changes, so an agency learns beforehand that papers on one of its templates could not be stamped.</summary>
 internal sealed class SealableTemplates(PlatformDb db, IAgencies agencies, OwnAgency own, PdfConverter converter) : ITemplateCheck

@@ -1,11 +1,15 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Signing;
-using Qingjian.Platform.Stamping;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Documents.Papers;
+using Qingjian.Platform.Documents.Papers.Issuing;
+using Qingjian.Platform.Documents.Papers.Writing;
+using Qingjian.Platform.Documents.Signing;
+using Qingjian.Platform.Documents.Signing.Formats;
+using Qingjian.Platform.Documents.Signing.Keys;
+using Qingjian.Platform.Documents.Stamping;
 
-namespace Qingjian.Platform.OfficialSeals;
+namespace Qingjian.Platform.Documents.OfficialSeals.Seals;
 
 /// <summary>Puts a seal on a document. The keys are opened as the system, so callers check who may use them.</summary>
 internal sealed class Stamper(PlatformDb db, PdfConverter converter, IServiceScopeFactory scopes)

@@ -1,9 +1,11 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using static Qingjian.Platform.OfficialSeals.CountersignatureState;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Documents.OfficialSeals.Requests;
+using Qingjian.Platform.Documents.OfficialSeals.Seals;
+using Qingjian.Platform.Documents.Papers.Issuing;
+using static Qingjian.Platform.Documents.OfficialSeals.Signatures.CountersignatureState;
 
-namespace Qingjian.Platform.OfficialSeals;
+namespace Qingjian.Platform.Documents.OfficialSeals.Signatures;
 
 internal static class CountersignatureStateMachine
 {

@@ -1,10 +1,10 @@
 using ImageMagick;
-using Qingjian.Platform.Edge;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Papers.Issuing;
 using Qingjian.Platform.Files;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
 
-namespace Qingjian.Platform.OfficialSeals;
+namespace Qingjian.Platform.Documents.OfficialSeals.Signatures;
 
 /// <summary>我的签名. No route names a person, so nobody can read or set the signature of another.</summary>
 internal static class OwnSignature

@@ -1,10 +1,12 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Lists;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.OfficialSeals.Requests;
+using Qingjian.Platform.Documents.OfficialSeals.Seals;
+using Qingjian.Platform.Documents.Papers.Issuing;
 
-namespace Qingjian.Platform.OfficialSeals;
+namespace Qingjian.Platform.Documents.OfficialSeals.Signatures;
 
 /// <summary>The list of signatures that were asked for, and the page of signatures of one paper.</summary>
 internal static class ReadCountersignatures

@@ -1,8 +1,9 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Documents.Papers;
+using Qingjian.Platform.Documents.Papers.Issuing;
 
-namespace Qingjian.Platform.OfficialSeals;
+namespace Qingjian.Platform.Documents.OfficialSeals.Signatures;
 
 /// <summary>Finds the account that gave each opinion, and takes its handwriting.</summary>
 internal sealed class SignForms : ISignsForms

@@ -1,8 +1,10 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Documents.OfficialSeals.Seals;
+using Qingjian.Platform.Documents.Papers;
+using Qingjian.Platform.Documents.Papers.Issuing;
 
-namespace Qingjian.Platform.OfficialSeals;
+namespace Qingjian.Platform.Documents.OfficialSeals.Signatures;
 
 /// <summary>What other projects do with the signatures that are given after a paper was issued.</summary>
 public static class SignaturePages

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>In whose name papers go out.</summary>
 /// <param name="Id">Id of the organisation.</param>

@@ -1,8 +1,9 @@
 using PdfSharp.Pdf;
 using PdfSharp.Pdf.IO;
+using Qingjian.Platform.Documents.Papers.Writing;
 using Qingjian.Platform.Files;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>One document to be bound.</summary>
 /// <param name="Title">What it is; its bookmark.</param>

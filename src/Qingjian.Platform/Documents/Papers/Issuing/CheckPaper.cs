@@ -1,7 +1,7 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>Anybody who holds a paper may ask whether it is ours: by its number and the digest in its check code. Whoever does not hold it cannot ask,
 /// because the digest is not to be guessed; and nothing is answered beyond what stands at the head of the paper, no party and no person.</summary>

@@ -1,6 +1,6 @@
-using static Qingjian.Platform.Papers.Passages;
+using static Qingjian.Platform.Documents.Papers.Passages;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>补正书: corrects a slip in a paper that was issued or a record that was sealed. It names the paper, what stood there, what it should be, why and who;
 /// the paper itself stays as it was.</summary>

@@ -1,7 +1,7 @@
 using System.Reflection;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>A paper that a room declares to issue.</summary>
 /// <param name="Code">Code in <c>law/documents</c>.</param>

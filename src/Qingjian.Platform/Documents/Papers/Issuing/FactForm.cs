@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>A paper that is a form of facts, one below the other.</summary>
 internal static class FactForm

@@ -1,10 +1,10 @@
 using System.ComponentModel;
 using System.Diagnostics;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Platform.Files;
-using Qingjian.Platform.Storage;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>Fonts as fontconfig sees them: those of the machine, and the uploaded ones, which each program copies out of the stored files.</summary>
 internal sealed class FontFiles(MainDatabase database, IOptions<FontOptions> options, IServiceScopeFactory scopes)

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>The fonts of PDF papers (section <c>Fonts</c>).</summary>
 internal sealed class FontOptions

@@ -1,7 +1,7 @@
-using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Secrets;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>The handwritten signature that a person keeps. Papers take a copy, so a new one changes none of them.</summary>
 internal sealed class HandSignature

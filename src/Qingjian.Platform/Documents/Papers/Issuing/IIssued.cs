@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>A kind of document that bears a check code: papers, sealed records.</summary>
 public interface IIssued

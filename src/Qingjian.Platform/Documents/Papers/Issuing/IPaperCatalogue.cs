@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>Knows the kinds of papers, <c>law/documents</c>.</summary>
 public interface IPaperCatalogue

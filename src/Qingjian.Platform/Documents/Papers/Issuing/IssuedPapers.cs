@@ -1,6 +1,6 @@
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>Finds a paper by its check code.</summary>
 internal sealed class IssuedPapers(PlatformDb db) : IIssued

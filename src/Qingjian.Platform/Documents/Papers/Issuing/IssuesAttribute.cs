@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>Above a class that issues papers: which. The program says at start what of it the law does not know.</summary>
 /// <param name="codes">Codes in <c>law/documents</c>.</param>

@@ -1,7 +1,7 @@
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Files.EvidenceLog.Checks;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>Each paper is the file that was entered, and has the text and number that it was issued with.</summary>
 internal sealed class KeptPapers(PlatformDb db) : IKeptEvidence

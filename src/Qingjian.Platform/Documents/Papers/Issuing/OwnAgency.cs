@@ -1,6 +1,7 @@
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Papers.Templates;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>The agency whose templates and numbers the caller sees, and its kinds of papers today.</summary>
 internal sealed class OwnAgency(PlatformDb db, IAgencies agencies, IPaperCatalogue catalogue, IEnumerable<PaperOutline> outlines)

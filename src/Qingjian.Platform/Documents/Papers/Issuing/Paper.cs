@@ -1,8 +1,8 @@
 using System.Text.Json.Serialization;
-using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Secrets;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>A paper as issued: content frozen, number fixed, digest in the evidence log. Never changed; a correction is a new paper.</summary>
 [SearchIndex(nameof(Number), nameof(Title))]

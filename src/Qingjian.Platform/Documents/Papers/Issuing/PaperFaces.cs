@@ -1,6 +1,6 @@
 using System.Security;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>The Chinese faces of official papers (GB/T 9704-2012) as this machine can print them. Linux has none of them under the names that office
 /// programs on Windows use, and would print all in one face. LibreOffice asks fontconfig, so the table of stand-ins is written for it.</summary>

@@ -1,6 +1,9 @@
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Papers.Numbers;
+using Qingjian.Platform.Documents.Papers.Templates;
+using Qingjian.Platform.Documents.Papers.Writing;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>What a paper is to be made of.</summary>
 /// <param name="Code">Code in <c>law/documents</c>.</param>

@@ -1,7 +1,7 @@
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Files.EvidenceLog;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>A paper as another page points at it.</summary>
 /// <param name="Id">Id; the page is <c>/papers/{id}</c>.</param>

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>Sorts papers as they were issued, also where the clock was set back between two of them.</summary>
 public static class PaperOrder

@@ -1,6 +1,8 @@
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Papers.Numbers;
+using Qingjian.Platform.Documents.Papers.Templates;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>How the rows of issued papers lie in the tables.</summary>
 internal static class PaperTables

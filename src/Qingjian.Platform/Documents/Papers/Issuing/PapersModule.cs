@@ -1,7 +1,9 @@
-using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Papers.Numbers;
+using Qingjian.Platform.Documents.Papers.Templates;
+using Qingjian.Platform.Files.EvidenceLog.Checks;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>Issuing, reading and checking papers.</summary>
 internal static class PapersModule

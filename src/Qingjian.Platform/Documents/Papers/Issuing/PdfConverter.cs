@@ -1,7 +1,7 @@
 using System.Diagnostics;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>Makes PDF of DOCX with LibreOffice, run headless as a separate process with a time limit. Kept by digest, so each paper is converted
 /// once.</summary>

@@ -1,7 +1,7 @@
 using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Wordprocessing;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>
 /// The copy of a paper that LibreOffice prints. Unlike Word it breaks lines at a no-break space, behind the slash of mg/m³, and between a Latin letter and the

@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Configuration;
+using Qingjian.Platform.Documents.Papers.Writing;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>Addresses of the public pages. What is printed bears the setting <c>Site:PublicAddress</c> (e.g. https://example.gov.cn) or no address,
 /// because the one that an officer uses may be an inner one, and a paper never changes.</summary>

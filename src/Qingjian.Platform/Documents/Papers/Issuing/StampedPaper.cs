@@ -1,7 +1,7 @@
-using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Secrets;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>A paper with the agency's official seal (电子印章) on it. Queries of it are not filtered: find the <see cref="Paper"/> first.</summary>
 public sealed class StampedPaper

@@ -1,6 +1,7 @@
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Papers.Issuing;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Numbers;
 
 /// <summary>The number of a paper that was handed over on site, before the server knew of it. The party holds the paper, so it is filed even if another
 /// paper has that number.</summary>

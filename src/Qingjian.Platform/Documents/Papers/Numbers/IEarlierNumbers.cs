@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Numbers;
 
 /// <summary>Numbers of papers that this program did not give: those that were imported, and those typed on site. Each series goes on above the highest of
 /// them. Register with <c>AddScoped&lt;IEarlierNumbers, …&gt;()</c>.</summary>

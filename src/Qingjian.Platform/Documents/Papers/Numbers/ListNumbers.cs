@@ -1,7 +1,8 @@
-using Qingjian.Platform.Lists;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Lists;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Papers.Issuing;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Numbers;
 
 /// <summary>文号登记簿: every number of a series that was given in the caller's area, also those of cancelled papers.</summary>
 internal static class ListNumbers

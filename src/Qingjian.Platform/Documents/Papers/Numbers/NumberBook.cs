@@ -1,7 +1,8 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Papers.Issuing;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Numbers;
 
 /// <summary>One series of an agency in this year.</summary>
 /// <param name="Kind">Word of the series.</param>

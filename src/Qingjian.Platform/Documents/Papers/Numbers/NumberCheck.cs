@@ -1,4 +1,6 @@
-namespace Qingjian.Platform.Papers;
+using Qingjian.Platform.Documents.Papers.Issuing;
+
+namespace Qingjian.Platform.Documents.Papers.Numbers;
 
 /// <summary>An agency may have given numbers that the restored data lack. The row stays until somebody has said where its series go on.</summary>
 public sealed class NumberCheck

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Numbers;
 
 /// <summary>How one agency writes the numbers of one series, e.g. 郑环罚决字〔2021〕019号. The count goes on whatever the form.</summary>
 internal sealed class NumberForm

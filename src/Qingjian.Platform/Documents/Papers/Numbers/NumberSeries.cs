@@ -1,8 +1,9 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Papers.Issuing;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Numbers;
 
 /// <summary>The series of the caller's agency in this year: how far each has come, whether a number is missing, and its form.</summary>
 internal static class NumberSeries

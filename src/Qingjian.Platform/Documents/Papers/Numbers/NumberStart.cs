@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Numbers;
 
 /// <summary>How far an agency had come in one series and year before it numbered its papers here, as somebody entered it.</summary>
 internal sealed class NumberStart

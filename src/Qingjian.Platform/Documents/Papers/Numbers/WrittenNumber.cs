@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Numbers;
 
 /// <summary>A document number as bureaus write it: 银环罚〔2026〕3号, 银环罚字[2026]第003号.</summary>
 /// <param name="Lead">代字: all before the year.</param>

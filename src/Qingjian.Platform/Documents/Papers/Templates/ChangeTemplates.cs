@@ -1,9 +1,10 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Papers.Issuing;
 using Qingjian.Platform.Files;
-using Qingjian.Platform.Storage;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Templates;
 
 /// <summary>The legal desk uploads an edition, puts it in force, or takes it out of force. Papers that were issued stay as they are.</summary>
 internal static class ChangeTemplates

@@ -1,4 +1,6 @@
-namespace Qingjian.Platform.Papers;
+using Qingjian.Platform.Documents.Papers.Issuing;
+
+namespace Qingjian.Platform.Documents.Papers.Templates;
 
 /// <summary>What another part of the program asks of a template before it is put in force.</summary>
 internal interface ITemplateCheck

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Templates;
 
 /// <summary>The sections of a kind of paper, so that its template has a placeholder for each. Registered as a singleton by the room that writes the paper;
 /// a kind without one has a single placeholder for its whole text.</summary>

@@ -1,6 +1,6 @@
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Templates;
 
 /// <summary>A Word template of one agency as it was uploaded. Its bytes never change; another wording is another edition.</summary>
 internal sealed class PaperTemplate : IVersioned

@@ -1,7 +1,8 @@
 using DocumentFormat.OpenXml;
+using Qingjian.Platform.Documents.Papers.Issuing;
 using W = DocumentFormat.OpenXml.Wordprocessing;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Templates;
 
 /// <summary>{{名称}} in a template: a word within a line, or a section, which is a paragraph by itself.</summary>
 internal static partial class Placeholders

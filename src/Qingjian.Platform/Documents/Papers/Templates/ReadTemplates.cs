@@ -1,7 +1,8 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Papers.Issuing;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Templates;
 
 /// <summary>The templates of the caller's agency: what is in force, the file to edit, and a sample paper of each edition.</summary>
 internal static class ReadTemplates

@@ -2,10 +2,11 @@ using System.IO.Compression;
 using System.Xml;
 using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Packaging;
-using static Qingjian.Platform.Papers.Placeholders;
+using Qingjian.Platform.Documents.Papers.Writing;
+using static Qingjian.Platform.Documents.Papers.Templates.Placeholders;
 using W = DocumentFormat.OpenXml.Wordprocessing;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Templates;
 
 /// <summary>Why a file cannot be a template. Whatever would let the DOCX say something else than the frozen text is a fault, and so is whatever runs or
 /// fetches when it is opened.</summary>

@@ -1,8 +1,9 @@
 using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Packaging;
+using Qingjian.Platform.Documents.Papers.Writing;
 using W = DocumentFormat.OpenXml.Wordprocessing;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Templates;
 
 /// <summary>Sets a paper into a template that has no fault. The frozen text is read off the filled document, so the two say the same.</summary>
 internal sealed class TemplateFill

@@ -1,6 +1,8 @@
-using static Qingjian.Platform.Papers.Placeholders;
+using Qingjian.Platform.Documents.Papers.Issuing;
+using Qingjian.Platform.Documents.Papers.Writing;
+using static Qingjian.Platform.Documents.Papers.Templates.Placeholders;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Templates;
 
 /// <summary>A kind of paper of one agency, as its template sees it.</summary>
 /// <param name="Head">The agency, a sample number and today.</param>

@@ -1,7 +1,7 @@
 using PdfSharp.Drawing;
 using PdfSharp.Pdf;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Writing;
 
 /// <summary>Stamps running numbers on the pages of a bound file, at the upper right as each is read, whatever its size and turn.</summary>
 internal static class PageNumbers

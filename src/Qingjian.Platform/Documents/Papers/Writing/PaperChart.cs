@@ -1,6 +1,6 @@
 using System.Xml.Linq;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Writing;
 
 /// <summary>A series of a chart.</summary>
 /// <param name="Name">In the legend.</param>

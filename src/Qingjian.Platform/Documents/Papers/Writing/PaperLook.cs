@@ -1,7 +1,7 @@
 using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Wordprocessing;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Writing;
 
 /// <summary>How a kind of paper looks: its page and its named styles, so that an office can still edit the DOCX with its own tools.
 /// Lengths in twentieths of a point, 56.69 to the millimetre; sizes of letters in half points.</summary>

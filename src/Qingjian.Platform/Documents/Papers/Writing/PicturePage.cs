@@ -3,7 +3,7 @@ using PdfSharp.Drawing;
 using PdfSharp.Pdf;
 using Qingjian.Platform.Files;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Writing;
 
 /// <summary>A scan or photo as one A4 page of a bound file: a copy for reading, upright and at most 200 dots to the inch.</summary>
 internal static class PicturePage

@@ -7,7 +7,7 @@ using Charts = DocumentFormat.OpenXml.Drawing.Charts;
 using Pic = DocumentFormat.OpenXml.Drawing.Pictures;
 using Wp = DocumentFormat.OpenXml.Drawing.Wordprocessing;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Writing;
 
 /// <summary>Pictures in a paper: the check code in the margin, signatures and charts in the line. Lengths in EMU, 36,000 to the millimetre.</summary>
 internal static class Pictures

@@ -1,6 +1,6 @@
 using PdfSharp.Pdf;
 
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Writing;
 
 /// <summary>A page that is bound with others loses its digital signature. Its seal stays as a picture, so that no reader reports a broken signature.</summary>
 internal static class SealImprint

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Papers;
+namespace Qingjian.Platform.Documents.Papers.Writing;
 
 /// <summary>Keeps what is read as one at one line: a figure and its unit.</summary>
 internal static partial class UnbrokenText

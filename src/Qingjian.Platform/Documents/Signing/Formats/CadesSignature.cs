@@ -5,7 +5,7 @@ using Org.BouncyCastle.X509;
 using Attribute = Org.BouncyCastle.Asn1.Cms.Attribute;
 using Pkcs = Org.BouncyCastle.Asn1.Pkcs.PkcsObjectIdentifiers;
 
-namespace Qingjian.Platform.Signing;
+namespace Qingjian.Platform.Documents.Signing.Formats;
 
 /// <summary>The detached CMS signature inside a PDF. The check builds it again and compares, so that its unsigned fields cannot change either.
 /// Sealed papers depend on this layout: another layout has to be added beside it.</summary>

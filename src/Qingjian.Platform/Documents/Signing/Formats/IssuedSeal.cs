@@ -1,7 +1,7 @@
 using Org.BouncyCastle.Asn1;
 using Org.BouncyCastle.X509;
 
-namespace Qingjian.Platform.Signing;
+namespace Qingjian.Platform.Documents.Signing.Formats;
 
 /// <summary>What people read of an imported seal.</summary>
 /// <param name="Code">The code that its maker gave it (印章编码).</param>

@@ -3,7 +3,7 @@ using System.IO.Compression;
 using System.Xml.Linq;
 using Org.BouncyCastle.Asn1.GM;
 
-namespace Qingjian.Platform.Signing;
+namespace Qingjian.Platform.Documents.Signing.Formats;
 
 /// <summary>Seals an OFD. The signature that readers know covers the listed parts, but neither added parts nor the zip around them. The comment of the zip
 /// therefore holds a further signature, over every byte before it.</summary>

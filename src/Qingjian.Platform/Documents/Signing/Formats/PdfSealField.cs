@@ -2,7 +2,7 @@ using ImageMagick;
 using UglyToad.PdfPig;
 using UglyToad.PdfPig.Tokens;
 
-namespace Qingjian.Platform.Signing;
+namespace Qingjian.Platform.Documents.Signing.Formats;
 
 /// <summary>The signature field of a PDF, whose appearance is the seal's picture.</summary>
 internal static class PdfSealField

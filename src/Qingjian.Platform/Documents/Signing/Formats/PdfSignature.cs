@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Signing;
+namespace Qingjian.Platform.Documents.Signing.Formats;
 
 /// <summary>A PAdES signature over a whole PDF. PDFsharp's own signing is not used, because it fixes the sub-filter and reads the system clock.</summary>
 public static partial class PdfSignature

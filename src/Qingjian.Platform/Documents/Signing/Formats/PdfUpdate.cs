@@ -3,7 +3,7 @@ using UglyToad.PdfPig.Core;
 using UglyToad.PdfPig.Tokens;
 using UglyToad.PdfPig.Writer;
 
-namespace Qingjian.Platform.Signing;
+namespace Qingjian.Platform.Documents.Signing.Formats;
 
 /// <summary>Appends objects to a PDF that has a plain cross-reference table, as those of LibreOffice have. Saving the file anew would replace the
 /// metadata that make it PDF/A.</summary>

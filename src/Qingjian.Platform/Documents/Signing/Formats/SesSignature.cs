@@ -1,7 +1,7 @@
 using Org.BouncyCastle.Asn1;
 using Org.BouncyCastle.X509;
 
-namespace Qingjian.Platform.Signing;
+namespace Qingjian.Platform.Documents.Signing.Formats;
 
 /// <summary>The structures SESeal and SES_Signature, from which readers of OFD take the seal's picture.</summary>
 internal static class SesSignature

@@ -1,4 +1,6 @@
-namespace Qingjian.Platform.Signing;
+using Qingjian.Platform.Documents.Signing.Keys;
+
+namespace Qingjian.Platform.Documents.Signing.Formats;
 
 /// <summary>The visible seal. Its page counts from 0, and its place is in millimetres from the top left corner.</summary>
 /// <param name="Issued">The file of an issued seal; null for a self-made one.</param>

@@ -1,8 +1,8 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Signing;
+namespace Qingjian.Platform.Documents.Signing.Keys;
 
 /// <summary>Makes a key in the program's key store, or takes one in that a certification authority made.</summary>
 internal static class AddSigningKey

@@ -1,6 +1,6 @@
 using Org.BouncyCastle.X509;
 
-namespace Qingjian.Platform.Signing;
+namespace Qingjian.Platform.Documents.Signing.Keys;
 
 /// <summary>Finds among some certificates the one that belongs to a key, by having the key sign.</summary>
 internal static class CertificateChoice

@@ -5,7 +5,7 @@ using Org.BouncyCastle.OpenSsl;
 using Org.BouncyCastle.Pkcs;
 using Org.BouncyCastle.X509;
 
-namespace Qingjian.Platform.Signing;
+namespace Qingjian.Platform.Documents.Signing.Keys;
 
 /// <summary>What a certification authority hands out: PFX, P12, CER, P7B and PEM, in binary or as text. The content decides, not the name.</summary>
 internal sealed partial record CertificateFiles(List<X509Certificate> Certificates, List<AsymmetricKeyParameter> Keys)

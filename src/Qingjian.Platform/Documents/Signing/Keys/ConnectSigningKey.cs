@@ -1,8 +1,8 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Signing;
+namespace Qingjian.Platform.Documents.Signing.Keys;
 
 /// <summary>Connects a key on a device or at a seal service. It is saved only after it has made a signature that fits its certificate.</summary>
 internal static class ConnectSigningKey

@@ -3,7 +3,7 @@ using Net.Pkcs11Interop.Common;
 using Net.Pkcs11Interop.HighLevelAPI;
 using ISession = Net.Pkcs11Interop.HighLevelAPI.ISession;
 
-namespace Qingjian.Platform.Signing;
+namespace Qingjian.Platform.Documents.Signing.Keys;
 
 /// <summary>How to log in to a token. It is no record, so that nothing prints the PIN.</summary>
 /// <param name="token">Label of the token; empty for the only one.</param>

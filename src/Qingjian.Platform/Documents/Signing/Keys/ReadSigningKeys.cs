@@ -1,7 +1,7 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.Signing;
+namespace Qingjian.Platform.Documents.Signing.Keys;
 
 /// <summary>The keys, the configured devices, and the certificate request of a key. No call answers with a private key, PIN or token.</summary>
 internal static class ReadSigningKeys

@@ -1,7 +1,7 @@
 using System.Net;
-using Qingjian.Platform.Edge;
+using Qingjian.Platform.Core.Http;
 
-namespace Qingjian.Platform.Signing;
+namespace Qingjian.Platform.Documents.Signing.Keys;
 
 /// <summary>The adapter for a province's seal service: a digest goes out, and a signature comes back. The protocol is this project's own and was tried
 /// against a mock only.</summary>

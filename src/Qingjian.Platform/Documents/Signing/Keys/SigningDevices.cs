@@ -6,7 +6,7 @@ using Org.BouncyCastle.Asn1.X509;
 using Org.BouncyCastle.X509;
 using ISession = Net.Pkcs11Interop.HighLevelAPI.ISession;
 
-namespace Qingjian.Platform.Signing;
+namespace Qingjian.Platform.Documents.Signing.Keys;
 
 /// <summary>Keys behind PKCS#11: on a USB token or in a hardware security module.</summary>
 internal sealed class SigningDevices(IOptions<SigningOptions> options) : IDisposable

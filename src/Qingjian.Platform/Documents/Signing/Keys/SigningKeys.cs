@@ -1,7 +1,8 @@
-using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Signing.Formats;
+using Qingjian.Platform.Operations.Secrets;
 
-namespace Qingjian.Platform.Signing;
+namespace Qingjian.Platform.Documents.Signing.Keys;
 
 /// <summary>The signing keys of the installation. Whoever opens one has decided that it may be used.</summary>
 public sealed class SigningKeys

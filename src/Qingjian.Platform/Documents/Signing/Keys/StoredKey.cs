@@ -10,7 +10,7 @@ using Org.BouncyCastle.Pkcs;
 using Org.BouncyCastle.Security;
 using Org.BouncyCastle.X509;
 
-namespace Qingjian.Platform.Signing;
+namespace Qingjian.Platform.Documents.Signing.Keys;
 
 /// <summary>A private key of the program's own key store, as PKCS#8.</summary>
 internal sealed class StoredKey(KeyAlgorithm algorithm, byte[] pkcs8)

@@ -1,11 +1,13 @@
 using Qingjian.Evidence.Log;
 using Qingjian.Evidence.Notes;
 using Qingjian.Evidence.Verification;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Files.EvidenceLog.Shared;
+using Qingjian.Platform.Files.EvidenceLog.Suites;
+using Qingjian.Platform.Operations.Secrets;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog.Checks;
 
 /// <summary>Holds the whole house against its signed log: the log itself, the stored files, and every row that keeps what was entered. It changes nothing,
 /// and the house may be running.</summary>

@@ -1,7 +1,7 @@
 using Qingjian.Evidence.Entries;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog.Checks;
 
 /// <summary>Enters the rows that earlier builds stored in vouched tables, as they stand. The log then says that the table is caught up, so this happens
 /// once: a row that is slipped in later stays a fault, however often the house starts.</summary>

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog.Checks;
 
 /// <summary>What a check of the whole house found.</summary>
 /// <param name="Entries">Entries of the log that were read.</param>

@@ -1,7 +1,7 @@
 using Qingjian.Evidence.Entries;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog.Checks;
 
 /// <summary>Where an audit record stands in its batch.</summary>
 internal sealed class AuditPlace

@@ -3,9 +3,9 @@ using Qingjian.Evidence.Entries;
 using Qingjian.Evidence.Log;
 using Qingjian.Evidence.Notes;
 using Qingjian.Evidence.Verification;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog.Checks;
 
 /// <summary>Each signed entry has its row, each row gives its entry byte for byte, each kept record has its digest, and each published checkpoint its
 /// signatures.</summary>

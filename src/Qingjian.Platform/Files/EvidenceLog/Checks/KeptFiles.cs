@@ -1,6 +1,6 @@
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog.Checks;
 
 /// <summary>The row of a stored file names the digest, size and sender with which it entered.</summary>
 internal sealed class KeptFiles(PlatformDb db) : IKeptEvidence

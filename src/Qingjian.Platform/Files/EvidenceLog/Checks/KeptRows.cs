@@ -1,6 +1,6 @@
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog.Checks;
 
 /// <summary>Each column of each vouched row has the digest that was last entered for it; no such row is gone, and none came beside the gate.</summary>
 internal sealed class KeptRows(PlatformDb db, MainDatabase store, IServiceProvider scope) : IKeptEvidence

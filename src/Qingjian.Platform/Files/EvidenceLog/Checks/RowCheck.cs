@@ -1,9 +1,9 @@
 using System.Text.Json.Nodes;
 using Qingjian.Evidence.Entries;
 using Qingjian.Evidence.Verification;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog.Checks;
 
 /// <summary>Rows of a module that keep what was entered into the log. Registered as a scoped service; asked as the system.</summary>
 public interface IKeptEvidence

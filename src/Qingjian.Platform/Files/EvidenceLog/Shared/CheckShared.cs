@@ -3,11 +3,11 @@ using Qingjian.Evidence.Log;
 using Qingjian.Evidence.Notes;
 using Qingjian.Evidence.Tree;
 using Qingjian.Evidence.Verification;
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Files.EvidenceLog.Suites;
+using Qingjian.Platform.Operations.Cluster;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog.Shared;
 
 /// <summary><see cref="DataVerification"/> for a cluster. The log is written out as the files of a house that is served alone, so the same verifier reads
 /// both; stored files are read where they lie.</summary>

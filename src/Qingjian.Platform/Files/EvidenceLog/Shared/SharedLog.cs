@@ -2,10 +2,11 @@ using Npgsql;
 using Qingjian.Evidence.Log;
 using Qingjian.Evidence.Notes;
 using Qingjian.Evidence.Tree;
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Files.EvidenceLog.Suites;
+using Qingjian.Platform.Operations.Cluster;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog.Shared;
 
 /// <summary>The log of a cluster: entries, tiles and checkpoints in the database. Each write is one transaction under one lock and goes on from what it
 /// finds there, so not even two programs that both take themselves for the sequencer can fork it.</summary>

@@ -3,12 +3,12 @@ using Microsoft.Extensions.Hosting;
 using Qingjian.Evidence.Entries;
 using Qingjian.Evidence.Log;
 using Qingjian.Evidence.Notes;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Messaging.Live;
+using Qingjian.Platform.Operations.Cluster;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog.Shared;
 
 /// <summary>The <see cref="Sequencer"/> of a cluster. The worker that holds the lease enters and signs; every worker keeps the newest checkpoint in its
 /// own second place; a program that needs an entry signed asks, and waits.</summary>

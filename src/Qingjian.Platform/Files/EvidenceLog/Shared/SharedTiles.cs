@@ -1,9 +1,9 @@
 using Npgsql;
 using Qingjian.Evidence.Log;
 using Qingjian.Evidence.Tree;
-using Qingjian.Platform.Cluster;
+using Qingjian.Platform.Operations.Cluster;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog.Shared;
 
 /// <summary>The stored hashes of one tree in the database, a row for each tile of <see cref="TileFiles"/>. It keeps what it read, so it serves one question
 /// or one transaction.</summary>

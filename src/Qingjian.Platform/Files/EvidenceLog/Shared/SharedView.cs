@@ -2,9 +2,10 @@ using Npgsql;
 using Qingjian.Evidence.Log;
 using Qingjian.Evidence.Notes;
 using Qingjian.Evidence.Tree;
-using Qingjian.Platform.Cluster;
+using Qingjian.Platform.Files.EvidenceLog.Suites;
+using Qingjian.Platform.Operations.Cluster;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog.Shared;
 
 /// <summary>The log of a cluster as it stood when this was made.</summary>
 internal sealed class SharedView : ISignedLog

@@ -1,7 +1,7 @@
 using Org.BouncyCastle.Crypto.Parameters;
 using Qingjian.Evidence.Notes;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog.Suites;
 
 /// <summary>Signs notes with Ed25519 (RFC 8032), which the base library lacks.</summary>
 public sealed class Ed25519Signer : INoteSigner

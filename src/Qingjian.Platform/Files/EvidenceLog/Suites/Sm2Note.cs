@@ -6,7 +6,7 @@ using Org.BouncyCastle.Math;
 using Org.BouncyCastle.Security;
 using Qingjian.Evidence.Notes;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog.Suites;
 
 /// <summary>SM2 with SM3 (GB/T 32918, default identity 1234567812345678) on notes, under the type 0xFF and the name
 /// <c>qingjian-sm2-v1</c>; the key is the uncompressed point, the signature is in DER.</summary>

@@ -1,7 +1,7 @@
 using Org.BouncyCastle.Crypto.Digests;
 using Qingjian.Evidence.Tree;
 
-namespace Qingjian.Platform.EvidenceLog;
+namespace Qingjian.Platform.Files.EvidenceLog.Suites;
 
 /// <summary>SM3 (GB/T 32905) as the hash of a second tree over the same entries.</summary>
 public sealed class Sm3TreeHash : ITreeHash

@@ -1,6 +1,8 @@
-using Qingjian.Platform.Audit;
+using Qingjian.Platform.Core.Audit;
+using Qingjian.Registry.People.SignIn.Guessing;
+using Qingjian.Registry.People.SignIn.Policy;
 
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Factors;
 
 /// <summary>再次验证身份: password or code once more, for the calls that <see cref="Reauthentication"/>.</summary>
 internal static class ConfirmIdentity

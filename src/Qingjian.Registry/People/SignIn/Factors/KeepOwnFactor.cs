@@ -1,9 +1,10 @@
 using Microsoft.AspNetCore.DataProtection;
 using OtpNet;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Secrets;
+using Qingjian.Registry.People.SignIn.Policy;
 using QRCoder;
 
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Factors;
 
 /// <summary>动态码 of the person who is signed in. Nothing is stored before he has shown with a code that his authenticator holds the secret.</summary>
 internal static class KeepOwnFactor

@@ -3,7 +3,7 @@ using Org.BouncyCastle.Crypto.Macs;
 using Org.BouncyCastle.Crypto.Parameters;
 using OtpNet;
 
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Factors;
 
 /// <summary>The hash under the HMAC of a code.</summary>
 internal enum CodeHash

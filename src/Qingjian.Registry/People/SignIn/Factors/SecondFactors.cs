@@ -1,7 +1,7 @@
 using OtpNet;
-using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Operations.Secrets;
 
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Factors;
 
 /// <summary>The authenticator of an account.</summary>
 internal sealed class SecondFactor

@@ -1,6 +1,8 @@
 using Microsoft.AspNetCore.Identity;
+using Qingjian.Registry.People.SignIn.Factors;
+using Qingjian.Registry.People.SignIn.Policy;
 
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Guessing;
 
 /// <summary>
 /// Weighs passwords and codes, so few that they cannot be guessed, and yet so that those who guess do not shut the owner out: he gets in from where he has

@@ -1,7 +1,8 @@
-using Qingjian.Platform.Audit;
-using Qingjian.Platform.Measuring;
+using Qingjian.Platform.Core.Audit;
+using Qingjian.Platform.Operations.Metrics;
+using Qingjian.Registry.People.SignIn.Policy;
 
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Guessing;
 
 /// <summary>Brings every failed sign-in into the trail without letting strangers fill the disk: the first hundred of ten minutes one by one, the rest as
 /// sums by account (<see cref="SumFailedSignIns"/>).</summary>

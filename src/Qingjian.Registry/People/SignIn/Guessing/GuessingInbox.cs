@@ -1,6 +1,6 @@
-using Qingjian.Platform.Inbox;
+using Qingjian.Platform.Messaging.Inbox;
 
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Guessing;
 
 /// <summary>Lays before the security administrator the accounts and addresses that reached a limit within the last day.</summary>
 internal sealed class GuessingInbox(SignInDb db, Tallies tallies) : IInboxSource

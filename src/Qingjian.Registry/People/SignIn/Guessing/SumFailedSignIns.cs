@@ -1,6 +1,6 @@
-using Qingjian.Platform.Audit;
+using Qingjian.Platform.Core.Audit;
 
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Guessing;
 
 /// <summary>Writes the sums of failed sign-ins that got no record of their own, and forgets counts that have lapsed.</summary>
 [Job("汇总登录失败的次数")]

@@ -1,6 +1,7 @@
-using Qingjian.Platform.Audit;
+using Qingjian.Platform.Core.Audit;
+using Qingjian.Registry.People.SignIn.Guessing;
 
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Keys;
 
 /// <summary>Makes a key the caller of a request, if it is in force, comes from its networks, has quota left and may make this call.</summary>
 internal sealed class AdmitKey(RegistryDb db, CallerContext context, KeyQuotas quotas, KeyUse use, Tallies tallies, AuditTrail audit)

@@ -1,4 +1,4 @@
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Keys;
 
 /// <summary>The administrators' desk of keys.</summary>
 internal static class ApiKeyEndpoints

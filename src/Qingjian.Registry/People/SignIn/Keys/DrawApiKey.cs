@@ -1,4 +1,4 @@
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Keys;
 
 /// <summary>领取密钥, once for each issue or rotation. One administrator grants the rights and another draws the secret: neither gets a key by himself.</summary>
 internal sealed class DrawApiKey : EntityAction<ApiKey, DrawApiKey.Request>

@@ -1,4 +1,4 @@
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Keys;
 
 /// <summary>Says on a key that its last day has passed. Its calls are refused from that moment, whenever this runs.</summary>
 [Job("结束到期的接口密钥")]

@@ -1,6 +1,6 @@
 using Qingjian.Registry.Contract;
 
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Keys;
 
 /// <summary>签发接口密钥. Its name, duties and area never change: other rights are another key.</summary>
 internal static class IssueApiKey

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
+using Qingjian.Registry.People.SignIn.Guessing;
 
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Keys;
 
 /// <summary>The quotas of keys. A program draws calls from the count in the database in shares, a twentieth of a minute's or a hundredth of a day's: all
 /// programs together never serve more than the quota, and each may hold back less than one share from the others.</summary>

@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Keys;
 
 /// <summary>What a key can be given. It reads by its duties; it writes only by the calls named here, which deliver data. Whatever inspects, reviews,
 /// approves, signs, decides or commands a logger is for persons, also where it asks for the same duty, and so is each call that is added later.</summary>

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using Microsoft.Extensions.Hosting;
 
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Keys;
 
 /// <summary>Counts the calls of keys in this program, and adds them to the days in the database every ten seconds and at the stop.</summary>
 internal sealed class KeyUse(IServiceScopeFactory scopes, TimeProvider clock, ILogger<KeyUse> log) : BackgroundService

@@ -1,4 +1,4 @@
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Keys;
 
 /// <summary>调整限额: how often and from where a key may call.</summary>
 internal sealed class LimitApiKey : EntityAction<ApiKey, LimitApiKey.Request>

@@ -1,4 +1,4 @@
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Keys;
 
 /// <summary>续期: another last day for the same secret.</summary>
 internal sealed class RenewApiKey : EntityAction<ApiKey, RenewApiKey.Request>

@@ -1,4 +1,4 @@
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Keys;
 
 [StoredName("ApiKeyRevoked")]
 internal sealed record ApiKeyRevoked(string KeyId);

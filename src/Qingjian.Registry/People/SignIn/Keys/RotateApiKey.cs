@@ -1,4 +1,4 @@
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Keys;
 
 /// <summary>轮换: a new secret may be drawn. The old one works on for some hours, so that the other system changes over without a gap.</summary>
 internal sealed class RotateApiKey : EntityAction<ApiKey, RotateApiKey.Request>

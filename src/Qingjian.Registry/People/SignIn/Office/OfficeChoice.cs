@@ -1,4 +1,4 @@
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Office;
 
 /// <summary>What the bureau has said of itself. There is at most one row.</summary>
 internal sealed class OfficeChoice : IVersioned

@@ -1,4 +1,4 @@
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Office;
 
 /// <summary>The security administrator says that the bureau has no loggers, or takes that back.</summary>
 internal static class SayLoggers

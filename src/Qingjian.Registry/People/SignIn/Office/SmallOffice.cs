@@ -1,7 +1,9 @@
-using Qingjian.Platform.Audit;
-using Qingjian.Platform.Masking;
+using Qingjian.Platform.Core.Audit;
+using Qingjian.Platform.Documents.Masking;
+using Qingjian.Registry.People.SignIn.Factors;
+using Qingjian.Registry.People.SignIn.Guessing;
 
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Office;
 
 /// <summary>管理员兼任: the head records that the office is too small to keep its administrators apart, approves each post that they hold besides, reads
 /// what they do, and lets in one who cannot sign in.</summary>

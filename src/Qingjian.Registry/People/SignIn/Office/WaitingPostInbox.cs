@@ -1,6 +1,6 @@
-using Qingjian.Platform.Inbox;
+using Qingjian.Platform.Messaging.Inbox;
 
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Office;
 
 /// <summary>Lays before the head the posts that wait for his approval.</summary>
 internal sealed class WaitingPostInbox(SignInDb db, IInstallationArea area) : IInboxSource

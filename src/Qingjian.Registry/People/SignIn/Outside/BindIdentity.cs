@@ -1,4 +1,6 @@
-namespace Qingjian.Registry.People.SignIn;
+using Qingjian.Registry.People.SignIn.Guessing;
+
+namespace Qingjian.Registry.People.SignIn.Outside;
 
 /// <summary>绑定统一身份: one subject of the identity service for one account. Names are never compared, since two people may bear the same.</summary>
 internal static class BindIdentity

@@ -2,7 +2,7 @@ using System.Xml;
 using System.Xml.Linq;
 using Microsoft.AspNetCore.Authentication;
 
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Outside;
 
 /// <summary>CAS 2.0 and 3.0: <c>/login</c> hands out a ticket for one address, and <c>/serviceValidate</c> says whose it is.</summary>
 internal static class CasProtocol

@@ -1,7 +1,7 @@
 using System.Net.Http.Headers;
 using Microsoft.AspNetCore.WebUtilities;
 
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Outside;
 
 /// <summary>The line to the identity service. The library puts the client's secret into the form; a service that does not say it takes it there wants
 /// <c>client_secret_basic</c> (OpenID Connect Discovery 3).</summary>

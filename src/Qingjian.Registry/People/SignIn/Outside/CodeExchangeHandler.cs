@@ -3,7 +3,7 @@ using System.Text.Encodings.Web;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.DataProtection;
 
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Outside;
 
 /// <summary>Sign-in by CAS and by plain OAuth 2.0. In both, the browser brings back a code that the server exchanges for the user. The framework's correlation
 /// cookie ties the answer to the browser that began.</summary>

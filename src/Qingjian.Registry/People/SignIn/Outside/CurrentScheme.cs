@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using Microsoft.AspNetCore.Authentication;
 
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Outside;
 
 /// <summary>Lets only the handler of the protocol in force take answers. The framework would ask every registered handler, also one without settings.</summary>
 internal sealed class CurrentScheme(IOptions<AuthenticationOptions> registered, IOptions<IdentityServiceOptions> own) : AuthenticationSchemeProvider(registered)

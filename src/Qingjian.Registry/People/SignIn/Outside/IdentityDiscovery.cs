@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Authentication;
 using Microsoft.IdentityModel.Protocols;
 using Microsoft.IdentityModel.Protocols.OpenIdConnect;
 
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Outside;
 
 /// <summary>Asks the identity service for its description at each sign-in. The library's own keeps what it read for hours and renews it in the background: it
 /// would send people to a service that is down, and refuse the first sign-ins after a change of keys.</summary>

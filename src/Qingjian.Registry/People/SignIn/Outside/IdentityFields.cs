@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Authentication;
 
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Outside;
 
 /// <summary>The texts and numbers in an answer of the identity service, by their paths, such as <c>data.userId</c>.</summary>
 /// <param name="fields">A path stands once for each of its values.</param>

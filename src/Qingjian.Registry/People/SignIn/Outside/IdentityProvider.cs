@@ -1,4 +1,4 @@
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Outside;
 
 internal enum IdentityProtocol
 {

@@ -4,9 +4,10 @@ using Microsoft.AspNetCore.Authentication.OpenIdConnect;
 using Microsoft.Extensions.Configuration;
 using Microsoft.IdentityModel.Protocols;
 using Microsoft.IdentityModel.Protocols.OpenIdConnect;
-using Qingjian.Platform.Settings;
+using Qingjian.Platform.Core.Settings;
+using Qingjian.Registry.People.SignIn.Guessing;
 
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Outside;
 
 /// <summary>
 /// The way to the identity service and back, in any protocol. It ends in a sealed ticket that says who the service saw, and on the sign-in page, which

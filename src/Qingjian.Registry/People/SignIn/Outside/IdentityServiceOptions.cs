@@ -1,4 +1,4 @@
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Outside;
 
 /// <summary>The city's identity service as the section <c>SignIn:Oidc</c> fixes it, or as its page stores it under <c>SignIn:Outside</c>.</summary>
 public sealed class IdentityServiceOptions

@@ -1,8 +1,8 @@
 using System.Security.Claims;
 using Microsoft.AspNetCore.Authentication;
-using Qingjian.Platform.Settings;
+using Qingjian.Platform.Core.Settings;
 
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Outside;
 
 /// <summary>The page 统一身份认证. It belongs to the security administrator, because whoever names the service decides who gets in.</summary>
 internal static class IdentitySettings

@@ -2,7 +2,7 @@ using System.Buffers.Text;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.WebUtilities;
 
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Outside;
 
 /// <summary>OAuth 2.0 without an ID token: code, token, user info. The framework's handler knows only the standard's form, whereas many services rename the
 /// parameters, take them in the query and wrap their answers in <c>data</c>.</summary>

@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Authentication;
+using Qingjian.Registry.People.SignIn.Guessing;
 
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Outside;
 
 /// <summary>统一身份认证登录. The service says who somebody is and no more: he needs an account that is bound to him, a post, and his code if he has one.</summary>
 internal static class SignInFromOutside

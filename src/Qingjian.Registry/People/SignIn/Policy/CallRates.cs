@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
+using Qingjian.Registry.People.SignIn.Guessing;
 
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Policy;
 
 /// <summary>Holds people and strangers to the rates of the policy. Each program counts for itself: this spares the house, nothing depends on it.</summary>
 internal sealed class CallRates(TimeProvider clock)

@@ -1,4 +1,4 @@
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Policy;
 
 /// <summary>修改登录策略. The trail names each setting with its value before and after.</summary>
 internal static class ChangePolicy

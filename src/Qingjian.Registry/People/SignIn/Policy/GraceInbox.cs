@@ -1,6 +1,6 @@
-using Qingjian.Platform.Inbox;
+using Qingjian.Platform.Messaging.Inbox;
 
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Policy;
 
 /// <summary>During the <see cref="PolicyGrace"/>, tells those who will need a second factor to set it up, and the security administrator what is coming.
 /// </summary>

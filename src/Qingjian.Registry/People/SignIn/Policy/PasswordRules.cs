@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Identity;
 
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Policy;
 
 /// <summary>Holds a password against the policy. Under each it has at most 128 characters and does not contain the account's name; one that somebody
 /// chooses contains neither his name nor his unit nor the product either.</summary>

@@ -1,4 +1,4 @@
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Policy;
 
 /// <summary>The policy in force. Every request asks for it, so a program keeps it for a few seconds: that long the others lag behind a change.</summary>
 internal sealed class Policies(SignInDb db, Policies.Memory memory, TimeProvider clock)

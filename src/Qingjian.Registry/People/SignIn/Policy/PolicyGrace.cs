@@ -1,4 +1,4 @@
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Policy;
 
 /// <summary>The period after which an upgraded installation is held to level 3. The row is removed when a policy is saved after its end.</summary>
 internal sealed class PolicyGrace

@@ -1,4 +1,4 @@
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Policy;
 
 /// <summary>Each setting of the policy: its words, its bounds, and what level 3 asks of it.</summary>
 internal static class PolicyLines

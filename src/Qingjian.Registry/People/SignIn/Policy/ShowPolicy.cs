@@ -1,4 +1,4 @@
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Policy;
 
 /// <summary>The policy, held against level 3 together with what else of the house concerns signing in.</summary>
 internal static class ShowPolicy

@@ -1,4 +1,6 @@
-namespace Qingjian.Registry.People.SignIn;
+using Qingjian.Registry.People.SignIn.Factors;
+
+namespace Qingjian.Registry.People.SignIn.Policy;
 
 /// <summary>By which rules a password is held.</summary>
 internal enum PasswordProfile

@@ -1,4 +1,4 @@
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Policy;
 
 /// <summary>Finds what a guesser tries first. A common word, a run of keys, a repeat or a date counts as one character, however long it is; a password is
 /// weak when fewer than eight are left.</summary>

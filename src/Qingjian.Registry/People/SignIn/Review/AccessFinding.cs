@@ -1,4 +1,4 @@
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Review;
 
 /// <summary>Why some access is in doubt; the gravest stands first.</summary>
 internal enum AccessDoubt

@@ -1,4 +1,6 @@
-namespace Qingjian.Registry.People.SignIn;
+using Qingjian.Registry.People.SignIn.Keys;
+
+namespace Qingjian.Registry.People.SignIn.Review;
 
 /// <summary>权限清理: who should no longer have access, and taking it away from many at once.</summary>
 internal static class AccessReview

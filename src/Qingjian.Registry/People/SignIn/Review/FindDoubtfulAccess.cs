@@ -1,8 +1,9 @@
-using Qingjian.Platform.Audit;
+using Qingjian.Platform.Core.Audit;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Entries;
+using Qingjian.Registry.People.SignIn.Keys;
 
-namespace Qingjian.Registry.People.SignIn;
+namespace Qingjian.Registry.People.SignIn.Review;
 
 /// <summary>Finds, in the area of the security administrator, the access that he should look at.</summary>
 internal sealed class FindDoubtfulAccess(SignInDb db, RegistryDb registry)

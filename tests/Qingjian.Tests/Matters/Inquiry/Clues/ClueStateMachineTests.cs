@@ -1,5 +1,5 @@
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Platform.Lives;
+using Qingjian.Platform.Core.Workflows;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;

@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Forms;
 using Qingjian.Matters.Inquiry.Inspections;
 using Shouldly;
 using Xunit;
@@ -166,7 +166,7 @@ public sealed class SealCheckTests
         record.Signatures = [signature!];
         var lines = RecordPaper
             .Of(record, "笔录", "市局", [], [], new Dictionary<string, byte[]>())
-            .Blocks.OfType<Qingjian.Platform.Papers.SignatureLines>()
+            .Blocks.OfType<Qingjian.Platform.Documents.Papers.SignatureLines>()
             .SelectMany(block => block.Lines);
         lines
             .Where(line => line.StartsWith("被询问人", StringComparison.Ordinal))
@@ -205,7 +205,7 @@ public sealed class SealCheckTests
         record.SealedAt = Now;
         record.Signatures = [new(party ? SignatureRole.Party : SignatureRole.Interviewee, null, name, null, true, "称须请示", "张某", Now, "")];
         var paper = InterviewPaper.Of(record, talk, "市局");
-        var lines = paper.Blocks.OfType<Qingjian.Platform.Papers.SignatureLines>().SelectMany(block => block.Lines);
+        var lines = paper.Blocks.OfType<Qingjian.Platform.Documents.Papers.SignatureLines>().SelectMany(block => block.Lines);
         lines.Single(line => line.StartsWith("被询问人", StringComparison.Ordinal)).ShouldStartWith($"被询问人（拒绝签名）：{name}。称须请示　见证：张某");
         paper.SignedOnEachPage.ShouldBeNull();
         InterviewPaper.Of(record, talk with { Person = "乙" }, "市局").SignedOnEachPage.ShouldBe("被询问人");

@@ -358,12 +358,12 @@ public abstract class SealedRecordTests(HostFixture host)
         var scene = await MattersScene.Set(host);
         using var lead = await scene.Lead();
         using var wang = await scene.Officer(scene.Wang, "王执法");
-        using var stranger = await host.As(Qingjian.Platform.Access.Role.EnforcementOfficer, "611000");
+        using var stranger = await host.As(Qingjian.Platform.Core.Access.Role.EnforcementOfficer, "611000");
         var (task, record) = await OnSite(scene, lead, wang);
         await scene.Filled(wang, record);
         (await MattersScene.CodeOf(await scene.Seal(stranger, record))).ShouldBe("not-of-crew");
         (await scene.Seal(wang, record)).EnsureSuccessStatusCode();
-        using var wangAsLead = await host.As(Qingjian.Platform.Access.Role.EnforcementLead, "611000", personId: scene.Wang);
+        using var wangAsLead = await host.As(Qingjian.Platform.Core.Access.Role.EnforcementLead, "611000", personId: scene.Wang);
         (
             await MattersScene.CodeOf(
                 await wangAsLead.PostAsJsonAsync($"/api/tasks/{task}/verify", new { version = await MattersScene.TaskVersion(lead, task) })
@@ -388,8 +388,8 @@ public abstract class SealedRecordTests(HostFixture host)
         var scene = await MattersScene.Set(host);
         using var lead = await scene.Lead();
         using var wang = await scene.Officer(scene.Wang, "王执法");
-        using var stranger = await host.As(Qingjian.Platform.Access.Role.EnforcementOfficer, "611000");
-        using var wangAsLead = await host.As(Qingjian.Platform.Access.Role.EnforcementLead, "611000", personId: scene.Wang);
+        using var stranger = await host.As(Qingjian.Platform.Core.Access.Role.EnforcementOfficer, "611000");
+        using var wangAsLead = await host.As(Qingjian.Platform.Core.Access.Role.EnforcementLead, "611000", personId: scene.Wang);
         var (task, record) = await OnSite(scene, lead, wang);
         (await Next(wang, $"/api/inspections/{record}")).ShouldBe(["sign", "seal (笔录还有", "discard"]);
         (await Next(stranger, $"/api/inspections/{record}")).ShouldBeEmpty();

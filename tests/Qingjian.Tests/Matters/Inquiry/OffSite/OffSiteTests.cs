@@ -1,10 +1,10 @@
 using System.Net;
 using Qingjian.Matters.Inquiry.OffSite;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;
-using GatewayHosts = Qingjian.Tests.Monitoring.Line.Gateway.GatewayHosts;
+using GatewayHosts = Qingjian.Tests.Monitoring.Ingestion.Gateway.GatewayHosts;
 
 namespace Qingjian.Tests.Matters.Inquiry.OffSite;
 

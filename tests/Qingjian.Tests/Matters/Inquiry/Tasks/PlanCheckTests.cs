@@ -1,5 +1,5 @@
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

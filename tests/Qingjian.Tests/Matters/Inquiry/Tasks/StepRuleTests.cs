@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

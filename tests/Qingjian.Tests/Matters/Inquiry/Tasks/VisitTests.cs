@@ -4,7 +4,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters.Inquiry.Alerts;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

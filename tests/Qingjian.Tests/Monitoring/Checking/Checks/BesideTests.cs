@@ -6,8 +6,8 @@ using Qingjian.Monitoring.Checking.Checks;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Counting.Transmission;
 using Qingjian.Monitoring.Devices.Samplers;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Monitoring.Devices.Meters;
 using Qingjian.Tests.Monitoring.Supervision.Orders;
@@ -166,7 +166,7 @@ public abstract class BesideTests(HostFixture host)
         Say(cut).ShouldContain("最近5次断线中有5次");
         var presence = (await Charts(officer, cut)).ShouldHaveSingleItem();
         (presence.GetProperty("unit").GetString(), Values(presence).Sum(), presence.GetProperty("bands").GetArrayLength()).ShouldBe(("条/小时", 3m, 5));
-        using var stranger = await host.As(Qingjian.Platform.Access.Role.SupervisionOfficer, "420000");
+        using var stranger = await host.As(Qingjian.Platform.Core.Access.Role.SupervisionOfficer, "420000");
         (await stranger.GetAsync($"/api/findings/{cut.GetProperty("id").GetString()}/charts")).StatusCode.ShouldBe(System.Net.HttpStatusCode.NotFound);
     }
 
@@ -252,7 +252,7 @@ public abstract class BesideTests(HostFixture host)
     [Fact]
     public async Task The_catalogue_says_what_a_check_needs_and_every_one_runs()
     {
-        using var officer = await host.As(Qingjian.Platform.Access.Role.SupervisionOfficer, "611002");
+        using var officer = await host.As(Qingjian.Platform.Core.Access.Role.SupervisionOfficer, "611002");
         var rows = (await officer.GetFromJsonAsync<JsonElement>("/api/checks?size=200"))
             .GetProperty("items")
             .EnumerateArray()

@@ -3,7 +3,7 @@ using System.Net;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring.Checking.Checks;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Monitoring.Supervision.Orders;
 using Shouldly;

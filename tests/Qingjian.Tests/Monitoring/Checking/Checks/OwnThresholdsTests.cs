@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Qingjian.Judgement;
+using Qingjian.Judgement.Rules;
 using Qingjian.Monitoring.Checking.Feedback;
 using Qingjian.Tests.Judgement;
 using Shouldly;

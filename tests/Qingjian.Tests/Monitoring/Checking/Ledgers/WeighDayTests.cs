@@ -1,4 +1,5 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Patterns;
+using Qingjian.Judgement.Substitution;
 using Qingjian.Monitoring.Checking.Ledgers;
 using Qingjian.Monitoring.Counting.Amounts;
 using Qingjian.Tests.Judgement;

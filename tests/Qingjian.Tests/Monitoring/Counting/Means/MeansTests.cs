@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Net;
 using System.Text.Json;
 using Qingjian.Monitoring.Counting.Means;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Monitoring.Supervision.Orders;
 using Shouldly;

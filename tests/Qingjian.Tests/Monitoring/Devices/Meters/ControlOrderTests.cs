@@ -5,7 +5,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters;
 using Qingjian.Monitoring.Devices.Meters;
 using Qingjian.Monitoring.Devices.Meters.Controls;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

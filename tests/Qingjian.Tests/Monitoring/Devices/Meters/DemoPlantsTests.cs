@@ -2,6 +2,7 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring;
 using Qingjian.Monitoring.Checking.Ledgers;
+using Qingjian.Monitoring.Devices;
 using Qingjian.Monitoring.Devices.Meters;
 using Qingjian.Monitoring.Devices.Meters.Controls;
 using Qingjian.Monitoring.Devices.Samplers;

@@ -1,11 +1,11 @@
 using System.Net;
 using System.Text.Json;
 using Qingjian.Monitoring.Devices.Samplers;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Host.Tampering;
 using Qingjian.Tests.Monitoring.Devices.Meters;
-using Qingjian.Tests.Monitoring.Line.Gateway;
+using Qingjian.Tests.Monitoring.Ingestion.Gateway;
 using Qingjian.Tests.Monitoring.Supervision.Orders;
 using Shouldly;
 using Xunit;

@@ -1,7 +1,9 @@
 using FsCheck;
 using FsCheck.Fluent;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Limits;
+using Qingjian.Judgement.Substitution;
+using Qingjian.Judgement.Transmission;
 using Qingjian.Monitoring.Counting.Amounts;
 using Qingjian.Monitoring.Counting.Transmission;
 using Qingjian.Tests.Fixtures;

@@ -5,7 +5,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Exceedance;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Monitoring.Supervision.Orders;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;

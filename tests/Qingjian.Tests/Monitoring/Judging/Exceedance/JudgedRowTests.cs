@@ -1,8 +1,8 @@
 using FsCheck;
 using FsCheck.Fluent;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Limits;
 using Qingjian.Monitoring.Judging.Exceedance;
-using Qingjian.Platform.EvidenceLog;
+using Qingjian.Platform.Files.EvidenceLog;
 using Shouldly;
 using Xunit;
 

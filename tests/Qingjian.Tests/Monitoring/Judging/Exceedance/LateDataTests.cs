@@ -40,10 +40,10 @@ public abstract class LateDataTests(HostFixture host, int rounds)
         scene.Dust(10, 25);
         while (await host.Services.GetRequiredService<JudgeArrivals>().Step(default)) { }
         await using var scope = host.Services.CreateAsyncScope();
-        var slot = JudgedRow.SlotOf(Qingjian.Judgement.LimitPeriod.Hour, new(2026, 11, 18, 10, 0, 0));
+        var slot = JudgedRow.SlotOf(Qingjian.Judgement.Limits.LimitPeriod.Hour, new(2026, 11, 18, 10, 0, 0));
 
         var rows = await new JudgedRows(scope.ServiceProvider.GetRequiredService<Qingjian.Monitoring.MonitoringDb>()).Read(
-            Qingjian.Judgement.LimitPeriod.Hour,
+            Qingjian.Judgement.Limits.LimitPeriod.Hour,
             [.. Enumerable.Range(0, 70_000).Select(number => $"outlet{number}"), scene.OutletId],
             slot,
             slot,

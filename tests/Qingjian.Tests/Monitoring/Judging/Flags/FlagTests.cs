@@ -6,17 +6,17 @@ using Qingjian.Ambient;
 using Qingjian.Ambient.Sites;
 using Qingjian.Hj212;
 using Qingjian.Monitoring;
+using Qingjian.Monitoring.Ingestion.Gateway;
+using Qingjian.Monitoring.Ingestion.Gateway.Raw;
+using Qingjian.Monitoring.Ingestion.Readings;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Judging.Flags;
-using Qingjian.Monitoring.Line.Gateway;
-using Qingjian.Monitoring.Line.Gateway.Raw;
-using Qingjian.Monitoring.Line.Readings;
-using Qingjian.Monitoring.Supervision.Rereading;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
+using Qingjian.Monitoring.Supervision.Rejudging;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Host.Faults;
-using Qingjian.Tests.Monitoring.Line.Gateway;
+using Qingjian.Tests.Monitoring.Ingestion.Gateway;
 using Qingjian.Tests.Monitoring.Supervision.Orders;
 using Qingjian.Tests.Registry;
 using Shouldly;
@@ -91,8 +91,8 @@ public abstract class FlagTests(HostFixture host)
     [Fact]
     public void Garbage_in_place_of_a_flag_is_shown_short_and_without_control_characters()
     {
-        Qingjian.Judgement.FlagMeaning.Unknown("N\0").Sent.ShouldBe("N…");
-        Qingjian.Judgement.FlagMeaning.Unknown(new('x', 900)).Sent.ShouldBe(new string('x', 20) + "…");
+        Qingjian.Judgement.Exceedance.FlagMeaning.Unknown("N\0").Sent.ShouldBe("N…");
+        Qingjian.Judgement.Exceedance.FlagMeaning.Unknown(new('x', 900)).Sent.ShouldBe(new string('x', 20) + "…");
     }
 
     [Fact]
@@ -391,7 +391,7 @@ public abstract class FlagTests(HostFixture host)
         {
             var day = (await all.GetRequiredService<Replay>().Day(scene.OutletId, Day, null, default))!;
             var rows = day
-                .Now.Where(now => now.Row.Period == Qingjian.Judgement.LimitPeriod.Hour)
+                .Now.Where(now => now.Row.Period == Qingjian.Judgement.Limits.LimitPeriod.Hour)
                 .Select(now => (Now: now.Row, Stored: day.Stored[(now.Row.Period, now.Row.Start)]))
                 .ToList();
             rows.TrueForAll(row => row.Now.Digest == row.Stored.Digest).ShouldBe(replays);

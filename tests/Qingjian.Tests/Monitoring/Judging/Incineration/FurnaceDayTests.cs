@@ -5,8 +5,8 @@ using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Judging.Incineration;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Registry;
 using Qingjian.Registry.Sources;
 using Qingjian.Tests.Fixtures;
@@ -258,9 +258,9 @@ public abstract class FurnaceDayTests(HostFixture host)
                         OutletName = "排放口",
                         Factor = factor,
                         FactorName = factor,
-                        Period = Qingjian.Judgement.LimitPeriod.Day,
+                        Period = Qingjian.Judgement.Limits.LimitPeriod.Day,
                         StartAt = new(2026, 11, day, 0, 0, 0, TimeSpan.FromHours(8)),
-                        Outcome = Qingjian.Judgement.VerdictOutcome.Exceeded,
+                        Outcome = Qingjian.Judgement.Exceedance.VerdictOutcome.Exceeded,
                         Reason = "exceeded",
                         Sentence = "日均值超标",
                         Digest = "",

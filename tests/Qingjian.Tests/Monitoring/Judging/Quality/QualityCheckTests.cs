@@ -4,7 +4,7 @@ using System.Text.Json;
 using Qingjian.Monitoring.Counting.Amounts;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Judging.Quality;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Monitoring.Supervision.Orders;
 using Shouldly;

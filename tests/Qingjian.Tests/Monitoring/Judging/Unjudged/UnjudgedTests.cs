@@ -2,7 +2,7 @@ using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Unjudged;
-using Qingjian.Platform.Guide;
+using Qingjian.Platform.Operations.Guide;
 using Qingjian.Registry.Sources;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Monitoring.Judging.Exceedance;

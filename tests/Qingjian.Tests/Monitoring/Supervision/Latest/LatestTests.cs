@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Monitoring.Supervision.Orders;
 using Shouldly;

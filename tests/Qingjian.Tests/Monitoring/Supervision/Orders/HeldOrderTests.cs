@@ -1,7 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring.Supervision.Orders;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

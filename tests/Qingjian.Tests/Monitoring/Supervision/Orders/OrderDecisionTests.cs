@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Supervision;
 using Qingjian.Monitoring.Supervision.Orders;
 using Qingjian.Tests.Judgement;
 using Shouldly;

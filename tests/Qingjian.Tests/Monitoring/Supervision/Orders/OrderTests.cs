@@ -5,7 +5,7 @@ using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Supervision.Orders;
 using Qingjian.Monitoring.Supervision.Sources;
-using Qingjian.Platform.Access;
+using Qingjian.Platform.Core.Access;
 using Qingjian.Registry.Contract;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Registry;

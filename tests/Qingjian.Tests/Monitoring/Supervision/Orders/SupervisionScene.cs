@@ -5,13 +5,14 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring;
 using Qingjian.Monitoring.Counting.Amounts;
+using Qingjian.Monitoring.Ingestion.Gateway.Raw;
+using Qingjian.Monitoring.Ingestion.Readings;
+using Qingjian.Monitoring.Judging;
 using Qingjian.Monitoring.Judging.Exceedance;
-using Qingjian.Monitoring.Line.Gateway.Raw;
-using Qingjian.Monitoring.Line.Readings;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Schedule;
+using Qingjian.Platform.Operations.Secrets;
 using Qingjian.Registry;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.People;
@@ -167,7 +168,7 @@ public sealed class SupervisionScene
             await services.GetRequiredService<IStations>().Reload(default);
             if (factors.Contains(MeasureAmounts.GasFlow))
                 await SetFlowBasis.Record(
-                    new(scene.OutletId, Qingjian.Judgement.FlowState.StandardDry),
+                    new(scene.OutletId, Qingjian.Judgement.Exceedance.FlowState.StandardDry),
                     (await services.GetRequiredService<ISources>().Outlet(scene.OutletId, default))!,
                     services.GetRequiredService<MonitoringDb>(),
                     default

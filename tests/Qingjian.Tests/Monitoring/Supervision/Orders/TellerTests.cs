@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Judgement;
+using Qingjian.Judgement.Spans;
+using Qingjian.Judgement.Supervision;
 using Qingjian.Monitoring;
 using Qingjian.Monitoring.Supervision.Orders;
 using Qingjian.Tests.Fixtures;

@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Tests.Registry.People.SignIn;
 

@@ -5,7 +5,7 @@ using System.Text;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Tests.Registry.People.SignIn;
 

@@ -1,8 +1,8 @@
 using System.Text;
 using System.Text.Json;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.People.SignIn;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Registry.People.SignIn.Outside;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Host.Settings;
 using Qingjian.Vocabulary;

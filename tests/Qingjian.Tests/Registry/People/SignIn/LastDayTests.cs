@@ -2,13 +2,14 @@ using System.Net;
 using System.Net.Sockets;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Messages;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Messaging.Messages;
 using Qingjian.Registry;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Entries;
 using Qingjian.Registry.People.SignIn;
+using Qingjian.Registry.People.SignIn.Review;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
 using Qingjian.Tests.Registry.Staffing;
@@ -51,7 +52,7 @@ public abstract class LastDayTests(HostFixture host)
         (await script.GetAsync("/api/cases/export")).StatusCode.ShouldBe(HttpStatusCode.Unauthorized);
         (await browser.Enter(account)).ShouldBe("sign-in-failed");
         (await MessagesAfterNotice()).ShouldBe(1);
-        host.Services.GetRequiredService<Qingjian.Platform.Live.LiveSignals>().Raise("people");
+        host.Services.GetRequiredService<Qingjian.Platform.Messaging.Live.LiveSignals>().Raise("people");
         (await line.ReadToEndAsync().WaitAsync(TimeSpan.FromMinutes(1))).ShouldNotBeNull();
 
         await LeaveOn(bureau.Security, account.PersonId, null).Done();

@@ -1,7 +1,9 @@
 using System.Net;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Registry.People.SignIn;
+using Qingjian.Registry.People.SignIn.Outside;
+using Qingjian.Registry.People.SignIn.Policy;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text.Json;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.People.SignIn;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Registry.People.SignIn.Policy;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

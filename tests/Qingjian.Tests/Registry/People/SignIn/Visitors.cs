@@ -2,10 +2,12 @@ using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using OtpNet;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Audit;
-using Qingjian.Platform.Storage;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Audit;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Registry.People.SignIn;
+using Qingjian.Registry.People.SignIn.Factors;
+using Qingjian.Registry.People.SignIn.Policy;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 

@@ -1,4 +1,5 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Incineration;
+using Qingjian.Judgement.Marks;
 using static Qingjian.Tests.Monitoring.Checking.Checks.Examples.CodeExample;
 
 namespace Qingjian.Tests.Monitoring.Checking.Checks.Examples;

@@ -1,9 +1,9 @@
 using System.Buffers;
 using System.Text;
 using Qingjian.Hj212;
-using Qingjian.Monitoring.Line.Gateway;
+using Qingjian.Monitoring.Ingestion.Gateway;
 using Qingjian.Registry.Contract;
-using Qingjian.Tests.Monitoring.Line.Gateway;
+using Qingjian.Tests.Monitoring.Ingestion.Gateway;
 using static Qingjian.Tests.Monitoring.Checking.Checks.Examples.CodeExample;
 using CrcMode = Qingjian.Registry.Contract.CrcMode;
 

@@ -1,4 +1,7 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Electricity;
+using Qingjian.Judgement.Incineration;
+using Qingjian.Judgement.Marks;
+using Qingjian.Judgement.Spans;
 using static Qingjian.Tests.Monitoring.Checking.Checks.Examples.CodeExample;
 using Law = Qingjian.Tests.Judgement.Law;
 

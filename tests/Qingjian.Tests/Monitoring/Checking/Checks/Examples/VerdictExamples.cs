@@ -1,4 +1,4 @@
-using Qingjian.Judgement;
+using Qingjian.Judgement.Exceedance;
 using static Qingjian.Tests.Monitoring.Checking.Checks.Examples.CodeExample;
 using Law = Qingjian.Tests.Judgement.Law;
 

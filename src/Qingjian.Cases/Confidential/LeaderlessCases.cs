@@ -1,0 +1,56 @@
+using Qingjian.Cases.Ordinary;
+using Qingjian.Platform.Messaging.Inbox;
+
+namespace Qingjian.Cases.Confidential;
+
+/// <summary>The sealed cases in whose team no head without a stake can work today. They are worked out at each look, so it does not matter how or when a
+/// team lost him. The other heads of the area are told that there is one, and nothing of its party or its matter.</summary>
+internal sealed class LeaderlessCases(MattersDb db, IPostHolders holders) : IInboxSource
+{
+    private const string Kind = "专案";
+
+    public IReadOnlyList<string> Kinds { get; } = [Kind];
+
+    /// <summary>Those that the caller may take over, the oldest first.</summary>
+    public async Task<List<SpecialCase>> ForCaller(CancellationToken ct)
+    {
+        var (area, found) = (db.Caller.Division, new List<SpecialCase>());
+        var teams = await db.Set<SpecialCase>()
+            .IgnoreQueryFilters()
+            .AsNoTracking()
+            .Where(team => team.IsSealed && team.Division.StartsWith(area))
+            .OrderBy(team => team.BegunAt)
+            .ToListAsync(ct);
+        foreach (var team in teams)
+        {
+            var file = await db.Set<Case>()
+                .IgnoreQueryFilters()
+                .AsNoTracking()
+                .Where(each => each.Id == team.CaseId)
+                .Select(each => new Stake.Ties(each.EnterpriseId, each.Roles, each.Recusal))
+                .SingleAsync(ct);
+            var (heads, bound) = (await holders.HoldingIn(Permission.DecideCases, team.Division, ct), await Stake.Holders(file, db, ct));
+            if (!db.Caller.IsAmong(bound) && !team.Members.Any(member => heads.Contains(member.PersonId) && !bound.Contains(member.PersonId)))
+                found.Add(team);
+        }
+        return found;
+    }
+
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
+    {
+        if (box != InboxBox.Todo || !db.Caller.May(Permission.DecideCases))
+            return InboxSlice.Empty;
+        var lines = (await ForCaller(ct)).ConvertAll(team => new InboxItem(
+            Kind,
+            team.Id,
+            "一件保密专案没有在任的负责人",
+            "接任负责人",
+            "系统",
+            team.ActedAt,
+            null,
+            "待接任",
+            "/leaderless-cases"
+        ));
+        return new([.. lines.Take(max)], lines.Count);
+    }
+}

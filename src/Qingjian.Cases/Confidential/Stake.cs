@@ -1,0 +1,28 @@
+using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Officers;
+using Qingjian.Matters.Inquiry.Tasks;
+
+namespace Qingjian.Cases.Confidential;
+
+/// <summary>Whoever has a stake in a case does not decide who sees it, whatever further post he holds.</summary>
+internal static class Stake
+{
+    /// <summary>What of a case tells who has a stake in it.</summary>
+    internal sealed record Ties(string? EnterpriseId, IReadOnlyList<CaseRole> Roles, RecusalRequest? Recusal);
+
+    /// <summary>Ids of those who investigate it or did, were withdrawn from it, or have declared an interest in its party.</summary>
+    public static async Task<HashSet<string>> Holders(Ties file, MattersDb db, CancellationToken ct) =>
+        [
+            .. file
+                .Roles.Where(held => held.Role is CaseRoleKind.Investigator or CaseRoleKind.FormerInvestigator or CaseRoleKind.WithdrawnFromHearing)
+                .Select(held => held.PersonId),
+            .. file.Recusal is { Granted: true } asked ? new[] { asked.PersonId } : [],
+            .. (await db.Recused(file.EnterpriseId, ct)).Keys,
+        ];
+
+    /// <summary>Why the caller may not lay or lift the seal, or change the team behind it; null when he may.</summary>
+    public static async Task<Refusal?> NoStake(this CaseWork work) =>
+        work.Caller.IsAmong(await Holders(new(work.Case.EnterpriseId, work.Case.Roles, work.Case.Recusal), work.Db, work.Cancellation))
+            ? Refusal.OfCaller("own-case", "您是本案的调查人员，或者与本案有应当回避的情形，不能决定本案是否保密、由谁查看。请由其他局领导办理。")
+            : null;
+}

@@ -1,0 +1,20 @@
+using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.SubProcedures;
+
+namespace Qingjian.Cases.Confidential;
+
+/// <summary>解除保密: everybody of the area finds the case again, with all that happened meanwhile.</summary>
+internal sealed class UnsealCase(CaseServices services) : SubProcedureAction<SpecialCase, ReasonRequest>(services)
+{
+    protected override Task<bool> IsOffered(SpecialCase procedure, CaseWork work) => Task.FromResult(procedure.IsSealed);
+
+    protected override async Task<Refusal?> Guard(SpecialCase procedure, CaseWork work) =>
+        procedure.IsSealed ? await work.NoStake() : Refusal.Of("not-sealed", "本案没有保密。");
+
+    protected override async Task<Refusal?> Execute(SpecialCase procedure, ReasonRequest request, CaseWork work)
+    {
+        procedure.IsSealed = false;
+        await work.Reseal(procedure);
+        return null;
+    }
+}

@@ -1,0 +1,39 @@
+namespace Qingjian.Cases.Discretion.SimilarCases;
+
+/// <summary>How the fines of like cases lie, in yuan.</summary>
+/// <param name="Count">Of fines.</param>
+/// <param name="Lower">First quartile.</param>
+/// <param name="Median">Second.</param>
+/// <param name="Upper">Third.</param>
+/// <param name="UsualFrom">A lower fine is an outlier.</param>
+/// <param name="UsualTo">A higher one too.</param>
+internal sealed record FineSpread(int Count, Money Lower, Money Median, Money Upper, Money UsualFrom, Money UsualTo)
+{
+    /// <summary>Fewer say nothing of what is usual.</summary>
+    public const int Fewest = 5;
+
+    /// <summary>Quartiles by linear interpolation, and fences 1.5 times their distance beyond; null for too few fines.</summary>
+    public static FineSpread? Of(IEnumerable<Money> fines)
+    {
+        var sorted = fines.Select(fine => fine.Yuan).Order().ToList();
+        if (sorted.Count < Fewest)
+            return null;
+        var (lower, median, upper) = (At(0.25m), At(0.5m), At(0.75m));
+        // Where all fines are alike, one that differs by a yuan is no outlier.
+        var reach = 1.5m * Math.Max(upper - lower, median / 5);
+        return new(sorted.Count, new(lower), new(median), new(upper), new(Math.Max(0, Math.Round(lower - reach))), new(Math.Round(upper + reach)));
+
+        decimal At(decimal share)
+        {
+            var place = share * (sorted.Count - 1);
+            var below = (int)place;
+            return Math.Round(sorted[below] + (place - below) * (sorted[below + 1] - sorted[below]), 2);
+        }
+    }
+
+    /// <summary>How a fine stands out, in a sentence; null where it does not.</summary>
+    public string? Outlier(Money fine) =>
+        fine >= UsualFrom && fine <= UsualTo
+            ? null
+            : $"罚款 {fine} 元明显{(fine < UsualFrom ? "低于" : "高于")}最相近的{Count}件类案（中位数 {Median} 元，通常在 {UsualFrom} 至 {UsualTo} 元之间）";
+}

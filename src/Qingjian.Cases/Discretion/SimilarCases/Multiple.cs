@@ -1,0 +1,19 @@
+namespace Qingjian.Cases.Discretion.SimilarCases;
+
+/// <summary>超标倍数 of a case: (value − limit) ÷ limit.</summary>
+internal static partial class Multiple
+{
+    private const string Acidity = "w01001";
+
+    // 超标0.76倍, 超过…限值1.54倍; not 是限值的2倍, which means another number.
+    [GeneratedRegex(@"超[^，,。；;是为]{0,40}?(?<![的\d.])(?<times>[0-9]{1,5}(\.[0-9]{1,4})?)倍")]
+    private static partial Regex Worded { get; }
+
+    /// <summary>The greatest that the facts state (officers may have found more than the clue); else the clue's. Null where neither tells.</summary>
+    public static decimal? Of(string? factor, decimal? value, decimal? limit, string facts) =>
+        factor == Acidity ? null : In(facts) ?? (value > limit && limit > 0 ? (value - limit) / limit : null);
+
+    /// <summary>The greatest that a text states; null where it states none.</summary>
+    public static decimal? In(string facts) =>
+        Worded.Matches(facts).Max(each => (decimal?)decimal.Parse(each.Groups["times"].ValueSpan, CultureInfo.InvariantCulture));
+}

@@ -1,0 +1,41 @@
+namespace Qingjian.Cases.Discretion.SimilarCases;
+
+/// <summary>A decision that another authority published, summarised and without its party.</summary>
+/// <param name="Name">Number, or the authority where the notice bore none.</param>
+/// <param name="Fine">Yuan; nought for no penalty, null where the notice did not say.</param>
+/// <param name="Source">Address of the notice.</param>
+/// <param name="Traits">What it is compared by.</param>
+internal sealed record PublishedDecision(string Name, Money? Fine, string Source, Traits Traits);
+
+/// <summary>The published decisions that come with the program.</summary>
+internal static class PublishedDecisions
+{
+    private static readonly Lazy<IReadOnlyList<PublishedDecision>> Shipped = new(Read);
+
+    /// <summary>Those whose facts point first to this cause.</summary>
+    public static IEnumerable<PublishedDecision> Of(string cause, Rulebook book, DateOnly day) =>
+        Shipped.Value.Where(each => book.Causes(day).Suggest(each.Traits.Facts, "", day) is [var likeliest, ..] && likeliest == cause);
+
+    private static List<PublishedDecision> Read()
+    {
+        using var content = typeof(PublishedDecisions).Assembly.GetManifestResourceStream("published-decisions.csv")!;
+        if (!SheetReader.Read(content).Try(out var rows, out var why))
+            throw new InvalidDataException(why.Message);
+        var titles = rows[0].Cells.ToList();
+        return [.. rows.Skip(1).Where(row => Cell(row, "doc_type").Contains("处罚", StringComparison.Ordinal)).Select(One)];
+
+        string Cell(SheetRow row, string title) => row.Cell(titles.IndexOf(title));
+
+        PublishedDecision One(SheetRow row)
+        {
+            var (facts, when) = (Cell(row, "violation_fact"), Cell(row, "published") is { Length: > 0 } published ? published : Cell(row, "found_date"));
+            DateOnly? on = when.Length == 0 ? null : DateOnly.Parse(when.Length == 7 ? $"{when}-01" : when, CultureInfo.InvariantCulture);
+            return new(
+                Cell(row, "doc_no") is { Length: > 0 } number ? number : Cell(row, "authority"),
+                Cell(row, "amount_yuan") is { Length: > 0 } yuan ? new Money(decimal.Parse(yuan, CultureInfo.InvariantCulture)) : null,
+                Cell(row, "source"),
+                new(Multiple.In(facts), null, null, facts, Cell(row, "region_code"), on)
+            );
+        }
+    }
+}

@@ -1,0 +1,67 @@
+namespace Qingjian.Cases.Discretion.SimilarCases;
+
+/// <summary>What cases of one cause are compared by; null where it is not known.</summary>
+/// <param name="Multiple">超标倍数.</param>
+/// <param name="Days">Days of the act.</param>
+/// <param name="Repeats">Violations within two years, this one counted.</param>
+/// <param name="Facts">违法事实.</param>
+/// <param name="Division">Six digits or more.</param>
+/// <param name="On">Day of the decision; today for a case that has none.</param>
+internal sealed record Traits(decimal? Multiple, int? Days, int? Repeats, string Facts, string Division, DateOnly? On)
+{
+    /// <summary>The distance as the page shows it.</summary>
+    public const string Formula = "距离 = Σ（权重 × 差异）÷ Σ权重，0为完全相同，1为完全不同。本案没有的项不计，对方不详的项差异记0.5。";
+
+    private const double Unknown = 0.5;
+    private const int MaxLetters = 300;
+
+    /// <summary>The terms of the distance, in the order of <see cref="Apart"/>.</summary>
+    public static readonly IReadOnlyList<DistanceTerm> Terms =
+    [
+        new("超标倍数", 0.30, "|ln(1+甲) − ln(1+乙)| ÷ ln 4，最大为1"),
+        new("持续天数", 0.15, "|ln 甲 − ln 乙| ÷ ln 30，最大为1"),
+        new("违法次数", 0.15, "|甲 − 乙| ÷ 2，最大为1"),
+        new("事实描述", 0.20, "1 − 前300个汉字中相邻两字的重合比例（Dice系数）"),
+        new("地区", 0.10, "同县0，同市0.25，同省0.5，外省1"),
+        new("决定时间", 0.10, "相隔年数 ÷ 5，最大为1"),
+    ];
+
+    private readonly HashSet<int> pairs = PairsOf(Facts);
+
+    /// <summary>How far another case lies in each term, 0 to 1; null for a term that this case lacks.</summary>
+    public IReadOnlyList<double?> Apart(Traits other) =>
+        [
+            Term((double?)Multiple, (double?)other.Multiple, (a, b) => Math.Abs(Math.Log(1 + a) - Math.Log(1 + b)) / Math.Log(4)),
+            Term(Days, other.Days, (a, b) => Math.Abs(Math.Log(a) - Math.Log(b)) / Math.Log(30)),
+            Term(Repeats, other.Repeats, (a, b) => Math.Abs(a - b) / 2),
+            pairs.Count == 0 ? null : 1 - 2.0 * other.pairs.Count(pairs.Contains) / (pairs.Count + other.pairs.Count),
+            Division.AsSpan().CommonPrefixLength(other.Division) switch
+            {
+                >= 6 => 0,
+                >= 4 => 0.25,
+                >= 2 => 0.5,
+                _ => 1,
+            },
+            Term(On?.DayNumber, other.On?.DayNumber, (a, b) => Math.Abs(a - b) / (5 * 365.25)),
+        ];
+
+    /// <summary>The weighted mean of what <see cref="Apart"/> gave.</summary>
+    public static double Distance(IReadOnlyList<double?> apart) =>
+        Terms.Zip(apart).Sum(each => each.First.Weight * (each.Second ?? 0)) / Terms.Zip(apart).Sum(each => each.Second is null ? 0 : each.First.Weight);
+
+    private static double? Term(double? mine, double? its, Func<double, double, double> apart) =>
+        mine is not { } a ? null
+        : its is { } b ? Math.Min(1, apart(a, b))
+        : Unknown;
+
+    private static HashSet<int> PairsOf(string text)
+    {
+        var letters = text.Where(symbol => symbol is >= '\u4E00' and <= '\u9FFF').Take(MaxLetters).ToList();
+        return [.. letters.Zip(letters.Skip(1), (one, next) => one << 16 | next)];
+    }
+}
+
+/// <param name="Name">What is compared.</param>
+/// <param name="Weight">All add up to 1.</param>
+/// <param name="How">The difference, in words.</param>
+internal sealed record DistanceTerm(string Name, double Weight, string How);

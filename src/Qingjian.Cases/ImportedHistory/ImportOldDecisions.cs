@@ -1,0 +1,233 @@
+using Qingjian.Cases.Discretion.SimilarCases;
+using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.Officers;
+using Qingjian.Cases.Ordinary.Parties;
+using Qingjian.Matters.ImportedHistory;
+using Qingjian.Matters.Inquiry;
+using Qingjian.Registry.Contract.Imports;
+
+namespace Qingjian.Cases.ImportedHistory;
+
+/// <summary>A bureau's register of earlier decisions, a row for each; also a file of 双公示, by its headings or its column codes. Each becomes a closed
+/// case without papers, clocks or debt.</summary>
+internal sealed class ImportOldDecisions(
+    PastOffice office,
+    Workflow<Case> workflow,
+    Rulebook book,
+    InquiryLaw origins,
+    IAgencies agencies,
+    ILogger<ImportOldDecisions> log
+) : PastCases(office, workflow, book, origins, agencies), IDataMigration
+{
+    public const string Basis = "处罚依据",
+        Imposed = "处罚内容";
+
+    private const string Closed = "结案日期";
+
+    public override PastKind Kind => PastKind.Decision;
+    public override string Key => "old-decisions";
+    public override string Name => "历史处罚决定";
+    public override Permission Duty => Permission.Publish;
+    protected override (string Key, string Party) Titles => (Number, Party);
+    protected override IQueryable<string> ListedNumbers => Db.Set<BroughtIn>().Where(each => each.Kind == PastKind.Decision).Select(each => each.Number);
+
+    public override Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
+        Task.FromResult<IReadOnlyList<TemplateColumn>>([
+            new(Number, "照原件填写，方括号、圆括号都能读。还没有执行完的案件请用“在办案件”导入。", Required: true, Example: "渝环罚〔2024〕10号", Width: 28)
+            {
+                Also = ["文号", "行政处罚决定书文号", "处罚文号", "决定文书号", "CF_WSH"],
+            },
+            PartyColumn,
+            .. PastReader.PartyColumns,
+            CauseColumn("不填的按违法事实推定，请在预览中核对；推定不出的记为其他。"),
+            FactsColumn,
+            new(Found, "不填按立案日期或者决定日期。", Example: "2025-03-01", Width: 12) { Also = ["检查日期"] },
+            new(Decided, "决定书上的日期。", Required: true, Example: "2025-05-20", Width: 12) { Also = ["处罚决定日期", "处罚日期", "作出日期", "CF_JDRQ"] },
+            .. FineColumns("没有罚款或者不详的留空。"),
+            new(Imposed, "照决定书填写；其中的罚款数额用来核对罚款金额。", Width: 24)
+            {
+                Also = ["处罚结果", "行政处罚内容", "处罚决定内容", "处罚种类及金额", "CF_NR"],
+            },
+            new(Basis, "决定书引用的法律和条款，照原件填写。", Width: 40) { Also = ["行政处罚依据", "法律依据", "处罚法律依据", "CF_YJ"] },
+            new(FilingNumber, "有的请填，今年的立案文号接着它编。", Width: 24) { Also = ["立案号"] },
+            new(Filed, "填了才计入立案数和办案时长。", Width: 12) { Also = ["立案时间"] },
+            new(Closed, "不详的留空。", Width: 12) { Also = ["结案时间"] },
+            SourceColumn(required: false),
+            new(Officers, "姓名，用顿号隔开；填了才计入本人和所在机构的办案数。", Width: 18) { Also = ["办案人员", "执法人员", "调查人员"] },
+            PartyTypeColumn("不填为单位。"),
+            .. UnitlessFineColumns,
+        ]);
+
+    /// <summary>Why the fine that was stored for a row is not to be trusted; null where nothing speaks against it.</summary>
+    public static string? Doubt(BroughtIn row, Money? stored)
+    {
+        var said = row.Cells.GetValueOrDefault(Imposed, "");
+        if (FinesInWords.Read(said) is { Any: true } words)
+            return (stored is { } fine ? words.Agree(fine.Yuan) : words.Fine is null) ? null : $"{Imposed}写的是{words.InFigures()}：{said}";
+        return row.Cells.GetValueOrDefault(Yuan) is { } figure && LooksLikeTenThousands(figure) && stored?.Yuan > 0
+            ? $"表里写的是{figure}，可能以万元计。"
+            : null;
+    }
+
+    /// <summary>Makes cases of the rows that earlier releases kept in a table of their own, under the same ids. A row that cannot become one stays
+    /// there with its reason, and is tried again at the next start.</summary>
+    async Task<bool> IDataMigration.Run(CancellationToken ct)
+    {
+        if (await Db.Set<OldDecision>().OrderBy(each => each.ImportedAt).ThenBy(each => each.Id).Select(each => each.Id).ToListAsync(ct) is not [_, ..] all)
+            return true;
+        Reader.Lenient = true;
+        var prepared = await Prepare(ct);
+        foreach (var ids in all.Chunk(200))
+            if (await Commit(ids) is not null)
+            {
+                // One row has spoilt the others, or another process of the installation has done them: each goes by itself.
+                foreach (var id in ids)
+                    if (await Commit([id]) is { } fault && await Db.Set<OldDecision>().SingleOrDefaultAsync(each => each.Id == id, ct) is { } old)
+                        await Leave(
+                            old,
+                            await IsDouble(old, ct) ? "已经有同一文号的处罚决定，请核对是否重复。" : "保存时出错，原因已记入运行日志，请告诉系统管理员。",
+                            fault,
+                            ct
+                        );
+            }
+        await Db.Set<OldDecisionFault>().Where(fault => !Db.Set<OldDecision>().Any(old => old.Id == fault.Id)).ExecuteDeleteAsync(ct);
+        return !await Db.Set<OldDecision>().AnyAsync(ct);
+
+        async Task<DbUpdateException?> Commit(string[] ids)
+        {
+            var rows = await Db.Set<OldDecision>().Where(each => ids.Contains(each.Id)).ToListAsync(ct);
+            List<(OldDecision Old, string Why)> refused = [];
+            try
+            {
+                foreach (var old in rows)
+                    if (await Bring(New(old.Id, old.ImportedByName, old.ImportedAt), CellsOf(old), prepared, null, ct) is { } why)
+                        refused.Add((old, why.Message));
+                    else
+                        Db.Remove(old);
+                if (rows.Count - refused.Count is > 0 and var made)
+                    await Db.Commit(new AuditRecord("past.adopt", "list", "old-decisions", $"把此前导入的历史处罚决定{made}件归入案件"), ct);
+            }
+            catch (DbUpdateException fault)
+            {
+                return fault;
+            }
+            finally
+            {
+                await Db.DiscardChanges();
+            }
+            foreach (var (old, why) in refused)
+                await Leave(old, why, null, ct);
+            return null;
+        }
+    }
+
+    private Task<bool> IsDouble(OldDecision old, CancellationToken ct)
+    {
+        var key = PastNumbers.KeyOf(old.Number);
+        return Db.Set<BroughtIn>().AnyAsync(each => each.Kind == PastKind.Decision && each.RowKey == key, ct);
+    }
+
+    private async Task Leave(OldDecision old, string why, Exception? fault, CancellationToken ct)
+    {
+        log.LogWarning(fault, "The imported decision {Number} ({Id}) did not become a case: {Why}", old.Number, old.Id, why);
+        await Db.Database.ExecuteSqlAsync(
+            $"INSERT INTO matters_old_decision_fault (id, why) VALUES ({old.Id}, {why}) ON CONFLICT (id) DO UPDATE SET why = excluded.why",
+            ct
+        );
+    }
+
+    protected override Task<Func<Cells, Task<PastRow<Case>>>> Read(CancellationToken ct) =>
+        Task.FromResult<Func<Cells, Task<PastRow<Case>>>>(cells => Row(cells, ct));
+
+    private static Dictionary<string, string> CellsOf(OldDecision old) =>
+        new()
+        {
+            [Number] = old.Number,
+            [Party] = old.Party,
+            [PastReader.Code] = old.CreditCode ?? "",
+            [PastReader.Division] = old.Division,
+            [Cause] = $"{old.CauseCode} {old.CauseName}",
+            [Facts] = old.Facts,
+            [Found] = old.FoundOn.ToString("O", CultureInfo.InvariantCulture),
+            [Decided] = old.DecidedOn.ToString("O", CultureInfo.InvariantCulture),
+            [TenThousands] = (old.Fine?.Yuan / 10_000)?.ToString(CultureInfo.InvariantCulture) ?? "",
+        };
+
+    private async Task<PastRow<Case>> Row(Cells cells, CancellationToken ct)
+    {
+        var (party, facts) = (Reader.Party(cells, Party), FactsOf(cells));
+        PastReader.NoteUnregistered(cells, Party, party);
+        var seen = Reader.Day(cells, Found);
+        var filed = Reader.Day(cells, Filed, after: (Found, seen));
+        var decided = Reader.Day(cells, Decided, required: true, filed is null ? (Found, seen) : (Filed, filed));
+        var (closed, found) = (Reader.Day(cells, Closed, after: (Decided, decided)), seen ?? filed ?? decided ?? Db.Today);
+        var (number, filing, cause) = (NumberOf(cells, decided), Written(cells, FilingNumber), CauseOf(cells, facts, found, cells.Text(Basis)));
+        if (cause is null)
+            cells.Note(Cause, "看不出是目录中的哪个案由，记为“其他”；照常计入违法次数，不参加类案比较。");
+        var pardoned = number?.Kind == NumberedKind.NoPenalty;
+        var kind = cells.Choice(PartyType, PartyKinds, null) ?? PartyKind.Organisation;
+        var (fine, source) = (FineOf(cells, pardoned, Imposed), SourceOf(cells));
+        // A penalty of no kind would be read as none.
+        var unnamed = fine is null || PenaltyKinds.All.Append(PenaltyKinds.Warning).Any(other => cells.Text(Imposed).Contains(other, StringComparison.Ordinal));
+        var imposed = unnamed && !pardoned ? cells.ReadLine(Imposed, 2000, "处罚内容未记载") : null;
+        cells.Fills(Imposed, imposed, "没有罚款，也没有填写处罚内容。");
+        if (!pardoned && PenaltyInWords.Read(cells.Text(Imposed), Money.Of(fine)) is { Other.Count: > 0 } read)
+            cells.Note(
+                Imposed,
+                $"统计年报把它计入“{HeaviestKind.Of(read).Name}”{(read.Confiscated is { } gains ? $"，没收{FinesInWords.InFigures(gains.Yuan)}" : "")}。"
+            );
+        cells.Fills(Found, found, "没有填写，取立案日期或者决定日期。");
+        if (cause is null)
+            cells.Stores(Cause, "其他");
+        cells.ReadLine(Basis, 2000);
+        var officers = await Reader.Officers(cells, Officers, party.Division, ct);
+        return new(number is null ? null : PastNumbers.KeyOf(number.Written), party, decided ?? default, async (id, _) =>
+        {
+            var at = BeijingTime.StartOf(decided!.Value);
+            var caseFile = new Case
+            {
+                Id = id,
+                Number = filing.Length > 0 ? filing : number!.Written,
+                Title = $"{party.Name}{cause?.Name ?? "环境违法"}案",
+                State = CaseState.Closed,
+                ToldParty = true,
+                ImportedOn = Db.Today,
+                Division = party.Division,
+                EnterpriseId = party.Source?.Id,
+                Agency = await AgencyOf(party.Division, ct) ?? new("", "未登记的机关", "未登记", party.Division, "", "", ""),
+                // Address and representative of today need not be those of that time.
+                Party = new(kind, party.Name, kind == PartyKind.Person ? null : party.Code ?? party.Source?.CreditCode, null, "未记载", null),
+                ClueId = id,
+                ClueNumber = "历史导入",
+                ThreadId = id,
+                SourceCode = source,
+                FoundOn = found,
+                Place = "未记载",
+                Facts = facts,
+                ActFrom = found,
+                ActTo = found,
+                CauseCode = cause?.Code ?? "other",
+                CauseName = cause?.Name ?? "其他",
+                Roles = officers.ConvertAll(each => new CaseRole(each.Id, each.Name, CaseRoleKind.Investigator, null, "", filed ?? found)),
+                Filing = FilingElsewhere(filed ?? found),
+                FiledOn = filed,
+                Decision = new(
+                    new(false, Money.Of(fine), imposed is null ? [] : [imposed]),
+                    pardoned,
+                    "",
+                    number!.Written,
+                    Elsewhere.Id,
+                    decided.Value,
+                    "",
+                    at
+                ),
+                Closing = new("历史导入", "执行和结案情况见原案卷", "", "", at) { PaperId = Elsewhere.Id, On = closed },
+                CreatedAt = at,
+                ActedAt = BeijingTime.StartOf(closed ?? decided.Value),
+            };
+            Tally(caseFile, []);
+            return (caseFile, number.Written);
+        }) { Papers = [.. new[] { (Number, number?.Written ?? ""), (FilingNumber, filing) }.Where(paper => paper.Item2.Length > 0)] };
+    }
+}

@@ -1,0 +1,276 @@
+using Qingjian.Cases.Discretion.SimilarCases;
+using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.ClosingStage;
+using Qingjian.Cases.Ordinary.InvestigationStage;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.NoticeStage;
+using Qingjian.Judgement.Deadlines;
+using Qingjian.Registry.Contract.Imports;
+
+namespace Qingjian.Cases.ImportedHistory;
+
+// How far an open case has come. Each step needs the days and numbers that later papers and clocks rest on, and no others.
+internal sealed partial class ImportOpenCases
+{
+    private const string Step = "当前环节",
+        Extended = "批准延期日期",
+        ExtendedAgain = "第二次批准延期日期",
+        Suspended = "中止调查日期",
+        Reported = "调查终结日期",
+        Complex = "是否疑难复杂",
+        Others = "其他处罚",
+        Confiscated = "没收违法所得（元）",
+        NoticeNumber = "告知书文号",
+        Notified = "告知书送达日期",
+        HearingOffered = "是否告知听证权",
+        Statement = "陈述申辩",
+        Stated = "陈述申辩日期",
+        HearingAsked = "申请听证日期",
+        Served = "决定书送达日期",
+        Paid = "已缴罚款（元）",
+        PaidOn = "缴款日期",
+        Applied = "申请强制执行日期";
+
+    private static readonly CaseState[] Offered =
+    [
+        CaseState.Investigating,
+        CaseState.Suspended,
+        CaseState.UnderReview,
+        CaseState.Notified,
+        CaseState.LegalReview,
+        CaseState.Collective,
+        CaseState.Decided,
+        CaseState.Served,
+        CaseState.Court,
+    ];
+
+    private static readonly (string, CaseState?)[] Steps =
+    [
+        .. Offered.Select(each => (each.InChinese(), (CaseState?)each)),
+        ("已立案", CaseState.Investigating),
+        ("调查终结", CaseState.UnderReview),
+        ("执行中", CaseState.Served),
+        ("执行", CaseState.Served),
+    ];
+
+    /// <param name="Extensions">Beijing days on which the time to decide was extended.</param>
+    private sealed record Course(CaseState State, IReadOnlyList<DateOnly> Extensions)
+    {
+        public Suspension? Suspension { get; init; }
+        public Report? Report { get; init; }
+        public Notice? Notice { get; init; }
+        public Defence? Defence { get; init; }
+        public Decision? Decision { get; init; }
+        public Execution? Execution { get; init; }
+    }
+
+    private static TemplateColumn StepColumn =>
+        new(Step, "告知书已制作、还没有送达的，填案件审查。已经举行听证的，请在原渠道作出决定后按“已作决定”导入。", Required: true, Width: 14)
+        {
+            Also = ["案件状态", "办理阶段", "阶段", "状态"],
+            Offers = [.. Offered.Select(each => each.InChinese())],
+        };
+
+    private static IEnumerable<TemplateColumn> CourseColumns =>
+        [
+            new(Extended, "延长过办案期限的才填。听证、鉴定等不计入的时间，导入后在案件页登记。", Width: 12),
+            new(ExtendedAgain, "经集体讨论再次延长的才填。", Width: 12),
+            new(Suspended, "环节是中止调查的必填。", Width: 12),
+            new(Reported, "案件审查至集体讨论各环节必填。", Width: 12),
+            new(Complex, "是的，须经法制审核和集体讨论。", Choices: Cells.YesNo, Width: 10),
+            .. FineColumns("调查终结以后填写：没有决定的填拟罚或者告知的数额，已经决定的填决定的数额。"),
+            new(Others, "罚款以外的处罚，用顿号隔开。", Width: 20) { Offers = PenaltyKinds.All },
+            new(Confiscated, "有的才填。", Width: 16),
+            new(NoticeNumber, "事先告知书已经送达的必填。", Width: 24),
+            new(Notified, "陈述申辩和申请听证的期限从这天起算。", Width: 12),
+            new(HearingOffered, "告知书已经送达、还没有决定的必填。", Choices: Cells.YesNo, Width: 10),
+            new(Statement, "告知以后各环节必填：写明当事人的意见，没有提出的填“无”。文书据此表述。", Width: 40),
+            new(Stated, "有陈述申辩的必填。", Width: 12),
+            new(HearingAsked, "申请了听证、还没有举行的才填。", Width: 12),
+            new(Number, "已作决定以后各环节必填。", Width: 24),
+            new(Decided, "决定书上的日期。", Width: 12),
+            new(Served, "缴款、复议和起诉的期限从这天起算。", Width: 12),
+            new(Paid, "分几次缴的只填第一次，其余导入后在案件页登记。", Width: 14),
+            new(PaidOn, "有已缴罚款的必填。", Width: 12),
+            new(Applied, "环节是申请强制执行的必填。", Width: 12),
+        ];
+
+    private Course CourseOf(Cells cells, DateOnly? filed)
+    {
+        var state = cells.Choice(Step, Steps, null);
+        if (cells.Optional(Step) is null)
+            cells.Fault(Step, "请填写当前环节。");
+        if (state is null)
+            return new(default, []);
+        if (state is CaseState.Decided or CaseState.Served or CaseState.Court)
+            return AfterDecision(cells, state.Value, filed);
+        TooEarly(cells, state.Value, Number, Decided, Served, Paid, Applied);
+        var course = new Course(state.Value, Extensions(cells, filed, runs: state != CaseState.Suspended));
+        if (state is CaseState.Investigating or CaseState.Suspended)
+        {
+            TooEarly(cells, state.Value, Reported, Notified);
+            return state == CaseState.Suspended && Reader.Day(cells, Suspended, required: true, (Filed, filed)) is { } since
+                ? course with
+                {
+                    Suspension = new(since, "历史导入，理由见原案卷", ""),
+                }
+                : course;
+        }
+        var (reported, penalty) = (Reader.Day(cells, Reported, required: true, (Filed, filed)), PenaltyOf(cells, noPenalty: false));
+        var report = new Report("", "见原案卷", penalty, cells.Flag(Complex), false, Elsewhere.Id, "历史导入", BeijingTime.StartOf(reported ?? Db.Today));
+        if (state == CaseState.UnderReview)
+            TooEarly(cells, state.Value, Notified);
+        else if (state != CaseState.Notified && cells.Optional(Notified) is null)
+            cells.Fault(Notified, "请填写告知书送达日期；还没有告知的，当前环节请填案件审查。");
+        return state == CaseState.UnderReview ? course with { Report = report } : Told(cells, course with { Report = report }, reported);
+    }
+
+    private Course Told(Cells cells, Course course, DateOnly? reported)
+    {
+        var (number, received) = (
+            Written(cells, NoticeNumber),
+            Reader.Day(cells, Notified, cells.Text(Notified).Length == 0 && course.State == CaseState.Notified, (Reported, reported))
+        );
+        if (number.Length == 0)
+            cells.Fault(NoticeNumber, "请填写告知书文号，决定书要写明。");
+        if (cells.AsTyped(HearingOffered).Length == 0)
+            cells.Fault(HearingOffered, "请按告知书填写是或者否。");
+        var (offered, asked) = (cells.Flag(HearingOffered), Reader.Day(cells, HearingAsked, after: (Notified, received)));
+        if (asked is not null && !offered)
+            cells.Fault(HearingAsked, "没有告知听证权，却有申请听证的日期，请核对。");
+        var defence = DefenceOf(cells, (Notified, received));
+        return course with
+        {
+            Notice = new(Elsewhere.Id, course.Report!.Proposed, offered, $"历史导入：{number}", BeijingTime.StartOf(received ?? Db.Today))
+            {
+                ReceivedOn = received,
+                Number = number,
+            },
+            Defence = asked is { } day ? (defence ?? new()) with { HearingAskedAt = BeijingTime.StartOf(day) } : defence,
+        };
+    }
+
+    private Course AfterDecision(Cells cells, CaseState state, DateOnly? filed)
+    {
+        var decided = Reader.Day(cells, Decided, required: true, (Filed, filed));
+        var number = NumberOf(cells, decided);
+        var pardoned = number?.Kind == NumberedKind.NoPenalty;
+        var penalty = PenaltyOf(cells, pardoned);
+        if (state == CaseState.Decided)
+            TooEarly(cells, state, Served, Paid, Applied);
+        else if (state == CaseState.Served)
+            TooEarly(cells, state, Applied);
+        var served = Reader.Day(cells, Served, required: state != CaseState.Decided, (Decided, decided));
+        var (paid, applied) = (cells.Number(Paid), Reader.Day(cells, Applied, required: state == CaseState.Court, (Served, served)));
+        if (paid < 0 || paid > (penalty.Fine?.Yuan ?? 0))
+            cells.Fault(Paid, "已缴罚款不能是负数，也不能多于罚款；加处罚款请导入后在案件页登记。");
+        List<Payment> payments =
+            paid > 0 && paid <= penalty.Fine?.Yuan && Reader.Day(cells, PaidOn, required: true, (Served, served)) is { } on
+                ? [new(on, new(paid.Value), Money.Zero, "见原案卷", "历史导入", "")]
+                : [];
+        var now = state switch
+        {
+            CaseState.Decided when pardoned => CaseState.NoPenalty,
+            CaseState.Served when payments.Count > 0 => CaseState.InExecution,
+            _ => state,
+        };
+        var day = decided ?? Db.Today;
+        return new(now, [])
+        {
+            Defence = pardoned ? null : DefenceOf(cells, (Filed, filed)),
+            Decision = new(penalty, pardoned, "", number?.Written ?? "", Elsewhere.Id, day, "", BeijingTime.StartOf(day)) { ReceivedOn = served },
+            Execution = payments.Count > 0 || applied is not null ? new(payments) { AppliedToCourtOn = applied } : null,
+        };
+    }
+
+    // A day of a later step is never dropped in silence: step or day is wrong.
+    private static void TooEarly(Cells cells, CaseState state, params string[] titles)
+    {
+        foreach (var title in titles.Where(title => cells.Optional(title) is not (null or "0")))
+            cells.Fault(title, $"当前环节是“{state.InChinese()}”，不应有{title}，请核对当前环节。");
+    }
+
+    private static Penalty PenaltyOf(Cells cells, bool noPenalty)
+    {
+        var (fine, kinds, gains) = (
+            FineOf(cells, noPenalty),
+            cells.Several(Others, [.. PenaltyKinds.All.Prepend(PenaltyKinds.Warning).Distinct()]),
+            cells.Number(Confiscated)
+        );
+        if (gains is < 0 or > 10_000_000_000)
+            cells.Fault(Confiscated, "没收的数额不合理，请核对。");
+        decimal? taken = gains is > 0 and <= 10_000_000_000 ? new Money(gains.Value).Yuan : null;
+        var others = kinds.Where(kind => kind != PenaltyKinds.Warning).Union(taken is null ? [] : [PenaltyKinds.Confiscation]);
+        var penalty = new Penalty(kinds.Contains(PenaltyKinds.Warning), Money.Of(fine), [.. others]) { Confiscated = Money.Of(taken) };
+        if (penalty.IsNone() != noPenalty)
+            cells.Fault(
+                Yuan,
+                noPenalty ? "不予处罚决定不应有处罚，请核对文号。" : "请填写罚款金额或者其他处罚。拟不予处罚的，当前环节请填调查取证，在本系统提交调查报告。"
+            );
+        return penalty;
+    }
+
+    // Papers say that the party has stated nothing where the file has nothing, so an empty cell does not pass for that.
+    private Defence? DefenceOf(Cells cells, (string, DateOnly?) after)
+    {
+        if (cells.AsTyped(Statement).Length == 0)
+            cells.Fault(Statement, "请写明当事人的陈述申辩；没有提出的填“无”。");
+        if (cells.ReadLines(Statement, 4000) is "" or "无" or "否" or "没有" or "未提出" or "放弃")
+            return null;
+        var day = Reader.Day(cells, Stated, required: true, after);
+        return new() { Statement = cells.Text(Statement), StatedAt = BeijingTime.StartOf(day ?? Db.Today) };
+    }
+
+    private List<DateOnly> Extensions(Cells cells, DateOnly? filed, bool runs)
+    {
+        var first = Reader.Day(cells, Extended, required: cells.Optional(ExtendedAgain) is not null, (Filed, filed));
+        List<DateOnly> days = [.. new[] { first, Reader.Day(cells, ExtendedAgain, after: (Extended, first)) }.OfType<DateOnly>()];
+        if (filed is not { } from)
+            return days;
+        var answer = Book.Deadlines.Compute(
+            new DeadlineRequest("decision", from) { Extensions = [.. days.Select((day, at) => new ExtensionGrant(at + 1, day))] }
+        );
+        if (answer is DeadlineAnswer.Refused(var why))
+            cells.Fault(Extended, why.Message);
+        else if (runs && answer is DeadlineAnswer.Known(var limit) && limit.End < Db.Today)
+            cells.Note(
+                Filed,
+                $"办案期限已于{BeijingTime.InChinese(limit.End)}届满，导入后显示为逾期。批准过延期的请填写{Extended}；不计入期限的时间在案件页登记。"
+            );
+        return days;
+    }
+
+    // Only the clocks that run now are started, each on its real day.
+    private async Task Resume(CaseWork work, Course course)
+    {
+        var caseFile = work.Case;
+        (caseFile.State, caseFile.Suspension, caseFile.Report, caseFile.Notice) = (course.State, course.Suspension, course.Report, course.Notice);
+        if (caseFile.Notice is { } made)
+            caseFile.Notice = made with { Discussed = discussion.Told(caseFile, made.Penalty, work.Today) };
+        (caseFile.Defence, caseFile.Decision, caseFile.Execution) = (course.Defence, course.Decision, course.Execution);
+        caseFile.ToldParty |= (course.Notice?.ReceivedOn ?? course.Decision?.ReceivedOn) is not null;
+        if (course.Decision is { ReceivedOn: { } served })
+            await debts.Served(work, served, Elsewhere.Id, course.Decision.On);
+        else if (course.Decision is { } decision)
+            await Start("service", decision.On);
+        else
+        {
+            await work.StartClock("decision", caseFile.FiledOn!.Value);
+            foreach (var day in course.Extensions)
+                await work.Clocks.Extend(caseFile.Id, "decision", "历史导入", "理由见原案卷", day, work.Cancellation);
+            if (course.Suspension is { } halted)
+                await work.Clocks.Pause(caseFile.Id, "decision", halted.From, "suspension", "中止", work.Cancellation);
+            if (course.Notice is { ReceivedOn: { } told } notice)
+                foreach (var key in notice.HearingOffered ? new[] { "statement", "hearing_request" } : ["statement"])
+                    await Start(key, told);
+        }
+        var running = await work.Clocks.Running(caseFile.Id, work.Cancellation);
+        // What was late before the import is shown as late, and is no news to send out.
+        foreach (var clock in running.Where(clock => clock.DueOn < work.Today))
+            clock.WarnedOn = work.Today;
+        caseFile.Acted(work.Now, running);
+        Tally(caseFile, [.. running.Where(clock => clock.Key == "decision")]);
+
+        Task Start(string key, DateOnly on) => work.Clocks.Start(caseFile.ClockOwner(), key, on, Elsewhere.Id, null, work.Cancellation);
+    }
+}

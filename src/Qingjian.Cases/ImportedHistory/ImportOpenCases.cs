@@ -1,0 +1,209 @@
+using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Accounts;
+using Qingjian.Cases.Ordinary.CauseSelection;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.Officers;
+using Qingjian.Cases.Ordinary.Parties;
+using Qingjian.Judgement.Causes;
+using Qingjian.Matters.ImportedHistory;
+using Qingjian.Matters.Inquiry;
+using Qingjian.Matters.Inquiry.Clues;
+using Qingjian.Registry.Contract.Imports;
+
+namespace Qingjian.Cases.ImportedHistory;
+
+/// <summary>在办案件: cases that were filed before this program and go on in it. This half reads who and what; the other how far it has come.</summary>
+internal sealed partial class ImportOpenCases(
+    PastOffice office,
+    Workflow<Case> cases,
+    Workflow<Clue> clues,
+    Rulebook book,
+    InquiryLaw origins,
+    IAgencies agencies,
+    IOfficers people,
+    CaseServices caseOffice,
+    CaseLaw law,
+    DiscussionLaw discussion,
+    Debts debts
+) : PastCases(office, cases, book, origins, agencies)
+{
+    private const string Representative = "法定代表人",
+        Address = "当事人地址",
+        Place = "违法地点",
+        ActFrom = "行为开始日期",
+        ActTo = "行为终了日期";
+
+    private readonly Workflow<Case> workflow = cases;
+
+    public override PastKind Kind => PastKind.OpenCase;
+    public override string Key => "open-cases";
+    public override string Name => "在办案件";
+    protected override (string Key, string Party) Titles => (FilingNumber, Party);
+    protected override IQueryable<string> ListedNumbers => Db.Set<Case>().Where(each => each.Number != "").Select(each => each.Number);
+
+    public override Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
+        Task.FromResult<IReadOnlyList<TemplateColumn>>([
+            new(FilingNumber, "照立案审批表填写。还没有立案的请登记为线索。", Required: true, Example: "渝环立〔2026〕31号", Width: 24)
+            {
+                Also = ["立案号", "案号"],
+            },
+            PartyColumn,
+            StepColumn,
+            new(Officers, "现在承办的两名执法人员，用顿号隔开；须已在人员名录中。", Required: true, Example: "张三、李四", Width: 18)
+            {
+                Also = ["办案人员", "执法人员", "调查人员"],
+            },
+            CauseColumn("不填的按违法事实推定，请在预览中核对。"),
+            FactsColumn,
+            SourceColumn(required: true),
+            new(Found, "发现违法行为的那一天。", Required: true, Example: "2026-10-12", Width: 12) { Also = ["检查日期"] },
+            new(Filed, "办案期限从这天起算。", Required: true, Example: "2026-10-20", Width: 12) { Also = ["立案时间"] },
+            .. PastReader.PartyColumns,
+            PartyTypeColumn("当事人没有登记为污染源的必填。"),
+            new(Address, "不填取企业档案；没有登记为污染源的必填。", Width: 30) { Also = ["地址", "住址"] },
+            new(Representative, "不填取企业档案。", Width: 12) { Also = ["负责人", "法人代表"] },
+            new(Place, "文书要写明；不填取企业档案中的地址。", Width: 30) { Also = ["案发地点"] },
+            new(ActFrom, "不填与终了日期相同。", Width: 12),
+            new(ActTo, "据以选用新旧法；不填为发现日期。", Width: 12),
+            .. CourseColumns,
+            .. UnitlessFineColumns,
+        ]);
+
+    protected override Task<Func<Cells, Task<PastRow<Case>>>> Read(CancellationToken ct) =>
+        Task.FromResult<Func<Cells, Task<PastRow<Case>>>>(cells => Row(cells, ct));
+
+    private async Task<PastRow<Case>> Row(Cells cells, CancellationToken ct)
+    {
+        var (named, facts, number) = (Reader.Party(cells, Party), FactsOf(cells), Written(cells, FilingNumber));
+        if (number.Length == 0)
+            cells.Fault(FilingNumber, "请填写立案文号。还没有立案的请登记为线索。");
+        var (party, source) = (PartyOf(cells, named), SourceOf(cells));
+        if (cells.Optional(Source) is null)
+            cells.Fault(Source, "请填写案件来源，调查报告要写明。");
+        var place = cells.ReadLine(Place, otherwise: named.Source?.Address);
+        if (place.Length == 0)
+            cells.Fault(Place, "请填写违法地点，文书要写明。");
+        var (found, first) = (Reader.Day(cells, Found, required: true), Reader.Day(cells, ActFrom));
+        var (filed, last) = (Reader.Day(cells, Filed, required: true, (Found, found)), Reader.Day(cells, ActTo, after: (ActFrom, first)) ?? found);
+        if (first > last)
+            cells.Fault(ActTo, $"{ActFrom}晚于{Found}，请填写{ActTo}。");
+        cells.Fills(Place, place, "没有填写，取企业地址。");
+        cells.Fills(ActTo, last, "没有填写，取发现日期。");
+        cells.Fills(ActFrom, last, "没有填写，按只有一天。");
+        var cause = CauseOf(cells, facts, last ?? Db.Today) is { } listed ? law.Cause(listed.Code, last ?? Db.Today) : null;
+        if (cause is null)
+            cells.Fault(Cause, "在办案件要按目录中的案由选定法律依据，请从下拉列表中选择。目录中没有的，请在原渠道办结后按“历史处罚决定”导入。");
+        var agency = await AgencyOf(named.Division, ct);
+        if (agency is null)
+            cells.Fault(PastReader.Division, "没有找到本区域的执法机关，请先在“机构”中登记生态环境局。");
+        var (roles, course) = (await Investigators(cells, named.Division, filed, ct), CourseOf(cells, filed));
+        (string Title, string Number)[] papers = [(FilingNumber, number), (NoticeNumber, course.Notice?.Number ?? ""), (Number, course.Decision?.Number ?? "")];
+        return new(number.Length == 0 || filed is null ? null : PastNumbers.KeyOf(number, filed.Value), named, filed ?? default, async (id, _) =>
+        {
+            var caseFile = new Case
+            {
+                Id = id,
+                Number = number,
+                Title = "",
+                ImportedOn = Db.Today,
+                Division = named.Division,
+                EnterpriseId = named.Source?.Id,
+                Agency = agency!,
+                Party = party,
+                ClueId = NewId.Make(),
+                ClueNumber = await Numbers.Take("", "线索", found!.Value, named.Division, null, ct),
+                ThreadId = id,
+                SourceCode = source,
+                FoundOn = found.Value,
+                Place = place,
+                Facts = facts,
+                ActFrom = first ?? last!.Value,
+                ActTo = last!.Value,
+                CauseCode = cause!.Code,
+                CauseName = cause.Name,
+                Roles = roles,
+                Filing = FilingElsewhere(filed!.Value),
+                FiledOn = filed,
+                CreatedAt = BeijingTime.StartOf(filed.Value),
+            };
+            caseFile.Name(law, Db.Today);
+            caseFile.Retitle();
+            clues.AddNew(ClueOf(caseFile), "bring-in", $"随在办案件{number}导入");
+            await Resume(new CaseWork(caseOffice, caseFile, workflow.BeginChange(caseFile, "bring-in", "", ct)), course);
+            return (caseFile, number);
+        }) { Papers = [.. papers.Where(paper => paper.Number.Length > 0)] };
+    }
+
+    // Further visits of a case hang on its clue. It says no more than the row does.
+    private static Clue ClueOf(Case caseFile) =>
+        new()
+        {
+            Id = caseFile.ClueId,
+            Number = caseFile.ClueNumber,
+            ThreadId = caseFile.ThreadId,
+            State = ClueState.Filed,
+            CaseId = caseFile.Id,
+            SourceCode = caseFile.SourceCode,
+            FoundAt = BeijingTime.StartOf(caseFile.FoundOn),
+            RegisteredAt = BeijingTime.StartOf(caseFile.FoundOn),
+            RegisteredBy = "",
+            RegisteredByName = "历史导入",
+            HandlerId = caseFile.Agency.Id,
+            HandlerName = caseFile.Agency.Name,
+            EnterpriseId = caseFile.EnterpriseId,
+            Target = caseFile.Party.Name,
+            Division = caseFile.Division,
+            Place = caseFile.Place,
+            Element = "other",
+            // More people read clues than cases.
+            Content = "导入在办案件时补建的线索，原线索见原案卷。",
+            FilingFrom = caseFile.FoundOn,
+            FilingDone = caseFile.FiledOn,
+        };
+
+    private static Party PartyOf(Cells cells, PastParty named)
+    {
+        var source = named.Source;
+        var kind = cells.Choice(PartyType, PartyKinds, source is null && named.Code is null ? null : PartyKind.Organisation);
+        var address = cells.ReadLine(Address, otherwise: source?.Address);
+        if (named is { Source: null, Name.Length: > 0 } && (kind is null || address.Length == 0))
+            cells.Fault(
+                Party,
+                $"“{named.Name}”没有登记为污染源。是登记过的企业，请核对名称或者填写{PastReader.Code}；不是的，请填写{PartyType}、{Address}和{Place}。"
+            );
+        var head = cells.ReadLine(Representative, 50, source?.LegalRepresentative);
+        cells.Fills(Address, address, "没有填写，取企业档案。");
+        cells.Fills(Representative, head, "没有填写，取企业档案。");
+        var code = kind == PartyKind.Person ? null : source?.CreditCode ?? named.Code;
+        return new(kind ?? default, named.Name, code, head.Length > 0 ? head : null, address, source?.ContactPhone)
+        {
+            Form = cells.Optional(PartyType) switch
+            {
+                "法人" => PartyForm.LegalPerson,
+                "非法人组织" => PartyForm.OtherOrganisation,
+                "个体工商户" => PartyForm.IndividualBusiness,
+                "个人" or "自然人" => PartyForm.NaturalPerson,
+                _ => null,
+            },
+        };
+    }
+
+    // 处罚法 art 42: two officers whose certificates hold today.
+    private async Task<List<CaseRole>> Investigators(Cells cells, string division, DateOnly? filed, CancellationToken ct)
+    {
+        var (named, roles) = (await Reader.Officers(cells, Officers, division, ct), new List<CaseRole>());
+        if (named.DistinctBy(each => each.Id).Count() != 2)
+            cells.Fault(Officers, "请填写现在承办的两名执法人员，用顿号隔开（行政处罚法第四十二条）。");
+        foreach (var one in named)
+            if (one.Card is null)
+                cells.Fault(
+                    Officers,
+                    $"人员名录中没有在岗的“{one.Name}”，或者不止一位。请先登记人员；同名的写成“姓名（机构简称）”；已经调离的请改填接手的人。"
+                );
+            else if ((await people.MayEnforceAt(one.Id, Db.Now, division, ct)).Try(out var officer, out var why))
+                roles.Add(new(officer.PersonId, officer.Name, CaseRoleKind.Investigator, officer.CertificateNumber, officer.JobTitle, filed ?? Db.Today));
+            else
+                cells.Fault(Officers, why.Message);
+        return roles;
+    }
+}

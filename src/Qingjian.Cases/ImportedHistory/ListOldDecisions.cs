@@ -1,0 +1,51 @@
+namespace Qingjian.Cases.ImportedHistory;
+
+/// <summary>The imported decisions that somebody has to look at. All others are listed with the rest of the past.</summary>
+internal static class ListOldDecisions
+{
+    /// <summary>A decision that an earlier release imported and that did not become a case, so that nothing counts it.</summary>
+    /// <param name="Why">What stands in the way.</param>
+    internal sealed record Left(string Id, string Number, string Party, string? CreditCode, string Facts, DateOnly DecidedOn, Money? Fine, string Why);
+
+    internal sealed record Removal([FormField("删除的理由", MaxLength = 200)] string Reason);
+
+    public static void Map(RouteGroupBuilder old)
+    {
+        old.MapGet("/left", ListLeft).Requires(Permission.ReadCases).WithSummary("列出升级时没有归入案件的历史处罚决定");
+        old.MapGet("/doubtful", ListDoubtfulFines.Handle).Requires(Permission.ReadCases).WithSummary("列出罚款金额与导入的文字不符的历史处罚决定");
+        old.MapPost("/{id}/remove", Remove).Requires(Permission.Publish).WithSummary("删除没有归入案件的历史处罚决定");
+    }
+
+    private static async Task<Ok<List<Left>>> ListLeft(MattersDb db, CancellationToken ct)
+    {
+        var left =
+            from old in db.Set<OldDecision>().AsNoTracking()
+            join fault in db.Set<OldDecisionFault>() on old.Id equals fault.Id
+            orderby old.DecidedOn, old.Id
+            select new { Old = old, fault.Why };
+        return TypedResults.Ok(
+            (await left.ToListAsync(ct)).ConvertAll(each => new Left(
+                each.Old.Id,
+                each.Old.Number,
+                each.Old.Party,
+                each.Old.CreditCode,
+                each.Old.Facts,
+                each.Old.DecidedOn,
+                each.Old.Fine,
+                each.Why
+            ))
+        );
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, Removal removal, MattersDb db, CancellationToken ct)
+    {
+        if (await db.Set<OldDecision>().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } left)
+            return Problems.NotFound();
+        if (FormFields.Validate(removal) is { } unfit)
+            return unfit.ToProblem();
+        db.Remove(left);
+        db.RemoveRange(await db.Set<OldDecisionFault>().Where(each => each.Id == id).ToListAsync(ct));
+        await db.Commit(new AuditRecord("past.remove", "case", id, $"删除没有归入案件的历史处罚决定 {left.Number}") { Reason = removal.Reason.Trim() }, ct);
+        return TypedResults.NoContent();
+    }
+}

@@ -1,0 +1,308 @@
+using Qingjian.Cases.Collection.Ledger;
+using Qingjian.Cases.Discretion.SimilarCases;
+using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.FilingStage;
+using Qingjian.Cases.Ordinary.Labels;
+using Qingjian.Cases.Ordinary.Parties;
+using Qingjian.Cases.Quality.Statistics;
+using Qingjian.Judgement.Causes;
+using Qingjian.Matters.Deadlines;
+using Qingjian.Matters.ImportedHistory;
+using Qingjian.Matters.Inquiry;
+using Qingjian.Registry.Contract.Imports;
+
+namespace Qingjian.Cases.ImportedHistory;
+
+/// <summary>What the two tables of cases share: cause, origin, fine and agency, and what lies beside a case.</summary>
+internal abstract partial class PastCases(PastOffice office, Workflow<Case> workflow, Rulebook book, InquiryLaw origins, IAgencies agencies)
+    : PastImport<Case>(office, workflow)
+{
+    protected const string Party = "当事人",
+        PartyType = "当事人类别",
+        Cause = "案由",
+        Facts = "违法事实",
+        Source = "案件来源",
+        Found = "发现日期",
+        Filed = "立案日期",
+        FilingNumber = "立案文号",
+        Officers = "承办人",
+        Number = "决定书文号",
+        Decided = "决定日期",
+        Yuan = "罚款金额（元）",
+        TenThousands = "罚款金额（万元）",
+        Unitless = "罚款金额",
+        FineUnit = "金额单位";
+
+    protected static readonly (string, PartyKind?)[] PartyKinds =
+    [
+        ("单位", PartyKind.Organisation),
+        ("个人", PartyKind.Person),
+        ("自然人", PartyKind.Person),
+        ("法人及非法人组织", PartyKind.Organisation),
+        ("法人", PartyKind.Organisation),
+        ("非法人组织", PartyKind.Organisation),
+        ("个体工商户", PartyKind.Organisation),
+    ];
+
+    private const decimal Max = 10_000_000_000;
+    private readonly Dictionary<string, Agency?> bureaux = [];
+
+    public override string Path => "/cases";
+    protected override string Type => "case";
+    protected Rulebook Book => book;
+
+    protected static TemplateColumn PartyColumn =>
+        new(Party, "单位全称或者姓名。", Required: true, Width: 32)
+        {
+            Also = ["行政相对人名称", "企业名称", "单位名称", "被处罚单位", "处罚对象", "CF_XDR_MC"],
+        };
+
+    private ILookup<string, string>? codesByName;
+
+    protected static TemplateColumn PartyTypeColumn(string hint) =>
+        new(PartyType, hint, Width: 10) { Also = ["行政相对人类别", "CF_XDR_LB"], Offers = ["单位", "个人"] };
+
+    protected static TemplateColumn FactsColumn =>
+        new(Facts, "有超标倍数的请写明，如“超标0.8倍”。", Required: true, Width: 50) { Also = ["主要违法事实", "违法行为", "处罚事由", "CF_SY"] };
+
+    protected static IEnumerable<TemplateColumn> FineColumns(string hint) =>
+        [
+            new(Yuan, hint, Width: 16) { Also = ["罚款（元）", "处罚金额（元）"] },
+            new(TenThousands, "与上一列只填一列。", Width: 16) { Also = ["罚款（万元）", "处罚金额（万元）", "CF_NR_FK"] },
+        ];
+
+    /// <summary>For a register whose heading names no unit. They stand last, because lists that wait know their cells by place.</summary>
+    protected static IEnumerable<TemplateColumn> UnitlessFineColumns =>
+        [
+            new(Unitless, "原来的表没有写明是元还是万元的才用这一列。", Width: 14) { Also = ["罚款", "处罚金额", "罚款数额", "罚金", "金额"], Measured = true },
+            new(FineUnit, "上一列的单位；不填的，导入时选定一次。", Width: 10) { Also = ["罚款单位", "罚款金额单位"] },
+        ];
+
+    protected TemplateColumn CauseColumn(string hint) =>
+        new(Cause, hint, Width: 36)
+        {
+            Also = ["违法行为类型", "CF_WFXW"],
+            Offers = [.. book.Causes(Db.Today).All.DistinctBy(each => each.Code).Select(each => $"{each.Code} {each.Name}")],
+        };
+
+    protected TemplateColumn SourceColumn(bool required) =>
+        new(Source, "线索从哪里来。", required, Width: 14) { Also = ["线索来源"], Offers = [.. origins.Sources(Db.Today).Sources.Select(each => each.Name)] };
+
+    /// <summary>The code of the origin; empty where the row does not say.</summary>
+    protected string SourceOf(Cells cells) =>
+        cells.Choice(
+            Source,
+            [
+                .. origins.Sources(Db.Today).Sources.Select(each => (each.Name, each.Code)),
+                ("信访投诉", "public_complaint"),
+                ("信访举报", "public_complaint"),
+                ("上级交办", "superior_transfer"),
+                ("双随机抽查", "routine_inspection"),
+                ("在线监控", "auto_monitoring"),
+            ],
+            ""
+        );
+
+    /// <summary>The cause that the row names, else the likeliest for its words; null where none fits.</summary>
+    protected Cause? CauseOf(Cells cells, string facts, DateOnly day, string cited = "")
+    {
+        var (typed, catalogue) = (UserInput.Narrow(cells.Code(Cause)), book.Causes(Db.Today));
+        var named = catalogue.Of(typed.ToUpperInvariant()).FirstOrDefault() ?? Named(typed, catalogue);
+        if (named is not null)
+            cells.Names(Cause, named.Name);
+        var text = $"{typed}。{facts}";
+        if (named is not null)
+            return named;
+        // 超标排放 alone is part of the names of several causes.
+        if (
+            typed.Length == 0
+            && facts.Trim('。') is { Length: > 0 } said
+            && catalogue.All.Where(row => row.Name.Contains(said, StringComparison.Ordinal)).DistinctBy(row => row.Code).Skip(1).Any()
+        )
+            return null;
+        var hits = catalogue.Search(text, "", day).Take(3).Where(hit => Agrees(cited, hit.Row));
+        if (hits.FirstOrDefault(hit => hit.Sure || (!hit.Outdone && Holds(text, hit.Row))) is not { Row: var guessed })
+            return null;
+        cells.Note(Cause, $"按文字推定为{guessed.Code} {guessed.Name}，请核对。");
+        cells.Stores(Cause, guessed.Name);
+        return guessed;
+    }
+
+    // A decision that cites articles has to cite one that punishes the cause. Only numbers are compared, because laws are abbreviated in many ways.
+    private static bool Agrees(string cited, Cause row) =>
+        !cited.Contains('第', StringComparison.Ordinal)
+        || row.Entry.Bases.SelectMany(basis => Citation.Read(basis.Penalty) ?? [])
+            .SelectMany(place => new[] { $"第{place.Article}条", $"第{ChineseNumber.Of(place.Article)}条" })
+            .Any(article => cited.Contains(article, StringComparison.Ordinal));
+
+    // Among hundreds of causes some will share a few characters with any text. A guess needs the name or one of the officers' phrases whole.
+    private static bool Holds(string text, Cause row) =>
+        row
+            .Entry.Words.Concat(row.Entry.Bases.SelectMany(basis => basis.Words.Append(basis.Title)))
+            .Append(row.Name)
+            .Any(phrase => phrase?.Split(' ').All(word => text.Contains(word, StringComparison.OrdinalIgnoreCase)) == true);
+
+    // Lists bear the names of earlier catalogues too, whole or cut at the first bracket. Today's name goes first.
+    private Cause? Named(string typed, CauseCatalogue catalogue)
+    {
+        if (typed.Length == 0)
+            return null;
+        if (codesByName is null)
+        {
+            var entries = catalogue.All.Select(each => each.Entry).Concat(book.CausesEver()).Select(each => (each.Name, each.Code)).Distinct().ToList();
+            codesByName = entries
+                .Concat(entries.Select(each => (Name: each.Name.Split('(', '（', ':', '：')[0], each.Code)))
+                .ToLookup(each => UserInput.Narrow(each.Name), each => each.Code);
+        }
+        return codesByName[typed].SelectMany(catalogue.Of).FirstOrDefault();
+    }
+
+    protected static string FactsOf(Cells cells)
+    {
+        if (cells.Text(Facts).Length is 0 or > 4000)
+            cells.Fault(Facts, "请填写违法事实，不超过4000个字。");
+        return cells.Text(Facts);
+    }
+
+    /// <summary>The number of a decision with or without a penalty; null with a fault of its cell.</summary>
+    protected static DecisionNumber? NumberOf(Cells cells, DateOnly? decided)
+    {
+        var number = DecisionNumber.Read(cells.Text(Number));
+        if (number is null)
+            cells.Fault(Number, $"“{cells.Text(Number)}”不是文号，应如“渝环罚〔2024〕10号”。");
+        else if (number.Kind is not (NumberedKind.Penalty or NumberedKind.NoPenalty))
+            cells.Fault(Number, $"从文号看这是{number.Kind.InChinese()}，这里只导入处罚决定和不予处罚决定。");
+        else if (decided is { } day && Math.Abs(day.Year - number.Year) > 1)
+            cells.Fault(Decided, $"决定日期与文号的年份{number.Year}不符，请核对。");
+        else
+            Stores(cells, Number, number);
+        return number;
+    }
+
+    /// <summary>Any other number, with the brackets of official papers where it has their form; empty for none.</summary>
+    protected static string Written(Cells cells, string title)
+    {
+        var typed = cells.ReadLine(title, 60);
+        if (DecisionNumber.Read(typed) is not { } number)
+            return typed;
+        Stores(cells, title, number);
+        return number.Written;
+    }
+
+    // 渝环罚〔2024〕1 may be what is left of 渝环罚〔2024〕10号.
+    private static void Stores(Cells cells, string title, DecisionNumber number)
+    {
+        cells.Stores(title, number.Written);
+        if (!cells.Text(title).Contains('号', StringComparison.Ordinal))
+            cells.Note(title, $"文号末尾没有“号”字，可能被截断了。将记为“{number.Written}”，请对照原件核对序号。");
+    }
+
+    /// <summary>The fine in yuan; null for none, and with a fault of its cell.</summary>
+    /// <param name="cells">The row.</param>
+    /// <param name="noPenalty">The decision imposes none.</param>
+    /// <param name="wordsTitle">Column with the words of the decision, where the table has one. They tell the unit, and must agree with the figure.</param>
+    protected static decimal? FineOf(Cells cells, bool noPenalty, string? wordsTitle = null)
+    {
+        var words = FinesInWords.Read(wordsTitle is null || noPenalty ? "" : cells.Text(wordsTitle));
+        var figures = new[] { Yuan, TenThousands, Unitless }
+            .Select(title => (Title: title, Yuan: FigureOf(cells, title, words)))
+            .Where(each => each.Yuan is not null)
+            .ToList();
+        if (figures.FindIndex(each => each.Yuan != figures[0].Yuan) is > 0 and var other)
+            cells.Fault(figures[other].Title, "两列罚款金额不一致，请只填一列。");
+        else if (figures is [(var title, { } yuan and not 0), ..])
+        {
+            var unsupported = title == Yuan && !words.Agree(yuan);
+            if (yuan is < 0 or > Max)
+                cells.Fault(title, "罚款金额不合理，请核对单位是元还是万元。");
+            else if (noPenalty)
+                cells.Fault(title, "不予处罚决定不应有罚款，请核对文号和金额。");
+            else if (words.Any && !words.Agree(yuan))
+                cells.Fault(title, $"这里是{FinesInWords.InFigures(yuan)}，{wordsTitle}写的却是{words.InFigures()}，请对照决定书改正其中一处。");
+            else if (yuan < 50 && !words.Agree(yuan))
+                cells.Fault(title, "罚款不到50元，可能是万元，请核对后填在正确的一列。");
+            else if (unsupported && LooksLikeTenThousands(cells.Text(Yuan)))
+                cells.Fault(title, "这样带多位小数的数额通常以万元计，请核对后填在正确的一列；确是元的，请在数字后面写上“元”。");
+            else
+            {
+                // Such fines exist, but far more often somebody has typed yuan into this column.
+                if (title != Yuan && yuan >= 2_000_000 && !words.Agree(yuan) && UserInput.Number(cells.Text(title)).Try(out var bare, out _) && bare != yuan)
+                    cells.Note(title, $"这一列的单位是万元，将记为{UserInput.Trimmed(bare)}万元。原件是元的，请在数字后面写上“元”再导入。");
+                else if (yuan >= 20_000_000 && !words.Agree(yuan))
+                    cells.Note(title, $"将记为{UserInput.Trimmed(yuan / 10_000)}万元，数额很大，请核对单位。");
+                return yuan;
+            }
+        }
+        else if (words.Fine is <= Max and { } named)
+        {
+            cells.Stores(Yuan, FinesInWords.InFigures(named), $"没有填写，按{wordsTitle}。");
+            return named;
+        }
+        else if (words.Any)
+            cells.Note(Yuan, $"{wordsTitle}里有几笔罚款（{words.InFigures()}），没有合计，不计入罚款金额；要计入的请填写这一列。");
+        return null;
+    }
+
+    /// <summary>The national credit platform writes 万元 with six decimals.</summary>
+    protected static bool LooksLikeTenThousands(string cell) => SmallWithDecimals().IsMatch(UserInput.Narrow(cell));
+
+    private static decimal? FigureOf(Cells cells, string title, FinesInWords words)
+    {
+        if (cells.Optional(title) is not { } text)
+            return null;
+        if (UserInput.Number(text).Try(out var bare, out _) && bare is >= 0 and <= Max && !text.Contains('%', StringComparison.Ordinal))
+        {
+            decimal? headed =
+                title == Yuan ? bare
+                : title == TenThousands ? bare * 10_000
+                : null;
+            if (bare > 0 && !words.Agree(headed ?? 0) && Array.Find([bare, bare * 10_000], words.Agree) is > 0 and var meant)
+            {
+                cells.Stores(title, FinesInWords.InFigures(meant), $"按决定的文字，这个数的单位是{(meant == bare ? "元" : "万元")}。");
+                return meant;
+            }
+            if (title == Unitless && bare > 0)
+            {
+                var unit = cells.Optional(FineUnit) ?? cells.Doubt(FineUnit, "", ["元", "万元"], "表里没有写明罚款金额的单位。");
+                if (unit is null)
+                    return null;
+                text += unit;
+            }
+        }
+        if (title != Unitless)
+            return cells.Number(title) is { } number ? Math.Clamp(number, -1, Max + 1) * (title == Yuan ? 1 : 10_000) : null;
+        if (!Amounts.Read(text, "元").Try(out var yuan, out var why))
+        {
+            cells.Fault(title, why.Message);
+            return null;
+        }
+        cells.Stores(title, FinesInWords.InFigures(yuan));
+        return yuan;
+    }
+
+    [GeneratedRegex(@"^[0-9]{1,3}\.[0-9]{4,6}$")]
+    private static partial Regex SmallWithDecimals();
+
+    protected async Task<Agency?> AgencyOf(string division, CancellationToken ct) =>
+        bureaux.TryGetValue(division, out var known) ? known : bureaux[division] = await agencies.For(division, ct);
+
+    /// <summary>A filing of which no more is known than that it took place: nobody is named as having proposed or approved it.</summary>
+    protected static Filing FilingElsewhere(DateOnly day) => new("历史导入，立案材料见原案卷", new(true, true, true, true), "", "", BeijingTime.StartOf(day));
+
+    /// <summary>Statistics count the case from the same commit on.</summary>
+    protected void Tally(Case caseFile, IReadOnlyList<DeadlineInstance> clocks) =>
+        Db.Add(new CaseTally { Id = caseFile.Id, Division = caseFile.Division }).Entity.Follow(caseFile, clocks, []);
+
+    protected override async Task Clear(Case entity, bool forGood, CancellationToken ct)
+    {
+        var id = entity.Id;
+        await Db.BeginTransaction(ct);
+        await Db.Set<CaseTally>().IgnoreQueryFilters().Where(each => each.Id == id).ExecuteDeleteAsync(ct);
+        await Db.Set<DeadlineInstance>().IgnoreQueryFilters().Where(each => each.OwnerId == id).ExecuteDeleteAsync(ct);
+        await Db.Set<FineStretch>().IgnoreQueryFilters().Where(each => each.AccountId == id).ExecuteDeleteAsync(ct);
+        await Db.Set<FineReceipt>().IgnoreQueryFilters().Where(each => each.AccountId == id).ExecuteDeleteAsync(ct);
+        if (forGood)
+            await Db.Set<CaseLabelled>().IgnoreQueryFilters().Where(each => each.CaseId == id).ExecuteDeleteAsync(ct);
+        Db.RemoveRange(await Db.Clues.Where(each => each.Id == entity.ClueId).ToListAsync(ct));
+    }
+}

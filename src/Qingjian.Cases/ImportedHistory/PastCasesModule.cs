@@ -1,0 +1,41 @@
+using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.FilingStage;
+using Qingjian.Matters.ImportedHistory;
+
+namespace Qingjian.Cases.ImportedHistory;
+
+/// <summary>Decisions and open cases from before this program.</summary>
+internal static class PastCasesModule
+{
+    public static IServiceCollection AddPastCases(this IServiceCollection services) =>
+        services
+            .AddRows(model => model.Entity<OldDecision>())
+            .AddRows(model => model.Entity<OldDecisionFault>())
+            .AddKeyedScoped<IDataMigration, ImportOldDecisions>(DataMigration.OldDecisions)
+            .AddPastImport<ImportOldDecisions>()
+            .AddPastImport<ImportOpenCases>();
+
+    /// <summary>Adds its act to the life of a case, and opens those by which the paper file is entered. After all other acts.</summary>
+    public static void WithPast(this StateMachine<Case, CaseState> stateMachine) =>
+        stateMachine.UserAction<RecordService, RecordService.Request>(
+                "record-service",
+                "登记送达日期",
+                Permission.ServeDocuments,
+                Transition.From(CaseState.Decided, CaseState.NoPenalty).To(CaseState.Served)
+            )
+            .AlsoWhile(
+                ImportedCase.TakesPaperFile,
+                "add-evidence",
+                "exclude-evidence",
+                "link-evidence",
+                "tell-result",
+                "record-facts",
+                "choose-basis",
+                "assess-fine",
+                "approve-deviation",
+                "refuse-deviation"
+            )
+            .AlsoWhile(caseFile => caseFile.DecidedElsewhere() && CaseStateMachine.Underway.Contains(caseFile.State), "choose-basis");
+
+    public static void MapPastCases(this IEndpointRouteBuilder app) => ListOldDecisions.Map(app.MapGroup("/api/old-decisions").WithTags("discretion"));
+}

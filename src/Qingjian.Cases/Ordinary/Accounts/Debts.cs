@@ -1,0 +1,163 @@
+using Qingjian.Judgement.Deadlines;
+using Qingjian.Matters.Deadlines;
+
+namespace Qingjian.Cases.Ordinary.Accounts;
+
+/// <summary>What is still owed on a day.</summary>
+/// <param name="Fine">Fine of the decision.</param>
+/// <param name="Principal">Fine not yet paid.</param>
+/// <param name="LateFee">Late fee not yet paid.</param>
+/// <param name="DueOn">Last day of payment, with instalments that of the first that is open; null while the calendar does not reach.</param>
+/// <param name="OverdueDays">Days counted for the fee; with instalments, of the one that was late longest.</param>
+/// <param name="Working">Lines behind 依据.</param>
+internal sealed record Debt(Money Fine, Money Principal, Money LateFee, DateOnly? DueOn, int OverdueDays, IReadOnlyList<string> Working)
+{
+    /// <summary>Confiscated gains not yet paid.</summary>
+    public Money Confiscated { get; init; }
+
+    /// <summary>The part of <see cref="Principal"/> that a payment is expected to be: what has fallen due, else the next instalment.</summary>
+    public Money Expected { get; init; }
+
+    public Money Total => Principal + Confiscated + LateFee;
+}
+
+/// <summary>The money of a case, worked out from the service of its decisions, the payments, the appeals and the court's rulings.</summary>
+internal sealed class Debts(MattersDb db, Clocks clocks, CourtWindow window, IFineLedger ledger)
+{
+    private static readonly string[] Paying = ["pay_fine"],
+        Contesting = ["review_apply", "litigation"];
+
+    /// <summary>What is still owed today, with the late fee.</summary>
+    public async Task<Money> Owed(CaseWork work) => (await Of(work.Case, work.Today, work.Cancellation))?.Total ?? Money.Zero;
+
+    /// <summary>The debt at the end of a day, or null for a case that imposes no money yet.</summary>
+    public async Task<Debt?> Of(Case caseFile, DateOnly on, CancellationToken ct)
+    {
+        if (OwedFrom(caseFile) is null)
+            return null;
+        var all = await ClocksOf(caseFile, ct);
+        var account = AccountOf(caseFile, all)!;
+        var (left, parts) = (account.Left(on), account.Parts(on));
+        var pay = PayClock(caseFile, all);
+        IEnumerable<string> working =
+            parts.Count > 1
+                ? parts.SelectMany(part => (part.Fee?.Working ?? []).Select(line => $"{part.Amount}元的一期：{line}"))
+                : parts.SelectMany(part => part.Fee?.Working ?? []);
+        var due = parts.Where(part => part.PaidOn is null).Where((part, place) => place == 0 || part.DueOn <= on).Sum(part => part.Amount - part.Paid);
+        return new(
+            parts.Sum(part => part.Amount),
+            left.Principal,
+            left.LateFee,
+            parts.Count == 0 ? pay?.DueOn : (parts.FirstOrDefault(part => part.PaidOn is null) ?? parts[^1]).DueOn,
+            parts.Max(part => part.Fee?.OverdueDays) ?? 0,
+            [.. pay?.Working ?? [], .. working]
+        )
+        {
+            Confiscated = left.Confiscated,
+            Expected = Money.Min(due, left.Principal),
+        };
+    }
+
+    /// <summary>The account of the decision that stands; null where it imposes no money yet.</summary>
+    public async Task<FineAccount?> Account(Case caseFile, CancellationToken ct) => OwedFrom(caseFile) is null ? null : AccountOf(caseFile, await ClocksOf(caseFile, ct));
+
+    /// <summary>All money of a case, that of earlier decisions too.</summary>
+    public async Task<FineBook> Book(Case caseFile, CancellationToken ct) => BookOf(caseFile, await ClocksOf(caseFile, ct));
+
+    /// <summary>The same from clocks at hand.</summary>
+    public FineBook BookOf(Case caseFile, IReadOnlyList<DeadlineInstance> all) =>
+        new([.. caseFile.Undone.Select(each => each.Account).Append(AccountOf(caseFile, all)).OfType<FineAccount>()], caseFile.Refunds);
+
+    /// <summary>The decision was received on a Beijing day: the fine falls due, and review or suit may be sought.</summary>
+    /// <param name="work">The act.</param>
+    /// <param name="received">Day of receipt.</param>
+    /// <param name="paperId">The paper that was received.</param>
+    /// <param name="printedOn">Its day, whose limits count.</param>
+    /// <param name="contestable">The times for review and suit begin with it.</param>
+    public async Task Served(CaseWork work, DateOnly received, string paperId, DateOnly printedOn, bool contestable = true)
+    {
+        var caseFile = work.Case;
+        caseFile.Decision = caseFile.Decision! with { ReceivedOn = received };
+        await clocks.End(caseFile.Id, "service", received, "已送达", work.Cancellation);
+        string[] keys = [.. caseFile.Decision.Penalty is { Fine: null, Confiscated: null } ? [] : Paying, .. contestable ? Contesting : []];
+        foreach (var key in keys)
+            await clocks.Start(caseFile.ClockOwner(), key, received, paperId, printedOn, work.Cancellation);
+        await Settle(work);
+    }
+
+    /// <summary>After an act that bears on money: what is paid stops its clock, the time to ask the court follows, and so does the ledger.</summary>
+    public async Task Settle(CaseWork work)
+    {
+        var (caseFile, all) = (work.Case, await ClocksOf(work.Case, work.Cancellation));
+        var account = AccountOf(caseFile, all);
+        if (account is not null)
+            EndPaid(work, account, all);
+        window.Keep(work, all, owed: account?.Left(work.Today).Total > Money.Zero);
+        await ledger.Post(DebtorOf(caseFile, caseFile.Version + 1), BookOf(caseFile, all), work.Cancellation);
+        caseFile.Watch(await clocks.Running(caseFile.Id, work.Cancellation));
+    }
+
+    /// <summary>Every clock of the case, oldest first, as the pending change leaves them.</summary>
+    public async Task<IReadOnlyList<DeadlineInstance>> ClocksOf(Case caseFile, CancellationToken ct)
+    {
+        await db.Set<DeadlineInstance>().Where(clock => clock.OwnerId == caseFile.Id).LoadAsync(ct);
+        return [.. db.Set<DeadlineInstance>().Local.Where(clock => clock.OwnerId == caseFile.Id).OrderBy(clock => clock.Position).ThenBy(clock => clock.OpenedAt)];
+    }
+
+    public static Debtor DebtorOf(Case caseFile, long version) => new(caseFile.Id, caseFile.OnTheSpot, caseFile.Division, caseFile.EnterpriseId, caseFile.Party.Name, version);
+
+    /// <summary>The time to pay that the decision that stands gave; null before its service.</summary>
+    public static DeadlineInstance? PayClock(Case caseFile, IReadOnlyList<DeadlineInstance> all) =>
+        all.LastOrDefault(clock => clock.Key == "pay_fine" && clock.PaperId == caseFile.Decision?.PaperId);
+
+    // What a changed decision leaves is owed without a gap, though its new time to pay begins with the service of the change.
+    private static DateOnly? OwedFrom(Case caseFile) =>
+        caseFile.Decision is not { } decision || decision.Penalty is { Fine: null, Confiscated: null } ? null
+        : caseFile.Undone.LastOrDefault(each => each.Account is not null)?.Account is { Remains.Yuan: > 0 } changed ? changed.EndedOn
+        : decision.ReceivedOn;
+
+    private FineAccount? AccountOf(Case caseFile, IReadOnlyList<DeadlineInstance> all)
+    {
+        if (OwedFrom(caseFile) is not { } from)
+            return null;
+        var (decision, execution) = (caseFile.Decision!, caseFile.Execution ?? new([]));
+        var plan = execution.Deferral?.Plan ?? [];
+        FineDue[] dues =
+        [
+            new((decision.Penalty.Fine ?? Money.Zero) - plan.Sum(each => each.Amount), PayClock(caseFile, all)?.DueOn),
+            .. plan.Select(each => new FineDue(each.Amount, all.Single(clock => clock.Id == each.ClockId).DueOn)),
+        ];
+        return new(
+            decision.Number,
+            from,
+            [.. dues.Where(due => due.Amount > Money.Zero)],
+            decision.Penalty.Confiscated ?? Money.Zero,
+            clocks.Limits(decision.On)["late_fee"].Limit,
+            execution.Payments
+        )
+        {
+            ConfiscatedBy = PayClock(caseFile, all)?.DueOn,
+            Appeals = [.. execution.Contests.Select(each => new AppealPeriod(each.From, each.Until ?? DateOnly.MaxValue))],
+            FeeWrittenOffOn = execution.Rulings.FirstOrDefault(each => each.Result == RulingResult.WithoutLateFee)?.On,
+            WrittenOffOn = execution.Rulings.FirstOrDefault(each => each.Result is RulingResult.Refused or RulingResult.Ended)?.On,
+        };
+    }
+
+    private static void EndPaid(CaseWork work, FineAccount account, IReadOnlyList<DeadlineInstance> all)
+    {
+        var (caseFile, left) = (work.Case, account.Left(work.Today));
+        var deferral = caseFile.Execution?.Deferral;
+        var plan = deferral?.Plan ?? [];
+        foreach (var (instalment, part) in plan.Zip(account.Parts(work.Today).TakeLast(plan.Count)))
+            if (all.Single(clock => clock.Id == instalment.ClockId) is { DoneOn: null } clock && (part.PaidOn ?? account.WrittenOffOn) is { } on)
+                clock.End(on, part.PaidOn is null ? "已核销" : "已缴清", work.Now);
+        if (PayClock(caseFile, all) is not { DoneOn: null } pay || left.Confiscated > Money.Zero)
+            return;
+        if (account.WrittenOffOn is { } waived)
+            pay.End(waived, "已核销", work.Now);
+        else if (left.Principal == Money.Zero)
+            pay.End(account.Payments.Where(each => each.Sum() > each.LateFee).Max(each => (DateOnly?)each.On) ?? work.Today, "已缴清罚款", work.Now);
+        else if (plan.Count > 0)
+            pay.End(deferral!.AppliedOn, "批准延期（分期）缴纳", work.Now);
+    }
+}

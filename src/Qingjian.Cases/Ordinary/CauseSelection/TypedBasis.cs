@@ -1,0 +1,178 @@
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Judgement.Causes;
+using Qingjian.Matters.Handbook;
+
+namespace Qingjian.Cases.Ordinary.CauseSelection;
+
+/// <summary>自填依据: what an officer types where no cause of the catalogue fits. It is the basis of that one violation, and holds once legal review has
+/// confirmed it.</summary>
+/// <param name="Name">What the party did, as the title of the case says it.</param>
+/// <param name="Duty">违反的条款.</param>
+/// <param name="Penalty">处罚依据.</param>
+internal sealed partial record TypedBasis([FormField("违法行为的名称", MaxLength = 40)] string Name, string Duty, string Penalty)
+{
+    /// <summary>Stands where a cause has its code, and a row its regime.</summary>
+    public const string Code = "typed";
+
+    /// <summary>What lists and forms put behind its name.</summary>
+    public const string Mark = "（自填依据）";
+
+    /// <summary>Yuan; null where the article names no lowest fine.</summary>
+    public Money? FineMin { get; init; }
+
+    /// <summary>Yuan; null where the article has no fine.</summary>
+    public Money? FineMax { get; init; }
+
+    /// <summary>Further penalties that the article orders, of <see cref="FurtherPenalty.Known"/>.</summary>
+    public IReadOnlyList<string>? Shall { get; init; }
+
+    /// <summary>Those that it allows.</summary>
+    public IReadOnlyList<string>? May { get; init; }
+
+    [GeneratedRegex(@"第\(?([〇零一二两三四五六七八九十百千]+|[0-9]+)\)?(?=[条款项])")]
+    private static partial Regex Ordinal { get; }
+
+    /// <summary>It as a basis, or every fault by its field.</summary>
+    /// <param name="actDay">Last Beijing day of the act.</param>
+    public Outcome<LawCandidate> Read(DateOnly actDay, CauseCatalogue catalogue, Statutes statutes)
+    {
+        List<Refusal> faults = [];
+        var name = FormFields.ReadRequest(this with { Name = UserInput.Line(Name).TrimEnd('案', '。') }, faults, "typedBasis.").Name;
+        var duty = Cited(faults, "typedBasis.duty", "违反的条款", Duty, actDay, statutes);
+        var penalty = CitedPenalty(faults, "typedBasis.penalty", Penalty, actDay, catalogue, statutes);
+        var tier = new TypedPenalty(FineMin, FineMax, Shall, May).Read(faults, "typedBasis");
+        if (faults.Join() is { } refusal)
+            return refusal with { Code = "typed-basis" };
+        return Candidate(name, duty, penalty, tier);
+    }
+
+    /// <summary>The basis of articles and a tier that were checked.</summary>
+    public static LawCandidate Candidate(string name, List<Citation> duty, List<Citation> penalty, FineTier tier)
+    {
+        var fine = tier.Fine;
+        var (violated, punished, beside) = (Written(duty), Written(penalty), string.Join('；', tier.BesideTheFine()));
+        return new LawCandidate(Code, name, Code, null, null, violated, punished, fine?.Min, fine?.Max, fine?.Basis ?? "", beside, true, true, Code)
+        {
+            Tier = tier,
+            Title = name,
+        };
+    }
+
+    /// <summary>The places of a typed citation, held against the statutes. 《某条例》第五十八条第（二）项 is read as 某条例第58条第2项.</summary>
+    public static List<Citation> Cited(List<Refusal> faults, string field, string word, string typed, DateOnly actDay, Statutes statutes)
+    {
+        var text = FormFields.ReadText(new(word), field, typed, faults);
+        if (text.Length == 0)
+            return [];
+        if (Places(text, statutes) is not { } places)
+        {
+            faults.Add(field, $"{word}请写明法规名称和条、款、项，例如“陕西省大气污染防治条例第58条第2款”。");
+            return [];
+        }
+        foreach (var place in places)
+            if (statutes.Versions(place.Law).LastOrDefault() is { InForceUntil: { } until } && until < actDay)
+                faults.Add(field, $"{place.Law}施行至{BeijingTime.InChinese(until)}，不适用于此后终了的行为。");
+            else if (statutes.On(place.Law, actDay) is { Whole: true } && statutes.Read(place, actDay) is null)
+                faults.Add(field, $"已导入的原文中没有{place}，请核对条、款、项。");
+        return places;
+    }
+
+    /// <summary>The same for the article that punishes. Typing one of the catalogue would pass by its tiers, its range and 从旧兼从轻.</summary>
+    public static List<Citation> CitedPenalty(List<Refusal> faults, string field, string typed, DateOnly actDay, CauseCatalogue catalogue, Statutes statutes)
+    {
+        var penalty = Cited(faults, field, "处罚的条款", typed, actDay, statutes);
+        if (penalty.Count > 0 && catalogue.For(actDay).FirstOrDefault(row => Citation.First(row.PenaltyArticle) == penalty[0]) is { } listed)
+            faults.Add(field, $"{penalty[0]}已在案由目录中（{listed.Name}），请按条号查找后选择，不必自填。");
+        else if (penalty.Count > 0 && catalogue.For(actDay).Any(row => Covers(penalty[0], Citation.First(row.PenaltyArticle))))
+            faults.Add(field, $"{penalty[0]}的款、项已在案由目录中，请按条号查找后选择；适用其他款、项的，请写明。");
+        else if (penalty.Count > 0 && Misnamed(penalty[0], catalogue) is { } meant)
+            faults.Add(field, $"“{penalty[0].Law}”不是法律的名称。指《{meant}》的，请写全称。");
+        else if (penalty.Count > 0 && Untimely(penalty[0], actDay, catalogue) is { } why)
+            faults.Add(field, why);
+        return penalty;
+
+        static bool Covers(Citation wide, Citation? place) =>
+            place is not null && place == (wide with { Paragraph = wide.Paragraph ?? place.Paragraph, Item = wide.Item ?? place.Item });
+    }
+
+    // The law of the catalogue that a name shortens or embellishes. Under such a name an article would pass every other check.
+    private static string? Misnamed(Citation place, CauseCatalogue catalogue)
+    {
+        var known = catalogue.All.Select(row => Citation.First(row.PenaltyArticle)).OfType<Citation>().ToList();
+        return known.Exists(each => each.Law == place.Law)
+            ? null
+            : known
+                .Find(each =>
+                    place.Law.Contains("法典", StringComparison.Ordinal)
+                        ? each.Law.EndsWith("法典", StringComparison.Ordinal)
+                        : place.Law.StartsWith($"{each.Law}（", StringComparison.Ordinal) || (each.Article == place.Article && Shortens(place.Law, each.Law))
+                )
+                ?.Law;
+
+        static bool Shortens(string name, string law) =>
+            name[0] == law[0] && name.Aggregate(0, (at, sign) => at >= 0 && law.IndexOf(sign, at) is >= 0 and var found ? found + 1 : -1) > 0;
+    }
+
+    // An older law is in the catalogue in its last wording only, so an earlier day says nothing against it. A law of 2026 or later has no earlier wording.
+    private static string? Untimely(Citation place, DateOnly actDay, CauseCatalogue catalogue)
+    {
+        var rows = catalogue.All.Where(row => Citation.First(row.PenaltyArticle)?.Law == place.Law).ToList();
+        if (rows.Count > 0 && rows.Min(row => row.ValidFrom ?? DateOnly.MinValue) is { Year: >= 2026 } first && first > actDay)
+            return $"{place.Law}自{BeijingTime.InChinese(first)}起施行，在行为终了以后。它只在处罚较轻时适用，须从案由目录中选择，由系统比较新旧法；否则请填写行为时的法律。";
+        var same = rows.FindAll(row => Citation.First(row.PenaltyArticle) == place);
+        return same.Count > 0 && same.TrueForAll(row => row.ValidTo < actDay) ? $"{place}在行为终了时已不再适用，请查找现行的条款。" : null;
+    }
+
+    /// <summary>The places that a citation means as lawyers write it; null where it cannot be read.</summary>
+    public static List<Citation>? Places(string text, Statutes statutes)
+    {
+        var bare = string.Concat(UserInput.Narrow(text).Where(sign => !char.IsWhiteSpace(sign))).TrimEnd('。').Replace(';', '；');
+        var plain = Ordinal.Replace(bare.Replace("、《", "；《", StringComparison.Ordinal), found => $"第{Digits(found.Groups[1].Value)}");
+        if (Citation.Read(plain) is not { } read || read.Any(place => place.Law.Contains('第', StringComparison.Ordinal) || place.Article == 0))
+            return null;
+        var places = read.Select(place => place with { Law = statutes.NameOf(place.Law) }).Distinct().ToList();
+        // An article that is cited in part is not cited whole beside it.
+        return places.FindAll(place => place is not { Paragraph: null, Item: null } || places.Count(other => OfArticle(other, place)) == 1);
+
+        static string Digits(string number) => ChineseNumber.Read(number)?.ToString(CultureInfo.InvariantCulture) ?? number;
+    }
+
+    /// <summary>As the catalogue cites them.</summary>
+    public static string Written(List<Citation> places) =>
+        string.Join('；', places.GroupBy(place => place.Law, (law, same) => law + string.Join('、', same.Zip(same.Prepend(null), Behind))));
+
+    private static bool OfArticle(Citation one, Citation other) => (one.Law, one.Article) == (other.Law, other.Article);
+
+    // A place without the article and paragraph that the one before it has named.
+    private static string Behind(Citation place, Citation? before)
+    {
+        var named =
+            before is null || !OfArticle(place, before) || (place.Paragraph is null && before.Paragraph is not null) ? place.Law
+            : place.Item is not null && place.Paragraph == before.Paragraph ? $"{place with { Item = null }}"
+            : $"{place with { Paragraph = null, Item = null }}";
+        return $"{place}"[named.Length..];
+    }
+}
+
+/// <summary>What follows for a case from a typed basis.</summary>
+internal static class TypedBases
+{
+    /// <summary>Why such a case needs legal review, whatever its amount.</summary>
+    public const string NeedsReview = "处罚依据由承办人自填，不在案由目录中";
+
+    public static bool IsTyped(this Violation one) => one.CauseCode == TypedBasis.Code;
+
+    public static bool HasTypedBasis(this Case caseFile) => caseFile.Violations().Any(IsTyped);
+
+    /// <summary>The name of its cause for the agency's own lists and forms.</summary>
+    public static string Marked(this Violation one) => Marked(one.CauseCode, one.CauseName);
+
+    /// <summary>The same of all violations of a case, each cause once. It reads nothing of the case but its causes.</summary>
+    public static string MarkedCauses(this Case caseFile) =>
+        string.Join('；', caseFile.Further.Select(one => one.Marked()).Prepend(Marked(caseFile.CauseCode, caseFile.CauseName)).Distinct());
+
+    private static string Marked(string code, string name) => code == TypedBasis.Code ? name + TypedBasis.Mark : name;
+
+    /// <summary>Whether it has one that no legal review of the present facts has confirmed.</summary>
+    public static bool AwaitsConfirmation(this Case caseFile) => caseFile.HasTypedBasis() && !(caseFile.Stands(caseFile.LegalReview) && caseFile.LegalReview!.ConfirmsTypedBasis);
+}

@@ -1,0 +1,54 @@
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Judgement.Causes;
+using Qingjian.Platform.Messaging.Inbox;
+
+namespace Qingjian.Cases.Ordinary.CauseSelection;
+
+/// <summary>Asks the legal desk to put each typed basis of a running case into the catalogue. The line goes once a cause cites that article.</summary>
+internal sealed class TypedBasisInbox(MattersDb db, Rulebook book) : IInboxSource
+{
+    private const string Kind = "案由目录";
+
+    public IReadOnlyList<string> Kinds { get; } = [Kind];
+
+    public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
+    {
+        if (box != InboxBox.Todo || !db.Caller.May(Permission.ConfirmRules))
+            return InboxSlice.Empty;
+        var cases = await db.Set<Case>()
+            .AsNoTracking()
+            .Where(caseFile => CaseStateMachine.Underway.Contains(caseFile.State) && (caseFile.CauseCode == TypedBasis.Code || (string)(object)caseFile.Further != "[]"))
+            .Select(caseFile => new
+            {
+                caseFile.Id,
+                caseFile.Title,
+                caseFile.Law,
+                caseFile.Further,
+            })
+            .ToListAsync(ct);
+        var typed = cases
+            .SelectMany(file => file.Further.Select(one => one.Law).Prepend(file.Law).OfType<LawChoice>(), (file, basis) => (File: file, Basis: basis))
+            .Where(each => each.Basis.Chosen.Code == TypedBasis.Code)
+            .ToList();
+        if (typed.Count == 0)
+            return InboxSlice.Empty;
+        var listed = book.Causes(db.Today).All.Select(row => Citation.First(row.PenaltyArticle)).ToHashSet();
+        var lines = typed
+            .Where(each => !listed.Contains(Citation.First(each.Basis.Chosen.PenaltyLaw)))
+            .OrderBy(each => each.Basis.At)
+            .DistinctBy(each => each.Basis.Chosen.PenaltyLaw)
+            .Select(each => new InboxItem(
+                Kind,
+                each.File.Id,
+                $"{each.Basis.Chosen.Name}（{each.Basis.Chosen.PenaltyLaw}）不在案由目录中",
+                "核对后加入案由目录",
+                each.File.Title,
+                each.Basis.At,
+                null,
+                "自填依据",
+                $"/causes/from-case/{each.File.Id}"
+            ))
+            .ToList();
+        return new([.. lines.Take(max)], lines.Count);
+    }
+}

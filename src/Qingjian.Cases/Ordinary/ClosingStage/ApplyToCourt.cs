@@ -1,0 +1,94 @@
+using Qingjian.Cases.Ordinary.Accounts;
+using Qingjian.Cases.Ordinary.Papers;
+using Qingjian.Judgement.Deadlines;
+using Qingjian.Matters.Deadlines;
+
+namespace Qingjian.Cases.Ordinary.ClosingStage;
+
+/// <summary>申请强制执行 (DOC40): after the demand, and once neither review nor suit can be sought any more.</summary>
+[Issues("DOC40")]
+internal sealed class ApplyToCourt(CaseServices services, Debts debts, Rulebook book) : CaseAction<ApplyToCourt.Request>(services)
+{
+    internal sealed record Request([FormField("受理法院", Picker = Picker.Court)] string Court, long Version) : IRequest;
+
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            CaseRules.PastBasisEntered,
+            new(
+                "demand-not-served",
+                "催告书已经送达",
+                "行政强制法第五十四条",
+                it => it.Case.Execution?.DemandedOn is null,
+                "催告书尚未送达，不能申请强制执行。"
+            ),
+            new("nothing-owed", "还有款项没有缴清", "", async it => (await debts.Owed(it)).Yuan <= 0, "款项已经缴清，无须申请强制执行。") { Hides = true },
+            new(
+                "review-body-enforces",
+                "处罚没有被复议机关变更",
+                "行政复议法第七十八条",
+                it => CourtWindow.OfReviewBody(it.Case),
+                "变更处罚的复议决定由复议机关申请强制执行。请报告复议机关，法院受理后在这里登记。"
+            ),
+            new("suit-open", "没有正在进行的复议、诉讼", "行政强制法第五十三条", it =>
+                CourtWindow.Running(it.Case) is { } contest ? $"{contest.Word}尚未结束，不能申请强制执行。" : null
+            ),
+            new(
+                "objection-open",
+                "催告后的陈述申辩已经复核",
+                "行政强制法第三十六条",
+                it => it.Case.Execution!.Objections is [.., { AnsweredOn: null }],
+                "当事人收到催告书后提出了陈述申辩，请先复核，再申请强制执行。"
+            ),
+            new(
+                "demand-open",
+                "催告期已经届满",
+                "行政强制法第五十四条",
+                async it => (await Clocks(it)).LastOrDefault(clock => clock.Key == "demand") is not { DueOn: { } end } || it.Today <= end,
+                "催告期尚未届满，不能申请强制执行。"
+            ),
+            new(
+                "suit-open",
+                "申请复议、提起诉讼的期限已经届满",
+                "行政强制法第五十三条",
+                async it =>
+                    await Clocks(it) is var clocks
+                    && (
+                        CourtWindow.ContestedUntil(it.Case, clocks) is not { } end
+                        || it.Today <= end
+                        || clocks.Any(clock => clock is { Key: "litigation" or "suit_after_review", DueOn: null, DoneOn: null })
+                    ),
+                "当事人申请复议、提起诉讼的期限尚未届满，不能申请强制执行。"
+            ),
+            new("court-late", "在申请强制执行的期限以内", "行政强制法第五十三条", Late),
+        ];
+
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
+    {
+        var caseFile = work.Case;
+        var debt = (await debts.Of(caseFile, work.Today, work.Cancellation))!;
+        var names = await PaperNames.Of(work);
+        var paper = await work.Issue("DOC40", _ => EnforcementPapers.CourtApplication(caseFile, names, debt, request.Court.Trim(), work.Limits, work.Today));
+        caseFile.Execution = caseFile.Execution! with { AppliedToCourtOn = work.Today, CourtPaperId = paper.Id, Court = request.Court.Trim() };
+        await work.EndClock("demand", "期满未履行");
+        foreach (var key in DeadlineInstance.Remedies)
+            await work.EndClock(key, "已届满");
+        await work.StartClock("court_accept", work.Today, paper);
+        await debts.Settle(work);
+        work.AddHistory($"申请强制执行 {paper.Number}");
+        return null;
+    }
+
+    private async Task<IReadOnlyList<DeadlineInstance>> Clocks(CaseWork work) => await work.Once(() => debts.ClocksOf(work.Case, work.Cancellation));
+
+    private async Task<string?> Late(CaseWork work)
+    {
+        var clocks = await Clocks(work);
+        var asked = new DeadlineRequest(CourtWindow.Key, CourtWindow.ContestedUntil(work.Case, clocks)!.Value)
+        {
+            Extensions = CourtWindow.DeferredUntil(work.Case, clocks) is { } deferred ? [new(1, RestartFrom: deferred)] : [],
+        };
+        return book.Deadlines.Compute(asked) is DeadlineAnswer.Known(var window) && work.Today > window.End
+            ? $"申请强制执行的期限已于{BeijingTime.InChinese(window.End)}届满（{window.Rule.LimitInChinese}，行政强制法第五十三条）。"
+            : null;
+    }
+}

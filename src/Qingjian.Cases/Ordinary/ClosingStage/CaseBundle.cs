@@ -1,0 +1,55 @@
+using Qingjian.Matters.Inquiry.Inspections;
+using Qingjian.Platform.Files.EvidenceLog;
+
+namespace Qingjian.Cases.Ordinary.ClosingStage;
+
+/// <summary>What belongs to a case when its evidence is handed out: the clue, the inspection with its photos, the evidence of the file, whatever
+/// else was handed in, and every paper as issued.</summary>
+internal sealed class CaseBundle(MattersDb db, FileStore files, InspectionBundle inspections) : IBundleSource
+{
+    public string ObjectType => "case";
+
+    public async Task<BundleRequest?> Gather(string id, CancellationToken ct)
+    {
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } caseFile)
+            return null;
+        var visits = new List<BundleRequest>();
+        foreach (var record in caseFile.Visits.Select(visit => visit.InspectionId).Prepend(caseFile.InspectionId).OfType<string>())
+            if (await inspections.Gather(record, ct) is { } visit)
+                visits.Add(visit);
+        var evidence = await db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == id && e.FileId != null).ToListAsync(ct);
+        var stored = await files.FindNamed(evidence.ConvertAll(e => e.FileId!), ct);
+        var entered = await files.EnteredBy([(ObjectType, id), .. caseFile.Companions().Select(track => (track.Type, track.Id))], ct);
+        List<string?> handedIn =
+        [
+            .. entered.Select(each => each.File.Id),
+            .. caseFile.Defence?.FileIds ?? [],
+            caseFile.Defence?.WaiverFileId,
+            caseFile.Defence?.HearingWaiverFileId,
+        ];
+        var papers = await db.IssuedPapers([.. caseFile.Owners(), caseFile.ClueId], ct);
+
+        List<EvidenceObject> further = [new("clue", caseFile.ClueId), .. caseFile.Companions().Select(track => new EvidenceObject(track.Type, track.Id))];
+        if (caseFile.OrderId is { } order)
+            further.Add(new("order", order));
+        further.AddRange(visits.SelectMany(visit => visit.Further.Prepend(visit.About)).Distinct());
+        return new BundleRequest(
+            new EvidenceObject(ObjectType, id),
+            further,
+            [.. evidence.Select(e => e.FileId!).Concat(visits.SelectMany(visit => visit.Files)).Union(handedIn.OfType<string>())],
+            [.. papers, .. visits.SelectMany(visit => visit.Papers)]
+        )
+        {
+            Title = $"{caseFile.Title} {caseFile.Number}",
+            Notes = [.. visits.SelectMany(visit => visit.Notes), .. evidence.Join(stored, piece => piece.FileId, each => each.Id, Note)],
+        };
+    }
+
+    private static BundleNote Note(CaseEvidence piece, StoredFile file) =>
+        new(
+            file.Sha256,
+            piece.Name,
+            piece.Kind.InChinese(),
+            [("案卷证据", $"第 {piece.Ordinal} 项"), ("证明内容", piece.Proves), ("提供者", piece.Provider), ("提取日期", $"{piece.TakenOn:yyyy-MM-dd}")]
+        );
+}

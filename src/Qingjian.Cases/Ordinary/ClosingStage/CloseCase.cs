@@ -1,0 +1,71 @@
+using Qingjian.Cases.Ordinary.Accounts;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.Officers;
+using Qingjian.Cases.Ordinary.Papers;
+using Qingjian.Matters.Contract;
+using Qingjian.Matters.Inquiry.Tasks;
+
+namespace Qingjian.Cases.Ordinary.ClosingStage;
+
+/// <summary>批准结案 (DOC41): by a head who did not propose it.</summary>
+[Issues("DOC41")]
+internal sealed class CloseCase(CaseServices services, Debts debts, ICrimeHints hints) : CaseAction<EmptyRequest>(services)
+{
+    protected override CaseRoleKind? Role => CaseRoleKind.CloseApprover;
+
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new("closing-not-proposed", "承办人已经提请结案", "生态环境行政处罚办法第七十七条", it => it.Case.Closing is null, "承办人尚未提请结案。")
+            {
+                Hides = true,
+            },
+            new(
+                "same-person",
+                "审批人不是提请结案的人",
+                "",
+                it => it.Caller.Is(it.Case.Closing!.ProposedBy),
+                "提请结案的人员不得审批自己的文书，请由负责人审批。"
+            )
+            {
+                OfCaller = true,
+            },
+            .. ClosingGrounds.Rules(debts),
+            CaseRules.NoOpenHint(hints),
+            ClosingGrounds.Fits(debts).For<CaseWork>(it => (it, it.Case.Closing!.Ground)),
+        ];
+
+    protected override async Task<Refusal?> Execute(CaseWork work, EmptyRequest request)
+    {
+        var (caseFile, closing) = (work.Case, work.Case.Closing!);
+        var owners = caseFile.Owners();
+        var papers = await work.Db.Set<Paper>().Where(p => owners.Contains(p.OwnerId)).OldestFirst().ToListAsync(work.Cancellation);
+        var procedures = await work.SubProcedures();
+        var paper = await work.Issue("DOC41", _ => ClosingApproval.Blocks(caseFile, papers, procedures, work.Caller.Name, work.Today));
+        caseFile.Closing = closing with { PaperId = paper.Id, ApprovedByName = work.Caller.Name, On = work.Today };
+        if ((await EndTasks(work) ?? await CaseProblems.Submit(work)) is { } open)
+            return open;
+        await work.Clocks.Close(caseFile.Id, work.Today, "已结案", work.Cancellation);
+        work.Audit.Publish(new CaseClosed(caseFile.Id, caseFile.Number, caseFile.Division, work.Today));
+        var outcome =
+            caseFile.Decision is { } decision ? $"{decision.Number}，{CaseText.PenaltyLine(decision.Penalty)}"
+            : caseFile.Undone.Count > 0 ? "处罚决定已撤销"
+            : "未作出处罚决定";
+        await work.Ends($"案件{caseFile.Number}已结案（{outcome}）：{closing.Ground}");
+        work.AddHistory($"批准结案 {paper.Number}", closing.Ground);
+        return null;
+    }
+
+    // The visits the case came from, and those it asked for.
+    private static async Task<Refusal?> EndTasks(CaseWork work)
+    {
+        var visited = work.Db.Clues.Where(clue => clue.CaseId == work.Case.Id).Select(clue => clue.TaskId);
+        var asked = work.Case.Visits.ConvertAll(visit => visit.TaskId);
+        var tasks = work.Db.Tasks.Where(task =>
+            (visited.Contains(task.Id) || asked.Contains(task.Id)) && (task.State == TaskState.Feedback || task.State == TaskState.Verified)
+        );
+        foreach (var task in await tasks.ToListAsync(work.Cancellation))
+            if (await work.RunAction<FieldTask, EndTaskWithCase, EndTaskWithCase.CaseClosed>(task, new(work.Case.Number)) is { } why)
+                return why;
+        return null;
+    }
+}

@@ -1,0 +1,36 @@
+using Qingjian.Cases.Ordinary.Accounts;
+
+namespace Qingjian.Cases.Ordinary.ClosingStage;
+
+/// <summary>执行: due day, payments, late fee.</summary>
+internal sealed record Execution(IReadOnlyList<Payment> Payments)
+{
+    public string? DemandPaperId { get; init; }
+    public DateOnly? DemandedOn { get; init; }
+    public DateOnly? AppliedToCourtOn { get; init; }
+    public string? CourtPaperId { get; init; }
+    public string? Court { get; init; }
+    public DateOnly? CourtAcceptedOn { get; init; }
+
+    /// <summary>案号 of the court.</summary>
+    public string? CourtNumber { get; init; }
+    public IReadOnlyList<CourtRuling> Rulings { get; init; } = [];
+
+    /// <summary>The last application to pay later or in parts.</summary>
+    public Deferral? Deferral { get; init; }
+
+    /// <summary>Reviews and suits against the decision, in their order.</summary>
+    public IReadOnlyList<Contest> Contests { get; init; } = [];
+
+    /// <summary>What the party said to the demand; only the last can be unanswered.</summary>
+    public IReadOnlyList<Objection> Objections { get; init; } = [];
+}
+
+internal sealed record Payment(DateOnly On, Money Principal, Money LateFee, string ReceiptNo, string Channel, string ByName)
+{
+    /// <summary>Of confiscated gains.</summary>
+    public Money Confiscated { get; init; }
+
+    /// <summary>All of it.</summary>
+    public Money Sum() => Principal + Confiscated + LateFee;
+}

@@ -1,0 +1,15 @@
+using Qingjian.Cases.Ordinary.Officers;
+
+namespace Qingjian.Cases.Ordinary.DecisionStage;
+
+/// <summary>补正 of a decision, by whoever may decide.</summary>
+internal sealed class CorrectDecision(CaseServices services) : CorrectPaper(services)
+{
+    protected override CaseRoleKind? Role => CaseRoleKind.Decider;
+
+    protected override Rule<CaseWork>[] PaperRules =>
+        [
+            .. Correctable,
+            new("not-a-decision", "是决定书", "", it => it.Sheet is var paper && !paper.IsDecision() ? $"《{paper.Title}》由本案承办人补正。" : null),
+        ];
+}

@@ -1,0 +1,198 @@
+using Qingjian.Cases.Ordinary.Accounts;
+using Qingjian.Cases.Ordinary.FilingStage;
+using Qingjian.Cases.Ordinary.InvestigationStage;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.NoticeStage;
+using Qingjian.Cases.Ordinary.Officers;
+using Qingjian.Cases.Ordinary.Papers;
+
+namespace Qingjian.Cases.Ordinary.DecisionStage;
+
+/// <summary>作出处罚决定 (DOC25), after every wait and review the case needs.</summary>
+[Issues("DOC25", "DOC28")]
+internal sealed class DecideCase(
+    CaseServices services,
+    CaseLaw law,
+    PaperTrust trust,
+    PenaltyRules penalties,
+    UnitHeads heads,
+    DiscussionLaw discussion,
+    ICrimeHints hints
+) : CaseAction<DecideCase.Request>(services)
+{
+    /// <param name="Fine">A lower fine than told, in yuan; null keeps the notice's amount.</param>
+    /// <param name="Reason">Required when the penalty differs from the notice, and printed only then.</param>
+    internal sealed record Request(
+        [FormField("罚款数额（元）", Optional = true)] Money? Fine,
+        [FormField("改变数额的理由（写入决定书）", MaxLength = FormFieldAttribute.Paragraphs, Optional = true)] string? Reason,
+        long Version
+    ) : IRequest
+    {
+        /// <summary>Each argument of the party at the hearing, with the answer. Without them the decision quotes the record.</summary>
+        [FormField("对当事人听证意见的答复（写入决定书）", Optional = true)]
+        public IReadOnlyList<ArgumentFinding>? HearingFindings { get; init; }
+
+        /// <summary>Of several violations: the fine for each in yuan, in their order; null keeps what was told.</summary>
+        public IReadOnlyList<Money?>? Fines { get; init; }
+    }
+
+    protected override CaseRoleKind? Role => CaseRoleKind.Decider;
+
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            CaseRules.PartySettled,
+            CaseRules.PaperFileEntered,
+            .. HearingRules.Waited.Select(rule => rule.For<CaseWork>(PartyWait.Of)),
+            CaseRules.ProposesPenalty,
+            .. HearingRules.Heard.Select(rule => rule.For<CaseWork>(it => it.Case)),
+            HearingRules.LegallyReviewed.For<CaseWork>(it => it.Case),
+            .. HearingRules.Discussed.Select(rule => rule.For<CaseWork>(it => (it.Case, Discussion(it)))),
+            new(
+                "hearing-not-offered",
+                "处罚达到听证标准的，已经告知听证权利",
+                "行政处罚法第六十三条",
+                it =>
+                    it.Case.Notice is { HearingOffered: false }
+                    && Proposal.Latest(it) is var told
+                    && law.Threshold(it.Case.Division, told.On).Heavy(it.Case.Party.CountsAs(), told.Penalty) is not null,
+                "处罚达到听证标准，没有告知听证权利。请退回调查，重新告知。"
+            )
+            {
+                Lasts = true,
+                Defect = 14,
+            },
+            new("law-changed", "选定依据以后没有较轻的新法施行", "行政处罚法第三十七条", it => law.Overtaken(it.Case, it.Today)),
+            new("track-open", "没有移送等事项要求先等待", "", it => it.HeldBack(it.Case.Notice!.Penalty)),
+            CaseRules.NoOpenHint(hints),
+            .. trust.Rules().Select(rule => rule.For<CaseWork>(it => it.Case)),
+            CaseRules.BasisCurrent,
+            .. AskedAgain,
+            Doubts.Reviewed,
+        ];
+
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
+        [
+            new(
+                "no-hearing",
+                "举行了听证的，才答复听证意见",
+                "",
+                it => it.Request.HearingFindings is [_, ..] && it.Case.Hearing is not { RecordedAt: not null, PartyAbsent: false },
+                "本案没有举行听证，不填对听证意见的答复。"
+            )
+            {
+                Field = "hearingFindings",
+            },
+            CaseRules.Reasoned("hearingFindings").For<CaseRequest<Request>>(it => it.Request.HearingFindings ?? []),
+        ];
+
+    protected override IEnumerable<RuleHeading> ResultRules => Decided("").Select(rule => rule.For<CaseWork>(Proposal.Latest));
+
+    public override bool Stands(Case caseFile) => caseFile.Decision is { NoPenalty: false, PaperId: not Elsewhere.Id };
+
+    // What the filing and the report were to have. A stored case may lack it.
+    private Rule<CaseWork>[] AskedAgain =>
+        [
+            heads.Endorsed,
+            CaseRules.HasEvidence,
+            CaseRules.ResultTold,
+            CaseRules.HasBasis,
+            penalties.PersonsFiled.For<CaseWork>(Proposal.Latest),
+            .. PenaltyRules
+                .Particulars.Append(penalties.SamplingEntered)
+                .Append(penalties.ElementsProven)
+                .Select(rule => rule.For<CaseWork>(Proposal.Latest))
+                .Prepend(PenaltyRules.MonitorReviewed)
+                .Select(rule => rule with { Field = null, Advice = "须先“退回补充调查”。" }),
+        ];
+
+    private Rule<Proposal>[] Decided(string reason) =>
+        [
+            new(
+                "required",
+                "数额与告知不一致的，写明理由",
+                "",
+                it => it.Penalty.Fine != it.Case.Notice!.Penalty.Fine && reason.Length == 0,
+                "决定的数额与告知不一致的，须写明理由。"
+            )
+            {
+                Field = "reason",
+            },
+            new(
+                "heavier-than-notice",
+                "不重于事先告知的处罚",
+                "行政处罚法第四十五条",
+                it => it.Case.Notice is { } told && CaseGuards.Heavier(it.Penalty, told.Penalty),
+                "决定的处罚重于事先告知的处罚。不得因陈述申辩加重处罚；依据新的事实加重的，应退回调查并重新告知。"
+            )
+            {
+                Lasts = true,
+                Defect = 12,
+            },
+            new(
+                "no-original-fine",
+                "按日连续处罚的，原罚款决定没有被撤销或者变更",
+                "按日连续处罚办法第七条、第十九条",
+                async it => it.Case.Daily is { } daily && !await daily.IsFounded(it.Work),
+                "原罚款决定已被撤销或者变更，按日连续处罚须在其后、按其数额作出。请退回调查，重新计罚。"
+            ),
+            new(
+                "daily-fixed",
+                "按日连续处罚的，数额按日数算出",
+                "按日连续处罚办法第十七条、第十九条",
+                it => it.Case.Daily is { } daily && it.Penalty.Fine != daily.Total,
+                DailyFine.NotByHand
+            ),
+            new("fine-under", "降低后的罚款不低于法定最低额", "行政处罚法第三十二条", it =>
+                it
+                    .Case.Violations()
+                    .FirstOrDefault(one =>
+                        it.Penalty.FineFor(one.Number) is { } fine
+                        && fine < it.Case.Notice!.Penalty.FineFor(one.Number)
+                        && (fine <= Money.Zero || fine.Yuan < one.Law?.Range()?.Min)
+                    )
+                    is { } under
+                    ? it.Case.About(under.Number, "罚款低于法定最低额的属于减轻处罚，须重新裁量。请退回调查。")
+                    : null
+            )
+            {
+                Field = "fine",
+            },
+            .. penalties.Content,
+            penalties.NothingOmitted,
+            .. penalties.FinedOnce.Select(rule => rule with { Field = null, Advice = "须先“退回补充调查”。" }),
+            new("same-decision", "被复议机关、法院撤销的，不以同一事实和理由作出基本相同的决定", "行政复议法第六十四条、行政诉讼法第七十一条", Repeated),
+        ];
+
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
+    {
+        var (caseFile, told) = (work.Case, work.Case.Notice!);
+        if (!ProposedFines.Decided(told.Penalty, request.Fine, request.Fines).Try(out var penalty, out var why))
+            return why;
+        var reason = request.Reason?.Trim() ?? "";
+        if (await work.Check(Decided(reason), new(work, penalty)) is { } unlawful)
+            return unlawful;
+        var (evidence, answers) = (await work.Evidence(), request.HearingFindings ?? []);
+        var heard = await PartyHeard.Of(work, answers);
+        // A referral that was told may have been forgone since.
+        if (penalty.Referred is not null)
+            penalty = OrderedPenalties.WithReferred(law, caseFile, penalty, work.Today);
+        var spared = OrderedPenalties.Spared(law, caseFile, penalty, work.Today);
+        var paper = await work.Issue(caseFile.Daily is null ? "DOC25" : "DOC28", _ =>
+            [.. PenaltyDecision.Blocks(caseFile, evidence, penalty, reason, heard, work.Limits, work.Today, spared), .. caseFile.Daily?.Annex() ?? []]
+        );
+        await work.Decide(new Decision(penalty, false, reason, paper.Number!, paper.Id, work.Today, work.Caller.Name, work.Now));
+        work.AddHistory($"作出处罚决定 {paper.Number}：{CaseText.PenaltyLine(penalty)}", request.Reason);
+        return null;
+    }
+
+    // It goes by the penalty as it was told: nobody gets round the discussion by lowering the fine alone.
+    private DiscussionNeed Discussion(CaseWork work) => discussion.Of(work.Case, Proposal.Latest(work).Penalty, work.Case.Decision?.On ?? work.Today);
+
+    // Only a fault of procedure lets the same decision be made again.
+    private static async Task<string?> Repeated(Proposal it) =>
+        it.Case.Undone is [.., { By: not UndoneBy.Agency, Ground: not UndoneGround.Procedure } undone]
+        && (undone.Facts, undone.Pieces, undone.BasisKey) == (it.Case.AllFacts(), (await it.Work.Evidence()).Count, it.Case.BasisKey())
+        && !CaseGuards.Heavier(undone.Decision.Penalty, it.Penalty)
+            ? $"{undone.Decision.Number}因{undone.Ground.InChinese()}被{undone.How.InChinese()}，不得以同一事实和理由作出基本相同的决定。请补充证据、改正依据，或者重新裁量。"
+            : null;
+}

@@ -1,0 +1,87 @@
+using Qingjian.Cases.Ordinary.FilingStage;
+using Qingjian.Cases.Ordinary.InvestigationStage;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.NoticeStage;
+using Qingjian.Cases.Ordinary.Officers;
+using Qingjian.Cases.Ordinary.Papers;
+using Qingjian.Judgement.Discretion;
+
+namespace Qingjian.Cases.Ordinary.DecisionStage;
+
+/// <summary>作出不予处罚决定 (DOC26, 办法30 art 42): the party is taught instead. Where a notice was served, it is heard first all the same.</summary>
+[Issues("DOC26")]
+internal sealed class DecideNoPenalty(CaseServices services, ICrimeHints hints) : CaseAction<DecideNoPenalty.Request>(services)
+{
+    /// <param name="Basis">依据和理由 (办法30 art 42); may be empty where an item of pardon was shown, which the paper states by itself.</param>
+    /// <param name="Education">教育内容和改正情况; must be recorded.</param>
+    internal sealed record Request(
+        [FormField("不予处罚的依据和理由", MaxLength = FormFieldAttribute.Paragraphs, Optional = true, Hint = "已适用的清单事项自动写入，不必重复；没有适用的须填写。")]
+            string Basis,
+        [FormField("教育内容和改正情况", MaxLength = FormFieldAttribute.Paragraphs)] string Education,
+        long Version
+    ) : IRequest;
+
+    protected override CaseRoleKind? Role => CaseRoleKind.Decider;
+
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            CaseRules.PartySettled,
+            CaseRules.PaperFileEntered,
+            new(
+                "not-reviewed",
+                "案件审查已经通过",
+                "生态环境行政处罚办法第三十八条",
+                it => it.Case.Review is null && !it.Case.NotifiedElsewhere(),
+                "案件审查尚未通过，不能作出决定。"
+            ),
+            .. HearingRules.Waited.Select(rule => rule.For<CaseWork>(PartyWait.Of).When(it => it.Case.Notice?.ReceivedOn is not null)),
+            .. HearingRules.Heard.Select(rule => rule.For<CaseWork>(it => it.Case) with { Lasts = false }),
+            new("track-open", "没有移送等事项要求先等待", "", it => it.HeldBack(null)),
+            CaseRules.NoOpenHint(hints),
+        ];
+
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
+        [
+            new(
+                "required",
+                "写明不予处罚的依据和理由，或者适用了清单事项",
+                "生态环境行政处罚办法第四十二条",
+                async it => string.IsNullOrWhiteSpace(CaseGround.Pardoning(it.Case, await CaseGround.Of(it.Work)) + it.Request.Basis),
+                "请填写不予处罚的依据和理由。"
+            )
+            {
+                Field = "basis",
+            },
+        ];
+
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
+    {
+        var caseFile = work.Case;
+        var listed = CaseGround.Pardoning(caseFile, await CaseGround.Of(work));
+        var basis = listed + request.Basis.Trim();
+        var evidence = await work.Evidence();
+        var heard = await PartyHeard.Of(work, []);
+        var paper = await work.Issue("DOC26", _ => PenaltyDecision.NoPenalty(caseFile, evidence, basis, request.Education, heard, work.Limits, work.Today));
+        await work.Decide(new Decision(new Penalty(false, null, []), true, basis, paper.Number!, paper.Id, work.Today, work.Caller.Name, work.Now));
+        if (listed.Length == 0)
+            work.Db.Add(Unlisted(work));
+        work.AddHistory($"作出不予处罚决定 {paper.Number}", basis);
+        return null;
+    }
+
+    // So that the counts by item add up to all decisions without a penalty.
+    private static CaseGround Unlisted(CaseWork work) =>
+        new()
+        {
+            Id = NewId.Make(),
+            CaseId = work.Case.Id,
+            Division = work.Case.Division,
+            ItemId = CaseGround.Unlisted,
+            Name = "未引用清单事项",
+            Kind = LeniencyKind.Shall,
+            Article = "见决定书",
+            ByName = work.Caller.Name,
+            At = work.Now,
+            DecidedOn = work.Today,
+        };
+}

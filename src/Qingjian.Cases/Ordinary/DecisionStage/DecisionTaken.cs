@@ -1,0 +1,20 @@
+using Qingjian.Cases.Ordinary.InvestigationStage;
+using Qingjian.Matters.Contract;
+
+namespace Qingjian.Cases.Ordinary.DecisionStage;
+
+/// <summary>What every decision does: what ran until then ends, its service begins, and whoever publishes it is told.</summary>
+internal static class DecisionTaken
+{
+    public static async Task Decide(this CaseWork work, Decision decision)
+    {
+        var caseFile = work.Case;
+        caseFile.Decision = decision;
+        (caseFile.PublishedOn, caseFile.Unpublished) = (null, null);
+        await CaseGround.Decided(work, decision);
+        await work.EndWindow("已作出决定");
+        await work.Clocks.End(caseFile.Id, "decision", work.Today, "已作出决定", work.Cancellation);
+        await work.StartClock("service", work.Today, work.Paper);
+        work.Audit.Publish(new CaseDecided(caseFile.Id, decision.PaperId, decision.Number, caseFile.Division, caseFile.EnterpriseId, decision.On, decision.NoPenalty));
+    }
+}

@@ -1,0 +1,49 @@
+using Qingjian.Cases.Contract;
+using Qingjian.Cases.Ordinary.Officers;
+using Qingjian.Platform.Core.Settings;
+using Qingjian.Platform.Operations.SettingsPage;
+
+namespace Qingjian.Cases.Ordinary.DecisionStage;
+
+/// <summary>集体讨论 on the page 系统设置: a bureau may discuss more cases than the law demands, and never fewer.</summary>
+internal static class DiscussionSettings
+{
+    public const string Section = "Discussion";
+    public static readonly SettingGroup Group = new("discussion", "集体讨论", Section);
+
+    /// <param name="ByLaw">Yuan from which the law demands it.</param>
+    internal sealed record View(SettingState State, DiscussionFrom From, Money? Person, Money? Organisation, Money ByLaw);
+
+    internal sealed record Choice(long Version, DiscussionFrom From, Money? Person = null, Money? Organisation = null);
+
+    public static void Map(IEndpointRouteBuilder app)
+    {
+        var settings = app.SettingRoutes();
+        settings.MapGet("/discussion", Show).Requires(Permission.ManageSettings).WithSummary("查看哪些案件须经集体讨论");
+        settings.MapPut("/discussion", Set).Requires(Permission.ManageSettings).WithSummary("设置本局自定的集体讨论标准");
+    }
+
+    private static async Task<Ok<View>> Show(SettingsStore settingsStore, IOptions<DiscussionOptions> options, Heads heads, MattersDb db, CancellationToken ct)
+    {
+        var (state, own) = (await settingsStore.StateOf(Group, ct), options.Value);
+        return TypedResults.Ok(new View(state, own.From, Money.Of(own.Person), Money.Of(own.Organisation), new(heads.On(db.Today).DiscussedFrom)));
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> Set(Choice choice, SettingsStore settingsStore, Heads heads, MattersDb db, CancellationToken ct)
+    {
+        if (!Enum.IsDefined(choice.From))
+            return Refusal.OfField("discussion-from", "from", "请从列表中选择。").ToProblem();
+        var max = heads.On(db.Today).DiscussedFrom;
+        (string Field, string Word, decimal? Yuan)[] amounts =
+            choice.From == DiscussionFrom.Amounts
+                ? [("person", "个人", choice.Person?.Yuan), ("organisation", "法人和其他组织", choice.Organisation?.Yuan)]
+                : [];
+        if (Array.Find(amounts, each => !(each.Yuan > 0 && each.Yuan <= max)) is { Field: not null } unfit)
+            return Refusal.OfField("discussion-from", unfit.Field, $"请填写{unfit.Word}的数额，须大于零，不高于法定的 {new Money(max)} 元。").ToProblem();
+        var change = new SettingChange(choice.Version, choice.From.InChinese() + string.Concat(amounts.Select(each => $"，{each.Word} {each.Yuan} 元")));
+        change.Values[$"{Section}:From"] = $"{choice.From}";
+        foreach (var (field, _, yuan) in amounts)
+            change.Values[$"{Section}:{field}"] = yuan!.Value.ToString(CultureInfo.InvariantCulture);
+        return await settingsStore.Save(Group, change, ct);
+    }
+}

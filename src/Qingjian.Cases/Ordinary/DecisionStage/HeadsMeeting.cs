@@ -1,0 +1,101 @@
+using Qingjian.Cases.Ordinary.Officers;
+using Qingjian.Cases.Ordinary.Papers;
+using Qingjian.Platform.Documents.OfficialSeals.Seals;
+
+namespace Qingjian.Cases.Ordinary.DecisionStage;
+
+/// <summary>The heads meet and vote (办法30 art 52): on a penalty, or on more time to decide.</summary>
+[Issues("DOC24")]
+internal sealed class HeadsMeeting(IOfficers people, Heads heads, IOfficials officials)
+{
+    /// <summary>The Beijing day of a discussion, with the steps that it has to follow.</summary>
+    public static readonly Rule<(DateOnly Day, IEnumerable<(string Step, DateOnly On)> Steps)> Follows = new(
+        "discussion-early",
+        "讨论日期不早于讨论所依据的审查、申辩、听证和审核",
+        "生态环境行政处罚办法第五十二条",
+        it =>
+            it.Steps.Where(each => each.On > it.Day).Select(each => $"{each.Step}（{BeijingTime.InChinese(each.On)}）").ToList() is [_, ..] later
+                ? $"讨论日期不能早于{string.Join("、", later)}。请核对日期；确是此前讨论的，须再次集体讨论。"
+                : null
+    )
+    {
+        Field = "on",
+    };
+
+    internal sealed record Meeting(CaseWork Work, DateOnly On, IReadOnlyList<Voter> Voters);
+
+    /// <param name="Post">His post of 局领导; null without one.</param>
+    internal sealed record Voter(PersonCard Person, string? Post, DiscussCase.VoteGiven Given);
+
+    public Rule<Meeting>[] Rules =>
+        [
+            new("future-day", "讨论日期不晚于今天", "", it => it.On > it.Work.Today, "讨论日期不能晚于今天。") { Field = "on" },
+            new("votes", "有两名以上负责人参加并表决", "生态环境行政处罚办法第五十二条", it => it.Voters.Count < 2, "集体讨论须有两名以上负责人参加并表决。")
+            {
+                Field = "votes",
+            },
+            new("same-person", "调查人员不参与表决", "生态环境行政处罚办法第五十二条", it =>
+                it.Voters.Select(each => CaseSeparation.Check(it.Work.Case.Roles, each.Person.PersonId, CaseRoleKind.Voter))
+                    .FirstOrDefault(why => why is not null)
+            ),
+            new("not-a-head", "表决的都是生态环境部门的负责人", "生态环境行政处罚办法第五十二条", it =>
+                it.Voters.FirstOrDefault(each => each.Post is null && !heads.Include(each.Person, it.On) && !it.Work.Caller.Is(each.Person.PersonId))?.Person
+                    is { } person
+                    ? $"{person.Name}（{person.Organisation.ShortName}{person.JobTitle}）不是生态环境部门的负责人，只能列席，不参与表决，请填在“其他列席人员”里。"
+                        + "确是负责人的，请安全管理员在人员名录中写明职务（如副局长），或者授予局领导岗位。"
+                    : null
+            )
+            {
+                Field = "votes",
+            },
+            new("head-elsewhere", "本案在表决人的辖区以内", "生态环境行政处罚办法第五十二条", it =>
+                it.Voters.FirstOrDefault(each => !Covers(each.Person, it.Work.Case))?.Person is { } person
+                    ? $"{person.Name}是{person.Organisation.ShortName}的负责人，本案不在其辖区，只能列席，不参与表决。"
+                    : null
+            )
+            {
+                Field = "votes",
+            },
+        ];
+
+    /// <summary>The heads who may vote on a case, whether they have an account or not; those of its own agency first.</summary>
+    public async Task<IReadOnlyList<PersonCard>> Eligible(Case caseFile, IReadOnlyList<Caller> posts, DateOnly day, CancellationToken ct) =>
+        [
+            .. from person in await people.Colleagues(caseFile.Division, ct)
+            where heads.Include(person, day) || posts.Any(post => post.Role == Role.BureauLeader && post.PersonId == person.PersonId)
+            where Covers(person, caseFile) && CaseSeparation.Check(caseFile.Roles, person.PersonId, CaseRoleKind.Voter) is null
+            orderby person.Organisation.Id != caseFile.Agency.Id
+            select person,
+        ];
+
+    private static bool Covers(PersonCard person, Case caseFile) =>
+        caseFile.Division.StartsWith(DivisionScope.Prefix(person.Organisation.Division), StringComparison.Ordinal);
+
+    /// <summary>A discussion as held, with its record (DOC24) issued; the voters are entered and may not have investigated.</summary>
+    public async Task<Outcome<Discussion>> Held(CaseWork work, DiscussCase.Request request, string proposed)
+    {
+        var (voters, leaders) = (new List<Voter>(), (await officials.Posts(work.Cancellation)).Where(each => each.Role == Role.BureauLeader).ToList());
+        foreach (var given in request.Votes.DistinctBy(v => v.PersonId))
+        {
+            if (await people.Person(given.PersonId, work.Cancellation) is not { } person)
+                return Refusal.OfField("no-person", "votes", "没有找到参加讨论的人员，请重新选择。");
+            voters.Add(new(person, leaders.Find(each => each.PersonId == person.PersonId)?.PostTitle, given));
+        }
+        if (await work.Check(Rules, new(work, request.On, voters)) is { } why)
+            return why;
+        var votes = new List<Vote>();
+        foreach (var (person, post, given) in voters)
+        {
+            var title = person.JobTitle.Length == 0 && post is not null ? post : person.JobTitle;
+            if (work.AssignRole(person.PersonId, person.Name, CaseRoleKind.Voter, title) is { } same)
+                return same;
+            votes.Add(new Vote(person.PersonId, person.Name, title, given.Agrees, (given.Opinion ?? "").Trim()));
+        }
+        var (place, recorder, conclusion) = (request.Place.Trim(), request.RecorderName.Trim(), request.Conclusion.Trim());
+        var paper = await work.Issue("DOC24", _ =>
+            DiscussionRecord.Blocks(work.Case, request.On, place, votes, UserInput.Optional(request.Attending), recorder, proposed, conclusion)
+        );
+        await work.AskToSign(paper, "参加人", votes.Select(vote => vote.PersonId));
+        return new Discussion(request.On, place, votes, recorder, conclusion, work.Case.EvidenceVersion, paper.Id, work.Now);
+    }
+}

@@ -1,0 +1,74 @@
+using Qingjian.Cases.Ordinary.Approving;
+using Qingjian.Cases.Ordinary.CauseSelection;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.NoticeStage;
+using Qingjian.Cases.Ordinary.Officers;
+using Qingjian.Cases.Ordinary.Papers;
+
+namespace Qingjian.Cases.Ordinary.DecisionStage;
+
+/// <summary>法制审核 (DOC23, 办法30 arts 49-50): by a qualified legal reviewer who neither investigated nor reviewed.</summary>
+[Issues("DOC23")]
+internal sealed class PassLegalReview(CaseServices services, IOfficers people) : CaseAction<PassLegalReview.Request>(services)
+{
+    /// <param name="Items">The seven items, each passed or not, with a note.</param>
+    internal sealed record Request(
+        [FormField(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem> Items,
+        [FormField("审核结论", MaxLength = FormFieldAttribute.Paragraphs)] string Opinion,
+        long Version
+    ) : ITicked
+    {
+        /// <summary>He has held each typed basis against the law: it is in force, and articles and range are right. A case with one needs it.</summary>
+        [FormField("已对照原文：自填的依据有效，条款和幅度无误", Optional = true)]
+        public bool ConfirmsTypedBasis { get; init; }
+    }
+
+    protected override CaseRoleKind? Role => CaseRoleKind.LegalReviewer;
+
+    protected override async Task<bool> IsOffered(CaseWork work) =>
+        !work.Case.LegalReviewStands() || await Doubts.Unreviewed(work.Db, work.Case, work.Cancellation) is not null;
+
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            CaseRules.PaperFileEntered,
+            new(
+                "legal-unqualified",
+                "审核人没有被登记为未取得法律职业资格",
+                "行政处罚法第五十八条第二款",
+                async it => await people.Person(it.Caller.PersonId, it.Cancellation) is { LegalStanding: LegalStanding.Unqualified },
+                "初次从事法制审核的人员应当取得法律职业资格，人员档案登记您未取得该资格。请由其他法制审核人员办理；登记有误的，请管理员更正。"
+            ),
+            new(
+                "legal-unregistered",
+                "审核人的法制审核资格已经登记",
+                "行政处罚法第五十八条第二款",
+                async it => await people.Person(it.Caller.PersonId, it.Cancellation) is not { LegalStanding: not null },
+                "初次从事法制审核的人员应当取得法律职业资格，您的资格还没有登记。请管理员在人员档案中登记“法制审核资格”后再审核。"
+            ),
+            CaseRules.BasisCurrent,
+        ];
+
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
+        [
+            new("typed-basis-unconfirmed", "自填的依据已经对照原文核对", "", it =>
+                it.Case.HasTypedBasis() && !it.Request.ConfirmsTypedBasis ? $"本案的{TypedBases.NeedsReview}。请对照原文核对后确认；有误的请退回补充调查。" : null
+            )
+            {
+                Field = "confirmsTypedBasis",
+            },
+        ];
+
+    public override bool Stands(Case caseFile) => caseFile.LegalReview is not null;
+
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
+    {
+        var (caseFile, items) = (work.Case, work.Approval!.Items);
+        var card = (await people.Person(work.Caller.PersonId, work.Cancellation))!;
+        var qualification = $"{card.LegalStanding!.Value.InChinese()}（{card.LegalProof}）";
+        var doubts = await Doubts.Open(work.Db, caseFile, work.Cancellation);
+        var paper = await work.Issue("DOC23", _ => ReviewOpinion.Legal(caseFile, items, doubts, request.Opinion, work.Caller.Name, qualification, work.Today));
+        caseFile.LegalReview = Review.Of(work, request.Opinion, paper.Id) with { Qualification = qualification, ConfirmsTypedBasis = caseFile.HasTypedBasis() };
+        work.AddHistory("法制审核通过", request.Opinion);
+        return null;
+    }
+}

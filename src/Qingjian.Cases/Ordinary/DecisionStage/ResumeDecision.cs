@@ -1,0 +1,50 @@
+using Qingjian.Matters.Deadlines;
+
+namespace Qingjian.Cases.Ordinary.DecisionStage;
+
+/// <summary>扣除事由结束: the limit to decide runs on from the next day.</summary>
+internal sealed class ResumeDecision(CaseServices services) : CaseAction<ResumeDecision.Request>(services)
+{
+    internal sealed record Request(
+        long Version,
+        [FormField("事由")] TimeNotCounted Ground,
+        [FormField("不计入的最后一天", Hint = "收到报告、公告期满或者送达的那一天。", NotFuture = true, Code = "pause-day")] DateOnly Until
+    ) : IRequest;
+
+    protected override async Task<bool> IsOffered(CaseWork work) => (await Open(work)).Count > 0;
+
+    protected override Rule<CaseWork>[] Rules => [CaseRules.Handler];
+
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
+        [
+            new("no-pause", "这一事由正在扣除", "", async it => await Pause(it) is null ? $"没有正在扣除的{it.Request.Ground.InChinese()}，请核对事由。" : null)
+            {
+                Field = "ground",
+            },
+            new("pause-day", "最后一天不早于第一天", "", async it =>
+                await Pause(it) is { } pause && it.Request.Until < pause.From ? $"最后一天应在{BeijingTime.InChinese(pause.From)}之后、今天之前。" : null
+            )
+            {
+                Field = "until",
+            },
+        ];
+
+    private static async Task<PausedDays?> Pause(CaseRequest<Request> it) =>
+        (await Open(it.Work)).Find(each => each.ReasonCode == PauseDecision.CodeOf(it.Request.Ground));
+
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
+    {
+        var (code, word) = (PauseDecision.CodeOf(request.Ground), request.Ground.InChinese());
+        work.AddHistory($"{word}于{BeijingTime.InChinese(request.Until)}结束，办案期限继续计算");
+        return await work.Clocks.Resume(work.Case.Id, "decision", request.Until.AddDays(1), code, work.Cancellation);
+    }
+
+    private static async Task<List<PausedDays>> Open(CaseWork work)
+    {
+        var codes = Enum.GetValues<TimeNotCounted>().Select(PauseDecision.CodeOf);
+        return (await work.Clocks.Running(work.Case.Id, "decision", work.Cancellation))?.Pauses.FindAll(pause =>
+            pause.Until is null && codes.Contains(pause.ReasonCode)
+        )
+            ?? [];
+    }
+}

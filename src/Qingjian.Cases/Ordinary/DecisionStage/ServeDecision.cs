@@ -1,0 +1,16 @@
+using Qingjian.Cases.Ordinary.Accounts;
+
+namespace Qingjian.Cases.Ordinary.DecisionStage;
+
+/// <summary>送达决定书: the fine falls due, and review or suit may be sought, from the day of receipt.</summary>
+internal sealed class ServeDecision(CaseServices services, Rulebook book, FileStore files, Debts debts) : ServePaper(services, book, files)
+{
+    protected override bool Fits(Paper paper) => paper.IsDecision();
+
+    protected override async Task<Refusal?> Follow(CaseWork work, Paper paper, DateOnly received)
+    {
+        // Against what a review body or court decided, the time runs from their own decision.
+        await debts.Served(work, received, paper.Id, paper.PrintedOn, contestable: paper.Code != "AMEND-PAY");
+        return null;
+    }
+}

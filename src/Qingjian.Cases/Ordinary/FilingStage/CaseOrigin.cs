@@ -1,0 +1,462 @@
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.Parties;
+using Qingjian.Cases.Ordinary.SiteOrders;
+using Qingjian.Judgement.Forms;
+using Qingjian.Matters.Inquiry.Clues;
+using Qingjian.Matters.Inquiry.Inspections;
+using Qingjian.Matters.Mobile.Sightings;
+
+namespace Qingjian.Cases.Ordinary.FilingStage;
+
+/// <summary>What a clue and its inspection already say, ready to be taken into a case.</summary>
+internal sealed record CaseDraft(
+    string ClueId,
+    string ClueNumber,
+    string SourceCode,
+    DateOnly FoundOn,
+    Agency? Agency,
+    Party Party,
+    string Place,
+    string Facts,
+    DateOnly ActFrom,
+    DateOnly ActTo,
+    string? InspectionId,
+    string? InspectionNumber,
+    IReadOnlyList<DraftOfficer> Officers,
+    IReadOnlyList<string> SuggestedCauses,
+    IReadOnlyList<CauseChoice> Causes
+)
+{
+    /// <summary>The branch that may take the case in its own name today; null where none may.</summary>
+    public Agency? Branch { get; init; }
+
+    /// <summary>现场负责人 of the record, who may be the party himself; null where it names none.</summary>
+    public PersonOnSite? OnSite { get; init; }
+
+    /// <summary>The cause of the verdict that the clue came from; null for any other clue.</summary>
+    public string? VerdictCause { get; init; }
+
+    /// <summary>The first ground of the order that was served on the visit, by its key in the catalogue; null without one.</summary>
+    public string? OrderedCause { get; init; }
+
+    /// <summary>立案理由, for the officer to read and change.</summary>
+    public string Reason { get; init; } = "";
+
+    /// <summary>What the party, the facts and the cause were taken from, in words; empty for what has to be entered.</summary>
+    public DraftSources Sources { get; init; } = new("", "", "");
+
+    /// <summary>Answers of the interviews that name a time. The act may have begun before the visit.</summary>
+    public IReadOnlyList<string> SaidOfDays { get; init; } = [];
+
+    /// <summary>That of the clue, e.g. water.</summary>
+    public string Element { get; init; } = "";
+
+    /// <summary>Last Beijing day to decide on the filing; null while the calendar does not reach.</summary>
+    public DateOnly? DueOn { get; init; }
+}
+
+internal sealed record DraftSources(string Party, string Facts, string Cause);
+
+internal sealed record PersonOnSite(string Name, string IdNumber);
+
+internal sealed record DraftOfficer(string PersonId, string Name, string Certificate);
+
+/// <summary>A cause to choose from, with the article and range that hold for the day of the act.</summary>
+internal sealed record CauseChoice(
+    string Code,
+    string Name,
+    string Element,
+    string PenaltyLaw,
+    decimal? FineMin,
+    decimal? FineMax,
+    string FineBasis,
+    string Trust
+);
+
+/// <summary>Gathers a case from where its facts already lie: clue, sealed inspection record, registry.</summary>
+internal sealed partial class CaseOrigin(
+    MattersDb db,
+    FileStore files,
+    IClips clips,
+    ISources sources,
+    IAgencies agencies,
+    CaseLaw law,
+    Rulebook book,
+    IOfficers officers,
+    IssuingPowers powers
+)
+{
+    private const int MaxSuggested = 5;
+    private static readonly Func<Clue, bool> IsHearsay = Clue.IsHearsay.Compile();
+
+    public Task<CaseDraft> Draft(Clue clue, CancellationToken ct) => Draft(clue, [], ct);
+
+    /// <summary>The draft of a clue together with others on the same matter, whose days and words it takes in.</summary>
+    public Task<CaseDraft> Draft(Clue clue, IReadOnlyList<Clue> along, CancellationToken ct) => Draft(clue, along, null, ct);
+
+    /// <summary>The same with the last Beijing day of the act as an officer gives it; null takes that of the clues.</summary>
+    public async Task<CaseDraft> Draft(Clue clue, IReadOnlyList<Clue> along, DateOnly? actTo, CancellationToken ct)
+    {
+        List<Clue> all = [.. along.Prepend(clue).OrderBy(each => each.FactFrom ?? each.FoundAt)];
+        var record = await Record(clue, ct);
+        var order = await Order(record, ct);
+        var ordered = order is null ? null : OrderWording.RowOf(order, book);
+        var (party, partyFrom) = await Entered(clue, record, order, ct);
+        var found = BeijingTime.DayOf(clue.FoundAt);
+        // The day of a complaint is no day of the act.
+        var first = all.Min(each =>
+            record is not null && each is { SourceCode: "public_complaint", FactFrom: null } ? BeijingTime.DayOf(record.StartedAt) : FirstDay(each)
+        );
+        var to = all.Max(each => LastDay(each) ?? BeijingTime.DayOf(record?.StartedAt ?? each.FoundAt));
+        if (actTo is { } last)
+            (first, to) = (last < first ? last : first, last);
+        var facts = Facts(all, record, dated: false);
+        // What was noted in passing gives way to the signed record, and a grid worker establishes nothing.
+        var (ids, recorded) = (all.ConvertAll(each => each.Id), record is not null);
+        var impressions = await db.Set<Sighting>()
+            .Where(each => ids.Contains(each.ClueId!) && (recorded || each.ByGridWorker))
+            .Select(each => each.ClueId)
+            .ToListAsync(ct);
+        // The suspicion of a model or a tracing gives way to the record too, and tables that disagree establish nothing.
+        var established = all.FindAll(each =>
+            each is { SourceCode: not "public_complaint", SourceSubcode: not ("grid" or Clue.CrossChecked) }
+            && !(recorded && IsHearsay(each))
+            && !impressions.Contains(each.Id)
+        );
+        var causes = law.Causes(to < first ? first : to);
+        return new CaseDraft(
+            clue.Id,
+            clue.Number,
+            clue.SourceCode,
+            found,
+            await agencies.For(clue.Division, ct),
+            party,
+            record?.Content.Place is { Length: > 0 } place ? place : clue.Place,
+            Discharge(clue) + Facts(established, record, dated: true),
+            first,
+            to < first ? first : to,
+            record?.Id,
+            record?.Number,
+            record is null ? [] : [.. record.Crew.Select(c => new DraftOfficer(c.PersonId, c.Name, c.Certificate))],
+            Suggested(clue, record, facts, to < first ? first : to),
+            [.. causes.Select(c => new CauseChoice(c.Code, c.Name, c.Element, c.PenaltyArticle, c.FineMin, c.FineMax, c.FineBasis, c.Trust.Word()))]
+        )
+        {
+            Branch = await Branch(clue.Division, ct),
+            OnSite = record?.Content is { SiteContact.Length: > 0 } met ? new(met.SiteContact, met.SiteContactIdentity) : null,
+            VerdictCause = clue.VerdictIds.Count > 0 && clue.Element is "water" or "air" ? Exceeded(clue) : null,
+            OrderedCause = ordered,
+            Reason = Reason(clue, record, order),
+            Sources = new(
+                partyFrom,
+                record is not null ? $"现场检查笔录（{record.Number}）"
+                    : established.Count > 0 ? $"线索（{clue.Number}）"
+                    : "",
+                order is null || ordered is null ? "" : $"责令改正决定书（{order.Number}）"
+            ),
+            SaidOfDays =
+            [
+                .. from talk in record?.Content.Interviews ?? []
+                from row in talk.Rows
+                where Period.IsMatch(row.Answered)
+                select $"{talk.Person}：{row.Answered}",
+            ],
+            Element = clue.Element,
+            DueOn = clue.FilingDue,
+        };
+    }
+
+    /// <summary>The clues on the same matter that go into the one case: all, unless the officer leaves their days out.</summary>
+    public async Task<IReadOnlyList<Clue>> Along(Clue clue, DateOnly? from, DateOnly? to, CancellationToken ct) =>
+        (await db.ConfirmedWith(clue, ct)).FindAll(other => Within(other, from ?? DateOnly.MinValue, to ?? DateOnly.MaxValue));
+
+    /// <summary>Whether a clue speaks of these Beijing days. One that names no days of its own does.</summary>
+    private static bool Within(Clue clue, DateOnly from, DateOnly to) => LastDay(clue) is not { } last || (FirstDay(clue) <= to && last >= from);
+
+    private static DateOnly FirstDay(Clue clue) => BeijingTime.DayOf(clue.FactFrom ?? clue.FoundAt);
+
+    // A period ends at midnight of the next day; the act's last day is the one before.
+    private static DateOnly? LastDay(Clue clue) => clue.FactTo is { } last ? BeijingTime.DayOf(last.AddMilliseconds(-1)) : null;
+
+    /// <summary>Record, photos, supervision record and clips of cameras as evidence rows of a new case.</summary>
+    public async Task<IReadOnlyList<CaseEvidence>> Evidence(Clue clue, IReadOnlyList<Clue> along, Case caseFile, CancellationToken ct)
+    {
+        List<Piece> pieces = await Record(clue, ct) is { } record ? await Pieces(record, caseFile, ct) : [];
+        foreach (var judged in along.Prepend(clue).Where(each => each.VerdictIds.Count > 0).OrderBy(FirstDay))
+            pieces.Add(
+                new(
+                    EvidenceKind.Electronic,
+                    "自动监测数据及判定记录",
+                    "verdict",
+                    judged.VerdictIds[0],
+                    null,
+                    null,
+                    caseFile.FoundOn,
+                    "污染源自动监控平台",
+                    judged.Content
+                )
+            );
+        pieces.AddRange(await Clips(along.Prepend(clue), caseFile, ct));
+        pieces.AddRange(
+            clue.FileIds.Select(
+                (id, at) =>
+                    new Piece(
+                        EvidenceKind.Documentary,
+                        Compared(at) ? CaseEvidence.ComparedSheet : $"{CaseEvidence.OfClue}{at + 1}",
+                        "file",
+                        id,
+                        id,
+                        null,
+                        caseFile.FoundOn,
+                        // Papers print this, and whoever entered a clue may be a neighbour of the party.
+                        caseFile.Agency.Name,
+                        Compared(at) ? "案件的来源" : clue.Content
+                    )
+            )
+        );
+        return Rows(pieces, caseFile, 0, null);
+
+        bool Compared(int at) => at == 0 && clue is { SourceSubcode: Clue.CrossChecked, Origin: not null };
+    }
+
+    /// <summary>The record of a further visit and its photos, numbered on from the pieces that the file has.</summary>
+    public async Task<IReadOnlyList<CaseEvidence>> Evidence(Inspection record, Case caseFile, int before, ProofPoint? point, CancellationToken ct) =>
+        Rows(await Pieces(record, caseFile, ct), caseFile, before, point);
+
+    private sealed record Piece(
+        EvidenceKind Kind,
+        string Name,
+        string Origin,
+        string OriginId,
+        string? FileId,
+        string? Sha256,
+        DateOnly On,
+        string Provider,
+        string Proves
+    )
+    {
+        public ProofPoint? Point { get; init; }
+    }
+
+    // Nobody may have watched a clip yet, so it is said to show a place at a time and no more.
+    private async Task<IEnumerable<Piece>> Clips(IEnumerable<Clue> clues, Case caseFile, CancellationToken ct)
+    {
+        List<KeptClip> kept = [];
+        foreach (var clue in clues)
+            if (clue is { OutletId: { } outlet, FactFrom: { } from, FactTo: { } until })
+                kept.AddRange(await clips.ForCase(outlet, from, until, ct));
+        return kept.DistinctBy(clip => clip.Sha256)
+            .Select(clip => new Piece(
+                EvidenceKind.AudioVisual,
+                $"监控录像“{clip.Camera}”",
+                "file",
+                clip.FileId,
+                clip.FileId,
+                clip.Sha256,
+                BeijingTime.DayOf(clip.From),
+                caseFile.Agency.Name,
+                $"{clip.Period}该点位的现场情况"
+            ));
+    }
+
+    private async Task<List<Piece>> Pieces(Inspection record, Case caseFile, CancellationToken ct)
+    {
+        var photos = await db.Photos(record.Id, ct);
+        var films = (await files.FindNamed([.. photos.Select(p => p.FileId)], ct))
+            .Where(each => each.Type.StartsWith("video/", StringComparison.Ordinal))
+            .Select(each => each.Id)
+            .ToHashSet();
+        var seen = record.Content.Violation.Length > 0 ? Dated(record) : "现场检查情况";
+        return
+        [
+            new(
+                EvidenceKind.SiteRecord,
+                $"《现场检查（勘察）笔录》（{record.Number}）",
+                "inspection",
+                record.Id,
+                null,
+                record.Sha256,
+                BeijingTime.DayOf(record.StartedAt),
+                caseFile.Agency.Name,
+                seen
+            ),
+            // Papers are published, so the person is named by his post.
+            .. record.Content.Interviews.Select(
+                (asked, at) =>
+                    new Piece(
+                        asked.Person == record.Content.PartyName || asked.Person == record.Content.LegalRepresentative
+                            ? EvidenceKind.PartyStatement
+                            : EvidenceKind.Testimony,
+                        $"对{UserInput.Optional(asked.Duty) ?? "有关人员"}的《调查询问笔录》（{record.Number}{(record.Content.Interviews.Count > 1 ? $"之{ChineseNumber.Of(at + 1)}" : "")}）",
+                        "interview",
+                        $"{record.Id}/{at + 1}",
+                        null,
+                        record.Sha256,
+                        BeijingTime.DayOf(asked.From ?? record.StartedAt),
+                        caseFile.Agency.Name,
+                        "被询问人陈述的有关情况"
+                    )
+            ),
+            .. photos
+                .OrderBy(p => p.TakenAt)
+                .Select(p => new Piece(
+                    EvidenceKind.AudioVisual,
+                    $"现场{(films.Contains(p.FileId) ? "录像" : "照片")}“{p.Subject}”",
+                    "photo",
+                    p.Id,
+                    p.FileId,
+                    p.Sha256,
+                    BeijingTime.DayOf(p.TakenAt),
+                    // The officers only photograph the papers that the party shows them.
+                    p.ShowsOwnPapers()
+                        ? caseFile.Party.Post?.Firm ?? caseFile.Party.Name
+                        : caseFile.Agency.Name,
+                    p.Proves
+                )
+                {
+                    Point = p.ShowsOwnPapers() ? ProofPoint.Party : null,
+                }),
+        ];
+    }
+
+    private List<CaseEvidence> Rows(List<Piece> pieces, Case caseFile, int before, ProofPoint? point) =>
+        [
+            .. pieces.Select(
+                (piece, at) =>
+                    new CaseEvidence
+                    {
+                        Id = NewId.Make(),
+                        CaseId = caseFile.Id,
+                        Division = caseFile.Division,
+                        Ordinal = before + at + 1,
+                        Kind = piece.Kind,
+                        Name = piece.Name,
+                        Origin = piece.Origin,
+                        OriginId = piece.OriginId,
+                        FileId = piece.FileId,
+                        Sha256 = piece.Sha256,
+                        TakenOn = piece.On,
+                        Provider = piece.Provider,
+                        Proves = piece.Proves,
+                        Point = piece.Point ?? point,
+                        AddedAt = db.Now,
+                        AddedByName = db.Caller.Name,
+                    }
+            ),
+        ];
+
+    private async Task<Agency?> Branch(string division, CancellationToken ct) =>
+        powers.BranchMayPunish(db.Today) && await officers.OrganisationFor(division, OrganisationKind.Branch, ct) is { } branch
+            ? branch.AsAgency(await agencies.For(division, ct))
+            : null;
+
+    // The record of this clue's own visit; one that was not visited for itself takes what its thread has.
+    private async Task<Inspection?> Record(Clue clue, CancellationToken ct) =>
+        await db
+            .Inspections.AsNoTracking()
+            .Where(i => i.State == InspectionState.Sealed && (clue.TaskId != null ? i.TaskId == clue.TaskId : i.ThreadId == clue.ThreadId))
+            .OrderByDescending(i => i.SealedAt)
+            .FirstOrDefaultAsync(ct);
+
+    /// <summary>The party as it was last entered, and where that was.</summary>
+    public async Task<(Party Party, string From)> Entered(Clue clue, Inspection? record, SiteOrder? order, CancellationToken ct)
+    {
+        var enterprise = clue.EnterpriseId is { } id ? await sources.Enterprise(id, ct) : null;
+        var party = Party(clue, record, enterprise);
+        List<string> origins = enterprise is null ? [] : ["污染源档案"];
+        if (record is not null && (enterprise is null || record.Content.PartyForm is not null))
+            origins.Add($"现场检查笔录（{record.Number}）");
+        Take(NotedParty.Of(record?.Content));
+        if (order is not null && Take(await NotedParty.Of(db, order, ct)))
+            origins.Add($"责令改正决定书（{order.Number}）");
+        // A sighting can be corrected, so it holds unless the clue or a later visit names somebody else.
+        var seen = await db.Set<Sighting>().AsNoTracking().FirstOrDefaultAsync(each => each.ClueId == clue.Id, ct);
+        if (seen is not null && (record?.NotebookId == seen.NotebookId || party.Name == seen.PartyName || party.LegalRepresentative == seen.PartyName))
+            if (Take(NotedParty.Of(seen)) && record is null)
+                origins.Add("现场发现");
+        return (party, string.Join('、', origins));
+
+        bool Take(NotedParty? noted)
+        {
+            party = noted?.Over(party, enterprise?.CreditCode is not null && party.Kind == PartyKind.Organisation) ?? party;
+            return noted is not null;
+        }
+    }
+
+    private async Task<SiteOrder?> Order(Inspection? record, CancellationToken ct) =>
+        record?.NotebookId is { } visit
+            ? await db.Set<SiteOrder>()
+                .AsNoTracking()
+                .Where(each => each.NotebookId == visit && each.State != SiteOrderState.Revoked)
+                .OrderByDescending(each => each.MadeAt)
+                .FirstOrDefaultAsync(ct)
+            : null;
+
+    // It says what is on file. Whether the four conditions are met, the officer ticks.
+    private static string Reason(Clue clue, Inspection? record, SiteOrder? order) =>
+        record is null
+            ? $"根据线索（{clue.Number}），当事人涉嫌违法，建议立案调查。"
+            : $"根据{PaperWords.Of(BeijingTime.DayOf(record.StartedAt))}的《现场检查（勘察）笔录》（{record.Number}）"
+                + $"{(record.Content.Interviews.Count > 0 ? "和《调查询问笔录》" : "")}，当事人涉嫌违法{(order is null ? "" : $"，已责令改正（{order.Number}）")}，建议立案调查。";
+
+    // In a record 检查时 is clear. Any other paper has to say when that was, and who inspected.
+    private static string Dated(Inspection record)
+    {
+        var seen = FoundFacts.Of(record.Content.Violation, record.Checklist);
+        return FoundFacts.WithoutLead(seen) is var found && found == seen
+            ? seen
+            : $"{PaperWords.Of(BeijingTime.DayOf(record.StartedAt))}，我局执法人员{string.Join('、', record.Crew.Select(each => each.Name))}现场检查时发现，{found}";
+    }
+
+    [GeneratedRegex(@"[0-9一二两三四五六七八九十半几去今](?:个多?)?(?:年|月|周|星期|天)")]
+    private static partial Regex Period { get; }
+
+    private static Party Party(Clue clue, Inspection? record, SourceEnterprise? enterprise) =>
+        enterprise is not null ? Parties.Party.Of(enterprise).Completed(record?.Content.LegalRepresentative, record?.Content.PartyAddress)
+        : record is not null
+            ? new(
+                record.Content.CreditCode.Length > 0 ? PartyKind.Organisation : PartyKind.Person,
+                record.Content.PartyName,
+                record.Content.CreditCode.Length > 0 ? record.Content.CreditCode : null,
+                record.Content.LegalRepresentative,
+                record.Content.PartyAddress,
+                record.Content.SiteContactPhone
+            )
+        : new(PartyKind.Person, clue.Target, null, null, clue.Place, null);
+
+    // A verdict speaks of values; the act that is punished is the discharge.
+    private static string Discharge(Clue clue) =>
+        clue is { VerdictIds.Count: > 0, OutletName: { } outlet, Element: "water" or "air" }
+            ? $"通过{(outlet.Split(' ', 2) is [var code, var name] ? $"{name}（{code}）" : outlet)}排放{(clue.Element == "water" ? "废水" : "废气")}，"
+            : "";
+
+    // The sentence of the verdict and what the officers saw: both as they stand. A complaint's words only suggest causes: nobody has established them.
+    private static string Facts(List<Clue> clues, Inspection? record, bool dated)
+    {
+        var seen = FoundFacts.Of(record?.Content.Violation ?? "", record?.Checklist);
+        // Officers who found what a clue says leave its words standing in the record.
+        var unsaid = clues
+            .Select(clue => FoundFacts.Of(clue.Content, record?.Checklist))
+            .Distinct()
+            .Where(said => !seen.Contains(said, StringComparison.Ordinal));
+        return unsaid
+            .Append(dated && record is not null ? Dated(record) : seen)
+            .Aggregate((before, next) => next.Length == 0 ? before : $"{before.TrimEnd('。')}。{next}");
+    }
+
+    private IReadOnlyList<string> Suggested(Clue clue, Inspection? record, string facts, DateOnly actDay)
+    {
+        // What the facts leave no doubt of, what the numbers and the checklist say, and then whatever else the facts point to.
+        var hits = book.Causes(actDay).Search(facts, clue.Element, actDay);
+        var codes = hits.Where(hit => hit.Sure).Select(hit => hit.Row.Code).Append(Exceeded(clue)).OfType<string>().ToList();
+        if (record?.Checklist is { } list)
+            codes.AddRange(list.Findings(record.Content.Answers).SelectMany(each => each.Question.ViolationCodes));
+        codes.AddRange(hits.Take(MaxSuggested).Select(hit => hit.Row.Code));
+        return [.. codes.Distinct().Where(code => law.Cause(code, actDay) is not null)];
+    }
+
+    private static string? Exceeded(Clue clue) =>
+        clue.FactorCode is null || clue.FactLimit is null ? null
+        : clue.Element == "water" ? "V003"
+        : "V004";
+}

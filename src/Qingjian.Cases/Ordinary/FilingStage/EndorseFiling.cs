@@ -1,0 +1,37 @@
+using Qingjian.Cases.Ordinary.ResponsiblePersons;
+
+namespace Qingjian.Cases.Ordinary.FilingStage;
+
+/// <summary>签署机构意见: the head of the unit says what he thinks of a proposed filing, and it goes on to the agency head.</summary>
+internal sealed class EndorseFiling(CaseServices services) : CaseAction<EndorseFiling.Request>(services)
+{
+    internal sealed record Request(
+        [FormField("机构意见", MaxLength = 500)] string Opinion,
+        long Version,
+        [FormField("对责任人员的立案一并签署", Optional = true)] bool Linked = false
+    ) : IRequest;
+
+    /// <summary>Whether the proposal lies before him. One that was stored before the step, or before his post was filled, does too.</summary>
+    public static bool Open(Case caseFile) =>
+        caseFile.Filing.Unit?.Standing is null or UnitStanding.Asked or UnitStanding.NoPost || UnitOpinion.IsOwedAfterFiling(caseFile);
+
+    public static readonly Rule<CaseWork> Awaited = new("unit-opinion", "立案在等待机构意见", "", it => Open(it.Case) ? null
+        : it.Case.Filing.Unit!.Lacking() ? "本案已经退回承办人，请等他重新提请。"
+        : "本案已有机构意见。") { Hides = true };
+
+    protected override Rule<CaseWork>[] Rules => [Awaited];
+
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
+    {
+        var given = new UnitOpinion(UnitStanding.Given)
+        {
+            Text = request.Opinion.Trim(),
+            ById = work.Caller.PersonId,
+            ByName = work.Caller.Name,
+            At = work.Now,
+        };
+        work.Case.Filing = work.Case.Filing with { Unit = given };
+        work.AddHistory(work.Case.State == CaseState.Filing ? "签署机构意见" : "补签机构意见", request.Opinion);
+        return request.Linked ? await WithLinked.Each<EndorseFiling, Request>(work, Open, other => new(request.Opinion, other.Version)) : null;
+    }
+}

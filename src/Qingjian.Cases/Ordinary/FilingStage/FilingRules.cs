@@ -1,0 +1,106 @@
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.Officers;
+using Qingjian.Matters.Inquiry.Tasks;
+
+namespace Qingjian.Cases.Ordinary.FilingStage;
+
+/// <summary>The rules of a filing, and of every violation that is written down in a case.</summary>
+internal static class FilingRules
+{
+    public static readonly Rule<FilingConditions> Conditions = new(
+        "filing-conditions",
+        "有初步证据，依法应当或者可以处罚，属于本机关管辖，未超过追责期限",
+        "生态环境行政处罚办法第十九条",
+        it => Missing(it) is { Length: > 0 } missing ? $"立案须同时具备四项条件，尚缺：{missing}。不具备的应当不予立案。" : null
+    )
+    {
+        Field = "conditions",
+    };
+
+    public static readonly Rule<(DateOnly From, DateOnly To, DateOnly Today)> ActDays = new(
+        "act-days",
+        "违法行为的终止日不早于起始日，也不晚于今天",
+        "",
+        it => it.To < it.From || it.To > it.Today,
+        "违法行为的起止日期不正确：终止日不能早于起始日，也不能晚于今天。"
+    )
+    {
+        Field = "actTo",
+    };
+
+    public static readonly Rule<(CaseLaw Law, Violation One)> InTime = new("limitation", "违法行为在追责期限内被发现", "行政处罚法第三十六条", it =>
+        it.Law.Lapsed(it.One)
+    );
+
+    /// <summary>The case is null for one that is not stored yet.</summary>
+    public static readonly Rule<(MattersDb Db, string ThreadId, Violation One, string? CaseId, CancellationToken Stop)> FinedOnce = new(
+        "act-twice",
+        "同一违法行为没有在其他案件中处理",
+        "行政处罚法第二十九条",
+        it => OneFine.Twice(it.Db, it.ThreadId, it.One, it.CaseId, it.Stop)
+    );
+
+    private static string Missing(FilingConditions given)
+    {
+        (bool Met, string Words)[] all =
+        [
+            (given.PrimaFacie, "有涉嫌违法行为的初步证据"),
+            (given.Punishable, "依法应当或者可以给予行政处罚"),
+            (given.OwnJurisdiction, "属于本机关管辖"),
+            (given.WithinLimitation, "未超过追责期限"),
+        ];
+        return string.Join('；', all.Where(each => !each.Met).Select(each => each.Words));
+    }
+}
+
+/// <summary>The officers who are to take up a case, or to punish on the spot.</summary>
+/// <param name="Ids">As they were named; one may be empty or stand twice.</param>
+internal sealed record NamedOfficers(
+    MattersDb Db,
+    IOfficers Register,
+    IReadOnlyList<string?> Ids,
+    string Division,
+    string? EnterpriseId,
+    CancellationToken Stop
+)
+{
+    public static readonly Rule<NamedOfficers>[] Rules =
+    [
+        new(
+            "two-officers",
+            "有两名不同的执法人员",
+            "行政处罚法第四十二条",
+            it => it.Ids.Any(string.IsNullOrEmpty) || it.Ids.Distinct().Count() < 2,
+            "执法人员不得少于两人，请选择另一名具有执法资格的人员。"
+        )
+        {
+            Field = "secondOfficerId",
+        },
+        new("certificate", "两人都在岗，执法证件当日有效", "行政处罚法第四十二条", async it =>
+            (await it.Look()).Select(each => each.Fault()).FirstOrDefault(why => why is not null)
+        ),
+        new("withdrawal", "两人都没有申报对当事人回避", "行政处罚法第四十三条", async it =>
+            await it.Db.Recused(it.EnterpriseId, it.Stop) is var recused
+            && (await it.Found()).Find(each => recused.ContainsKey(each.PersonId)) is { } interested
+                ? $"{interested.Name}已申报对当事人回避，不能承办本案。请另选承办人。"
+                : null
+        )
+        {
+            Field = "secondOfficerId",
+        },
+    ];
+
+    /// <summary>Their roles in the case, once the rules hold.</summary>
+    public async Task<List<CaseRole>> Roles() =>
+        (await Found()).ConvertAll(each => new CaseRole(each.PersonId, each.Name, CaseRoleKind.Investigator, each.CertificateNumber, each.JobTitle, Db.Today));
+
+    private async Task<List<Officer>> Found() => (await Look()).ConvertAll(each => each.Result());
+
+    private async Task<List<Outcome<Officer>>> Look()
+    {
+        var found = new List<Outcome<Officer>>();
+        foreach (var id in Ids)
+            found.Add(await Register.MayEnforceAt(id!, Db.Now, Division, Stop));
+        return found;
+    }
+}

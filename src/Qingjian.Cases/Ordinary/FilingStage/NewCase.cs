@@ -1,0 +1,79 @@
+using Qingjian.Cases.Ordinary.CauseSelection;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.Officers;
+using Qingjian.Cases.Ordinary.Parties;
+using Qingjian.Matters.Inquiry.Clues;
+
+namespace Qingjian.Cases.Ordinary.FilingStage;
+
+/// <summary>Makes a case of a clue and of what the officer entered, for the proposal and for its preview alike. It stores nothing.</summary>
+internal sealed class NewCase(MattersDb db, CausePicks picks, CaseLaw law)
+{
+    /// <summary>The case without its cause, which <see cref="Rest"/> gives it.</summary>
+    public Case Of(Clue clue, CaseDraft draft, ProposeFiling.Request request, Party party, Agency agency, IEnumerable<CaseRole> officers) =>
+        new()
+        {
+            Id = NewId.Make(),
+            Number = "",
+            Title = "",
+            Division = clue.Division,
+            EnterpriseId = party.Is(draft.Party) ? clue.EnterpriseId : null,
+            Agency = agency,
+            Party = party,
+            ClueId = clue.Id,
+            ClueNumber = clue.Number,
+            ThreadId = clue.ThreadId,
+            SourceCode = clue.SourceCode,
+            InspectionId = draft.InspectionId,
+            OrderId = clue.OrderId,
+            FoundOn = draft.FoundOn,
+            Place = draft.Place,
+            Facts =
+                !string.IsNullOrWhiteSpace(request.Facts) ? request.Facts.Trim()
+                : draft.Facts.Length > 0 ? draft.Facts
+                : $"线索（{clue.Number}）反映的事项，具体事实有待调查",
+            ActFrom = request.ActFrom ?? draft.ActFrom,
+            ActTo = request.ActTo ?? draft.ActTo,
+            CauseCode = request.CauseCode,
+            CauseName = "",
+            Roles = [.. officers],
+            Filing = new Filing(request.Reason.Trim(), request.Conditions, db.Caller.PersonId, db.Caller.Name, db.Now),
+            CreatedAt = db.Now,
+        };
+
+    /// <summary>Gives it cause and title, and the tier that was asked for as its basis where that takes nothing further.</summary>
+    /// <returns>Why the basis is left to the investigation, as a sentence; empty where it is not, or none was asked for.</returns>
+    public Outcome<string> Rest(Case caseFile, ProposeFiling.Request request)
+    {
+        if (!picks.Settle(caseFile.Violations()[0], request, caseFile.Division).Try(out var one, out var why))
+            return why;
+        var left = "";
+        if (request.BasisKey is not null && !one.IsTyped())
+        {
+            var candidates = law.Candidates(one.CauseCode, one.ActTo, db.Today);
+            if (candidates.FirstOrDefault(each => each.Key == request.BasisKey) is not { } chosen)
+                return Refusal.OfField("no-candidate", "basisKey", "所选档次不属于这个案由，或者在行为终了日不适用，请重新选择。");
+            var basis = new LawChoice(chosen, candidates, "立案时对照条文选定，适用行为发生时的法律。", db.Caller.Name, db.Now);
+            var applied = law.Applied(caseFile, one with { Law = basis }, db.Today, Imposed.Unknown);
+            if (BasisRules.FitsParty.WhyNow(applied) is { } unfitting)
+                return Refusal.OfField(unfitting.Code, "basisKey", "所选档次不适用于这一类当事人，请改选档次，或者核对当事人类别。");
+            left = applied.Foreign ?? applied.Unassigned?.Message ?? Left(applied);
+            one = one with { CauseKey = chosen.Row(), Title = law.OtherTitle(one) ?? chosen.Title ?? one.Title, Law = left.Length == 0 ? basis : null };
+        }
+        caseFile.Put(one);
+        caseFile.Retitle();
+        return left;
+    }
+
+    private string Left(AppliedBasis applied)
+    {
+        var (basis, chosen) = (applied.Choice, applied.Chosen);
+        var why =
+            chosen.ValidTo < db.Today || basis.Candidates.Any(each => !each.InForceOnActDay) ? "行为终了后法律有修改，须比较新旧法（从旧兼从轻）"
+            : chosen.Counts() is { } counted ? $"罚款按{counted}计算，须先查明"
+            : chosen.ViolatedLaw.Length == 0 ? "目录没有写明违反的条款，须查对原文"
+            : BasisRules.Reasons.WhyNow(applied with { Compared = null }) is not null ? $"“{basis.Conditions()}”须先查明"
+            : BasisRules.Choice.WhyNow(applied)?.Message.TrimEnd('。');
+        return why is null ? "" : $"{why}，法律依据留待调查中选定。";
+    }
+}

@@ -1,0 +1,168 @@
+using Qingjian.Cases.Ordinary.CauseSelection;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.Parties;
+using Qingjian.Cases.Ordinary.ResponsiblePersons;
+using Qingjian.Matters.Deadlines;
+using Qingjian.Matters.Inquiry.Clues;
+
+namespace Qingjian.Cases.Ordinary.FilingStage;
+
+/// <summary>提请立案 (办法30 arts 18, 19): a case is made of a clue and its inspection; party, facts, officers and evidence are taken over, not typed
+/// again.</summary>
+internal sealed class ProposeFiling(
+    MattersDb db,
+    CaseOrigin origin,
+    CaseLaw law,
+    IOfficers officers,
+    Clocks clocks,
+    NewCase making,
+    LinkedCases linked,
+    UnitHeads heads,
+    OneFine once
+) : ICaseStep
+{
+    public static readonly Refusal NoAgency = Refusal.Of("no-agency", "没有找到本区域的执法机关，请先在“机构”中登记生态环境局。");
+
+    /// <param name="CauseCode">V-code of the catalogue, or <c>typed</c> with a typed basis.</param>
+    /// <param name="Conditions">The four conditions of art 19.</param>
+    /// <param name="SecondOfficerId">Second officer, where the inspection does not name one.</param>
+    /// <param name="Facts">Facts as worded for the case; null takes the record's.</param>
+    /// <param name="ActFrom">First day of the act; null takes the clue's.</param>
+    /// <param name="ActTo">Last day of the act; null takes the clue's.</param>
+    internal sealed record Request(
+        string CauseCode,
+        [FormField("立案理由", MaxLength = FormFieldAttribute.Paragraphs)] string Reason,
+        FilingConditions Conditions,
+        string? SecondOfficerId,
+        string? Facts,
+        DateOnly? ActFrom,
+        DateOnly? ActTo
+    ) : IPicksCause
+    {
+        /// <summary>The branch of the place takes it in its own name, not in that of its bureau.</summary>
+        public bool OwnName { get; init; }
+
+        /// <summary>Null takes the party of the register or the record, and leaves its kind unsaid.</summary>
+        public PartyInput? Party { get; init; }
+
+        /// <inheritdoc/>
+        public string? CauseKey { get; init; }
+
+        /// <summary>A tier of the cause. It becomes the basis of the case, unless the laws must be compared or something found out first.</summary>
+        public string? BasisKey { get; init; }
+
+        /// <inheritdoc/>
+        public TypedBasis? TypedBasis { get; init; }
+
+        /// <summary>Those who get a case of their own with it (双罚).</summary>
+        public ResponsibleChoice? Responsible { get; init; }
+
+        /// <summary>Why it is not the act of the cases that the preview names as likely doubles.</summary>
+        [FormField(OneFine.Label, MaxLength = 500, Optional = true)]
+        public string? AnotherAct { get; init; }
+    }
+
+    private sealed record Proposed(Request Ask, CaseDraft Draft, DateOnly Today);
+
+    private static readonly Rule<Proposed>[] Rules =
+    [
+        FilingRules.Conditions.For<Proposed>(it => it.Ask.Conditions),
+        FilingRules.ActDays.For<Proposed>(it => (it.Ask.ActFrom ?? it.Draft.ActFrom, it.Ask.ActTo ?? it.Draft.ActTo, it.Today)),
+        new("facts-missing", "写明案情", "", it => it.Draft.Facts.Length == 0 && string.IsNullOrWhiteSpace(it.Ask.Facts), "请填写案情。") { Field = "facts" },
+        new(
+            "no-own-name",
+            "以派出机构自己的名义立案的，它依法具有处罚权",
+            "生态环境法典第五十三条",
+            it => it.Ask.OwnName && it.Draft.Branch is null,
+            "只有登记在册的派出机构，才能依照生态环境法典第五十三条自该法施行之日起以自己的名义处罚。请以市局的名义立案。"
+        )
+        {
+            Field = "ownName",
+        },
+    ];
+
+    public IEnumerable<RuleHeading> Conditions =>
+        [.. Rules, BasisRules.FitsParty, FilingRules.InTime, FilingRules.FinedOnce, .. OneFine.Rules, .. NamedOfficers.Rules];
+
+    public static void Map(RouteGroupBuilder clues)
+    {
+        clues.MapGet("/{clue}/case-draft", Draft).Requires(Permission.InvestigateCases).WithSummary("由线索预填的立案内容");
+        clues.MapPost("/{clue}/case", Handle).Requires(Permission.InvestigateCases).WithSummary("由线索提请立案");
+    }
+
+    private static async Task<Results<Ok<CaseDraft>, ProblemHttpResult>> Draft(string clue, MattersDb db, CaseOrigin origin, CancellationToken ct) =>
+        await db.Clues.AsNoTracking().SingleOrDefaultAsync(c => c.Id == clue, ct) is { } found
+            ? TypedResults.Ok(await origin.Draft(found, await db.ConfirmedWith(found, ct), ct))
+            : Problems.NotFound();
+
+    private static async Task<Results<Created<CaseDone>, ProblemHttpResult>> Handle(
+        string clue,
+        Request request,
+        ProposeFiling filing,
+        Workflow<Clue> workflow,
+        CancellationToken ct
+    )
+    {
+        var into = new OpenCase.Into((from, work) => filing.Begin(from, request, work));
+        if (!(await workflow.RunForUser<OpenCase, OpenCase.Into>(clue, into, ct)).Try(out var done, out var problem))
+            return problem;
+        var caseFile = done.Work.Created.OfType<Case>().Single(each => each.ClueId == clue);
+        return TypedResults.Created($"/api/cases/{caseFile.Id}", CaseDone.Of(caseFile, done.Work));
+    }
+
+    // The case of a clue, which begins with the clue's own act.
+    private async Task<Outcome<string>> Begin(Clue entity, Request request, UnitOfWork work)
+    {
+        var along = await origin.Along(entity, request.ActFrom, request.ActTo, work.Cancellation);
+        var draft = await origin.Draft(entity, along, work.Cancellation);
+        if ((FormFields.Validate(request) ?? await work.Check(Rules, new(request, draft, work.Today))) is { } why)
+            return why;
+        var party = draft.Party;
+        if (request.Party is { } entered && !entered.Read(draft.Party).Try(out party, out why))
+            return why;
+        if ((request.OwnName ? draft.Branch : draft.Agency) is not { } agency)
+            return NoAgency;
+        var caseFile = making.Of(entity, draft, request, party, agency, []);
+        if (!making.Rest(caseFile, request).Try(out var left, out why))
+            return why;
+        var one = caseFile.Violations()[0];
+        IReadOnlyList<string?> ids =
+            draft.Officers.Count >= 2 && request.SecondOfficerId is null
+                ? [.. draft.Officers.Take(2).Select(o => o.PersonId)]
+                : [work.Caller.PersonId, request.SecondOfficerId];
+        var pair = new NamedOfficers(db, officers, ids, entity.Division, entity.EnterpriseId, work.Cancellation);
+        if (
+            (
+                await work.Check([FilingRules.InTime], (law, one))
+                ?? await work.Check([FilingRules.FinedOnce], (db, entity.ThreadId, one, null, work.Cancellation))
+                ?? await work.Check(NamedOfficers.Rules, pair)
+                ?? await work.Check(OneFine.Rules, await once.Explain(caseFile, request.AnotherAct, work.Cancellation))
+            ) is
+            { } barred
+        )
+            return barred;
+        var id = caseFile.Id;
+        caseFile.Roles = await pair.Roles();
+        db.Add(caseFile);
+        foreach (var other in along)
+            if (await work.RunAction<Clue, OpenCase, OpenCase.Into>(other, new((_, _) => Task.FromResult<Outcome<string>>(id))) is { } apart)
+                return apart;
+        foreach (var evidence in await origin.Evidence(entity, along, caseFile, work.Cancellation))
+            db.Add(evidence);
+        if (await CaseProblems.Take(db, caseFile, [.. along.Prepend(entity).Select(each => each.TaskId)], work) is { } untaken)
+            return untaken;
+        await clocks.Start(new("case", id, caseFile.Division), "case_filing", entity.FilingFrom, null, null, work.Cancellation);
+        if (entity.FilingExtendedOn is { } extended)
+            await clocks.Extend(id, "case_filing", "机关负责人", entity.FilingExtensionReason ?? "", extended, work.Cancellation);
+        caseFile.Acted(work.Now, await clocks.Running(id, work.Cancellation));
+        if (await linked.AtFiling(caseFile, request.Responsible, work.WithReason(request.Reason)) is { } unlinked)
+            return unlinked;
+        var line =
+            caseFile.HasTypedBasis() ? $"提请立案{TypedBasis.Mark}"
+            : left.Length > 0 ? $"提请立案（{left.TrimEnd('。')}）"
+            : "提请立案";
+        work.Create(caseFile, "propose-filing", line, new { clue = entity.Id, caseFile.CauseCode });
+        await heads.AskForNew(work);
+        return id;
+    }
+}

@@ -1,0 +1,19 @@
+using Qingjian.Matters.Inquiry.Clues;
+
+namespace Qingjian.Cases.Ordinary.FilingStage;
+
+/// <summary>The clues end where their case begins or is refused; the clock stops with them.</summary>
+internal static class SettleClue
+{
+    /// <typeparam name="TAction">What becomes of the clue.</typeparam>
+    /// <returns>Why the clue may not go that way; null when it did.</returns>
+    public static async Task<Refusal?> Settle<TAction>(this CaseWork work, string opinion, string result)
+        where TAction : EntityAction<Clue, FilingDecision>
+    {
+        foreach (var clue in await work.Db.Clues.Where(c => c.Id == work.Case.ClueId || c.CaseId == work.Case.Id).ToListAsync(work.Cancellation))
+            if (await work.RunAction<Clue, TAction, FilingDecision>(clue, new(opinion)) is { } why)
+                return why;
+        await work.Clocks.End(work.Case.Id, "case_filing", work.Today, result, work.Cancellation);
+        return null;
+    }
+}

@@ -1,0 +1,32 @@
+using Qingjian.Cases.Ordinary.CauseSelection;
+using Qingjian.Cases.Ordinary.FilingStage;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>What holds whenever the facts of a violation are written down.</summary>
+internal static class Finding
+{
+    public static readonly RuleHeading[] Rules = [FilingRules.ActDays, FilingRules.FinedOnce];
+
+    /// <summary>Keeps a violation as it was typed, under the cause that was picked for it, or says why not. Every review begins anew.</summary>
+    public static async Task<Refusal?> Find(this CaseWork work, CausePicks picks, Violation typed, IPicksCause pick)
+    {
+        var caseFile = work.Case;
+        if (await work.Check([FilingRules.ActDays], (typed.ActFrom, typed.ActTo, work.Today)) is { } days)
+            return days;
+        if (!picks.Settle(typed, pick, caseFile.Division).Try(out var one, out var why))
+            return why;
+        var was = caseFile.Violations().ElementAtOrDefault(one.Number - 1);
+        var moved = was is null || (was.CauseCode, was.ActFrom, was.ActTo) != (one.CauseCode, one.ActFrom, one.ActTo);
+        if (
+            (one.Number > 1 || caseFile.Further.Count > 0 || (moved && caseFile.State == CaseState.Filing))
+            && await work.Check([FilingRules.FinedOnce], (work.Db, caseFile.ThreadId, one, caseFile.Id, work.Cancellation)) is { } twice
+        )
+            return twice;
+        caseFile.Put(one with { Facts = one.Facts.Trim(), Place = one.Place.Trim() });
+        if (was?.Title != one.Title)
+            caseFile.Retitle();
+        caseFile.EvidenceVersion++;
+        return null;
+    }
+}

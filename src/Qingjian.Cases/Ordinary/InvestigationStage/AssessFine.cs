@@ -1,0 +1,248 @@
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Judgement.Causes;
+using Qingjian.Judgement.Discretion;
+
+namespace Qingjian.Cases.Ordinary.InvestigationStage;
+
+/// <summary>裁量 (办法30 art 41): the table suggests, a person confirms an amount and says why. Each calculation is frozen with its inputs.</summary>
+internal sealed class AssessFine(CaseServices services, IWeighing weighing) : CaseAction<AssessFine.Request>(services)
+{
+    /// <param name="TableId">Discretion table; null when none is loaded for the violation.</param>
+    /// <param name="Choices">Factor id to option and the evidence that proves it.</param>
+    /// <param name="Adjustment">none, heavier, lighter or mitigated.</param>
+    /// <param name="AdjustmentPercent">Percent of the adjustment.</param>
+    /// <param name="Confirmed">Amount in yuan that the person confirms.</param>
+    /// <param name="Reason">裁量理由.</param>
+    /// <param name="Version">Version of the case shown.</param>
+    internal sealed record Request(
+        string? TableId,
+        IReadOnlyList<Choice> Choices,
+        AdjustmentKind Adjustment,
+        decimal AdjustmentPercent,
+        Money Confirmed,
+        string Reason,
+        long Version
+    ) : IRequest, IHasReason
+    {
+        /// <summary>Why the amount is not the table's; null takes <see cref="Reason"/> for it.</summary>
+        public string? Deviation { get; init; }
+
+        /// <summary>Why the amount stands out from like cases, where it does.</summary>
+        public string? OutlierReason { get; init; }
+
+        /// <summary>Number of the violation; null is the first.</summary>
+        public int? Violation { get; init; }
+    }
+
+    internal sealed record Choice(string FactorId, string OptionId, IReadOnlyList<string> EvidenceIds);
+
+    private sealed record Weighed(CaseWork Work, Violation One, Request Ask, List<CaseGround> Grounds)
+    {
+        // 处罚法 art 32 orders it whether or not anybody has made a table (art 34).
+        public bool MitigatedByHand => Ask is { Adjustment: AdjustmentKind.Mitigated, TableId: null };
+    }
+
+    // What the law itself demands, whatever a table says.
+    private static readonly Rule<Weighed>[] WeighingRules =
+    [
+        new("no-basis", "这一项违法行为已经选定法律依据", "", it => it.One.Law is null, "请先选定法律依据，再作裁量。"),
+        new("no-fine", "所选档次规定了罚款", "", it =>
+            it.One.Unfined() ? $"{it.One.Law!.Chosen.PenaltyLaw}的这一档没有规定罚款，无须裁量；符合另一档的条件的，请重新选定法律依据。" : null
+        ),
+        new("fine-amount", "罚款数额大于零", "", it => it.Ask.Confirmed <= Money.Zero, "罚款数额须大于零；不予罚款的请在调查报告中建议。")
+        {
+            Field = "confirmed",
+        },
+        new(
+            "mitigated-without-table",
+            "不按裁量表而减轻处罚的，已经认定减轻的情形",
+            "行政处罚法第32条，评查细则第12项",
+            it => it.MitigatedByHand && !it.Grounds.Exists(each => each.Kind == LeniencyKind.Mitigated),
+            "减轻处罚须有法定理由。不按裁量表计算的，请先在“适用清单事项”中认定减轻的情形和证据。"
+        )
+        {
+            Field = "adjustment",
+        },
+        new("base-missing", "罚款基数已经查明", "", it =>
+            it.One.Law is { } basis && basis.Range() is null
+                ? $"{basis.Chosen.PenaltyLaw}的罚款按{basis.Chosen.Counts()}计算，请重新选定法律依据并填写该金额。"
+                : null
+        ),
+        .. BasisRules.Range.Select(OfBasis),
+        new("not-mitigated", "减轻处罚的，罚款低于法定最低额", "", it =>
+            it.MitigatedByHand && it.One.Law!.Range() is { Min: > 0 } range && it.Ask.Confirmed.Yuan >= range.Min
+                ? $"减轻处罚应当低于法定最低额 {range.Min:#,0.##} 元；在法定幅度以内的是从轻。"
+                : null
+        )
+        {
+            Field = "confirmed",
+        },
+        new("ground-pardons", "没有认定应当不予处罚的情形", "行政处罚法第三十三条", it => Pardoned(it.Grounds)),
+        new("ground-ignored", "认定了从轻、减轻情形的，作相应调整", "行政处罚法第三十二条", it =>
+            it.Grounds.Find(each =>
+                each.Lowers()
+                && it.Ask.Adjustment != AdjustmentKind.Mitigated
+                && (each.Kind == LeniencyKind.Mitigated || it.Ask.Adjustment != AdjustmentKind.Lighter)
+            )
+                is { } ground
+                ? $"本案已认定“{ground.Name}”，依照{ground.Article}应当{ground.Kind.InChinese()}，请作相应调整。"
+                : null
+        )
+        {
+            Field = "adjustment",
+        },
+        OfBasis(BasisRules.NotOverLighter),
+        // Which law is lighter is shown once the fine is weighed, and the report waits for it.
+        OfBasis(BasisRules.NotOlderHeavier.When(it => it.Compared?.Applies == LawApplied.Neither)),
+        HighestFine.Reasoned.For<Weighed>(it => (it.One.Law!, it.Ask.Confirmed, it.Ask.Choices.Count > 0 ? null : it.Ask.Reason)),
+    ];
+
+    private static Rule<Weighed> OfBasis(Rule<AppliedBasis> rule) =>
+        rule.For<Weighed>(it =>
+            it.Work.Law.Applied(it.Work.Case, it.One, it.Work.Today, new(it.Ask.Confirmed, [])) with
+            {
+                Mitigated = it.Ask.Adjustment == AdjustmentKind.Mitigated,
+            }
+        ) with
+        {
+            Field = "confirmed",
+        };
+
+    protected override async Task<bool> IsOffered(CaseWork work) => await work.FineBarred() is null;
+
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            CaseRules.NotDaily,
+            new("no-basis", "已经选定法律依据", "", it => it.Case.Violations().All(one => one.Law is null), "请先选定法律依据，再作裁量。"),
+            CaseRules.Handler,
+        ];
+
+    protected override IEnumerable<RuleHeading> ResultRules => WeighingRules;
+
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
+    {
+        var caseFile = work.Case;
+        if (!caseFile.Violation(request.Violation).Try(out var one, out var why))
+            return why;
+        var grounds = await CaseGround.Of(work, one);
+        if (await work.Check(WeighingRules, new(work, one, request, grounds)) is { } forbidden)
+            return forbidden;
+        var onFile = (await work.Evidence()).Select(each => each.Id).ToHashSet();
+        if (!request.Choices.All(choice => choice.EvidenceIds.All(onFile.Contains)))
+            return Refusal.OfField("factor-evidence", "choices", "所选证据不在本案的证据之中，请刷新后再选。");
+        var weighed = request.TableId is { } id ? await ByTable(work, one, request, id, CaseGround.CutOf(grounds)) : await ByHand(work, one, request);
+        if (!weighed.Try(out var assessment, out why))
+            return why;
+        var outlier = await weighing.Outlier(caseFile, one, request.Confirmed, work.Cancellation);
+        var offered = await weighing.Tables(caseFile, one, work.Cancellation);
+        assessment = assessment with
+        {
+            OfferedTables = [.. offered.Where(each => !each.ExampleOnly).Select(each => each.Rule.Id)],
+            Grounds = [.. grounds.Where(each => each.Lowers()).Select(each => each.Said())],
+            AdjustmentPercent = request.AdjustmentPercent,
+            OtherLaw = await OtherWeighing.Of(work, weighing, one, request, assessment, CaseGround.CutOf(grounds)),
+            Outlier = outlier,
+            OutlierReason = outlier is null ? null : UserInput.Optional(request.OutlierReason),
+        };
+        caseFile.Put(one with { Assessment = assessment });
+        if (assessment.Suggested is not null || caseFile.Further.Count > 0)
+            work.AddHistory(caseFile.About(one.Number, $"裁量：{(assessment.Suggested is { } table ? $"建议 {table} 元，" : "")}确认 {request.Confirmed} 元"));
+        return null;
+    }
+
+    /// <summary>Why no penalty may be proposed, or null.</summary>
+    public static string? Pardoned(IEnumerable<CaseGround> grounds) =>
+        grounds.FirstOrDefault(each => each is { Kind: LeniencyKind.Shall, ItemId: not CaseGround.Unlisted }) is { } ground
+            ? $"本案已认定“{ground.Name}”，依照{ground.Article}不予处罚。条件不成立的，请先撤回该清单事项。"
+            : null;
+
+    private async Task<Outcome<FineAssessment>> ByHand(CaseWork work, Violation one, Request request)
+    {
+        var binding = (await weighing.Tables(work.Case, one, work.Cancellation)).FirstOrDefault(table => !table.ExampleOnly);
+        var line = binding is null ? "没有适用的裁量表，由办案人员依据法定幅度和情节确定。" : $"没有按《{binding.Rule.Title}》计算，须经集体讨论。";
+        var mitigated = request.Adjustment == AdjustmentKind.Mitigated;
+        List<string> working = mitigated && binding is null ? [line, "没有裁量表而减轻处罚，须经集体讨论。"] : [line];
+        var known = await weighing.Known(work.Case, one, false, work.Cancellation);
+        return Assessed(work, request, null, working, null, known) with { BeyondTable = binding is not null || mitigated };
+    }
+
+    private async Task<Outcome<FineAssessment>> ByTable(CaseWork work, Violation one, Request request, string id, FineCut? cut)
+    {
+        if (!(await weighing.Table(work.Case, one, id, work.Cancellation)).Try(out var table, out var why))
+            return why;
+        var known = await weighing.Known(work.Case, one, table.LooksBackFromAct, work.Cancellation);
+        if (table is { Model: "expression", Formula: null })
+            return Assessed(work, request with { Choices = [] }, table, [$"由办案人员按《{table.Rule.Title}》确定。"], null, known);
+        var adjustment = new Adjustment(request.Adjustment, request.AdjustmentPercent, request.Reason) { Cut = cut };
+        if (!Judgement.Discretion.Discretion.Suggest(table, ByFactor(request.Choices), adjustment).Try(out var result, out why))
+            return why;
+        var allowed = result.Allows(request.Confirmed.Yuan, request.Adjustment);
+        // An interval gives no single amount for 从重 and 从轻.
+        var follows = request.Confirmed == result.Final || (table.GivesInterval && allowed);
+        return Assessed(work, request, table, result.Working, result.Final, known) with
+        {
+            BeyondTable = result.NeedsCollectiveDiscussion || !allowed,
+            Paragraph = result.Paragraph,
+            Steps = result.Steps,
+            Unknown = [.. table.Factors.Where(factor => result.Unknown.Contains(factor.Id)).Select(factor => factor.Name)],
+            Deviation = follows ? null : UserInput.Optional(request.Deviation) ?? request.Reason.Trim(),
+        };
+    }
+
+    private static FineAssessment Assessed(
+        CaseWork work,
+        Request request,
+        DiscretionTable? table,
+        IReadOnlyList<string> working,
+        Money? suggested,
+        IReadOnlyList<Known> known
+    ) =>
+        new(
+            table?.Rule.Id ?? "",
+            table?.Rule.Title ?? "",
+            table?.Rule.Digest ?? "",
+            table?.ExampleOnly ?? false,
+            table is null ? [] : Chosen(table, request.Choices, known),
+            working,
+            suggested,
+            Word(request.Adjustment),
+            request.Confirmed,
+            request.Reason.Trim(),
+            work.Caller.Name,
+            work.Now
+        )
+        {
+            Known = known,
+            TableNumber = table is { ExampleOnly: false, Rule.Clause: (['§' or '表', ..] or ['附', '表', ..] or ['序', '号', ..]) and var clause }
+                ? $"{table.Rule.Document}，{clause.Split(' ')[0]}"
+                : table?.Rule.Document,
+        };
+
+    /// <summary>The choices as a table takes them.</summary>
+    public static Dictionary<string, IReadOnlyList<string>> ByFactor(IReadOnlyList<Choice> choices) =>
+        choices.GroupBy(c => c.FactorId).ToDictionary(g => g.Key, g => (IReadOnlyList<string>)[.. g.Select(c => c.OptionId)]);
+
+    private static List<FactorChoice> Chosen(DiscretionTable table, IReadOnlyList<Choice> choices, IReadOnlyList<Known> known) =>
+        [
+            .. from choice in choices
+            let factor = table.Factors.Single(f => f.Id == choice.FactorId)
+            let option = factor.Options.SingleOrDefault(o => o.Id == choice.OptionId) ?? new(DiscretionFactor.NotApplicable, "不涉及", 0)
+            let proposed = Known.Grade(factor, known)
+            let follows = proposed?.Grade.Id == option.Id
+            let evidence = choice.EvidenceIds.Union(follows ? proposed!.Value.By.EvidenceIds : [])
+            select new FactorChoice(factor.Id, factor.Name, option.Id, option.Text, option.Percent, [.. evidence])
+            {
+                Grade = option.Grade,
+                Source = proposed is null ? null : proposed.Value.By.Said + (follows ? "" : $"，据此本应为“{proposed.Value.Grade.Text}”"),
+            },
+        ];
+
+    private static string Word(AdjustmentKind kind) =>
+        kind switch
+        {
+            AdjustmentKind.Heavier => "从重",
+            AdjustmentKind.Lighter => "从轻",
+            AdjustmentKind.Mitigated => "减轻",
+            _ => "",
+        };
+}

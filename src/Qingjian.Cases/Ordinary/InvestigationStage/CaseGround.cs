@@ -1,0 +1,81 @@
+using Qingjian.Cases.Ordinary.Papers;
+using Qingjian.Judgement.Discretion;
+
+namespace Qingjian.Cases.Ordinary.InvestigationStage;
+
+/// <summary>An item of a list of leniency whose conditions the officers have shown in a case, as the list worded it then.</summary>
+internal sealed class CaseGround : IDivisionScoped
+{
+    /// <summary>Stands for the item where a decision without penalty names none.</summary>
+    public const string Unlisted = "unlisted";
+
+    public required string Id { get; init; }
+    public required string CaseId { get; init; }
+
+    /// <summary>Number of the violation that it is shown for.</summary>
+    public int Violation { get; set; } = 1;
+    public required string Division { get; init; }
+    public required string ItemId { get; init; }
+    public required string Name { get; init; }
+    public LeniencyKind Kind { get; init; }
+    public required string Article { get; init; }
+    public IReadOnlyList<ConditionShown> Conditions { get; init; } = [];
+
+    /// <summary>By how much it lowers the computed fine; null where the table's bound holds.</summary>
+    public FineCut? Cut { get; init; }
+    public required string ByName { get; init; }
+    public DateTimeOffset At { get; init; }
+
+    /// <summary>Beijing day of the decision that rests on it; null before, and where the decision went another way.</summary>
+    public DateOnly? DecidedOn { get; set; }
+
+    public bool Pardons() => Kind is LeniencyKind.Shall or LeniencyKind.May;
+
+    public bool Lowers() => Kind is LeniencyKind.Lighter or LeniencyKind.Mitigated;
+
+    /// <summary>As a paper says it.</summary>
+    public string Said() => $"{string.Join('，', Conditions.Select(each => each.Text))}，符合{CaseText.Article(Article)}规定的{Kind.InChinese()}情形";
+
+    /// <summary>Those of the case that is acted on, oldest first; changes to them are kept with the act.</summary>
+    public static Task<List<CaseGround>> Of(CaseWork work) =>
+        work.Db.Set<CaseGround>().Where(each => each.CaseId == work.Case.Id).OrderBy(each => each.At).ToListAsync(work.Cancellation);
+
+    /// <summary>Those of one of its violations.</summary>
+    public static async Task<List<CaseGround>> Of(CaseWork work, Violation one) => (await Of(work)).FindAll(each => each.Violation == one.Number);
+
+    /// <summary>Numbers of the violations of a case that meet an item of pardon.</summary>
+    public static async Task<List<int>> Pardoned(MattersDb db, string caseId, CancellationToken ct) =>
+        [
+            .. (await db.Set<CaseGround>().AsNoTracking().Where(each => each.CaseId == caseId && each.ItemId != Unlisted).ToListAsync(ct))
+                .Where(each => each.Pardons())
+                .Select(each => each.Violation),
+        ];
+
+    /// <summary>The items of pardon among them as sentences of a paper; empty without any.</summary>
+    public static string Pardoning(Case caseFile, IEnumerable<CaseGround> grounds) =>
+        string.Concat(grounds.Where(each => each.Pardons() && each.ItemId != Unlisted).Select(each => $"{caseFile.About(each.Violation, each.Said())}。"));
+
+    /// <summary>Shares do not add up: of several the one holds that goes furthest.</summary>
+    public static FineCut? CutOf(IEnumerable<CaseGround> grounds) => grounds.Select(each => each.Cut).OfType<FineCut>().MaxBy(cut => cut.Most);
+
+    /// <summary>Notes which of them a decision rests on.</summary>
+    public static async Task Decided(CaseWork work, Decision decision)
+    {
+        var (penalty, violations) = (decision.Penalty, work.Case.Violations());
+        foreach (var ground in await Of(work))
+            if (ground.ItemId == Unlisted)
+                work.Db.Remove(ground);
+            else
+                ground.DecidedOn = Counts(ground) ? work.Case.FirstDecision()!.On : null;
+
+        bool Counts(CaseGround ground) =>
+            ground.Pardons()
+                ? decision.NoPenalty || penalty.PardonOf(ground.Violation) is not null
+                : !ground.Lowers() || (penalty.Fine is not null && violations[ground.Violation - 1].Assessment?.Adjustment is "从轻" or "减轻");
+    }
+}
+
+/// <param name="Text">The condition.</param>
+/// <param name="Note">How it is met.</param>
+/// <param name="EvidenceIds">Evidence of the case that proves it.</param>
+internal sealed record ConditionShown(string Text, string Note, IReadOnlyList<string> EvidenceIds);

@@ -1,0 +1,106 @@
+using Qingjian.Cases.Ordinary.CauseSelection;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Judgement.Causes;
+using Qingjian.Matters.Handbook;
+
+namespace Qingjian.Cases.Ordinary.InvestigationStage;
+
+/// <summary>选定法律依据 (处罚法 art 37, 从旧兼从轻): every candidate is shown and kept, a person chooses and says why.</summary>
+internal sealed class ChooseBasis(CaseServices services, CaseLaw law, Statutes statutes) : CaseAction<ChooseBasis.Request>(services)
+{
+    /// <param name="Key">Key of the candidate, e.g. V003/code, or V040/code/plan#defied for a further tier.</param>
+    /// <param name="Reason">选择理由.</param>
+    /// <param name="Version">Version of the case shown.</param>
+    internal sealed record Request(string Key, string Reason, long Version) : IRequest, IHasReason
+    {
+        /// <summary>The base in yuan or the number of units, where the chosen fine or that of the other law counts from one.</summary>
+        public decimal? Counted { get; init; }
+
+        /// <summary>违反的条款, where the catalogue knows none, or with <see cref="DutyReason"/> in place of the catalogue's.</summary>
+        public string? Violated { get; init; }
+
+        /// <inheritdoc cref="LawChoice.DutyReason"/>
+        public string? DutyReason { get; init; }
+
+        /// <inheritdoc cref="LawChoice.Found"/>
+        public IReadOnlyList<Aggravation>? Found { get; init; }
+
+        /// <inheritdoc cref="LawChoice.Condition"/>
+        public string? Condition { get; init; }
+
+        /// <inheritdoc cref="LawChoice.Compared"/>
+        public string? Compared { get; init; }
+
+        /// <inheritdoc cref="LawChoice.OldLawReason"/>
+        public string? OldLawReason { get; init; }
+
+        /// <summary>Number of the violation; null is the first.</summary>
+        public int? Violation { get; init; }
+    }
+
+    protected override Rule<CaseWork>[] Rules => [CaseRules.NotDaily, CaseRules.Handler];
+
+    protected override IEnumerable<RuleHeading> ResultRules => [.. BasisRules.Choice, .. BasisRules.Reasons, BasisRules.DutyOfActDay];
+
+    protected override Task<Refusal?> Execute(CaseWork work, Request request) => Task.FromResult(Choose(work, request));
+
+    private Refusal? Choose(CaseWork work, Request request)
+    {
+        var caseFile = work.Case;
+        if (!caseFile.Violation(request.Violation).Try(out var one, out var why))
+            return why;
+        var candidates = law.Candidates(caseFile, one, work.Today);
+        if (candidates.FirstOrDefault(c => c.Key == request.Key) is not { } chosen)
+            return Refusal.OfField("no-candidate", "key", "所选依据不在候选之内，请刷新后重新选择。");
+        List<Aggravation> found = [.. Enum.GetValues<Aggravation>().Where(each => each != chosen.Terms().If && request.Found?.Contains(each) == true)];
+        var basis = new LawChoice(chosen, candidates, request.Reason.Trim(), work.Caller.Name, work.Now)
+        {
+            Counted = request.Counted,
+            Found = found,
+            Compared = UserInput.Optional(request.Compared),
+            NamesEarlierDuty = !chosen.InForceOnActDay,
+            Power = law.Power(chosen, caseFile.Division, work.Today),
+        };
+        var applied = law.Applied(caseFile, one with { Law = basis }, work.Today, Imposed.Unknown);
+        basis = basis with
+        {
+            Within = applied.Compared?.Only,
+            Condition = found.Count > 0 || chosen.Terms().If is not null || applied.Compared?.Only is not null ? UserInput.Optional(request.Condition) : null,
+            OldLawReason = applied.Compared is null ? null : UserInput.Optional(request.OldLawReason),
+        };
+        var typed = chosen.ViolatedLaw.Length == 0 || UserInput.Optional(request.DutyReason) is not null;
+        applied = applied with { Choice = basis, DutyTyped = typed, ConditionWaits = chosen.Terms().Id is null };
+        if (work.UnitOfWork.CheckNow([.. BasisRules.Choice, .. BasisRules.Reasons], applied) is { } barred)
+            return barred;
+        // A case that ends without a penalty need not lie within the old law, so the report asks for the facts.
+        if (basis.Condition is null)
+            basis = basis with { Within = null };
+        if (chosen.ViolatedLaw.Length == 0)
+        {
+            if (string.IsNullOrWhiteSpace(request.Violated))
+                return Refusal.OfField("required", "violated", "请填写违反的条款（目录中没有，请查对法律原文）。");
+            basis = basis with { Chosen = chosen with { ViolatedLaw = request.Violated!.Trim() } };
+        }
+        else if (UserInput.Optional(request.DutyReason) is { } dutyReason)
+        {
+            List<Refusal> faults = [];
+            var duty = TypedBasis.Written(TypedBasis.Cited(faults, "violated", "违反的条款", request.Violated ?? "", one.ActTo, statutes));
+            if (faults.Join() is { } refusal)
+                return refusal with { Code = "duty-unread" };
+            if (duty != chosen.ViolatedLaw)
+                basis = basis with { Chosen = chosen with { ViolatedLaw = duty }, DutyReason = dutyReason };
+        }
+        if (work.UnitOfWork.CheckNow([BasisRules.DutyOfActDay], applied with { Choice = basis }) is { } later)
+            return later;
+        // An amount that was held against another range says nothing in this one.
+        var anew = one.Assessment is not null && (one.Law?.Range() != basis.Range() || one.Assessment.Confirmed.Yuan > basis.Most());
+        caseFile.Put(one with { Law = basis, Assessment = anew ? null : one.Assessment });
+        if (one.Law?.Chosen.Key != chosen.Key && caseFile.Follow(one.Number, law, work.Today) is { } twice)
+            return twice;
+        caseFile.EvidenceVersion++;
+        var tier = chosen.Tier?.When is { } when ? $"（{when}）" : "";
+        var changed = basis.DutyReason is null ? "" : $"；违反的条款改为{basis.Chosen.ViolatedLaw}";
+        work.AddHistory(caseFile.About(one.Number, $"选定法律依据：{chosen.PenaltyLaw}{tier}{changed}{(anew ? "；罚款幅度已变，须重新裁量" : "")}"));
+        return null;
+    }
+}

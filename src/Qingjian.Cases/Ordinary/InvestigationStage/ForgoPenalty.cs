@@ -1,0 +1,29 @@
+using Qingjian.Cases.Ordinary.Law;
+
+namespace Qingjian.Cases.Ordinary.InvestigationStage;
+
+/// <summary>An officer records why a penalty that the article orders is neither imposed nor referred. Before the report he says so in the report.</summary>
+internal sealed class ForgoPenalty(CaseServices services, Mandates mandates) : CaseAction<ForgoPenalty.Request>(services)
+{
+    /// <param name="Step">As the file of the case names it among what is ordered.</param>
+    /// <param name="Reason">Goes into the form of closing.</param>
+    /// <param name="Version">Version of the case shown.</param>
+    internal sealed record Request([FormField("不作的处罚")] string Step, [FormField("理由", MaxLength = 2000)] string Reason, long Version) : IRequest, IHasReason;
+
+    protected override async Task<bool> IsOffered(CaseWork work) => work.Case.State != CaseState.Investigating && (await Open(work)).Count > 0;
+
+    protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
+
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
+    {
+        if ((await Open(work)).FindAll(each => each.Step == request.Step) is not [_, ..] open)
+            return Refusal.OfField("not-ordered", "step", "本案没有这一项应当作出而尚未作出的处罚，请刷新后再选。");
+        foreach (var mandate in open)
+            work.Forgo(mandate.Step, mandate.Article, request.Reason);
+        work.AddHistory($"说明不{request.Step}的理由", request.Reason);
+        return null;
+    }
+
+    private async Task<List<Mandate>> Open(CaseWork work) =>
+        [.. mandates.Ahead(work.Case, await work.SubProcedures(), work.Today).Where(each => each.Kinds.Count > 0)];
+}

@@ -1,0 +1,28 @@
+using Qingjian.Cases.Ordinary.Law;
+
+namespace Qingjian.Cases.Ordinary.InvestigationStage;
+
+/// <summary>案件调查报告 (DOC16).</summary>
+internal sealed record Report(
+    string Course,
+    string Conclusion,
+    Penalty Proposed,
+    bool Complex,
+    bool PublicInterest,
+    string PaperId,
+    string ByName,
+    DateTimeOffset At
+)
+{
+    /// <summary>The conduct has ended and nothing is left to correct, so the decision orders no correction.</summary>
+    public bool Ended { get; init; }
+
+    /// <summary>What legal review has to look at before this penalty is decided, a sentence for each.</summary>
+    public IReadOnlyList<string> Doubts { get; init; } = [];
+}
+
+/// <summary>中止调查 (办法30 art 35).</summary>
+internal sealed record Suspension(DateOnly From, string Reason, string ByName)
+{
+    public DateOnly? Until { get; init; }
+}

@@ -1,0 +1,80 @@
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.Papers;
+
+namespace Qingjian.Cases.Ordinary.InvestigationStage;
+
+/// <summary>责令改正 (DOC15, 办法30 art 9): item, time and consequence. Not a penalty; may go out before the decision.</summary>
+[Issues("DOC15")]
+internal sealed class OrderRectification(CaseServices services, CaseLaw law, Quotation quotation) : CaseAction<OrderRectification.Request>(services)
+{
+    /// <param name="Due">改正期限, a Beijing day.</param>
+    internal sealed record Request([FormField("改正内容", MaxLength = FormFieldAttribute.Paragraphs)] string Content, [FormField("改正期限")] DateOnly Due, long Version) : IRequest
+    {
+        /// <summary>Beijing day on which the monitoring report that shows the discharge came in; the order is due from it (按日办法 art 8).</summary>
+        [FormField("取得监测报告的日期", Optional = true)]
+        public DateOnly? ReportOn { get; init; }
+    }
+
+    // Once the decision is served, only where the breach was found to go on, or the term that the article asks for is still to be set.
+    protected override Task<bool> IsOffered(CaseWork work) =>
+        Task.FromResult(
+            work.Case.State is CaseState.Served or CaseState.InExecution or CaseState.Demanded or CaseState.Court or CaseState.Revoked
+                ? work.Case.Rectification?.Finding is ReinspectionFinding.Continuing or ReinspectionFinding.Refused
+                    || (work.Case is { Rectification: null, State: not CaseState.Revoked } && work.Case.TermUnset())
+                : work.Case.Rectification is not { ReinspectedOn: null }
+        );
+
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            CaseRules.NotDaily,
+            CaseRules.AgainstFirm,
+            .. CaseRules.Officers,
+            new(
+                "order-open",
+                "前一份责令改正已经复查",
+                "",
+                it => it.Case.Rectification is { ReinspectedOn: null },
+                "已有责令改正决定尚未复查，请先复查再作新的决定。"
+            ),
+        ];
+
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
+        [
+            new("due-past", "改正期限不早于今天", "", it => it.Request.Due < it.Today, "改正期限不能早于今天。") { Field = "due" },
+            new(
+                "report-day",
+                "取得监测报告的日期在违法行为发生之后，不晚于今天",
+                "",
+                it => it.Request.ReportOn > it.Today || it.Request.ReportOn < it.Case.Violations().Min(one => one.ActFrom),
+                "取得监测报告的日期应在违法行为发生之后、今天之前。"
+            )
+            {
+                Field = "reportOn",
+            },
+            new(
+                "no-duty",
+                "违反的条款已经确定",
+                "",
+                it => it.Case.Violations().Any(one => law.Violated(one) is null),
+                "违反的条款尚未确定，不能制作责令改正决定书。请先选定法律依据。"
+            ),
+        ];
+
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
+    {
+        var caseFile = work.Case;
+        var basis = CaseText.Article(caseFile.Joined(law.Violated));
+        var bases = caseFile.Violations().Select(quotation.Basis).ToList();
+        var evidence = await work.Evidence();
+        var names = await PaperNames.Of(work);
+        var paper = await work.Issue("DOC15", _ =>
+            RectificationOrder.Blocks(caseFile, names, evidence, request.Content, request.Due, basis, bases, work.Limits, work.Today)
+        );
+        if (request.ReportOn is { } reported)
+            await work.StartClock("daily_order_after_report", reported);
+        caseFile.EarlierOrders = caseFile.Orders();
+        caseFile.Rectification = new Rectification(paper.Id, request.Content.Trim(), request.Due, work.Now);
+        work.AddHistory($"制作责令改正决定书 {paper.Number}，期限至{BeijingTime.InChinese(request.Due)}");
+        return null;
+    }
+}

@@ -1,0 +1,81 @@
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Judgement.Causes;
+using Qingjian.Judgement.Discretion;
+
+namespace Qingjian.Cases.Ordinary.InvestigationStage;
+
+/// <summary>分别裁量、合并处罚: each violation has its own fine within its own range, and the party owes their sum.</summary>
+internal static class ProposedFines
+{
+    /// <summary>What must be weighed before these kinds are proposed.</summary>
+    public static readonly Rule<(Penalty Kinds, bool WithFine, Case Case, IReadOnlyList<CaseGround> Grounds)>[] Rules =
+    [
+        new("no-assessment", "建议罚款的，每项违法行为都已裁量", "生态环境行政处罚办法第四十一条", it =>
+            it.WithFine && it.Case.Violations().FirstOrDefault(one => Unweighed(it.Case, one, it.Grounds)) is { } one
+                ? it.Case.About(one.Number, NoAssessment)
+                : null
+        ),
+        new("ground-pardons", "没有认定应当不予处罚的情形", "行政处罚法第三十三条", it =>
+            (it.WithFine || !it.Kinds.IsNone()) && it.Case.Violations().All(one => Pardons(one, it.Grounds).Any(each => each.Kind == LeniencyKind.Shall))
+                ? AssessFine.Pardoned(it.Grounds)
+                : null
+        ),
+        new(
+            "no-assessment",
+            "建议罚款的，至少有一项违法行为作了裁量",
+            "生态环境行政处罚办法第四十一条",
+            it => it.WithFine && it.Case.Violations().All(one => one.Assessment is null),
+            NoAssessment
+        ),
+    ];
+
+    private const string NoAssessment = "尚未作裁量，不能建议罚款。请先在“裁量”中计算并确认数额。";
+
+    /// <summary>The penalty with the fines as they were weighed.</summary>
+    public static Penalty With(Penalty kinds, bool withFine, Case caseFile, IReadOnlyList<CaseGround> grounds)
+    {
+        var all = caseFile.Violations();
+        return kinds with
+        {
+            Fine = withFine ? all.Sum(one => one.Assessment?.Confirmed ?? Money.Zero) : null,
+            Parts = all.Count == 1 || (!withFine && kinds.IsNone()) ? null : [.. all.Select(Part)],
+        };
+
+        PenaltyPart Part(Violation one) =>
+            new(
+                withFine ? one.Assessment?.Confirmed : null,
+                Spared(caseFile, one, grounds) ? string.Join('；', Pardons(one, grounds).Select(each => each.Said())) : null
+            );
+    }
+
+    private static IEnumerable<CaseGround> Pardons(Violation one, IEnumerable<CaseGround> grounds) =>
+        grounds.Where(each => each.Violation == one.Number && each.Pardons() && each.ItemId != CaseGround.Unlisted);
+
+    // An unweighed one of several that meets an item of pardon goes free.
+    private static bool Spared(Case caseFile, Violation one, IEnumerable<CaseGround> grounds) =>
+        caseFile.Further.Count > 0 && one.Assessment is null && Pardons(one, grounds).Any();
+
+    private static bool Unweighed(Case caseFile, Violation one, IEnumerable<CaseGround> grounds) =>
+        one.Assessment is null
+        && (caseFile.Further.Count == 0 || !(one.Unfined() || one.Law?.Chosen.Terms().Fine is { Order: Ordered.May } || Spared(caseFile, one, grounds)));
+
+    /// <summary>The penalty that was told with the fines that the head decides on; each may only stay or fall, and not below its range.</summary>
+    /// <param name="fine">Yuan, for a case with one violation; null keeps what was told.</param>
+    /// <param name="fines">The same for each of several, in their order.</param>
+    public static Outcome<Penalty> Decided(Penalty told, Money? fine, IReadOnlyList<Money?>? fines)
+    {
+        if (told.Parts is not { } parts)
+            return fines is null ? told with { Fine = fine ?? told.Fine } : Refusal.OfField("fine-parts", "fines", "本案只有一项违法行为，请填写罚款数额。");
+        if (fines is not null && fines.Count != parts.Count)
+            return Refusal.OfField("fine-parts", "fines", $"本案有{parts.Count}项违法行为，请按顺序逐项填写罚款数额。");
+        List<PenaltyPart> decided = [.. parts.Select((part, at) => part with { Fine = fines?[at] ?? part.Fine })];
+        Money? sum = decided.Exists(part => part.Fine is not null) ? decided.Sum(part => part.Fine ?? Money.Zero) : null;
+        return fine is null || fine == sum
+            ? told with
+            {
+                Fine = sum,
+                Parts = decided,
+            }
+            : Refusal.OfField("fine-parts", "fines", "多项违法行为分别裁量，改变罚款数额的，请逐项填写。");
+    }
+}

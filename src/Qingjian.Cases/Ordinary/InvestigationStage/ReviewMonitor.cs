@@ -1,0 +1,59 @@
+namespace Qingjian.Cases.Ordinary.InvestigationStage;
+
+/// <summary>What was found when the monitor behind the data was looked at.</summary>
+/// <param name="Document">Its legal and technical review.</param>
+/// <param name="Faults">What is not as the law asks; empty when the data may be used.</param>
+/// <param name="ByName">Who looked.</param>
+/// <param name="On">Beijing day.</param>
+internal sealed record MonitorReview(string Document, IReadOnlyList<string> Faults, string ByName, DateOnly On);
+
+/// <summary>审核监控设备和记录 (处罚法 art 41): data of a monitor that fails it are excluded. Such a review can be made again, and then
+/// they count again unless it fails too.</summary>
+internal sealed class ReviewMonitor(CaseServices services) : CaseAction<ReviewMonitor.Request>(services)
+{
+    internal sealed record Request(
+        long Version,
+        [FormField("法制和技术审核（验收）文件", Example = "名称、文号和日期；没有的写“无”")] string Document,
+        [FormField("设备经过审核，符合标准、设置合理、标志明显")] bool Conforms,
+        [FormField("设置地点已向社会公布")] bool Published,
+        [FormField("记录真实、清晰、完整、准确", Hint = "三项都要打开才算通过；有一项关着，自动监测数据就不再作为本案证据。填错了可以重新审核。")] bool Faithful
+    ) : IRequest;
+
+    protected override async Task<bool> IsOffered(CaseWork work) => work.Case.MonitorReview is not { Faults.Count: 0 } && await Data(work).AnyAsync(work.Cancellation);
+
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            .. CaseRules.Officers,
+            new("no-evidence", "本案以自动监测数据作为证据", "", async it => !await Data(it).AnyAsync(it.Cancellation), "本案没有以自动监测数据作为证据，无须审核。"),
+        ];
+
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
+    {
+        (bool Holds, string Fault)[] items =
+        [
+            (request.Conforms, "设备未经审核或者不符合要求"),
+            (request.Published, "设置地点未公布"),
+            (request.Faithful, "记录不符合要求"),
+        ];
+        var faults = items.Where(item => !item.Holds).Select(item => item.Fault).ToList();
+        var excluded = faults.Count == 0 ? null : Why(faults);
+        var changed = await Data(work).Where(piece => piece.Excluded != excluded).ToListAsync(work.Cancellation);
+        var again = work.Case.MonitorReview is null ? "" : "重新";
+        work.Case.MonitorReview = new(request.Document.Trim(), faults, work.Caller.Name, work.Today);
+        work.AddHistory($"{again}审核监控设备和记录：{(faults.Count == 0 ? "符合要求" : string.Join("，", faults))}", request.Document);
+        foreach (var piece in changed)
+            piece.Excluded = excluded;
+        if (changed.Count > 0)
+            work.Case.EvidenceVersion++;
+        return null;
+    }
+
+    private static string Why(IEnumerable<string> faults) => $"{Exclusion.Unreviewed.InChinese()}：{string.Join("，", faults)}";
+
+    // With those that the last review excluded, and without those that were excluded on another ground.
+    private static IQueryable<CaseEvidence> Data(CaseWork work)
+    {
+        var byReview = Why(work.Case.MonitorReview?.Faults ?? []);
+        return work.Db.Set<CaseEvidence>().Where(e => e.CaseId == work.Case.Id && e.Origin == "verdict" && (e.Excluded == null || e.Excluded == byReview));
+    }
+}

@@ -1,0 +1,259 @@
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.Papers;
+using Qingjian.Cases.Ordinary.Proof;
+
+namespace Qingjian.Cases.Ordinary.InvestigationStage;
+
+/// <summary>提交调查报告 (DOC16, 办法30 art 38): facts, evidence, basis and the confirmed amount go to review together.</summary>
+[Issues("DOC16")]
+internal sealed class SubmitReport(CaseServices services, CaseLaw law, Mandates mandates, PenaltyRules penalties, OneFine once, ICrimeHints hints)
+    : CaseAction<SubmitReport.Request>(services)
+{
+    /// <param name="Warning">Whether a warning is proposed.</param>
+    /// <param name="WithFine">Whether what was weighed is proposed as a fine; of several violations, the sum.</param>
+    /// <param name="Other">Further kinds from <see cref="PenaltyKinds"/>.</param>
+    /// <param name="OtherBasis">Article for the kinds which the chosen basis does not provide for, e.g. 固体废物污染环境防治法第102条.</param>
+    internal sealed record Request(
+        [FormField("调查经过", MaxLength = FormFieldAttribute.Paragraphs)] string Course,
+        [FormField("调查结论", MaxLength = FormFieldAttribute.Paragraphs)] string Conclusion,
+        [FormField("建议警告", Optional = true)] bool Warning,
+        [FormField("建议罚款", Optional = true)] bool WithFine,
+        [FormField("其他处罚种类", Optional = true)] IReadOnlyList<string> Other,
+        [FormField("案情疑难复杂，涉及多个法律关系（须法制审核）", Optional = true)] bool Complex,
+        [FormField("涉及重大公共利益（须法制审核）", Optional = true)] bool PublicInterest,
+        long Version,
+        [FormField("警告或者其他种类的依据", Optional = true, Hint = "所选档次没有规定该种类，须另有依据，例如“某法第10条第1款”。")] string? OtherBasis = null
+    ) : IRequest
+    {
+        /// <summary>Unlawful gains that are to be confiscated, yuan.</summary>
+        [FormField("没收违法所得（元）", Optional = true)]
+        public Money? Confiscated { get; init; }
+
+        /// <summary>How that amount was established; report, notice and decision print it.</summary>
+        [FormField("违法所得的认定", MaxLength = 1000, Optional = true, Code = "gains-unfound", Hint = "写明所得的款项、算法和证据；写入调查报告、告知书和决定书。")]
+        public string? GainsFound { get; init; }
+
+        /// <inheritdoc cref="Penalty.Goods"/>
+        [FormField("没收的财物", MaxLength = 500, Optional = true, Code = "goods", Hint = "写明名称和数量，如“2蒸吨燃煤锅炉1台”；写入告知书和决定书。")]
+        public string? Goods { get; init; }
+
+        /// <inheritdoc cref="Penalty.Licence"/>
+        [FormField("暂扣或者吊销的证件", Optional = true, Code = "licence", Hint = "写明名称和编号；写入告知书和决定书。")]
+        public string? Licence { get; init; }
+
+        /// <summary>Why a penalty that the article orders is not proposed, by its step, e.g. 没收违法所得.</summary>
+        public IReadOnlyList<Excuse>? Forgone { get; init; }
+
+        /// <inheritdoc cref="Penalty.Instead"/>
+        [FormField("改报其他机关决定", Optional = true)]
+        public bool Instead { get; init; }
+
+        /// <summary>Why an element needs no evidence of its own, by its id.</summary>
+        public IReadOnlyList<Excuse>? Unproven { get; init; }
+
+        /// <summary>Why it is not the act of the likely doubles that the case shows.</summary>
+        [FormField(OneFine.Label, MaxLength = 500, Optional = true)]
+        public string? AnotherAct { get; init; }
+
+        /// <inheritdoc cref="Report.Ended"/>
+        [FormField("违法行为已经改正或者终止，没有需要改正的事项", Optional = true, Hint = "勾选的，决定书不再责令改正。")]
+        public bool Ended { get; init; }
+    }
+
+    /// <param name="Of">What is left out.</param>
+    /// <param name="Reason">Why; the report prints it.</param>
+    internal sealed record Excuse(string Of, string Reason);
+
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            CaseRules.PartySettled,
+            .. CaseRules.Officers,
+            new("visit-out", "补充调查的任务已经反馈", "生态环境行政处罚办法第三十七条", async it =>
+                (await RequestVisit.Out(it)).FirstOrDefault(each => each.Purpose == VisitPurpose.Supplement) is { } visit
+                    ? $"补充调查的任务{visit.TaskNumber}还没有反馈，调查尚未终结；不再需要的，请先排除该任务。"
+                    : null
+            ),
+            .. CaseRules.Investigated,
+            new(
+                "daily-unproven",
+                "按日连续处罚有拒不改正的证据",
+                "按日连续处罚办法第十六条",
+                async it => it.Case.Daily is not null && (await it.Evidence()).All(one => one.Origin == "paper"),
+                "按日连续处罚须有拒不改正的证据，请登记复查笔录、监测报告等证据。"
+            ),
+            CaseRules.BasisCurrent,
+            new("basis-stale", "案由、行为日期和依据目录在选定依据以后没有变更", "", it =>
+                it.Case.Violations().FirstOrDefault(one => !law.Stands(one, it.Today)) is { } stale
+                    ? it.Case.About(stale.Number, "案由、行为日期或者依据目录已经变更，请重新选定法律依据。")
+                    : null
+            ),
+            PenaltyRules.MonitorReviewed,
+            CaseRules.NoOpenHint(hints),
+        ];
+
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
+        [
+            new("fine-barred", "人民法院已经判处罚金的，不再罚款", "行政处罚法第三十五条", async it => it.Request.WithFine ? await it.Work.FineBarred() : null)
+            {
+                Field = "withFine",
+            },
+            .. ProposedFines.Rules.Select(rule =>
+                rule.For<CaseRequest<Request>>(async it => (new(it.Request.Warning, null, it.Request.Other), it.Request.WithFine, it.Case, await CaseGround.Of(it.Work)))
+            ),
+            new("penalty-kind", "处罚种类是法定的", "行政处罚法第九条", it =>
+                PenaltyKinds.Unknown(it.Request.Other) is { } unknown ? $"没有“{unknown}”这种处罚种类，请从列表中选择。" : null
+            )
+            {
+                Field = "other",
+            },
+            new(
+                "confiscation",
+                "没收的数额大于零，精确到分",
+                "",
+                it => it.Request.Confiscated is { } gains && (gains <= Money.Zero || !gains.IsWholeFen || !it.Request.Other.Contains(PenaltyKinds.Confiscation)),
+                "没收的数额须大于零、精确到分，并同时勾选“没收违法所得”。"
+            )
+            {
+                Field = "confiscated",
+            },
+        ];
+
+    protected override IEnumerable<RuleHeading> ResultRules => ProposalRules.Select(rule => rule.For<CaseWork>(Proposal.Latest));
+
+    public override bool Stands(Case caseFile) => caseFile.Report is { PaperId: not Elsewhere.Id };
+
+    private Rule<Proposal>[] ProposalRules =>
+        [
+            .. penalties.Content.Select(rule => rule.Field == "fine" ? rule with { Field = "withFine" } : rule),
+            .. PenaltyRules.Particulars,
+            new("penalty-condition", "另有条件或者须由其他机关决定的处罚种类，写明了依据", "", it =>
+                Uncited(it) is [_, ..] beyond && Unprovided(it).Count == 0
+                    ? $"{CaseText.Basis(it.Case.Punished(it.Penalty))}规定的{string.Join("、", beyond)}另有条件，或者不由本机关自行决定。条件成立的，请在“选定法律依据”中认定；"
+                        + "须报政府批准或者由其他机关决定的，请在作出决定后“移送其他机关”；已经批准或者本机关就是有权机关的，请写明所依据的条款。"
+                    : null
+            )
+            {
+                Field = "other",
+            },
+            new("penalty-basis", "每一种处罚都有条款规定", "行政处罚法第四条", it =>
+                Uncited(it) is [_, ..]
+                    ? $"所选依据{CaseText.Basis(it.Case.Punished(it.Penalty))}没有规定{string.Join("、", Unprovided(it))}。确有其他条款规定的，请写明法律名称和条款，例如“某法第10条第1款”；没有的，请取消勾选。"
+                    : null
+            )
+            {
+                Field = "otherBasis",
+            },
+            new(
+                "no-alternative",
+                "条文允许择一的，才改报其他机关",
+                "",
+                it => it.Penalty.Instead && (it.Penalty.IsNone() || OrderedPenalties.Replaced(law, it.Case, it.Penalty, it.Work.Today).Count == 0),
+                "所选依据和已认定的情形下，没有可以择一改报其他机关的处罚，请取消勾选。"
+            )
+            {
+                Field = "instead",
+            },
+            new("either-or", "条文规定二者择一的，不同时建议", "", it =>
+                it.Penalty.Instead && OrderedPenalties.Replaced(law, it.Case, it.Penalty, it.Work.Today).Find(it.Penalty.Has) is { } both
+                    ? $"条文规定二者择一：改报其他机关的，不能同时建议{both}。请取消其中一项。"
+                    : null
+            )
+            {
+                Field = "instead",
+            },
+            penalties.NothingOmitted,
+            penalties.PersonsFiled,
+            penalties.SamplingEntered,
+            penalties.ElementsProven,
+            .. penalties.FinedOnce,
+        ];
+
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
+    {
+        var caseFile = work.Case;
+        var (evidence, grounds) = (await work.Evidence(), await CaseGround.Of(work));
+        var proposed = Proposed(work, request, grounds);
+        await Excuses(work, request, proposed, await penalties.Proofs(work));
+        if (UserInput.Optional(request.AnotherAct) is not null)
+            await once.Explain(caseFile, request.AnotherAct, work.Cancellation);
+        if (await work.Check(ProposalRules, new(work, proposed)) is { } why)
+            return why;
+        proposed = OrderedPenalties.WithReferred(law, caseFile, proposed, work.Today);
+        var paper = await work.Issue("DOC16", _ =>
+            InvestigationReport.Blocks(caseFile, evidence, request.Course, request.Conclusion, proposed, grounds, work.Today)
+        );
+        await work.AskToSign(paper, "调查人员", caseFile.Investigators.Select(each => each.PersonId));
+        caseFile.Report = new Report(
+            request.Course.Trim(),
+            request.Conclusion.Trim(),
+            proposed,
+            request.Complex,
+            request.PublicInterest,
+            paper.Id,
+            work.Caller.Name,
+            work.Now
+        )
+        {
+            Ended = request.Ended,
+            Doubts = await Doubts.Of(work, proposed, request.Ended),
+        };
+        (caseFile.Review, caseFile.SentBack) = (null, false);
+        work.AddHistory($"提交调查报告，建议{CaseText.PenaltyLine(proposed)}");
+        return null;
+    }
+
+    private Penalty Proposed(CaseWork work, Request request, IReadOnlyList<CaseGround> grounds)
+    {
+        var caseFile = work.Case;
+        var proposed = ProposedFines.With(new(request.Warning, null, request.Other), request.WithFine, caseFile, grounds) with
+        {
+            Confiscated = request.Confiscated,
+            GainsFound = request.Other.Contains(PenaltyKinds.Confiscation) ? UserInput.Optional(request.GainsFound) : null,
+            Goods = request.Other.Contains(PenaltyKinds.Goods) ? Phrase(request.Goods) : null,
+            Licence = request.Other.Any(PenaltyKinds.TakesLicence) ? Phrase(request.Licence) : null,
+            Instead = request.Instead,
+        };
+        var punished = caseFile.Punished(proposed);
+        var parts = proposed.Parts?.Zip(caseFile.Violations(), (part, one) =>
+            part with
+            {
+                Kinds = [.. Kinds(proposed).Where(kind => law.Carrying(punished, kind, caseFile.Defied(), work.Today).Any(each => each.Number == one.Number))],
+            }
+        );
+        return proposed with { OtherBasis = Beyond(new(work, proposed)).Count > 0 ? request.OtherBasis?.Trim() : caseFile.Daily?.Basis, Parts = parts?.ToList() };
+
+        static string? Phrase(string? typed) => UserInput.Optional(typed?.Trim().TrimEnd('。', '；'));
+    }
+
+    private static IEnumerable<string> Kinds(Penalty penalty) => penalty.Warning ? penalty.Other.Prepend(PenaltyKinds.Warning) : penalty.Other;
+
+    // The kinds that the bureau may not impose under the chosen tiers as the case stands.
+    private List<string> Beyond(Proposal it) =>
+        [.. Kinds(it.Penalty).Except(it.Case.Punished(it.Penalty).SelectMany(one => law.Allowed(it.Case, one, it.Work.Today)))];
+
+    private List<string> Uncited(Proposal it) => it.Penalty.OtherBasis?.Contains('第', StringComparison.Ordinal) == true ? [] : Beyond(it);
+
+    private List<string> Unprovided(Proposal it) =>
+        [.. Kinds(it.Penalty).Where(kind => !it.Case.Punished(it.Penalty).Any(one => law.Provides(one, kind, it.Work.Today)))];
+
+    // Keeps the reasons for what is really left out. One of a report that came back falls away with what it excused.
+    private async Task Excuses(CaseWork work, Request request, Penalty proposed, IReadOnlyList<ElementProof> proofs)
+    {
+        var (caseFile, procedures) = (work.Case, await work.SubProcedures());
+        var earlier = caseFile.Forgone;
+        caseFile.Forgone = [];
+        var (all, open) = (mandates.Penalties(caseFile, procedures, work.Today), mandates.Ahead(caseFile, proposed, procedures, work.Today));
+        var met = all.Select(each => each.Step).Except(open.Select(each => each.Step));
+        var settled = met.Concat(proofs.Where(each => each.EvidenceIds.Count > 0).Select(each => each.Step())).ToHashSet();
+        caseFile.Forgone = earlier.FindAll(each => !settled.Contains(each.Step));
+        foreach (var mandate in open.Where(each => each.Kinds.Count > 0))
+            if (ReasonOf(request.Forgone, mandate.Step) is { } reason)
+                work.Forgo(mandate.Step, mandate.Article, reason);
+        foreach (var gap in proofs.Where(each => each is { EvidenceIds.Count: 0, Element.Measured: false }))
+            if (ReasonOf(request.Unproven, gap.Element.Id) is { } reason)
+                work.Forgo(gap.Step(), "", reason);
+
+        static string? ReasonOf(IReadOnlyList<Excuse>? given, string of) =>
+            given?.FirstOrDefault(each => each?.Of == of && !string.IsNullOrWhiteSpace(each.Reason))?.Reason;
+    }
+}

@@ -1,0 +1,43 @@
+using Qingjian.Cases.Ordinary.FilingStage;
+using Qingjian.Cases.Ordinary.SiteOrders;
+using Qingjian.Matters.Inquiry.Inspections;
+using Qingjian.Matters.Inquiry.Tasks;
+
+namespace Qingjian.Cases.Ordinary.InvestigationStage;
+
+/// <summary>The officers are back from a further visit: record and photos enter the file. Before the decision that reopens every review.</summary>
+internal sealed class TakeVisit(CaseServices services, CaseOrigin origin) : CaseAction<TakeVisit.Back>(services)
+{
+    /// <param name="TaskId">The task that the case asked for.</param>
+    /// <param name="Record">The record that is being sealed.</param>
+    internal sealed record Back(string TaskId, Inspection Record);
+
+    protected override async Task<Refusal?> Execute(CaseWork work, Back request)
+    {
+        var (caseFile, record) = (work.Case, request.Record);
+        var visit = caseFile.Visits.Single(each => each.TaskId == request.TaskId);
+        var before = await work.Db.Set<CaseEvidence>().IgnoreQueryFilters().CountAsync(e => e.CaseId == caseFile.Id, work.Cancellation);
+        var rows = await origin.Evidence(record, caseFile, before, visit.Purpose == VisitPurpose.Reinspection ? ProofPoint.Correction : null, work.Cancellation);
+        work.Db.AddRange(rows);
+        caseFile.Visits = [.. caseFile.Visits.Select(each => each == visit ? visit with { InspectionId = record.Id, Found = record.Content.Found } : each)];
+        if (caseFile.Decision is null)
+            caseFile.EvidenceVersion++;
+        work.AddHistory($"{visit.Purpose.InChinese()}的笔录 {record.Number} 入卷，证据 {rows.Count} 件");
+        return await work.TakeSiteOrders(record.NotebookId);
+    }
+}
+
+/// <summary>Hands the record of a visit to the case that asked for it.</summary>
+internal sealed class ReturnToCase(MattersDb db) : IAfterVisit
+{
+    public async Task<Refusal?> After(FieldTask task, Visit visit, UnitOfWork work)
+    {
+        // Those who went need not be among those who see the case.
+        var caseFile = task.CaseId is { } id ? await db.Set<Case>().IgnoreQueryFilters().SingleAsync(c => c.Id == id, work.Cancellation) : null;
+        if (caseFile is null || !CaseStateMachine.Underway.Contains(caseFile.State) || !caseFile.Visits.Exists(each => each.TaskId == task.Id))
+            return null;
+        var visited = task.MergedInto is { } other ? await db.Tasks.FindAsync([other], work.Cancellation) : task;
+        var record = await db.Inspections.FindAsync([visited!.InspectionId], work.Cancellation);
+        return await work.RunAction<Case, TakeVisit, TakeVisit.Back>(caseFile, new(task.Id, record!));
+    }
+}

@@ -1,0 +1,92 @@
+using Qingjian.Cases.Contract;
+using Qingjian.Cases.Ordinary.Officers;
+using Qingjian.Cases.Ordinary.Parties;
+
+namespace Qingjian.Cases.Ordinary.Law;
+
+/// <summary>Whether the heads have to discuss a penalty.</summary>
+/// <param name="Why">Null where they need not.</param>
+internal sealed record DiscussionNeed(string? Why)
+{
+    /// <summary>The bureau's own rule demands it, and the law does not.</summary>
+    public bool OwnRule { get; init; }
+
+    /// <summary>It is demanded only for a penalty that another body approves or decides.</summary>
+    public bool OnlyReferred { get; init; }
+
+    /// <summary>The same with what the law has discussed whatever the penalty is.</summary>
+    public DiscussionNeed Or(Case caseFile, Penalty penalty)
+    {
+        var anyway =
+            penalty.Fine is not null && caseFile.Violations().Any(one => one.Assessment is { BeyondTable: true }) ? "罚款数额或者调整幅度超出裁量基准"
+            : caseFile.Report?.Complex == true ? "案情复杂"
+            : caseFile.Report?.PublicInterest == true ? "涉及重大公共利益"
+            : null;
+        return anyway is null || this is { Why: not null, OwnRule: false, OnlyReferred: false } ? this : new(anyway);
+    }
+}
+
+/// <summary>Which cases need 集体讨论: those of 办法30 art 52, and those of the bureau's own rule. A case keeps the rule under which its notice was made.</summary>
+internal sealed class DiscussionLaw(Heads heads, CaseLaw law, IOptions<DiscussionOptions> options)
+{
+    public const string Article = "生态环境行政处罚办法第五十二条";
+
+    /// <summary>For the penalty that was told, or else for the one that is given.</summary>
+    public DiscussionNeed Of(Case caseFile, Penalty proposed, DateOnly day)
+    {
+        var penalty = caseFile.Notice?.Penalty ?? proposed;
+        // A notice of an earlier release was made when every penalty that opens a hearing was discussed.
+        var rule = caseFile.Notice is null ? options.Value : new() { From = DiscussionFrom.Hearing };
+        return (caseFile.Notice?.Discussed ?? ForPenalty(caseFile, penalty, day, rule)).Or(caseFile, penalty);
+    }
+
+    /// <summary>What a notice that is made now keeps.</summary>
+    public DiscussionNeed Told(Case caseFile, Penalty penalty, DateOnly day) => ForPenalty(caseFile, penalty, day, options.Value);
+
+    /// <summary>The least fine in yuan that has to be discussed, and whether the bureau has set it.</summary>
+    public (decimal Yuan, bool OwnRule) Least(Case caseFile, DateOnly day)
+    {
+        var (party, byLaw) = (caseFile.Party.CountsAs(), heads.On(day).DiscussedFrom);
+        var own = options.Value.From == DiscussionFrom.Hearing ? law.Threshold(caseFile.Division, day).For(party) : OwnAmount(options.Value, party);
+        return own < byLaw ? (own.Value, true) : (byLaw, false);
+    }
+
+    private DiscussionNeed ForPenalty(Case caseFile, Penalty penalty, DateOnly day, DiscussionOptions rule)
+    {
+        var party = caseFile.Party.CountsAs();
+        if (ByLaw(penalty, heads.On(day)) is { } demanded)
+            return new(demanded);
+        var own =
+            rule.From == DiscussionFrom.Hearing ? law.Threshold(caseFile.Division, day).Heavy(party, penalty with { Referred = null })
+            : OwnAmount(rule, party) is { } min ? Reaching(penalty, min)
+            : null;
+        return own is not null ? new(own) { OwnRule = true }
+            : penalty.Referred is [_, ..] referred ? new($"拟{string.Join("、", referred.Select(each => each.Step))}") { OnlyReferred = true }
+            : new(null);
+    }
+
+    private static decimal? OwnAmount(DiscussionOptions rule, PartyKind party) =>
+        rule.From != DiscussionFrom.Amounts ? null
+        : party == PartyKind.Person ? rule.Person
+        : rule.Organisation;
+
+    // Goods have no value in the file, and gains may have none: what is not known may be large.
+    private static string? ByLaw(Penalty penalty, Heads.Body rule) =>
+        penalty.Other.Intersect(rule.DiscussedKinds).ToList() is [_, ..] kinds ? $"拟{string.Join("、", kinds)}"
+        : Reaching(penalty, rule.DiscussedFrom) is { } reached ? reached
+        : penalty.Has(PenaltyKinds.Goods) || (penalty.Has(PenaltyKinds.Confiscation) && penalty.Confiscated is null)
+            ? $"拟没收的数额没有载明，不能排除达到 {new Money(rule.DiscussedFrom)} 元"
+        : null;
+
+    private static string? Reaching(Penalty penalty, decimal min)
+    {
+        var sum = (penalty.Fine ?? Money.Zero) + (penalty.Confiscated ?? Money.Zero);
+        var said = penalty switch
+        {
+            { Fine: { } fine, Confiscated: { } gains } => $"{penalty.FineWord()} {fine} 元与没收违法所得 {gains} 元合并计算为 {sum} 元",
+            { Fine: not null } => $"{penalty.FineWord()} {sum} 元",
+            _ => $"没收违法所得 {sum} 元",
+        };
+        return sum > Money.Zero && sum.Yuan >= min ? $"{said}，达到 {new Money(min)} 元" : null;
+    }
+}

@@ -1,0 +1,46 @@
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.Papers;
+
+namespace Qingjian.Cases.Ordinary.NoticeStage;
+
+/// <summary>复核陈述申辩 (DOC19, 办法30 art 45): each argument accepted, accepted in part or rejected, with the reason.</summary>
+[Issues("DOC19")]
+internal sealed class AnswerStatement(CaseServices services) : CaseAction<AnswerStatement.Request>(services)
+{
+    /// <param name="Findings">Each argument with the finding on it.</param>
+    internal sealed record Request([FormField("逐条复核")] IReadOnlyList<ArgumentFinding> Findings, long Version) : IRequest;
+
+    protected override Task<bool> IsOffered(CaseWork work) => Task.FromResult(work.Case.Defence?.Unanswered == true);
+
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new(
+                "no-statement",
+                "当事人提出了陈述申辩",
+                "生态环境行政处罚办法第四十五条",
+                it => it.Case.Defence?.Statement is null,
+                "当事人没有提出陈述申辩，无须复核。"
+            ),
+        ];
+
+    protected override Rule<CaseRequest<Request>>[] RequestRules => [CaseRules.Reasoned("findings").For<CaseRequest<Request>>(it => it.Request.Findings)];
+
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
+    {
+        var (caseFile, defence) = (work.Case, work.Case.Defence!);
+        var paper = await work.Issue("DOC19", _ => StatementReview.Blocks(caseFile, request.Findings, work.Caller.Name, work.Today));
+        // A supplement is answered beside what was answered before.
+        IReadOnlyList<ArgumentFinding> earlier = defence.Unanswered ? defence.Findings : [];
+        caseFile.Defence = defence with
+        {
+            Findings = [.. earlier, .. request.Findings],
+            AnsweredAt = work.Now,
+            AnsweredByName = work.Caller.Name,
+            AnswerPaperId = paper.Id,
+        };
+        if (caseFile.Report is { } report)
+            caseFile.Report = Doubts.Answered(report, request.Findings);
+        work.AddHistory($"复核陈述申辩：{ArgumentFinding.Counted(request.Findings)}");
+        return null;
+    }
+}

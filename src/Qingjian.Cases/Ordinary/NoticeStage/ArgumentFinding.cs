@@ -1,0 +1,28 @@
+namespace Qingjian.Cases.Ordinary.NoticeStage;
+
+/// <summary>One argument of the party, and the answer to it.</summary>
+/// <param name="Argument">What the party says.</param>
+/// <param name="Accepted">The argument holds.</param>
+/// <param name="Reason">Why; of one that holds in part, which part does and which does not.</param>
+/// <param name="Partly">It holds in part (部分采纳), whatever <paramref name="Accepted"/> says.</param>
+internal sealed record ArgumentFinding(string Argument, bool Accepted, string Reason, bool? Partly = null)
+{
+    /// <summary>采纳, 部分采纳 or 不采纳.</summary>
+    public static string Word(bool accepted, bool? partly) =>
+        partly == true ? "部分采纳"
+        : accepted ? "采纳"
+        : "不采纳";
+
+    /// <summary>E.g. 采纳1条，部分采纳1条，不采纳0条; those that hold in part are named only where there are any.</summary>
+    public static string Counted(IReadOnlyList<ArgumentFinding> findings)
+    {
+        var (partly, whole) = (findings.Count(each => each.Partly == true), findings.Count(each => each is { Accepted: true, Partly: not true }));
+        return $"采纳{whole}条，{(partly > 0 ? $"部分采纳{partly}条，" : "")}不采纳{findings.Count - whole - partly}条";
+    }
+
+    /// <summary>The answer as a form has it.</summary>
+    public string Word() => Word(Accepted, Partly);
+
+    /// <summary>The answer as a decision says it.</summary>
+    public string InDecision() => Accepted || Partly == true ? $"予以{Word()}" : "不予采纳";
+}

@@ -1,0 +1,63 @@
+using System.Text.Json.Serialization;
+using Qingjian.Cases.Ordinary.Law;
+
+namespace Qingjian.Cases.Ordinary.NoticeStage;
+
+/// <summary>事先告知 (DOC18) and what it offered.</summary>
+internal sealed record Notice(string PaperId, Penalty Penalty, bool HearingOffered, string HearingReason, DateTimeOffset IssuedAt)
+{
+    /// <summary>Beijing day of receipt; starts the five working days.</summary>
+    public DateOnly? ReceivedOn { get; init; }
+
+    /// <summary>Of a notice that was made before the case was imported; any other has its number on its paper.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Number { get; init; }
+
+    /// <summary>Whether its penalty has to be discussed, by the rules of its day; null in one of an earlier release.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DiscussionNeed? Discussed { get; init; }
+}
+
+/// <summary>陈述申辩: what the party said, asked or gave up, and what was made of it.</summary>
+internal sealed record Defence
+{
+    public string? Statement { get; init; }
+    public IReadOnlyList<string> FileIds { get; init; } = [];
+    public DateTimeOffset? StatedAt { get; init; }
+
+    /// <summary>Beijing day on which a statement on paper was handed in or posted; null where it was entered on that day.</summary>
+    public DateOnly? StatedOn { get; init; }
+    public string? StatedByName { get; init; }
+    public DateTimeOffset? WaivedAt { get; init; }
+    public string? WaivedByName { get; init; }
+
+    /// <summary>Signed paper of the waiver, or null where the enterprise signed it in its own account.</summary>
+    public string? WaiverFileId { get; init; }
+
+    /// <summary>The same of a hearing that was waived afterwards, by itself.</summary>
+    public string? HearingWaiverFileId { get; init; }
+    public string? WaiverText { get; init; }
+    public bool HearingWaived { get; init; }
+    public DateTimeOffset? HearingAskedAt { get; init; }
+
+    /// <summary>Who speaks for the party in the hearing.</summary>
+    public IReadOnlyList<HearingAgent> Agents { get; init; } = [];
+
+    /// <summary>Each argument with the finding on it (办法30 art 45: never heavier because of the defence).</summary>
+    public IReadOnlyList<ArgumentFinding> Findings { get; init; } = [];
+    public DateTimeOffset? AnsweredAt { get; init; }
+    public string? AnsweredByName { get; init; }
+    public string? AnswerPaperId { get; init; }
+
+    /// <summary>A statement that nobody has answered yet.</summary>
+    public bool Unanswered => Statement is not null && AnsweredAt is null;
+
+    /// <summary>What is still to be answered when the notice falls: it goes along, a waiver does not.</summary>
+    public Defence? Open(HearingRecord? hearing)
+    {
+        var asked = hearing?.RecordedAt is null ? HearingAskedAt : null;
+        return Unanswered ? this with { HearingAskedAt = asked, HearingWaived = false }
+            : asked is not null ? new Defence { HearingAskedAt = asked, Agents = Agents }
+            : null;
+    }
+}

@@ -1,0 +1,60 @@
+using Qingjian.Cases.Ordinary.CauseSelection;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.Papers;
+
+namespace Qingjian.Cases.Ordinary.NoticeStage;
+
+/// <summary>制作事先告知书 (DOC18): the proposed penalty of the reviewed report; offers the hearing at and above the threshold of the area.</summary>
+[Issues("DOC18", "DOC18H")]
+internal sealed class IssueNotice(CaseServices services, CaseLaw law, PaperTrust trust, DiscussionLaw discussion) : CaseAction<EmptyRequest>(services)
+{
+    protected override async Task<bool> IsOffered(CaseWork work) =>
+        work.Case.Notice is null && (work.Case.Report?.Proposed.Fine is null || await work.FineBarred() is null);
+
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            CaseRules.PartySettled,
+            CaseRules.PaperFileEntered,
+            .. CaseRules.Officers,
+            CaseRules.Reviewed,
+            CaseRules.ProposesPenalty,
+            new("typed-basis-unconfirmed", "自填的依据已经法制审核确认", "", it =>
+                it.Case.AwaitsConfirmation() ? $"本案的{TypedBases.NeedsReview}，须经法制审核确认后才能告知。请先提请法制审核。" : null
+            ),
+            new(
+                "notice-open",
+                "没有尚未送达的事先告知书",
+                "生态环境行政处罚办法第四十四条",
+                it => it.Case.Notice is { ReceivedOn: null },
+                "事先告知书已制作，尚未送达。请送达；需要重作的，请先作废原告知书。"
+            ),
+            HearingRules.Answered.For<CaseWork>(it => it.Case) with
+            {
+                Lasts = false,
+            },
+            .. trust.Rules().Select(rule => rule.For<CaseWork>(it => it.Case)),
+            CaseRules.BasisCurrent,
+        ];
+
+    public override bool Stands(Case caseFile) => caseFile.Notice is { PaperId: not Elsewhere.Id };
+
+    protected override async Task<Refusal?> Execute(CaseWork work, EmptyRequest request)
+    {
+        var caseFile = work.Case;
+        var penalty = OrderedPenalties.WithReferred(law, caseFile, caseFile.Report!.Proposed, work.Today);
+        var threshold = law.Threshold(caseFile.Division, work.Today);
+        var (hearing, why) = threshold.Heavy(caseFile.Party.CountsAs(), penalty) is { } heavy
+            ? (true, $"应当告知听证权利（{heavy}）")
+            : (false, $"未达到听证门槛（{threshold.Said(caseFile.Party.CountsAs())}）");
+        var evidence = await work.Evidence();
+        var paper = await work.Issue(hearing ? "DOC18H" : "DOC18", _ =>
+            [.. PriorNotice.Blocks(caseFile, evidence, penalty, hearing, work.Limits, work.Today), .. caseFile.Daily?.Annex() ?? []]
+        );
+        caseFile.Notice = new Notice(paper.Id, penalty, hearing, why, work.Now) { Discussed = discussion.Told(caseFile, penalty, work.Today) };
+        caseFile.AwaitedRules = null;
+        // A hearing asked for under an earlier notice need not be asked for again.
+        caseFile.Defence = hearing ? caseFile.Defence?.Open(caseFile.Hearing) : null;
+        work.AddHistory($"制作{paper.Title} {paper.Number}，拟{CaseText.PenaltyLine(penalty)}", why);
+        return null;
+    }
+}

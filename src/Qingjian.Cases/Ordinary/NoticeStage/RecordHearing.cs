@@ -1,0 +1,46 @@
+using Qingjian.Cases.Ordinary.Papers;
+
+namespace Qingjian.Cases.Ordinary.NoticeStage;
+
+/// <summary>登记听证笔录 (DOC21, 处罚法 art 64): by the chair, once the hearing was held.</summary>
+[Issues("DOC21")]
+internal sealed class RecordHearing(CaseServices services) : CaseAction<RecordHearing.Request>(services)
+{
+    /// <param name="PartyAbsent">The party stayed away without good reason.</param>
+    internal sealed record Request(
+        [FormField("听证经过", MaxLength = FormFieldAttribute.Paragraphs)] string Course,
+        [FormField("主持人意见", MaxLength = FormFieldAttribute.Paragraphs)] string Opinion,
+        [FormField("当事人无正当理由未到场", Optional = true)] bool PartyAbsent,
+        long Version
+    ) : IRequest;
+
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new("no-hearing", "有待举行的听证", "行政处罚法第六十四条", it => it.Case.Hearing is not { RecordedAt: null }, "没有待举行的听证，请先通知听证。")
+            {
+                Hides = true,
+            },
+            new("hearing-ahead", "听证已经举行", "行政处罚法第六十四条", it => it.Now < it.Case.Hearing!.At, "听证尚未举行。"),
+            new("not-chair", "由听证主持人登记", "", it =>
+                it.Case.Hearing is { } hearing && !it.Caller.Is(hearing.ChairId) ? $"听证笔录由主持人 {hearing.ChairName} 登记。" : null
+            ),
+            new("hearing-not-served", "听证通知书已经送达", "行政处罚法第六十四条第二项", async it =>
+                await it.Db.Set<Paper>().AsNoTracking().SingleAsync(paper => paper.Id == it.Case.Hearing!.NoticePaperId, it.Cancellation) is { Service: null } notice
+                    ? $"听证通知书（{notice.Number}）没有送达记录，不能登记笔录。已经按期送达的，请承办人先登记送达；没有的，须另定日期重新通知。"
+                    : null
+            ),
+            HearingRules.RecusalDecided.For<CaseWork>(it => it.Case) with
+            {
+                Lasts = false,
+            },
+        ];
+
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
+    {
+        var (caseFile, hearing) = (work.Case, work.Case.Hearing!);
+        var held = hearing with { Course = request.Course.Trim(), Opinion = request.Opinion.Trim(), PartyAbsent = request.PartyAbsent, RecordedAt = work.Now };
+        caseFile.Hearing = held with { RecordPaperId = (await work.Issue("DOC21", _ => HearingPapers.Minutes(caseFile, held))).Id };
+        work.AddHistory(request.PartyAbsent ? "登记听证笔录（当事人无正当理由未到场，视为放弃，听证终止）" : "登记听证笔录");
+        return await work.Clocks.Resume(caseFile.Id, "decision", hearing.DayAfter(), "hearing", work.Cancellation);
+    }
+}

@@ -1,0 +1,35 @@
+using Qingjian.Cases.Ordinary.Papers;
+
+namespace Qingjian.Cases.Ordinary.NoticeStage;
+
+/// <summary>听证报告 (DOC22): the chair tells the heads what was disputed and what he proposes. It lies in the 副卷.</summary>
+[Issues("DOC22")]
+internal sealed class ReportHearing(CaseServices services) : CaseAction<ReportHearing.Request>(services)
+{
+    internal sealed record Request(long Version, [FormField("争议焦点", MaxLength = 4000)] string Disputes, [FormField("处理意见", MaxLength = 4000)] string Opinion) : IRequest;
+
+    protected override Task<bool> IsOffered(CaseWork work) => Allowed(work);
+
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new(
+                "no-hearing",
+                "听证已经形成笔录，还没有报告",
+                "行政处罚法第六十四条",
+                it => it.Case.Hearing is not { RecordedAt: not null, ReportPaperId: null },
+                "没有等待报告的听证，请先登记听证笔录。"
+            ),
+            new("not-chair", "由听证主持人制作", "", it =>
+                it.Case.Hearing is { } hearing && !it.Caller.Is(hearing.ChairId) ? $"听证报告由主持人 {hearing.ChairName} 制作。" : null
+            ),
+        ];
+
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
+    {
+        var (caseFile, hearing) = (work.Case, work.Case.Hearing!);
+        var paper = await work.Issue("DOC22", head => HearingPapers.Report(caseFile, hearing, request.Disputes.Trim(), request.Opinion.Trim(), head.Day));
+        caseFile.Hearing = hearing with { ReportPaperId = paper.Id };
+        work.AddHistory($"提交听证报告 {paper.Number}");
+        return null;
+    }
+}

@@ -1,0 +1,32 @@
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.Officers;
+using Qingjian.Cases.Ordinary.Serving;
+
+namespace Qingjian.Cases.Ordinary.NoticeStage;
+
+/// <summary>
+/// 退回补充调查 (办法30 art 40): by the reviewer, the legal reviewer or the head, whose stage it is. Later stages begin anew; their papers stay on the
+/// file, and so does what the party said and nobody answered. Notices that were not served are void.
+/// </summary>
+internal sealed class ReturnToInvestigation(CaseServices services) : CaseAction<ReasonRequest>(services)
+{
+    protected override CaseRoleKind? Role => CaseRoleKind.Reviewer;
+
+    protected override CaseRoleKind? RoleIn(Case caseFile) => ChangedLaw.Returner(caseFile.State).Role;
+
+    protected override Task<Refusal?> Execute(CaseWork work, ReasonRequest request) => SendBack(work);
+
+    /// <summary>All that going back does, but for the state.</summary>
+    public static async Task<Refusal?> SendBack(CaseWork work)
+    {
+        var caseFile = work.Case;
+        var resumes = caseFile.Hearing?.DayAfter() is { } after && after < work.Today ? after : work.Today;
+        caseFile.Defence = caseFile.Defence?.Open(caseFile.Hearing);
+        caseFile.ReturnedReport = caseFile.Report;
+        (caseFile.Report, caseFile.Review, caseFile.Notice, caseFile.Hearing, caseFile.LegalReview, caseFile.Discussion) = (null, null, null, null, null, null);
+        caseFile.SentBack = true;
+        await work.EndWindow("退回补充调查");
+        return await work.VoidUnserved("案件退回补充调查", "DOC18", "DOC18H", "DOC20")
+            ?? await work.Clocks.Resume(caseFile.Id, "decision", resumes, "hearing", work.Cancellation);
+    }
+}

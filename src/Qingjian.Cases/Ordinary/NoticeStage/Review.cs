@@ -1,0 +1,33 @@
+namespace Qingjian.Cases.Ordinary.NoticeStage;
+
+/// <summary>案件审查 or 法制审核: item by item, on one version of facts and evidence.</summary>
+internal sealed record Review(
+    IReadOnlyList<ReviewItem> Items,
+    string Opinion,
+    int EvidenceVersion,
+    string PaperId,
+    string ById,
+    string ByName,
+    DateTimeOffset At
+)
+{
+    /// <summary>Of a legal review: what qualified the reviewer that day (处罚法 art 58); null where the register said nothing.</summary>
+    public string? Qualification { get; init; }
+
+    /// <summary>Of a legal review: the reviewer has held the typed basis of the case against the law.</summary>
+    public bool ConfirmsTypedBasis { get; init; }
+
+    /// <summary>The review that an act with ticks has just made.</summary>
+    public static Review Of(CaseWork work, string opinion, string paperId) =>
+        new(
+            [.. work.Approval!.Items.Select(item => new ReviewItem(item.Name, item.Passed, item.Note))],
+            opinion.Trim(),
+            work.Case.EvidenceVersion,
+            paperId,
+            work.Caller.PersonId,
+            work.Caller.Name,
+            work.Now
+        );
+}
+
+internal sealed record ReviewItem(string Name, bool Passed, string Note);

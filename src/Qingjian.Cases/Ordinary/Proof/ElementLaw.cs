@@ -1,0 +1,206 @@
+using Qingjian.Cases.Ordinary.ResponsiblePersons;
+using Qingjian.Judgement.Causes;
+using Qingjian.Platform.Core.Law;
+
+namespace Qingjian.Cases.Ordinary.Proof;
+
+/// <summary>The files of <c>law/violation-elements</c>, read once.</summary>
+internal sealed class ElementTables(IOptions<StorageOptions> storage)
+{
+    public LawTable<ElementLaw.Table> Versions { get; } = new(storage.Value, "violation-elements");
+}
+
+/// <summary>What a violation has to be proven by, as <c>law/violation-elements</c> says of all and the catalogue of its cause.</summary>
+internal sealed partial class ElementLaw(ElementTables files, Rulebook book)
+{
+    // The law of its last day holds for an act that went on, so that has to be established.
+    private static readonly ViolationElement Lasted = new("lasted", "行为持续到新法施行以后", "施工、生产记录，新法施行以后的检查笔录、监测数据");
+
+    // Whatever its cause, a paper that finds an exceedance has to prove it.
+    private static readonly ViolationElement Exceeded = new("exceeded", "排放超过限值", "监测报告、自动监测数据")
+    {
+        ShownBy = [EvidenceSort.Verdict, EvidenceSort.Report],
+    };
+
+    private readonly LawTable<Table> tables = files.Versions;
+
+    /// <summary>Words that find an exceedance.</summary>
+    [GeneratedRegex(
+        "(?<!未|不|不得|没有|掩盖|避免|防止)(?:超标(?!车)|(?:超过|超出|高于)[^。；，]{0,50}?(?:排放标准|限值|标准值|管控值|管制值|许可排?放?浓度))"
+            + "|(?:浓度|排放|水质|[废污]水|废气|噪声)(?:均|仍)?(?:未|不)达标|(?<!不得)(?:未|不)达标排放"
+    )]
+    public static partial Regex Exceeds { get; }
+
+    /// <summary>
+    /// For each violation of a case the general elements, then those of its cause. What came with the clue shows the first alone, so for a further one only
+    /// the ticks of the officers count; the party is proven once.
+    /// </summary>
+    public IReadOnlyList<ViolationElement> For(Case caseFile) =>
+        [
+            .. from one in caseFile.Violations()
+            from element in tables
+                .On(one.ActTo)
+                .Body.General.Concat(caseFile.Decision is not null && one.Law is { Chosen.Tier: null } ? AsDecided(one) : OfCause(one))
+                .Concat(caseFile.Daily is null ? Aggravated(one) : [])
+                .Concat(caseFile is { Decision: null, Daily: null } && one.Law?.Chosen.CameDuring(one.ActFrom) == true ? [Lasted] : [])
+                .Concat(
+                    caseFile is { Decision: null, Daily: null } && Exceeds.IsMatch(one.Facts) && !OfCause(one).Any(each => IsMeasured(each, one)) ? [Exceeded] : []
+                )
+                .Concat(caseFile.Party.Post is null ? [] : [PersonsLaw.Responsibility])
+                .DistinctBy(each => each.Id)
+            where one.Number == 1 || element.Id != "party"
+            // A daily fine rests on the first decision and on re-inspections.
+            let fit = caseFile.Daily is null ? FitOf(element, one) : null
+            let whole = element with
+            {
+                Measured = fit?.Measured == true,
+                Kinds = fit?.Kinds ?? [],
+            }
+            select one.Number == 1
+                ? whole
+                : whole with
+                {
+                    Id = ViolationElement.IdOf(element.Id, one.Number),
+                    Name = $"{one.Ordinal()}：{element.Name}",
+                    ShownBy = [],
+                },
+        ];
+
+    /// <summary>What a case has for those of some elements that only a measurement proves.</summary>
+    public Measurements Measured(Case caseFile, IEnumerable<ElementProof> proofs, IReadOnlyList<CaseEvidence> evidence, IReadOnlyList<Sampling> samplings) =>
+        new(caseFile, [.. proofs.Where(each => each.Element.Measured)], evidence, samplings, Methods(caseFile.ActTo), one =>
+            book.Causes(one.ActTo).Entry(one.CauseCode)?.Element
+        );
+
+    private bool IsMeasured(ViolationElement element, Violation one) => FitOf(element, one)?.Measured == true;
+
+    // Two causes may use one id for different things, so an element that no report shows is never a measured one.
+    private Fit? FitOf(ViolationElement element, Violation one) =>
+        tables
+            .On(one.ActTo)
+            .Body.ProvedBy?.FirstOrDefault(each => each.Elements.Contains(element.Id) && (!each.Measured || element.ShownBy.Contains(EvidenceSort.Report)));
+
+    /// <summary>The ways of sampling for an act of a Beijing day.</summary>
+    public IReadOnlyList<SamplingMethod> Methods(DateOnly day) => tables.On(day).Body.Sampling ?? [];
+
+    /// <summary>The elements of its cause: those of the catalogue, and of the sets in a bureau's own file.</summary>
+    public IEnumerable<ViolationElement> OfCause(Violation one)
+    {
+        var own = tables.On(one.ActTo).Body.Sets?.Where(set => set.Causes.Contains(one.CauseCode)).SelectMany(set => set.Elements) ?? [];
+        var listed = book.Causes(one.ActTo).Of(one.CauseCode).FirstOrDefault()?.Entry.Proves ?? [];
+        return own.Concat(listed.Select(each => new ViolationElement(each.Id, each.Name, each.How) { ShownBy = [.. Sorts(each)] }));
+
+        static IEnumerable<EvidenceSort> Sorts(ToProve element) =>
+            Enum.GetValues<EvidenceSort>().Where(sort => element.ShownBy.Contains($"{sort}", StringComparer.OrdinalIgnoreCase));
+    }
+
+    // A case that was decided on a basis without tiers had to prove what the last file with sets asked, and no element that the catalogue added since.
+    private IEnumerable<ViolationElement> AsDecided(Violation one) =>
+        (tables.Ever.LastOrDefault(version => version.Body.Sets is [_, ..])?.Body.Sets ?? [])
+            .Where(set => set.Causes.Contains(one.CauseCode))
+            .SelectMany(set => set.Elements);
+
+    // The condition of the chosen tier, and whatever else was found to aggravate. A re-inspection shows that an order was defied.
+    private static IEnumerable<ViolationElement> Aggravated(Violation one)
+    {
+        if (one.Law is { } basis && basis.Conditions() is { Length: > 0 } conditions)
+            yield return new("aggravation", $"适用条件：{conditions}", "责令改正决定书和复查笔录，或者证明情节、后果的笔录、报告")
+            {
+                ShownBy =
+                    basis.Within is null && basis.Chosen.Terms().If is null or Aggravation.Defied && basis.Found.All(each => each == Aggravation.Defied)
+                        ? [EvidenceSort.Correction]
+                        : [],
+            };
+    }
+
+    /// <summary>The elements of a case, each with its evidence.</summary>
+    /// <param name="caseFile">The case.</param>
+    /// <param name="standing">Its evidence without what was excluded.</param>
+    /// <param name="db">Holds the ticks of the officers.</param>
+    /// <param name="ct">Cancels.</param>
+    public async Task<IReadOnlyList<ElementProof>> Proven(Case caseFile, IReadOnlyList<CaseEvidence> standing, MattersDb db, CancellationToken ct)
+    {
+        var elements = For(caseFile);
+        List<string> records = elements.Any(each => each.ShownBy.Contains(EvidenceSort.Interview))
+            ? [.. standing.Where(piece => piece.Origin == "inspection").Select(piece => piece.OriginId)]
+            : [];
+        var read = records.Count == 0 ? [] : await db.Inspections.AsNoTracking().Where(each => records.Contains(each.Id)).ToListAsync(ct);
+        var ticks = await db.Set<EvidenceLinks>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseFile.Id, ct);
+        return ElementProof.Of(caseFile, elements, standing, [.. read.Where(each => each.Content.Interviews.Count > 0).Select(each => each.Id)], ticks);
+    }
+
+    internal sealed record Table(IReadOnlyList<ViolationElement> General, IReadOnlyList<OfCauses>? Sets = null)
+    {
+        /// <summary>Which evidence can prove which elements; any can prove one that is not named.</summary>
+        public IReadOnlyList<Fit>? ProvedBy { get; init; }
+        public IReadOnlyList<SamplingMethod>? Sampling { get; init; }
+    }
+
+    internal sealed record Fit(IReadOnlyList<string> Elements, bool Measured = false, IReadOnlyList<EvidenceKind>? Kinds = null);
+
+    internal sealed record OfCauses(IReadOnlyList<string> Causes, IReadOnlyList<ViolationElement> Elements);
+}
+
+/// <summary>证明要件: one thing without which the violation is not proven.</summary>
+/// <param name="Id">Its code.</param>
+/// <param name="Name">Chinese.</param>
+/// <param name="How">What usually proves it.</param>
+internal sealed record ViolationElement(string Id, string Name, string How)
+{
+    /// <summary>Sorts of evidence that count for it until the officers say otherwise.</summary>
+    public IReadOnlyList<EvidenceSort> ShownBy { get; init; } = [];
+
+    /// <summary>Only a monitoring report or automatic data prove it, and no reason takes their place.</summary>
+    public bool Measured { get; init; }
+
+    /// <summary>The kinds of evidence that can prove it; empty for all.</summary>
+    public IReadOnlyList<EvidenceKind> Kinds { get; init; } = [];
+
+    /// <summary>What can prove it, in words; null where any evidence can.</summary>
+    public string? Accepts =>
+        Measured ? "监测报告或者自动监测数据"
+        : Kinds.Count > 0 ? string.Join('、', Kinds.Select(kind => kind.InChinese()))
+        : null;
+
+    /// <summary>Whether a piece of evidence can prove it.</summary>
+    public bool Fits(CaseEvidence piece) =>
+        piece.Name != CaseEvidence.ComparedSheet
+        && (Measured ? piece.MonitoringReport || piece.Origin == "verdict" : Kinds.Count == 0 || Kinds.Contains(piece.Kind));
+
+    /// <summary>The id of an element of a violation: <c>conduct</c> of the first, <c>conduct/2</c> of the second.</summary>
+    public static string IdOf(string code, int violation) => violation == 1 ? code : $"{code}/{violation}";
+
+    public static (string Code, int Violation) Parse(string id) =>
+        id.Split('/') is [var code, var number] ? (code, int.Parse(number, CultureInfo.InvariantCulture)) : (id, 1);
+}
+
+/// <summary>What is known of a piece of evidence without reading it.</summary>
+internal enum EvidenceSort
+{
+    /// <summary>Entered as proof of who the party is.</summary>
+    Identity,
+
+    /// <summary>Entered as proof of the violation.</summary>
+    Violation,
+
+    /// <summary>Entered as proof that the monitoring data count.</summary>
+    Data,
+
+    /// <summary>Of a re-inspection, or entered as proof of a correction.</summary>
+    Correction,
+
+    /// <summary>The record of a visit.</summary>
+    Record,
+
+    /// <summary>Photos, films and what people said.</summary>
+    Site,
+
+    /// <summary>Monitoring data with their judgement.</summary>
+    Verdict,
+
+    /// <summary>A monitoring report.</summary>
+    Report,
+
+    /// <summary>What somebody said when asked: a piece of its own, or a part of the record of a visit.</summary>
+    Interview,
+}

@@ -1,0 +1,105 @@
+using Qingjian.Cases.Ordinary.Law;
+
+namespace Qingjian.Cases.Ordinary.Proof;
+
+/// <summary>An element with the evidence that proves it and was not excluded since; none is a gap. Every count of what is proven comes from here.</summary>
+internal sealed record ElementProof(ViolationElement Element, IReadOnlyList<string> EvidenceIds)
+{
+    /// <summary>The same evidence as a page names it.</summary>
+    public IReadOnlyList<ProofItem> Items { get; init; } = [];
+
+    /// <summary>Ids of all evidence of the case that could prove it.</summary>
+    public IReadOnlyList<string> Fitting { get; init; } = [];
+
+    /// <summary>Why each piece counts for it that no officer has ticked, by its id.</summary>
+    public IReadOnlyDictionary<string, string> Presumed { get; init; } = new Dictionary<string, string>();
+
+    /// <summary>The step under which the reason for its gap is kept among what is <see cref="Forgone"/>, without an article.</summary>
+    public string Step() => $"就“{Element.Name}”另行取证";
+
+    /// <summary>Whether the officers have written down why it needs no evidence of its own.</summary>
+    public bool IsExplained(Case caseFile) => !Element.Measured && caseFile.Forgone.Exists(each => each.Step == Step());
+
+    /// <summary>It is something measured or seen, so that a record or a report would show it unticked; none does, and nobody has said why.</summary>
+    public bool IsPlainGap(Case caseFile) =>
+        EvidenceIds.Count == 0 && Element.ShownBy.Contains(EvidenceSort.Report) && !IsExplained(caseFile) && !(Element.Measured && Fitting.Count == 0);
+
+    /// <summary>A piece that lay before the officers proves what they ticked; any other, what its sort shows.</summary>
+    /// <param name="caseFile">The case.</param>
+    /// <param name="elements">What it has to prove.</param>
+    /// <param name="standing">Its evidence without what was excluded.</param>
+    /// <param name="interviewed">Ids of the records that hold an interview.</param>
+    /// <param name="said">The ticks; null before any.</param>
+    public static IReadOnlyList<ElementProof> Of(
+        Case caseFile,
+        IReadOnlyList<ViolationElement> elements,
+        IReadOnlyList<CaseEvidence> standing,
+        IReadOnlyList<string> interviewed,
+        EvidenceLinks? said
+    )
+    {
+        var ticks = (said?.Links ?? []).ToLookup(link => link.EvidenceId, link => link.ElementId);
+        return
+        [
+            .. from element in elements
+            let fitting = standing.Where(element.Fits).ToList()
+            let pieces = fitting.FindAll(piece => Seen(piece) ? ticks[piece.Id].Contains(element.Id) : Shows(piece, element) is not null)
+            select new ElementProof(element, pieces.ConvertAll(piece => piece.Id))
+            {
+                Items = ProofItem.Of(caseFile, pieces),
+                Fitting = fitting.ConvertAll(piece => piece.Id),
+                Presumed = pieces.Where(piece => !Seen(piece)).ToDictionary(piece => piece.Id, piece => Why(Shows(piece, element)!.Value)),
+            },
+        ];
+
+        bool Seen(CaseEvidence piece) => ticks.Contains(piece.Id) || piece.Ordinal <= said?.Seen;
+
+        EvidenceSort? Shows(CaseEvidence piece, ViolationElement element) =>
+            element.ShownBy.Where(sort => sort == EvidenceSort.Interview ? Asked(piece) : sort == SortOf(piece)).Cast<EvidenceSort?>().FirstOrDefault();
+
+        bool Asked(CaseEvidence piece) =>
+            piece.Point is null or ProofPoint.Violation or ProofPoint.Site
+            && (piece.Kind is EvidenceKind.Testimony or EvidenceKind.PartyStatement || interviewed.Contains(piece.OriginId));
+    }
+
+    /// <summary>Names the elements of some violations that have no evidence, the party among them; null where there are none.</summary>
+    public static string? Gaps(IEnumerable<ElementProof> proofs, IEnumerable<Violation> violations)
+    {
+        var numbers = violations.Select(one => one.Number).ToHashSet();
+        var gaps = proofs
+            .Where(each => each.EvidenceIds.Count == 0)
+            .Where(each => each.Element.Id == "party" ? numbers.Count > 0 : numbers.Contains(ViolationElement.Parse(each.Element.Id).Violation))
+            .Select(each => $"“{each.Element.Name}”");
+        return string.Concat(gaps) is { Length: > 0 } names ? names : null;
+    }
+
+    private static string Why(EvidenceSort sort) =>
+        sort switch
+        {
+            EvidenceSort.Identity => "登记时写明它证明当事人是谁",
+            EvidenceSort.Violation => "登记时写明它证明违法行为",
+            EvidenceSort.Data => "登记时写明它证明数据有效",
+            EvidenceSort.Correction => "是复查或者改正的记录",
+            EvidenceSort.Record => "笔录记载了检查的时间、地点和所见",
+            EvidenceSort.Site => "是现场情况或者有关人员的陈述",
+            EvidenceSort.Verdict => "判定记录写有时段、数值和限值",
+            EvidenceSort.Report => "是监测报告",
+            _ => "是询问的记录",
+        };
+
+    // A photo may show a badge or a licence, so it counts only for what an officer ticks.
+    private static EvidenceSort? SortOf(CaseEvidence piece) =>
+        piece switch
+        {
+            { Point: ProofPoint.Party } => EvidenceSort.Identity,
+            { Point: ProofPoint.Data } => EvidenceSort.Data,
+            { Point: ProofPoint.Correction } => EvidenceSort.Correction,
+            { Point: ProofPoint.Defence } => null,
+            { Origin: "verdict" } => EvidenceSort.Verdict,
+            { MonitoringReport: true } => EvidenceSort.Report,
+            { Kind: EvidenceKind.SiteRecord } => EvidenceSort.Record,
+            { Point: ProofPoint.Violation } => EvidenceSort.Violation,
+            { Point: ProofPoint.Site } or { Kind: EvidenceKind.Testimony or EvidenceKind.PartyStatement } => EvidenceSort.Site,
+            _ => null,
+        };
+}

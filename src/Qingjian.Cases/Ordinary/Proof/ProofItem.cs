@@ -1,0 +1,29 @@
+namespace Qingjian.Cases.Ordinary.Proof;
+
+/// <summary>Evidence as a page names it and leads to it.</summary>
+/// <param name="Name">As the page shows it.</param>
+/// <param name="Path">Page of the console; null for a file.</param>
+/// <param name="FileId">Stored file; null for a page.</param>
+internal sealed record ProofItem(string Name, string? Path, string? FileId)
+{
+    /// <summary>Some pieces of a case. Photos and films are one item: they lie in the record.</summary>
+    public static IReadOnlyList<ProofItem> Of(Case caseFile, IReadOnlyList<CaseEvidence> pieces)
+    {
+        var photos = caseFile.InspectionId is null ? [] : pieces.Where(piece => piece.Origin == "photo").ToList();
+        var items = pieces.Except(photos).Select(Of).ToList();
+        if (photos.Count > 0)
+            items.Add(new($"照片和录像 {photos.Count} 份", $"/inspections/{caseFile.InspectionId}", null));
+        return items;
+    }
+
+    /// <summary>One piece.</summary>
+    public static ProofItem Of(CaseEvidence piece) =>
+        piece.Origin switch
+        {
+            "inspection" => new("现场检查笔录", $"/inspections/{piece.OriginId}", null),
+            "interview" => new("调查询问笔录", $"/inspections/{piece.OriginId.Split('/')[0]}", null),
+            "verdict" => new("自动监测数据", $"/verdicts/{piece.OriginId}", null),
+            "paper" => new(piece.Name, $"/papers/{piece.OriginId}", null),
+            _ => new(piece.Name, null, piece.FileId),
+        };
+}

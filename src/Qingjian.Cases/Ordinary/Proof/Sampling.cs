@@ -1,0 +1,82 @@
+namespace Qingjian.Cases.Ordinary.Proof;
+
+/// <summary>How the samples behind a monitoring report were taken, and by which laboratory they were analysed (办法30 art 29).</summary>
+/// <param name="ReportId">The report among the evidence.</param>
+/// <param name="RecordId">Its sampling record among the evidence.</param>
+/// <param name="Method">Id of a <see cref="SamplingMethod"/>.</param>
+/// <param name="Standard">The standard and clause that say how many samples a result takes.</param>
+/// <param name="Demanded">That number.</param>
+/// <param name="Taken">The number of samples behind the result.</param>
+/// <param name="Point">Where they were taken.</param>
+/// <param name="Samplers">Names of those who took them.</param>
+/// <param name="Attended">Who was there for the party, or as a witness in its place.</param>
+/// <param name="Accreditation">Number of the laboratory's certificate (CMA).</param>
+internal sealed record Sampling(
+    string ReportId,
+    string RecordId,
+    DateOnly On,
+    string Method,
+    string Standard,
+    int Demanded,
+    int Taken,
+    string Point,
+    bool PointConforms,
+    string Samplers,
+    bool SamplersQualified,
+    Attendance Attendance,
+    string Attended,
+    string Laboratory,
+    string Accreditation,
+    DateOnly AccreditedUntil,
+    bool Covered
+)
+{
+    /// <summary>What keeps the report from proving anything, in a few words each.</summary>
+    public IReadOnlyList<string> Faults
+    {
+        get
+        {
+            (bool Found, string Words)[] all =
+            [
+                (Taken < Demanded, $"{Standard}要求{Demanded}个样品，只采了{Taken}个"),
+                (!PointConforms, "采样点位不符合监测规范"),
+                (!SamplersQualified, "采样人员没有相应的上岗资格"),
+                (Attendance == Attendance.Nobody, "采样时当事人不在场，也没有见证人或者全程录像"),
+                (AccreditedUntil < On, "监测机构的资质认定证书在采样时已经过期"),
+                (!Covered, "监测项目和方法不在资质认定的范围内"),
+            ];
+            return [.. all.Where(each => each.Found).Select(each => each.Words)];
+        }
+    }
+
+    /// <summary>Those of a case.</summary>
+    public static async Task<IReadOnlyList<Sampling>> Of(MattersDb db, string caseId, CancellationToken ct) =>
+        await db.Set<EvidenceLinks>().AsNoTracking().Where(each => each.Id == caseId).Select(each => each.Samplings).SingleOrDefaultAsync(ct) ?? [];
+}
+
+/// <summary>Who saw the sampling for the party.</summary>
+internal enum Attendance
+{
+    [Label("当事人或者其工作人员在场")]
+    Party,
+
+    [Label("当事人拒绝或者无法到场，有见证人或者全程录像")]
+    Witness,
+
+    [Label("都没有")]
+    Nobody,
+}
+
+/// <summary>One way of sampling, with the number of samples that its standard demands for one result.</summary>
+/// <param name="Samples">Null where the officer names the standard and its number himself.</param>
+internal sealed record SamplingMethod(string Id, string Name, string? Standard = null, int? Samples = null)
+{
+    /// <summary>Id of the method whose standard the officer names himself.</summary>
+    public const string Other = "other";
+
+    /// <summary>water, air or noise; null for any.</summary>
+    public string? Element { get; init; }
+
+    /// <summary>Facts that hold one of these words speak of a result that takes this many samples.</summary>
+    public IReadOnlyList<string> Words { get; init; } = [];
+}

@@ -1,0 +1,66 @@
+using Qingjian.Cases.Ordinary.InvestigationStage;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.Parties;
+using Qingjian.Cases.Ordinary.SubProcedures;
+using Qingjian.Judgement.Causes;
+
+namespace Qingjian.Cases.Ordinary.ResponsiblePersons;
+
+/// <summary>对责任人员立案: proposes a case against each, also when that of the firm is long closed. A head approves each, or all with the firm's.</summary>
+internal sealed class FileResponsible(CaseServices services, LinkedCases linked) : CaseAction<FileResponsible.Request>(services)
+{
+    /// <param name="Reason">立案理由.</param>
+    /// <param name="Version">Version of the case shown.</param>
+    internal sealed record Request(IReadOnlyList<ResponsibleInput> Persons, string Reason, long Version) : IRequest, IHasReason;
+
+    protected override bool AfterArchive => true;
+
+    protected override Task<bool> IsOffered(CaseWork work) => Task.FromResult(linked.Possible(work.Case));
+
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new("not-firm-case", "在单位的原案中办理", "", it => it.Case is not { FirmCaseId: null, Daily: null }, "请在单位的原案中对其他责任人员立案。"),
+            .. CaseRules.Officers,
+        ];
+
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request)
+    {
+        work.AddHistory($"提请对责任人员立案：{string.Join('、', request.Persons.Select(each => UserInput.Line(each.Name)))}");
+        return await linked.Later(work, request.Persons, request.Reason);
+    }
+}
+
+/// <summary>An article that fines the responsible persons without 可以 wants a case against one of them, or a reason.</summary>
+internal sealed class ResponsibleMandate(CaseLaw law) : IMandate
+{
+    public IEnumerable<Mandate> Of(Case caseFile, Penalty? penalty, IReadOnlyList<SubProcedure> procedures, DateOnly today) =>
+        First(caseFile, penalty, today) is { } mandate ? [mandate] : [];
+
+    private Mandate? First(Case caseFile, Penalty? penalty, DateOnly today)
+    {
+        // A 个体工商户 or a citizen is himself the one who answers.
+        if (caseFile.Party.CountsAs() == PartyKind.Person || caseFile.Linked.Count > 0 || caseFile.Forgone.Exists(each => each.Step == LinkedCases.Step))
+            return null;
+        foreach (var one in caseFile.Punished(penalty).Where(each => each.Law is not null))
+        {
+            var tier = law.Terms(one, today);
+            if (
+                tier.Persons is { Order: Ordered.Shall } persons
+                && one.Law!.Holds(persons.If, caseFile.Defied())
+                && law.FinesPersons(one.Law.Chosen with { Tier = tier }, one, today)
+            )
+                return new(
+                    LinkedCases.Step,
+                    PersonsLaw.Article(one.Law.Chosen with { Tier = tier }),
+                    "fileResponsible",
+                    $"{persons.Said()}。请“对责任人员立案”；确实不处罚的，由承办人“说明不处罚责任人员的理由”。"
+                )
+                {
+                    Early = true,
+                };
+        }
+        return null;
+    }
+}
+
+internal sealed class ForgoResponsible(CaseServices services, Mandates mandates) : Forgo(services, mandates, LinkedCases.Step);

@@ -1,0 +1,112 @@
+using Qingjian.Cases.Ordinary.InvestigationStage;
+using Qingjian.Cases.Ordinary.Parties;
+
+namespace Qingjian.Cases.Ordinary.ResponsiblePersons;
+
+/// <summary>After each act on a case of a firm or of its responsible persons: the others get its new evidence and lose what it excluded, and the persons'
+/// cases are told what became of the firm's. A file that has gone to review takes no new piece until it is sent back.</summary>
+internal sealed class KeepInStep(MattersDb db) : IAfterEachAction<Case>
+{
+    private static readonly CaseState[] Gathering = [CaseState.Filing, CaseState.Filed, CaseState.Investigating, CaseState.Suspended];
+
+    // Acts by which the case of the firm comes to an end, or says something else of the act.
+    private static readonly string[] Told =
+    [
+        "case.refuse-filing",
+        "case.revoke-filing",
+        "case.terminate",
+        "case.end-by-transfer",
+        "case.record-facts",
+        "case.drop-violation",
+        "case.choose-basis",
+        "case.approve-party-change",
+        "case.decide",
+        "case.decide-no-penalty",
+    ];
+
+    public async Task Run(Case entity, UnitOfWork work)
+    {
+        if (entity is { FirmCaseId: null, Linked.Count: 0 } || work.Audit.Kind == "case.follow-linked" || work.Caller.EnterpriseId is not null)
+            return;
+        var (first, ct) = (entity.FirmCaseId ?? entity.Id, work.Cancellation);
+        var family = await db.Set<Case>().Where(each => each.Id == first || each.FirmCaseId == first).ToListAsync(ct);
+        var ids = family.ConvertAll(each => each.Id);
+        await db.Set<CaseEvidence>().Where(each => ids.Contains(each.CaseId)).LoadAsync(ct);
+        var pieces = db.Set<CaseEvidence>().Local.Where(each => ids.Contains(each.CaseId)).OrderBy(each => each.Ordinal).ToLookup(each => each.CaseId);
+        var secret = await db.CaseSeals.Where(seal => ids.Contains(seal.ObjectId)).Select(seal => seal.ObjectId).ToListAsync(ct);
+        var (firms, entry) = (entity.Id == first, db.Entry(entity));
+        var judged = pieces[entity.Id].Where(piece => db.Entry(piece).Property(each => each.Excluded).IsModified).ToList();
+        // That a piece says nothing of one person does not take it from the firm.
+        judged.RemoveAll(piece => !firms && piece.Excluded?.StartsWith(Exclusion.Unlawful.InChinese(), StringComparison.Ordinal) != true);
+        var news = firms && (Told.Contains(work.Audit.Kind) || entry.Property(each => each.Undone).IsModified) ? work.Audit.Title : null;
+        var renamed = firms && entity.Party.Post is null && entry.Property(each => each.Party).OriginalValue.Name != entity.Party.Name;
+
+        foreach (var caseFile in family)
+        {
+            // What a sealed case holds stays in sealed cases.
+            var givers = family.FindAll(each => each != caseFile && (!secret.Contains(each.Id) || secret.Contains(caseFile.Id)));
+            List<string> lines = [];
+            if (Gathering.Contains(caseFile.State) || (caseFile == entity && caseFile is { SentBack: true, Report: null }))
+                lines.AddRange(Share(caseFile, [.. pieces[caseFile.Id]], givers.SelectMany(Offered)));
+            if (caseFile == entity || !givers.Contains(entity))
+                continue;
+            lines.AddRange(Exclude(caseFile, pieces[caseFile.Id], judged));
+            if (firms && caseFile.Decision is null && entry.Property(each => each.MonitorReview).IsModified)
+                caseFile.MonitorReview = entity.MonitorReview;
+            if (renamed && caseFile is { Decision: null, Party.Post: { } post })
+            {
+                caseFile.Party = caseFile.Party with { Post = post with { Firm = entity.Party.Name } };
+                caseFile.Title = caseFile.Title.Replace(post.Firm, entity.Party.Name, StringComparison.Ordinal);
+                lines.Add($"所在单位的名称已更正为{entity.Party.Name}");
+            }
+            if (news is not null)
+                lines.Add($"关联案件“{entity.Title}”：{news}。请核对本案是否受影响");
+            if (lines.Count > 0 && await work.RunAction<Case, FollowLinked, string>(caseFile, string.Join('；', lines)) is { } why)
+                throw new InvalidOperationException(why.Message);
+        }
+
+        IEnumerable<(Party Giver, CaseEvidence Piece)> Offered(Case giver) =>
+            pieces[giver.Id].Where(piece => Common(giver, piece)).Select(piece => (giver.Party, piece));
+    }
+
+    /// <summary>Whether a piece is shared. Who a person is and what he said in his defence is his own.</summary>
+    public static bool Common(Case giver, CaseEvidence piece) =>
+        piece.Excluded is null && (giver.Party.Post is null || piece.Point is not (ProofPoint.Party or ProofPoint.Defence));
+
+    private static (string, string, string) Key(CaseEvidence piece) => (piece.Origin, piece.OriginId, piece.Name);
+
+    private List<string> Share(Case caseFile, List<CaseEvidence> has, IEnumerable<(Party Giver, CaseEvidence Piece)> offered)
+    {
+        var fresh = offered.ExceptBy(has.Select(Key), each => Key(each.Piece)).ToList();
+        if (fresh.Count == 0)
+            return [];
+        db.AddRange(fresh.Select((each, at) => each.Piece.SharedWith(each.Giver, caseFile.Id, has.Count + at + 1, db.Now, db.Caller.Name)));
+        caseFile.EvidenceVersion++;
+        return [$"共用关联案件的证据：{string.Join('、', fresh.Select(each => each.Piece.Name))}"];
+    }
+
+    private static List<string> Exclude(Case caseFile, IEnumerable<CaseEvidence> has, List<CaseEvidence> judged)
+    {
+        List<string> lines = [];
+        foreach (var (own, theirs) in has.Join(judged, Key, Key, (own, theirs) => (own, theirs)).Where(pair => pair.own.Excluded != pair.theirs.Excluded))
+        {
+            lines.Add($"关联案件{(theirs.Excluded is null ? "恢复" : "排除")}了证据“{own.Name}”{(caseFile.Decision is null ? "" : "，本案已作决定，请复核")}");
+            if (caseFile.Decision is not null)
+                continue;
+            own.Excluded = theirs.Excluded;
+            caseFile.EvidenceVersion++;
+        }
+        return lines;
+    }
+}
+
+/// <summary>The line that a linked case gets when another of them moves.</summary>
+internal sealed class FollowLinked : EntityAction<Case, string>
+{
+    public override Task<Refusal?> Execute(Case entity, string ask, UnitOfWork work)
+    {
+        entity.ActedAt = work.Now;
+        work.AddHistory(ask);
+        return Task.FromResult<Refusal?>(null);
+    }
+}

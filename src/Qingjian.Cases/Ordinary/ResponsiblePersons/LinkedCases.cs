@@ -1,0 +1,152 @@
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.Parties;
+using Qingjian.Judgement.Causes;
+using Qingjian.Matters.Deadlines;
+
+namespace Qingjian.Cases.Ordinary.ResponsiblePersons;
+
+/// <summary>A case against a responsible person, as the case that it came of names it.</summary>
+internal sealed record LinkedCase(string Id, string Name, string Position);
+
+/// <summary>双罚: begins the cases against those who are responsible for the act of a firm. Such a case lies in the file of no source, so the firm's
+/// accounts do not read it and nothing counts it against the firm.</summary>
+internal sealed class LinkedCases(MattersDb db, CaseLaw law, Clocks clocks)
+{
+    /// <summary>The step, as <see cref="Mandate"/> and <see cref="Forgone"/> name it.</summary>
+    public const string Step = "处罚责任人员";
+
+    private const int Max = 10;
+
+    /// <summary>With a filing: call it once the new case and its evidence are added to the context, and before the case's own first line is written.</summary>
+    /// <returns>Why not; faults name their field as <c>responsible.persons.0.name</c>.</returns>
+    public async Task<Refusal?> AtFiling(Case caseFile, ResponsibleChoice? choice, UnitOfWork work)
+    {
+        if (choice is null or { Persons.Count: 0, Alone: false })
+        {
+            if (UserInput.Text(choice?.WhyNot) is { Length: > 0 } reason && caseFile.Violations().SelectMany(Provisions).FirstOrDefault() is { } ordering)
+                caseFile.Forgone = [.. caseFile.Forgone, new(Step, PersonsLaw.Article(ordering), reason, work.Caller.Name, work.Today)];
+            return null;
+        }
+        if (!Read(caseFile, choice.Persons, "responsible.").Try(out var persons, out var why))
+            return why;
+        if (choice.Alone)
+        {
+            (caseFile.Party, caseFile.EnterpriseId) = (persons[0], null);
+            Take(caseFile, Liable(caseFile));
+        }
+        foreach (var other in await Open(caseFile, persons.Skip(choice.Alone ? 1 : 0), caseFile.Filing.Reason, work.Cancellation))
+            work.Create(other, "propose-filing", "提请对责任人员立案", new { from = caseFile.Id }).LinkTo($"/cases/{other.Id}");
+        return null;
+    }
+
+    /// <summary>Later, from the page of the case.</summary>
+    public async Task<Refusal?> Later(CaseWork work, IReadOnlyList<ResponsibleInput> typed, string reason)
+    {
+        if (!Read(work.Case, typed, "").Try(out var persons, out var why))
+            return why;
+        if (Liable(work.Case).Select(one => law.Lapsed(one)).OfType<Refusal>().FirstOrDefault() is { } lapsed)
+            return lapsed;
+        var running = await db.Set<Case>()
+            .AsNoTracking()
+            .Where(each => each.FirmCaseId == work.Case.Id && each.State != CaseState.NotFiled && each.State != CaseState.FilingRevoked)
+            .ToListAsync(work.Cancellation);
+        if (persons.Find(one => running.Append(work.Case).Any(each => each.Party.IsPerson(one))) is { } twice)
+            return Refusal.OfField("act-twice", "persons", $"{twice.Name}已因这一违法行为另案处理，不得给予两次以上罚款（行政处罚法第二十九条）。");
+        foreach (var other in await Open(work.Case, persons, reason, work.Cancellation))
+            work.CreateCase(other, "提请对责任人员立案");
+        return null;
+    }
+
+    /// <summary>What the article says of the persons: that of the chosen tier, or before a choice those of all that can be chosen.</summary>
+    public IReadOnlyList<LawCandidate> Provisions(Violation one) =>
+        [
+            .. (one.Law is { } basis ? [basis.Chosen with { Tier = law.Terms(one, db.Today) }] : law.Candidates(one.CauseCode, one.ActTo, db.Today)).Where(
+                each => law.FinesPersons(each, one, db.Today)
+            ),
+        ];
+
+    /// <summary>Whether a case can begin cases against responsible persons.</summary>
+    public bool Possible(Case caseFile) =>
+        caseFile is { FirmCaseId: null, Daily: null, OnTheSpot: false, Party: not { Form: PartyForm.NaturalPerson, Post: null } } && Liable(caseFile).Count > 0;
+
+    // The violations for which persons are fined.
+    private List<Violation> Liable(Case caseFile) =>
+        caseFile.Party.Post is not null ? [.. caseFile.Violations()] : [.. caseFile.Violations().Where(one => Provisions(one).Count > 0)];
+
+    private Outcome<List<Party>> Read(Case caseFile, IReadOnlyList<ResponsibleInput> typed, string at)
+    {
+        if (typed.Count is 0 or > Max)
+            return Refusal.OfField("no-responsible", $"{at}persons", $"请填写责任人员，一次最多{Max}人。");
+        if (Liable(caseFile).Count == 0)
+            return Refusal.OfField("no-persons-fine", $"{at}persons", "所选案由和档次的条文没有规定对责任人员罚款，不能对责任人员立案。");
+        if (caseFile.Party is { Kind: PartyKind.Person, Post: null, Form: not null })
+            return Refusal.OfField("no-firm", $"{at}persons", "当事人是自然人，没有单位的责任人员。只处罚责任人员的，当事人一栏请填写他所在的单位。");
+        var persons = new List<Party>();
+        foreach (var one in typed)
+        {
+            var field = $"{at}persons.{persons.Count}.";
+            if (!one.Read(caseFile.Party.Post?.Firm ?? caseFile.Party.Name, field).Try(out var person, out var why))
+                return why;
+            if (persons.Exists(each => each.IsPerson(person)))
+                return Refusal.OfField("act-twice", $"{field}name", $"{person.Name}填写了两次。");
+            if (caseFile.Party is { Form: PartyForm.IndividualBusiness } trader && UserInput.NameKey(trader.LegalRepresentative ?? "") == UserInput.NameKey(person.Name))
+                return Refusal.OfField("act-twice", $"{field}name", "个体工商户的罚款由经营者本人承担，不能再把他作为责任人员罚款（行政处罚法第二十九条）。");
+            persons.Add(person);
+        }
+        return persons;
+    }
+
+    private async Task<List<Case>> Open(Case caseFile, IEnumerable<Party> persons, string reason, CancellationToken ct)
+    {
+        var stored = await db.Set<CaseEvidence>().AsNoTracking().Where(each => each.CaseId == caseFile.Id && each.Excluded == null).ToListAsync(ct);
+        var evidence = stored.Concat(db.Set<CaseEvidence>().Local.Where(each => each.CaseId == caseFile.Id && each.Excluded is null)).DistinctBy(each => each.Id);
+        var pieces = evidence.Where(each => KeepInStep.Common(caseFile, each)).OrderBy(each => each.Ordinal).ToList();
+        var (liable, opened) = (Liable(caseFile), new List<Case>());
+        foreach (var person in persons)
+        {
+            var id = NewId.Make();
+            var other = new Case
+            {
+                Id = id,
+                FirmCaseId = caseFile.Id,
+                Number = "",
+                Title = "",
+                Division = caseFile.Division,
+                Agency = caseFile.Agency,
+                Party = person,
+                // A clue has one case; this one stands for its own.
+                ClueId = id,
+                ClueNumber = caseFile.ClueNumber,
+                ThreadId = caseFile.ThreadId,
+                SourceCode = caseFile.SourceCode,
+                InspectionId = caseFile.InspectionId,
+                FoundOn = liable[0].FoundOn,
+                Place = "",
+                Facts = "",
+                CauseCode = "",
+                CauseName = "",
+                Roles = [.. caseFile.Investigators.Select(officer => officer with { From = db.Today })],
+                Filing = new(reason.Trim(), caseFile.Filing.Conditions, db.Caller.PersonId, db.Caller.Name, db.Now),
+                MonitorReview = caseFile.MonitorReview,
+                CreatedAt = db.Now,
+            };
+            Take(other, liable);
+            db.Add(other);
+            db.AddRange(pieces.Select((piece, at) => piece.SharedWith(caseFile.Party, id, at + 1, db.Now, db.Caller.Name)));
+            await clocks.Start(new("case", id, other.Division), "case_filing", db.Today, null, null, ct);
+            other.Acted(db.Now, await clocks.Running(id, ct));
+            caseFile.Linked = [.. caseFile.Linked, new(id, person.Name, person.Post!.Position)];
+            opened.Add(other);
+        }
+        return opened;
+    }
+
+    // The act is the firm's; article and amount are his own, and are chosen in his case.
+    private static void Take(Case caseFile, List<Violation> violations)
+    {
+        caseFile.Further = [];
+        foreach (var (at, one) in violations.Index())
+            caseFile.Put(one with { Number = at + 1, Law = null, Assessment = null });
+        caseFile.Retitle();
+    }
+}

@@ -1,0 +1,99 @@
+namespace Qingjian.Cases.Ordinary.SubProcedures;
+
+/// <summary>A kind of side track, as the case knows it.</summary>
+/// <param name="Type">Kind of the thing in trail and log.</param>
+/// <param name="Row">Its class.</param>
+/// <param name="Served">What the service of one of its papers does to it; null where nothing follows from that.</param>
+internal sealed record TrackKind(string Type, Type Row, Func<CaseWork, SubProcedure, PaperServed, Task<Refusal?>>? Served);
+
+/// <summary>One side track on the page of its case.</summary>
+/// <param name="Id">Its id.</param>
+/// <param name="Kind">Chinese word for its kind.</param>
+/// <param name="Title">Number and party.</param>
+/// <param name="State">Chinese word for its state.</param>
+/// <param name="Path">Its page.</param>
+/// <param name="Step">What is to be done; null once it is over.</param>
+/// <param name="DueAt">Last instant of its clock that ends first.</param>
+/// <param name="BegunAt">When it began.</param>
+internal sealed record TrackLine(string Id, string Kind, string Title, string State, string Path, string? Step, DateTimeOffset? DueAt, DateTimeOffset BegunAt)
+{
+    /// <summary>The step is the reader's.</summary>
+    public bool Mine { get; init; }
+
+    /// <summary>As one reader sees it: a step of his own goes before those of others.</summary>
+    public static TrackLine For(SubProcedure procedure, Caller reader, DateTimeOffset now) =>
+        procedure.DescribeForInbox().Entries.FirstOrDefault(entry => entry.Box == InboxBox.Todo && entry.IsFor(reader, now)) is { } own
+            ? Of(procedure) with
+            {
+                Step = own.Step,
+                Mine = true,
+            }
+            : Of(procedure);
+
+    public static TrackLine Of(SubProcedure procedure)
+    {
+        var summary = procedure.DescribeForInbox();
+        var step = summary.Entries.FirstOrDefault(entry => entry.Box == InboxBox.Todo)?.Step;
+        return new(procedure.Id, summary.Kind, summary.Title, summary.State, summary.Path, step, procedure.DueAt, procedure.BegunAt);
+    }
+}
+
+/// <summary>Finds what runs beside a case.</summary>
+internal sealed class SubProcedureStore(MattersDb db, IEnumerable<TrackKind> kinds)
+{
+    /// <summary>Kind of a track in trail and log.</summary>
+    public string TypeOf(SubProcedure procedure) => kinds.Single(kind => kind.Row == procedure.GetType()).Type;
+
+    /// <summary>The tracks of a case in the order in which they began.</summary>
+    public async Task<IReadOnlyList<SubProcedure>> Of(Case caseFile, CancellationToken ct)
+    {
+        var procedures = new List<SubProcedure>();
+        foreach (var name in caseFile.Tracks)
+            if (await Find(name, ct) is { } procedure)
+                procedures.Add(procedure);
+        return procedures;
+    }
+
+    /// <summary>One track; null where the caller may not see it, or it is of no kind of track.</summary>
+    public async Task<SubProcedure?> Find(TrackName name, CancellationToken ct) =>
+        kinds.SingleOrDefault(kind => kind.Type == name.Type) is { } known ? (SubProcedure?)await db.FindAsync(known.Row, [name.Id], ct) : null;
+
+    /// <summary>The track of this id, whatever its kind; null where the caller sees none.</summary>
+    public async Task<SubProcedure?> WithId(string id, CancellationToken ct)
+    {
+        foreach (var kind in kinds)
+            if (await db.FindAsync(kind.Row, [id], ct) is SubProcedure procedure)
+                return procedure;
+        return null;
+    }
+
+    /// <summary>The cases of those ids that name a track, whatever its kind and area.</summary>
+    public Task<List<string>> CasesOf(string[] ids, CancellationToken ct) =>
+        OfAllKinds().Where(track => ids.Contains(track.Id)).Select(track => track.CaseId).ToListAsync(ct);
+
+    /// <summary>Ids of the tracks of an officer's cases, whatever their kind and area.</summary>
+    public Task<List<string>> HandledBy(string personId, CancellationToken ct) =>
+        OfAllKinds().Where(track => track.Handlers.Contains(personId)).Select(track => track.Id).ToListAsync(ct);
+
+    private IQueryable<OfCase> OfAllKinds()
+    {
+        var all = string.Join(
+            " UNION ALL ",
+            kinds.Select(kind =>
+                $"SELECT id AS \"Id\", case_id AS \"CaseId\", handlers AS \"Handlers\" FROM {db.Model.FindEntityType(kind.Row)!.GetTableName()}"
+            )
+        );
+        return db.Database.SqlQueryRaw<OfCase>(all);
+    }
+
+    /// <summary>Tells the track whose paper it is that it was served.</summary>
+    public async Task<Refusal?> Served(CaseWork work, Paper paper, DateOnly on)
+    {
+        var name = new TrackName(paper.OwnerType, paper.OwnerId);
+        return KindOf(name).Served is { } tell ? await tell(work, (await Find(name, work.Cancellation))!, new(paper, on)) : null;
+    }
+
+    private sealed record OfCase(string Id, string CaseId, string Handlers);
+
+    private TrackKind KindOf(TrackName name) => kinds.Single(kind => kind.Type == name.Type);
+}

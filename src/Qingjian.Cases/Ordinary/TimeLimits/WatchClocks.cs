@@ -1,0 +1,61 @@
+using Qingjian.Judgement.Deadlines;
+using Qingjian.Matters.Deadlines;
+using Qingjian.Platform.Messaging.Messages;
+
+namespace Qingjian.Cases.Ordinary.TimeLimits;
+
+/// <summary>Reminds a bureau of its own limits outside the house: once shortly before the unshifted last day (ruling U3), once when it is missed.</summary>
+[Job("办案期限提醒")]
+internal sealed class WatchClocks(MattersDb db, Clocks clocks) : IRecurringJob
+{
+    public const string Near = "deadline.near",
+        Missed = "deadline.missed";
+
+    // No run of holidays moves a last day further.
+    private const int LongestShift = 14;
+
+    public async Task Run(CancellationToken ct)
+    {
+        var today = db.Today;
+        var (soon, shifted) = (today.AddDays(DeadlineInstance.WarnDays), today.AddDays(DeadlineInstance.WarnDays + LongestShift));
+        var own = clocks
+            .Limits(today)
+            .All.Where(limit => limit.Side is DeadlineSide.Agency or DeadlineSide.Power)
+            .Select(limit => limit.Key)
+            .Except(DeadlineInstance.Windows)
+            .ToList();
+        var candidates = await db.Set<DeadlineInstance>()
+            .AsNoTracking()
+            .Where(clock =>
+                clock.DoneOn == null
+                && clock.DueOn <= shifted
+                && clock.UnshiftedOn <= soon
+                && own.Contains(clock.Key)
+                && (clock.WarnedOn == null || clock.WarnedOn <= clock.DueOn)
+            )
+            .ToListAsync(ct);
+        var due = candidates
+            .Where(clock => clock.DueOn < today || clock.WarnedOn is not { } warned || warned < clock.UnshiftedOn!.Value.AddDays(-DeadlineInstance.WarnDays))
+            .ToList();
+        if (due.Count == 0)
+            return;
+        db.AttachRange(due);
+        due.ForEach(clock => clock.WarnedOn = today);
+        var audit = new AuditRecord("deadline.warn", "deadline", "list", $"提醒办案期限 {due.Count} 项");
+        foreach (var group in due.GroupBy(clock => (clock.Division, Late: clock.DueOn < today)))
+            audit.Publish(
+                new OutsideNotice(
+                    group.Key.Late ? Missed : Near,
+                    group.Key.Late ? "red" : "yellow",
+                    $"{group.Count()}项",
+                    group.Key.Division,
+                    null,
+                    ["county", "city"]
+                )
+                {
+                    Path = $"/clocks?state={(group.Key.Late ? "overdue" : "near")}",
+                }
+            );
+        await db.Commit(audit, ct);
+    }
+}

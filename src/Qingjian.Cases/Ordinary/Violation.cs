@@ -1,0 +1,136 @@
+using Qingjian.Cases.Ordinary.CauseSelection;
+using Qingjian.Cases.Ordinary.FilingStage;
+using Qingjian.Cases.Ordinary.InvestigationStage;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Judgement.Forms;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>违法行为: one of those for which a case is decided. Each has its own basis and fine; one decision takes them all (办法30 art 55).</summary>
+/// <param name="Number">Its place in the case, from 1.</param>
+/// <param name="CauseCode">V-code of the catalogue, e.g. V003.</param>
+/// <param name="ActFrom">First Beijing day of the act.</param>
+/// <param name="ActTo">Its last; the law is chosen by it.</param>
+/// <param name="FoundOn">Beijing day on which it was discovered.</param>
+/// <param name="Harm">Decides how long it may be punished.</param>
+internal sealed record Violation(
+    int Number,
+    string CauseCode,
+    string CauseName,
+    string Facts,
+    string Place,
+    DateOnly ActFrom,
+    DateOnly ActTo,
+    DateOnly FoundOn,
+    HarmDone Harm
+)
+{
+    public LawChoice? Law { get; init; }
+    public FineAssessment? Assessment { get; init; }
+
+    /// <summary>What the party did, as the title of the case says it; null until the first act on a case that was stored without.</summary>
+    public string? Title { get; init; }
+
+    /// <summary>The row of its cause that was picked before a basis was chosen.</summary>
+    public string? CauseKey { get; init; }
+
+    /// <summary>第二项.</summary>
+    public string Ordinal() => $"第{ChineseNumber.Of(Number)}项";
+
+    /// <summary>Its cause in a few words.</summary>
+    public string Named() => Title ?? CauseName;
+
+    /// <summary>Whether another is the same act: the same cause on some of its days, unless the two are known to be different items of it.</summary>
+    public bool IsSameAct(Violation other) =>
+        CauseCode == other.CauseCode && ActFrom <= other.ActTo && ActTo >= other.ActFrom && (Item() is null || other.Item() is null || Item() == other.Item());
+
+    private string? Item() =>
+        Law?.Chosen is { Code: TypedBasis.Code } typed ? typed.PenaltyLaw
+        : CauseKey?.Split('/') is [_, _, var item] ? item
+        : Law?.Chosen.Item;
+
+    /// <summary>Its article knows no fine, so there is nothing to weigh.</summary>
+    public bool Unfined() => Law?.Chosen is { FineMin: null, FineMax: null, FineBasis: "" };
+}
+
+/// <summary>The violations of a case as one list. The first stands in the columns of the case.</summary>
+internal static class CaseViolations
+{
+    /// <summary>At least one, in their order.</summary>
+    public static IReadOnlyList<Violation> Violations(this Case caseFile) =>
+        [
+            new(1, caseFile.CauseCode, caseFile.CauseName, FoundFacts.Of(caseFile.Facts), caseFile.Place, caseFile.ActFrom, caseFile.ActTo, caseFile.FoundOn, caseFile.Filing.Conditions.Harm)
+            {
+                Law = caseFile.Law,
+                Assessment = caseFile.Assessment,
+                Title = caseFile.Filing.ActTitle,
+                CauseKey = caseFile.Filing.CauseKey,
+            },
+            .. caseFile.Further.Select(each => each with { Facts = FoundFacts.Of(each.Facts) }),
+        ];
+
+    /// <summary>Without those that a penalty pardons.</summary>
+    public static IReadOnlyList<Violation> Punished(this Case caseFile, Penalty? penalty) =>
+        [.. caseFile.Violations().Where(one => penalty?.PardonOf(one.Number) is null)];
+
+    /// <summary>The one that a request names; the first where it names none.</summary>
+    public static Outcome<Violation> Violation(this Case caseFile, int? number) =>
+        caseFile.Violations().FirstOrDefault(each => each.Number == (number ?? 1)) is { } found
+            ? found
+            : Refusal.OfField("no-violation", "violation", "本案没有这一项违法行为，请刷新后再选。");
+
+    /// <summary>Keeps it in the place that its number names.</summary>
+    public static void Put(this Case caseFile, Violation one)
+    {
+        if (one.Number > 1)
+        {
+            caseFile.Further = [.. caseFile.Further.Where(each => each.Number != one.Number).Append(one).OrderBy(each => each.Number)];
+            return;
+        }
+        (caseFile.CauseCode, caseFile.CauseName, caseFile.Facts, caseFile.Place) = (one.CauseCode, one.CauseName, one.Facts, one.Place);
+        (caseFile.ActFrom, caseFile.ActTo, caseFile.Law, caseFile.Assessment) = (one.ActFrom, one.ActTo, one.Law, one.Assessment);
+        caseFile.Filing = caseFile.Filing with { Conditions = caseFile.Filing.Conditions with { Harm = one.Harm }, ActTitle = one.Title, CauseKey = one.CauseKey };
+    }
+
+    /// <summary>Names the case by its causes.</summary>
+    public static void Retitle(this Case caseFile)
+    {
+        var causes = caseFile.Violations().Select(each => each.Named()).Distinct().ToList();
+        var acts = $"{string.Join('、', causes.Take(2))}{(causes.Count > 2 ? "等" : "")}";
+        caseFile.Title = caseFile.Party.Post is { } post ? $"{caseFile.Party.Name}对{post.Firm}{acts}负有责任案" : $"{caseFile.Party.Name}{acts}案";
+    }
+
+    /// <summary>Its title as papers write it: until it is decided the party is only suspected (涉嫌).</summary>
+    public static string Heading(this Case caseFile) =>
+        caseFile is { Decision: null, Daily: null, OnTheSpot: false }
+        && caseFile.Title.StartsWith(caseFile.Party.Name, StringComparison.Ordinal)
+        && !caseFile.Title.Contains("涉嫌", StringComparison.Ordinal)
+            ? caseFile.Title.Insert(caseFile.Party.Name.Length, "涉嫌")
+            : caseFile.Title;
+
+    /// <summary>第二项违法行为; nothing where the case has but one.</summary>
+    public static string Which(this Case caseFile, int number) => caseFile.Further.Count == 0 ? "" : $"第{ChineseNumber.Of(number)}项违法行为";
+
+    /// <summary>A sentence that says which violation it is about, where there are several.</summary>
+    public static string About(this Case caseFile, int number, string said) => caseFile.Further.Count == 0 ? said : $"{caseFile.Which(number)}：{said}";
+
+    /// <summary>Each violation with the words that a message about it begins with.</summary>
+    public static IEnumerable<(Violation, string)> EachViolation(this Case caseFile) => caseFile.Violations().Select(one => (one, caseFile.About(one.Number, "")));
+
+    /// <summary>The first refusal that one of the violations meets, saying which.</summary>
+    public static Refusal? RefusedForOne(this Case caseFile, Func<Violation, Refusal?> why) =>
+        caseFile.Violations()
+            .Select(one => why(one) is { } refusal ? refusal with { Message = caseFile.About(one.Number, refusal.Message) } : null)
+            .OfType<Refusal>()
+            .FirstOrDefault();
+
+    /// <summary>The facts of all in one text: （一）…。（二）…。</summary>
+    public static string AllFacts(this Case caseFile) => FactsOf(caseFile.Violations());
+
+    /// <summary>The same of some of them.</summary>
+    public static string FactsOf(IReadOnlyList<Violation> some) =>
+        some is [var only] ? only.Facts : string.Concat(some.Select((each, at) => $"（{ChineseNumber.Of(at + 1)}）{each.Facts.TrimEnd('。')}。"));
+
+    /// <summary>Something of each, once, joined by ；.</summary>
+    public static string Joined(this Case caseFile, Func<Violation, string?> said) => string.Join('；', caseFile.Violations().Select(said).OfType<string>().Distinct());
+}

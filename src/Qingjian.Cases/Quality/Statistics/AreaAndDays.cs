@@ -1,0 +1,42 @@
+namespace Qingjian.Cases.Quality.Statistics;
+
+/// <summary>What figures are asked for.</summary>
+/// <param name="Division">Division code: only rows in it.</param>
+/// <param name="From">First Beijing day, inclusive.</param>
+/// <param name="To">Last Beijing day, inclusive.</param>
+/// <param name="Segment">Label of sources: only what belongs to one that bears it.</param>
+internal sealed record AreaAndDays(string? Division = null, DateOnly? From = null, DateOnly? To = null, string? Segment = null)
+{
+    /// <summary>The same as a list is asked.</summary>
+    public ListQuery Query() => new(Division: Division, From: From, To: To, Segment: Segment);
+
+    /// <summary>Address of a list with these conditions and some of its own; those without a value are left out.</summary>
+    public string PathTo(string list, params (string Name, string? Value)[] own)
+    {
+        (string Name, string? Value)[] all =
+        [
+            .. own,
+            ("division", Division),
+            ("segment", Segment),
+            ("from", From?.ToString("O", CultureInfo.InvariantCulture)),
+            ("to", To?.ToString("O", CultureInfo.InvariantCulture)),
+        ];
+        return list + QueryString.Create(all.Where(part => !string.IsNullOrEmpty(part.Value)).Select(part => KeyValuePair.Create(part.Name, part.Value)));
+    }
+
+    /// <summary>A row for the whole area, then one for each county. What the city holds itself is in the first alone: its code opens all counties.</summary>
+    public List<TRow> ByCounty<T, TRow>(
+        IReadOnlyList<T> counts,
+        Func<T, string> division,
+        IDivisions divisions,
+        Func<string, AreaAndDays, IReadOnlyList<T>, TRow> row
+    ) =>
+        [
+            row("合计", this, counts),
+            .. counts
+                .GroupBy(count => division(count)[..6])
+                .Where(county => !county.Key.EndsWith("00", StringComparison.Ordinal) && county.Key.Length >= (Division?.Length ?? 0))
+                .OrderBy(county => county.Key, StringComparer.Ordinal)
+                .Select(county => row(divisions.Find(county.Key)?.Name ?? county.Key, this with { Division = county.Key }, [.. county])),
+        ];
+}

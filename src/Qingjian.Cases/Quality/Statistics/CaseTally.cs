@@ -1,0 +1,158 @@
+using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.InvestigationStage;
+using Qingjian.Matters.Deadlines;
+
+namespace Qingjian.Cases.Quality.Statistics;
+
+/// <summary>A stretch of the procedure whose calendar days are counted.</summary>
+internal enum TimedStep
+{
+    [Label("发现至立案")]
+    Filing,
+
+    [Label("立案至调查终结")]
+    Investigation,
+
+    [Label("调查终结至审查通过")]
+    Review,
+
+    [Label("审查通过至告知送达")]
+    Notice,
+
+    [Label("告知送达至决定")]
+    Decision,
+
+    [Label("决定至送达")]
+    Service,
+
+    [Label("送达至结案")]
+    Execution,
+
+    [Label("立案至决定（扣除不计入的期间）")]
+    Whole,
+}
+
+/// <summary>How the fine that was decided lies to the one that the table of discretion suggested.</summary>
+internal enum FineDeviation
+{
+    [Label("低一成以上")]
+    FarBelow,
+
+    [Label("低一成以内")]
+    Below,
+
+    [Label("与建议一致")]
+    Same,
+
+    [Label("高一成以内")]
+    Above,
+
+    [Label("高一成以上")]
+    FarAbove,
+}
+
+/// <summary>What statistics count of one case: a narrow row that follows from the case, for the store to group by. Null is not known, or not yet.</summary>
+internal sealed class CaseTally : IDivisionScoped
+{
+    /// <summary>That of the case.</summary>
+    [UnderSeal]
+    public required string Id { get; init; }
+    public required string Division { get; init; }
+    public string? EnterpriseId { get; private set; }
+
+    /// <summary>Version of the case that it was made from.</summary>
+    public long CaseVersion { get; private set; }
+    public string Number { get; private set; } = "";
+    public DateOnly? FiledOn { get; private set; }
+
+    /// <summary>Day of the decision as it was first made, whenever it was changed.</summary>
+    public DateOnly? DecidedOn { get; private set; }
+    public DateOnly? ClosedOn { get; private set; }
+    public bool? FiledLate { get; private set; }
+
+    /// <summary>处罚依据 of a penalty.</summary>
+    public string? Article { get; private set; }
+
+    /// <summary>The other ones of a penalty for several violations, as <see cref="NameList"/> keeps them.</summary>
+    public string FurtherArticles { get; private set; } = "";
+    public Money? Suggested { get; private set; }
+    public Money? Fine { get; private set; }
+
+    /// <summary>(fine - suggested) / suggested in thousandths.</summary>
+    public int? DeviationPermille { get; private set; }
+    public FineDeviation? Deviation { get; private set; }
+
+    /// <summary>Codes of the papers in the file of a closed case, as <see cref="NameList"/> keeps them.</summary>
+    public string Papers { get; private set; } = "";
+    public int? FilingDays { get; private set; }
+    public int? InvestigationDays { get; private set; }
+    public int? ReviewDays { get; private set; }
+    public int? NoticeDays { get; private set; }
+    public int? DecisionDays { get; private set; }
+    public int? ServiceDays { get; private set; }
+    public int? ExecutionDays { get; private set; }
+    public int? WholeDays { get; private set; }
+
+    /// <summary>The column that holds the days of a step.</summary>
+    public static string ColumnOf(TimedStep step) => $"{step}Days";
+
+    /// <summary>Takes over how the case stands now.</summary>
+    /// <param name="caseFile">The case.</param>
+    /// <param name="clocks">Its clocks of filing and decision, oldest first.</param>
+    /// <param name="papers">Codes of its papers and of those of its side tracks.</param>
+    public void Follow(Case caseFile, IReadOnlyList<DeadlineInstance> clocks, IEnumerable<string> papers)
+    {
+        (EnterpriseId, CaseVersion, Number) = (caseFile.EnterpriseId, caseFile.Version, caseFile.Number);
+        var first = caseFile.FirstDecision();
+        (FiledOn, DecidedOn, ClosedOn) = (caseFile.FiledOn, first?.On, caseFile.Closing?.On);
+        FiledLate = FiledOn is { } filed && clocks.LastOrDefault(clock => clock.Key == "case_filing")?.DueOn is { } last ? filed > last : null;
+        var punished = caseFile.Punished(caseFile.Decision?.Penalty);
+        var articles = caseFile.Decision is { NoPenalty: false } ? punished.Select(one => one.Law?.Chosen.PenaltyLaw).OfType<string>().Distinct().ToList() : [];
+        // What a table of past decisions says of the basis is free text.
+        if (articles.Count == 0 && caseFile is { ImportedOn: not null, Decision.NoPenalty: false })
+            articles.Add("历史导入（未归类）");
+        (Article, FurtherArticles) = (articles.FirstOrDefault(), NameList.Of(articles.Skip(1)));
+        Papers = NameList.Of(papers.Distinct().Order(StringComparer.Ordinal));
+        var suggested = punished
+            .Select(one => one.Assessment)
+            .OfType<FineAssessment>()
+            .Select(each => each.TableId.Length > 0 ? each.Suggested : null)
+            .ToList();
+        Weigh(suggested.Count == 0 || suggested.Contains(null) ? null : suggested.Sum(each => each!.Value).Yuan, caseFile.Decision?.Penalty.Fine?.Yuan);
+
+        var (reported, reviewed) = (DayOf(caseFile.Report?.At), DayOf(caseFile.Review?.At));
+        // An import fills a missing day of discovery with that of the filing.
+        FilingDays = caseFile.ImportedOn is not null && caseFile.FoundOn == FiledOn ? null : Days(caseFile.FoundOn, FiledOn);
+        InvestigationDays = Days(FiledOn, reported);
+        ReviewDays = Days(reported, reviewed);
+        NoticeDays = Days(reviewed, caseFile.Notice?.ReceivedOn);
+        DecisionDays = Days(caseFile.Notice?.ReceivedOn, DecidedOn);
+        ServiceDays = Days(DecidedOn, first?.ReceivedOn);
+        ExecutionDays = Days(first?.ReceivedOn, ClosedOn);
+        var pauses = clocks.Where(clock => clock.Key == "decision").SelectMany(clock => clock.Pauses).ToList();
+        WholeDays = Days(FiledOn, DecidedOn) is { } all
+            ? Enumerable.Range(0, all).Select(FiledOn!.Value.AddDays).Count(day => !pauses.Exists(pause => pause.From <= day && !(pause.Until <= day)))
+            : null;
+    }
+
+    private void Weigh(decimal? suggested, decimal? fine)
+    {
+        (Suggested, Fine) = (suggested is { } table ? new Money(table) : null, fine is { } yuan ? new Money(yuan) : null);
+        var share = suggested > 0 ? (fine - suggested) / suggested : null;
+        DeviationPermille = share is { } known ? (int)Math.Clamp(Math.Round(known * 1000, MidpointRounding.AwayFromZero), -1000, int.MaxValue) : null;
+        Deviation = share switch
+        {
+            null => null,
+            < -0.1m => FineDeviation.FarBelow,
+            < 0 => FineDeviation.Below,
+            0 => FineDeviation.Same,
+            <= 0.1m => FineDeviation.Above,
+            _ => FineDeviation.FarAbove,
+        };
+    }
+
+    private static DateOnly? DayOf(DateTimeOffset? at) => at is { } instant ? BeijingTime.DayOf(instant) : null;
+
+    // A step that was taken again after the next one has no length that could be told.
+    private static int? Days(DateOnly? from, DateOnly? to) => to >= from ? to!.Value.DayNumber - from!.Value.DayNumber : null;
+}

@@ -1,0 +1,143 @@
+using Qingjian.Cases.Measures.Counts;
+using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.SpotPenalties;
+using Qingjian.Platform.Core.Datasets;
+using CountedRow = Qingjian.Platform.Core.Datasets.CountedRow;
+using Places = System.Collections.Generic.IReadOnlyDictionary<string, Qingjian.Registry.Contract.Workplace>;
+
+namespace Qingjian.Cases.Quality.Statistics;
+
+/// <summary>Penalties of both procedures, and the five measures as <see cref="CountedKinds"/> counts them. A case with a seizure stands here twice.</summary>
+internal sealed class KindSet(MattersDb db, CountedKinds measures, IWorkplaces workplaces) : IStoredDataset
+{
+    private sealed record Row(string Title, string Path, string Division, DateOnly? Day, Member Kind) : HandledRow(Title, Path, Division, Day)
+    {
+        public decimal? SpotFine { get; init; }
+    }
+
+    private static readonly Member Usual = new("ordinary", "一般案件");
+    private static readonly Member Spot = new("spot", "当场处罚");
+    private static readonly Member[] Beside =
+    [
+        new("daily-fine", "按日连续处罚"),
+        new("seizure", "查封扣押"),
+        new("curb", "限产停产"),
+        new("detention", "移送行政拘留"),
+        new("crime", "移送涉嫌犯罪"),
+    ];
+
+    private static readonly DatasetModel Described = new("case-kinds", "各类案件", "决定、实施或者移送日期", Permission.ReadCases)
+    {
+        OfEnterprises = true,
+        Imported = "Decision",
+        OfOfficers = true,
+        Dimensions = [Dimension.One<Row>("kind", "案件类型", row => row.Kind), HandledRow.Unit],
+        Measures =
+        [
+            Measure.Count<Row>("count", "各类案件数", "件", "一般案件、当场处罚和五类配套措施，一案有几类的各算一件", _ => true),
+            Of(Usual, "作出决定的普通程序案件，按日连续处罚除外；决定被撤销的不计"),
+            Of(Spot, "按简易程序作出的处罚，被撤销的不计"),
+            .. Beside.Select(kind => Of(kind, $"配套措施统计中的{kind.Name}")),
+            Measure.Over<Row>(Aggregate.Sum, "spot-fines", "当场罚款", "元", "现行有效的当场处罚所处罚款之和", row => row.SpotFine) with
+            {
+                NotImported = true,
+            },
+        ],
+    };
+
+    public DatasetModel Model => Described;
+
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
+    {
+        var places = await workplaces.OfPeople(ct);
+        List<CountedRow> rows = [.. await Decided(slice, fields, places, ct), .. await OnTheSpot(slice, fields, places, ct)];
+        foreach (var kind in Beside)
+            rows.AddRange(await Measured(kind, slice, fields, places, ct));
+        return rows;
+    }
+
+    private static Measure Of(Member kind, string definition) =>
+        Measure.Count<Row>(kind.Key, kind.Name, "件", definition, row => row.Kind == kind) with
+        {
+            NotImported = kind != Usual,
+        };
+
+    private Task<IReadOnlyList<CountedRow>> Decided(ListQuery slice, RowFields fields, Places places, CancellationToken ct) =>
+        (
+            from tally in new TallyFilter().Of(slice, db)
+            join one in db.Set<Case>() on tally.Id equals one.Id
+            where one.OriginalId == null
+            select new
+            {
+                one.Id,
+                one.Number,
+                one.Title,
+                one.Division,
+                one.EnterpriseId,
+                one.Roles,
+                tally.DecidedOn,
+            }
+        ).ToCounted(
+            fields,
+            one => new Row($"{one.Number} {one.Title}", $"/cases/{one.Id}", one.Division, one.DecidedOn, Usual)
+            {
+                EnterpriseId = one.EnterpriseId,
+                Officers = HandledRow.Investigators(one.Roles),
+                Workplaces = HandledRow.WorkplacesOf(one.Roles, places),
+            },
+            ct
+        );
+
+    private Task<IReadOnlyList<CountedRow>> OnTheSpot(ListQuery slice, RowFields fields, Places places, CancellationToken ct) =>
+        db.Set<SpotPenalty>()
+            .Where(one => one.State != SpotState.Revoked)
+            .InDivision(slice.Division)
+            .Between(slice, one => one.DecidedAt)
+            .Select(one => new
+            {
+                one.Id,
+                one.Number,
+                one.PartyName,
+                one.Division,
+                one.EnterpriseId,
+                one.Officers,
+                one.DecidedAt,
+                one.Fine,
+            })
+            .ToCounted(
+                fields,
+                one => new Row($"{one.Number} {one.PartyName}", $"/spot-penalties/{one.Id}", one.Division, BeijingTime.DayOf(one.DecidedAt), Spot)
+                {
+                    EnterpriseId = one.EnterpriseId,
+                    Officers = HandledRow.Investigators(one.Officers),
+                    Workplaces = HandledRow.WorkplacesOf(one.Officers, places),
+                    SpotFine = one.Fine.HasValue ? one.Fine.Value.Yuan : null,
+                },
+                ct
+            );
+
+    private Task<IReadOnlyList<CountedRow>> Measured(Member kind, ListQuery slice, RowFields fields, Places places, CancellationToken ct) =>
+        (
+            from taken in measures.All.Single(each => each.Key == kind.Key).Within(db, slice)
+            join one in db.Set<Case>() on taken.CaseId equals one.Id
+            select new
+            {
+                one.Id,
+                one.Number,
+                taken.Title,
+                taken.Division,
+                one.EnterpriseId,
+                one.Roles,
+                taken.At,
+            }
+        ).ToCounted(
+            fields,
+            one => new Row($"{one.Number} {one.Title}".Trim(), $"/cases/{one.Id}", one.Division, BeijingTime.DayOf(one.At!.Value), kind)
+            {
+                EnterpriseId = one.EnterpriseId,
+                Officers = HandledRow.Investigators(one.Roles),
+                Workplaces = HandledRow.WorkplacesOf(one.Roles, places),
+            },
+            ct
+        );
+}

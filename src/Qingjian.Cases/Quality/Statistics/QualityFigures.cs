@@ -1,0 +1,213 @@
+using Qingjian.Judgement.Causes;
+using Qingjian.Platform.Core.Datasets;
+using Qingjian.Platform.Core.Overview;
+
+namespace Qingjian.Cases.Quality.Statistics;
+
+/// <summary>案件质量: the figures of an area and some days. The store groups the tallies; no case is read.</summary>
+internal sealed class QualityFigures(MattersDb db, Rulebook book, IDivisions divisions)
+{
+    /// <param name="Filing">By the day of filing: the whole area, then its counties.</param>
+    /// <param name="Steps">Of the cases decided in these days.</param>
+    /// <param name="Articles">Those that penalties rested on, the commonest first.</param>
+    /// <param name="Unused">Those of the catalogue that held in these days, and on which none rested.</param>
+    /// <param name="Deviations">Fines by how they lie to the suggested one.</param>
+    /// <param name="Weighing">The same for the whole area, then by county.</param>
+    /// <param name="Undone">Decisions that fell in these days, by ground, the commonest first.</param>
+    internal sealed record View(
+        IReadOnlyList<FilingRow> Filing,
+        IReadOnlyList<StepRow> Steps,
+        IReadOnlyList<ArticleRow> Articles,
+        IReadOnlyList<UnusedRow> Unused,
+        IReadOnlyList<Figure> Deviations,
+        IReadOnlyList<WeighingRow> Weighing,
+        IReadOnlyList<Figure> Undone
+    );
+
+    /// <param name="Name">Of the area.</param>
+    /// <param name="Percent">In time, of those whose last day is known; null where there are none.</param>
+    /// <param name="InTime">Filed in time.</param>
+    /// <param name="Late">Filed late.</param>
+    internal sealed record FilingRow(string Name, decimal? Percent, Figure InTime, Figure Late);
+
+    /// <summary>Calendar days of one step.</summary>
+    internal sealed record StepRow(Figure Cases, decimal? Median, int? P90);
+
+    /// <param name="Decisions">Titled by the article.</param>
+    /// <param name="Percent">Of all penalties.</param>
+    /// <param name="Causes">What the article punishes.</param>
+    internal sealed record ArticleRow(Figure Decisions, decimal Percent, string Causes);
+
+    internal sealed record UnusedRow(string Article, string Causes);
+
+    /// <param name="Name">Of the area.</param>
+    /// <param name="MeanPercent">Mean of (fine - suggested) / suggested; null where no fine had a suggestion.</param>
+    /// <param name="Decisions">Fines that had one.</param>
+    internal sealed record WeighingRow(string Name, decimal? MeanPercent, Figure Decisions);
+
+    private const string List = "/case-tallies";
+
+    public async Task<View> Of(AreaAndDays asked, CancellationToken ct)
+    {
+        var decided = new TallyFilter().Of(asked.Query(), db);
+        var (articles, unused) = await Articles(asked, decided, ct);
+        var (deviations, weighing) = await Weighing(asked, decided, ct);
+        return new(await Filing(asked, ct), await Steps(asked, decided, ct), articles, unused, deviations, weighing, await Undone(asked, ct));
+    }
+
+    private async Task<List<FilingRow>> Filing(AreaAndDays asked, CancellationToken ct)
+    {
+        var counts = await new TallyFilter(Filed: true)
+            .Of(asked.Query(), db)
+            .GroupBy(t => new { t.Division, t.FiledLate })
+            .Select(same => new { same.Key, Cases = same.Count() })
+            .ToListAsync(ct);
+        // Imported cases do not say whether they were filed in time.
+        var earlier = asked.To < (await db.FirstDay(ct) ?? db.Today);
+        return asked.ByCounty(
+            counts,
+            count => count.Key.Division,
+            divisions,
+            (name, area, own) =>
+            {
+                var (inTime, late) = (
+                    own.Where(each => each.Key.FiledLate == false).Sum(each => each.Cases),
+                    own.Where(each => each.Key.FiledLate == true).Sum(each => each.Cases)
+                );
+                var unknown = earlier && inTime + late == 0;
+                return new FilingRow(
+                    name,
+                    inTime + late == 0 ? null : Percent(inTime, inTime + late),
+                    new(
+                        "按期立案",
+                        unknown ? null : inTime,
+                        "件",
+                        "这段时间立案、没有超过立案审查期限（含批准的延长）的案件",
+                        area.PathTo(List, ("filed", "true"), ("late", "false"))
+                    ),
+                    new(
+                        "逾期立案",
+                        unknown ? null : late,
+                        "件",
+                        "这段时间立案、超过了立案审查期限（含批准的延长）的案件",
+                        area.PathTo(List, ("filed", "true"), ("late", "true"))
+                    )
+                );
+            }
+        );
+    }
+
+    private static async Task<List<StepRow>> Steps(AreaAndDays asked, IQueryable<CaseTally> decided, CancellationToken ct)
+    {
+        var rows = new List<StepRow>();
+        foreach (var step in Enum.GetValues<TimedStep>())
+        {
+            var column = CaseTally.ColumnOf(step);
+            var counts = await decided.GroupBy(t => EF.Property<int?>(t, column)).Select(same => new { same.Key, Cases = same.Count() }).ToListAsync(ct);
+            var spread = new DaySpread(counts.Where(each => each.Key is not null).Select(each => (each.Key!.Value, each.Cases)));
+            var path = asked.PathTo(List, ("step", new Word<TimedStep>(step).ToString()), ("sort", "-days"));
+            rows.Add(new(new(step.InChinese(), spread.Cases, "件", "这段时间作出决定、走完了这一环节的案件", path), spread.Median, spread.P90));
+        }
+        return rows;
+    }
+
+    private async Task<(List<ArticleRow> Used, List<UnusedRow> Unused)> Articles(AreaAndDays asked, IQueryable<CaseTally> decided, CancellationToken ct)
+    {
+        var counts = await decided
+            .Where(t => t.Article != null)
+            .GroupBy(t => t.Article!)
+            .Select(same => new { same.Key, Cases = same.Count() })
+            .ToDictionaryAsync(each => each.Key, each => each.Cases, ct);
+        foreach (var further in (await decided.Where(t => t.FurtherArticles != "").Select(t => t.FurtherArticles).ToListAsync(ct)).SelectMany(NameList.In))
+            counts[further] = counts.GetValueOrDefault(further) + 1;
+        var (all, today) = (counts.Values.Sum(), db.Today);
+        var catalogue = book.Causes(today)
+            .All.SelectMany(cause => ArticlesOf(cause.Basis), (cause, article) => (Cause: cause, Article: article))
+            .ToLookup(each => each.Article, each => each.Cause);
+        // Stored decisions cite as the catalogue of their time did.
+        var ever = book.CausesEver()
+            .SelectMany(entry => entry.Bases.SelectMany(ArticlesOf), (entry, article) => (entry.Code, Article: article))
+            .ToLookup(each => each.Article, each => each.Code);
+        return (
+            [
+                .. counts
+                    .OrderByDescending(each => each.Value)
+                    .ThenBy(each => each.Key, StringComparer.Ordinal)
+                    .Select(each => new ArticleRow(
+                        new(each.Key, each.Value, "件", "这段时间以这一条款为依据作出的处罚决定", asked.PathTo(List, ("article", each.Key))),
+                        Percent(each.Value, all),
+                        Names(catalogue.Contains(each.Key) ? catalogue[each.Key] : ever[each.Key].SelectMany(book.Causes(today).Of))
+                    )),
+            ],
+            [
+                .. catalogue
+                    .Where(article => !counts.ContainsKey(article.Key) && article.Any(Usable))
+                    .Select(article => new UnusedRow(article.Key, Names(article))),
+            ]
+        );
+
+        bool Usable(Cause cause) => !cause.Basis.HigherLevel && !(cause.ValidTo < asked.From) && !(cause.ValidFrom > (asked.To ?? today));
+
+        static IEnumerable<string> ArticlesOf(CauseBasis basis) =>
+            basis.Tiers.SelectMany(tier => new[] { tier.Penalty ?? basis.Penalty, tier.Persons?.Penalty }).OfType<string>().Distinct();
+
+        static string Names(IEnumerable<Cause> causes) => string.Join('；', causes.Select(cause => cause.Name).Distinct());
+    }
+
+    private async Task<(List<Figure> Bands, List<WeighingRow> Counties)> Weighing(AreaAndDays asked, IQueryable<CaseTally> decided, CancellationToken ct)
+    {
+        const string counted = "这段时间作出、裁量表给出过建议数额的罚款决定";
+        var counts = await decided
+            .Where(t => t.Deviation != null)
+            .GroupBy(t => new { t.Division, t.Deviation })
+            .Select(same => new
+            {
+                same.Key,
+                Cases = same.Count(),
+                Permille = same.Sum(t => (long?)t.DeviationPermille),
+            })
+            .ToListAsync(ct);
+        return (
+            [
+                .. Enum.GetValues<FineDeviation>()
+                    .Select(band => new Figure(
+                        band.InChinese(),
+                        counts.Where(each => each.Key.Deviation == band).Sum(each => each.Cases),
+                        "件",
+                        counted,
+                        asked.PathTo(List, ("deviation", new Word<FineDeviation>(band).ToString()))
+                    )),
+            ],
+            asked.ByCounty(
+                counts,
+                count => count.Key.Division,
+                divisions,
+                (name, area, own) =>
+                {
+                    var cases = own.Sum(each => each.Cases);
+                    return new WeighingRow(
+                        name,
+                        cases == 0 ? null : Percent(own.Sum(each => each.Permille ?? 0), 1000m * cases),
+                        new("有建议数额", cases, "件", counted, area.PathTo(List, ("suggested", "true")))
+                    );
+                }
+            )
+        );
+    }
+
+    private async Task<List<Figure>> Undone(AreaAndDays asked, CancellationToken ct) =>
+        [
+            .. (await ListUndone.Found(db, asked.Query(), null).GroupBy(u => u.Ground).Select(same => new { same.Key, Cases = same.Count() }).ToListAsync(ct))
+                .OrderByDescending(each => each.Cases)
+                .ThenBy(each => each.Key, StringComparer.Ordinal)
+                .Select(each => new Figure(
+                    each.Key,
+                    each.Cases,
+                    "件",
+                    "这段时间因这一原因被变更、撤销、确认违法或者无效的决定",
+                    asked.PathTo("/undone-decisions", ("ground", each.Key))
+                )),
+        ];
+
+    private static decimal Percent(decimal part, decimal whole) => Math.Round(100 * part / whole, 1, MidpointRounding.AwayFromZero);
+}

@@ -1,0 +1,377 @@
+using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Accounts;
+using Qingjian.Cases.Ordinary.CauseSelection;
+using Qingjian.Cases.Ordinary.FilingStage;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.Papers;
+using Qingjian.Cases.Ordinary.Parties;
+using Qingjian.Cases.Ordinary.Proof;
+using Qingjian.Matters.Deadlines;
+using Qingjian.Matters.Handbook;
+using Qingjian.Matters.Inquiry.Clues;
+
+namespace Qingjian.Cases.SpotPenalties;
+
+/// <summary>当场处罚 (DOC27): every step of 办法30 art 68 in one act, begun from a clue with what its sealed record says.</summary>
+[Issues("DOC27", "SPOT-RECORD")]
+internal sealed class DecideOnSpot(
+    MattersDb db,
+    CaseOrigin origin,
+    CaseLaw law,
+    SummaryLaw summary,
+    IOfficers officers,
+    Clocks clocks,
+    TakeEffect effect,
+    CaseServices services,
+    Rulebook book,
+    Statutes statutes,
+    OneFine once,
+    IReceipts receipts
+) : ICaseStep
+{
+    // A visit late in the evening may be decided after midnight. This project set the number.
+    private const int NightHours = 6;
+
+    /// <param name="SecondOfficerId">The officer beside the caller.</param>
+    /// <param name="Facts">The act, as it was found on the spot.</param>
+    /// <param name="Warning">警告.</param>
+    /// <param name="CertificatesShown">Both showed their certificates.</param>
+    /// <param name="RightsTold">Facts, penalty, basis and the right to state its case were told.</param>
+    /// <param name="Statement">What the party said, or that it has nothing to say.</param>
+    /// <param name="Finding">What was made of it.</param>
+    /// <param name="Receiver">Who was handed the decision.</param>
+    /// <param name="RefusedToSign">He would not sign for it.</param>
+    /// <param name="Fine">Yuan.</param>
+    /// <param name="BasisKey">A basis of the catalogue, by its key; null where the two articles are typed.</param>
+    /// <param name="Violated">The duty that was broken, e.g. 某条例第10条.</param>
+    /// <param name="Basis">The article that punishes it.</param>
+    /// <param name="Cash">Where the fine was taken on the spot.</param>
+    internal sealed record Request(
+        string SecondOfficerId,
+        [FormField("违法事实", MaxLength = 2000)] string Facts,
+        bool Warning,
+        bool CertificatesShown,
+        bool RightsTold,
+        string Statement,
+        string Finding,
+        [FormField("签收人", MaxLength = 50)] string Receiver,
+        bool RefusedToSign,
+        Money? Fine = null,
+        string? BasisKey = null,
+        string? Violated = null,
+        string? Basis = null,
+        CashTaken? Cash = null
+    )
+    {
+        /// <summary>The party as the officer enters it; null takes the party of the clue.</summary>
+        public PartyInput? Party { get; init; }
+
+        /// <summary>What the typed <see cref="Basis"/> provides for; required with it.</summary>
+        public TypedPenalty? Provides { get; init; }
+
+        /// <summary>Last Beijing day of the act, which chooses the law; null takes the clue's.</summary>
+        public DateOnly? ActTo { get; init; }
+
+        /// <summary>Why it is not the act for which the party is fined in another case or penalty.</summary>
+        [FormField(OneFine.Label, MaxLength = 500, Optional = true)]
+        public string? AnotherAct { get; init; }
+    }
+
+    /// <param name="Ground">Why it is allowed.</param>
+    /// <param name="ReceiptNo">Number of the finance office's receipt.</param>
+    /// <param name="Note">The circumstances, unless the fine is small.</param>
+    /// <param name="LandsOn">On the water: day of landing.</param>
+    internal sealed record CashTaken(CashGround Ground, string ReceiptNo, string? Note = null, DateOnly? LandsOn = null);
+
+    /// <param name="Clue">What the clue and its record say.</param>
+    /// <param name="Limits">Of today.</param>
+    /// <param name="Bases">Those of the catalogue whose range reaches down to a fine on the spot.</param>
+    /// <param name="Colleagues">Who may be the second officer.</param>
+    /// <param name="PenaltyId">The penalty on the spot that the clue has had; null before.</param>
+    /// <param name="TooLate">Why the time for it has passed; null while it has not.</param>
+    internal sealed record Draft(
+        CaseDraft Clue,
+        SummaryLimits Limits,
+        IReadOnlyList<LawCandidate> Bases,
+        IReadOnlyList<DraftOfficer> Colleagues,
+        string? PenaltyId,
+        string? TooLate
+    );
+
+    internal sealed record Decided(string Id, string Number);
+
+    public IEnumerable<RuleHeading> Conditions => [.. Rules, .. SpotRules.OfBasis, .. OneFine.Rules, .. NamedOfficers.Rules];
+
+    private Rule<SpotDraft>[] Rules =>
+        [
+            new("spot-late", "在检查的当天作出", "行政处罚法第五十一条、第五十二条", it => VisitOver(it.Draft, it.Stop)),
+            .. SpotRules.OfRequest,
+            new("party-incomplete", PaperHeading.PartyNamed, PaperHeading.Article, it => Nameless(it.Party, it.SourceId, it.Stop)),
+            new("agency-incomplete", PaperHeading.AgencyNamed, PaperHeading.Article, it => services.Unfit(it.Draft.Agency!, it.Stop)),
+            new("limitation", "违法行为在追责期限内被发现", "行政处罚法第三十六条", it => law.Lapsed(it.Draft.ActTo, it.Draft.FoundOn, HarmDone.None)
+                    is not { } lapsed
+                    ? null
+                : it.Ask.ActTo is null ? lapsed
+                : Refusal.OfField(lapsed.Code, "actTo", $"{lapsed.Message}危害后果须回到线索，在“提出立案”时注明。")),
+            new("days-differ", PenaltyRules.DaysAgree, "行政处罚法第三十六条、第三十七条", it =>
+                law.Misdated(it.Ask.BasisKey?.Split('/')[0] ?? TypedBasis.Code, it.Ask.Facts, it.Draft.ActTo, it.Draft.FoundOn, HarmDone.None)
+            )
+            {
+                Field = "actTo",
+            },
+            new(
+                "exceedance-unproven",
+                "不当场认定超标",
+                "行政处罚法第五十一条",
+                it => ElementLaw.Exceeds.IsMatch($"{it.Ask.Facts}。{Bases(it.Draft).FirstOrDefault(each => each.Key == it.Ask.BasisKey)?.Title}"),
+                "超标须由监测报告或者经过审核的自动监测数据证明，不能当场认定。请提请立案；处罚的不是超标的，请不在违法事实中认定超标。"
+            )
+            {
+                Field = "facts",
+            },
+        ];
+
+    public static void Map(RouteGroupBuilder clues)
+    {
+        clues
+            .MapGet("/{clue}/spot-penalty", (string clue, DateOnly? actTo, DecideOnSpot act, CancellationToken ct) => act.Read(clue, actTo, ct))
+            .Requires(Permission.InvestigateCases)
+            .WithSummary("由线索预填的当场处罚内容");
+        clues.MapPost("/{clue}/spot-penalty", Handle).Requires(Permission.InvestigateCases).WithSummary("作出当场处罚");
+    }
+
+    private static async Task<Results<Created<Decided>, ProblemHttpResult>> Handle(
+        string clue,
+        Request request,
+        MattersDb db,
+        DecideOnSpot act,
+        Workflow<SpotPenalty> workflow,
+        CancellationToken ct
+    )
+    {
+        if (await db.Clues.SingleOrDefaultAsync(each => each.Id == clue, ct) is not { } found)
+            return Problems.NotFound();
+        if (!(await act.Make(found, request, ct)).Try(out var spot, out var why))
+            return why.ToProblem();
+        var work = workflow.BeginCreate(spot, "decide", "当场处罚", ct);
+        if (await act.HandOver(spot, found, request, work) is { } refused)
+        {
+            await db.DiscardChanges();
+            return refused.ToProblem();
+        }
+        await workflow.Commit(spot, work);
+        return TypedResults.Created($"/api/spot-penalties/{spot.Id}", new Decided(spot.Id, spot.Number));
+    }
+
+    private async Task<Results<Ok<Draft>, ProblemHttpResult>> Read(string clue, DateOnly? actTo, CancellationToken ct)
+    {
+        if (await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == clue, ct) is not { } found)
+            return Problems.NotFound();
+        if (InFuture(actTo) is { } future)
+            return future.ToProblem();
+        var (draft, limits) = (await origin.Draft(found, await db.VisitedWith(found, ct), actTo, ct), summary.On(db.Today));
+        var others = (await officers.Qualified(found.Division, db.Now, ct)).Where(each => !db.Caller.Is(each.PersonId));
+        return TypedResults.Ok(
+            new Draft(
+                draft,
+                limits,
+                [.. Bases(draft).Where(each => each.Range(null)!.Min <= limits.Organisation.Yuan)],
+                [.. others.Select(each => new DraftOfficer(each.PersonId, each.Name, each.CertificateNumber))],
+                found.SpotPenaltyId ?? await db.Set<SpotPenalty>().Where(spot => spot.ClueId == clue).Select(spot => spot.Id).FirstOrDefaultAsync(ct),
+                (await VisitOver(draft, ct))?.Message
+            )
+        );
+    }
+
+    private Refusal? InFuture(DateOnly? actTo) => actTo > db.Today ? Refusal.OfField("act-days", "actTo", "违法行为终了日不能晚于今天，请核对。") : null;
+
+    private async Task<Refusal?> VisitOver(CaseDraft draft, CancellationToken ct)
+    {
+        if (draft.InspectionId is not { } id)
+            return null;
+        var record = await db.Inspections.AsNoTracking().SingleAsync(each => each.Id == id, ct);
+        var day = BeijingTime.DayOf(record.EndedAt ?? record.StartedAt);
+        return day < BeijingTime.DayOf(db.Now.AddHours(-NightHours))
+            ? Refusal.Of("spot-late", $"检查已于{BeijingTime.InChinese(day)}结束，不能再当场处罚（行政处罚法第五十一条、第五十二条）。请提请立案。")
+            : null;
+    }
+
+    // Nobody can have a rule confirmed on the spot, nor work out a cost or an investment there.
+    private IEnumerable<LawCandidate> Bases(CaseDraft draft) =>
+        draft
+            .Causes.SelectMany(cause => Unaggravated(law.Candidates(cause.Code, draft.ActTo, db.Today, db.Caller.Division)))
+            .Where(each => each.Trust != "memory" && each.ViolatedLaw.Length > 0 && each.Range(null) is not null)
+            .Where(each => each.Terms().Fine is not null || SpotRules.Warning(each) is not null)
+            .DistinctBy(each => each.Key);
+
+    /// <summary>The tiers that ask no more than the first of their article, such as that for a citizen beside that for a unit.</summary>
+    internal static IEnumerable<LawCandidate> Unaggravated(IReadOnlyList<LawCandidate> all) =>
+        all.Where(each => each.Tier?.If is not { } asked || all.Any(first => first.Key == each.Row() && first.Tier?.If == asked));
+
+    private LawChoice Choice(LawCandidate basis, CaseDraft draft, string division) =>
+        new(basis, law.Candidates(basis.Code, draft.ActTo, db.Today), "", "", db.Now)
+        {
+            NamesEarlierDuty = !basis.InForceOnActDay,
+            Power = law.Power(basis, division, db.Today),
+        };
+
+    private async Task<Outcome<SpotPenalty>> Make(Clue clue, Request request, CancellationToken ct)
+    {
+        if (InFuture(request.ActTo) is { } future)
+            return future;
+        var (draft, today) = (await origin.Draft(clue, await db.VisitedWith(clue, ct), request.ActTo, ct), db.Today);
+        var party = draft.Party;
+        if (request.Party is { } entered && !entered.Read(draft.Party).Try(out party, out var faulty))
+            return faulty;
+        var source = request.Party is null || party.Is(draft.Party) ? clue.EnterpriseId : null;
+        var limits = summary.On(today);
+        if (draft.Agency is null)
+            return SpotCases.NoAgency;
+        var pair = new NamedOfficers(db, officers, [db.Caller.PersonId, request.SecondOfficerId], clue.Division, clue.EnterpriseId, ct);
+        var spot = new SpotDraft(request, draft, party, source, limits, today, ct);
+        if ((FormFields.Validate(request) ?? await db.Check(Rules, spot)) is { } unfit)
+            return unfit;
+        if (!Articles(request, draft, party, clue.Division).Try(out var articles, out var why))
+            return why;
+        if (await db.Check(NamedOfficers.Rules, pair) is { } barred)
+            return barred;
+        var basis = Bases(draft).FirstOrDefault(each => each.Key == request.BasisKey);
+        if (request.Fine is not null && UserInput.Optional(request.AnotherAct) is null)
+        {
+            var typed = new LawCandidate("", "", "", null, null, articles.Violated, articles.Basis, null, null, "", "", false, true, "");
+            var act = new Violation(
+                1,
+                basis?.Code ?? TypedBasis.Code,
+                basis?.Name ?? $"违反{CaseText.Article(articles.Violated)}",
+                request.Facts,
+                draft.Place,
+                draft.ActTo,
+                draft.ActTo,
+                today,
+                HarmDone.None
+            )
+            {
+                Law = new(basis ?? typed, [], "", "", db.Now),
+            };
+            // A second penalty for the clue itself is refused by the clue.
+            if (await db.Check(OneFine.Rules, await once.Of(party, source, [act], other => other.ClueId != clue.Id, ct)) is { } twice)
+                return twice;
+        }
+        return new SpotPenalty
+        {
+            Id = NewId.Make(),
+            Division = clue.Division,
+            EnterpriseId = source,
+            ClueId = clue.Id,
+            ClueNumber = clue.Number,
+            PartyName = party.Name,
+            Party = party,
+            Place = draft.Place,
+            Facts = request.ActTo < today ? $"{Passages.Ended(request.Facts.Trim())}该行为终了于{BeijingTime.InChinese(draft.ActTo)}。" : request.Facts.Trim(),
+            Violated = articles.Violated,
+            Basis = articles.Basis,
+            CauseName = basis?.Name,
+            Warning = request.Warning,
+            Fine = request.Fine,
+            Officers = await pair.Roles(),
+            Statement = $"{Passages.Ended(request.Statement)}复核意见：{Passages.Ended(request.Finding)}",
+            DecidedAt = db.Now,
+            Cash = request.Cash is { } cash ? new(cash.Ground, cash.Note?.Trim() ?? "", cash.ReceiptNo.Trim()) { LandsOn = cash.LandsOn } : null,
+            Payments = request.Cash is { } paid ? [new(today, request.Fine!.Value, Money.Zero, paid.ReceiptNo.Trim(), "当场收缴", db.Caller.Name)] : [],
+        };
+    }
+
+    private async Task<Refusal?> HandOver(SpotPenalty spot, Clue clue, Request request, UnitOfWork work)
+    {
+        if (spot.Cash is { } taken && await receipts.Claim(taken.ReceiptNo, spot.Id, "cash", work.Cancellation) is { } twice)
+            return twice;
+        var receiver = request.Receiver.Trim();
+        var draft = await origin.Draft(clue, await db.VisitedWith(clue, work.Cancellation), request.ActTo, work.Cancellation);
+        var choice = request.BasisKey is null ? null : Choice(Bases(draft).First(each => each.Key == request.BasisKey), draft, clue.Division);
+        var decision = await work.Issue("DOC27", head =>
+            services.Quotation.Into(
+                spot.Party.Addressed(SpotPapers.Decision(spot, choice, head, request.RefusedToSign, clocks.Limits(work.Today))),
+                spot.Violated,
+                spot.Basis,
+                Statutes.DayFor(draft.ActTo, choice?.Chosen.ValidFrom, choice?.Chosen.ValidTo),
+                choice?.Broken() is { InForceOnActDay: true } ? draft.ActTo : null
+            )
+        );
+        (spot.Number, spot.PaperId) = (decision.Number!, decision.Id);
+        var record = await work.Issue("SPOT-RECORD", _ => SpotPapers.Record(spot, receiver, request.RefusedToSign));
+        string[] names = [.. spot.Officers.Select(each => each.Name)];
+        decision.Service = new(
+            ServiceMethod.Direct,
+            receiver,
+            null,
+            work.Today,
+            names,
+            null,
+            request.RefusedToSign ? "拒绝签收" : null,
+            null,
+            record.Id,
+            work.Now,
+            work.Caller.Name
+        )
+        {
+            Place = spot.Place,
+        };
+        var owner = new ClockOwner(SummaryModule.StateMachine.Type, spot.Id, spot.Division);
+        await clocks.Start(owner, "summary_filing", work.Today, null, null, work.Cancellation);
+        if (spot.Cash is { } cash)
+            await clocks.Start(owner, "cash_handover", cash.LandsOn ?? work.Today, null, null, work.Cancellation);
+        else if (spot.Fine is not null)
+            await clocks.Start(owner, "pay_fine", work.Today, decision.Id, null, work.Cancellation);
+        if (await effect.Execute(spot, new(spot.Version), work) is { } why)
+            return why;
+        work.AddHistory($"当场处罚：{CaseText.PenaltyLine(spot.Penalty())}{(spot.Cash is null ? "" : "，当场收缴")}").AttachDigest(decision.DocxSha256);
+        string?[] reasons =
+        [
+            choice is null ? $"自填依据规定的处罚：{request.Provides!.InWords()}" : null,
+            UserInput.Optional(request.AnotherAct) is { } another ? $"{OneFine.Label}：{another}" : null,
+        ];
+        if (string.Join('；', reasons.OfType<string>()) is { Length: > 0 } because)
+            work.WithReason(because);
+        // One act is fined once (处罚法 art 29), however many clues spoke of it.
+        foreach (var each in (await db.VisitedWith(clue, work.Cancellation)).Prepend(clue))
+            if (await work.RunAction<Clue, PunishOnSpot, PunishOnSpot.Decided>(each, new(spot.Id, spot.Number, $"/spot-penalties/{spot.Id}")) is { } open)
+                return open;
+        return null;
+    }
+
+    private async Task<Refusal?> Nameless(Party party, string? enterpriseId, CancellationToken ct) =>
+        party.Form is not null
+            ? PaperHeading.Of(party, "请在本页填全。", null) ?? await services.OnlyPlant(party, enterpriseId, "", $"/sources/{enterpriseId}?edit=basic", ct)
+        : enterpriseId is null ? PaperHeading.Of(party, "当事人是公民的请在本页填全；是单位的，请按普通程序立案后补正当事人信息。", null)
+        : PaperHeading.Of(party, "请监控中心或者监管科室先在企业档案中补全。", $"/sources/{enterpriseId}?edit=basic")
+            ?? await services.OnlyPlant(party, enterpriseId, "", $"/sources/{enterpriseId}?edit=basic", ct);
+
+    private Outcome<(string Violated, string Basis)> Articles(Request request, CaseDraft draft, Party party, string division)
+    {
+        if (request.BasisKey is null)
+            return TypedArticles(request, draft.ActTo);
+        if (Bases(draft).FirstOrDefault(each => each.Key == request.BasisKey) is not { } basis)
+            return Refusal.OfField("no-basis", "basisKey", "这项依据不能用于当场处罚，请重新选择（行政处罚法第五十一条）。");
+        var choice = Choice(basis, draft, division);
+        var compared = OldOrLighter.Compare(choice, choice.Candidates, party, false, db.Today, SpotRules.Imposed(request.Fine, request.Warning));
+        var applied = new AppliedBasis(choice, party, compared, law.NotOurs(basis, draft.Agency!.Division, db.Today))
+        {
+            Fine = request.Fine,
+            Unassigned = law.Unassigned(basis, division, db.Today),
+        };
+        return db.CheckNow(SpotRules.OfBasis, (applied, request.Warning)) is { } unlawful ? unlawful : (choice.Broken().ViolatedLaw, basis.PenaltyLaw);
+    }
+
+    // The form shows both articles in one field.
+    private Outcome<(string Violated, string Basis)> TypedArticles(Request request, DateOnly actDay)
+    {
+        List<Refusal> faults = [];
+        var duty = TypedBasis.Cited(faults, "basis", "违反的条款", request.Violated ?? "", actDay, statutes);
+        var penalty = TypedBasis.CitedPenalty(faults, "basis", request.Basis ?? "", actDay, book.Causes(db.Today), statutes);
+        var tier = (request.Provides ?? new()).Read(faults, "provides");
+        if (faults.Join() is { } refusal)
+            return refusal with { Code = "no-basis" };
+        var basis = TypedBasis.Candidate("", duty, penalty, tier);
+        return db.CheckNow(SpotRules.OfPenalty, (basis, request.Fine, request.Warning)) is { } unlawful ? unlawful : (basis.ViolatedLaw, basis.PenaltyLaw);
+    }
+}

@@ -1,0 +1,40 @@
+using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Redress;
+using Qingjian.Matters.Deadlines;
+
+namespace Qingjian.Cases.SpotPenalties;
+
+/// <summary>A penalty on the spot follows what a review body or court made of it. Changed, it is collected and closed anew.</summary>
+[Issues("AMEND-PAY")]
+internal sealed class FollowOnSpot(SpotCases cases, FollowOutcome act, MattersDb db, Clocks clocks) : EntityAction<SpotPenalty, FollowOnSpot.Told>
+{
+    /// <param name="StandIn">As the end of the review or suit has left it.</param>
+    /// <param name="Outcome">What was decided.</param>
+    internal sealed record Told(Case StandIn, FollowOutcome.Told Outcome);
+
+    public override async Task<Refusal?> Execute(SpotPenalty entity, Told request, UnitOfWork work)
+    {
+        if (await act.Execute(request.StandIn, request.Outcome, work) is { } why)
+            return why;
+        await cases.Keep(request.StandIn, work.Cancellation);
+        if (request.StandIn.State == CaseState.Revoked)
+        {
+            if (await RevokeSpotPenalty.WindUp(db, clocks, entity, work) is { } open)
+                return open;
+            entity.State = SpotState.Revoked;
+        }
+        else if (request.StandIn.State == CaseState.Decided && entity.State != SpotState.Issued)
+            entity.State = SpotState.Filed;
+        return null;
+    }
+}
+
+/// <summary>Finds the penalty that a review or suit was about.</summary>
+internal sealed class FollowsOnTheSpot(MattersDb db) : IFollowsOnTheSpot
+{
+    public async Task<Refusal?> Follow(CaseWork work, FollowOutcome.Told told) =>
+        await work.RunAction<SpotPenalty, FollowOnSpot, FollowOnSpot.Told>(
+            (await db.Set<SpotPenalty>().FindAsync([work.Case.Id], work.Cancellation))!,
+            new(work.Case, told)
+        );
+}

@@ -1,0 +1,42 @@
+using Qingjian.Cases.Collection.Ledger;
+using Qingjian.Cases.Ordinary.Accounts;
+using Qingjian.Cases.Ordinary.ClosingStage;
+
+namespace Qingjian.Cases.SpotPenalties;
+
+/// <summary>登记缴款 of a fine on the spot that went to the bank (处罚法 arts 53, 67).</summary>
+internal sealed class PaySpotPenalty(SpotCases cases, RecordPayment act) : AsOnCase<PaySpotPenalty.Request, RecordPayment.Request>(cases, act)
+{
+    internal sealed record Request(
+        long Version,
+        [FormField("缴款日期")] DateOnly On,
+        [FormField("罚款（元）")] Money Principal,
+        [FormField("票据号", MaxLength = 60)] string ReceiptNo,
+        [FormField("加处罚款（元）", Optional = true)] Money? LateFee = null,
+        [FormField("缴款方式", Optional = true, Hint = "不填为银行")] string? Channel = null
+    ) : IRequest;
+
+    public override async Task<Refusal?> Guard(SpotPenalty entity, UnitOfWork work) =>
+        entity.Unsettled ? await base.Guard(entity, work) : Refusal.Of("nothing-owed", "没有未缴的罚款。");
+
+    protected override RecordPayment.Request Asked(Request request) =>
+        new(request.On, request.Principal, request.LateFee ?? Money.Zero, request.ReceiptNo, request.Channel ?? "银行", request.Version);
+}
+
+/// <summary>Penalties on the spot as they take the payments of a list.</summary>
+internal sealed class PayableSpotPenalties(MattersDb db, SpotCases cases, Debts debts, Workflow<SpotPenalty> workflow) : IPayable
+{
+    public bool OnTheSpot => true;
+
+    public async Task<FineBook> Book(string id, CancellationToken ct) => await cases.Find(id, ct) is { } caseFile ? await debts.Book(caseFile, ct) : new([], []);
+
+    public async Task<Refusal?> Pay(string id, Payment payment, CancellationToken ct)
+    {
+        var spot = await db.Set<SpotPenalty>().SingleAsync(each => each.Id == id, ct);
+        return await workflow.Run<PaySpotPenalty, PaySpotPenalty.Request>(
+            spot,
+            new(spot.Version, payment.On, payment.Principal, payment.ReceiptNo, payment.LateFee, payment.Channel),
+            ct
+        );
+    }
+}

@@ -1,0 +1,109 @@
+using Qingjian.Cases.Collection;
+using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Accounts;
+using Qingjian.Cases.Ordinary.ClosingStage;
+using Qingjian.Cases.Ordinary.Pages;
+using Qingjian.Cases.Ordinary.Serving;
+using Qingjian.Cases.Ordinary.SubProcedures;
+using Qingjian.Matters.Deadlines;
+
+namespace Qingjian.Cases.SpotPenalties;
+
+/// <summary>Money, clocks, papers, reviews and suits of a penalty on the spot, and the service of those papers.</summary>
+internal static class SpotPenaltyParts
+{
+    /// <param name="Balance">Today.</param>
+    /// <param name="Payments">What was paid.</param>
+    /// <param name="Clocks">Running and ended.</param>
+    /// <param name="Account">Its money as that of a case is shown.</param>
+    /// <param name="Execution">Demand and court; null once it is revoked.</param>
+    /// <param name="Papers">Oldest first, each with what the caller may do with it.</param>
+    /// <param name="Remedies">Its reviews and suits.</param>
+    /// <param name="Undone">What was changed, revoked or held unlawful.</param>
+    /// <param name="Version">To be sent back with an act.</param>
+    internal sealed record Standing(
+        FineBalance Balance,
+        IReadOnlyList<Payment> Payments,
+        IReadOnlyList<ClockLine> Clocks,
+        ReadAccount.View Account,
+        Execution? Execution,
+        IReadOnlyList<ReadCase.PaperView> Papers,
+        IReadOnlyList<TrackLine> Remedies,
+        IReadOnlyList<ReadCase.UndoneView> Undone,
+        long Version
+    );
+
+    internal sealed record Served(long Version);
+
+    public static void Map(RouteGroupBuilder penalties)
+    {
+        penalties.MapGet("/{id}/account", Read).Requires(Permission.ReadCases).WithSummary("当场处罚的罚款、期限和文书");
+        penalties.MapPost("/{id}/papers/{paper}/serve", Serve).Requires(Permission.ServeDocuments).WithSummary("登记当场处罚文书的送达");
+        penalties.MapPost("/{id}/papers/{paper}/prove", Prove).Requires(Permission.ServeDocuments).WithSummary("上传或更换当场处罚文书的送达凭证");
+    }
+
+    private static async Task<Results<Ok<Standing>, ProblemHttpResult>> Read(
+        string id,
+        MattersDb db,
+        SpotCases cases,
+        Debts debts,
+        SubProcedureStore procedures,
+        Workflow<SpotPenalty> workflow,
+        CancellationToken ct
+    )
+    {
+        if (await db.Set<SpotPenalty>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } spot)
+            return Problems.NotFound();
+        if (await cases.Of(spot, ct) is not { } caseFile)
+            return SpotCases.NoAgency.ToProblem();
+        var account = await ReadAccount.Of(caseFile, db.Today, mayDefer: false, debts, ct);
+        var papers = new List<ReadCase.PaperView>();
+        foreach (var paper in await db.Set<Paper>().AsNoTracking().Where(each => each.OwnerId == id).OldestFirst().ToListAsync(ct))
+            papers.Add(ReadCase.View(paper) with { Next = await workflow.NextActions(spot, paper, ct) });
+        return TypedResults.Ok(
+            new Standing(
+                account.Balance,
+                spot.Payments,
+                [.. (await debts.ClocksOf(caseFile, ct)).Select(ClockLine.Of)],
+                account,
+                caseFile.Execution,
+                papers,
+                [.. (await procedures.Of(caseFile, ct)).Select(TrackLine.Of)],
+                [.. spot.Undone.Select(ReadCase.UndoneView.Of)],
+                spot.Version
+            )
+        );
+    }
+
+    private static async Task<Results<Ok<Served>, ProblemHttpResult>> Prove(
+        string id,
+        string paper,
+        ProveService.Request request,
+        MattersDb db,
+        Workflow<SpotPenalty> workflow,
+        CancellationToken ct
+    )
+    {
+        if (await db.Set<Paper>().SingleOrDefaultAsync(each => each.Id == paper && each.OwnerId == id, ct) is not { } served)
+            return Problems.NotFound();
+        var answer = await workflow.RunForUser<ProveSpotService, ProveService.Request>(id, served, request, ct);
+        return answer.Try(out var done, out var problem) ? TypedResults.Ok(new Served(done.Thing.Version)) : problem;
+    }
+
+    private static async Task<Results<Ok<Served>, ProblemHttpResult>> Serve(
+        string id,
+        string paper,
+        ServePaper.Request request,
+        MattersDb db,
+        Workflow<SpotPenalty> workflow,
+        CancellationToken ct
+    )
+    {
+        if (await db.Set<Paper>().SingleOrDefaultAsync(each => each.Id == paper && each.OwnerId == id, ct) is not { } served)
+            return Problems.NotFound();
+        var answer = served.IsDecision()
+            ? await workflow.RunForUser<ServeSpotChange, ServePaper.Request>(id, served, request, ct)
+            : await workflow.RunForUser<ServeSpotPaper, ServePaper.Request>(id, served, request, ct);
+        return answer.Try(out var done, out var problem) ? TypedResults.Ok(new Served(done.Thing.Version)) : problem;
+    }
+}

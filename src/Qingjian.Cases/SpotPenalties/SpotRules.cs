@@ -1,0 +1,202 @@
+using Qingjian.Cases.Ordinary.FilingStage;
+using Qingjian.Cases.Ordinary.Law;
+using Qingjian.Cases.Ordinary.Papers;
+using Qingjian.Cases.Ordinary.Parties;
+using Qingjian.Judgement.Causes;
+
+namespace Qingjian.Cases.SpotPenalties;
+
+/// <summary>A penalty on the spot as it was entered, with what the clue and the law say.</summary>
+internal sealed record SpotDraft(
+    DecideOnSpot.Request Ask,
+    CaseDraft Draft,
+    Party Party,
+    string? SourceId,
+    SummaryLimits Limits,
+    DateOnly Today,
+    CancellationToken Stop
+);
+
+/// <summary>What a penalty on the spot has to be (处罚法 arts 51, 52; 办法30 art 68).</summary>
+internal static class SpotRules
+{
+    public static readonly Rule<SpotDraft>[] OfRequest =
+    [
+        new(
+            "spot-penalty",
+            "处罚是警告，或者大于零的罚款",
+            "",
+            it => it.Ask.Fine is { } fine ? fine <= Money.Zero || !fine.IsWholeFen : !it.Ask.Warning,
+            "请选择警告，或者填写罚款数额：大于零，最多两位小数。"
+        )
+        {
+            Field = "fine",
+        },
+        new("spot-limit", "罚款不超过当场处罚的限额", "行政处罚法第五十一条", it =>
+            (it.Party.CountsAs() == PartyKind.Person ? (it.Limits.Person, "公民") : (it.Limits.Organisation, "法人或者其他组织")) is var (max, whom)
+            && it.Ask.Fine > max
+                ? $"对{whom}当场罚款不得超过 {max} 元。请提请立案，按普通程序办理。"
+                : null
+        )
+        {
+            Field = "fine",
+        },
+        new("spot-step", "已经出示执法证件", "生态环境行政处罚办法第六十八条第一项", it => !it.Ask.CertificatesShown, "须先向当事人出示执法证件。")
+        {
+            Field = "certificatesShown",
+        },
+        new(
+            "spot-step",
+            "已经说明违法事实、处罚和依据，告知陈述、申辩权利",
+            "生态环境行政处罚办法第六十八条第三项",
+            it => !it.Ask.RightsTold,
+            "须先说明违法事实、拟作的处罚和依据，并告知陈述、申辩权利。"
+        )
+        {
+            Field = "rightsTold",
+        },
+        new(
+            "spot-step",
+            "已经听取并记录陈述、申辩",
+            "生态环境行政处罚办法第六十八条第四项",
+            it => it.Ask.Statement.Trim().Length is 0 or > 2000,
+            "须听取并记录当事人的陈述、申辩，不超过2000个字。"
+        )
+        {
+            Field = "statement",
+        },
+        new(
+            "spot-step",
+            "写明对陈述、申辩是否采纳",
+            "生态环境行政处罚办法第六十八条第四项",
+            it => it.Ask.Finding.Trim().Length is 0 or > 2000,
+            "须写明对陈述、申辩是否采纳，不超过2000个字。"
+        )
+        {
+            Field = "finding",
+        },
+        new("cash-barred", "有罚款才当场收缴", "", it => it.Ask is { Cash: not null, Fine: null }, "没有罚款，不能当场收缴。") { Field = "cash" },
+        new("cash-barred", "以小额为由当场收缴的，不超过法定数额", "行政处罚法第六十七条、第六十八条", it =>
+            it.Ask.Cash?.Ground == CashGround.Small && it.Ask.Fine > it.Limits.Cash
+                ? $"罚款超过 {it.Limits.Cash} 元，不能以小额为由当场收缴，请当事人到银行缴纳。"
+                : null
+        )
+        {
+            Field = "cash",
+        },
+        new(
+            "cash-barred",
+            "以其他理由当场收缴的，写明具体情形",
+            "行政处罚法第六十八条、第六十九条",
+            it => it.Ask.Cash is { Ground: not CashGround.Small } cash && string.IsNullOrWhiteSpace(cash.Note),
+            "请写明可以当场收缴的具体情形。"
+        )
+        {
+            Field = "cash",
+        },
+        new(
+            "cash-receipt",
+            "当场收缴出具专用票据",
+            "行政处罚法第七十条",
+            it => it.Ask.Cash is { } cash && string.IsNullOrWhiteSpace(cash.ReceiptNo),
+            "当场收缴必须出具财政部门统一制发的专用票据，请填写票据号。"
+        )
+        {
+            Field = "cash",
+        },
+        new(
+            "cash-barred",
+            "在水上收缴的才有抵岸日期",
+            "行政处罚法第七十一条",
+            it => it.Ask.Cash is { LandsOn: { } landing } cash && (cash.Ground != CashGround.Remote || landing < it.Today || landing > it.Today.AddMonths(1)),
+            "只有在水上收缴的才填写抵岸日期，请核对。"
+        )
+        {
+            Field = "cash",
+        },
+    ];
+
+    /// <summary>Of the kind and amount under any basis, from the catalogue or typed.</summary>
+    public static readonly Rule<(LawCandidate Basis, Money? Fine, bool Warns)>[] OfPenalty =
+    [
+        new("ordered-by-law", "条文没有规定应当没收非法财物，或者给予其他不能当场作出的处罚", "行政处罚法第五十一条", it =>
+            it
+                .Basis.Terms()
+                .Further.Where(each => each is { Order: Ordered.Shall, If: null })
+                .SelectMany(each => each.Kinds)
+                .FirstOrDefault(kind => kind is not (PenaltyKinds.Warning or PenaltyKinds.Confiscation))
+                is { } ordered
+                ? $"这一档规定应当{ordered}，不能当场作出。请提请立案。"
+                : null
+        )
+        {
+            Field = "basisKey",
+        },
+        new("ordered-by-law", "条文规定应当警告的，一并警告", "", it =>
+            !it.Warns && Warning(it.Basis) is { Order: Ordered.Shall, If: null }
+                ? $"{CaseText.Article(it.Basis.PenaltyLaw)}规定应当给予警告，请一并勾选。"
+                : null
+        )
+        {
+            Field = "warning",
+        },
+        new("spot-range", "处罚的种类和数额在条文规定的范围内", "行政处罚法第五十一条", it => Outside(it.Basis, it.Fine, it.Warns)) { Field = "fine" },
+    ];
+
+    /// <summary>Of a basis from the catalogue. The form takes neither a reason for keeping the old law nor a confiscation.</summary>
+    public static readonly Rule<(AppliedBasis Basis, bool Warns)>[] OfBasis =
+    [
+        OnSpot(BasisRules.OurPower),
+        OnSpot(BasisRules.Assigned),
+        OnSpot(BasisRules.FitsParty),
+        BasisRules.NotOverLighter.For<(AppliedBasis Basis, bool Warns)>(it => it.Basis),
+        OnSpot(BasisRules.NotNewerHeavier),
+        new("spot-lighter", "没有较轻的新法", OldOrLighter.Rule, it =>
+            it.Basis.Compared is ({ NeedsReason: true } or { OtherIsLighter: true }) and { } compared
+                ? $"{compared.Said}请提请立案，比较新旧法后选定依据（{OldOrLighter.Rule}）。"
+                : null
+        )
+        {
+            Field = "basisKey",
+        },
+        new("old-law-narrower", "旧法处罚的行为不比新法少", OldOrLighter.Rule, it =>
+            it.Basis.Compared?.Only is { } only ? $"行为时的条款只处罚“{only}”的情形，须先查明。请提请立案。" : null
+        )
+        {
+            Field = "basisKey",
+        },
+        .. OfPenalty.Select(rule => rule.For<(AppliedBasis Basis, bool Warns)>(it => (it.Basis.Chosen, it.Basis.Fine, it.Warns))),
+        new(
+            "duty-later",
+            BasisRules.DutyOfActDay.Condition,
+            "",
+            it => BasisRules.DutyOfActDay.WhyNow(it.Basis) is not null,
+            "目录不能确定行为违反了当时的哪一条。请改选行为发生时的依据，或者按“其他依据”自行填写条款。"
+        )
+        {
+            Field = "basisKey",
+        },
+    ];
+
+    /// <summary>A penalty on the spot as the laws are compared by it.</summary>
+    public static Imposed Imposed(Money? fine, bool warns) => new(fine ?? Money.Zero, warns ? [PenaltyKinds.Warning] : []);
+
+    /// <summary>The warning that a tier provides for; null without one.</summary>
+    public static FurtherPenalty? Warning(LawCandidate basis) => basis.Terms().Further.FirstOrDefault(each => each.Kinds.Contains(PenaltyKinds.Warning));
+
+    private static Rule<(AppliedBasis Basis, bool Warns)> OnSpot(Rule<AppliedBasis> rule) =>
+        rule.For<(AppliedBasis Basis, bool Warns)>(it => it.Basis) with
+        {
+            Field = "basisKey",
+        };
+
+    private static string? Outside(LawCandidate basis, Money? fined, bool warns)
+    {
+        var (fine, range) = (basis.Terms().Fine, basis.Range(null)!);
+        var outside = fined is { Yuan: var yuan } ? fine is null || yuan < range.Min || yuan > range.Max : fine is { Order: Ordered.Shall } && range.Min > 0;
+        return outside || (warns && Warning(basis) is null)
+            ? $"{CaseText.Article(basis.PenaltyLaw)}没有规定这样的处罚（{(fine is null ? "没有罚款" : $"罚款{fine.InWords()}")}）。"
+                + "请核对；不能当场处罚的按普通程序办理（行政处罚法第五十一条）。"
+            : null;
+    }
+}

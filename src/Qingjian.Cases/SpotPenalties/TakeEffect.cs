@@ -1,0 +1,36 @@
+using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Accounts;
+using Qingjian.Matters.Contract;
+using Qingjian.Matters.Deadlines;
+
+namespace Qingjian.Cases.SpotPenalties;
+
+/// <summary>What the handing over begins, as the service of any decision does: the times of review, suit and court, the ledger, the publication.</summary>
+internal sealed class TakeEffect(SpotCases cases, CaseServices services, Debts debts) : EntityAction<SpotPenalty, EmptyRequest>
+{
+    public override async Task<Refusal?> Execute(SpotPenalty entity, EmptyRequest request, UnitOfWork work)
+    {
+        if (await cases.Of(entity, work.Cancellation) is not { Decision: { } decision } caseFile)
+            return SpotCases.NoAgency;
+        foreach (var key in new[] { "review_apply", "litigation" })
+            await services.Clocks.Start(caseFile.ClockOwner(), key, decision.On, decision.PaperId, null, work.Cancellation);
+        await debts.Settle(new CaseWork(services, caseFile, work));
+        await cases.Keep(caseFile, work.Cancellation);
+        if (entity.State != SpotState.Closed)
+            work.Publish(new CaseDecided(caseFile.Id, decision.PaperId, decision.Number, caseFile.Division, caseFile.EnterpriseId, decision.On, NoPenalty: false));
+        return null;
+    }
+}
+
+/// <summary>Does that for the penalties that an older build stored without.</summary>
+internal sealed class CatchUpSpotPenalties(MattersDb db, Workflow<SpotPenalty> workflow) : IDataMigration
+{
+    public async Task<bool> Run(CancellationToken ct)
+    {
+        var behind = await db.Set<SpotPenalty>()
+            .Where(spot => spot.State != SpotState.Revoked && !db.Set<DeadlineInstance>().Any(clock => clock.OwnerId == spot.Id && clock.Key == "litigation"))
+            .Select(spot => spot.Id)
+            .ToListAsync(ct);
+        return await workflow.RunOnEach<TakeEffect, EmptyRequest>(behind, spot => new(spot.Version), ct) == behind.Count;
+    }
+}

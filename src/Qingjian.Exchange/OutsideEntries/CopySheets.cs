@@ -1,0 +1,35 @@
+using Qingjian.Exchange.Forms;
+using Qingjian.Platform.Messaging.Upward;
+
+namespace Qingjian.Exchange.OutsideEntries;
+
+/// <summary>A matter as it stands now, in the form of the other system.</summary>
+/// <param name="Cells">By heading, with the personal ones in full.</param>
+internal sealed record CopySheet(UpwardForm Form, MatterFields Fields, FormFiller Filler, List<string> Blanks, Dictionary<string, string> Cells)
+{
+    public bool IsPersonal(UpwardColumn column) => column.Field is { } field && Fields.Value(field) is PersonalField;
+
+    /// <summary>Personal cells are left out of it, or a guess at them could be tested.</summary>
+    public string Digest =>
+        Convert.ToHexStringLower(
+            SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(Form.Columns.Where(each => !IsPersonal(each)).Select(each => Cells[each.Name])))
+        );
+}
+
+internal sealed class CopySheets(ExchangeDb db, UpwardForms forms)
+{
+    public async Task<Outcome<CopySheet>> Of(OutsideEntry entry, CancellationToken ct)
+    {
+        // Not even its own team sends a sealed case out.
+        if (await db.CaseSeals.AnyAsync(seal => seal.ObjectId == entry.MatterId, ct))
+            return Refusal.Of("entry-secret", "这个事项属于保密的专案，不录入外部系统。");
+        if (
+            await forms.OfAnyArea(entry.FormName, ct) is not { } form
+            || await forms.Rows(form.Subject)!.Read(null, [entry.MatterId], ct).ToListAsync(ct) is not [var fields]
+        )
+            return Refusal.Of("entry-gone", "这个事项已经撤回，或者不再属于这个系统，不用录入。已经录入的，请在对方系统里撤销。");
+        var (filler, supplied) = (new FormFiller(form, personal: true), await Supplement.Of(db, form.Name, [entry.MatterId], ct));
+        var filled = filler.Fill(fields, heading => supplied.GetValueOrDefault((entry.MatterId, heading)));
+        return new CopySheet(form, fields, filler, filled.Blanks, form.ByHeading(filled.Cells));
+    }
+}

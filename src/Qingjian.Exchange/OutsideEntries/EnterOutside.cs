@@ -1,0 +1,89 @@
+namespace Qingjian.Exchange.OutsideEntries;
+
+/// <summary>登记已录入: a person has typed the matter into the other system, or has corrected it there.</summary>
+internal sealed class EnterOutside(ExchangeDb db, CopySheets sheets, FileStore files) : EntityAction<OutsideEntry, EnterOutside.Request>
+{
+    /// <param name="Seen">The digest of the sheet that he copied from.</param>
+    internal sealed record Request(
+        long Version,
+        [FormField<OutsideEntry>(Optional = true, Hint = "对方系统不给编号的不填")] string? OutsideNumber = null,
+        string? Seen = null,
+        [FormField("回执截图", Optional = true)] IReadOnlyList<string>? FileIds = null
+    ) : IRequest;
+
+    public override Task<Refusal?> Guard(OutsideEntry entity, UnitOfWork work) => Task.FromResult(entity.NotFor(work.Caller));
+
+    public override async Task<Refusal?> Execute(OutsideEntry entity, Request request, UnitOfWork work)
+    {
+        if (!(await sheets.Of(entity, work.Cancellation)).Try(out var sheet, out var why))
+            return why;
+        if (request.Seen is not null && request.Seen != sheet.Digest)
+            return Refusal.Of("sheet-changed", "这个事项刚刚有了改动。请核对标出的栏目，在对方系统里改好后再登记。");
+        if (await files.Lacking(request.FileIds, work.Cancellation) is { } lacking)
+            return lacking;
+        var number = UserInput.Optional(UserInput.Narrow(request.OutsideNumber ?? "")) ?? entity.OutsideNumber;
+        if (await RenumberOutside.Taken(db, entity, number, work.Cancellation) is { } twice)
+            return twice;
+        work.AddHistory((entity.State == OutsideEntryState.Changed ? $"已在对方系统更正{entity.Changes}" : "已录入") + (number is null ? "" : $"，对方编号{number}"));
+        (entity.OutsideNumber, entity.Cells, entity.ByFile, entity.Changes) = (number, sheet.Cells, false, "");
+        (entity.EnteredBy, entity.EnteredAt, entity.FileIds) = (work.Caller.Name, work.Now, [.. entity.FileIds.Union(request.FileIds ?? [])]);
+        return null;
+    }
+}
+
+/// <summary>Corrects the number that the other system gave, or enters it afterwards.</summary>
+internal sealed class RenumberOutside(ExchangeDb db) : EntityAction<OutsideEntry, RenumberOutside.Request>
+{
+    internal sealed record Request(long Version, [FormField<OutsideEntry>(Optional = true)] string? OutsideNumber = null) : IRequest;
+
+    public override Task<Refusal?> Guard(OutsideEntry entity, UnitOfWork work) => Task.FromResult(entity.NotFor(work.Caller));
+
+    public override async Task<Refusal?> Execute(OutsideEntry entity, Request request, UnitOfWork work)
+    {
+        var number = UserInput.Optional(UserInput.Narrow(request.OutsideNumber ?? ""));
+        if (number == entity.OutsideNumber)
+            return Refusal.OfField("outside-number-same", "outsideNumber", "编号没有改动。");
+        if (await Taken(db, entity, number, work.Cancellation) is { } twice)
+            return twice;
+        work.AddHistory($"对方编号由“{entity.OutsideNumber ?? "未填"}”改为“{number ?? "未填"}”");
+        entity.OutsideNumber = number;
+        return null;
+    }
+
+    // The clipboard often still holds the number of the matter before.
+    public static async Task<Refusal?> Taken(ExchangeDb db, OutsideEntry entity, string? number, CancellationToken ct) =>
+        number is not null
+        && await db
+            .Entries.Where(other => other.OutsideNumber == number && other.FormName == entity.FormName && other.Id != entity.Id)
+            .Select(other => other.Title)
+            .FirstOrDefaultAsync(ct)
+            is { } twin
+            ? Refusal.OfField("outside-number-used", "outsideNumber", $"这个编号已经登记给{twin}，请核对。")
+            : null;
+}
+
+/// <summary>It was marked by mistake, or the other system has lost it.</summary>
+internal sealed class ReopenOutside : EntityAction<OutsideEntry, ReasonRequest>
+{
+    public override Task<Refusal?> Guard(OutsideEntry entity, UnitOfWork work) => Task.FromResult(entity.NotFor(work.Caller));
+
+    public override Task<Refusal?> Execute(OutsideEntry entity, ReasonRequest request, UnitOfWork work)
+    {
+        (entity.OutsideNumber, entity.Cells, entity.Changes, entity.EnteredBy, entity.EnteredAt) = (null, null, "", null, null);
+        entity.FileIds = [];
+        return Task.FromResult<Refusal?>(null);
+    }
+}
+
+/// <summary>The matter has left with a batch of its form.</summary>
+internal sealed class EnterByBatch : EntityAction<OutsideEntry, EnterByBatch.Sent>
+{
+    internal sealed record Sent(string Batch, Dictionary<string, string> Cells);
+
+    public override Task<Refusal?> Execute(OutsideEntry entity, Sent request, UnitOfWork work)
+    {
+        (entity.Cells, entity.ByFile, entity.Changes, entity.EnteredBy, entity.EnteredAt) = (request.Cells, true, "", work.Caller.Name, work.Now);
+        work.AddHistory($"已随{request.Batch}上传");
+        return Task.FromResult<Refusal?>(null);
+    }
+}

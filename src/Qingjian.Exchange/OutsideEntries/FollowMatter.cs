@@ -1,0 +1,52 @@
+using Qingjian.Platform.Messaging.Upward;
+using static Qingjian.Exchange.OutsideEntries.OutsideEntryState;
+
+namespace Qingjian.Exchange.OutsideEntries;
+
+/// <summary>Brings an entry in line with its matter and with the bureau's setting.</summary>
+internal sealed class FollowMatter : EntityAction<OutsideEntry, FollowMatter.Found>
+{
+    /// <summary>How the entry has to stand.</summary>
+    /// <param name="Matter">Null where it is gone, and then only the state counts.</param>
+    internal sealed record Found(OutsideEntryState State, ReportedMatter? Matter = null)
+    {
+        public string Party { get; init; } = "";
+        public string Persons { get; init; } = "";
+        public string People { get; init; } = "";
+        public string Changes { get; init; } = "";
+        public DateOnly RunsFrom { get; init; }
+        public DateTimeOffset DueAt { get; init; }
+
+        /// <summary>What has to be written, in a line; null for nothing. Person and due day of a settled entry are history.</summary>
+        public string? Against(OutsideEntry entry) =>
+            (entry.State, State) switch
+            {
+                (not Lapsed, Lapsed) => "不再需要录入：事项已撤回、转为专案，或者设定已改变",
+                (_, Changed) when entry.State != Changed || Changes != entry.Changes => $"录入后有改动：{Changes}",
+                (not Entered, Entered) => "内容与已录入的一致",
+                (not Waiting, Waiting) => "重新列入待录",
+                _ when Matter is null => null,
+                _ when (Matter.Division, Matter.Title, Party) != (entry.Division, entry.Title, entry.Party) => "随事项更正",
+                (_, Waiting or Changed) when People != entry.People => $"改由{(Persons.Length > 0 ? Persons : "负责上报的人员")}录入",
+                (_, Waiting or Changed) when DueAt != entry.DueAt => $"录入期限改为{BeijingTime.InChinese(BeijingTime.DayOf(DueAt))}",
+                _ => null,
+            };
+
+        public void Onto(OutsideEntry entry)
+        {
+            entry.State = State;
+            if (Matter is null)
+                return;
+            (entry.Matter, entry.Division, entry.Title, entry.Party, entry.Changes) = (Matter, Matter.Division, Matter.Title, Party, Changes);
+            if (State is Waiting or Changed)
+                (entry.Persons, entry.People, entry.RunsFrom, entry.DueAt) = (Persons, People, RunsFrom, DueAt);
+        }
+    }
+
+    public override Task<Refusal?> Execute(OutsideEntry entity, Found request, UnitOfWork work)
+    {
+        work.AddHistory(request.Against(entity) ?? "随事项更正");
+        request.Onto(entity);
+        return Task.FromResult<Refusal?>(null);
+    }
+}

@@ -1,0 +1,134 @@
+using Qingjian.Exchange.Forms;
+using Qingjian.Platform.Core.Audit;
+
+namespace Qingjian.Exchange.OutsideEntries;
+
+/// <summary>The sheet from which a person copies a matter field by field. It opens only for those who may enter it.</summary>
+internal static class ReadCopySheet
+{
+    /// <param name="Text">What is copied; masked where it is personal.</param>
+    /// <param name="Word">What a code stands for; null where the text says it.</param>
+    /// <param name="Was">What the other system has, where that differs.</param>
+    /// <param name="Blank">The program has nothing for it, so a person may give it.</param>
+    /// <param name="Choices">The words for which the other system has a choice; empty where it takes any text.</param>
+    /// <param name="Fault">Why the other system would refuse it.</param>
+    internal sealed record Cell(
+        string Heading,
+        string Text,
+        string? Word,
+        string? Was,
+        bool Blank,
+        bool Personal,
+        IReadOnlyList<string> Choices,
+        int? Most,
+        string? Fault
+    );
+
+    /// <param name="Digest">Goes back with 登记已录入, which is refused if the matter has changed since.</param>
+    internal sealed record View(IReadOnlyList<Cell> Cells, string Digest, string Source, bool TakesFile, IReadOnlyList<PaperLink> Papers);
+
+    internal sealed record Wanted([FormField("栏目")] string Heading);
+
+    internal sealed record Whole(string Text);
+
+    internal sealed record Given(
+        [FormField("补填项目")] string Heading,
+        [FormField("内容", Optional = true, MaxLength = 2000, Hint = "填错的可以再改，清空后保存即为撤回")] string? Text = null
+    );
+
+    public static Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, ExchangeDb db, CopySheets sheets, CancellationToken ct) =>
+        With<View>(
+            id,
+            db,
+            sheets,
+            async (entry, sheet) =>
+            {
+                var systems = await db.Systems.AsNoTracking().Where(one => one.FormName == entry.FormName).ToListAsync(ct);
+                return new View(
+                    [.. sheet.Form.Columns.Select(column => CellOf(column, entry, sheet))],
+                    sheet.Digest,
+                    sheet.Form.Source,
+                    OutsideSystem.For(systems, entry.Division)?.TakesFile == true,
+                    await db.Papers(entry.MatterId, ct)
+                );
+            },
+            ct
+        );
+
+    public static Task<Results<Ok<Whole>, ProblemHttpResult>> Personal(
+        string id,
+        Wanted request,
+        ExchangeDb db,
+        CopySheets sheets,
+        AuditTrail auditTrail,
+        CancellationToken ct
+    ) =>
+        With<Whole>(
+            id,
+            db,
+            sheets,
+            async (entry, sheet) =>
+            {
+                if (!sheet.Cells.TryGetValue(request.Heading, out var text))
+                    return Refusal.OfField("no-heading", "heading", "对方系统没有这个栏目，请刷新页面。");
+                await auditTrail.Record(new AuditRecord("outside-entry.copy", OutsideEntry.Type, id, $"为“{entry.FormName}”复制{entry.Title}的{request.Heading}"), ct);
+                return new Whole(text);
+            },
+            ct
+        );
+
+    public static Task<Results<Ok<Whole>, ProblemHttpResult>> Supply(string id, Given request, ExchangeDb db, CopySheets sheets, CancellationToken ct) =>
+        With<Whole>(
+            id,
+            db,
+            sheets,
+            async (entry, sheet) =>
+            {
+                if (FormFields.Validate(request) is { } fault)
+                    return fault;
+                if (!(await Supplement.Give(db, entry.FormName, entry.Matter, sheet.Blanks, request.Heading, request.Text, ct)).Try(out var did, out var why))
+                    return why;
+                await db.Commit(new AuditRecord("outside-entry.supply", OutsideEntry.Type, id, did), ct);
+                return new Whole(UserInput.Text(request.Text));
+            },
+            ct
+        );
+
+    private static async Task<Results<Ok<T>, ProblemHttpResult>> With<T>(
+        string id,
+        ExchangeDb db,
+        CopySheets sheets,
+        Func<OutsideEntry, CopySheet, Task<Outcome<T>>> answer,
+        CancellationToken ct
+    )
+        where T : class
+    {
+        if (await db.Entries.AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, ct) is not { } entry)
+            return Problems.NotFound();
+        if (entry.NotFor(db.Caller) is { } stranger)
+            return stranger.ToProblem();
+        return (await sheets.Of(entry, ct)).Try(out var sheet, out var why) && (await answer(entry, sheet)).Try(out var found, out why)
+            ? TypedResults.Ok(found)
+            : why.ToProblem();
+    }
+
+    private static Cell CellOf(UpwardColumn column, OutsideEntry entry, CopySheet sheet)
+    {
+        var (text, personal) = (sheet.Cells[column.Name], sheet.IsPersonal(column));
+        var was = entry.Cells?.GetValueOrDefault(column.Name) is { } given && given != text && !(personal && entry.ByFile) ? given : null;
+        var fault = sheet.Filler.Fault(column, text);
+        return new(
+            column.Name,
+            personal ? Masked(text) : text,
+            personal ? null : column.Codes?.FirstOrDefault(pair => pair.Value == text && pair.Key != text).Key,
+            personal && was is not null ? Masked(was) : was,
+            sheet.Blanks.Contains(column.Name),
+            personal,
+            [.. column.Codes?.Keys ?? []],
+            column.Most,
+            personal && text.Length > 0 ? fault?.Replace(text, Masked(text), StringComparison.Ordinal) : fault
+        );
+    }
+
+    private static string Masked(string text) => text.Length == 0 ? "" : $"{text[..Math.Min(3, text.Length / 3)]}******{text[^Math.Min(2, text.Length / 4)..]}";
+}

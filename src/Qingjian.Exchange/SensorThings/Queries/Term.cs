@@ -1,0 +1,97 @@
+using Qingjian.Exchange.SensorThings.Model;
+using Qingjian.Exchange.Series;
+
+namespace Qingjian.Exchange.SensorThings.Queries;
+
+/// <summary>A piece of <c>$filter</c> or <c>$orderby</c>.</summary>
+internal abstract record Term(Sort Sort)
+{
+    /// <param name="bound">The entity itself, then one for each <see cref="Join"/>: null where there is none, unknown while none is chosen.</param>
+    public abstract object? Of(object?[] bound, Network network);
+
+    /// <summary>Where the observation in a slot must begin if the term is to hold.</summary>
+    public virtual Stretch Allows(int slot) => Stretch.Always;
+}
+
+internal sealed record Literal(object? Value) : Term(Values.SortOf(Value))
+{
+    public override object? Of(object?[] bound, Network network) => Value;
+}
+
+/// <summary>From the entity in a slot over links that each lead to one.</summary>
+internal sealed record Way(int Slot, IReadOnlyList<Link> Links)
+{
+    public object? End(object?[] bound, Network network)
+    {
+        var at = bound[Slot];
+        for (var step = 0; step < Links.Count && at is not null && at != Values.Unknown; step++)
+            at = Links[step].Follow(at, network).First();
+        return at;
+    }
+}
+
+/// <summary>A link to many within a filter. The filter holds if it holds with any one of them, and that is the same one wherever the path stands.</summary>
+internal sealed record Join(string Path, Way From, Link Link);
+
+/// <param name="Keys">Lead into the parts of the value.</param>
+internal sealed record Field(Way Way, Property Property, IReadOnlyList<string> Keys) : Term(Keys.Count > 0 ? Sort.Any : Property.Sort)
+{
+    public override object? Of(object?[] bound, Network network) =>
+        Way.End(bound, network) switch
+        {
+            null => null,
+            var entity when entity == Values.Unknown || entity is Observation { Measured: null } => Values.Unknown,
+            var entity => Keys.Aggregate(Property.Of(entity), (value, key) => Values.PartsOf(value)?.GetValueOrDefault(key)),
+        };
+
+    public bool IsTimeOf(int slot) => Way.Slot == slot && Property.Name == Sensing.PhenomenonTime && Keys.Count == 0;
+}
+
+/// <summary>An operator or a function.</summary>
+internal sealed record Call(string Name, Sort Gives, Func<object?[], object?> Work, IReadOnlyList<Term> Arguments) : Term(Gives)
+{
+    // No period is longer than a day.
+    private static readonly TimeSpan Longest = TimeSpan.FromDays(1);
+
+    public override object? Of(object?[] bound, Network network)
+    {
+        var (values, open) = (new object?[Arguments.Count], false);
+        for (var at = 0; at < values.Length; at++)
+        {
+            values[at] = Arguments[at].Of(bound, network);
+            open |= values[at] == Values.Unknown;
+        }
+        // One side may decide whatever the other comes to.
+        if (Name is "and" or "or" && values.Contains(Name == "or"))
+            return Name == "or";
+        return open ? Values.Unknown : Apply(values);
+    }
+
+    public object? Apply(object?[] values)
+    {
+        try
+        {
+            return Work(values);
+        }
+        catch (Exception fault) when (fault is ArithmeticException or ArgumentException or ApplicationException)
+        {
+            throw UnansweredException.Wrong($"{Name} 算不出结果，请看是否除以零、数值或时间超出范围、图形无效");
+        }
+    }
+
+    public override Stretch Allows(int slot) =>
+        (Name, Arguments) switch
+        {
+            ("and", [var left, var right]) => left.Allows(slot).And(right.Allows(slot)),
+            ("or", [var left, var right]) => left.Allows(slot).Around(right.Allows(slot)),
+            (_, [Field field, Literal { Value: DateTimeOffset at }]) when field.IsTimeOf(slot) => Allows(at, Name is "gt" or "ge", Name is "lt" or "le"),
+            (_, [Literal { Value: DateTimeOffset at }, Field field]) when field.IsTimeOf(slot) => Allows(at, Name is "lt" or "le", Name is "gt" or "ge"),
+            _ => Stretch.Always,
+        };
+
+    private Stretch Allows(DateTimeOffset at, bool later, bool earlier) =>
+        later ? Stretch.Since(at)
+        : earlier ? Stretch.UpTo(at)
+        : Name == "eq" ? Stretch.UpTo(at) with { From = Stretch.Since(at).From - Longest }
+        : Stretch.Always;
+}

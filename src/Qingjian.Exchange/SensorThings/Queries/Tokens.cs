@@ -1,0 +1,84 @@
+using System.Xml;
+using NetTopologySuite.IO;
+
+namespace Qingjian.Exchange.SensorThings.Queries;
+
+/// <param name="Text">As it was written.</param>
+/// <param name="Value">Null for a name or a sign.</param>
+internal sealed record Token(string Text, Literal? Value);
+
+/// <summary>Cuts the texts of a request into their pieces.</summary>
+internal static partial class Tokens
+{
+    /// <summary>The parts between separators that stand in no brackets and no quotes.</summary>
+    public static List<string> Split(string text, char between)
+    {
+        var (parts, start, depth, quoted) = (new List<string>(), 0, 0, false);
+        for (var at = 0; at < text.Length && depth >= 0; at++)
+            if (text[at] == '\'')
+                quoted = !quoted;
+            else if (!quoted && text[at] is '(' or ')')
+                depth += text[at] == '(' ? 1 : -1;
+            else if (!quoted && depth == 0 && text[at] == between)
+            {
+                parts.Add(text[start..at].Trim());
+                start = at + 1;
+            }
+        return depth != 0 || quoted ? throw UnansweredException.Wrong($"“{text}”里的括号或者引号没有成对") : [.. parts, text[start..].Trim()];
+    }
+
+    /// <summary><c>Things('a')</c> is a name, and what stands in its brackets.</summary>
+    public static (string Name, string? Within) Bracketed(string text) =>
+        text.IndexOf('(', StringComparison.Ordinal) is >= 0 and var open && text[^1] == ')' ? (text[..open].Trim(), text[(open + 1)..^1].Trim()) : (text, null);
+
+    public static string Unquoted(string text) => text is ['\'', .. var inner, '\''] ? inner.Replace("''", "'", StringComparison.Ordinal) : text;
+
+    public static Queue<Token> Of(string term) => new(Piece().Matches(term).Select(Read));
+
+    private static Token Read(Match match)
+    {
+        try
+        {
+            return new(match.Value, ValueOf(match));
+        }
+        catch (Exception fault) when (fault is FormatException or OverflowException or ArgumentException or ParseException)
+        {
+            throw UnansweredException.Wrong($"读不懂“{match.Value}”");
+        }
+    }
+
+    private static Literal? ValueOf(Match match)
+    {
+        var (text, quoted) = (match.Value, Unquoted(match.Groups["quoted"].Value));
+        return (match.Groups.Values.Skip(1).First(group => group.Success).Name, text) switch
+        {
+            // An example of the standard has a comma between the coordinates of a point.
+            ("shape", _) => new(new WKTReader().Read(quoted.StartsWith("POINT", StringComparison.Ordinal) ? quoted.Replace(',', ' ').Trim() : quoted.Trim())),
+            ("duration", _) => new(XmlConvert.ToTimeSpan(quoted)),
+            ("quoted", _) => new(quoted),
+            // A plus sign that was not escaped arrives as a blank.
+            ("instant", _) => new(DateTimeOffset.Parse(text.Replace(' ', '+'), CultureInfo.InvariantCulture)),
+            ("zoneless", _) => throw UnansweredException.Wrong($"时间 {text} 要带时区，例如 Z 或者 +08:00"),
+            ("day", _) => new(BeijingTime.StartOf(DateOnly.Parse(text, CultureInfo.InvariantCulture))),
+            ("clock", _) => new(TimeSpan.ParseExact(text, ["c", @"hh\:mm"], CultureInfo.InvariantCulture)),
+            ("number", _) => new(decimal.Parse(text, NumberStyles.Float, CultureInfo.InvariantCulture)),
+            (_, "true" or "false") => new(text == "true"),
+            (_, "null") => new((object?)null),
+            _ => null,
+        };
+    }
+
+    [GeneratedRegex(
+        """
+            ((?<shape>geography|geometry)|(?<duration>duration))?(?<quoted>'([^']|'')*')
+            | (?<instant>\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[-+\x20]\d\d:\d\d))
+            | (?<zoneless>\d{4}-\d\d-\d\dT[\d:.]+)
+            | (?<day>\d{4}-\d\d-\d\d)
+            | (?<clock>\d\d:\d\d(:\d\d(\.\d+)?)?)
+            | (?<number>-?\d+(\.\d+)?([eE][-+]?\d+)?)
+            | (?<word>[\w@$][\w@$./]*|\S)
+            """,
+        RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture
+    )]
+    private static partial Regex Piece();
+}

@@ -1,0 +1,78 @@
+using System.Diagnostics;
+using Qingjian.Exchange.SensorThings.Queries;
+
+namespace Qingjian.Exchange.SensorThings.Responses;
+
+/// <summary>What one request has cost. Beyond a limit it is refused: nothing is left out of an answer unsaid.</summary>
+internal sealed class Effort(SensorThingsOptions limits, CancellationToken ct) : IDisposable
+{
+    private const int MaxSeries = 5_000,
+        MaxEntities = 20_000;
+
+    // Each keeps a core busy for as long as it runs.
+    private static readonly SemaphoreSlim LongRequests = new(Math.Max(1, Environment.ProcessorCount / 2));
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+
+    private readonly long began = Stopwatch.GetTimestamp();
+    private int series,
+        entities;
+    private bool isLong;
+
+    public CancellationToken Stop => ct;
+
+    /// <summary>Unpacked so far.</summary>
+    public int Values { get; private set; }
+
+    /// <summary>As many values as are read while somebody waits for a page.</summary>
+    public int OfOnePage => limits.MostValues / 50;
+
+    /// <summary>So many series are about to be read.</summary>
+    public void ExpectSeries(int more)
+    {
+        if (series + more > MaxSeries)
+            throw UnansweredException.TooMuch($"要读取{MaxSeries}个以上的序列（一个地点的一种时段算一个）");
+    }
+
+    /// <summary>So many values are still to be unpacked.</summary>
+    public void ExpectValues(double more)
+    {
+        if (Values + more > limits.MostValues)
+            throw UnansweredException.TooMuch($"要查看{limits.MostValues}个以上的观测值");
+    }
+
+    /// <summary>A store has answered.</summary>
+    /// <param name="first">With the beginning of a series.</param>
+    public async Task Read(int values, bool first)
+    {
+        ExpectSeries(first ? 1 : 0);
+        ExpectValues(values);
+        (series, Values) = (series + (first ? 1 : 0), Values + values);
+        if (!isLong && Values > 2 * OfOnePage)
+        {
+            if (!await LongRequests.WaitAsync(Patience, ct))
+                throw UnansweredException.Busy();
+            isLong = true;
+        }
+        Step();
+    }
+
+    public void Show()
+    {
+        if (++entities > MaxEntities)
+            throw UnansweredException.TooMuch($"的回答超过{MaxEntities}个实体，须减小 $top");
+    }
+
+    public void Step()
+    {
+        ct.ThrowIfCancellationRequested();
+        if (Stopwatch.GetElapsedTime(began).TotalSeconds > limits.MostSeconds)
+            throw UnansweredException.TooMuch($"在{limits.MostSeconds}秒内做不完");
+    }
+
+    public void Dispose()
+    {
+        if (isLong)
+            LongRequests.Release();
+        isLong = false;
+    }
+}

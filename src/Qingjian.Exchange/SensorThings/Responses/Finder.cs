@@ -1,0 +1,137 @@
+using Qingjian.Exchange.SensorThings.Model;
+using Qingjian.Exchange.SensorThings.Queries;
+using Qingjian.Exchange.Series;
+
+namespace Qingjian.Exchange.SensorThings.Responses;
+
+/// <param name="Count">Of all pages; null where it was not asked.</param>
+/// <param name="Next">Null on the last page.</param>
+internal sealed record Found(IReadOnlyList<object> Page, int? Count, NextPage? Next);
+
+/// <summary>A page begins behind an observation, or else at the beginning, and leaves out so many from there.</summary>
+internal sealed record NextPage(Observation? Behind, int Skip);
+
+/// <summary>Filters, counts, orders and pages a collection. Where its entities are observations, it is given as their streams.</summary>
+internal sealed class Finder(Network network, ObservationScan scan, Effort effort)
+{
+    public async Task<object?> ById(EntitySet set, IEnumerable<object> among, string id)
+    {
+        if (set != Sensing.Observations)
+            return among.FirstOrDefault(entity => set.IdOf(entity) == id);
+        return Observation.Parse(id) is var (stream, at)
+            ? await scan.Of([.. among.Cast<Datastream>().Where(each => each.Id == stream)], Stretch.At(at), false, 1).FirstOrDefaultAsync(effort.Stop)
+            : null;
+    }
+
+    public async Task<Found> Among(IEnumerable<object> among, Query query)
+    {
+        var (end, whole) = (query.Skip + query.Top, query.Count || (query.Order.Count > 0 && !query.IsByTime));
+        var (leaders, count, before) = (new Leaders(query, network), 0, effort.Values);
+        var all =
+            query.Set == Sensing.Observations
+                ? await Observations(among, query, Bound(query, Values.Unknown), 0, whole ? null : end + 2)
+                : among.ToAsyncEnumerable();
+        object? last = null;
+        await foreach (var entity in all)
+        {
+            // Further orders decide among those of one time, so all of the last time are needed.
+            if (!whole && leaders.AreMore && (query.Order.Count < 2 || ((Observation)entity).At != ((Observation)last!).At))
+                break;
+            var (holds, isNew) = (await Holds(query, Bound(query, entity), 1, roughly: false), !WasShown(entity, query));
+            count += holds ? 1 : 0;
+            if (holds && isNew)
+                leaders.Offer(last = entity);
+            // Where few meet the filter, the page ends short and its link goes on behind what was looked at.
+            if (!whole && isNew && !leaders.AreMore && effort.Values - before > effort.OfOnePage && query.IsByTimeAlone)
+                return Answer(leaders.Page(), new((Observation)entity, Math.Max(0, query.Skip - leaders.Count)));
+        }
+        var page = leaders.Page();
+        return Answer(
+            page,
+            !leaders.AreMore ? null
+                : query.IsByTimeAlone && page is [.., Observation shown] ? new(shown, 0)
+                : new(null, end)
+        );
+
+        Found Answer(List<object> entities, NextPage? next) => new(entities, query.Count ? count : null, query.Top > 0 ? next : null);
+    }
+
+    private static object?[] Bound(Query query, object entity)
+    {
+        var bound = new object?[query.Joins.Count + 1];
+        Array.Fill(bound, Values.Unknown);
+        bound[0] = entity;
+        return bound;
+    }
+
+    private static bool WasShown(object entity, Query query) =>
+        query.After is { } after && entity is Observation seen && ObservationScan.Compare((seen.Stream.Id, seen.At), after, query.NewestFirst) <= 0;
+
+    private object? KeyOf(object entity, Ordering order)
+    {
+        effort.Step();
+        return order.By.Of([entity], network);
+    }
+
+    /// <summary>Only the streams and the stretch of time in which the filter can hold are read.</summary>
+    /// <param name="wanted">How many will probably be looked at; null for all, in any order.</param>
+    private async Task<IAsyncEnumerable<object>> Observations(IEnumerable<object> streams, Query query, object?[] bound, int slot, int? wanted)
+    {
+        var possible = new List<Datastream>();
+        foreach (var stream in streams.Cast<Datastream>())
+            if (await Holds(query, With(bound, slot, new Observation(stream, null)), slot + 1, roughly: true))
+                possible.Add(stream);
+        var stretch = query.Filter.Allows(slot);
+        if (slot == 0 && query is { After: { } after, Count: false })
+            stretch = stretch.And(query.NewestFirst ? Stretch.UpTo(after.At) : Stretch.Since(after.At));
+        if (wanted is not { } some)
+            return scan.InAnyOrder(possible, stretch, query.NewestFirst);
+        var turns = slot == 0 && query is { IsByTime: true, ByStream.Count: > 0 } ? InTurns(possible, query.ByStream) : [possible];
+        return turns.ToAsyncEnumerable().SelectMany(alike => scan.Of(alike, stretch, slot > 0 || query.NewestFirst, some));
+    }
+
+    /// <summary>Streams in their order; those that it does not tell apart are read together.</summary>
+    private List<List<Datastream>> InTurns(List<Datastream> streams, IReadOnlyList<Ordering> orders)
+    {
+        var turns = new SortedDictionary<object?[], List<Datastream>>(Comparer<object?[]>.Create(Compare));
+        foreach (var stream in streams)
+        {
+            object?[] keys = [.. orders.Select(order => KeyOf(new Observation(stream, null), order))];
+            if (!turns.TryAdd(keys, [stream]))
+                turns[keys].Add(stream);
+        }
+        return [.. turns.Values];
+
+        int Compare(object?[] a, object?[] b) =>
+            orders.Select((order, at) => Values.Order.Compare(a[at], b[at]) * (order.Descending ? -1 : 1)).FirstOrDefault(sign => sign != 0);
+    }
+
+    /// <summary>Whether the filter holds with some choice for the slots from one on.</summary>
+    /// <param name="roughly">No observation is read, and what depends on one may hold.</param>
+    private async ValueTask<bool> Holds(Query query, object?[] bound, int slot, bool roughly)
+    {
+        effort.Step();
+        if (query.Filter.Of(bound, network) is var truth && truth != Values.Unknown)
+            return truth is true;
+        if (slot == bound.Length)
+            return true;
+        var (link, from) = (query.Joins[slot - 1].Link, query.Joins[slot - 1].From.End(bound, network));
+        if (from == Values.Unknown || (roughly && link.Target == Sensing.Observations))
+            return await Holds(query, bound, slot + 1, roughly);
+        var related = from is null ? [] : link.Follow(from, network);
+        var any = false;
+        await foreach (var each in link.Target == Sensing.Observations ? await Observations(related, query, bound, slot, 1) : related.ToAsyncEnumerable())
+        {
+            if (await Holds(query, With(bound, slot, each), slot + 1, roughly))
+                return true;
+            any = true;
+        }
+        // Without any, its properties are null. Observations that were left unread are not none: they only could not make the filter hold.
+        return !any && await Holds(query, With(bound, slot, null), slot + 1, roughly) && await IsNone(link, related);
+    }
+
+    private async Task<bool> IsNone(Link link, IEnumerable<object> related) =>
+        link.Target != Sensing.Observations || !await scan.Of([.. related.Cast<Datastream>()], Stretch.Always, true, 1).AnyAsync(effort.Stop);
+
+    private static object?[] With(object?[] bound, int slot, object? entity) => [.. bound[..slot], entity, .. bound[(slot + 1)..]];
+}

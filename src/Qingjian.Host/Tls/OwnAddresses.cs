@@ -1,0 +1,22 @@
+using System.Net;
+using System.Net.NetworkInformation;
+using System.Net.Sockets;
+
+namespace Qingjian.Host.Tls;
+
+/// <summary>The addresses under which other machines reach a port of this one.</summary>
+internal static class OwnAddresses
+{
+    /// <summary>The likeliest first: bridges of containers and virtual machines have no gateway. None while the machine is in no network.</summary>
+    /// <param name="bound">What the port listens on, which may be every address.</param>
+    public static IEnumerable<IPAddress> Behind(IPAddress bound) =>
+        !bound.Equals(IPAddress.Any) && !bound.Equals(IPAddress.IPv6Any)
+            ? [bound]
+            : NetworkInterface
+                .GetAllNetworkInterfaces()
+                .Where(card => card.OperationalStatus != OperationalStatus.Down)
+                .Select(card => card.GetIPProperties())
+                .OrderBy(card => card.GatewayAddresses.Count == 0)
+                .SelectMany(card => card.UnicastAddresses.Select(each => each.Address))
+                .Where(address => address.AddressFamily == AddressFamily.InterNetwork && !IPAddress.IsLoopback(address));
+}

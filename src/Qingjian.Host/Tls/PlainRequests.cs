@@ -1,0 +1,60 @@
+namespace Qingjian.Host.Tls;
+
+/// <summary>Answers what came over the network in plain HTTP. Only the health checks are served. A browser gets the guide to trusting the
+/// installation's authority, which leads on to the same page over TLS; everything else is refused.</summary>
+internal static class PlainRequests
+{
+    /// <summary>Answers 204 to any origin, with and without TLS: by it the guide learns whether the name is found and the certificate trusted.</summary>
+    private const string Probe = "/reachable";
+
+    private static readonly Refusal Unencrypted = Refusal.Of(
+        "https-required",
+        "本系统不接受未加密的访问。请改用 https:// 开头的网址；经过代理服务器的，请系统管理员在代理上启用 HTTPS，并核对 Proxy:TrustedNetworks。"
+    );
+
+    /// <param name="authorities">Null where the program serves no TLS itself.</param>
+    public static Task Guard(HttpContext http, RequestDelegate next, LocalAuthorities? authorities)
+    {
+        var (request, answer) = (http.Request, http.Response);
+        if (authorities is not null && request.Path == Probe)
+        {
+            (answer.Headers.AccessControlAllowOrigin, answer.Headers.CacheControl, answer.StatusCode) = ("*", "no-store", StatusCodes.Status204NoContent);
+            return Task.CompletedTask;
+        }
+        if (!Proxies.CameUnencrypted(http) || InnerCalls.IsInner(http) || request.Path.StartsWithSegments("/health"))
+            return next(http);
+        if (authorities is null || !HttpMethods.IsGet(request.Method) || request.Path.StartsWithSegments("/api"))
+            return Unencrypted.ToProblem(StatusCodes.Status403Forbidden).ExecuteAsync(http);
+        var own = http.Connection.LocalIpAddress!;
+        var authority = authorities.At(own);
+        answer.Headers.CacheControl = "no-store";
+        if (request.Path == "/qingjian-ca.crt")
+        {
+            answer.ContentType = "application/x-x509-ca-cert";
+            return answer.WriteAsync(authority.Authority.ExportCertificatePem() + "\n");
+        }
+        // The port is the one that the browser named, which a container or a router may have mapped to another.
+        var page = Page(new(authority, own, request.Host.Port is > 0 and <= ushort.MaxValue and { } port ? port : 80));
+        (answer.ContentType, answer.Headers.ContentSecurityPolicy) = ("text/html; charset=utf-8", PolicyOf(page));
+        return answer.WriteAsync(page);
+    }
+
+    // The page is one file, so its own script and style are allowed by their digests.
+    private static string PolicyOf(string page)
+    {
+        return $"default-src 'none'; script-src {Digest("script")}; style-src {Digest("style")}; connect-src http: https:; base-uri 'none'; frame-ancestors 'none'";
+
+        string Digest(string tag) =>
+            $"'sha256-{Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(page.Split($"<{tag}>")[1].Split($"</{tag}>")[0].ReplaceLineEndings("\n"))))}'";
+    }
+
+    // A name has letters, digits, dots and hyphens only, and an address needs no escaping either.
+    private static string Page(LocalAuthorities.Entrance entrance)
+    {
+        using var page = new StreamReader(typeof(PlainRequests).Assembly.GetManifestResourceStream("Qingjian.Host.Phones.guide.html")!);
+        return page.ReadToEnd()
+            .Replace("{name}", entrance.Authority.Name, StringComparison.Ordinal)
+            .Replace("{origin}", entrance.Origin, StringComparison.Ordinal)
+            .Replace("{fingerprint}", entrance.Authority.Fingerprint, StringComparison.Ordinal);
+    }
+}

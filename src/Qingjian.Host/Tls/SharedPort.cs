@@ -1,0 +1,45 @@
+using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Connections.Features;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
+
+namespace Qingjian.Host.Tls;
+
+/// <summary>Lets one port take both TLS and plain HTTP. A bookmark in plain HTTP can then lead on to TLS without a second port in any firewall.</summary>
+internal static class SharedPort
+{
+    // The first byte of every TLS connection, and of no HTTP request.
+    private const byte Handshake = 0x16;
+
+    public static void UseHttpsBesidePlain(this ListenOptions port)
+    {
+        ConnectionDelegate? plain = null;
+        port.Use(tls =>
+            async connection =>
+            {
+                if (await FirstByte(connection, port.KestrelServerOptions.Limits.RequestHeadersTimeout) is { } first)
+                    await (first == Handshake ? tls : plain!)(connection);
+            }
+        );
+        port.UseHttps();
+        port.Use(next => plain = next);
+    }
+
+    // The byte stays unread. Null where none comes in time, or the server stops meanwhile.
+    private static async Task<byte?> FirstByte(ConnectionContext connection, TimeSpan patience)
+    {
+        var closing = connection.Features.Get<IConnectionLifetimeNotificationFeature>()?.ConnectionClosedRequested ?? CancellationToken.None;
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(closing);
+        limit.CancelAfter(patience);
+        try
+        {
+            var buffer = (await connection.Transport.Input.ReadAsync(limit.Token)).Buffer;
+            byte? first = buffer.IsEmpty ? null : buffer.FirstSpan[0];
+            connection.Transport.Input.AdvanceTo(buffer.Start);
+            return first;
+        }
+        catch (Exception fault) when (fault is OperationCanceledException or IOException)
+        {
+            return null;
+        }
+    }
+}

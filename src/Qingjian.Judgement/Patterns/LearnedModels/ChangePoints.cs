@@ -1,0 +1,79 @@
+namespace Qingjian.Judgement.Patterns.LearnedModels;
+
+/// <summary>An hour from which on the level stays another (P31). Three things are added up, each in its standard errors: how sharp the edge is, whether it
+/// undoes an earlier fall, and how far the day on its lower side lies below what the other factors give. So a dilution shows at both its ends.</summary>
+internal static class ChangePoints
+{
+    private const int Brief = 3,
+        DaysBeside = 3;
+
+    // The lower side speaks for an edge, or against it, by no more widths.
+    private const double MaxFor = 5,
+        MaxAgainst = -2;
+
+    internal static IEnumerable<PatternHit> In(Forecast forecast, Relation relation, PatternRule rule)
+    {
+        if (rule.Find("P31") is not { } pattern)
+            yield break;
+        var (habit, course, hours) = (forecast.Habit, forecast.Habit.Course, pattern.Count("hours"));
+        // An edge of the last hours waits for the next night.
+        foreach (var at in Shift.Beginnings(forecast, habit.Today + 1 - hours, course.Values.Length + 1 - Shift.Echoes, pattern["band"]))
+        {
+            var (shift, end) = (Shift.Fit(forecast, at, null, hours), Math.Min(course.Values.Length, at + hours));
+            var (before, after) = Levels(course, at, end);
+            if (!(shift.Size * (after - before) > 0) || !IsEdge(forecast, shift, pattern))
+                continue;
+            var undone = Undone(forecast, shift, pattern);
+            var sharp = shift.Score + (double)pattern["return_weight"] * Math.Min(shift.Score, undone);
+            var restless = 0.5 + (forecast.Restlessness(at - Shift.Echoes, at) + forecast.Restlessness(at + 1, at + 1 + 2 * Shift.Echoes)) / 3;
+            var score = sharp * shift.Weight(habit, pattern["full_change"]) / restless + (double)pattern["depth_weight"] * Depth(relation, shift, hours);
+            // A change lies between two hours, so the hour before belongs to it.
+            if (score >= (double)pattern["z"])
+                yield return course.Hit(
+                    pattern,
+                    at - 1,
+                    end,
+                    score,
+                    pattern["z"],
+                    $"{course.Hour(at):M月d日H时}起水平由{course.Show(before)}变为{course.Show(after)}，按此前的规律和其他因子不能解释",
+                    // The rise that ends a dilution tells of low values too.
+                    shift.Size < 0
+                        || undone > shift.Score / 2
+                );
+        }
+    }
+
+    /// <summary>The levels of the hours before a change point and from it on.</summary>
+    internal static (double Before, double After) Levels(Course course, int at, int end) =>
+        (Robust.Median(course.Between(at - Shift.Echoes, at)), Robust.Median(course.Between(at, Math.Min(end, at + Shift.Echoes))));
+
+    // The factor's own level has made most of the way, beyond what the time of day brings about, and this is not the way back from an outlier.
+    private static bool IsEdge(Forecast forecast, Shift shift, Pattern pattern)
+    {
+        var (habit, at) = (forecast.Habit, shift.From);
+        var (was, became) = Levels(habit.Course with { Values = habit.Levels }, at, at + Shift.Echoes);
+        return (became - was) / shift.Size > 0.5
+            && habit.Course.Differ(habit.ValueOf(was), habit.ValueOf(became), pattern["level_change"])
+            && Enumerable.Range(at - Brief, Brief).Max(from => Shift.Fit(forecast, from, at).Evidence) < Shift.Fit(forecast, at, null).Evidence;
+    }
+
+    // Score of the plainest fall of about the same size in the days before a rise.
+    private static double Undone(Forecast forecast, Shift rise, Pattern pattern) =>
+        (
+            from at in Shift.Beginnings(forecast, rise.From - pattern.Count("window"), rise.From - Shift.Echoes, pattern["band"])
+            let fall = Shift.Fit(forecast, at, null)
+            where rise.Size > 0 && fall.Size < 0
+            select fall.Score * Math.Sqrt(Math.Min(-fall.Size / rise.Size, -rise.Size / fall.Size))
+        )
+            .DefaultIfEmpty()
+            .Max();
+
+    // Widths by which the lower side lies below both the usual residual and the days on the other side.
+    private static double Depth(Relation relation, Shift shift, int hours)
+    {
+        var (at, falls) = (shift.From, shift.Size < 0);
+        double Side(bool after, int length) => after ? Robust.Median(relation.Residuals, at, at + length) : Robust.Median(relation.Residuals, at - length, at);
+        var widths = (Math.Min(0, Side(!falls, DaysBeside * hours)) - Side(falls, hours)) / relation.Width;
+        return double.IsNaN(widths) ? 0 : Math.Clamp(widths, MaxAgainst, MaxFor);
+    }
+}

@@ -1,0 +1,96 @@
+namespace Qingjian.Judgement.Patterns.LearnedModels;
+
+/// <summary>What an hour should have been, given the hours before it and what the other factors did up to it, and how sure that is. The band widens after
+/// restless hours, at low values and while other factors jump or are missing: the size of errors is itself regressed on these (Schwert 1989).</summary>
+internal sealed class Forecast
+{
+    private const int Day = 24,
+        ColumnsOfPeer = 3;
+
+    // Share of the usual error, and of what the other factors explain, below which no width falls.
+    private const double Narrowest = 0.3;
+
+    private readonly double[] slopes;
+
+    internal Forecast(Habit habit, IReadOnlyList<Habit> all)
+    {
+        Habit = habit;
+        var (today, count, peers) = (habit.Today, habit.News.Length, habit.Peers(all, each => each.News));
+        // With their past too, for a factor that has left the others usually comes back to them.
+        var others = peers.SelectMany(peer => new[] { peer.Carried, [double.NaN, .. peer.Carried.AsSpan(..^1)], Robust.MeansBefore(peer.Carried, Day, 1) });
+        (slopes, var fitted) = Robust.Regress(habit.Levels, [.. habit.Lags, .. others], today);
+        Errors = new double[count];
+        for (var at = 0; at < count; at++)
+            Errors[at] = habit.Levels[at] - fitted[at];
+
+        var usual = Math.Max(Robust.Within(Errors.AsSpan(0, today), 0.8), 1e-9);
+        var sizes = Array.ConvertAll(Errors, error => Math.Min(Math.Abs(error), 4 * usual));
+        var (grain, unrest, stir, blind) = (new double[count], new double[count], new double[count], new double[count]);
+        for (var at = 1; at < count; at++)
+        {
+            grain[at] = habit.Grain(habit.ValueOf(habit.Levels[at] - habit.News[at], at));
+            stir[at] = Math.Abs(habit.News[at] - Errors[at]);
+            for (var place = 0; place < peers.Count; place++)
+            {
+                var peer = peers[place];
+                unrest[at] += double.IsNaN(peer.News[at]) ? 0 : Math.Abs(peer.News[at]) / peer.Noise;
+                if (double.IsNaN(peer.Levels[at]) || (double.IsNaN(peer.Levels[at - 1]) && !double.IsNaN(habit.Levels[at - 1])))
+                    blind[at] += Math.Abs(slopes[habit.Lags.Length + ColumnsOfPeer * place]) * peer.Noise;
+            }
+        }
+        double[] Lately(int hours) => Array.ConvertAll(Robust.MeansBefore(sizes, hours, 2), size => double.IsNaN(size) ? usual : size);
+        Widths = Robust.Regress(sizes, [Lately(5), Lately(Day), ByHour(sizes, today), grain, unrest, stir, blind], today, rounds: 1).Fitted;
+
+        var scores = new double[today];
+        for (var at = 0; at < count; at++)
+        {
+            Widths[at] = Math.Max(Math.Max(Widths[at], blind[at]), Math.Max(grain[at] / 2, Narrowest * Math.Max(usual, stir[at])));
+            if (at < today)
+                scores[at] = Errors[at] / Widths[at];
+        }
+        // As wide as the outlet's own wild hours ask: 19 of 20 lay within two widths. What few days teach is too narrow.
+        var tail = Math.Max(Robust.Within(scores, 0.95) / 2, 1) * (1 + 2.0 * Day / today);
+        for (var at = 0; at < count; at++)
+            Widths[at] *= tail;
+        Usual = usual;
+    }
+
+    internal Habit Habit { get; }
+
+    /// <summary>Level less forecast.</summary>
+    internal double[] Errors { get; }
+
+    /// <summary>What an error of the hour is measured in.</summary>
+    internal double[] Widths { get; }
+
+    /// <summary>The width of a middling hour.</summary>
+    internal double Usual { get; }
+
+    /// <summary>How much of a step of the level is still an error so many hours after it.</summary>
+    internal double Echo(int hours) => hours < 0 ? 0 : 1 - (hours >= 1 ? slopes[0] : 0) - (hours >= 2 ? slopes[1] : 0) - slopes[2] * Math.Min(hours, Day) / Day;
+
+    /// <summary>Mean error of some hours in widths, no hour counting more than four; about 0.75 as a rule, and 1 where there is none.</summary>
+    internal double Restlessness(int from, int until)
+    {
+        var (sum, count) = (0.0, 0);
+        for (var at = Math.Max(0, from); at < Math.Min(Errors.Length, until); at++)
+            if (Math.Abs(Errors[at] / Widths[at]) is var size && !double.IsNaN(size))
+                (sum, count) = (sum + Math.Min(4, size), count + 1);
+        return count == 0 ? 1 : sum / count;
+    }
+
+    /// <summary>The value that lies so many widths from the forecast of an hour.</summary>
+    internal double Value(int at, double widths = 0) => Habit.ValueOf(Habit.Levels[at] - Errors[at] + widths * Widths[at], at);
+
+    // Mean size of the errors at the same time of day, each hour leaving itself out.
+    private static double[] ByHour(double[] sizes, int today)
+    {
+        var (sums, counts, means) = (new double[Day], new int[Day], new double[sizes.Length]);
+        for (var at = 0; at < today; at++)
+            if (!double.IsNaN(sizes[at]))
+                (sums[at % Day], counts[at % Day]) = (sums[at % Day] + sizes[at], counts[at % Day] + 1);
+        for (var at = 0; at < sizes.Length; at++)
+            means[at] = at < today ? (sums[at % Day] - sizes[at]) / Math.Max(1, counts[at % Day] - 1) : sums[at % Day] / Math.Max(1, counts[at % Day]);
+        return means;
+    }
+}

@@ -1,0 +1,162 @@
+namespace Qingjian.Judgement.Patterns.LearnedModels;
+
+/// <summary>What a factor usually does by itself: its course over the day, and how an hour follows from the last two and from the day before it (a
+/// heterogeneous autoregression, Corsi 2009). Reckoned in logarithms, where a dilution is a step of the same size at every level.</summary>
+internal sealed class Habit
+{
+    /// <summary>Hours after which a value no longer speaks of the next.</summary>
+    internal const int LongestGap = 4;
+
+    private const int Day = 24,
+        Frozen = 4,
+        MaxPeers = 4;
+
+    private readonly double[] daily = new double[Day];
+
+    // Keeps the logarithm of small values from running wild; NaN for a factor that goes below zero, which is taken as it is.
+    private readonly double offset;
+    private readonly double? margin;
+
+    private Habit(Course course, int today, decimal? margin)
+    {
+        (Course, Today, Resolution) = (course, today, course.Resolution());
+        this.margin = (double?)margin;
+        var past = course.Between(0, today);
+        offset = Robust.Quantile(past, 0.02) < 0 ? double.NaN : 0.1 * Robust.Quantile(past, 0.75) + Resolution;
+        Levels = Array.ConvertAll(course.Values, Logged);
+        LeaveOutFrozen();
+        TakeOutDay();
+        Carried = CarriedOn();
+        Lags = LagsOfLevels();
+        var fitted = Robust.Regress(Levels, Lags, today).Fitted;
+        News = new double[Levels.Length];
+        for (var at = 0; at < Levels.Length; at++)
+            News[at] = Levels[at] - fitted[at];
+        Noise = Math.Max(Robust.Within(News.AsSpan(0, today), 0.8) / 1.28, 1e-9);
+    }
+
+    internal Course Course { get; }
+
+    /// <summary>First hour of the day that is judged; those before it teach.</summary>
+    internal int Today { get; }
+    internal double Resolution { get; }
+
+    /// <summary>Logarithms without the usual course of the day.</summary>
+    internal double[] Levels { get; }
+
+    /// <summary>The same with each gap filled by the hour before it.</summary>
+    internal double[] Carried { get; }
+
+    /// <summary>For each hour the last level, the one before it and the mean of the last day.</summary>
+    internal double[][] Lags { get; }
+
+    /// <summary>What of each hour did not follow from those before.</summary>
+    internal double[] News { get; }
+
+    /// <summary>Usual size of the news.</summary>
+    internal double Noise { get; }
+
+    /// <summary>Of those factors that have enough hours before the day.</summary>
+    internal static List<Habit> Of(IReadOnlyList<Course> courses, DateTime day, Learning learning) =>
+        [
+            .. from course in courses
+            let known = course.Until(day, learning.Days)
+            let today = known.At(day)
+            where today >= 2 * Day && Robust.Known(known.Between(0, today)) >= learning.LeastHours
+            let habit = new Habit(known, today, learning.Margin)
+            where Robust.Known(habit.News.AsSpan(0, today)) >= learning.LeastHours / 2
+            select habit,
+        ];
+
+    /// <summary>The other factors that go with this one most closely.</summary>
+    internal List<Habit> Peers(IEnumerable<Habit> all, Func<Habit, double[]> by) =>
+        [
+            .. all.Where(other => other != this)
+                .Select(other => (Other: other, Close: Math.Abs(Robust.Correlation(by(this).AsSpan(0, Today), by(other).AsSpan(0, Today)))))
+                // One signal under two names explains nothing.
+                .Where(each => each.Close < 0.9999)
+                .OrderByDescending(each => each.Close)
+                .Take(MaxPeers)
+                .Select(each => each.Other),
+        ];
+
+    /// <summary>The value that a level means in an hour.</summary>
+    internal double ValueOf(double level, int at) => ValueOf(level + Daily(at));
+
+    /// <summary>The same over a whole day.</summary>
+    internal double ValueOf(double level) => level / Course.PerUnit ?? (double.IsNaN(offset) ? level : Math.Max(0, Math.Exp(level) - offset));
+
+    /// <summary>One step of the instrument around a value, as a difference of levels.</summary>
+    internal double Grain(double value) => Resolution * Course.PerUnit ?? (double.IsNaN(offset) ? Resolution : Resolution / (Math.Max(value, 0) + offset));
+
+    /// <summary>By what share of the greater two levels differ. Next to nothing is not far from twice as much.</summary>
+    internal double Apart(double one, double other) =>
+        double.IsNaN(offset) ? Math.Abs(one - other) / Math.Max(Math.Abs(one), Math.Abs(other)) : 1 - Math.Exp(-Math.Abs(one - other));
+
+    /// <summary>What the time of day adds to a level.</summary>
+    internal double Daily(int at) => daily[at % Day];
+
+    internal double Logged(double value) => value * Course.PerUnit ?? (double.IsNaN(offset) ? value : Math.Log(Math.Max(value, 0) + offset));
+
+    /// <summary>The levels that the hours before one have shown, with the margin of the version. Of other levels nothing was learnt.</summary>
+    internal (double Low, double High) Range(int until)
+    {
+        if (margin is not { } share)
+            return (double.NegativeInfinity, double.PositiveInfinity);
+        var (low, high) = (Robust.Quantile(Levels.AsSpan(0, until), 0.005), Robust.Quantile(Levels.AsSpan(0, until), 0.995));
+        return (low - share * (high - low), high + share * (high - low));
+    }
+
+    // Hours that stand still teach nothing, and other patterns speak of them.
+    private void LeaveOutFrozen()
+    {
+        var values = Course.Values;
+        for (int from = 0, end; from < values.Length; from = end)
+        {
+            for (end = from + 1; end < values.Length && values[end] == values[from]; )
+                end++;
+            if (end - from >= Frozen)
+                Levels.AsSpan(from, end - from).Fill(double.NaN);
+        }
+    }
+
+    private void TakeOutDay()
+    {
+        var (around, days) = (Robust.MeansBefore(Levels, Day - 1, 0), new double[Today / Day]);
+        for (var hour = 0; hour < Day; hour++)
+        {
+            for (var day = 0; day < days.Length; day++)
+                days[day] = Levels[day * Day + hour] - around[Math.Min(day * Day + hour + Day / 2, Today - 1)];
+            Array.Sort(days);
+            // The mean of the middle half; sorting has put the missing days first.
+            var known = Robust.Known(days);
+            var middle = days[(days.Length - known + known / 4)..(days.Length - known / 4)];
+            daily[hour] = known < 3 ? 0 : middle.Average();
+        }
+        for (var at = 0; at < Levels.Length; at++)
+            Levels[at] -= daily[at % Day];
+    }
+
+    private double[] CarriedOn()
+    {
+        var (carried, last) = (new double[Levels.Length], Array.Find(Levels, level => !double.IsNaN(level)));
+        for (var at = 0; at < Levels.Length; at++)
+            carried[at] = last = double.IsNaN(Levels[at]) ? last : Levels[at];
+        return carried;
+    }
+
+    private double[][] LagsOfLevels()
+    {
+        var (last, second) = (new double[Levels.Length], new double[Levels.Length]);
+        var (one, two, seen) = (double.NaN, double.NaN, 0);
+        for (var at = 0; at < Levels.Length; at++)
+        {
+            if (at - seen > LongestGap)
+                one = two = double.NaN;
+            (last[at], second[at]) = (one, double.IsNaN(two) ? one : two);
+            if (!double.IsNaN(Levels[at]))
+                (one, two, seen) = (Levels[at], one, at);
+        }
+        return [last, second, Robust.MeansBefore(Levels, Day, 1)];
+    }
+}

@@ -1,0 +1,102 @@
+namespace Qingjian.Judgement.Patterns.LearnedModels;
+
+/// <summary>A factor that no longer rises and falls with the others and the time of day (P34), whatever its level: values from another time or place, or made
+/// up. A cumulative sum (Page 1954) of how much likelier each move is alone than with them.</summary>
+internal static class OutOfStep
+{
+    private const int Lately = 8;
+
+    // Calm hours are likely around one level too; this share of the usual width bounds what mere calm can prove.
+    private const double Calmest = 0.6;
+
+    // No single hour decides.
+    private const double MaxOfHour = 2;
+
+    // Share of an expected move by which it may well be wrong.
+    private const double Slack = 0.3;
+
+    internal static IEnumerable<PatternHit> In(IReadOnlyList<Forecast> forecasts, IReadOnlyDictionary<Habit, Relation> relations, PatternRule rule)
+    {
+        if (rule.Find("P34") is not { } pattern)
+            yield break;
+        var sums = forecasts
+            .Where(forecast => relations[forecast.Habit].Peers.Count > 0)
+            .ToDictionary(forecast => forecast.Habit, forecast => Sums(forecast, relations[forecast.Habit].Peers, pattern.Count("hours")));
+        foreach (var (habit, own) in sums)
+        {
+            var hour = Enumerable.Range(0, own.Count).MaxBy(each => own[each].Sum);
+            var ((from, sum), until) = (own[hour], habit.Today + hour + 1);
+            // Whoever leans on the factor loses step too, but less.
+            if (sum >= (double)pattern["evidence"] && !relations[habit].Peers.Any(peer => sums.GetValueOrDefault(peer)?[hour].Sum > sum))
+                yield return habit.Course.Hit(
+                    pattern,
+                    from,
+                    until,
+                    sum,
+                    pattern["evidence"],
+                    $"连续{until - from}小时的升降不再跟随同时的其他因子和平日的规律"
+                );
+        }
+    }
+
+    // For each hour of the day the greatest sum of a stretch that ends with it.
+    private static List<(int From, double Sum)> Sums(Forecast forecast, IReadOnlyList<Habit> peers, int longest)
+    {
+        var (habit, ways) = (forecast.Habit, Evidence(forecast, peers));
+        var sums = new List<(int, double)>();
+        for (var at = habit.Today; at < habit.Levels.Length; at++)
+        {
+            var best = (From: at, Sum: 0.0);
+            foreach (var evidence in ways)
+                for (var (from, sum) = (at, 0.0); from > Math.Max(0, at - longest); from--)
+                    if ((sum += evidence[from]) > best.Sum)
+                        best = (from, sum);
+            sums.Add(best);
+        }
+        return sums;
+    }
+
+    // Of each hour, for two ways to be alone: the factor wanders by itself, or it scatters around one level as random numbers do.
+    private static double[][] Evidence(Forecast forecast, IReadOnlyList<Habit> peers)
+    {
+        var (habit, today) = (forecast.Habit, forecast.Habit.Today);
+        double[] MovesOf(Habit other) => Moves(habit, at => other.Levels[at] + other.Daily(at));
+        var moves = MovesOf(habit);
+        var told = Robust.Regress(moves, [Moves(habit, habit.Daily), .. peers.Select(MovesOf)], today - Relation.Hours).Fitted;
+        double[] errors = [.. moves.Zip(told, (move, expected) => move - expected)];
+        var (together, alone) = (Robust.Within(errors.AsSpan(0, today), 0.68), Robust.Within(moves.AsSpan(0, today), 0.68));
+
+        double[] levels = [.. habit.Levels.Select((level, at) => level + habit.Daily(at))];
+        double[] strays = [.. levels.Zip(Robust.MeansBefore(levels, Lately, 1), (level, mean) => level - mean)];
+        var scatter = Robust.MeansBefore(Array.ConvertAll(strays, Math.Abs), Lately, 1);
+
+        var (wanders, scatters) = (new double[moves.Length], new double[moves.Length]);
+        for (var at = 0; at < moves.Length; at++)
+        {
+            var with = double.Hypot(together * Math.Sqrt(Math.Max(0.5, forecast.Widths[at] / forecast.Usual)), Slack * told[at]);
+            wanders[at] = Likelier(moves[at], Math.Max(with, alone), errors[at], with);
+            scatters[at] = Likelier(strays[at], Math.Max(Calmest * with, 1.1 * scatter[at]), errors[at], with);
+        }
+        return [wanders, scatters];
+    }
+
+    // Logarithm of the likelihood ratio of one error in its width against another.
+    private static double Likelier(double error, double width, double other, double otherWidth)
+    {
+        var ratio = Robust.Surprise(other / otherWidth) - Robust.Surprise(error / width) + Math.Log(otherWidth / width);
+        return double.IsNaN(ratio) ? 0 : Math.Clamp(ratio, -MaxOfHour, MaxOfHour);
+    }
+
+    // From each value of a factor to its next, which may be some hours later.
+    private static double[] Moves(Habit habit, Func<int, double> level)
+    {
+        var (moves, last) = (new double[habit.Levels.Length], -Habit.LongestGap - 1);
+        for (var at = 0; at < moves.Length; at++)
+        {
+            var known = !double.IsNaN(habit.Levels[at]);
+            moves[at] = known && at - last <= Habit.LongestGap ? level(at) - level(last) : double.NaN;
+            last = known ? at : last;
+        }
+        return moves;
+    }
+}

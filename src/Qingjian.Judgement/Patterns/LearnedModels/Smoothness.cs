@@ -1,0 +1,52 @@
+namespace Qingjian.Judgement.Patterns.LearnedModels;
+
+/// <summary>An unnaturally smooth stretch (P33): the second differences of some hours (Gasser, Sroka and Jennen-Steinmetz 1986) are far smaller than in the
+/// calmest stretches of the past at the same level.</summary>
+internal static class Smoothness
+{
+    // Next to nothing is smooth by nature.
+    private const int FloorSteps = 5;
+
+    internal static IEnumerable<PatternHit> In(Habit habit, PatternRule rule)
+    {
+        if (rule.Find("P33") is not { } pattern)
+            yield break;
+        var (course, values) = (habit.Course, habit.Course.Values);
+        var bends = new double[values.Length];
+        for (var at = 0; at < values.Length; at++)
+            bends[at] = at < 2 || double.IsNaN(habit.Levels[at]) ? double.NaN : Math.Abs(values[at] - 2 * values[at - 1] + values[at - 2]);
+        foreach (var (hours, needed) in new[] { (pattern.Count("hours"), pattern["times"]), (pattern.Count("long_hours"), pattern["long_times"]) })
+        {
+            var (rough, levels) = (Robust.MeansBefore(bends, hours - 3, 0), Robust.MeansBefore(values, hours - 1, 0));
+            var middling = Robust.Median(rough.AsSpan(0, habit.Today));
+            for (var at = Math.Max(habit.Today, 2 * hours); at < values.Length; at++)
+            {
+                if (levels[at] <= FloorSteps * habit.Resolution && levels[at] >= 0)
+                    continue;
+                if (!(rough[at] < middling / 2) || Robust.Known(bends.AsSpan(at - hours + 3, hours - 2)) < hours - 2)
+                    continue;
+                var calm = Calm(rough.AsSpan(0, at - hours), levels, levels[at]);
+                var times = calm / Math.Max(rough[at], habit.Resolution / 2);
+                if (times >= (double)needed)
+                    yield return course.Hit(
+                        pattern,
+                        at + 1 - hours,
+                        at + 1,
+                        times,
+                        needed,
+                        $"连续{hours}小时的起伏只有以往同等水平下较平稳时段的{FindPatterns.Percent(Robust.Kept(1 / times))}"
+                    );
+            }
+        }
+    }
+
+    // Of the third of all stretches that lay nearest to a level, the calm ones.
+    private static double Calm(ReadOnlySpan<double> rough, double[] levels, double level)
+    {
+        var (near, alike) = (Robust.Within(levels.AsSpan(0, rough.Length), 0.33, level), rough.ToArray());
+        for (var at = 0; at < alike.Length; at++)
+            if (!(Math.Abs(levels[at] - level) <= near))
+                alike[at] = double.NaN;
+        return Robust.Quantile(alike, 0.2);
+    }
+}

@@ -1,0 +1,90 @@
+using Qingjian.Judgement.Patterns.LearnedModels;
+
+namespace Qingjian.Judgement.Patterns.LongTerm;
+
+/// <summary>What is left of a factor when the time of day and some other factors are taken out, by a regression that has not seen the last week.</summary>
+internal sealed class Baseline
+{
+    private const int Week = 7 * 24;
+
+    // Pollutants fall together for honest reasons more often than one falls alone.
+    private const double Together = 0.75;
+
+    // A flow is judged only where the others leave no more than this share of its variation unexplained, as an inlet does.
+    private const double Unexplained = 0.3;
+
+    private Baseline(Habit habit, List<Habit> peers, int learnt, double weight)
+    {
+        (Habit, Learnt, Weight) = (habit, learnt, weight);
+        var levels = WithStandstills(habit);
+        Residuals = Robust.Regress(levels, [.. peers.Select(WithinRange)], learnt, rounds: 2).Fitted;
+        for (var at = 0; at < levels.Length; at++)
+            Residuals[at] = levels[at] - Residuals[at];
+    }
+
+    internal Habit Habit { get; }
+
+    /// <summary>The hours before this one teach.</summary>
+    internal int Learnt { get; }
+
+    /// <summary>What a statistic of these residuals is multiplied by.</summary>
+    internal double Weight { get; }
+    internal double[] Residuals { get; }
+
+    /// <summary>The first hour of the week before the judged day, or a later one that leaves a week to learn from; null where there is none.</summary>
+    internal static int? LearntUntil(Habit habit)
+    {
+        var first = Array.FindIndex(habit.Levels, level => !double.IsNaN(level)) / 24 * 24;
+        var until = Math.Max(habit.Today - Week, first + Week);
+        return until < habit.Today && Robust.Known(habit.Levels.AsSpan(0, until)) >= Week / 2 ? until : null;
+    }
+
+    /// <summary>One against all factors, and one without the other pollutants, because a diluted sample lowers them all.</summary>
+    internal static List<Baseline> Of(Habit habit, IReadOnlyList<Habit> all)
+    {
+        if (LearntUntil(habit) is not { } learnt)
+            return [];
+        bool Covers(Habit other, Range hours) => 1.5 * Robust.Known(other.Course.Values.AsSpan(hours)) >= Robust.Known(habit.Course.Values.AsSpan(hours));
+        static bool Operating(Habit other) => Course.IsOperating(other.Course.Factor);
+        var present = all.Where(other => Covers(other, ..learnt) && Covers(other, learnt..)).ToList();
+        var peers = habit.Peers(present, each => each.Levels);
+        var whole = new Baseline(habit, peers, learnt, 1);
+        if (Operating(habit))
+            return habit.Course.Factor == Course.WaterFlow && peers.Count > 0 && whole.Explains() ? [whole] : [];
+        return peers.TrueForAll(Operating) ? [whole] : [whole, new(habit, habit.Peers(present.Where(Operating), each => each.Levels), learnt, Together)];
+    }
+
+    /// <summary>Median of some hours; NaN unless a fifth of them have a value.</summary>
+    internal static double Median(double[] values, int from, int until)
+    {
+        var hours = values.AsSpan(Math.Clamp(from, 0, values.Length)..Math.Clamp(until, 0, values.Length));
+        return Robust.Known(hours) * 5 >= hours.Length ? Robust.Median(hours) : double.NaN;
+    }
+
+    // The floor of an analyser is a level too. Zeros are the matter of P01.
+    private static double[] WithStandstills(Habit habit)
+    {
+        var (levels, values) = (habit.Levels.ToArray(), habit.Course.Values);
+        for (var at = 0; at < levels.Length; at++)
+            if (double.IsNaN(levels[at]) && values[at] > 0)
+                levels[at] = habit.Logged(values[at]) - habit.Daily(at);
+        return levels;
+    }
+
+    // Hours outside the learnt range are not judged. But more water than ever is what a dilution looks like, so it counts as the most that was learnt.
+    private double[] WithinRange(Habit peer)
+    {
+        var (low, high) = peer.Range(Learnt);
+        var above = peer.Course.Factor == Course.WaterFlow ? high : double.NaN;
+        return Array.ConvertAll(WithStandstills(peer), level => level < low ? double.NaN
+            : level > high ? above
+            : level);
+    }
+
+    private bool Explains()
+    {
+        var logged = Array.ConvertAll(Habit.Course.Values[..Learnt], Habit.Logged);
+        var left = Robust.Within(Residuals.AsSpan(0, Learnt), 0.8);
+        return left < Unexplained * Robust.Within(logged, 0.8, Robust.Median(logged));
+    }
+}

@@ -1,0 +1,91 @@
+namespace Qingjian.Matters.ImportedHistory;
+
+/// <summary>One imported row: its cells as they came, their correction, and its taking back.</summary>
+internal static class CorrectPast
+{
+    /// <param name="Title">Heading of the column.</param>
+    /// <param name="Offers">Values to choose from; often none.</param>
+    /// <param name="Wide">It holds sentences.</param>
+    internal sealed record Cell(string Title, string Hint, bool Required, IReadOnlyList<string> Offers, bool Wide, string Text);
+
+    /// <param name="MayChange">The caller's post imports this kind.</param>
+    /// <param name="Blocked">Why it can no longer be corrected or taken back; null while it can.</param>
+    internal sealed record View(ListPast.Row Row, long Version, IReadOnlyList<Cell> Cells, bool MayChange, string? Blocked);
+
+    /// <param name="Cells">The whole row, by the headings of its columns.</param>
+    internal sealed record Correction(long Version, IReadOnlyDictionary<string, string> Cells, [FormField("更正的理由", MaxLength = 200)] string Reason);
+
+    internal sealed record Removal([FormField("撤回的理由", MaxLength = 200)] string Reason);
+
+    public static void Map(RouteGroupBuilder past)
+    {
+        past.MapGet("/{id}", Show).Requires(Permission.ReadCases).WithSummary("查看一条历史数据导入时的内容");
+        past.MapPost("/{id}/correct", Correct).Requires(Permission.Publish).WithSummary("更正一条历史数据");
+        past.MapPost("/{id}/remove", Remove).Requires(Permission.Publish).WithSummary("撤回一条历史数据");
+    }
+
+    private static async Task<Results<Ok<View>, ProblemHttpResult>> Show(string id, MattersDb db, IEnumerable<IPastImport> kinds, CancellationToken ct)
+    {
+        if (await db.Set<BroughtIn>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } row)
+            return Problems.NotFound();
+        var kind = kinds.Of(row);
+        var cells = (await kind.Columns(ct)).Select(column => new Cell(
+            column.Title,
+            column.Hint,
+            column.Required,
+            column.Choices ?? column.Offers,
+            column.Width >= 40,
+            row.Cells.GetValueOrDefault(column.Title, "")
+        ));
+        return TypedResults.Ok(
+            new View(ListPast.View(row, kinds), row.Version, [.. cells], db.Caller.May(kind.Duty), (await kind.WorkedOn(id, ct))?.Message)
+        );
+    }
+
+    private static Task<Results<NoContent, ProblemHttpResult>> Correct(
+        string id,
+        Correction correction,
+        MattersDb db,
+        IEnumerable<IPastImport> kinds,
+        CancellationToken ct
+    ) =>
+        Change(
+            id,
+            FormFields.Validate(correction),
+            (kind, row) =>
+            {
+                db.ExpectVersion(row, correction.Version);
+                db.Entry(row).Property(each => each.Cells).IsModified = true;
+                return kind.Correct(row, correction.Cells, correction.Reason.Trim(), ct);
+            },
+            db,
+            kinds,
+            ct
+        );
+
+    private static Task<Results<NoContent, ProblemHttpResult>> Remove(
+        string id,
+        Removal removal,
+        MattersDb db,
+        IEnumerable<IPastImport> kinds,
+        CancellationToken ct
+    ) => Change(id, FormFields.Validate(removal), (kind, row) => kind.Remove(row, removal.Reason.Trim(), ct), db, kinds, ct);
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> Change(
+        string id,
+        Refusal? unfit,
+        Func<IPastImport, BroughtIn, Task<Refusal?>> change,
+        MattersDb db,
+        IEnumerable<IPastImport> kinds,
+        CancellationToken ct
+    )
+    {
+        if (await db.Set<BroughtIn>().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } row)
+            return Problems.NotFound();
+        var kind = kinds.Of(row);
+        db.StandInPostThat(post => post.May(kind.Duty));
+        if (!db.Caller.May(kind.Duty))
+            return Refusal.Of("no-duty", $"当前岗位“{db.Caller.PostTitle}”不能改动{kind.Name}，请换用可以导入它的岗位。").ToProblem(403);
+        return (unfit ?? await change(kind, row)) is { } why ? why.ToProblem() : TypedResults.NoContent();
+    }
+}

@@ -1,0 +1,52 @@
+using Qingjian.Platform.Core.Datasets;
+
+namespace Qingjian.Matters.ImportedHistory;
+
+/// <summary>Before the installation, an imported table speaks for the days from its first row to its last. So do rows that came in otherwise, as long as
+/// no calendar month between them is without one. A stray row thus speaks for its own day alone.</summary>
+internal sealed class FindKnownDays(MattersDb db) : IKnownDays
+{
+    /// <summary>A row that lies farther from the others is likely to have a slip in its year.</summary>
+    private const int MonthsApartInTable = 6;
+
+    private readonly Dictionary<(PastKind, string), List<(DateOnly, DateOnly)>> tables = [];
+    private DateOnly? opened;
+
+    public async Task<KnownDays?> Of(string? imported, ListQuery asked, Func<ListQuery, Task<IEnumerable<DateOnly>>> daysOf, CancellationToken ct)
+    {
+        var since = opened ??= await db.FirstDay(ct) ?? db.Today;
+        if (asked.From is not { Year: > 1 } from || from >= since)
+            return null;
+        var (eve, area) = (since.AddDays(-1), DivisionScope.Prefix(asked.Division ?? ""));
+        var to = asked.To < eve ? asked.To.Value : eve;
+        var known = KnownDays.Of(since, imported is null ? [] : await Tables(Enum.Parse<PastKind>(imported), area, ct));
+        if (known.Brief(from, to) is null)
+            return known;
+        // The months on both sides tell whether the rows go on there.
+        var days = await daysOf(asked with { From = FirstOf(from).AddMonths(-1), To = new[] { eve, FirstOf(to).AddMonths(2).AddDays(-1) }.Min() });
+        return KnownDays.Of(since, [.. known.Earlier, .. Runs(days, 1)]);
+    }
+
+    private static DateOnly FirstOf(DateOnly day) => day.AddDays(1 - day.Day);
+
+    // A city's table speaks for each county that it has a row of, on all its days.
+    private async Task<List<(DateOnly, DateOnly)>> Tables(PastKind kind, string area, CancellationToken ct)
+    {
+        if (tables.TryGetValue((kind, area), out var found))
+            return found;
+        var (rows, own) = (db.Set<BroughtIn>().IgnoreQueryFilters().Where(row => row.Kind == kind), db.Caller.Division);
+        var imports = await rows.Where(row => row.Division.StartsWith(area) && row.Division.StartsWith(own))
+            .Select(row => row.ImportId)
+            .Distinct()
+            .ToListAsync(ct);
+        var days = await rows.Where(row => imports.Contains(row.ImportId)).Select(row => new { row.ImportId, row.Day }).Distinct().ToListAsync(ct);
+        return tables[(kind, area)] = [.. days.GroupBy(each => each.ImportId, each => each.Day).SelectMany(table => Runs(table, MonthsApartInTable))];
+    }
+
+    // Each day, and the time to the next one where that is at most so many calendar months later.
+    private static IEnumerable<(DateOnly, DateOnly)> Runs(IEnumerable<DateOnly> days, int months)
+    {
+        var sorted = days.Distinct().Order().ToList();
+        return sorted.Zip(sorted.Skip(1)).Where(pair => FirstOf(pair.Second) <= FirstOf(pair.First).AddMonths(months)).Concat(sorted.Zip(sorted));
+    }
+}

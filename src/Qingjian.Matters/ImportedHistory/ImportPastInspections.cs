@@ -1,0 +1,201 @@
+using Qingjian.Matters.Inquiry;
+using Qingjian.Matters.Inquiry.Inspections;
+using Qingjian.Matters.Inquiry.Tasks;
+using Qingjian.Registry.Contract.Imports;
+
+namespace Qingjian.Matters.ImportedHistory;
+
+/// <summary>检查台账: a row for each visit. It becomes a closed task, for tasks are what caps, plans and statistics count; its record stays on paper.</summary>
+internal sealed partial class ImportPastInspections(PastOffice office, Workflow<FieldTask> workflow, InquiryLaw law) : PastImport<FieldTask>(office, workflow)
+{
+    private const string Number = "检查编号",
+        Target = "检查对象",
+        Visited = "检查日期",
+        Reason = "检查类型",
+        Element = "要素",
+        Crew = "检查人员",
+        Found = "是否发现问题",
+        Findings = "检查情况",
+        Measures = "处理措施";
+
+    private const string Routine = "日常检查",
+        Drawn = "双随机抽查",
+        Campaign = "专项行动",
+        ByClue = "线索核查",
+        Recheck = "整改复查";
+
+    private static readonly (string Reason, string[] Words)[] Reasons =
+    [
+        (Drawn, ["随机"]),
+        (Recheck, ["复查", "回头看", "后督察"]),
+        (ByClue, ["线索", "投诉", "举报", "信访", "交办", "转办"]),
+        (Campaign, ["专项"]),
+        (Routine, ["日常", "例行", "常规", "非现场"]),
+    ];
+
+    public override PastKind Kind => PastKind.Inspection;
+    public override string Key => "past-inspections";
+    public override string Name => "历史检查记录";
+    public override string Path => "/tasks";
+    protected override string Type => "task";
+    protected override (string Key, string Party) Titles => (Number, Target);
+    protected override IQueryable<string> ListedNumbers => Db.Tasks.Select(each => each.Number);
+
+    public override Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
+        Task.FromResult<IReadOnlyList<TemplateColumn>>([
+            new(Target, "单位全称，或者工地、点位的名称。", Required: true, Width: 32)
+            {
+                Also =
+                [
+                    "企业名称",
+                    "单位名称",
+                    "被检查单位",
+                    "被检查人",
+                    "污染源名称",
+                    "检查对象名称",
+                    "抽查对象",
+                    "抽查对象名称",
+                    "被抽查单位",
+                    "抽查企业",
+                    "抽查企业名称",
+                ],
+            },
+            new(Visited, "到现场的那一天。", Required: true, Example: "2026-03-01", Width: 12)
+            {
+                Also = ["检查时间", "执法时间", "执法日期", "日期", "开始时间", "抽查时间", "抽查日期"],
+            },
+            new(Number, "原来的任务或者笔录编号；不填的，同一对象同一天算一次。", Width: 24) { Also = ["编号", "任务编号", "笔录编号"] },
+            .. PastReader.PartyColumns,
+            new(Reason, "线索核查和整改复查不计入年度检查频次；不填的计入。", Width: 14)
+            {
+                Also = ["任务类型", "任务来源", "检查类别", "起因", "抽查类型"],
+                Offers = [Routine, Drawn, Campaign, ByClue, Recheck],
+            },
+            new(Element, "水、大气、固体废物等；不填为其他。", Width: 10)
+            {
+                Also = ["环境要素"],
+                Offers = [.. law.Sources(Db.Today).Elements.Select(each => each.Name)],
+            },
+            new(Crew, "姓名，用顿号隔开。", Example: "张三、李四", Width: 18) { Also = ["执法人员", "检查人", "抽查人员", "执法检查人员"] },
+            new(Found, "不填的按检查情况；看不出的不计入发现率。", Width: 12) { Also = ["是否存在问题", "是否违法", "是否查实"], Offers = Cells.YesNo },
+            new(Findings, "看到的情况或者发现的问题。", Width: 50)
+            {
+                Also = ["检查结果", "检查结论", "存在问题", "发现问题", "检查内容", "抽查结果", "抽查情况", "抽查检查结果"],
+            },
+            new(Measures, "当时怎样处理。", Width: 30) { Also = ["处理情况", "处理意见", "整改要求"] },
+        ]);
+
+    protected override async Task<Func<Cells, Task<PastRow<FieldTask>>>> Read(CancellationToken ct)
+    {
+        var made = await Db.Tasks.IgnoreQueryFilters().Where(task => task.ImportedOn == null).Select(task => task.Number).ToListAsync(ct);
+        var records = await Db.Set<Inspection>().Select(each => new { each.Number, each.Target }).ToListAsync(ct);
+        var recorded = records.Select(each => (each.Number, UserInput.NameKey(each.Target))).ToHashSet();
+        var (own, elements) = (made.Select(PastNumbers.KeyOf).ToHashSet(), law.Sources(Db.Today).Elements);
+        return async cells =>
+        {
+            var (party, day) = (Reader.Party(cells, Target), Reader.Day(cells, Visited, required: true));
+            PastReader.NoteUnregistered(cells, Target, party);
+            var number = cells.ReadLine(Number, 60);
+            if (recorded.Contains((number, UserInput.NameKey(party.Name))))
+                cells.Known(Number, "本系统已经有这份笔录。");
+            else if (own.Contains(PastNumbers.KeyOf(number)))
+                cells.Fault(Number, "本系统已经有这个编号的任务，不必导入；不是同一次检查的，请改一个编号或者不填。");
+            var (reason, crew) = (ReasonOf(cells), await Reader.Officers(cells, Crew, party.Division, ct));
+            var element =
+                UserInput.Choice(cells.Text(Element), [.. elements.Select(each => each.Name)]) is >= 0 and var at ? elements[at].Code
+                : elements.Where(each => each.Name.Length > 1 && UserInput.Mention(cells.Text(Element), each.Name) >= 0).ToList() is [var named] ? named.Code
+                : "other";
+            bool? found = cells.AsTyped(Found).Length == 0 || cells.AsTyped(Found) is "/" or "-" or "—" ? null : cells.Flag(Found);
+            var (findings, measures) = (
+                cells.ReadField<FieldTask>(Findings, nameof(FieldTask.Findings)),
+                cells.ReadField<FieldTask>(Measures, nameof(FieldTask.Measures))
+            );
+            found ??= FoundIn(findings);
+            if (found is null && findings.Length > 0)
+                cells.Note(Found, "从检查情况看不出是否发现问题，不计入发现率；要计入的请填写这一列。");
+            if (cells.Optional(Element) is not null)
+                cells.Stores(Element, elements.FirstOrDefault(each => each.Code == element)?.Name ?? "其他");
+            if (found is { } any && cells.AsTyped(Found).Length == 0)
+                cells.Stores(Found, any ? "是" : "否", "没有填写，按检查情况。");
+            var key =
+                number.Length > 0 ? PastNumbers.KeyOf(number)
+                : day is null || party.Name.Length == 0 ? null
+                : $"{day.Value.DayNumber}:{UserInput.NameKey(party.Name + cells.Text(PastReader.Plant))}";
+            return new(key, party, day ?? default, async (id, former) =>
+            {
+                var (when, target) = (BeijingTime.StartOf(day!.Value), party.Source?.Name ?? party.Name);
+                var task = new FieldTask
+                {
+                    Id = id,
+                    Number = await Numbers.Take(number, "检查", day.Value, party.Division, former, ct),
+                    ThreadId = id,
+                    State = TaskState.Closed,
+                    ImportedOn = Db.Today,
+                    DrawId = reason == Drawn ? Elsewhere.Id : null,
+                    CampaignId = reason == Campaign ? Elsewhere.Id : null,
+                    ClueId = reason == ByClue ? Elsewhere.Id : null,
+                    ProblemId = reason == Recheck ? Elsewhere.Id : null,
+                    Title = $"{target}：{reason ?? "现场检查"}（历史导入）",
+                    Facts = (reason ?? "未记载") + (UserInput.Mention(cells.Text(Reason), "非现场") >= 0 ? $"（{FieldTask.OffSiteWord}）" : ""),
+                    Element = element,
+                    EnterpriseId = party.Source?.Id,
+                    Target = target,
+                    Division = party.Division,
+                    Place = party.Source?.Address ?? "未记载",
+                    InitiatedBy = "",
+                    InitiatedByName = "历史导入",
+                    InitiatedUnit = "历史导入",
+                    InitiatedAt = when,
+                    Crew = crew.ConvertAll(each => new CrewMember(each.Id, each.Name, "", each.Card?.Organisation.ShortName ?? "")),
+                    LeadPersonId = crew.ElementAtOrDefault(0)?.Card?.PersonId,
+                    SecondPersonId = crew.ElementAtOrDefault(1)?.Card?.PersonId,
+                    VisitOn = day,
+                    InspectionId = Elsewhere.Id,
+                    Found = found,
+                    Findings = findings,
+                    Measures = measures,
+                    FeedbackAt = when,
+                    ClosedAt = when,
+                };
+                return (task, task.Number);
+            });
+        };
+    }
+
+    // Null where the words say both, or speak of an earlier visit.
+    private static bool? FoundIn(string findings)
+    {
+        var text = UserInput.Narrow(findings);
+        var rest = NothingFound().Replace(text, "");
+        return Earlier().IsMatch(text) ? null
+            : rest.Length < text.Length ? (SomethingFound().IsMatch(rest) || Reservation().IsMatch(rest) ? null : false)
+            : SomethingFound().IsMatch(text) ? true
+            : null;
+    }
+
+    [GeneratedRegex(
+        "(?:(?:[暂均]?未|没有?)(?:发现|见)(?:存在|有)?|不存在|[无]|没有)(?:明显|突出)?的?(?:生态)?(?:环[境保])?(?:违法违规|违法|违规|问题|异常)(?:行为|问题|情况|现象)?"
+            + "|^(?:检查|情况|一切)?(?:正常|合格|符合要求|符合规定)。?$"
+    )]
+    private static partial Regex NothingFound();
+
+    [GeneratedRegex("(?<![未没不无否]|没有)(?:(?:发现|存在|有)[^,。;]{0,8}(?:问题|违法|违规)|责令|限期[整改]|立案|涉嫌|不合格|不配合|未按(?:规定|要求))")]
+    private static partial Regex SomethingFound();
+
+    [GeneratedRegex("[未不但]|其[他它余]|超标|整改|改正")]
+    private static partial Regex Reservation();
+
+    [GeneratedRegex("上次|前期|此前|原有|是否")]
+    private static partial Regex Earlier();
+
+    private static string? ReasonOf(Cells cells)
+    {
+        if (cells.Optional(Reason) is not { } typed)
+            return null;
+        var reason = Reasons.FirstOrDefault(each => each.Words.Any(word => UserInput.Mention(typed, word) >= 0)).Reason;
+        if (reason is null)
+            cells.Note(Reason, "不是列表中的类型，按日常检查计入年度检查频次。");
+        cells.Stores(Reason, reason ?? "未记载");
+        return reason;
+    }
+}

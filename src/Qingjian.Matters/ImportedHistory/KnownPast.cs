@@ -1,0 +1,59 @@
+using Qingjian.Registry.Contract.Imports;
+
+namespace Qingjian.Matters.ImportedHistory;
+
+/// <summary>What is stored already, in every area: nothing comes in twice, whoever imports it and as whatever kind.</summary>
+internal sealed class KnownPast
+{
+    private readonly Dictionary<string, string> imported = [];
+    private HashSet<string> issued = [];
+
+    /// <summary>Ids of the rows of one kind, by their keys.</summary>
+    public Dictionary<string, string> Rows { get; } = [];
+
+    public static async Task<KnownPast> Of(MattersDb db, PastKind kind, CancellationToken ct)
+    {
+        var (known, cases) = (new KnownPast(), kind is PastKind.Decision or PastKind.OpenCase);
+        var stored = await db.Set<BroughtIn>()
+            .IgnoreQueryFilters()
+            .Where(each => each.Kind == kind || (cases && each.PaperNumbers != ""))
+            .Select(each => new
+            {
+                each.Id,
+                each.Kind,
+                each.RowKey,
+                each.Number,
+                each.PaperNumbers,
+            })
+            .ToListAsync(ct);
+        foreach (var row in stored)
+        {
+            foreach (var number in row.PaperNumbers.Split('\n', StringSplitOptions.RemoveEmptyEntries))
+                known.imported[PastNumbers.KeyOf(number)] = row.Id;
+            if (row.Kind != kind)
+                continue;
+            known.Rows[row.RowKey] = row.Id;
+            // A row that was given its number here may come back with it.
+            known.Rows.TryAdd(PastNumbers.KeyOf(row.Number), row.Id);
+        }
+        if (cases)
+        {
+            var papers = db.Set<Paper>().IgnoreQueryFilters().Where(paper => paper.OwnerType == "case" && paper.Number != null);
+            known.issued = [.. (await papers.Select(paper => paper.Number!).ToListAsync(ct)).Select(PastNumbers.KeyOf)];
+        }
+        return known;
+    }
+
+    /// <summary>Hands a row back that names the paper of another one.</summary>
+    /// <param name="cells">The row.</param>
+    /// <param name="papers">Its numbers.</param>
+    /// <param name="owner">Its id, or its place in the table.</param>
+    public void Claim(Cells cells, IEnumerable<(string Title, string Number)> papers, string owner)
+    {
+        foreach (var (title, number) in papers)
+            if (PastNumbers.KeyOf(number) is var key && issued.Contains(key))
+                cells.Fault(title, "本系统已经发出这个文号的文书，不必导入；不是同一份的，请核对文号。");
+            else if (!imported.TryAdd(key, owner) && imported[key] != owner && !cells.Faults.HasField(title))
+                cells.Fault(title, "这个文号已经属于另一条导入的记录，请在“历史数据”中按文号查找核对。");
+    }
+}

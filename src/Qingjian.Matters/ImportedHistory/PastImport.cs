@@ -1,0 +1,303 @@
+using Qingjian.Platform.Core.Undo;
+using Qingjian.Registry.Contract.Imports;
+
+namespace Qingjian.Matters.ImportedHistory;
+
+/// <summary>What every import of the past works with.</summary>
+internal sealed record PastOffice(MattersDb Db, PastReader Reader, PastNumbers Numbers, LiveSignals Live);
+
+/// <summary>The same for every table of the past: a row becomes an ordinary thing in the state that it had, is known again in the next table, and can be
+/// corrected or taken back until somebody works on it. No fact is told, so nothing is published, sent or begun because of it.</summary>
+internal abstract class PastImport<T>(PastOffice office, Workflow<T> workflow) : IPastImport
+    where T : class, IStateful
+{
+    private const string Brings = "bring-in";
+
+    // These words begin the lines of the time line, by which an undo knows that a correction stands.
+    private const string Corrects = "更正导入的",
+        Restores = "恢复导入的";
+    private const int AtOnce = 200;
+
+    // Whoever imports has not handled these things: they stay out of his 已办, and he may still review them.
+    private static readonly OriginalActor Importer = new("past", "历史导入", "");
+    private static readonly Dictionary<string, string> NoFields = [];
+
+    public abstract PastKind Kind { get; }
+    public abstract string Key { get; }
+    public abstract string Name { get; }
+    public abstract string Path { get; }
+    public string Group => "历史数据";
+    public virtual Permission Duty => Permission.DispatchTasks;
+    public int Order => 85 + (int)Kind;
+    public string ImportId { get; set; } = "";
+    ModuleDb IImportKind.Db => office.Db;
+
+    protected MattersDb Db => office.Db;
+    protected PastReader Reader => office.Reader;
+    protected PastNumbers Numbers => office.Numbers;
+
+    /// <summary>Kind of the thing, as in its life.</summary>
+    protected abstract string Type { get; }
+
+    /// <summary>The columns that tell the rows apart, and that name the party.</summary>
+    protected abstract (string Key, string Party) Titles { get; }
+
+    /// <summary>What the first of these columns holds in an export of the things' list.</summary>
+    protected abstract IQueryable<string> ListedNumbers { get; }
+
+    public abstract Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct);
+
+    /// <summary>Gives what reads one row; whatever is wrong with it goes to its cells.</summary>
+    protected abstract Task<Func<Cells, Task<PastRow<T>>>> Read(CancellationToken ct);
+
+    /// <summary>Removes what was made along with a thing, before it is made anew or removed itself.</summary>
+    protected virtual Task Clear(T entity, bool forGood, CancellationToken ct) => Task.CompletedTask;
+
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
+    {
+        var (read, known) = await Prepare(ct);
+        var above = new Dictionary<string, string>();
+        HashSet<string>? listed = null;
+        return async row =>
+        {
+            var cells = new Cells(columns, row);
+            if (row.Exported && (listed ??= [.. await ListedNumbers.ToListAsync(ct)]).Contains(cells.Text(Titles.Key)))
+            {
+                cells.Known(Titles.Key, "这是从本系统导出的记录，已经有了。要更正，请到它自己的页面或者“历史数据”。");
+                return cells.Close(NoFields, () => Task.FromResult<AuditRecord?>(null));
+            }
+            var past = await read(cells);
+            BroughtIn? was = null;
+            if (past.Key is { } key && !above.TryAdd(key, row.Place()))
+                cells.Fault(Titles.Key, $"与{above[key]}是同一条记录；确实不同的，请填写不同的{Titles.Key}。");
+            else if (past.Key is not null && known.Rows.TryGetValue(past.Key, out var id))
+            {
+                was = changes ? await Db.Set<BroughtIn>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) : null;
+                if (was is null)
+                    cells.Known(Titles.Key, "这条记录已经导入过。");
+                else
+                {
+                    // A table with fewer columns takes nothing away.
+                    row = row with
+                    {
+                        Cells = [.. row.Cells.Select((text, at) => text.Length > 0 ? text : was.Cells.GetValueOrDefault(columns[at].Title, ""))],
+                    };
+                    past = await read(cells = new Cells(columns, row));
+                }
+            }
+            // The cells are kept and read again at each correction, so they say what was chosen.
+            row = cells.AsSettled();
+            var changed = was is null ? null : Changes(was, columns, row, past);
+            if (changed is [])
+                return cells.Close(NoFields, () => Task.FromResult<AuditRecord?>(null)) with { Faults = [], Notes = [], Changes = changed };
+            if (was is not null && await WorkedOn(was.Id, ct) is { } worked)
+                cells.Fault(Titles.Key, worked.Message);
+            known.Claim(cells, past.Papers, was?.Id ?? row.Place());
+            return cells.Close(NoFields, async () =>
+            {
+                var kept = was is null ? New(NewId.Make(), Db.Caller.Name, Db.Now) : await Db.Set<BroughtIn>().SingleAsync(each => each.Id == was.Id, ct);
+                if (was is not null)
+                    (kept.CorrectedBy, kept.FormerCells) = (ImportId, was.Cells);
+                await Keep(kept, past, Filled(columns, row), Corrects, null, ct);
+                return null;
+            }) with { Changes = changed };
+        };
+    }
+
+    public Task Taken(CancellationToken ct)
+    {
+        foreach (var topic in new[] { "past", $"{Type}s", "inbox" })
+            office.Live.Raise(topic);
+        return Task.CompletedTask;
+    }
+
+    public async Task<Refusal?> WorkedOn(string id, CancellationToken ct) =>
+        (await Worked([id], ct)).Count > 0
+            ? Refusal.Of("past-worked-on", "导入以后已经在本系统里继续办理，不能再按表格更正或者撤回。请在它自己的页面上改正或者撤销。")
+            : null;
+
+    public async Task<Refusal?> Correct(BroughtIn row, IReadOnlyDictionary<string, string> cells, string reason, CancellationToken ct)
+    {
+        if ((await WorkedOn(row.Id, ct) ?? await Bring(row, cells, await Prepare(ct), reason, ct)) is { } why)
+            return why;
+        await Db.Commit(new AuditRecord($"{Type}.{Brings}", Type, row.Id, $"更正历史导入的{Kind.InChinese()} {row.Number}") { Reason = reason }, ct);
+        await Taken(ct);
+        return null;
+    }
+
+    public async Task<Refusal?> Remove(BroughtIn row, string reason, CancellationToken ct)
+    {
+        if (await WorkedOn(row.Id, ct) is { } why)
+            return why;
+        await Drop(row, ct);
+        await Db.Commit(new AuditRecord("past.remove", Type, row.Id, $"撤回历史导入的{Kind.InChinese()} {row.Number}") { Reason = reason }, ct);
+        await Taken(ct);
+        return null;
+    }
+
+    public Task<bool> Holds(string importId, CancellationToken ct) => OfImport(importId).AnyAsync(ct);
+
+    public async Task Undo(string importId, Func<AuditRecord>? record, UndoReport report, CancellationToken ct)
+    {
+        var prepared = await Prepare(ct);
+        var all = await OfImport(importId).OrderByDescending(each => each.Day).ThenBy(each => each.Id).Select(each => each.Id).ToListAsync(ct);
+        foreach (var ids in all.Chunk(AtOnce))
+        {
+            var (audit, worked, corrected) = (record?.Invoke(), await Worked(ids, ct), await Corrected(ids, ct));
+            foreach (var row in await Db.Set<BroughtIn>().Where(each => ids.Contains(each.Id)).OrderByDescending(each => each.Day).ToListAsync(ct))
+            {
+                var line = new UndoLine(null, $"{row.Number} {row.Name}", $"{Path}/{row.Id}");
+                if (worked.TryGetValue(row.Id, out var last))
+                    report.Stays(line with { Why = "导入以后已经办理。", By = last?.PersonName, At = last?.At });
+                else if (row.ImportId == importId && row.CorrectedBy != importId && corrected.TryGetValue(row.Id, out var at))
+                {
+                    var how = row.CorrectedBy is null ? "确实不要的，请在“历史数据”中单独撤回。" : "要一并撤销，请先撤销后来的那次导入。";
+                    report.Stays(line with { Why = $"导入以后更正过。{how}", At = at });
+                }
+                else if (row.ImportId == importId)
+                {
+                    if (audit is not null)
+                        await Drop(row, ct);
+                    report.Goes(line, 1, 0);
+                }
+                else if (audit is not null && await Bring(row, row.FormerCells, prepared, audit.Reason, ct, restores: true) is { } why)
+                    report.Stays(line with { Why = $"原来的内容现在不能恢复：{why.Message}" });
+                else
+                    report.Goes(line, 0, 1);
+            }
+            if (audit is not null)
+                await Db.Commit(audit, ct);
+            await Db.DiscardChanges();
+        }
+        if (record is not null)
+            await Taken(ct);
+    }
+
+    /// <summary>The record of a row that is not stored yet.</summary>
+    protected BroughtIn New(string id, string byName, DateTimeOffset at) =>
+        new()
+        {
+            Id = id,
+            Kind = Kind,
+            ImportId = ImportId,
+            ByName = byName,
+            At = at,
+        };
+
+    /// <summary>What reads rows, and what they are held against.</summary>
+    protected async Task<(Func<Cells, Task<PastRow<T>>> Read, KnownPast Known)> Prepare(CancellationToken ct)
+    {
+        await Reader.Load(ct);
+        return (await Read(ct), await KnownPast.Of(Db, Kind, ct));
+    }
+
+    /// <summary>Checks cells that come from no table, and prepares what they say.</summary>
+    protected async Task<Refusal?> Bring(
+        BroughtIn kept,
+        IReadOnlyDictionary<string, string> given,
+        (Func<Cells, Task<PastRow<T>>> Read, KnownPast Known) prepared,
+        string? reason,
+        CancellationToken ct,
+        bool restores = false
+    )
+    {
+        var columns = await Columns(ct);
+        var row = new ImportRow(1, [.. columns.Select(column => given.GetValueOrDefault(column.Title) ?? "")]);
+        var cells = new Cells(columns, row);
+        var past = await prepared.Read(cells);
+        if (past.Key is { } key && prepared.Known.Rows.GetValueOrDefault(key, kept.Id) != kept.Id)
+            cells.Fault(Titles.Key, "已经导入过另一条这样的记录，请核对；重复的那一条请撤回。");
+        if (!Reader.Lenient)
+            prepared.Known.Claim(cells, past.Papers, kept.Id);
+        if (cells.Close(NoFields, () => Task.FromResult<AuditRecord?>(null)).Faults is [var fault, ..])
+            return Refusal.OfField("past-cell", fault.Column < 0 ? Titles.Key : columns[fault.Column].Title, fault.Message);
+        (kept.CorrectedBy, kept.FormerCells) = (null, []);
+        await Keep(kept, past, Filled(columns, row), restores ? Restores : Corrects, reason, ct);
+        return null;
+    }
+
+    private static Dictionary<string, string> Filled(IReadOnlyList<TemplateColumn> columns, ImportRow row) =>
+        columns.Zip(row.Cells).Where(cell => cell.Second.Length > 0).ToDictionary(cell => cell.First.Title, cell => cell.Second);
+
+    private List<CellChange> Changes(BroughtIn was, IReadOnlyList<TemplateColumn> columns, ImportRow row, PastRow<T> past) =>
+        [
+            .. columns
+                .Select(
+                    (column, at) =>
+                        new CellChange(at, was.Cells.GetValueOrDefault(column.Title, ""), past.Masked.GetValueOrDefault(column.Title, row.Cells[at]))
+                )
+                .Select(cell =>
+                    // The source was registered after the first import.
+                    columns[cell.Column].Title == Titles.Party
+                    && was.EnterpriseId is null
+                    && past.Party.Source is not null
+                        ? cell with
+                        {
+                            From = $"{cell.From}（未归入企业档案）",
+                        }
+                        : cell
+                )
+                .Where(cell => cell.From != cell.To),
+        ];
+
+    // Those that have a paper or a step of a person, each with the last such step.
+    private async Task<Dictionary<string, Step?>> Worked(string[] ids, CancellationToken ct)
+    {
+        var (importer, installation) = (Importer.PersonId, Caller.System.PersonId);
+        var owners = await Db.Set<Paper>().Where(paper => ids.Contains(paper.OwnerId)).Select(paper => paper.OwnerId).Distinct().ToListAsync(ct);
+        var worked = owners.ToDictionary(id => id, Step? (_) => null);
+        var steps = Db.Steps.AsNoTracking().Where(step => ids.Contains(step.ObjectId) && step.PersonId != importer && step.PersonId != installation);
+        foreach (var step in await steps.OrderBy(step => step.Position).ToListAsync(ct))
+            worked[step.ObjectId] = step;
+        return worked;
+    }
+
+    // Those with a correction, by hand or by a later table, that was not taken back, each with the moment of its last line.
+    private async Task<Dictionary<string, DateTimeOffset>> Corrected(string[] ids, CancellationToken ct)
+    {
+        var importer = Importer.PersonId;
+        var steps = await Db.Steps.AsNoTracking().Where(step => ids.Contains(step.ObjectId) && step.PersonId == importer).ToListAsync(ct);
+        return steps
+            .GroupBy(step => step.ObjectId)
+            .Where(same => same.Count(step => Begins(step, Corrects)) > same.Count(step => Begins(step, Restores)))
+            .ToDictionary(same => same.Key, same => same.Max(step => step.At));
+
+        static bool Begins(Step step, string words) => step.Title.StartsWith(words, StringComparison.Ordinal);
+    }
+
+    private IQueryable<BroughtIn> OfImport(string importId) => Db.Set<BroughtIn>().Where(each => each.ImportId == importId || each.CorrectedBy == importId);
+
+    private async Task Keep(BroughtIn kept, PastRow<T> past, Dictionary<string, string> cells, string change, string? reason, CancellationToken ct)
+    {
+        foreach (var (title, masked) in past.Masked)
+            cells[title] = masked;
+        var was = kept.Version == 0 ? null : await Db.Set<T>().SingleAsync(each => each.Id == kept.Id, ct);
+        if (was is null)
+            Db.Add(kept);
+        else
+            await Clear(was, forGood: false, ct);
+        kept.Number = await Db.DoneBy(Importer, async () =>
+        {
+            var (entity, number) = await past.Make(kept.Id, was is null ? null : kept.Number);
+            if (was is not null)
+            {
+                entity.Version = was.Version;
+                Db.Entry(was).CurrentValues.SetValues(entity);
+            }
+            var line = $"{(was is null ? "导入" : change)}{BeijingTime.InChinese(past.Day)}的{Kind.InChinese()}";
+            workflow.AddNew(was ?? entity, Brings, line, reason: reason);
+            return number;
+        });
+        (kept.RowKey, kept.Division, kept.EnterpriseId, kept.Day) = (past.Key!, past.Party.Division, past.Party.Source?.Id, past.Day);
+        (kept.Name, kept.PartyKey, kept.PartyCode) = (past.Name ?? past.Party.Name, UserInput.NameKey(past.Party.Name), past.Party.Code);
+        (kept.PaperNumbers, kept.Cells) = (string.Join('\n', past.Papers.Select(paper => paper.Number)), cells);
+    }
+
+    // Its lines in the time line and the evidence log stay, as all do.
+    private async Task Drop(BroughtIn row, CancellationToken ct)
+    {
+        var entity = await Db.Set<T>().SingleAsync(each => each.Id == row.Id, ct);
+        await Clear(entity, forGood: true, ct);
+        Db.RemoveRange(entity, row);
+    }
+}

@@ -1,0 +1,68 @@
+using Qingjian.Platform.Documents.Papers.Numbers;
+
+namespace Qingjian.Matters.ImportedHistory;
+
+/// <summary>Numbers that were given before this program: how they are compared, and how its own series go on above them.</summary>
+internal sealed partial class PastNumbers(MattersDb db, IOfficers officers) : IEarlierNumbers
+{
+    private static readonly Dictionary<string, string> Series = new()
+    {
+        ["任务"] = "task",
+        ["现检"] = "inspection",
+        ["信访"] = "complaint",
+        ["问题"] = "problem",
+    };
+
+    private readonly Dictionary<string, string> bureaux = [];
+
+    [GeneratedRegex(@"[〔\[【(﹝〖〕\]】)﹞〗]")]
+    private static partial Regex Brackets { get; }
+
+    [GeneratedRegex("第|号$|(?<![0-9])0+(?=[0-9])")]
+    private static partial Regex Padding { get; }
+
+    [GeneratedRegex("(?<word>任务|现检|信访|问题)/(?<year>[0-9]{4})/(?<serial>[0-9]{1,6})$")]
+    private static partial Regex Own { get; }
+
+    /// <summary>The same for every way of writing one number: 〔2025〕7号 and [2025]第07号.</summary>
+    public static string KeyOf(string number) => Padding.Replace(Brackets.Replace(UserInput.NameKey(number), "/"), "");
+
+    /// <summary>The same for a register that may begin again each year without saying so: 231号.</summary>
+    public static string KeyOf(string number, DateOnly day) =>
+        KeyOf(number) is var key && key.Contains('/', StringComparison.Ordinal) ? key : $"{day.Year}:{key}";
+
+    /// <summary>A short key for a row that only its words tell from others.</summary>
+    public static string Digest(string words) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(UserInput.NameKey(words))))[..24];
+
+    public async Task<IReadOnlyList<string>> Of(int year, CancellationToken ct)
+    {
+        var digits = year.ToString(CultureInfo.InvariantCulture);
+        var rows = await db.Set<BroughtIn>()
+            .IgnoreQueryFilters()
+            .Where(each => each.PaperNumbers.Contains(digits))
+            .Select(each => each.PaperNumbers)
+            .ToListAsync(ct);
+        return [.. rows.SelectMany(numbers => numbers.Split('\n')).Where(number => number.Contains(digits, StringComparison.Ordinal))];
+    }
+
+    /// <summary>The number of a row. One that has the form of a series of this program moves that series on; a row without any gets one that says so.</summary>
+    /// <param name="typed">As the table has it; empty for none.</param>
+    /// <param name="word">E.g. 检查.</param>
+    /// <param name="day">Beijing day of the row.</param>
+    /// <param name="division">Where it lies.</param>
+    /// <param name="former">What it had before a correction.</param>
+    /// <param name="ct">Cancels.</param>
+    public async Task<string> Take(string typed, string word, DateOnly day, string division, string? former, CancellationToken ct)
+    {
+        if (typed.Length == 0)
+            return former ?? $"历史{word}〔{day.Year}〕{await db.NextNumber($"past.{word}", "", day.Year, ct)}号";
+        if (Own.Match(KeyOf(typed)) is not { Success: true } own)
+            return typed;
+        if (!bureaux.TryGetValue(division, out var bureau))
+            bureaux[division] = bureau = (await officers.OrganisationFor(division, OrganisationKind.Bureau, ct))?.Division ?? division;
+        await db.GoOnAfter(Series[own.Groups["word"].Value], bureau, Figure("year"), Figure("serial"), ct);
+        return typed;
+
+        int Figure(string name) => int.Parse(own.Groups[name].ValueSpan, CultureInfo.InvariantCulture);
+    }
+}

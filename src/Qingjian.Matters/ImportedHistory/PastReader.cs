@@ -1,0 +1,190 @@
+using Qingjian.Registry.Contract.Imports;
+
+namespace Qingjian.Matters.ImportedHistory;
+
+/// <summary>Whom and where a row is about.</summary>
+/// <param name="Name">As the row has it.</param>
+/// <param name="Code">Credit code or 组织机构代码 as the row has it.</param>
+/// <param name="Source">The registered source; null for anybody else.</param>
+/// <param name="Division">Of the row, else of the source, else of whoever imports.</param>
+internal sealed record PastParty(string Name, string? Code, SourceEnterprise? Source, string Division);
+
+/// <summary>An officer that a row names; one who is not on post today has no card.</summary>
+internal sealed record PastOfficer(string Name, PersonCard? Card)
+{
+    /// <summary>Those who have left are counted by their name.</summary>
+    public string Id => Card?.PersonId ?? $"past:{Name}";
+}
+
+/// <summary>Reads the cells that all tables of the past have: party, county, officers, days.</summary>
+internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divisions, IOfficers officers)
+{
+    public const string Code = "统一社会信用代码",
+        Plant = "厂区",
+        Division = "区县";
+
+    private static readonly string[] Nobody = ["不详", "未知", "不明", "不清楚", "待查", "无名氏"];
+    private readonly Dictionary<string, ILookup<string, PersonCard>> people = [];
+    private ILookup<string, SourceEnterprise> byCode = null!,
+        byName = null!;
+
+    /// <summary>The rows were accepted by an earlier release: what would be asked of a person is left open instead.</summary>
+    public bool Lenient { get; set; }
+
+    /// <summary>The columns that <see cref="Party"/> reads beside the name.</summary>
+    public static IEnumerable<TemplateColumn> PartyColumns =>
+        [
+            new(Code, "有的请填，用来找到企业档案；9位的组织机构代码也可以，不要填身份证号码。", Width: 22)
+            {
+                Also = ["信用代码", "行政相对人代码", "组织机构代码", "CF_XDR_SHXYM"],
+            },
+            new(Plant, "同一家单位登记了几个厂区的，填写其中一个的登记名称。", Width: 24) { Also = ["厂区名称"] },
+            new(Division, "县（市、区）的名称或者6位代码；不填取企业所在地，没有企业的为本单位的区域。", Width: 14)
+            {
+                Also = ["所在区县", "所属区县", "县区", "行政区", "行政区域", "区划代码", "县（市、区）"],
+            },
+        ];
+
+    /// <summary>Before the first row.</summary>
+    public async Task Load(CancellationToken ct)
+    {
+        var all = await sources.AllEnterprises(ct);
+        byCode = all.Where(each => each.CreditCode is { Length: 18 })
+            .SelectMany(each => new[] { each.CreditCode!, each.CreditCode![8..17] }, (source, code) => (source, code))
+            .ToLookup(each => each.code, each => each.source);
+        // A decision names the company, whatever its plants are called.
+        byName = all.SelectMany(each => new[] { each.Name, each.PartyName }.Select(UserInput.NameKey).Distinct(), (source, name) => (source, name))
+            .ToLookup(each => each.name, each => each.source);
+    }
+
+    /// <summary>The party of a row. The code decides; of several plants that share it, the one whose name or county fits.</summary>
+    /// <param name="cells">The row.</param>
+    /// <param name="title">Column of the name.</param>
+    /// <param name="required">A row without a name is handed back.</param>
+    public PastParty Party(Cells cells, string title, bool required = true)
+    {
+        var (name, code) = (cells.ReadLine(title), CodeOf(cells));
+        if (Nobody.Contains(name))
+            name = "";
+        var county =
+            cells.Optional(Division) is not { } typed ? null
+            : Lenient ? divisions.CodeOf(typed, db.Caller.Division)
+            : cells.County(Division, divisions, db.Caller.Division);
+        var source = SourceOf(cells, title, name, code, county);
+        if (name.Length == 0 && source is null && required)
+            cells.Fault(title, $"不知道{title}是谁，这一行不能导入。请查对原件，填写全称或者姓名；其他行不受影响，这一行可以下载后补好再上传。");
+        var division = county ?? source?.Division ?? db.Caller.DivisionCode;
+        if (!Lenient && (divisions.Find(division) is null || !division.StartsWith(db.Caller.Division, StringComparison.Ordinal)))
+            cells.Fault(Division, "请填写管辖范围内的县（市、区）。");
+        cells.LiesIn(
+            Division,
+            divisions,
+            division,
+            county is not null ? null
+                : source is null ? "没有填写，按您的管辖范围。"
+                : "没有填写，取企业所在地。",
+            byDefault: county is null && source is not null
+        );
+        if (name.Length == 0 && cells.Text(title).Length + (source?.Name.Length ?? 0) > 0)
+            cells.Stores(title, source?.Name ?? "", source is null ? "不是名称，按没有填写处理。" : "按代码找到。");
+        if (code is not null)
+            cells.Stores(Code, code);
+        return new(name.Length > 0 ? name : source?.Name ?? "", code, source, division);
+    }
+
+    /// <summary>Tells that a party which is not registered comes in without a file.</summary>
+    public static void NoteUnregistered(Cells cells, string title, PastParty party)
+    {
+        if (party is { Source: null, Name.Length: > 0 })
+            cells.Note(
+                title,
+                "没有登记为污染源：照常导入，但不进入企业档案和信用评价。是登记过的企业请核对名称或者填写代码；以后登记的，把本表再导入一次就会归入。"
+            );
+    }
+
+    /// <summary>The officers of a cell, with 、 between them; 张三（西夏分局） tells namesakes apart.</summary>
+    public async Task<List<PastOfficer>> Officers(Cells cells, string title, string division, CancellationToken ct)
+    {
+        var names = UserInput.Narrow(cells.ReadLine(title)).Split(['、', ',', ';', '/'], StringSplitOptions.RemoveEmptyEntries);
+        if (names.Length == 0 || divisions.Find(division) is null)
+            return [];
+        if (!people.TryGetValue(division[..4], out var known))
+            people[division[..4]] = known = (await officers.Colleagues(division, ct))
+                .SelectMany(card => new[] { card.Name, $"{card.Name}({card.Organisation.ShortName})" }, (card, name) => (card, name))
+                .ToLookup(each => UserInput.NameKey(each.name), each => each.card);
+        // Blanks stand between names, and within a name of two characters.
+        List<PastOfficer> named =
+        [
+            .. names
+                .SelectMany(name => UserInput.NameKey(name).Length > 3 && !known.Contains(UserInput.NameKey(name)) ? name.Split(' ') : [name])
+                .Select(UserInput.NameKey)
+                .Where(name => name.Length > 0)
+                .Distinct()
+                .Select(name => known[name].ToList() is [var only] ? new PastOfficer(only.Name, only) : new(name, null)),
+        ];
+        if (named.Find(one => known[UserInput.NameKey(one.Name)].Count() > 1 && one.Card is null) is { } namesake)
+            cells.Note(title, $"在岗的有几位“{namesake.Name}”，只记姓名，不计入其中任何一位；要计入的请写成“姓名（机构简称）”。");
+        cells.Stores(title, string.Join('、', named.Select(one => one.Name)));
+        return named;
+    }
+
+    /// <summary>A day that is over, or today; null when the cell is empty or wrong.</summary>
+    /// <param name="cells">The row.</param>
+    /// <param name="title">Column.</param>
+    /// <param name="required">A row without it is handed back.</param>
+    /// <param name="after">Column and day of what came before it.</param>
+    public DateOnly? Day(Cells cells, string title, bool required = false, (string Title, DateOnly? Day) after = default)
+    {
+        var day = cells.Day(title);
+        if (day is null && required)
+            cells.Fault(title, $"请填写{title}。");
+        else if (day > db.Today)
+            cells.Fault(title, $"{title}不能晚于今天。");
+        else if (day?.Year < 1979)
+            cells.Fault(title, $"{title}是{day.Value.Year}年，请核对年份。");
+        else if (day < after.Day)
+            cells.Fault(title, $"{title}早于{after.Title}，请核对年份和月份。");
+        else
+            return day;
+        return null;
+    }
+
+    private static string? CodeOf(Cells cells)
+    {
+        if (cells.Optional(Code) is not { } typed)
+            return null;
+        if (CreditCode.OrganisationCodeOf(typed) is { } older)
+            return older;
+        if (CreditCode.Read(typed).Try(out var code, out var why))
+            return code.Code.Value;
+        cells.Fault(Code, why.Message);
+        return null;
+    }
+
+    private SourceEnterprise? SourceOf(Cells cells, string title, string name, string? code, string? county)
+    {
+        var plant = cells.Optional(Plant);
+        var key = UserInput.NameKey(plant ?? name);
+        // A namesake with another code is somebody else.
+        List<SourceEnterprise> fitting =
+            code is not null && byCode.Contains(code) ? [.. byCode[code]] : [.. byName[key].Where(each => code is null || each.CreditCode is null)];
+        if (fitting.FindAll(each => UserInput.NameKey(each.Name) == key) is { Count: > 0 } named)
+            fitting = named;
+        else if (plant is not null)
+        {
+            cells.Fault(Plant, fitting.Count == 0 ? $"没有登记“{plant}”，请核对名称，或者先登记这个厂区。" : Choose(fitting));
+            return null;
+        }
+        if (fitting.Count > 1 && fitting.FindAll(each => each.Division == county) is [var there])
+            return there;
+        // Only the plants of one company are a choice. Namesakes of several codes leave the row without a file, until its code is given.
+        if (fitting.Count > 1 && !Lenient && fitting.DistinctBy(each => each.CreditCode).Count() == 1)
+            cells.Fault(Plant, Choose(fitting));
+        else if (fitting is [var only] && plant is null && name.Length > 0 && UserInput.NameKey(only.Name) != key)
+            cells.Note(title, $"按代码归入“{only.Name}”的档案。");
+        return fitting is [var one] ? one : null;
+
+        static string Choose(List<SourceEnterprise> some) =>
+            $"这家单位登记了{string.Join('、', some.Take(6).Select(each => $"“{each.Name}”（{each.DivisionName}）"))}，请在“{Plant}”中填写其中一个的名称，同名的再填写{Division}。";
+    }
+}

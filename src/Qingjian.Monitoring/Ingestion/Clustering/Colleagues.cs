@@ -1,0 +1,109 @@
+using System.Diagnostics;
+using Npgsql;
+using Qingjian.Monitoring.Ingestion.Gateway;
+using Qingjian.Monitoring.Ingestion.Storage;
+using Qingjian.Platform.Operations.Cluster;
+
+namespace Qingjian.Monitoring.Ingestion.Clustering;
+
+/// <summary>A gateway or worker as it last said of itself.</summary>
+/// <param name="Gateway">Null where it does not listen.</param>
+/// <param name="ListeningSince">Since when it has taken packets without a longer break.</param>
+/// <param name="Lanes">Those it holds; null where it is no worker.</param>
+internal sealed record Colleague(string Name, GatewayReport? Gateway, DateTimeOffset? ListeningSince, int[]? Lanes);
+
+/// <summary>Which gateways and workers of the cluster are there. Each says so every second.</summary>
+internal sealed class Colleagues(
+    MainDatabase database,
+    Node node,
+    GatewayService gateway,
+    GatewayHealth health,
+    OwnLanes lanes,
+    TimeProvider clock,
+    ILogger<Colleagues> log
+) : ClusterLoop(node.Clustered, TimeSpan.FromSeconds(1), log)
+{
+    // As long as a lease outlives a machine that fell silent.
+    private static readonly TimeSpan Silent = TimeSpan.FromSeconds(15);
+
+    // A fail-over takes less, and no logger counts as offline for it.
+    private static readonly TimeSpan LongerBreak = TimeSpan.FromMinutes(2);
+
+    private readonly KeptSession session = new(database, $"qingjian {node.Name} colleagues");
+    private volatile Seen seen = new([], 0);
+    private DateTimeOffset? since;
+    private long storingAt;
+
+    private sealed record Seen(IReadOnlyList<Colleague> Present, long At);
+
+    /// <summary>By name, this program among them. Nobody while it cannot ask.</summary>
+    public IReadOnlyList<Colleague> Present => seen is var last && Stopwatch.GetElapsedTime(last.At) < Silent ? last.Present : [];
+
+    /// <summary>False in the first moment after the start.</summary>
+    public bool HasLooked => seen.At != 0;
+
+    /// <summary>The gateways among them.</summary>
+    public IReadOnlyList<Colleague> Gateways => [.. Present.Where(each => each.Gateway is not null)];
+
+    protected override Task Step(CancellationToken ct) =>
+        session.Use(
+            async connection =>
+            {
+                if (node.Plays(NodeRoles.Gateway | NodeRoles.Worker))
+                    await Say(connection, ct);
+                await using var ask = connection.Command($"SELECT report FROM monitoring_node WHERE seen_at > {Now} - $1", (long)Silent.TotalMilliseconds);
+                await using var rows = await ask.ExecuteReaderAsync(ct);
+                var present = new List<Colleague>();
+                while (await rows.ReadAsync(ct))
+                    present.Add(JsonSerializer.Deserialize<Colleague>(rows.GetString(0))!);
+                seen = new([.. present.OrderBy(each => each.Name, StringComparer.Ordinal)], Stopwatch.GetTimestamp());
+            },
+            ct
+        );
+
+    private async Task Say(NpgsqlConnection connection, CancellationToken ct)
+    {
+        var report = gateway.Port == 0 ? null : GatewayReport.Of(gateway, health);
+        var storing = report is { Fault: null };
+        if (since is null || Stopwatch.GetElapsedTime(storingAt) > LongerBreak)
+            since = storing ? clock.GetUtcNow() : null;
+        var me = new Colleague(node.Name, report, since, node.Plays(NodeRoles.Worker) ? [.. lanes.Mine.Numbers] : null);
+        await using var say = connection.Command(
+            $"INSERT INTO monitoring_node VALUES ($1, $2, {Now}) ON CONFLICT (name) DO UPDATE SET report = excluded.report, seen_at = excluded.seen_at",
+            node.Name,
+            JsonSerializer.Serialize(me)
+        );
+        await say.ExecuteNonQueryAsync(ct);
+        if (storing)
+            storingAt = Stopwatch.GetTimestamp();
+    }
+
+    // The others need not wait for its silence.
+    public override async Task StopAsync(CancellationToken ct)
+    {
+        await base.StopAsync(ct);
+        if (!Wanted || !node.Plays(NodeRoles.Gateway | NodeRoles.Worker))
+            return;
+        try
+        {
+            await session.Use(
+                async connection =>
+                {
+                    await using var leave = connection.Command("UPDATE monitoring_node SET seen_at = 0 WHERE name = $1", node.Name);
+                    await leave.ExecuteNonQueryAsync(ct);
+                },
+                ct
+            );
+        }
+        catch (Exception fault) when (fault.IsOfStore() || fault is OperationCanceledException)
+        {
+            log.LogDebug(fault, "The others could not be told of this end.");
+        }
+    }
+
+    public override void Dispose()
+    {
+        base.Dispose();
+        session.Dispose();
+    }
+}

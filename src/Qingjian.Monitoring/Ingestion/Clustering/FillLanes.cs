@@ -1,0 +1,83 @@
+using Qingjian.Monitoring.Ingestion.Gateway;
+using Qingjian.Monitoring.Ingestion.Gateway.Quarantine;
+using Qingjian.Monitoring.Ingestion.Gateway.Raw;
+using Qingjian.Monitoring.Ingestion.Readings;
+using Qingjian.Monitoring.Ingestion.Storage;
+using Qingjian.Platform.Operations.Cluster;
+using Qingjian.Registry.Contract;
+
+namespace Qingjian.Monitoring.Ingestion.Clustering;
+
+/// <summary>Joins the gateways of a cluster to its workers. Whoever stores packets or period values tells so; a worker fills the readings of his lanes
+/// when he hears of packets, and each second anyway.</summary>
+internal sealed class FillLanes(
+    Node node,
+    ClusterNotifications news,
+    OwnLanes own,
+    GatewayService gateway,
+    IRawStore raw,
+    IReadingStore readings,
+    IStations stations,
+    ProtocolRules rules,
+    KnowSuffixes suffixes,
+    LinkBoard links,
+    ArrivedReadings arrivals,
+    DamagedHours damaged,
+    TimeProvider clock,
+    ILogger<FillLanes> log
+) : ClusterLoop(node.Clustered && node.Plays(NodeRoles.Worker), TimeSpan.FromSeconds(1), log), IShareOfFilling
+{
+    private const string Packets = "line.packets",
+        Periods = "line.periods";
+
+    private FillReadings? filling;
+
+    public Lanes Mine => own.Mine;
+
+    public void CatchUp()
+    {
+        try
+        {
+            Task.WhenAll(stations.Reload(CancellationToken.None), suffixes.Renew(CancellationToken.None)).GetAwaiter().GetResult();
+        }
+        catch (Exception fault) when (!fault.IsOfStore())
+        {
+            throw new IOException("Stations and suffixes could not be read.", fault);
+        }
+    }
+
+    public override Task StartAsync(CancellationToken ct)
+    {
+        if (!node.Clustered)
+            return Task.CompletedTask;
+        gateway.Stored += () =>
+        {
+            news.Notify(Packets);
+            Wake();
+        };
+        arrivals.PeriodsArrived += () => news.Notify(Periods);
+        news.On(Packets, _ => Wake());
+        news.On(Periods, _ => arrivals.Wake());
+        filling = Wanted ? new FillReadings(raw, readings, stations, rules, links, arrivals, damaged, clock, log, this) : null;
+        filling?.Start();
+        return base.StartAsync(ct);
+    }
+
+    protected override Task Step(CancellationToken ct)
+    {
+        filling?.Look();
+        return Task.CompletedTask;
+    }
+
+    public override async Task StopAsync(CancellationToken ct)
+    {
+        await base.StopAsync(ct);
+        await Task.Run(() => Interlocked.Exchange(ref filling, null)?.Dispose(), CancellationToken.None);
+    }
+
+    public override void Dispose()
+    {
+        base.Dispose();
+        Interlocked.Exchange(ref filling, null)?.Dispose();
+    }
+}

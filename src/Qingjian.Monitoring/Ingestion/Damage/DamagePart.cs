@@ -1,0 +1,31 @@
+using Qingjian.Platform.Operations.Health;
+
+namespace Qingjian.Monitoring.Ingestion.Damage;
+
+/// <summary>Tells the administrator of damaged blocks. It is an alarm until he has acknowledged each.</summary>
+internal sealed class DamagePart(MonitoringDb db) : IHealthSource
+{
+    private const int MaxNamed = 3;
+
+    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct)
+    {
+        var all = await db.Set<DamagedBlock>().AsNoTracking().Where(block => block.State != DamagedBlockState.Readable).ToListAsync(ct);
+        if (all.Count == 0)
+            return [];
+        var named = string.Join('、', all.OrderBy(block => block.State).ThenBy(block => block.FromAt).Take(MaxNamed).Select(block => block.Sentence()));
+        return
+        [
+            new HealthPart("归档数据", HealthLevel.Doubtful, $"{all.Count} 处损坏", $"读不出{named}{(all.Count > MaxNamed ? "等" : "")}。")
+            {
+                Advice = "都已确认。请继续保留损坏之前的备份。",
+                Path = "/damaged-blocks",
+                OfHouse = true,
+                Grave = true,
+            }.Unless(
+                all.Exists(block => block.State == DamagedBlockState.Found),
+                HealthLevel.Faulty,
+                "其他数据照常处理。请检查磁盘，把备份目录另存一份，再到“数据损坏”里确认。"
+            ),
+        ];
+    }
+}

@@ -1,0 +1,52 @@
+using Qingjian.Monitoring.Ingestion.Gateway.Raw;
+using Qingjian.Monitoring.Ingestion.Readings;
+
+namespace Qingjian.Monitoring.Ingestion.Damage;
+
+/// <summary>Reads a slice of the stored blocks each hour, round and round, so that damage is found while backups from before it still exist. It also reads the
+/// recorded ones again.</summary>
+[Job("巡检归档数据")]
+internal sealed class LookForDamage(MonitoringDb db, Workflow<DamagedBlock> workflow, IRawStore raw, StoredBlocks stored, DamagedHours hours) : IRecurringJob
+{
+    private const int ChunksAtOnce = 64;
+    private const string PacketCursor = "damage-packets",
+        HourCursor = "damage-hours";
+
+    // The commits of the last day are many and small, and are all read when they are packed.
+    private static readonly TimeSpan Young = TimeSpan.FromDays(1);
+
+    public async Task Run(CancellationToken ct)
+    {
+        var cursors = await db
+            .States.AsNoTracking()
+            .Where(state => state.Key == PacketCursor || state.Key == HourCursor)
+            .ToDictionaryAsync(state => state.Key, state => state.Value, ct);
+        await db.MoveTo(PacketCursor, ReadPackets(cursors.GetValueOrDefault(PacketCursor)), ct);
+
+        var start = stored.StartAfter(cursors.GetValueOrDefault(HourCursor));
+        foreach (var (mn, _) in start is null ? [] : stored.Hours(start.Value).FindAll(block => !block.Sound))
+            hours.Met(new(mn, start!.Value));
+        await db.MoveTo(HourCursor, start ?? 0, ct);
+
+        // Readers do not go back for what they passed over, so no record ends before the administrator has seen it.
+        var recorded = await db.Set<DamagedBlock>().AsNoTracking().Where(block => block.State == DamagedBlockState.Acknowledged).ToListAsync(ct);
+        await workflow.RunOnEach<EndDamage, EmptyRequest>(recorded.Where(IsReadable).Select(block => block.Id), block => new(block.Version), ct);
+    }
+
+    // Returns where the next run goes on.
+    private long ReadPackets(long after)
+    {
+        for (var read = 0; read < ChunksAtOnce; read++)
+        {
+            if (raw.Blocks.After(after) is not { } chunk || (db.Now - DateTimeOffset.FromUnixTimeMilliseconds(chunk.ReceivedUntil)).Duration() < Young)
+                return 0;
+            after = chunk.Last;
+        }
+        return after;
+    }
+
+    private bool IsReadable(DamagedBlock block) =>
+        block.Kind == DamagedBlockKind.Packets
+            ? raw.Blocks.Holding(block.Start) is { IsDamaged: false }
+            : stored.Hours(block.Start, block.Mn) is [{ Sound: true }];
+}

@@ -1,0 +1,32 @@
+using System.Net;
+using System.Net.NetworkInformation;
+using Qingjian.Monitoring.Ingestion.Gateway;
+
+namespace Qingjian.Monitoring.Ingestion.Forwarding;
+
+/// <summary>Where packets may go. Asked when a platform is saved, and again by whoever connects: the setting may have changed since.</summary>
+internal sealed class Destinations(IOptions<ForwardingOptions> options, IOptions<GatewayOptions> own, GatewayService gateway)
+{
+    public Outcome<IPEndPoint> Find(string typed, int port)
+    {
+        if (typed.Contains('/', StringComparison.Ordinal) || Networks.Read(typed)?.BaseAddress is not { } address)
+            return Refusal.OfField("relay-address", "address", "请填写平台的 IP 地址，如 10.20.0.8；端口另填，不能用域名。");
+        if (address.IsIPv4MappedToIPv6)
+            address = address.MapToIPv4();
+        if (!Networks.Allow(options.Value.Networks, address))
+            return Refusal.OfField(
+                "relay-network",
+                "address",
+                $"{address} 不在允许转发的网段内。报文带有数采仪的密码，请运维人员把它加入 Forwarding:Networks 后重启。"
+            );
+        if ((port == gateway.Port || port == own.Value.Port) && IsOurs(address))
+            return Refusal.OfField("relay-loop", "port", "这是本系统自己接收数采仪报文的端口，请填写上级平台的地址和端口。");
+        return new IPEndPoint(address, port);
+    }
+
+    private static bool IsOurs(IPAddress address) =>
+        IPAddress.IsLoopback(address)
+        || address.Equals(IPAddress.Any)
+        || address.Equals(IPAddress.IPv6Any)
+        || NetworkInterface.GetAllNetworkInterfaces().SelectMany(card => card.GetIPProperties().UnicastAddresses).Any(each => each.Address.Equals(address));
+}

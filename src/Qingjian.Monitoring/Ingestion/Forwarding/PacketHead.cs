@@ -1,0 +1,41 @@
+namespace Qingjian.Monitoring.Ingestion.Forwarding;
+
+/// <summary>What ties an answer to its packet. Read without the strict reader: a head is plain also where the key of a packet is gone, and a platform of
+/// 2005 answers without MN and with the QN among the data.</summary>
+/// <param name="Qn">Empty where it has none.</param>
+/// <param name="Mn">The same.</param>
+internal readonly partial record struct PacketHead(int Command, string Qn, string Mn, bool AnswerWanted)
+{
+    private const int Longest = 256;
+
+    public bool IsAnswer => Command is 9013 or 9014;
+
+    public static PacketHead Of(ReadOnlySpan<byte> frame)
+    {
+        string? qn = null,
+            mn = null,
+            cn = null,
+            flag = null;
+        for (var field = Field().Match(Encoding.Latin1.GetString(frame[..Math.Min(frame.Length, Longest)])); field.Success; field = field.NextMatch())
+        {
+            var value = field.Groups[2].Value;
+            _ = char.ToUpperInvariant(field.ValueSpan[0]) switch
+            {
+                'Q' => qn ??= value,
+                'M' => mn ??= value,
+                'C' => cn ??= value,
+                _ => flag ??= value,
+            };
+        }
+        return new(Number(cn), qn ?? "", mn ?? "", Number(flag) % 2 == 1);
+    }
+
+    /// <summary>Whether this is the answer to a packet, as far as both say.</summary>
+    public bool Answers(PacketHead packet) =>
+        (Mn.Length == 0 || Mn.Equals(packet.Mn, StringComparison.OrdinalIgnoreCase)) && (Qn.Length == 0 || packet.Qn.Length == 0 || Qn == packet.Qn);
+
+    private static int Number(string? text) => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
+
+    [GeneratedRegex(@"(?<![A-Za-z-])(QN|MN|CN|Flag)\s*=\s*([^;,&\s]*)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex Field();
+}

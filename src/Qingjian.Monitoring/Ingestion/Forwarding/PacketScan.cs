@@ -1,0 +1,91 @@
+using Qingjian.Monitoring.Ingestion.Gateway.Raw;
+using Qingjian.Registry.Contract;
+
+namespace Qingjian.Monitoring.Ingestion.Forwarding;
+
+/// <summary>A stored packet on its way up.</summary>
+internal sealed record Outbound(RawPacket Raw, PacketHead Head)
+{
+    public long Id => Raw.Id.Value;
+}
+
+/// <param name="Position">How far the store was read.</param>
+/// <param name="More">It holds more.</param>
+/// <param name="Damaged">Chunks that were passed over.</param>
+internal sealed record Scanned(List<Outbound> Packets, long Position, bool More, List<RawChunk> Damaged);
+
+/// <summary>Reads the raw store as a queue. A position is the id of the last packet that was looked at.</summary>
+internal sealed class PacketScan(IRawStore raw, IStations stations)
+{
+    // A platform that wants few among many still gets its turn to note how far it is.
+    private const int MaxLookedAt = 100_000;
+
+    public long End => EndOf(raw.LastChunk);
+
+    public Scanned After(long position, PacketChoice choice, int max)
+    {
+        var (found, looked, meant) = (new List<Outbound>(), 0, choice.Monitors());
+        var damaged = new List<RawChunk>();
+        while (Next(position) is { } chunk)
+        {
+            if (chunk.IsDamaged)
+                damaged.Add(chunk);
+            foreach (var packet in chunk)
+            {
+                if (packet.Id.Value <= position)
+                    continue;
+                if (found.Count == max || looked++ == MaxLookedAt)
+                    return new(found, position, true, damaged);
+                position = packet.Id.Value;
+                if (IsMeant(meant, packet.Mn, packet.Marks) && PacketHead.Of(packet.Frame) is var head && choice.Commands.Contains(head.Command))
+                    found.Add(new(new(packet.Id, packet.Mn, packet.ReceivedAt, packet.Marks, packet.Peer.ToArray(), packet.Frame.ToArray()), head));
+            }
+            position = EndOf(chunk.Last);
+        }
+        return new(found, position, false, damaged);
+    }
+
+    /// <summary>Those of some packets that are still meant, and how many of them the store has no more.</summary>
+    public (List<Outbound> Packets, int Gone) Find(IReadOnlyList<long> ids, PacketChoice choice, Func<Station?, bool> meant)
+    {
+        var found = raw.Find([.. ids.Select(id => new RawId(id))]);
+        var packets =
+            from packet in found
+            let head = PacketHead.Of(packet.Frame)
+            where IsMeant(meant, packet.Mn, packet.Marks) && choice.Commands.Contains(head.Command)
+            select new Outbound(packet, head);
+        return ([.. packets], ids.Count - found.Count);
+    }
+
+    /// <summary>The first monitor of an errand after one MN, with the ids of its packets; null when there is none.</summary>
+    public (string Mn, List<long> Ids)? Of(RelayErrand errand, string afterMn, PacketChoice choice)
+    {
+        var meant = choice.Monitors();
+        IEnumerable<Station?> all =
+            errand.Mn is { } one ? [stations.Find(one)]
+            : choice.Only.Count > 0 ? choice.Only.Select(mn => stations.Find(mn))
+            : stations.All;
+        if (all.Where(meant).Select(station => station!.Mn).Where(mn => string.CompareOrdinal(mn, afterMn) > 0).Min(StringComparer.Ordinal) is not { } next)
+            return null;
+        var keys = raw.List(new RawQuery(next, Local(errand.From), Local(errand.Until), Take: int.MaxValue));
+        return (next, [.. keys.Where(key => choice.Commands.Contains(key.Cn)).Select(key => key.Id.Value)]);
+    }
+
+    /// <summary>When the first packet behind a position arrived; null when there is none.</summary>
+    public DateTimeOffset? ArrivalAfter(long position)
+    {
+        for (; Next(position) is { } chunk; position = EndOf(chunk.Last))
+            foreach (var packet in chunk)
+                if (packet.Id.Value > position)
+                    return DateTimeOffset.FromUnixTimeMilliseconds(packet.ReceivedAt);
+        return null;
+    }
+
+    private bool IsMeant(Func<Station?, bool> meant, string mn, RawMarks marks) => !marks.HasFlag(RawMarks.Inactive) && meant(stations.Find(mn));
+
+    private RawChunk? Next(long position) => raw.Next(Math.Max(0, new RawId(position + 1).Chunk - 1));
+
+    private static long EndOf(long chunk) => new RawId(chunk, RawId.MaxPerChunk - 1).Value;
+
+    private static long Local(DateTimeOffset at) => RawEntry.LocalMilliseconds(Vocabulary.BeijingTime.ClockOf(at));
+}

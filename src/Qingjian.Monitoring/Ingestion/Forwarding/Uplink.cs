@@ -1,0 +1,203 @@
+using System.Buffers;
+using System.IO.Pipelines;
+using System.Net;
+using System.Net.Sockets;
+using Qingjian.Hj212;
+
+namespace Qingjian.Monitoring.Ingestion.Forwarding;
+
+/// <summary>One connection to an upper platform. Several monitors may each have one packet on it that waits for its answer.</summary>
+internal sealed class Uplink : IDisposable
+{
+    private const int MaxUnasked = 64 * 1024;
+
+    // A proxy before a dead platform takes the call and hangs up. Packets that want no answer would be lost in that moment.
+    private static readonly TimeSpan Settle = TimeSpan.FromMilliseconds(100);
+
+    private readonly Socket socket;
+    private readonly Action<string> note;
+    private readonly SemaphoreSlim writing = new(1);
+    private readonly List<(PacketHead Head, TaskCompletionSource<bool> Answered)> waiting = [];
+    private readonly HashSet<string> monitors = [];
+    private volatile bool closed,
+        ambiguous;
+    private long silentSince,
+        usedAt;
+
+    private Uplink(Socket socket, Action<string> note) => (this.socket, this.note) = (socket, note);
+
+    public bool IsOpen => !closed;
+
+    /// <summary>It has carried several monitors, and an answer named none of them.</summary>
+    public bool IsAmbiguous => ambiguous;
+
+    /// <summary>Ticks of its last packet.</summary>
+    public long UsedAt => Interlocked.Read(ref usedAt);
+
+    /// <summary>How long it has owed an answer without giving any.</summary>
+    public TimeSpan Silence => Interlocked.Read(ref silentSince) is > 0 and var since ? TimeSpan.FromMilliseconds(Environment.TickCount64 - since) : default;
+
+    /// <summary>Null, with a note, when the platform cannot be reached.</summary>
+    public static async Task<Uplink?> Open(IPEndPoint place, TimeSpan patience, Action<string> note, CancellationToken ct)
+    {
+        Uplink? link = null;
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        limit.CancelAfter(patience + TimeSpan.FromSeconds(3));
+        try
+        {
+            link = new(new Socket(place.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true }, note);
+            link.socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true);
+            link.socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveTime, 60);
+            await link.socket.ConnectAsync(place, limit.Token);
+            _ = link.Listen();
+            await Task.Delay(Settle, ct);
+            if (link.IsOpen)
+                return link;
+            note("平台接受连接后立即断开");
+        }
+        catch (Exception fault) when (fault is SocketException or OperationCanceledException)
+        {
+            if (!ct.IsCancellationRequested)
+                note(
+                    (fault as SocketException)?.SocketErrorCode switch
+                    {
+                        SocketError.ConnectionRefused => "平台拒绝连接：对方没有在这个端口接收",
+                        null or SocketError.TimedOut => "连接超时：线路不通，或者被防火墙拦下",
+                        var other => $"连不上平台（{other}）",
+                    }
+                );
+        }
+        link?.Dispose();
+        return null;
+    }
+
+    /// <summary>True when the packet is written and, where it asks for that, answered in time.</summary>
+    public async Task<bool> Send(Outbound packet, TimeSpan patience, CancellationToken ct)
+    {
+        var awaited = (packet.Head, Answered: new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously));
+        Interlocked.Exchange(ref usedAt, Environment.TickCount64);
+        // Also of a packet that asks for no answer: some platforms answer all.
+        lock (waiting)
+            monitors.Add(packet.Raw.Mn);
+        if (!packet.Head.AnswerWanted)
+            return await Write(Ended(packet.Raw.Frame), patience, ct);
+        lock (waiting)
+            waiting.Add(awaited);
+        try
+        {
+            Interlocked.CompareExchange(ref silentSince, Environment.TickCount64, 0);
+            return await Write(Ended(packet.Raw.Frame), patience, ct) && await awaited.Answered.Task.WaitAsync(patience, ct);
+        }
+        catch (Exception fault) when (fault is TimeoutException or OperationCanceledException)
+        {
+            return false;
+        }
+        finally
+        {
+            lock (waiting)
+                waiting.Remove(awaited);
+        }
+    }
+
+    // A packet is stored as soon as its CRC has come, also without its CR LF. A platform that reads by lines would join it to the next.
+    private static byte[] Ended(byte[] frame) => frame.AsSpan().EndsWith("\r\n"u8) ? frame : [.. frame.AsSpan().TrimEnd("\r\n"u8), .. "\r\n"u8];
+
+    // Half a frame spoils all that follows, so a write that does not end ends the connection, and with it the waiting of the others.
+    private async Task<bool> Write(byte[] frame, TimeSpan patience, CancellationToken ct)
+    {
+        await writing.WaitAsync(CancellationToken.None);
+        try
+        {
+            using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
+            limit.CancelAfter(patience);
+            for (var at = 0; at < frame.Length; )
+                at += await socket.SendAsync(frame.AsMemory(at), limit.Token);
+            return true;
+        }
+        catch (Exception fault) when (fault is SocketException or ObjectDisposedException or OperationCanceledException)
+        {
+            if (fault is OperationCanceledException && !closed && !ct.IsCancellationRequested)
+                note("平台不再读取报文，已断开重连");
+            Dispose();
+            return false;
+        }
+        finally
+        {
+            writing.Release();
+        }
+    }
+
+    private async Task Listen()
+    {
+        PipeReader? pipe = null;
+        try
+        {
+            using var frames = new FrameReader();
+            pipe = PipeReader.Create(new NetworkStream(socket, ownsSocket: false), new StreamPipeReaderOptions(useZeroByteReads: true));
+            for (long unasked = 0; await pipe.ReadAsync() is var read; )
+            {
+                var rest = read.Buffer;
+                unasked = Hear(frames, ref rest) ? 0 : unasked + read.Buffer.Length - rest.Length;
+                if (unasked + rest.Length > MaxUnasked)
+                    note("平台发来大量不是应答的内容，已断开重连");
+                if (unasked + rest.Length > MaxUnasked || read.IsCompleted)
+                    break;
+                pipe.AdvanceTo(rest.Start, rest.End);
+            }
+        }
+        catch (Exception fault) when (fault is IOException or SocketException or ObjectDisposedException)
+        {
+            // Whoever waits learns it below.
+        }
+        finally
+        {
+            Dispose();
+            pipe?.Complete();
+        }
+    }
+
+    /// <summary>True when a packet got its answer.</summary>
+    private bool Hear(FrameReader frames, ref ReadOnlySequence<byte> input)
+    {
+        var answered = false;
+        while (frames.TryRead(ref input, out var frame) is var status and not FrameStatus.NeedMore)
+            if (status == FrameStatus.Broken)
+                note("平台发来的报文无法读取：长度或者校验码不对");
+            else if (PacketHead.Of(frame.Segment) is var head && head.IsAnswer)
+                answered |= Settles(head);
+            else
+                note($"平台下发了命令 CN={head.Command}，没有执行，也没有转给数采仪");
+        return answered;
+    }
+
+    private bool Settles(PacketHead answer)
+    {
+        lock (waiting)
+        {
+            // Monitors share QNs. Even where only one packet waits, this may be the late answer to another.
+            if (answer.Mn.Length == 0 && monitors.Count > 1)
+            {
+                if (!ambiguous)
+                    note("平台的应答没有 MN，分不清答的是哪一台，已改用每个 MN 单独连接并重发。请在“修改”中打开这一项");
+                ambiguous = true;
+                waiting.ForEach(each => each.Answered.TrySetResult(false));
+                return false;
+            }
+            var at = waiting.FindIndex(each => answer.Answers(each.Head));
+            if (at < 0)
+                return false;
+            Interlocked.Exchange(ref silentSince, 0);
+            waiting[at].Answered.TrySetResult(true);
+            waiting.RemoveAt(at);
+            return true;
+        }
+    }
+
+    public void Dispose()
+    {
+        closed = true;
+        socket.Dispose();
+        lock (waiting)
+            waiting.ForEach(each => each.Answered.TrySetResult(false));
+    }
+}

@@ -1,0 +1,69 @@
+using System.Net;
+
+namespace Qingjian.Monitoring.Ingestion.Forwarding;
+
+internal enum Delivery
+{
+    Done,
+    Unanswered,
+    Unreachable,
+}
+
+/// <summary>The connections to one platform: one for all monitors or one for each, opened when a packet needs it.</summary>
+internal sealed class Uplinks(Relay relay, IPEndPoint place, int max, Action<string> note, CancellationToken ct) : IDisposable
+{
+    private readonly Dictionary<string, Task<Uplink?>> links = [];
+    private volatile bool perMonitor = relay.PerMonitor;
+
+    public bool IsStopped => ct.IsCancellationRequested;
+
+    /// <summary>Sends a packet up to so many times.</summary>
+    public async Task<Delivery> Send(Outbound packet, int tries = 1)
+    {
+        for (; tries > 0; tries--)
+        {
+            if (ct.IsCancellationRequested || await LinkOf(perMonitor ? packet.Raw.Mn : "") is not { } link)
+                return Delivery.Unreachable;
+            if (await link.Send(packet, relay.Patience(), ct))
+                return Delivery.Done;
+            if (ct.IsCancellationRequested)
+                return Delivery.Unreachable;
+            if (link.IsAmbiguous)
+            {
+                // Only a connection of its own tells whose packet such a platform answers. This try says nothing, and does not count.
+                perMonitor = true;
+                return await Send(packet, tries);
+            }
+            note($"{packet.Raw.Mn} 的报文（CN={packet.Head.Command}）{(link.IsOpen ? "没有应答" : "还没有应答，连接就断了")}");
+            // A line that died without a word looks just so.
+            if (link.Silence > relay.Patience() * (relay.Resends + 3))
+                link.Dispose();
+        }
+        return Delivery.Unanswered;
+    }
+
+    private Task<Uplink?> LinkOf(string key)
+    {
+        lock (links)
+        {
+            if (links.TryGetValue(key, out var known) && (!known.IsCompleted || Opened(known) is not null))
+                return known;
+            if (known is null && links.Count >= max)
+            {
+                var (unused, link) = links.MinBy(each => each.Value.IsCompleted ? Opened(each.Value)?.UsedAt ?? 0 : long.MaxValue);
+                Opened(link)?.Dispose();
+                links.Remove(unused);
+            }
+            return links[key] = Uplink.Open(place, relay.Patience(), note, ct);
+        }
+    }
+
+    private static Uplink? Opened(Task<Uplink?> link) => link is { IsCompletedSuccessfully: true, Result: { IsOpen: true } open } ? open : null;
+
+    /// <summary>Called when nothing is being sent.</summary>
+    public void Dispose()
+    {
+        foreach (var link in links.Values)
+            Opened(link)?.Dispose();
+    }
+}

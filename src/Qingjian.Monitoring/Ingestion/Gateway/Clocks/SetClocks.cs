@@ -1,0 +1,190 @@
+using Microsoft.Extensions.Hosting;
+using Qingjian.Monitoring.Ingestion.Gateway.Addresses;
+using Qingjian.Monitoring.Ingestion.Gateway.Commands;
+using Qingjian.Platform.Core.Clocks;
+using Qingjian.Platform.Operations.Cluster;
+using Qingjian.Registry.Contract;
+
+namespace Qingjian.Monitoring.Ingestion.Gateway.Clocks;
+
+/// <summary>自动校时: tells the time (1012) to loggers that ask for it (1013), and to those whose clocks are off. The record of conversations says
+/// when it was told last, so the bounds hold over restarts and programs; two programs that tell it at the same moment both tell it right.</summary>
+internal sealed class SetClocks(
+    IServiceScopeFactory scopes,
+    IStations stations,
+    LinkBoard links,
+    KnownAddresses addresses,
+    Conversations conversations,
+    HearLoggers loggers,
+    Node node,
+    IOptions<GatewayOptions> options,
+    MachineClock machineClock,
+    ClockHold hold,
+    TimeProvider clock,
+    ILogger<SetClocks> log
+) : BackgroundService
+{
+    /// <summary>Who sets the clock, as the conversation names it.</summary>
+    public const string AskedBy = "系统自动校时";
+
+    // A logger that does not obey, or whose clock runs away again, is not told the whole day.
+    private const int MaxADay = 3;
+
+    private static readonly TimeSpan Pause = TimeSpan.FromHours(1),
+        AroundHour = TimeSpan.FromMinutes(2);
+    private readonly SemaphoreSlim asked = new(0),
+        mutex = new(1, 1);
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        if (!node.Plays(NodeRoles.Gateway))
+            return;
+        links.TimeAsked += Wake;
+        // The port opened sooner, so loggers may have asked already.
+        if (links.All.Any(link => link.TimeWanted.Count > 0))
+            Wake();
+        // Recurring work runs on workers, which hold no connection: each gateway of a cluster looks by itself.
+        await using var watch = node.Clustered ? clock.CreateTimer(_ => Wake(), null, WatchClocks.Every, WatchClocks.Every) : null;
+        try
+        {
+            while (true)
+            {
+                await asked.WaitAsync(stoppingToken);
+                while (asked.Wait(0, stoppingToken)) { }
+                try
+                {
+                    await Look(stoppingToken);
+                }
+                catch (Exception fault) when (fault is not OperationCanceledException)
+                {
+                    log.LogError(fault, "Clocks could not be set; it is tried again.");
+                }
+            }
+        }
+        catch (OperationCanceledException) { }
+        finally
+        {
+            links.TimeAsked -= Wake;
+        }
+    }
+
+    private void Wake() => asked.Release();
+
+    /// <summary>Tells the time to every connected logger that wants or needs it and may have it now.</summary>
+    /// <returns>Commands sent.</returns>
+    public async Task<int> Look(CancellationToken ct)
+    {
+        await mutex.WaitAsync(ct);
+        try
+        {
+            // A wrong clock of ours would be passed on to every logger. Theirs are heard at each look, for after a start nobody has heard them yet.
+            loggers.Listen();
+            if (hold.IsHeld || machineClock.Doubted() is not null)
+                return 0;
+            var now = clock.GetUtcNow();
+            var due = links.All.SelectMany(link => Due(link, now).Select(polId => (Link: link, PolId: polId))).ToList();
+            if (due.Count == 0)
+                return 0;
+            var told = await ToldSince(now - TimeSpan.FromDays(1), ct);
+            var sent = 0;
+            foreach (var (link, polId) in due)
+                if (stations.Find(link.Mn) is { } station && await Tell(station, link, polId, told, ct))
+                    sent++;
+            return sent;
+        }
+        finally
+        {
+            mutex.Release();
+        }
+    }
+
+    // For whom: empty is the logger itself, else an analyser.
+    private IReadOnlyList<string> Due(Link link, DateTimeOffset now)
+    {
+        var wanted = link.TimeWanted;
+        return
+            wanted.Contains("")
+            || link.HeldBy is not null
+            || !options.Value.SetClocks
+            || !IsOff(link)
+            || IsNearHour(now)
+            || IsNearHour(now + link.ClockDifference!.Value)
+            ? wanted
+            : [.. wanted, ""];
+    }
+
+    private bool IsOff(Link link) => link.ClockDifference is { } off && off.Duration() > options.Value.ClockLimit;
+
+    // A clock set while an hour closes makes that hour's value twice, or not at all.
+    private static bool IsNearHour(DateTimeOffset time)
+    {
+        var past = TimeSpan.FromTicks(time.UtcTicks % TimeSpan.TicksPerHour);
+        return past < AroundHour || past > TimeSpan.FromHours(1) - AroundHour;
+    }
+
+    private async Task<bool> Tell(Station station, Link link, string polId, ILookup<(string, string), DateTimeOffset> told, CancellationToken ct)
+    {
+        var now = clock.GetUtcNow();
+        var isAsked = link.TimeWanted.Contains(polId);
+        if (!isAsked && station.State != MonitorState.Active)
+            return false;
+        var before = told[(station.MonitorId, polId)].ToList();
+        if (before.Any(at => now - at < Pause))
+        {
+            // It has just been told; what it asks again is remembered only while its clock is off.
+            if (!IsOff(link))
+                link.TimeTold(polId);
+            return false;
+        }
+        if (!isAsked && before.Count >= MaxADay)
+            return false;
+        if (link.SessionFrom(peer => addresses.MaySpeakTo(station, peer)) is not { } session)
+            return false;
+
+        var time = BeijingTime.ClockOf(clock.GetUtcNow() + TimeSpan.FromMilliseconds(500));
+        var fields = new Dictionary<string, string> { ["PolId"] = polId, ["SystemTime"] = time.ToString("yyyyMMddHHmmss", CultureInfo.InvariantCulture) };
+        if ((await conversations.Send(station.Mn, 1012, fields, Caller.System with { Name = AskedBy }, session, ct)).Try(out _, out var why))
+        {
+            link.TimeTold(polId);
+            return true;
+        }
+        log.LogDebug("{Mn} was not told the time: {Why}", station.Mn, why.Code);
+        // Another command is under way: it waits for the next look. An analyser's name that cannot be sent never can.
+        if (why.Code == "command-fields")
+            link.TimeTold(polId);
+        return false;
+    }
+
+    private async Task<ILookup<(string, string), DateTimeOffset>> ToldSince(DateTimeOffset since, CancellationToken ct)
+    {
+        await using var scope = scopes.AsSystem();
+        var rows = await scope
+            .ServiceProvider.GetRequiredService<GatewayDb>()
+            .Conversations.AsNoTracking()
+            .Where(row => row.AskedAt > since && row.Command == 1012)
+            .Select(row => new
+            {
+                row.MonitorId,
+                row.AskedAt,
+                row.Fields,
+            })
+            .ToListAsync(ct);
+        return rows.ToLookup(row => (row.MonitorId, row.Fields.GetValueOrDefault("PolId", "")), row => row.AskedAt);
+    }
+
+    public override void Dispose()
+    {
+        asked.Dispose();
+        mutex.Dispose();
+        base.Dispose();
+    }
+}
+
+/// <summary>Looks for clocks that are off, and for requests that had to wait.</summary>
+[Job("数采仪对时检查")]
+internal sealed class WatchClocks(SetClocks clocks) : IRecurringJob
+{
+    public static readonly TimeSpan Every = TimeSpan.FromMinutes(1);
+
+    public Task Run(CancellationToken ct) => clocks.Look(ct);
+}

@@ -1,0 +1,79 @@
+using System.Collections.Concurrent;
+using System.Net;
+
+namespace Qingjian.Monitoring.Ingestion.Gateway;
+
+/// <summary>Who may connect: so many in all and from one address, slowly after bad frames.</summary>
+internal sealed class ConnectionLimits
+{
+    private readonly GatewayOptions options;
+    private readonly List<IPNetwork> carriers = [];
+    private readonly ConcurrentDictionary<IPAddress, int> open = new();
+    private readonly ConcurrentDictionary<IPAddress, (DateTimeOffset Until, DateTimeOffset NextAt)> slow = new();
+    private readonly ConcurrentDictionary<IPAddress, byte> registered = new();
+    private int total;
+
+    public ConnectionLimits(GatewayOptions options)
+    {
+        this.options = options;
+        foreach (var network in options.CarrierNetworks)
+            carriers.Add(NetworkOf(network));
+    }
+
+    /// <summary>A network as settings write it: with a length, or one address.</summary>
+    public static IPNetwork NetworkOf(string text) =>
+        text.Contains('/', StringComparison.Ordinal)
+            ? IPNetwork.Parse(text)
+            : new IPNetwork(IPAddress.Parse(text), IPAddress.Parse(text).GetAddressBytes().Length * 8);
+
+    public int Total => Volatile.Read(ref total);
+
+    /// <summary>Null when the connection may stay (then <see cref="Leave"/> once), else the reason to close it.</summary>
+    public string? Enter(IPAddress peer, DateTimeOffset now)
+    {
+        if (slow.TryGetValue(peer, out var penalty))
+        {
+            // A clock that was set back would shut the address out until it is where it stood.
+            if (now >= penalty.Until || now < penalty.Until - options.SlowAcceptFor * 2)
+                slow.TryRemove(peer, out _);
+            else if (now < penalty.NextAt)
+                return "slow-accept";
+            else
+                slow[peer] = penalty with { NextAt = now.AddSeconds(1) };
+        }
+        var all = Interlocked.Increment(ref total);
+        var here = open.AddOrUpdate(peer, 1, static (_, n) => n + 1);
+        // A tenth of the places is kept for addresses from which a registered monitor has spoken.
+        var max = registered.ContainsKey(peer) ? options.MostConnections : options.MostConnections - options.MostConnections / 10;
+        var refusal =
+            all > max ? "connections-all"
+            : here > options.MostPerAddress && !IsCarrier(peer) ? "connections-address"
+            : null;
+        if (refusal is not null)
+            Leave(peer);
+        return refusal;
+    }
+
+    public void Leave(IPAddress peer)
+    {
+        Interlocked.Decrement(ref total);
+        if (open.AddOrUpdate(peer, 0, static (_, n) => n - 1) <= 0)
+            open.TryRemove(new KeyValuePair<IPAddress, int>(peer, 0));
+    }
+
+    public void Registered(IPAddress peer)
+    {
+        if (registered.Count < 100_000)
+            registered.TryAdd(peer, 0);
+    }
+
+    public void SlowDown(IPAddress peer, DateTimeOffset now) => slow[peer] = (now + options.SlowAcceptFor, now.AddSeconds(1));
+
+    private bool IsCarrier(IPAddress peer)
+    {
+        foreach (var network in carriers)
+            if (network.Contains(peer))
+                return true;
+        return false;
+    }
+}

@@ -1,0 +1,27 @@
+using System.Diagnostics;
+using Qingjian.Platform.Operations.Cluster;
+using Qingjian.Platform.Operations.Health;
+
+namespace Qingjian.Monitoring.Ingestion.Gateway;
+
+/// <summary>What the gateway did from one beat of the program to the next.</summary>
+internal sealed class GatewayTraffic(GatewayService gateway, GatewayHealth health, Node node) : ITrafficSource
+{
+    private (long At, long Packets)? before;
+
+    public Traffic Last { get; private set; } = new(null, null, null);
+
+    public Traffic Take()
+    {
+        var (now, listens) = ((At: Stopwatch.GetTimestamp(), health.Packets), node.Plays(NodeRoles.Gateway));
+        var perMinute = before is { } then ? (long?)Math.Round((now.Packets - then.Packets) / Stopwatch.GetElapsedTime(then.At, now.At).TotalMinutes) : null;
+        before = now;
+        // A commit that hangs has no time yet, and is the slowest of all.
+        var slowest = Math.Max(health.TakeSlowest().TotalMilliseconds, gateway.Waiting.Oldest.TotalMilliseconds);
+        return Last = new(
+            listens ? perMinute : null,
+            listens && slowest > 0 ? (long)Math.Ceiling(slowest) : null,
+            node.Plays(NodeRoles.Worker) ? Math.Max(0, gateway.Backlog) : null
+        );
+    }
+}

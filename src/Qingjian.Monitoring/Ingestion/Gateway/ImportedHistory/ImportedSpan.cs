@@ -1,0 +1,86 @@
+using System.Text.Json.Serialization;
+using Qingjian.Monitoring.Contract;
+
+namespace Qingjian.Monitoring.Ingestion.Gateway.ImportedHistory;
+
+/// <summary>What one imported file says of one outlet. It is also the order to judge those days, and remembers how far that has come.</summary>
+internal sealed class ImportedSpan : IDivisionScoped, IOfEnterprise, IVersioned
+{
+    public required string OutletId { get; init; }
+
+    /// <summary>Counts the spans of the outlet from 1. Where two speak of one value, the higher counts.</summary>
+    public int Rank { get; init; }
+    public required string Division { get; init; }
+    public required string? EnterpriseId { get; init; }
+    public required string ImportId { get; init; }
+
+    /// <summary>In the store of files; empty for rows that were typed.</summary>
+    public required string FileId { get; init; }
+    public required string FileName { get; init; }
+    public DateOnly FirstDay { get; set; }
+    public DateOnly LastDay { get; set; }
+    public int Rows { get; set; }
+    public DateTimeOffset MadeAt { get; init; }
+
+    /// <summary>The bureau has asked for its values to be judged. A value that corrects a judged one is judged without that.</summary>
+    public bool Judged { get; set; }
+
+    /// <summary>Its import was taken back. Its rows go once their verdicts are withdrawn.</summary>
+    public bool Undone { get; set; }
+
+    /// <summary>The first day that still has to be looked at; null when none has.</summary>
+    public DateOnly? NextDay { get; set; }
+
+    /// <summary>When that day is looked at; null when nothing is due.</summary>
+    public DateTimeOffset? DueAt { get; set; }
+
+    /// <summary>When its days were last judged to the end. Means and models follow by it.</summary>
+    public DateTimeOffset? JudgedAt { get; set; }
+    public long Version { get; set; }
+}
+
+/// <summary>One row of an imported file. Its span says who may see it.</summary>
+internal sealed class ImportedRow
+{
+    public required string OutletId { get; init; }
+    public PeriodKind Kind { get; init; }
+
+    /// <summary>Start of the period.</summary>
+    public DateTimeOffset Time { get; init; }
+
+    /// <summary>Of its span.</summary>
+    public int Rank { get; init; }
+
+    /// <summary>Counts the rows of its span from 1; a table may have a row for each factor of a period.</summary>
+    public int Line { get; init; }
+
+    /// <summary>第12行.</summary>
+    public required string Place { get; init; }
+
+    /// <summary>By code of the factor.</summary>
+    public required IReadOnlyDictionary<string, ImportedValue> Figures { get; init; }
+}
+
+/// <summary>What a file says of one factor and period; what it does not say is null.</summary>
+/// <param name="Value">Measured, in the unit of the factor at the outlet.</param>
+/// <param name="Converted">折算, in the same unit.</param>
+/// <param name="Total">Emitted in the period: kg, or m3 of a flow.</param>
+/// <param name="Flag">A letter of HJ 212-2017, or a longer flag of 2025.</param>
+/// <param name="Hours">The valid hours behind a day mean.</param>
+internal sealed record ImportedValue(
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] decimal? Value = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] decimal? Converted = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] decimal? Total = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Flag = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Hours = null
+)
+{
+    /// <summary>This value with what an earlier file said besides, such as the converted value beside a measured one. Nothing is kept of an earlier value that
+    /// this one contradicts: its converted value would be as wrong as its measured one.</summary>
+    public ImportedValue Over(ImportedValue? earlier) =>
+        earlier is null || (Value ?? Converted ?? Total) is null || Differ(Value, earlier.Value) || Differ(Converted, earlier.Converted)
+            ? this
+            : new(Value ?? earlier.Value, Converted ?? earlier.Converted, Total ?? earlier.Total, Flag ?? earlier.Flag, Hours ?? earlier.Hours);
+
+    private static bool Differ(decimal? one, decimal? other) => one is not null && other is not null && one != other;
+}

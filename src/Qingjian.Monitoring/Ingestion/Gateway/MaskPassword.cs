@@ -1,0 +1,11 @@
+namespace Qingjian.Monitoring.Ingestion.Gateway;
+
+/// <summary>Packets are shown without their password: whoever reads it could speak as the logger.</summary>
+internal static partial class MaskPassword
+{
+    /// <summary>The text with every password and key in it replaced by six stars, however its field is spelled.</summary>
+    public static string In(string text) => Password().Replace(text, "$1******");
+
+    [GeneratedRegex(@"((?:PW|NewSK)\s*=)(?:(?!&&)[^;,\r\n])*", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex Password();
+}

@@ -1,0 +1,150 @@
+using System.Buffers;
+using Qingjian.Hj212;
+using Qingjian.Monitoring.Ingestion.Gateway.Raw;
+using Qingjian.Registry.Contract;
+
+namespace Qingjian.Monitoring.Ingestion.Gateway.Quarantine;
+
+/// <param name="Released">Packets now stored.</param>
+/// <param name="StillHeld">Packets refused again, by reason.</param>
+internal sealed record ReplayResult(int Released, IReadOnlyDictionary<string, int> StillHeld);
+
+/// <summary>Puts held bytes through admission again under today's registry and names. What passes is stored with the time it was received,
+/// marked as released; nobody is answered, the logger is not there to hear it.</summary>
+internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, IStations stations, ProtocolRules rules, TimeProvider clock) : IDisposable
+{
+    private const int AtOnce = 1000;
+    private readonly SemaphoreSlim mutex = new(1, 1);
+
+    private long? generationSeen;
+
+    /// <summary>Everything that was held for a lost sealing key, of the loggers whose secrets open again. It looks only when the loggers have been read
+    /// anew, as they are at each start.</summary>
+    /// <returns>Packets now stored.</returns>
+    public async Task<int> RunForFoundKeys(CancellationToken ct)
+    {
+        var (generation, released, passed) = (stations.Generation, 0, 0);
+        if (generation == generationSeen)
+            return 0;
+        await mutex.WaitAsync(ct);
+        try
+        {
+            var query = new QuarantineQuery
+            {
+                Reason = RefusalReasons.KeyLost,
+                State = QuarantineState.Held,
+                Take = AtOnce,
+            };
+            while (raw.ListQuarantine(query with { Skip = passed }) is { Count: > 0 } held)
+            {
+                var done = await Run([.. held.Where(entry => stations.Find(entry.Mn) is { PasswordLost: false, KeyLost: false })], allowTime: false, ct);
+                (released, passed) = (released + done.Released, passed + held.Count - done.Released);
+            }
+            generationSeen = generation;
+            return released;
+        }
+        finally
+        {
+            mutex.Release();
+        }
+    }
+
+    /// <summary>Everything held of one MN, once it is registered. Who registered it and the fact of it may ask at the same time.</summary>
+    public async Task<ReplayResult> RunFor(string mn, CancellationToken ct)
+    {
+        await mutex.WaitAsync(ct);
+        try
+        {
+            return await Run(Held(mn, null), allowTime: false, ct);
+        }
+        finally
+        {
+            mutex.Release();
+        }
+    }
+
+    /// <param name="allowTime">A person has looked at the device time and lets it stand.</param>
+    /// <param name="allowPlain">A person vouches for plain packets of loggers that have a key.</param>
+    public async Task<ReplayResult> Run(IReadOnlyList<QuarantineEntry> held, bool allowTime, CancellationToken ct, bool allowPlain = false)
+    {
+        var (released, refused) = (0, new Dictionary<string, int>(StringComparer.Ordinal));
+        foreach (var part in held.OrderBy(entry => entry.ReceivedAt).Chunk(AtOnce))
+        {
+            var waiting = new Waiting();
+            var done = new List<long>();
+            foreach (var entry in part)
+            {
+                await gateway.Commits.Room(forKept: true).WaitAsync(ct);
+                var reason = Admit(entry, allowTime, allowPlain, waiting);
+                if (reason is null)
+                    done.Add(entry.Id);
+                else
+                    refused[reason] = refused.GetValueOrDefault(reason) + 1;
+            }
+            if (done.Count == 0)
+                continue;
+            await waiting.All(done.Count).WaitAsync(TimeSpan.FromSeconds(30), ct);
+            raw.SetQuarantineState(done, QuarantineState.Released);
+            released += done.Count;
+        }
+        return new ReplayResult(released, refused);
+    }
+
+    /// <summary>All held entries that match, oldest first, at most 10,000.</summary>
+    public IReadOnlyList<QuarantineEntry> Held(string? mn, string? reason) =>
+        raw.ListQuarantine(
+            new QuarantineQuery
+            {
+                Mn = mn,
+                Reason = reason,
+                State = QuarantineState.Held,
+                Take = 10_000,
+            }
+        );
+
+    private string? Admit(QuarantineEntry entry, bool allowTime, bool allowPlain, Waiting waiting)
+    {
+        using var frames = new FrameReader(rules.Rulings, rules.NewArrivalCodec());
+        var input = new ReadOnlySequence<byte>(entry.Bytes);
+        if (frames.GiveUp(ref input, out var frame) != FrameStatus.Complete)
+            return entry.Reason;
+        if (rules.Reader.TryRead(frame.Segment, out var packet) == PacketStatus.Refused)
+            return packet.Fault.Entry.Code;
+        var station = stations.Find(packet.Mn);
+        // The window is about the moment of reception, not of release.
+        var at = DateTimeOffset.FromUnixTimeMilliseconds(entry.ReceivedAt);
+        var admission = AdmitPacket.Decide(frame, packet, station, rules.Rulings, at, allowPlain);
+        if (!admission.IsAdmitted && !(allowTime && admission.Reason == RefusalReasons.OutsideTimeWindow))
+            return admission.Reason;
+        var packed = RawEntry.Of(packet, frame, station!, admission.Marks | RawMarks.Released, entry.Peer, entry.ReceivedAt);
+        packed.Owner = waiting;
+        gateway.Commits.Add(packed, frame.Raw, default, wasKept: true);
+        return null;
+    }
+
+    /// <summary>Now, for callers that write who did it.</summary>
+    public DateTimeOffset Now => clock.GetUtcNow();
+
+    public void Dispose() => mutex.Dispose();
+
+    private sealed class Waiting : IAwaitCommit
+    {
+        private readonly TaskCompletionSource all = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        private int committed,
+            wanted = int.MaxValue;
+
+        public void Committed(RawOutcome outcome)
+        {
+            if (Interlocked.Increment(ref committed) >= Volatile.Read(ref wanted))
+                all.TrySetResult();
+        }
+
+        public Task All(int count)
+        {
+            Volatile.Write(ref wanted, count);
+            if (Volatile.Read(ref committed) >= count)
+                all.TrySetResult();
+            return all.Task;
+        }
+    }
+}

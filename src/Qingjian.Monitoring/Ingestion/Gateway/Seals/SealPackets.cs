@@ -1,0 +1,83 @@
+using Qingjian.Monitoring.Ingestion.Gateway.Raw;
+using Qingjian.Platform.Files.EvidenceLog;
+
+namespace Qingjian.Monitoring.Ingestion.Gateway.Seals;
+
+/// <summary>原始报文存证: once a minute the packets stored since enter the evidence log as roots over at most a thousand each.
+/// Changing, adding or taking away a packet afterwards no longer fits its root.</summary>
+[Job("原始报文存证")]
+internal sealed class SealPackets(IRawStore raw, GatewayDb db) : IRecurringJob
+{
+    public static readonly TimeSpan Every = TimeSpan.FromMinutes(1);
+    private const int MaxPackets = 1000,
+        SealsAtOnce = 200;
+
+    public async Task Run(CancellationToken ct)
+    {
+        while (await SealNext(ct)) { }
+    }
+
+    /// <summary>Seals the next packets; false when none are left.</summary>
+    public async Task<bool> SealNext(CancellationToken ct)
+    {
+        var after = await LastSealed(ct);
+        var seals = new List<RawSeal>();
+        var open = new List<(RawId Id, string Digest)>(MaxPackets);
+        for (var at = new RawId(after).Chunk - 1; seals.Count < SealsAtOnce && raw.Next(Math.Max(0, at)) is { } chunk; at = chunk.Last)
+        {
+            // No seal spans packets that it could not read: it would no longer fit if they were put back.
+            if (chunk.IsDamaged && open.Count > 0)
+                Close(open, seals);
+            foreach (var packet in chunk)
+            {
+                if (packet.Id.Value <= after || seals.Count == SealsAtOnce)
+                    continue;
+                open.Add((packet.Id, PacketDigest.Of(packet)));
+                if (open.Count == MaxPackets)
+                    Close(open, seals);
+            }
+        }
+        if (open.Count > 0 && seals.Count < SealsAtOnce)
+            Close(open, seals);
+        if (seals.Count == 0)
+            return false;
+        var audit = new AuditRecord("packets.seal", "packets", seals[^1].Id, $"原始报文存证 {seals.Sum(seal => seal.Packets)} 条");
+        foreach (var seal in seals)
+        {
+            db.RawSeals.Add(seal);
+            audit.AddEvidence("reading.batch", seal.Root, seal.Packets);
+        }
+        try
+        {
+            await db.Commit(audit, ct);
+        }
+        catch (DbUpdateException)
+        {
+            // Another program sealed from the same packet on, as happens while the lead changes hands. This one goes on behind its seals.
+            await db.DiscardChanges();
+            if (await LastSealed(ct) > after)
+                return true;
+            throw;
+        }
+        db.ChangeTracker.Clear();
+        return seals.Count == SealsAtOnce;
+    }
+
+    private async Task<long> LastSealed(CancellationToken ct) => await db.RawSeals.MaxAsync(seal => (long?)seal.LastPacket, ct) ?? 0;
+
+    private void Close(List<(RawId Id, string Digest)> open, List<RawSeal> seals)
+    {
+        seals.Add(
+            new RawSeal
+            {
+                Id = NewId.Make(),
+                FirstPacket = open[0].Id.Value,
+                LastPacket = open[^1].Id.Value,
+                Packets = open.Count,
+                Root = BatchRoot.Of([.. open.Select(one => one.Digest)]),
+                At = db.Now,
+            }
+        );
+        open.Clear();
+    }
+}

@@ -1,0 +1,99 @@
+using System.Buffers;
+using Qingjian.Hj212;
+using Qingjian.Monitoring.Ingestion.Gateway.Addresses;
+using Qingjian.Monitoring.Ingestion.Gateway.Raw;
+using Qingjian.Registry.Contract;
+
+namespace Qingjian.Monitoring.Ingestion.Gateway;
+
+/// <summary>What all sessions share.</summary>
+internal sealed class SessionServices(
+    GatewayOptions options,
+    ProtocolRules rules,
+    IStations stations,
+    LinkBoard links,
+    ConnectionLimits doorkeeper,
+    GatewayHealth health,
+    KnownAddresses addresses,
+    CommitPackets commits,
+    IPacketListener hears,
+    TimeProvider clock,
+    ClockHold? hold,
+    ILogger log
+) : IDisposable
+{
+    private readonly ThreadLocal<ArrayBufferWriter<byte>> answer = new(() => new ArrayBufferWriter<byte>(8192));
+
+    public GatewayOptions Options => options;
+    public ProtocolRules Rules => rules;
+    public IStations Stations => stations;
+    public LinkBoard Links => links;
+    public ConnectionLimits Doorkeeper => doorkeeper;
+    public GatewayHealth Health => health;
+    public KnownAddresses Addresses => addresses;
+    public CommitPackets Commits => commits;
+    public IPacketListener Hears => hears;
+    public ILogger Log => log;
+
+    /// <summary>Set at the end: nothing more is read, what was read is committed and answered.</summary>
+    public bool Stopping { get; set; }
+
+    /// <summary>A clock that is held for being behind dates no packet: retention would delete it once the clock is right.</summary>
+    public DateTimeOffset Now => hold?.Jump is { } jump && jump.Shown < jump.Expected ? jump.Expected : clock.GetUtcNow();
+
+    /// <summary>The rulings by which packets are admitted. While the clock is held, a data time may fit the clock or the stored time.</summary>
+    public Rulings Admitting =>
+        hold?.Jump is { } jump
+            ? rules.Rulings with
+            {
+                OldestDataTime = Now - rules.Rulings.OldestAt(jump.Expected),
+                NewestDataTime = ClockHold.MaxAhead,
+            }
+            : rules.Rulings;
+
+    /// <summary>The answer a packet asks for, empty when it asks for none. Good until the next call on this thread.</summary>
+    public ReadOnlySpan<byte> AnswerTo(in Packet packet)
+    {
+        var writer = answer.Value!;
+        writer.ResetWrittenCount();
+        Answers.Write(writer, packet, rules.Rulings);
+        return writer.WrittenSpan;
+    }
+
+    /// <summary>Holds refused bytes: all of a registered monitor, of each stranger so many an hour.</summary>
+    public void Quarantine(StationSession session, ReadOnlySpan<byte> raw, string reason, string detail, ReadOnlySpan<byte> mn, int cn, DateTimeOffset now)
+    {
+        health.Unanswered(reason);
+        var station = mn.IsEmpty ? null : stations.Find(mn);
+        var name = station?.Mn ?? Printable(mn);
+        if (station is not null)
+            links.Of(station.Mn).Refused(reason, now);
+        else if (!links.Strangers.Keeps(name, session.Peer, options, now))
+            return;
+        var kept = commits.TryAdd(new QuarantineEntry(now.ToUnixTimeMilliseconds(), session.PeerBytes, reason, detail, name, cn, raw.ToArray()));
+        if (!kept && station is null)
+            links.Strangers.Lost(name, session.Peer, now);
+    }
+
+    // Foreign bytes become text only after this: no control characters, no more than an MN can hold.
+    private static string Printable(ReadOnlySpan<byte> mn)
+    {
+        Span<char> text = stackalloc char[32];
+        var length = 0;
+        foreach (var b in mn)
+        {
+            if (length == text.Length)
+                break;
+            text[length++] = b is > 0x20 and < 0x7F ? char.ToUpperInvariant((char)b) : '?';
+        }
+        return text[..length].ToString();
+    }
+
+    public void Dispose() => answer.Dispose();
+}
+
+/// <summary>Listens to packets as they come in, before they are stored: conversations that wait for an answer.</summary>
+internal interface IPacketListener
+{
+    void Heard(Station station, in Packet packet);
+}

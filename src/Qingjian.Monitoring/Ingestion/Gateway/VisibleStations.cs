@@ -1,0 +1,33 @@
+using Qingjian.Registry.Contract;
+
+namespace Qingjian.Monitoring.Ingestion.Gateway;
+
+/// <summary>The stations the present caller may see: of his area, of his own enterprise. Others do not exist for him.</summary>
+internal sealed class VisibleStations(IStations stations, CallerContext caller)
+{
+    public IEnumerable<Station> All => stations.All.Where(MaySee);
+
+    public IReadOnlySet<string> Mns() => All.Select(station => station.Mn).ToHashSet(StringComparer.OrdinalIgnoreCase);
+
+    public IEnumerable<Station> SpeakingFor(string outletId) => stations.SpeakingFor(outletId).Where(MaySee);
+
+    /// <summary>Who speaks for an outlet on a Beijing day, those whose values are the ones of record first.</summary>
+    public List<(Station Station, StationBinding Binding)> SpeakersOf(string outletId, DateOnly day) =>
+        [
+            .. SpeakingFor(outletId)
+                .Select(station => (Station: station, Binding: station.Bindings.FirstOrDefault(binding => binding.OutletId == outletId && binding.Holds(day))!))
+                .Where(each => each.Binding is not null)
+                .OrderByDescending(each => each.Binding.Record),
+        ];
+
+    /// <summary>By monitor id; null when unknown or foreign.</summary>
+    public Station? Find(string monitorId) => stations.All.FirstOrDefault(station => station.MonitorId == monitorId && MaySee(station));
+
+    public Station? OfMn(string mn) => stations.Find(mn) is { } station && MaySee(station) ? station : null;
+
+    public bool MaySee(Station station)
+    {
+        var who = caller.Current;
+        return station.Division.StartsWith(who.Division, StringComparison.Ordinal) && who.Sees(station.EnterpriseId);
+    }
+}

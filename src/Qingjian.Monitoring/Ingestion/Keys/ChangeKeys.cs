@@ -1,0 +1,74 @@
+using Qingjian.Monitoring.Ingestion.Gateway;
+using Qingjian.Monitoring.Ingestion.Gateway.Addresses;
+using Qingjian.Monitoring.Ingestion.Gateway.Commands;
+using Qingjian.Monitoring.Ingestion.Storage;
+using Qingjian.Platform.Operations.Cluster;
+using Qingjian.Registry.Contract;
+
+namespace Qingjian.Monitoring.Ingestion.Keys;
+
+/// <summary>更换密钥: each gateway sends new keys to the loggers that are connected to it, and registers a key whose 9012 was lost when a packet comes
+/// under it. What is wanted and what was sent stands in the registry, so any program can go on where another stopped.</summary>
+internal sealed class ChangeKeys(
+    IServiceScopeFactory scopes,
+    IStations stations,
+    LinkBoard links,
+    KnownAddresses addresses,
+    Conversations conversations,
+    KeyPlan plan,
+    Node node,
+    TimeProvider clock,
+    ILogger<ChangeKeys> log
+) : ClusterLoop(node.Plays(NodeRoles.Gateway), TimeSpan.FromSeconds(2), log)
+{
+    public const string ByLogger = "数采仪请求",
+        ByAge = "系统到期更换";
+
+    // Packets under the key before may still be on their way for this long.
+    private static readonly TimeSpan ChangingOver = TimeSpan.FromMinutes(5);
+
+    protected override async Task Step(CancellationToken ct)
+    {
+        Func<Station, string?>? obstacles = null;
+        foreach (var seen in stations.All)
+        {
+            if (!seen.HasKey || links.Find(seen.Mn) is not { Key: { } used } link)
+                continue;
+            if (used.Is(seen.KeyNext))
+                await Record(Caller.System, keys => keys.Confirm(seen, seen.KeyNext, ct));
+            if (link.AskedUnder is not null)
+                await NoteRequest(link, ct);
+            var now = clock.GetUtcNow();
+            if (!seen.KeyBefore.IsEmpty && !(now - seen.KeySince < ChangingOver) && link.SessionThat(each => each.Key?.Is(seen.Key) == true) is not null)
+                await Record(Caller.System, keys => keys.RetireKeyBefore(seen, ct));
+            if (stations.Find(seen.Mn) is not { } station || !KeyPlan.IsWanted(station, now) || now < KeyPlan.NotBefore(station))
+                continue;
+            // Only to a connection that has shown the present key: 9012 is plain, and anybody who knows the password could forge it.
+            if (link.SessionThat(each => each.Key?.Is(station.Key) == true && addresses.MaySpeakTo(station, each.Peer)) is not { } session)
+                continue;
+            obstacles ??= await plan.Obstacles(ct);
+            if (obstacles(station) is null)
+                await conversations.Send(station.Mn, KeyCommand.Number, KeyCommand.FieldsFor(station, now), Named(station.KeyWantedBy ?? ByAge), session, ct);
+        }
+    }
+
+    // A request under the key before crossed our answer to it.
+    private async Task NoteRequest(Link link, CancellationToken ct)
+    {
+        if (
+            stations.Find(link.Mn) is not { KeyWantedBy: null } station
+            || link.AskedUnder?.Is(station.Key) != true
+            || await Record(Named(ByLogger), keys => keys.Want(station, atOnce: false, ct))
+        )
+            link.AskedUnder = null;
+    }
+
+    private static Caller Named(string name) => Caller.System with { Name = name };
+
+    private async Task<bool> Record(Caller caller, Func<IMonitorKeys, Task<bool>> step)
+    {
+        await using var scope = scopes.CreateAsyncScope();
+        scope.ServiceProvider.GetRequiredService<CallerContext>().Current = caller;
+        return await step(scope.ServiceProvider.GetRequiredService<IMonitorKeys>());
+    }
+}

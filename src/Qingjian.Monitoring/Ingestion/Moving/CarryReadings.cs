@@ -1,0 +1,94 @@
+using System.Buffers;
+using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Ingestion.Readings;
+using Qingjian.Monitoring.Ingestion.Storage;
+
+namespace Qingjian.Monitoring.Ingestion.Moving;
+
+/// <summary>Readings with their blocks, revisions, changes and cursor, from the month files to PostgreSQL.</summary>
+internal static class CarryReadings
+{
+    public static void Run(ITableCopier carrier, string folder)
+    {
+        carrier.Run(PostgresReadingStore.BlockSchema);
+        using var files = new MonthFiles(folder, "readings");
+        var stations = new Numbering(carrier, "monitoring.reading_station", "mn", 0);
+        var layouts = new Numbering(carrier, "monitoring.reading_layout", "text", 1);
+        var months = files.List();
+        var from = long.MinValue + 1;
+        foreach (var month in months)
+        {
+            var stamp = FileStamp.Of(files.PathOf(month));
+            using var lease = files.Rent(month);
+            if (lease is null)
+                continue;
+            // Without gaps, so that nothing stays behind of a file that is gone.
+            var until = month == months[^1] ? long.MaxValue : month.Next.StartLocal / 1000;
+            var scope = $"time >= {from} AND time < {until}";
+            carrier.Part(Path.GetFileName(files.PathOf(month)), stamp is null ? null : $"{stamp} {scope}", () =>
+                Carry(carrier, lease.File, month, scope, stations, layouts)
+            );
+            from = until;
+        }
+        carrier.Part("数据的变化和游标", null, () =>
+        {
+            foreach (var tableRows in (TableRows[])[stations.Cargo, layouts.Cargo, Changes(files), Progress(files)])
+                carrier.Carry(tableRows);
+        });
+    }
+
+    private static void Carry(ITableCopier carrier, SqliteFile file, Month month, string scope, Numbering stations, Numbering layouts)
+    {
+        foreach (var kind in Enum.GetValues<PeriodKind>().Where(kind => file.Scalar($"SELECT 1 FROM reading WHERE kind = {(int)kind} LIMIT 1") == 1))
+            carrier.Run(MovedTables.Readings((int)kind, month));
+        var station = file.Stations().ConvertAll(stations.Of);
+        var own = file.Rows("SELECT text FROM layout ORDER BY no", row => Layout.Parse(row.Blob(0))).ToList();
+        var layout = own.ToDictionary(each => each, each => layouts.Of(each.Text));
+        var buffer = new ArrayBufferWriter<byte>(1024);
+        foreach (var (source, target) in new[] { ("reading", "monitoring.reading"), ("revision", "monitoring.reading_revision") })
+            carrier.Carry(
+                new(target, ["time", "station", "kind", "rev", "parts"], () => file.Rows($"SELECT kind, slot, second, station, rev, parts FROM {source}", Read))
+                {
+                    Scope = scope,
+                    Width = 3600,
+                }
+            );
+        // A file that no program with blocks has written lacks the table.
+        if (file.Scalar("SELECT count(*) FROM sqlite_master WHERE name = 'block'") == 1)
+            carrier.Carry(
+                new("monitoring.reading_block", ["time", "station", "hours"], () => file.Rows("SELECT time, station, rowid FROM block", Block))
+                {
+                    Scope = scope,
+                }
+            );
+
+        object?[] Block(SqliteStatement row) => [row.Int64(0), (long)station[row.Int32(1)], file.BlobOrEmpty(SqliteReadingFile.BlockBytes, row.Int64(2))];
+
+        object?[] Read(SqliteStatement row)
+        {
+            var time = row.Int64(1) * Slot.Length((PeriodKind)row.Int32(0)) + row.Int64(2);
+            buffer.ResetWrittenCount();
+            foreach (var part in PackedParts.Read(row.Blob(5), time, own))
+                PackedParts.Write(buffer, part, time, layout.GetValueOrDefault(part.Layout));
+            return [time, (long)station[row.Int32(3)], row.Int64(0), row.Int64(4), buffer.WrittenSpan.ToArray()];
+        }
+    }
+
+    private static TableRows Changes(MonthFiles files) =>
+        new("monitoring.reading_change", ["position", "told", "time", "mn", "kind", "late", "revised"], () =>
+            files.Rows<object?[]>("SELECT position, told, time, mn, kind, late, revised FROM change", row =>
+                [row.Int64(0), row.Int64(1), row.Int64(2), row.Text(3), row.Int64(4), row.Int64(5), row.Text(6)]
+            )
+        );
+
+    // Each file keeps how far the store was when it last carried the cursor.
+    private static TableRows Progress(MonthFiles files) => new("monitoring.reading_progress", ["one", "chunk", "position"], () => files
+                .Rows("SELECT chunk, position FROM progress", row => (Chunk: row.Int64(0), Position: row.Int64(1)))
+                .ToList()
+                is { Count: > 0 } kept
+                ?
+                [
+                    [1L, kept.Max(each => each.Chunk), kept.Max(each => each.Position)],
+                ]
+                : []);
+}

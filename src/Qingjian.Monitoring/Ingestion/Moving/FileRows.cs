@@ -1,0 +1,27 @@
+using Qingjian.Monitoring.Ingestion.Storage;
+
+namespace Qingjian.Monitoring.Ingestion.Moving;
+
+/// <summary>The rows of month files, one by one.</summary>
+internal static class FileRows
+{
+    public static IEnumerable<T> Rows<T>(this SqliteFile file, string sql, Func<SqliteStatement, T> read)
+    {
+        using var row = file.Prepare(sql);
+        while (row.Step())
+            yield return read(row);
+    }
+
+    /// <summary>Those of all months, oldest first.</summary>
+    public static IEnumerable<T> Rows<T>(this MonthFiles files, string sql, Func<SqliteStatement, T> read)
+    {
+        foreach (var month in files.List())
+        {
+            using var lease = files.Rent(month);
+            foreach (var row in lease?.File.Rows(sql, read) ?? [])
+                yield return row;
+        }
+    }
+
+    public static List<string> Stations(this SqliteFile file) => [.. file.Rows("SELECT mn FROM station ORDER BY no", row => row.Text(0))];
+}

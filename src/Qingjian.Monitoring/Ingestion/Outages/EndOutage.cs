@@ -1,0 +1,15 @@
+namespace Qingjian.Monitoring.Ingestion.Outages;
+
+/// <summary>What was missing is there again: a gateway, or a packet.</summary>
+internal sealed class EndOutage(OutageRecounts recounts) : EntityAction<Outage, EndOutage.Until>
+{
+    internal sealed record Until(DateTimeOffset At);
+
+    public override Task<Refusal?> Execute(Outage entity, Until request, UnitOfWork work)
+    {
+        recounts.Ask(entity.Since, entity.EndedAt > request.At ? entity.EndedAt : request.At);
+        entity.EndedAt = request.At;
+        work.AddHistory($"恢复，共中断{(request.At - entity.Since).TotalMinutes:0}分钟");
+        return Task.FromResult<Refusal?>(null);
+    }
+}

@@ -1,0 +1,72 @@
+namespace Qingjian.Monitoring.Ingestion.Outages;
+
+/// <summary>The time that no enterprise answers for: the outages that are ours. Where they overlap, the time counts once.</summary>
+internal sealed class OurFault
+{
+    /// <summary>The value of an hour is sent in the hour after, so within this time from its beginning.</summary>
+    public static readonly TimeSpan SentWithin = TimeSpan.FromHours(2);
+
+    // In order of time, without overlaps.
+    private readonly List<(DateTimeOffset From, DateTimeOffset Until, Outage Outage)> spans = [];
+
+    /// <param name="now">An outage that lasts counts up to this moment.</param>
+    public OurFault(IEnumerable<Outage> outages, DateTimeOffset now)
+    {
+        foreach (var outage in outages.Where(outage => outage.State == OutageState.Ours).OrderBy(outage => outage.Since))
+        {
+            var (from, until) = (spans.Count > 0 && spans[^1].Until > outage.Since ? spans[^1].Until : outage.Since, outage.EndedAt ?? now);
+            if (from < until)
+                spans.Add((from, until, outage));
+        }
+    }
+
+    /// <summary>They are few: all are read.</summary>
+    public static async Task<OurFault> Read(MonitoringDb db, CancellationToken ct) => new(await db.Set<Outage>().AsNoTracking().ToListAsync(ct), db.Now);
+
+    /// <summary>How much of a span lies in them.</summary>
+    public TimeSpan Within(DateTimeOffset from, DateTimeOffset until)
+    {
+        var sum = TimeSpan.Zero;
+        for (var at = FirstReaching(from); from < until && at < spans.Count && spans[at].From < until; at++)
+            sum += (spans[at].Until < until ? spans[at].Until : until) - (spans[at].From > from ? spans[at].From : from);
+        return sum;
+    }
+
+    /// <summary>When a logger would have spoken last, had it been silent only while we could hear.</summary>
+    public DateTimeOffset? Excused(DateTimeOffset? last, DateTimeOffset now) => last is { } at ? at + Within(at, now) : null;
+
+    /// <summary>The one that the value of an hour may have been lost in. Null for none.</summary>
+    /// <param name="hour">Its beginning.</param>
+    public Outage? OfHour(DateTimeOffset hour) =>
+        FirstReaching(hour.AddHours(1)) is var at && at < spans.Count && spans[at].From < hour + SentWithin ? spans[at].Outage : null;
+
+    /// <summary>The moment at which we have been able to hear for so long since another.</summary>
+    public DateTimeOffset After(DateTimeOffset from, TimeSpan listening)
+    {
+        var end = from + listening;
+        for (var at = FirstReaching(from); at < spans.Count && spans[at].From < end; at++)
+            end += spans[at].Until - (spans[at].From > from ? spans[at].From : from);
+        return end;
+    }
+
+    /// <summary>The same backwards.</summary>
+    public DateTimeOffset Before(DateTimeOffset until, TimeSpan listening)
+    {
+        var start = until - listening;
+        for (var at = spans.FindLastIndex(span => span.From < until); at >= 0 && spans[at].Until > start; at--)
+            start -= (spans[at].Until < until ? spans[at].Until : until) - spans[at].From;
+        return start;
+    }
+
+    // The first span that ends at this moment or later.
+    private int FirstReaching(DateTimeOffset moment)
+    {
+        var (low, high) = (0, spans.Count);
+        while (low < high)
+        {
+            var middle = (low + high) / 2;
+            (low, high) = spans[middle].Until < moment ? (middle + 1, high) : (low, middle);
+        }
+        return low;
+    }
+}

@@ -1,0 +1,27 @@
+using Qingjian.Platform.Operations.Health;
+
+namespace Qingjian.Monitoring.Ingestion.Outages;
+
+/// <summary>Tells the administrator that listening gateways hear nobody. That none listens, the gateways' own parts tell.</summary>
+internal sealed class OutagePart(MonitoringDb db) : IHealthSource
+{
+    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct)
+    {
+        var open = db.Set<Outage>().AsNoTracking().Where(outage => outage.EndedAt == null);
+        if (await open.FirstOrDefaultAsync(outage => outage.State == OutageState.Ours && outage.Cause == OutageCause.NoPackets, ct) is not { } found)
+            return [];
+        return
+        [
+            new(
+                "平台中断",
+                HealthLevel.Faulty,
+                "收不到任何报文",
+                $"自{BeijingTime.ClockOf(found.Since):M月d日HH:mm}起没有一台数采仪上报，这段时间不计为企业断线。"
+            )
+            {
+                Advice = "请检查专线、防火墙和端口映射。查明不是平台原因的，请监控工程师在“平台中断”里认定。",
+                OfHouse = true,
+            },
+        ];
+    }
+}

@@ -1,0 +1,13 @@
+namespace Qingjian.Monitoring.Ingestion.Outages;
+
+/// <summary>Says whose fault it was.</summary>
+internal sealed class RuleOnOutage(OutageGuards guards, OutageRecounts recounts) : EntityAction<Outage, ReasonRequest>
+{
+    public override Task<Refusal?> Guard(Outage entity, UnitOfWork work) => Task.FromResult(guards.OfArea());
+
+    public override Task<Refusal?> Execute(Outage entity, ReasonRequest request, UnitOfWork work)
+    {
+        recounts.Ask(entity.Since, entity.EndedAt);
+        return Task.FromResult<Refusal?>(null);
+    }
+}

@@ -1,0 +1,16 @@
+namespace Qingjian.Monitoring.Ingestion.Outages;
+
+/// <summary>Takes back an outage that was entered by mistake.</summary>
+internal sealed class WithdrawOutage(OutageGuards guards, OutageRecounts recounts) : EntityAction<Outage, ReasonRequest>
+{
+    public override Task<Refusal?> Guard(Outage entity, UnitOfWork work) =>
+        Task.FromResult(
+            entity.Cause == OutageCause.Entered ? guards.OfArea() : Refusal.OfCaller("outage-measured", "这次中断由系统测得；不是平台原因的，请作出认定。")
+        );
+
+    public override Task<Refusal?> Execute(Outage entity, ReasonRequest request, UnitOfWork work)
+    {
+        recounts.Ask(entity.Since, entity.EndedAt);
+        return Task.FromResult<Refusal?>(null);
+    }
+}

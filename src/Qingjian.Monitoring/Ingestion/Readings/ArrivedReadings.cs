@@ -1,0 +1,41 @@
+using Qingjian.Monitoring.Contract;
+
+namespace Qingjian.Monitoring.Ingestion.Readings;
+
+/// <summary>Tells, within the program, that readings came to be stored: pages look again, the judge looks at the changes.</summary>
+internal sealed class ArrivedReadings
+{
+    private volatile TaskCompletionSource next = New();
+
+    /// <summary>Raised after each stored batch with what it held; handlers must be quick and must not throw.</summary>
+    public event Action<IReadOnlyList<IncomingReading>>? Arrived;
+
+    /// <summary>The same for a batch with period values.</summary>
+    public event Action? PeriodsArrived;
+
+    public void Stored(IReadOnlyList<IncomingReading> batch)
+    {
+        if (batch.Count == 0)
+            return;
+        Arrived?.Invoke(batch);
+        var periods = false;
+        foreach (var reading in batch)
+            if (reading.Kind is not (PeriodKind.Realtime or PeriodKind.FacilityState))
+            {
+                periods = true;
+                break;
+            }
+        if (!periods)
+            return;
+        Wake();
+        PeriodsArrived?.Invoke();
+    }
+
+    /// <summary>There may be period values that another program has stored.</summary>
+    public void Wake() => Interlocked.Exchange(ref next, New()).TrySetResult();
+
+    /// <summary>Completes when a period value has been stored after this call.</summary>
+    public Task NextPeriodValue => next.Task;
+
+    private static TaskCompletionSource New() => new(TaskCreationOptions.RunContinuationsAsynchronously);
+}

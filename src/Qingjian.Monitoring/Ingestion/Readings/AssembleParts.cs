@@ -1,0 +1,68 @@
+using Qingjian.Hj212;
+using Qingjian.Monitoring.Ingestion.Gateway;
+using Qingjian.Registry.Contract;
+
+namespace Qingjian.Monitoring.Ingestion.Readings;
+
+/// <summary>Makes readings of split packets (PNUM, PNO). Each part's whole items count at once; when the last part is there the whole
+/// message is read again, which adds what was cut through. Used by the one thread that fills readings; what it holds is bounded by
+/// <see cref="Hj212.Rulings.MostJoinedBytes"/> for a message and by <see cref="MaxBytes"/> in all.</summary>
+internal sealed class AssembleParts(ProtocolRules rules, IStations stations, LinkBoard links, PackPacket pack)
+{
+    private const long MaxBytes = 64L << 20;
+
+    private readonly Joiner joiner = new(rules.Rulings, rules.Terms, MaxBytes);
+    private readonly HashSet<Origin> joined = [];
+
+    /// <summary>Whether some message still waits for parts.</summary>
+    public bool IsWaiting => joiner.Open > 0;
+
+    /// <summary>Takes a stored part and puts what can be read of it into the batch.</summary>
+    public void Take(in Packet packet, PacketStatus status, Station station, Origin origin, List<IncomingReading> batch)
+    {
+        if (status == PacketStatus.Part)
+            links.Of(station.Mn).Noticed(Finding.SplitInsideItem, Received(origin));
+        var set = joiner.Add(packet, status, Received(origin), origin);
+        var readings = new List<IncomingReading>(1);
+        if (set.Readable.IsEmpty || !TryRead(set, station, origin, readings))
+            return;
+        if (set.State is SplitState.Complete or SplitState.Joined)
+            joined.UnionWith(set.Tickets.OfType<Origin>().Where(part => part != origin));
+        batch.AddRange(readings);
+    }
+
+    /// <summary>Once for a batch: parts whose whole message is in it too need not be stored one by one.</summary>
+    public void DropJoined(List<IncomingReading> batch)
+    {
+        batch.RemoveAll(single => joined.Contains(single.Part.Origin));
+        joined.Clear();
+    }
+
+    /// <summary>A part of before the last stop: known again, not read again.</summary>
+    public void Remember(in Packet packet, PacketStatus status, Origin origin) => joiner.Add(packet, status, Received(origin), origin);
+
+    /// <summary>What has waited too long: a finding for the line, and the whole items of what came.</summary>
+    public void Expire(DateTimeOffset now, List<IncomingReading> batch)
+    {
+        foreach (var set in joiner.Expire(now))
+        {
+            if (stations.Find(set.Key.Mn) is not { } station)
+                continue;
+            if (set.State == SplitState.Waiting)
+                links.Of(station.Mn).Noticed(Finding.SplitIncomplete, now);
+            if (set.Tickets is [.., Origin last] && !set.Readable.IsEmpty)
+                TryRead(set, station, last, batch);
+        }
+    }
+
+    private bool TryRead(SplitSet set, Station station, Origin origin, List<IncomingReading> readings)
+    {
+        // Whatever part came last, the message is as new as its newest.
+        foreach (var ticket in set.Tickets)
+            if (ticket is Origin part && part.QnTime > origin.QnTime)
+                origin = origin with { QnTime = part.QnTime };
+        return rules.Reader.TryRead(set.Readable.Span, out var packet) == PacketStatus.Sound && pack.TryPack(packet, station, origin, readings);
+    }
+
+    private static DateTimeOffset Received(Origin origin) => DateTimeOffset.FromUnixTimeMilliseconds(origin.ReceivedAt);
+}

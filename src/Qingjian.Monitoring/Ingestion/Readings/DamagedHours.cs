@@ -1,0 +1,58 @@
+using System.Collections.Concurrent;
+using Qingjian.Monitoring.Contract;
+
+namespace Qingjian.Monitoring.Ingestion.Readings;
+
+/// <summary>A <see cref="HourBlock"/> cannot be read.</summary>
+internal sealed class DamagedBlockException(string mn, long start)
+    : DamagedDataException($"数采仪 {mn} 自 {DateTime.UnixEpoch.AddSeconds(start):yyyy-MM-dd} 起 {(HourBlock.EndOf(start) - start) / 86_400} 天的小时数据")
+{
+    public string Mn => mn;
+
+    public long Start => start;
+
+    public bool Holds(IncomingReading reading) => reading.Kind == PeriodKind.Hour && reading.Mn == mn && HourBlock.StartOf(reading.Time) == start;
+}
+
+/// <summary>The damaged blocks that work over many outlets has passed over since the start. Their hours must not count as missing, so what was judged
+/// and counted of them stays as it is.</summary>
+internal sealed class DamagedHours(ILogger<DamagedHours> log)
+{
+    private readonly ConcurrentDictionary<string, DamagedBlockException> met = new(StringComparer.Ordinal);
+
+    public IEnumerable<DamagedBlockException> All => met.Select(each => each.Value);
+
+    public void Met(DamagedBlockException block)
+    {
+        if (met.TryAdd(block.Message, block))
+            log.LogError(block, "A block of archived hours is damaged, and passed over.");
+    }
+
+    /// <summary>What is read; null where that needs a damaged block.</summary>
+    public T? OrNull<T>(Func<T> read)
+        where T : class
+    {
+        try
+        {
+            return read();
+        }
+        catch (DamagedBlockException block)
+        {
+            Met(block);
+            return null;
+        }
+    }
+
+    /// <summary>Does some work, up to where it needs a damaged block.</summary>
+    public async Task PassOver(Func<Task> work)
+    {
+        try
+        {
+            await work();
+        }
+        catch (DamagedBlockException block)
+        {
+            Met(block);
+        }
+    }
+}

@@ -1,0 +1,272 @@
+using System.Buffers;
+using Qingjian.Hj212;
+using Qingjian.Monitoring.Ingestion.Gateway;
+using Qingjian.Monitoring.Ingestion.Gateway.Raw;
+using Qingjian.Monitoring.Ingestion.Storage;
+using Qingjian.Registry.Contract;
+
+namespace Qingjian.Monitoring.Ingestion.Readings;
+
+/// <summary>What a worker of a cluster tells the thread that fills his readings.</summary>
+internal interface IShareOfFilling
+{
+    /// <summary>The lanes that are his at present.</summary>
+    Lanes Mine { get; }
+
+    /// <summary>Reads stations, keys and suffixes anew: the gateway that admitted a packet may have known them sooner.</summary>
+    void CatchUp();
+}
+
+/// <summary>Makes readings of the stored raw packets, in their order, in batches, from where it stopped (AcceptPacket of the life of a
+/// packet). It only ever reads what is durable, so a crash costs nothing but doing the last batch again.</summary>
+internal sealed class FillReadings : IDisposable
+{
+    private const int MaxPackets = 40_000;
+    private static readonly TimeSpan Gather = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan LookAfterParts = TimeSpan.FromSeconds(1);
+
+    private readonly IRawStore raw;
+    private readonly IReadingStore readings;
+    private readonly IStations stations;
+    private readonly ProtocolRules rules;
+    private readonly TimeProvider clock;
+    private readonly ILogger log;
+    private readonly LinkBoard links;
+    private readonly IShareOfFilling? share;
+    private readonly ArrivedReadings arrivals;
+    private readonly DamagedHours damaged;
+    private readonly Thread thread;
+    private readonly ManualResetEventSlim wanted = new();
+    private volatile bool stopping;
+    private Stretch? stretch;
+
+    // Chunks up to this one were stored before the last catching up.
+    private long caughtUp;
+
+    /// <summary>The work on some lanes, with what is remembered of their packets. It begins anew when they change or a write fails.</summary>
+    private sealed record Stretch(PackPacket Pack, AssembleParts Parts)
+    {
+        public required LanePlaces Places { get; set; }
+    }
+
+    public FillReadings(
+        IRawStore raw,
+        IReadingStore readings,
+        IStations stations,
+        ProtocolRules rules,
+        LinkBoard links,
+        ArrivedReadings arrivals,
+        DamagedHours damaged,
+        TimeProvider clock,
+        ILogger log,
+        IShareOfFilling? share = null
+    )
+    {
+        (this.raw, this.readings, this.stations, this.rules, this.arrivals, this.clock, this.log) = (raw, readings, stations, rules, arrivals, clock, log);
+        (this.links, this.damaged, this.share) = (links, damaged, share);
+        thread = new Thread(Work) { IsBackground = true, Name = "readings" };
+    }
+
+    public void Start()
+    {
+        thread.Start();
+        Look();
+    }
+
+    /// <summary>There may be new raw packets.</summary>
+    public void Look() => wanted.Set();
+
+    private void Work()
+    {
+        while (!stopping)
+        {
+            wanted.Wait(stretch is { Parts.IsWaiting: true } ? LookAfterParts : Timeout.InfiniteTimeSpan);
+            wanted.Reset();
+            if (!stopping)
+                Thread.Sleep(Gather);
+            try
+            {
+                // Other gateways go on storing when this program ends, and another worker takes over.
+                while (!(stopping && share is not null) && Present() is { } present)
+                    if (!Step(present))
+                    {
+                        ExpireParts(present);
+                        break;
+                    }
+            }
+            catch (Exception fault) when (fault.IsOfStore())
+            {
+                log.LogError(fault, "Readings could not be stored; raw packets are safe and will be read again.");
+                stretch = null;
+                Recover();
+            }
+        }
+    }
+
+    private Stretch? Present()
+    {
+        var lanes = share?.Mine ?? Lanes.All;
+        if (stretch?.Places.Lanes == lanes)
+            return stretch;
+        if (lanes.IsEmpty)
+            return stretch = null;
+        var pack = new PackPacket(rules.Rulings, new PlaceAnalyses(readings));
+        caughtUp = 0;
+        stretch = new(pack, new AssembleParts(rules, stations, links, pack)) { Places = readings.PlacesOf(lanes) };
+        RememberParts(stretch);
+        return stretch;
+    }
+
+    private void Recover()
+    {
+        for (var wait = 500; !stopping; wait = Math.Min(wait * 2, 4000))
+        {
+            Thread.Sleep(wait);
+            try
+            {
+                readings.Reopen();
+                wanted.Set();
+                return;
+            }
+            catch (Exception fault) when (fault.IsOfStore())
+            {
+                log.LogError(fault, "The reading store is still not to be had.");
+            }
+        }
+    }
+
+    /// <summary>Reads one batch; false when there was nothing to read.</summary>
+    private bool Step(Stretch present)
+    {
+        var (places, cursor) = (present.Places, present.Places.Least);
+        var batch = new List<IncomingReading>();
+        var packets = 0;
+        while (packets < MaxPackets && raw.Next(cursor) is { } chunk)
+        {
+            foreach (var packet in chunk)
+            {
+                // A block may reach back before the cursor.
+                if (packet.Id.Chunk <= places.Least)
+                    continue;
+                packets++;
+                if (places.Lack(packet.Mn, packet.Id.Chunk))
+                    Read(present, packet, chunk, batch);
+                else if (IsPart(places, packet))
+                    Read(present, packet, chunk, batch: null);
+            }
+            cursor = chunk.Last;
+        }
+        if (cursor == places.Least)
+            return false;
+        present.Parts.DropJoined(batch);
+        Store(batch, places, cursor);
+        present.Places = places.Past(cursor);
+        // Under a steady flow there is always something to read, and small batches cost more for each packet.
+        if (packets < MaxPackets && !stopping && raw.LastChunk > cursor)
+            Thread.Sleep(Gather);
+        return true;
+    }
+
+    private void Store(List<IncomingReading> batch, LanePlaces places, long cursor)
+    {
+        while (true)
+            try
+            {
+                readings.Write(batch, places, cursor, clock.GetUtcNow().ToUnixTimeMilliseconds());
+                arrivals.Stored(batch);
+                return;
+            }
+            // Nobody can tell whether such an hour is new or a correction: it stays a raw packet.
+            catch (DamagedBlockException block) when (batch.Exists(block.Holds))
+            {
+                damaged.Met(block);
+                batch.RemoveAll(block.Holds);
+            }
+    }
+
+    /// <summary>Writes what is left of split packets that stay incomplete.</summary>
+    private void ExpireParts(Stretch present)
+    {
+        if (!present.Parts.IsWaiting)
+            return;
+        var batch = new List<IncomingReading>();
+        present.Parts.Expire(clock.GetUtcNow(), batch);
+        if (batch.Count > 0)
+            Store(batch, present.Places, present.Places.Least);
+    }
+
+    private static bool IsPart(LanePlaces places, in RawChunkReader packet) => places.Lanes.Carry(packet.Mn) && packet.Frame.IndexOf(";PNO="u8) >= 0;
+
+    // Parts that came before the last stop lie behind the cursor; their message may still be waiting for the rest.
+    private void RememberParts(Stretch present)
+    {
+        var cursor = present.Places.Least;
+        if (ReceptionOf(cursor - 1) is not { } newest)
+            return;
+        var oldest = newest - (long)rules.Rulings.JoinWithin.TotalMilliseconds;
+        var (low, high) = (0L, cursor - 1);
+        while (low < high)
+        {
+            var middle = low + (high - low) / 2;
+            if (ReceptionOf(middle) < oldest)
+                low = middle + 1;
+            else
+                high = middle;
+        }
+        for (var at = low; at < cursor && raw.Next(at) is { } chunk && chunk.First <= cursor; at = chunk.Last)
+            foreach (var packet in chunk)
+                if (packet.Id.Chunk <= cursor && packet.ReceivedAt >= oldest && IsPart(present.Places, packet))
+                    Read(present, packet, chunk, batch: null);
+    }
+
+    private long? ReceptionOf(long after)
+    {
+        if (raw.Next(Math.Max(0, after)) is not { } chunk)
+            return null;
+        foreach (var packet in chunk)
+            return packet.ReceivedAt;
+        return chunk.ReceivedUntil;
+    }
+
+    /// <param name="batch">Null when a part of before the last stop is only to be remembered.</param>
+    private void Read(Stretch present, in RawChunkReader packet, RawChunk chunk, List<IncomingReading>? batch)
+    {
+        var bytes = chunk.Bytes.Slice(packet.FrameStart, packet.Frame.Length);
+        if (packet.Marks.HasFlag(RawMarks.Inactive) || TryRead(present, packet, bytes, batch) || share is null || packet.Id.Chunk <= caughtUp)
+            return;
+        caughtUp = raw.LastChunk;
+        share.CatchUp();
+        TryRead(present, packet, bytes, batch);
+    }
+
+    private bool TryRead(Stretch present, in RawChunkReader raw, ReadOnlyMemory<byte> bytes, List<IncomingReading>? batch)
+    {
+        if (stations.Find(raw.Mn) is not { } station)
+            return false;
+        using var frames = rules.NewFrameReader();
+        var input = new ReadOnlySequence<byte>(bytes);
+        if (frames.GiveUp(ref input, out var frame) != FrameStatus.Complete)
+            return false;
+        var status = rules.Reader.TryRead(frame.Segment, out var packet);
+        if (status == PacketStatus.Refused)
+            return false;
+        var qn = packet.QnTime is { } time ? (time.Ticks - DateTime.UnixEpoch.Ticks) / TimeSpan.TicksPerMillisecond : raw.ReceivedAt + Month.BeijingOffset;
+        var origin = new Origin(raw.Id, raw.ReceivedAt, qn);
+        if (packet.IsSplit && batch is null)
+            present.Parts.Remember(packet, status, origin);
+        else if (packet.IsSplit)
+            present.Parts.Take(packet, status, station, origin, batch!);
+        else if (batch is not null)
+            present.Pack.TryPack(packet, station, origin, batch);
+        return true;
+    }
+
+    public void Dispose()
+    {
+        stopping = true;
+        wanted.Set();
+        if (thread.IsAlive)
+            thread.Join();
+        wanted.Dispose();
+    }
+}

@@ -1,0 +1,36 @@
+using Qingjian.Judgement.Exceedance;
+
+namespace Qingjian.Monitoring.Ingestion.Readings;
+
+/// <summary>A stretch of an outlet's data of which an accepted mark says what it was.</summary>
+/// <param name="OutletId">Outlet.</param>
+/// <param name="Name">Chinese name of the kind.</param>
+/// <param name="Note">Reason given.</param>
+/// <param name="Factors">Factor codes; empty means all.</param>
+/// <param name="FromAt">Beginning.</param>
+/// <param name="ToAt">End, exclusive.</param>
+/// <param name="Effect">What it does to the data; null when it only explains.</param>
+/// <param name="MadeBy">Who made it.</param>
+/// <param name="AcceptedBy">Officer who decided; empty when nobody had to.</param>
+internal sealed record Overlay(
+    string OutletId,
+    string Name,
+    string Note,
+    IReadOnlyList<string> Factors,
+    DateTimeOffset FromAt,
+    DateTimeOffset ToAt,
+    MarkEffect? Effect,
+    string MadeBy,
+    string AcceptedBy
+);
+
+/// <summary>What the line asks of those who judge: which stretches are marked.</summary>
+internal interface IOverlays
+{
+    /// <summary>Those in effect that touch a period.</summary>
+    /// <param name="outletIds">Outlets; null for all of the caller's.</param>
+    /// <param name="from">Beginning.</param>
+    /// <param name="until">End, exclusive; null for no end.</param>
+    /// <param name="ct">Cancels.</param>
+    Task<IReadOnlyList<Overlay>> Between(IReadOnlyCollection<string>? outletIds, DateTimeOffset from, DateTimeOffset? until, CancellationToken ct);
+}

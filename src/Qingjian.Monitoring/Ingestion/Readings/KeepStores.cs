@@ -1,0 +1,73 @@
+using Microsoft.Extensions.Hosting;
+using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Ingestion.Damage;
+using Qingjian.Monitoring.Ingestion.Forwarding;
+using Qingjian.Monitoring.Ingestion.Gateway;
+using Qingjian.Monitoring.Ingestion.Gateway.Raw;
+using Qingjian.Monitoring.Ingestion.Storage;
+using Qingjian.Platform.Operations.Cluster;
+
+namespace Qingjian.Monitoring.Ingestion.Readings;
+
+/// <summary>Packs raw packets that are a day old, lets go what has been kept long enough and archives old hours, once an hour; one worker at a
+/// time.</summary>
+internal sealed class KeepStores(
+    IRawStore raw,
+    IReadingStore readings,
+    AwaitedPackets awaited,
+    IOptions<GatewayOptions> gateway,
+    IOptions<ReadingOptions> options,
+    IServiceScopeFactory scopes,
+    Node node,
+    Leases leases,
+    ClockHold hold,
+    TimeProvider clock,
+    ILogger<KeepStores> log
+) : BackgroundService
+{
+    // By then loggers have sent what they owed, and pages and jobs that look at all of them have moved on.
+    public static readonly TimeSpan ArchiveAfter = TimeSpan.FromDays(35);
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        if (!node.Plays(NodeRoles.Worker))
+            return;
+        using var hours = new PeriodicTimer(TimeSpan.FromHours(1), clock);
+        while (await hours.WaitForNextTickAsync(stoppingToken))
+        {
+            try
+            {
+                await using var lease = await leases.TryTake("monitoring.stores", stoppingToken);
+                if (lease is not null)
+                    await Run(clock.GetUtcNow(), stoppingToken);
+            }
+            catch (Exception fault) when (fault.IsOfStore())
+            {
+                log.LogError(fault, "The stores could not be tidied; they are tried again in an hour.");
+            }
+        }
+    }
+
+    public async Task Run(DateTimeOffset now, CancellationToken ct)
+    {
+        if (hold.IsHeld)
+            return;
+        var packed = raw.Repack((now - gateway.Value.RepackAfter).ToUnixTimeMilliseconds(), ct);
+        if (packed > 0)
+            log.LogInformation("{Count} commits of raw packets were packed into blocks.", packed);
+        await using var scope = scopes.AsSystem();
+        raw.Drop(
+            (await awaited.Spare(now - gateway.Value.KeepRaw, ct)).ToUnixTimeMilliseconds(),
+            (now - gateway.Value.KeepQuarantine).ToUnixTimeMilliseconds(),
+            await scope.ServiceProvider.GetRequiredService<RecordDamage>().Months(ct)
+        );
+        var changes = (now - options.Value.KeepChanges).ToUnixTimeMilliseconds();
+        foreach (var kind in (PeriodKind[])[PeriodKind.Realtime, PeriodKind.FacilityState])
+            readings.Drop(kind, Beijing.LocalSeconds(now - options.Value.KeepRealtime), changes);
+        foreach (var kind in (PeriodKind[])[PeriodKind.Minute, PeriodKind.FiveMinute])
+            readings.Drop(kind, Beijing.LocalSeconds(now - options.Value.KeepMinutes), changes);
+        var archived = readings.Archive(Beijing.LocalSeconds(now - ArchiveAfter), ct);
+        if (archived > 0)
+            log.LogInformation("{Count} hours of readings were packed into blocks.", archived);
+    }
+}

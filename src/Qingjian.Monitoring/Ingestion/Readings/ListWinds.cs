@@ -1,0 +1,52 @@
+using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Ingestion.Gateway;
+
+namespace Qingjian.Monitoring.Ingestion.Readings;
+
+/// <summary>风向: where the wind came from in some hours, by each logger that reports it.</summary>
+internal static class ListWinds
+{
+    private const string Direction = "a01008",
+        Speed = "a01007";
+    private static readonly TimeSpan Longest = TimeSpan.FromHours(72);
+
+    // Force 0 of GB/T 28591-2012: smoke rises straight up, whatever the vane says.
+    private const decimal Calm = 0.2m;
+
+    /// <param name="Degrees">From north over east.</param>
+    /// <param name="Speed">In m/s; null when the logger does not report it.</param>
+    internal sealed record Hour(DateTimeOffset At, decimal Degrees, decimal? Speed);
+
+    /// <param name="Hours">Those with a wind, the oldest first.</param>
+    internal sealed record Station(string MonitorId, string Name, string EnterpriseName, IReadOnlyList<Hour> Hours);
+
+    /// <param name="from">First hour.</param>
+    /// <param name="until">End of the last.</param>
+    /// <param name="stations">Loggers the caller may see.</param>
+    /// <param name="readings">Their hours.</param>
+    public static Results<Ok<List<Station>>, ProblemHttpResult> Handle(DateTimeOffset from, DateTimeOffset until, VisibleStations stations, IReadings readings)
+    {
+        if (until <= from || until - from > Longest)
+            return Refusal.OfField("wind-hours", "until", $"请选择不超过{Longest.TotalHours:0}小时的时段。").ToProblem();
+        var winds = readings
+            .All(PeriodKind.Hour, from, until, stations.Mns())
+            .Select(reading => (reading.Mn, Hour: Of(reading)))
+            .Where(each => each.Hour is not null)
+            .ToLookup(each => each.Mn, each => each.Hour!, StringComparer.OrdinalIgnoreCase);
+        return TypedResults.Ok(
+            stations
+                .All.Where(station => winds.Contains(station.Mn))
+                .Select(station => new Station(station.MonitorId, station.Name, station.EnterpriseName, [.. winds[station.Mn].OrderBy(hour => hour.At)]))
+                .OrderBy(station => station.EnterpriseName, StringComparer.Ordinal)
+                .ToList()
+        );
+    }
+
+    internal static Hour? Of(Reading reading)
+    {
+        if (reading.Find(Direction) is not { Flag: 'N', Suspect: false, Value: { } degrees })
+            return null;
+        var speed = reading.Find(Speed)?.Value;
+        return speed <= Calm ? null : new(reading.Time, degrees, speed);
+    }
+}

@@ -1,0 +1,211 @@
+using Qingjian.Hj212;
+using Qingjian.Monitoring.Contract;
+using Qingjian.Registry.Contract;
+using Medium = Qingjian.Hj212.Medium;
+
+namespace Qingjian.Monitoring.Ingestion.Readings;
+
+/// <summary>Makes a reading of a packet: which period it speaks of, its factors under today's codes, flags and marks.</summary>
+internal sealed class PackPacket(Rulings rulings, PlaceAnalyses analyses)
+{
+    /// <summary>The code under which a logger of HJ 212-2025 reports the operating state of its production unit.</summary>
+    public const string StateCode = "p99101";
+
+    private const int LongestOnSiteName = 40;
+
+    // A log may fill a packet; what the checks read are parameters and short entries.
+    private const int LongestOnSiteText = 200;
+
+    private static readonly byte[] StateBytes = Encoding.ASCII.GetBytes(StateCode);
+
+    private readonly PartPacker packer = new();
+    private readonly Dictionary<Pollutant, byte[]> codes = [];
+
+    /// <summary>The kind of reading a command carries, null when it carries none.</summary>
+    public static PeriodKind? KindOf(int command) =>
+        command switch
+        {
+            2011 => PeriodKind.Realtime,
+            2051 => PeriodKind.Minute,
+            2061 => PeriodKind.Hour,
+            2031 => PeriodKind.Day,
+            2111 => PeriodKind.FiveMinute,
+            2021 => PeriodKind.FacilityState,
+            2041 => PeriodKind.FacilityDay,
+            2013 => PeriodKind.Sample,
+            2062 => PeriodKind.StandardCheck,
+            2052 => PeriodKind.NoiseSingle,
+            3019 or 3020 => PeriodKind.OnSite,
+            _ => null,
+        };
+
+    /// <summary>Adds what the packet holds: one reading, or several where water was sampled in other hours than the packet's. False when it has no values of a
+    /// period.</summary>
+    public bool TryPack(in Packet packet, Station station, Origin origin, List<IncomingReading> readings)
+    {
+        if (KindOf(packet.Command) is not { } kind || (packet.DataTime ?? (kind == PeriodKind.OnSite ? packet.QnTime : null)) is not { } local)
+            return false;
+        var medium = station.Medium == Vocabulary.Medium.Water ? Medium.Water : Medium.Air;
+        var length = LengthOf(kind, station);
+        if (station.DataTimeIsPeriodEnd && kind is PeriodKind.Minute or PeriodKind.Hour or PeriodKind.Day)
+            local -= length;
+        var time = SecondsOf(local);
+        var age = DateTimeOffset.FromUnixTimeMilliseconds(origin.ReceivedAt) - Times.ToInstant(local);
+        var late = age > length * rulings.LateAfterIntervals;
+        var sampled = kind == PeriodKind.Hour && medium == Medium.Water ? SampledHours(packet, station.Mn, time) : null;
+        var before = readings.Count;
+        packer.Begin();
+        scoped var state = ReadOnlySpan<byte>.Empty;
+        if (kind == PeriodKind.OnSite)
+            PackOnSite(packet);
+        else
+            state = Pack(packet, medium, sampled, time, time);
+        if (!packer.IsEmpty)
+            readings.Add(new IncomingReading(station.Mn, kind, time, packer.End(origin, late)));
+        // Kept among the few states of facilities too, so that judging finds it without reading everybody's realtime values.
+        if (kind == PeriodKind.Realtime && state is not ([] or [(byte)'N']))
+        {
+            packer.Begin();
+            packer.Factor(StateBytes);
+            packer.Value("Rtd"u8, state);
+            readings.Add(new IncomingReading(station.Mn, PeriodKind.FacilityState, time, packer.End(origin, late)));
+        }
+        foreach (var hour in sampled?.Values.Distinct() ?? [])
+        {
+            packer.Begin();
+            Pack(packet, medium, sampled, time, hour);
+            readings.Add(new IncomingReading(station.Mn, kind, hour, packer.End(origin, late)));
+        }
+        return readings.Count > before;
+    }
+
+    /// <summary>Seconds of Beijing time since 1970.</summary>
+    internal static long SecondsOf(DateTime local) => (local.Ticks - DateTime.UnixEpoch.Ticks) / TimeSpan.TicksPerSecond;
+
+    /// <summary>Hours of the factors that were sampled in another than the packet's; null when all belong to it.</summary>
+    private Dictionary<string, long>? SampledHours(in Packet packet, string mn, long time)
+    {
+        Dictionary<string, long>? found = null;
+        Span<byte> room = stackalloc byte[16];
+        foreach (var factor in packet.Factors)
+        {
+            if (factor.Time(Suffix.SampleTime) is not { } sampled)
+                continue;
+            var code = Encoding.ASCII.GetString(CodeOf(factor.Code, Medium.Water, room, factor.Pollutant, out _));
+            if (analyses.HourOf(mn, code, time, SecondsOf(sampled)) is var hour && hour != time)
+                (found ??= [])[code] = hour;
+        }
+        return found;
+    }
+
+    /// <summary>The interval of a kind at a station.</summary>
+    public static TimeSpan LengthOf(PeriodKind kind, Station station) =>
+        kind switch
+        {
+            PeriodKind.Realtime => station.RtdInterval,
+            PeriodKind.Minute => station.MinInterval,
+            PeriodKind.FiveMinute => TimeSpan.FromMinutes(5),
+            PeriodKind.Day or PeriodKind.FacilityDay => TimeSpan.FromDays(1),
+            _ => TimeSpan.FromHours(1),
+        };
+
+    /// <param name="sampled">Hours of factors that belong to another than <paramref name="time"/>.</param>
+    /// <param name="hour">Only factors of this hour are taken.</param>
+    /// <returns>The operating state that the packet reports; empty for none.</returns>
+    private ReadOnlySpan<byte> Pack(in Packet packet, Medium medium, Dictionary<string, long>? sampled, long time, long hour)
+    {
+        var suspect = false;
+        var state = ReadOnlySpan<byte>.Empty;
+        Span<byte> room = stackalloc byte[16];
+        foreach (var pair in packet.Pairs)
+        {
+            if (pair.Suffix == Suffix.None)
+                continue;
+            var code = CodeOf(pair.Code, medium, room, pair.Pollutant, out var known);
+            if (sampled is not null && sampled.GetValueOrDefault(Encoding.ASCII.GetString(code), time) != hour)
+                continue;
+            if (packer.Factor(code))
+            {
+                suspect = false;
+                if (known is null)
+                    packer.Mark(FactorMarks.UnknownCode);
+                if (hour != time)
+                    packer.Mark(FactorMarks.SentLater);
+            }
+            var value = pair.Value;
+            if (pair.Suffix == Suffix.Flag && value.Length > 0)
+            {
+                PackFlag(value, packet.Version);
+                continue;
+            }
+            packer.Value(pair.SuffixText, value);
+            if (known is null && pair.Suffix == Suffix.Rtd && code.SequenceEqual(StateBytes))
+                state = value;
+            if (!suspect && known is not null && IsMeasured(pair.Suffix) && pair.TryGetNumber(out var number) && known.IsSuspect(number))
+            {
+                suspect = true;
+                packer.Mark(FactorMarks.Suspect);
+            }
+        }
+        return state;
+    }
+
+    // What a flag means is not stored: the law and the engineers say that when it is read.
+    private void PackFlag(ReadOnlySpan<byte> flag, ProtocolVersion version)
+    {
+        var letter = flag.Length == 1 ? DataFlags.Capital((char)flag[0]) : default;
+        if (DataFlags.NameOf(letter) is null)
+            packer.Flag(flag);
+        else
+            packer.Flag(letter);
+        if (letter != 'N' && version == ProtocolVersion.V2025)
+            packer.Mark(FactorMarks.Flag2025);
+    }
+
+    // Today's code as the standard writes it. Old codes mean different things in water and gas: the registered medium decides.
+    private ReadOnlySpan<byte> CodeOf(ReadOnlySpan<byte> code, Medium medium, Span<byte> room, Pollutant? read, out Pollutant? known)
+    {
+        known = read;
+        if (code.Length > 3)
+            return Pollutants.Spell(code, room);
+        if (Pollutants.Find(code, medium) is not { } old)
+            return code;
+        known = old;
+        return known.Code.Length > 0 ? BytesOf(known) : code;
+    }
+
+    // Two factors have the same parameters, so the factor (PolId) stands before the item.
+    private void PackOnSite(in Packet packet)
+    {
+        Span<byte> name = stackalloc byte[LongestOnSiteName];
+        Span<byte> room = stackalloc byte[16];
+        scoped var factor = ReadOnlySpan<byte>.Empty;
+        foreach (var pair in packet.Pairs)
+        {
+            if (pair.Suffix == Suffix.None && pair.Name.SequenceEqual("PolId"u8))
+                factor = Pollutants.Spell(pair.Value, room);
+            if (pair.Suffix is not (Suffix.Info or Suffix.SN) || pair.Text.Length is 0 or > LongestOnSiteText)
+                continue;
+            var before = pair.Suffix == Suffix.Info ? factor : default;
+            var length = before.Length + (before.Length > 0 ? 1 : 0) + pair.Code.Length;
+            if (length > LongestOnSiteName)
+                continue;
+            before.CopyTo(name);
+            if (before.Length > 0)
+                name[before.Length] = (byte)'.';
+            pair.Code.CopyTo(name[(length - pair.Code.Length)..]);
+            packer.Factor(name[..length]);
+            packer.Value(pair.SuffixText, pair.Text);
+        }
+    }
+
+    private static bool IsMeasured(Suffix suffix) =>
+        suffix is Suffix.Rtd or Suffix.Min or Suffix.Avg or Suffix.Max or Suffix.ZsRtd or Suffix.ZsMin or Suffix.ZsAvg or Suffix.ZsMax;
+
+    private byte[] BytesOf(Pollutant known)
+    {
+        if (!codes.TryGetValue(known, out var bytes))
+            codes[known] = bytes = Encoding.ASCII.GetBytes(known.Code);
+        return bytes;
+    }
+}

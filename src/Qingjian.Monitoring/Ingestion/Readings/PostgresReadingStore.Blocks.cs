@@ -1,0 +1,137 @@
+using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Ingestion.Storage;
+
+namespace Qingjian.Monitoring.Ingestion.Readings;
+
+// Old hours go from rows into blocks, and one by one back where a packet speaks of them again.
+internal sealed partial class PostgresReadingStore
+{
+    internal const string BlockSchema = """
+        CREATE TABLE IF NOT EXISTS monitoring.reading_block (time BIGINT NOT NULL, station INTEGER NOT NULL, hours BYTEA NOT NULL, PRIMARY KEY (station, time));
+        CREATE INDEX IF NOT EXISTS reading_block_time ON monitoring.reading_block (time);
+        """;
+
+    private static readonly string HourRows = $"monitoring.reading_{(int)PeriodKind.Hour}";
+
+    public long Archive(long before, CancellationToken ct)
+    {
+        var hours = 0L;
+        foreach (var (start, waiting) in Waiting(HourBlock.StartOf(before), ct))
+        foreach (var some in waiting.Order().Chunk(HourBlock.AtOnce).TakeWhile(_ => !ct.IsCancellationRequested))
+            hours += ArchiveSound(start, some);
+        ShrinkIndexes();
+        return hours;
+    }
+
+    // The stations that have rows, by the start of their blocks.
+    private SortedDictionary<long, HashSet<int>> Waiting(long before, CancellationToken ct)
+    {
+        using var connection = source.OpenConnection();
+        using var command = connection.Command($"SELECT DISTINCT time / 86400, station FROM {HourRows} WHERE time < $1", before);
+        // The first time there may be years of them.
+        command.CommandTimeout = 0;
+        using var cancel = ct.Register(command.Cancel);
+        using var rows = command.ExecuteReader();
+        var waiting = new SortedDictionary<long, HashSet<int>>();
+        while (rows.Read())
+        {
+            var start = HourBlock.StartOf(rows.GetInt64(0) * 86_400);
+            if (!waiting.TryGetValue(start, out var some))
+                waiting[start] = some = [];
+            some.Add(rows.GetInt32(1));
+        }
+        return waiting;
+    }
+
+    // A damaged block is not written over, and the rows that belong in it stay rows.
+    private int ArchiveSound(long start, int[] some)
+    {
+        try
+        {
+            return Archive(start, some);
+        }
+        catch (DamagedBlockException)
+        {
+            return some.Length == 1 ? 0 : some.Sum(station => ArchiveSound(start, [station]));
+        }
+    }
+
+    private int Archive(long start, int[] some)
+    {
+        using var turn = writing.Enter();
+        if (writer is null)
+            throw new StoreException("PostgreSQL: not connected", 0);
+        // No worker is then between reading a row and changing it.
+        using var transaction = writer.Begin(TurnsOf(Lanes.All));
+        var end = HourBlock.EndOf(start);
+        using var take = writer.Command(
+            $"""
+            WITH taken AS (DELETE FROM {HourRows} WHERE station = ANY($1) AND time >= $2 AND time < $3 RETURNING time, station, rev, parts)
+            SELECT * FROM taken UNION ALL SELECT time, station, NULL, hours FROM monitoring.reading_block WHERE station = ANY($1) AND time = $2
+            """,
+            some,
+            start,
+            end
+        );
+        var found = Fetch(take);
+        foreach (var own in found.GroupBy(row => row.Station))
+            writer.Run(
+                "INSERT INTO monitoring.reading_block VALUES ($1, $2, $3) ON CONFLICT (station, time) DO UPDATE SET hours = excluded.hours",
+                start,
+                own.Key,
+                HourBlock.PackSurely(Unpack(own, PeriodKind.Hour, start, end))
+            );
+        transaction.CommitSurely(wrote: found.Count > 0);
+        return found.Count(row => !row.IsBlock);
+    }
+
+    // Autovacuum cuts an emptied month down to nothing, but not its indexes. One that somebody reads is left for the next time.
+    private void ShrinkIndexes()
+    {
+        using var command = source.CreateCommand(
+            $"""
+            DO $$ DECLARE emptied regclass; BEGIN
+                FOR emptied IN SELECT inhrelid FROM pg_inherits
+                    WHERE inhparent = '{HourRows}'::regclass AND pg_relation_size(inhrelid) = 0 AND pg_indexes_size(inhrelid) > 131072
+                LOOP BEGIN
+                    EXECUTE format('LOCK TABLE %s NOWAIT', emptied);
+                    EXECUTE format('REINDEX TABLE %s', emptied);
+                EXCEPTION WHEN lock_not_available THEN NULL;
+                END; END LOOP;
+            END $$
+            """
+        );
+        command.ExecuteNonQuery();
+    }
+
+    // Archived hours of which the batch speaks become rows again, and are then merged like any other.
+    private bool Revive(IReadOnlyList<IncomingReading> readings)
+    {
+        var wanted = readings
+            .Where(reading => reading.Kind == PeriodKind.Hour)
+            .ToLookup(reading => (Station: stations.Known(reading.Mn)!.Value, Start: HourBlock.StartOf(reading.Time)), reading => reading.Time);
+        if (wanted.Count == 0)
+            return false;
+        using var find = writer!.Command(
+            """
+            SELECT time, station, NULL::integer, hours FROM monitoring.reading_block JOIN unnest($1, $2) wanted (station, time) USING (station, time)
+            WHERE time >= $3
+            """,
+            wanted.Select(block => block.Key.Station).ToArray(),
+            wanted.Select(block => block.Key.Start).ToArray(),
+            wanted.Min(block => block.Key.Start)
+        );
+        var blocks = Fetch(find);
+        foreach (var (start, station, _, bytes) in blocks)
+        foreach (var hour in HourBlock.Unpack(bytes, stations[station], start, start, long.MaxValue).IntersectBy(wanted[(station, start)], hour => hour.Time))
+            writer.Run(
+                "INSERT INTO monitoring.reading (time, station, rev, kind, parts) VALUES ($1, $2, $3, $4, $5) ON CONFLICT DO NOTHING",
+                hour.Time,
+                station,
+                hour.Revision,
+                (short)hour.Kind,
+                Pack(hour.Parts, hour.Time)
+            );
+        return blocks.Count > 0;
+    }
+}

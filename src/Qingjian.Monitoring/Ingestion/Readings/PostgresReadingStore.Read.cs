@@ -1,0 +1,137 @@
+using Npgsql;
+using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Ingestion.Storage;
+
+namespace Qingjian.Monitoring.Ingestion.Readings;
+
+// Reads readings, their revisions and the list of changes.
+internal sealed partial class PostgresReadingStore
+{
+    /// <summary>A row, or a block, which has no revision.</summary>
+    private readonly record struct Found(long Time, int Station, int? Revision, byte[] Bytes)
+    {
+        public bool IsBlock => Revision is null;
+    }
+
+    private static List<Found> Fetch(NpgsqlCommand command)
+    {
+        var found = new List<Found>();
+        using var rows = command.ExecuteReader();
+        while (rows.Read())
+            found.Add(new(rows.GetInt64(0), rows.GetInt32(1), rows.GetFieldValue<int?>(2), rows.GetFieldValue<byte[]>(3)));
+        return found;
+    }
+
+    // Gives its connection back before anything is unpacked: a name that is new here is fetched over another one of the same pool.
+    private List<Found> Fetch(string sql, params object[] values)
+    {
+        using var connection = source.OpenConnection();
+        using var command = connection.Command(sql, values);
+        return Fetch(command);
+    }
+
+    private List<StoredReading> Unpack(IEnumerable<Found> found, PeriodKind kind, long from, long until)
+    {
+        List<StoredReading> rows = [],
+            archived = [];
+        foreach (var (time, station, revision, bytes) in found)
+            if (revision is null)
+                archived.AddRange(HourBlock.Unpack(bytes, stations[station], time, from, until));
+            else
+                rows.Add(new(stations[station], kind, time, revision.Value, PackedParts.Read(bytes, time, layouts)));
+        return HourBlock.Join(rows, archived);
+    }
+
+    // Rows and blocks in one statement, so that an hour which is just being archived is seen once.
+    private List<Found> Current(PeriodKind kind, long from, long until, string whose, object who, string limit = "", string ofBlock = "hours")
+    {
+        var rows = $"SELECT time, station, rev, parts FROM monitoring.reading WHERE kind = $1 AND time >= $2 AND time < $3 AND {whose} {limit}";
+        if (kind != PeriodKind.Hour)
+            return Fetch(rows, (short)kind, from, until, who);
+        var blocks = $"SELECT time, station, NULL, {ofBlock} FROM monitoring.reading_block WHERE time > $5 AND time < $3 AND {whose}";
+        return Fetch($"({rows}) UNION ALL {blocks}", (short)kind, from, until, who, HourBlock.Reach(from));
+    }
+
+    private int StationOf(string mn) => stations.Find(mn) ?? -1;
+
+    public IReadOnlyList<StoredReading> Read(string mn, PeriodKind kind, long from, long until) =>
+        Unpack(Current(kind, from, until, "station = $4", StationOf(mn)).OrderBy(row => row.Time), kind, from, until);
+
+    public IReadOnlyList<StoredReading> Take(string mn, PeriodKind kind, long from, long until, int max, bool newestFirst)
+    {
+        var (way, limit) = (newestFirst ? -1 : 1, $"ORDER BY time {(newestFirst ? "DESC" : "ASC")} LIMIT {max}");
+        // Blocks are only named, and read as far as they are needed.
+        var found = Current(kind, from, until, "station = $4", StationOf(mn), limit, "''::bytea").OrderBy(row => way * row.Time).ToLookup(row => row.IsBlock);
+        var taken = Unpack(found[false], kind, from, until);
+        foreach (var block in found[true])
+        {
+            var (start, end) = (Math.Max(from, block.Time), Math.Min(until, HourBlock.EndOf(block.Time)));
+            if (taken.Count(hour => newestFirst ? hour.Time >= end : hour.Time < start) == max)
+                break;
+            taken = [.. Read(mn, kind, start, end).UnionBy(taken, hour => hour.Time).OrderBy(hour => way * hour.Time).Take(max)];
+        }
+        return taken;
+    }
+
+    public IReadOnlyList<StoredReading> ReadAll(PeriodKind kind, long from, long until) => Unpack(Current(kind, from, until, "$4", true), kind, from, until);
+
+    public IReadOnlyList<StoredReading> ReadAll(PeriodKind kind, long from, long until, IReadOnlySet<string> mns) =>
+        Unpack(OfSome(kind, from, until, stations.Find(mns)), kind, from, until);
+
+    public StoredReading? Latest(string mn, PeriodKind kind, long from, long until) =>
+        Take(mn, kind, from, until, 1, newestFirst: true) is [var latest] ? latest : null;
+
+    public IReadOnlyList<StoredReading> Revisions(string mn, PeriodKind kind, long time)
+    {
+        const string sql = "SELECT time, station, rev, parts FROM monitoring.reading_revision WHERE station = $1 AND kind = $2 AND time = $3 ORDER BY rev";
+        return Unpack(Fetch(sql, StationOf(mn), (short)kind, time), kind, time, time + 1);
+    }
+
+    public IReadOnlyList<StoredReading> RevisedIn(PeriodKind kind, long from, long until)
+    {
+        const string sql = "SELECT time, station, rev, parts FROM monitoring.reading_revision WHERE kind = $1 AND time >= $2 AND time < $3";
+        return
+        [
+            .. Unpack(Fetch(sql, (short)kind, from, until), kind, from, until)
+                .OrderBy(reading => reading.Mn, StringComparer.Ordinal)
+                .ThenBy(reading => reading.Time)
+                .ThenBy(reading => reading.Revision),
+        ];
+    }
+
+    public IReadOnlyList<ReadingChange> Changes(long after, int take)
+    {
+        using var connection = source.OpenConnection();
+        var changes = Changes(connection, after, take);
+        // Whoever reads keeps his position, so he is given nothing that a fail-over could take back and number anew.
+        if (cluster is not null && changes is [.., var last] && last.Position > Interlocked.Read(ref surePosition))
+        {
+            connection.Confirm();
+            Interlocked.Exchange(ref surePosition, last.Position);
+        }
+        return changes;
+    }
+
+    private static List<ReadingChange> Changes(NpgsqlConnection connection, long after, int take)
+    {
+        using var command = connection.Command(
+            "SELECT position, mn, kind, time, revised, late FROM monitoring.reading_change WHERE position > $1 ORDER BY position LIMIT $2",
+            after,
+            take
+        );
+        using var rows = command.ExecuteReader();
+        var found = new List<ReadingChange>();
+        while (rows.Read())
+            found.Add(
+                new ReadingChange(
+                    rows.GetInt64(0),
+                    rows.GetString(1),
+                    (PeriodKind)rows.GetInt16(2),
+                    Beijing.FromLocalSeconds(rows.GetInt64(3)),
+                    rows.GetString(4).Split(',', StringSplitOptions.RemoveEmptyEntries),
+                    rows.GetBoolean(5)
+                )
+            );
+        return found;
+    }
+}

@@ -1,0 +1,82 @@
+using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Ingestion.Storage;
+
+namespace Qingjian.Monitoring.Ingestion.Readings;
+
+// Archiving and retention. A reader looks for the next few rows; the writer is held only to change those.
+internal sealed partial class SqliteReadingStore
+{
+    private const int RowsAtOnce = 2000;
+
+    public long Archive(long before, CancellationToken ct)
+    {
+        var next = $"SELECT slot, station FROM reading WHERE kind = {(int)PeriodKind.Hour} AND slot < {HourBlock.StartOf(before) / 3600}";
+        var hours = 0L;
+        foreach (var month in files.List())
+            for (var except = ""; !ct.IsCancellationRequested && Look(month, $"{next}{except} LIMIT 1") is var (slot, station); )
+                try
+                {
+                    Step(month, file => hours += file.Archive(HourBlock.StartOf(slot * 3600), (int)station, except));
+                }
+                // A damaged block is not written over, and the rows that belong in it stay rows.
+                catch (DamagedBlockException block)
+                {
+                    var number = $"(SELECT no FROM station WHERE hex(mn) = '{Convert.ToHexString(Encoding.UTF8.GetBytes(block.Mn))}')";
+                    except += $" AND NOT (station = {number} AND slot >= {block.Start / 3600} AND slot < {HourBlock.EndOf(block.Start) / 3600})";
+                }
+        return hours;
+    }
+
+    public void Drop(PeriodKind kind, long before, long changesBefore)
+    {
+        var end = kind == PeriodKind.Hour ? HourBlock.StartOf(before) : before;
+        var past = $"kind = {(int)kind} AND slot < {Slot.Of(kind, end)}";
+        foreach (var month in files.List())
+        {
+            if (kind == PeriodKind.Hour)
+                Delete(month, "block", "rowid", $"time < {end}", HourBlock.AtOnce);
+            Delete(month, "reading", "kind, slot, station, second", past, RowsAtOnce);
+            Delete(month, "revision", "kind, slot, station, second, rev", past, RowsAtOnce);
+            DropChanges(month, changesBefore);
+        }
+    }
+
+    private void Delete(Month month, string table, string key, string past, int max)
+    {
+        while (Look(month, $"SELECT 0, 0 FROM {table} WHERE {past} LIMIT 1") is not null)
+            Step(month, file => file.Delete(table, $"({key}) IN (SELECT {key} FROM {table} WHERE {past} LIMIT {max})"));
+    }
+
+    // By position, which has the index: the changes of a week are not read through to find those of an hour. What a wild clock dated ahead is no bound.
+    private void DropChanges(Month month, long before)
+    {
+        var next = $"SELECT position, told FROM change WHERE told <= {before + 86_400_000} ORDER BY position LIMIT 1";
+        while (Look(month, next) is var (first, told) && told < before)
+            Step(month, file => file.Delete("change", $"position >= {first} AND position < {first + RowsAtOnce} AND told < {before}"));
+    }
+
+    private (long, long)? Look(Month month, string sql)
+    {
+        using var lease = files.Rent(month);
+        using var row = lease?.File.Prepare(sql);
+        return row?.Step() == true ? (row.Int64(0), row.Int64(1)) : null;
+    }
+
+    private void Step(Month month, Action<SqliteReadingFile> work)
+    {
+        using var turn = writing.Enter();
+        var file = Use(month);
+        try
+        {
+            file.Begin();
+            work(file);
+            file.Shrink();
+            file.Commit();
+        }
+        catch
+        {
+            Abandon(month);
+            throw;
+        }
+    }
+}

@@ -1,0 +1,45 @@
+using System.Threading.Channels;
+using Microsoft.Extensions.Hosting;
+
+namespace Qingjian.Monitoring.Ingestion.Storage;
+
+/// <summary>Work that keeps a program in step with the others of its cluster: done again and again, sooner when woken, whatever went wrong before.</summary>
+/// <param name="wanted">Whether this program has it to do.</param>
+/// <param name="every">Longest rest.</param>
+/// <param name="log">Told the first of the faults in a row.</param>
+internal abstract class ClusterLoop(bool wanted, TimeSpan every, ILogger log) : BackgroundService
+{
+    /// <summary>The clock of the database in Unix milliseconds: the one that all programs have in common.</summary>
+    public const string Now = "(extract(epoch FROM clock_timestamp()) * 1000)::bigint";
+
+    private static readonly TimeSpan AfterFault = TimeSpan.FromSeconds(1);
+
+    private readonly Channel<bool> woken = Channel.CreateBounded<bool>(1);
+
+    protected bool Wanted => wanted;
+
+    public void Wake() => woken.Writer.TryWrite(true);
+
+    protected abstract Task Step(CancellationToken ct);
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        if (!wanted)
+            return;
+        await using var beat = new Timer(_ => Wake(), null, TimeSpan.Zero, every);
+        var failing = false;
+        while (await woken.Reader.ReadAsync(stoppingToken))
+            try
+            {
+                await Step(stoppingToken);
+                failing = false;
+            }
+            catch (Exception fault) when (!stoppingToken.IsCancellationRequested)
+            {
+                log.Log(failing ? LogLevel.Debug : LogLevel.Warning, fault, "{Work} failed; it is tried again.", GetType().Name);
+                failing = true;
+                await Task.Delay(AfterFault, stoppingToken);
+                Wake();
+            }
+    }
+}

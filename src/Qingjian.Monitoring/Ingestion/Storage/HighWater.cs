@@ -1,0 +1,38 @@
+using System.Runtime.InteropServices;
+
+namespace Qingjian.Monitoring.Ingestion.Storage;
+
+/// <summary>The latest time that one writer has met of each series, and the longest gap before it, which a logger fills after a cut line while its live
+/// packets go on. What lies beyond the one or within the other is almost surely not stored, so it is written without asking first.
+/// It is a guess: the primary key refuses a wrong one, and the batch is then written again with asking. For one thread.</summary>
+internal sealed class HighWater<TSeries>
+    where TSeries : notnull
+{
+    private readonly Dictionary<TSeries, (long Earliest, long Latest, long GapFrom, long GapUntil)> met = [];
+
+    /// <summary>Notes a time; true when the series is known and the time is surely not among those noted.</summary>
+    public bool IsNew(TSeries series, long time)
+    {
+        ref var marks = ref CollectionsMarshal.GetValueRefOrAddDefault(met, series, out var known);
+        if (!known)
+            marks = (time, time, time, time);
+        else if (time > marks.Latest)
+        {
+            // An old gap that nobody fills gives way in the end: it counts for less the further it lies back.
+            if (time - marks.Latest > marks.GapUntil - marks.GapFrom - (marks.Latest - marks.GapUntil))
+                (marks.GapFrom, marks.GapUntil) = (marks.Latest, time);
+            marks.Latest = time;
+            return true;
+        }
+        else if (time > marks.GapFrom && time < marks.GapUntil)
+        {
+            marks.GapFrom = time;
+            return true;
+        }
+        else if (time < marks.Earliest)
+            marks = (time, marks.Latest, time, marks.Earliest);
+        return false;
+    }
+
+    public void Forget() => met.Clear();
+}

@@ -1,0 +1,62 @@
+namespace Qingjian.Monitoring.Ingestion.Storage;
+
+/// <summary>Some of the lanes into which the work on arriving data is cut. A lane has one worker at a time and positions of its own, so what lies in it keeps
+/// its order. Their number and the hash are part of what is stored.</summary>
+/// <param name="Bits">One for each lane, the lowest for lane 0.</param>
+internal readonly record struct Lanes(int Bits)
+{
+    public const int Count = 16;
+
+    public static Lanes All => new((1 << Count) - 1);
+
+    public bool IsEmpty => Bits == 0;
+
+    /// <summary>Their numbers, rising.</summary>
+    public IEnumerable<int> Numbers => Enumerable.Range(0, Count).Where(Has);
+
+    public static Lanes From(IEnumerable<int> numbers) => new(numbers.Aggregate(0, (bits, lane) => bits | (1 << lane)));
+
+    /// <summary>The lane of an MN, or of the id of an outlet: FNV-1a, and its bits mixed into the upper four.</summary>
+    public static int Of(string key)
+    {
+        var hash = 2166136261;
+        foreach (var letter in key)
+            hash = (hash ^ letter) * 16777619;
+        return (int)((hash * 2654435769) >> 28);
+    }
+
+    public bool Has(int lane) => (Bits & (1 << lane)) != 0;
+
+    public bool Carry(string key) => Has(Of(key));
+}
+
+/// <summary>How far some lanes have come in a numbered list: raw chunks, or changes of readings.</summary>
+internal sealed class LanePlaces
+{
+    private readonly long[] places;
+
+    /// <param name="lanes">At least one.</param>
+    /// <param name="placeOf">The last number that a lane has done.</param>
+    public LanePlaces(Lanes lanes, Func<int, long> placeOf)
+    {
+        Lanes = lanes;
+        places = [.. Enumerable.Range(0, Lanes.Count).Select(lane => lanes.Has(lane) ? placeOf(lane) : long.MaxValue)];
+        Least = places.Min();
+    }
+
+    public Lanes Lanes { get; }
+
+    /// <summary>What all of them have done.</summary>
+    public long Least { get; }
+
+    /// <summary>Whether the key lies in one of these lanes, and that has not done the number yet.</summary>
+    public bool Lack(string key, long number) => places[Lanes.Of(key)] < number;
+
+    /// <summary>Those that have not done the number yet.</summary>
+    public Lanes Behind(long number) => Lanes.From(Lanes.Numbers.Where(lane => places[lane] < number));
+
+    /// <summary>The same when all up to the number is done.</summary>
+    public LanePlaces Past(long number) => new(Lanes, lane => Math.Max(places[lane], number));
+
+    public bool SameAs(LanePlaces other) => places.AsSpan().SequenceEqual(other.places);
+}

@@ -1,0 +1,49 @@
+using Npgsql;
+
+namespace Qingjian.Monitoring.Ingestion.Storage;
+
+/// <summary>Lets months go: a partition is dropped as a whole, which costs nothing however many rows it has.</summary>
+internal static class PostgresPartitions
+{
+    /// <summary>Drops the monthly partitions that ended before a moment; a month that is only partly past stays.</summary>
+    /// <param name="table">Partitioned by <see cref="PostgresWriter"/>.</param>
+    /// <param name="beforeLocal">Milliseconds of Beijing time since 1970.</param>
+    /// <returns>Names of the partitions dropped.</returns>
+    /// <exception cref="PostgresException">Somebody reads one of them.</exception>
+    public static IReadOnlyList<string> DropBefore(PostgresServers source, string table, long beforeLocal, IReadOnlySet<Month>? spared = null)
+    {
+        var past = new List<string>();
+        using (
+            var command = source.CreateCommand("SELECT c.relname FROM pg_inherits i JOIN pg_class c ON c.oid = i.inhrelid WHERE i.inhparent = to_regclass($1)")
+        )
+        {
+            command.Parameters.Add(new() { Value = table });
+            using var rows = command.ExecuteReader();
+            while (rows.Read())
+                if (MonthOf(rows.GetString(0)) is { } month && month.Next.StartLocal <= beforeLocal && spared?.Contains(month) != true)
+                    past.Add(rows.GetString(0));
+        }
+        if (past.Count == 0)
+            return past;
+        using var connection = source.OpenConnection();
+        foreach (var name in past)
+        {
+            // Whoever wants the table waits behind a drop that waits itself, as for a backup. It is tried again in an hour.
+            using var transaction = connection.BeginTransaction();
+            using var drop = new NpgsqlCommand($"SET LOCAL lock_timeout = '200ms'; DROP TABLE IF EXISTS monitoring.{name}", connection);
+            drop.ExecuteNonQuery();
+            transaction.Commit();
+        }
+        return past;
+    }
+
+    // raw_chunk_2026_07
+    private static Month? MonthOf(string name) =>
+        name.Length > 8
+        && int.TryParse(name.AsSpan(name.Length - 7, 4), NumberStyles.None, CultureInfo.InvariantCulture, out var year)
+        && name[^3] == '_'
+        && int.TryParse(name.AsSpan(name.Length - 2), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+        && number is >= 1 and <= 12
+            ? new Month(year, number)
+            : null;
+}

@@ -1,0 +1,91 @@
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Workflows;
+
+namespace Qingjian.Platform.Core.Bulk;
+
+/// <summary>One act on many things. For each it calls the act's own route, so each has the checks, the commit and the records of a single act, and
+/// one that is refused leaves the others as they are.</summary>
+internal static class RunBulkAction
+{
+    public const int Max = 200;
+
+    /// <param name="Type">Kind of the things.</param>
+    /// <param name="Act">Name of the act or chain, as the check gives it.</param>
+    /// <param name="Things">Each with the version that was shown.</param>
+    /// <param name="Body">The body of the single route without its version; the same for all.</param>
+    internal sealed record Request(string Type, string Act, IReadOnlyList<Target> Things, IReadOnlyDictionary<string, JsonElement>? Body = null);
+
+    internal sealed record Target(string Id, long Version);
+
+    /// <param name="Done">Ids of those to which it was done.</param>
+    /// <param name="Kept">Ids of those whose statement now waits for the signature of the enterprise.</param>
+    /// <param name="Refused">Those to which it was not done, or of a chain only a part.</param>
+    /// <param name="Untried">Ids of those that were not reached because the sign-in ran out or has to be confirmed; they can be sent again.</param>
+    internal sealed record Answer(List<string> Done, List<string> Kept, List<NotDone> Refused, List<string> Untried);
+
+    public static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(Request request, HttpContext http, CallerContext caller, CancellationToken ct)
+    {
+        if (request.Things.Count > Max)
+            return CheckBulkAction.TooMany(Max, request.Things.Count).ToProblem();
+        // It writes nothing itself: the route of each act finds the post that allows it.
+        caller.Current = caller.Current.InAllPosts();
+        var kind = http.RequestServices.GetServices<IBulkActions>().FirstOrDefault(each => each.StateMachine.Type == request.Type);
+        if (kind?.Suits(request.Act, caller.Current) is not { } suits)
+            return Refusal.OfField("act-unknown", "act", "这类事项没有这个步骤，请刷新页面后再试。").ToProblem();
+        if (!suits)
+            return await AccessRules.Deny(http, caller.Current, $"无权批量办理 {request.Type}.{request.Act}");
+        var answer = new Answer([], [], [], []);
+        var warned = await http.RequestServices.Warned(request.Type, [.. request.Things.Select(each => each.Id)], ct);
+        foreach (var entity in request.Things.DistinctBy(each => each.Id))
+        {
+            if (answer.Untried.Count > 0)
+            {
+                answer.Untried.Add(entity.Id);
+                continue;
+            }
+            var (status, why) = warned.TryGetValue((entity.Id, request.Act), out var warning)
+                ? (StatusCodes.Status422UnprocessableEntity, warning)
+                : await One(kind, request, entity, http, ct);
+            if (why is null)
+                (status == StatusCodes.Status202Accepted ? answer.Kept : answer.Done).Add(entity.Id);
+            else if (status is not (StatusCodes.Status400BadRequest or StatusCodes.Status401Unauthorized or StatusCodes.Status428PreconditionRequired))
+                answer.Refused.Add(NotDone.Of(entity.Id, why));
+            // These are about the call, not the thing.
+            else if (answer.Done.Count + answer.Kept.Count == 0)
+                return why.ToProblem(status);
+            else
+                answer.Untried.Add(entity.Id);
+        }
+        return TypedResults.Ok(answer);
+    }
+
+    private static async Task<(int Status, Refusal? Why)> One(IBulkActions kind, Request request, Target entity, HttpContext http, CancellationToken ct)
+    {
+        var services = http.RequestServices;
+        var (routes, caller) = (services.GetRequiredService<ActionRoutes>(), services.GetRequiredService<CallerContext>().Current);
+        var (done, left) = ("", int.MaxValue);
+        while (true)
+        {
+            var next = await kind.Next(services, entity.Id, request.Act, left, ct);
+            if (next.Row is null || routes.Of(next.Row, caller) is not { } route)
+                return Partly(next.Why ?? Refusal.Of("taken-singly", $"“{next.Word}”须打开后逐件办理。"));
+            var body = (request.Body ?? new Dictionary<string, JsonElement>())
+                .Where(field => !field.Key.Equals("version", StringComparison.OrdinalIgnoreCase))
+                .ToDictionary(field => field.Key, object (field) => field.Value);
+            body["version"] = done.Length == 0 ? entity.Version : next.Version;
+            var (status, problem) = await services
+                .GetRequiredService<InnerCalls>()
+                .Post(http, route.Replace("{id}", entity.Id, StringComparison.Ordinal), JsonSerializer.SerializeToUtf8Bytes(body));
+            if (problem is not null)
+                return Partly(new(problem.Code, problem.Title, problem.Errors) { Path = problem.Path }, status);
+            if (next.Left == 0 || status == StatusCodes.Status202Accepted)
+                return (status, null);
+            // A chain that has begun is not broken off because the caller went away.
+            (done, left, ct) = ($"{done}已{next.Word}，", next.Left, CancellationToken.None);
+        }
+
+        (int, Refusal?) Partly(Refusal why, int status = StatusCodes.Status422UnprocessableEntity) =>
+            done.Length == 0 ? (status, why) : (StatusCodes.Status422UnprocessableEntity, why with { Message = $"{done}下一步没有办成：{why.Message}" });
+    }
+}

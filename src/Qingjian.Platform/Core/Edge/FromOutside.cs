@@ -1,7 +1,0 @@
-namespace Qingjian.Platform.Edge;
-
-/// <summary>On an endpoint that other systems write to without a session or token: it knows them by a key of its own.</summary>
-internal sealed class FromOutside
-{
-    public static readonly FromOutside Allowed = new();
-}

@@ -1,7 +1,0 @@
-namespace Qingjian.Platform.Edge;
-
-/// <summary>Refuses a request from code that cannot return a refusal. The pending change is not committed.</summary>
-internal sealed class RefusedException(Refusal why) : Exception(why.Message)
-{
-    public Refusal Refusal => why;
-}

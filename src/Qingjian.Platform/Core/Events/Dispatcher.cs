@@ -1,0 +1,206 @@
+using Microsoft.Extensions.Hosting;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Messaging.Live;
+using Qingjian.Platform.Operations.Cluster;
+
+namespace Qingjian.Platform.Core.Events;
+
+/// <summary>Takes facts from the outbox in order and tells each to its listeners, at least once; receipts make it once. A fact that a listener
+/// failed to hear is told again, after longer and longer pauses, until it is heard.</summary>
+internal sealed class Dispatcher(
+    IServiceScopeFactory scopes,
+    IEnumerable<Subscription> subscriptions,
+    IEnumerable<MigrationSource> modules,
+    IEnumerable<Preparation> preparations,
+    MainDatabase database,
+    Node node,
+    Leases leases,
+    LiveSignals live,
+    ClockHold hold,
+    TimeProvider clock,
+    ILogger<Dispatcher> log
+) : BackgroundService
+{
+    private const double LongestPauseSeconds = 300;
+
+    // A commit rings; what failed before or was held back is found by looking now and then.
+    private static readonly TimeSpan LookAgain = TimeSpan.FromSeconds(5);
+
+    // Two tellers at once would both hear a fact; the slower one's transaction then fails on the receipt.
+    private readonly SemaphoreSlim oneTeller = new(1, 1);
+    private readonly ILookup<string, Subscription> subscribed = subscriptions.ToLookup(s => StoredNameAttribute.Of(s.EventType));
+
+    // Facts of this program that nobody needs to hear. A name that is neither here nor heard was written by another program.
+    private readonly Lazy<HashSet<string>> declared = new(() =>
+        [.. modules.SelectMany(m => m.Assembly.GetTypes()).Where(type => type.IsDefined(typeof(StoredNameAttribute), false)).Select(StoredNameAttribute.Of)]
+    );
+
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        node.Plays(NodeRoles.Worker) ? leases.Hold("facts", KeepTelling, stoppingToken) : Task.CompletedTask;
+
+    private async Task KeepTelling(CancellationToken ct)
+    {
+        hold.WatchThisWork();
+        while (!ct.IsCancellationRequested)
+        {
+            try
+            {
+                if (hold.IsHeld || await DeliverPending(ct) == 0)
+                    await database.Committed.Facts.Wait(LookAgain, ct);
+            }
+            catch (OperationCanceledException) when (ct.IsCancellationRequested)
+            {
+                return;
+            }
+            catch (Exception fault)
+            {
+                log.LogError(fault, "Facts could not be told; trying again.");
+                await Task.Delay(1000, ct);
+            }
+        }
+    }
+
+    /// <summary>Tells what is pending now; returns how many facts were tried.</summary>
+    public async Task<int> DeliverPending(CancellationToken ct)
+    {
+        await oneTeller.WaitAsync(ct);
+        try
+        {
+            return await DeliverNow(ct);
+        }
+        finally
+        {
+            oneTeller.Release();
+        }
+    }
+
+    /// <inheritdoc />
+    public override void Dispose()
+    {
+        oneTeller.Dispose();
+        base.Dispose();
+    }
+
+    private async Task<int> DeliverNow(CancellationToken ct)
+    {
+        await using var scope = scopes.AsSystem();
+        var db = scope.ServiceProvider.GetRequiredService<PlatformDb>();
+        var now = clock.GetUtcNow();
+        // New facts, then one that failed before: however many fail, and however slowly, the others do not wait for them.
+        var waiting = db.Outbox.AsNoTracking().Where(row => row.ToldAt == null);
+        var pending = await waiting
+            .Where(row => row.Attempts == 0 && (row.NextAt == null || row.NextAt <= now))
+            .OrderBy(row => row.Position)
+            .Take(100)
+            .ToListAsync(ct);
+        pending.AddRange(await waiting.Where(row => row.Attempts > 0 && row.NextAt <= now).OrderBy(row => row.NextAt).Take(1).ToListAsync(ct));
+        // A long list taken in tells as many facts as it has rows: those that nobody has to hear are over at once.
+        var unheard = pending.Where(row => row.Attempts == 0 && !subscribed.Contains(row.Type) && declared.Value.Contains(row.Type)).ToList();
+        if (unheard.Count > 0)
+            await MarkTold(db, unheard, ct);
+        var heard = pending.Except(unheard).ToList();
+        for (var at = 0; at < heard.Count; )
+        {
+            var run = heard.Skip(at).TakeWhile(GoesWithOthers).DefaultIfEmpty(heard[at]).ToList();
+            foreach (var alike in run.GroupBy(row => row.Type, (_, rows) => rows.ToList()))
+                if (alike.Count > 1 && await DeliverTogether(db, alike, ct))
+                    await MarkTold(db, alike, ct);
+                else
+                    foreach (var row in alike)
+                        await Deliver(db, row, ct);
+            at += run.Count;
+        }
+        return pending.Count;
+    }
+
+    private bool GoesWithOthers(OutboxRow row) => row.Attempts == 0 && subscribed.Contains(row.Type) && subscribed[row.Type].All(listener => listener.Many);
+
+    private Task<int> MarkTold(PlatformDb db, List<OutboxRow> rows, CancellationToken ct)
+    {
+        var (positions, now) = (rows.ConvertAll(row => row.Position), clock.GetUtcNow());
+        return db
+            .Outbox.Where(row => positions.Contains(row.Position))
+            .ExecuteUpdateAsync(set => set.SetProperty(row => row.ToldAt, (DateTimeOffset?)now).SetProperty(row => row.Attempts, 1), ct);
+    }
+
+    // False after a fault: told singly, only the fact that caused it stays behind.
+    private async Task<bool> DeliverTogether(PlatformDb db, List<OutboxRow> rows, CancellationToken ct)
+    {
+        try
+        {
+            foreach (var (listener, open) in await NotHeard(db, rows, ct))
+                await Deliver(open, listener, ct);
+            return true;
+        }
+        catch (Exception fault) when (!ct.IsCancellationRequested)
+        {
+            log.LogWarning(fault, "{Count} facts ({Type}) could not be heard together; they are told singly.", rows.Count, rows[0].Type);
+            return false;
+        }
+    }
+
+    private async Task Deliver(PlatformDb db, OutboxRow row, CancellationToken ct)
+    {
+        var known = subscribed.Contains(row.Type) || declared.Value.Contains(row.Type);
+        List<string> failed = [],
+            faults = known ? [] : ["本程序不认识这种事项，可能由其他版本写入。它会一直保留，等认识它的版本来处理。"];
+        foreach (var (listener, open) in await NotHeard(db, [row], ct))
+        {
+            try
+            {
+                await Deliver(open, listener, ct);
+            }
+            catch (OperationCanceledException) when (ct.IsCancellationRequested)
+            {
+                throw;
+            }
+            catch (Exception e)
+            {
+                log.LogWarning(e, "{Listener} failed to hear fact {Position} ({Type}).", listener.HandlerType.Name, row.Position, row.Type);
+                failed.Add(StoredNameAttribute.Of(listener.HandlerType));
+                faults.Add($"{e.GetType().Name}: {e.Message}");
+            }
+        }
+        var now = clock.GetUtcNow();
+        var told = faults.Count == 0 ? now : (DateTimeOffset?)null;
+        var (listeners, fault) = (failed.Count == 0 ? null : string.Join(' ', failed), faults.Count == 0 ? null : string.Join('\n', faults));
+        var next = now.AddSeconds(Math.Min(LongestPauseSeconds, Math.Pow(2, row.Attempts)));
+        await db
+            .Outbox.Where(r => r.Position == row.Position)
+            .ExecuteUpdateAsync(
+                set =>
+                    set.SetProperty(r => r.ToldAt, told)
+                        .SetProperty(r => r.Attempts, row.Attempts + 1)
+                        .SetProperty(r => r.NextAt, next)
+                        .SetProperty(r => r.Listener, listeners)
+                        .SetProperty(r => r.Fault, fault),
+                ct
+            );
+        if (row.Attempts > 0 || fault is not null)
+            live.Raise("facts");
+    }
+
+    // Of facts of one type, those for which each listener has no receipt.
+    private async Task<List<(Subscription Listener, List<OutboxRow> Open)>> NotHeard(PlatformDb db, List<OutboxRow> rows, CancellationToken ct)
+    {
+        var listeners = subscribed[rows[0].Type].ToList();
+        var (names, positions) = (listeners.ConvertAll(each => StoredNameAttribute.Of(each.HandlerType)), rows.ConvertAll(row => row.Position));
+        var receipts = await db.Inbox.AsNoTracking().Where(r => names.Contains(r.Listener) && positions.Contains(r.FactId)).ToListAsync(ct);
+        var done = receipts.Select(r => (r.Listener, r.FactId)).ToHashSet();
+        var all = listeners.Zip(names, (listener, name) => (listener, Open: rows.FindAll(row => !done.Contains((name, row.Position)))));
+        return [.. all.Where(each => each.Open.Count > 0)];
+    }
+
+    private async Task Deliver(List<OutboxRow> open, Subscription listener, CancellationToken ct)
+    {
+        await using var scope = scopes.CreateAsyncScope();
+        var caller = scope.ServiceProvider.GetRequiredService<CallerContext>();
+        caller.Current = Caller.System;
+        foreach (var preparation in preparations.Where(each => each.Fact == listener.EventType))
+            await preparation.Run(scope.ServiceProvider, ct);
+        caller.Receipt = new Receipt(StoredNameAttribute.Of(listener.HandlerType), open.ConvertAll(row => row.Position));
+        await listener.Deliver(scope.ServiceProvider, open.ConvertAll(row => JsonSerializer.Deserialize(row.Content, listener.EventType, StoredJson.Options)!), ct);
+        caller.Receipt = null;
+    }
+}

@@ -1,0 +1,89 @@
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Lists;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Messaging.Live;
+
+namespace Qingjian.Platform.Core.Events;
+
+/// <summary>未完成的后台处理: facts that a listener failed to hear. They are told again by themselves; the operator may have one told at once.</summary>
+internal static class PendingEvents
+{
+    /// <param name="Id">Number of the fact.</param>
+    /// <param name="Undone">What does not happen until the fact is heard.</param>
+    /// <param name="Fact">Stored name of the fact, for support.</param>
+    /// <param name="Since">When the fact came true.</param>
+    /// <param name="Attempts">How often it was told.</param>
+    /// <param name="NextAt">When it is told again.</param>
+    /// <param name="Fault">What went wrong the last time.</param>
+    internal sealed record Row(long Id, string Undone, string Fact, DateTimeOffset Since, int Attempts, DateTimeOffset? NextAt, string? Fault);
+
+    private static readonly ListDefinition<OutboxRow, Row> Definition = new("未完成的后台处理", Permission.ManageSettings, ("fact.export", "list", "facts"), Rows)
+    {
+        ToRows = ShowAll,
+        Topic = "facts",
+        Texts = [row => row.Fault, row => row.Listener, row => row.Type],
+        At = row => row.At,
+        Sort = "since",
+        OnlyOwnOrders = true,
+        Orders =
+        {
+            ["since"] = row => row.Position,
+            ["attempts"] = row => row.Attempts,
+            ["nextAt"] = row => row.NextAt,
+        },
+        ["undone"] = new("未完成的处理", 29),
+        ["since"] = new("发生时间"),
+        ["attempts"] = new("已试（次）"),
+        ["fault"] = new("最近一次失败原因", 46),
+        ["nextAt"] = new("下次处理") { EmptyText = "即将处理" },
+        ["fact"] = new("事项代号", 40) { Hidden = true },
+    };
+
+    public static void Map(IEndpointRouteBuilder app)
+    {
+        var messages = app.MapGroup("/api/facts").WithTags("facts");
+        Definition.Map(messages);
+        messages.MapPost("/{id:long}/retry", Retry).Requires(Permission.ManageSettings).WithSummary("立即重试一项后台处理");
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> Retry(
+        long id,
+        PlatformDb db,
+        IEnumerable<Subscription> subscriptions,
+        LiveSignals live,
+        CancellationToken ct
+    )
+    {
+        if (await db.Outbox.SingleOrDefaultAsync(row => row.Position == id, ct) is not { } message)
+            return Problems.NotFound();
+        if (message.ToldAt is not null)
+            return Refusal.Of("fact-done", "这项处理已经完成，不需要再试。").ToProblem();
+        message.NextAt = db.Now;
+        await db.Commit(new AuditRecord("fact.retry", "fact", $"{id}", $"立即重试：{Show(message, Titles(subscriptions)).Undone}"), ct);
+        live.Raise("facts");
+        return TypedResults.NoContent();
+    }
+
+    private static IQueryable<OutboxRow> Rows(PlatformDb db) => db.Outbox.AsNoTracking().Where(row => row.ToldAt == null && row.Attempts > 0);
+
+    private static Task<List<Row>> ShowAll(List<OutboxRow> rows, IEnumerable<Subscription> subscriptions)
+    {
+        var titles = Titles(subscriptions);
+        return Task.FromResult(rows.ConvertAll(row => Show(row, titles)));
+    }
+
+    private static Dictionary<string, string> Titles(IEnumerable<Subscription> subscriptions) =>
+        subscriptions.Select(each => each.HandlerType).Distinct().ToDictionary(StoredNameAttribute.Of, StoredNameAttribute.TitleOf);
+
+    private static Row Show(OutboxRow row, Dictionary<string, string> titles) =>
+        new(
+            row.Position,
+            row.Listener is { } names ? string.Join('、', names.Split(' ').Select(name => titles.GetValueOrDefault(name, name))) : "不认识的事项",
+            row.Type,
+            row.At,
+            row.Attempts,
+            row.NextAt,
+            row.Fault
+        );
+}

@@ -1,0 +1,51 @@
+namespace Qingjian.Platform.Core.Http;
+
+/// <summary>Passes a JSON body on as it is read, and throws at an escape that stands for U+0000 or for half of a surrogate pair. JSON in UTF-8 can write
+/// them in no other way. Looking at the bytes reaches names and untyped values too, which a converter would not.</summary>
+internal sealed class CheckedJson(Stream body) : ReadOnlyStream
+{
+    private bool escaped,
+        halfOpen;
+    private int digitsLeft,
+        code;
+
+    public override int Read(byte[] buffer, int offset, int count) => Checked(buffer.AsSpan(offset, body.Read(buffer, offset, count)));
+
+    public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken ct) =>
+        ReadAsync(buffer.AsMemory(offset, count), ct).AsTask();
+
+    public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken ct = default)
+    {
+        var count = await body.ReadAsync(buffer, ct);
+        return Checked(buffer.Span[..count]);
+    }
+
+    private int Checked(ReadOnlySpan<byte> bytes)
+    {
+        foreach (var sign in bytes)
+            if (digitsLeft > 0)
+            {
+                // What is no hexadecimal digit is refused by the reader.
+                code = (code << 4) | ((sign <= '9' ? sign - '0' : sign + 9) & 0xF);
+                if (--digitsLeft == 0)
+                    Take((char)code);
+            }
+            else if (escaped && sign == 'u')
+                (escaped, digitsLeft, code) = (false, 4, 0);
+            else if (!escaped && sign == '\\')
+                escaped = true;
+            else
+            {
+                escaped = false;
+                Take((char)sign);
+            }
+        return bytes.Length;
+    }
+
+    private void Take(char unit)
+    {
+        if (unit == '\0' || halfOpen != char.IsLowSurrogate(unit))
+            throw new UnfitTextException();
+        halfOpen = char.IsHighSurrogate(unit);
+    }
+}

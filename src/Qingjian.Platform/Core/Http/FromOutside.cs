@@ -1,0 +1,7 @@
+namespace Qingjian.Platform.Core.Http;
+
+/// <summary>On an endpoint that other systems write to without a session or token: it knows them by a key of its own.</summary>
+internal sealed class FromOutside
+{
+    public static readonly FromOutside Allowed = new();
+}

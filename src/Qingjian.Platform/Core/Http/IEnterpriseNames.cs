@@ -1,0 +1,11 @@
+namespace Qingjian.Platform.Core.Http;
+
+/// <summary>Knows enterprises by name. Answered by the room that keeps them.</summary>
+public interface IEnterpriseNames
+{
+    /// <summary>Name of an enterprise, or null.</summary>
+    Task<string?> Of(string enterpriseId, CancellationToken ct);
+
+    /// <summary>Ids of the renamed or merged enterprises whose present name holds a text that their former names do not.</summary>
+    Task<IReadOnlyList<string>> RenamedTo(string text, CancellationToken ct);
+}

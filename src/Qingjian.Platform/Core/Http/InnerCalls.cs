@@ -1,0 +1,67 @@
+using Microsoft.AspNetCore.Http.Features;
+
+namespace Qingjian.Platform.Core.Http;
+
+/// <summary>Makes a request on behalf of another, within the program. It bears the same credentials and passes routing, sign-in and every guard as if it
+/// had come by itself, in a service scope of its own.</summary>
+public sealed class InnerCalls
+{
+    private RequestDelegate? pipeline;
+
+    /// <summary>Whether a request was made here, for one that came from outside.</summary>
+    public static bool IsInner(HttpContext http) => http?.Features.Get<IHttpRequestBodyDetectionFeature>() is InnerBody;
+
+    /// <summary>Marks the place in the pipeline at which they enter.</summary>
+    internal RequestDelegate Enter(RequestDelegate next) => pipeline = next;
+
+    /// <summary>Sends a JSON body. It runs to its end even if the outer request is aborted meanwhile.</summary>
+    /// <returns>The status, with the problem where that is no success.</returns>
+    internal async Task<(int Status, InnerProblem? Problem)> Post(HttpContext outer, string path, byte[] body)
+    {
+        await using var scope = outer.RequestServices.CreateAsyncScope();
+        using var answer = new MemoryStream();
+        var http = For(outer, HttpMethods.Post, new PathString(path), scope.ServiceProvider);
+        var request = http.Request;
+        (request.Body, request.ContentLength, request.ContentType) = (new MemoryStream(body), body.Length, "application/json; charset=utf-8");
+        http.Response.Body = answer;
+        await Send(http);
+        var status = http.Response.StatusCode;
+        if (status < StatusCodes.Status300MultipleChoices)
+            return (status, null);
+        return (status, answer.Length == 0 ? new() : JsonSerializer.Deserialize<InnerProblem>(answer.ToArray(), JsonSerializerOptions.Web));
+    }
+
+    /// <summary>A request with the credentials of another, of which it needs nothing afterwards.</summary>
+    internal static HttpContext For(HttpContext outer, string method, PathString path, IServiceProvider services)
+    {
+        var http = new DefaultHttpContext { RequestServices = services, TraceIdentifier = outer.TraceIdentifier };
+        var request = http.Request;
+        foreach (var (name, value) in outer.Request.Headers)
+            request.Headers[name] = value;
+        (request.Method, request.Scheme, request.Host) = (method, outer.Request.Scheme, outer.Request.Host);
+        (request.PathBase, request.Path) = (outer.Request.PathBase, path);
+        http.Features.Set<IHttpRequestBodyDetectionFeature>(new InnerBody());
+        http.Connection.RemoteIpAddress = outer.Connection.RemoteIpAddress;
+        return http;
+    }
+
+    /// <summary>Answers such a request into the body of its response.</summary>
+    internal async Task Send(HttpContext http)
+    {
+        await pipeline!(http);
+        await http.Response.BodyWriter.FlushAsync();
+    }
+
+    private sealed class InnerBody : IHttpRequestBodyDetectionFeature
+    {
+        public bool CanHaveBody => true;
+    }
+}
+
+/// <summary>The problem that an inner request was answered with.</summary>
+internal sealed record InnerProblem(
+    string Code = "failed",
+    string Title = "服务器处理失败，请稍后重试或联系系统管理员。",
+    IReadOnlyDictionary<string, string[]>? Errors = null,
+    string? Path = null
+);

@@ -1,0 +1,171 @@
+using System.Linq.Expressions;
+using Microsoft.EntityFrameworkCore.Query;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Masking;
+
+namespace Qingjian.Platform.Core.Http;
+
+/// <summary>The filters that lists have in common. What was not asked leaves the rows as they are; what was asked becomes one condition of the query, the same
+/// on both engines.</summary>
+public static class ListFilters
+{
+    /// <summary>The free text is part of one of the fields.</summary>
+    public static IQueryable<T> WhereContains<T>(this IQueryable<T> rows, ListQuery query, params Expression<Func<T, string?>>[] fields) =>
+        rows.WhereContains(query, fields, exactly: null);
+
+    /// <summary>The free text is part of one of the fields, or exactly a number or code.</summary>
+    public static IQueryable<T> WhereContains<T>(
+        this IQueryable<T> rows,
+        ListQuery query,
+        Expression<Func<T, string?>>[] fields,
+        Expression<Func<T, string?>>? exactly
+    )
+    {
+        if (query.Text is not { } text || (fields.Length == 0 && exactly is null))
+            return rows;
+        // Capitals do not matter: SQLite's LIKE overlooks them by itself, PostgreSQL's does not.
+        text = text.ToLowerInvariant();
+        var said = SearchedText.Readings(text).SelectMany(reading => Having(reading, fields, exactly));
+        if (query.Renamed is { Count: > 0 } renamed && HasEnterprise<T>())
+        {
+            var row = Expression.Parameter(typeof(T));
+            var enterprise = Expression.Lambda<Func<T, string>>(Expression.Property(row, nameof(IOfEnterprise.EnterpriseId)), row);
+            said = said.Append(enterprise.Is(id => renamed.Contains(id)));
+        }
+        else if (SearchIndex.Covers<T>(exactly is null ? fields : [.. fields, exactly]))
+            rows = rows.BySearchIndex(text);
+        return rows.Where(
+            said.Aggregate((one, other) => Expression.Lambda<Func<T, bool>>(Expression.OrElse(one.Body, other.On(one.Parameters[0])), one.Parameters))
+        );
+    }
+
+    private static IEnumerable<Expression<Func<T, bool>>> Having<T>(string text, Expression<Func<T, string?>>[] fields, Expression<Func<T, string?>>? exactly)
+    {
+        var pattern = Listing.ContainsAsTyped(text);
+#pragma warning disable CA1304, CA1311, CA1862 // The database does it, and knows no cultures.
+        var said = fields.Select(field =>
+            text.Any(char.IsLower)
+                ? field.Is(value => EF.Functions.Like(value!.ToLower(), pattern, "\\"))
+                : field.Is(value => EF.Functions.Like(value!, pattern, "\\"))
+        );
+        // What is hidden in a text must not find it either.
+        var (within, whole) = StoredQuotes.MetBy(Parts(text));
+        if (within.Count + whole.Count > 0)
+            said = said.Zip(fields.Select(field => field.Is(value => !within.Any(words => value!.Contains(words)) && !whole.Contains(value!))), (says, open) =>
+                Expression.Lambda<Func<T, bool>>(Expression.AndAlso(says.Body, open.On(says.Parameters[0])), says.Parameters)
+            );
+        if (exactly is not null)
+            said = said.Append(text.Any(char.IsLower) ? exactly.Is(value => value!.ToLower() == text) : exactly.Is(value => value == text));
+#pragma warning restore CA1304, CA1311, CA1862
+        return said;
+    }
+
+    /// <summary>Whether such rows store the id of their enterprise.</summary>
+    internal static bool HasEnterprise<T>() =>
+        (typeof(T).IsAssignableTo(typeof(IOfEnterprise)) || typeof(T).IsAssignableTo(typeof(IVersioned)))
+        && typeof(T).GetProperty(nameof(IOfEnterprise.EnterpriseId)) is { CanWrite: true };
+
+    /// <summary>Speeds up a condition of the caller's own that looks for this text in fields of the <see cref="SearchIndexAttribute"/>. It does not take
+    /// the place of that condition.</summary>
+    public static IQueryable<T> BySearchIndex<T>(this IQueryable<T> rows, string text)
+    {
+        var readings = SearchedText.Readings(text);
+        // Whichever reading a row fits, it has the pairs that all of them share.
+        return rows.WithPairsOf(readings.Select(PairsOf).Aggregate(Enumerable.Intersect));
+    }
+
+    /// <summary>The pairs of neighbouring characters that whatever holds a text has too. None reaches over a blank or a bracket.</summary>
+    internal static IEnumerable<string> PairsOf(string text) =>
+        text.Split((char[]?)null).SelectMany(Parts).SelectMany(word => word.EnumerateRunes().Zip(word.EnumerateRunes().Skip(1), (one, next) => $"{one}{next}"));
+
+    /// <summary>Rows of a division and of all divisions below it.</summary>
+    public static IQueryable<T> InDivision<T>(this IQueryable<T> rows, string? division)
+        where T : class, IDivisionScoped => rows.InDivision(division, row => row.Division);
+
+    /// <summary>The same for rows that keep their division under another name.</summary>
+    public static IQueryable<T> InDivision<T>(this IQueryable<T> rows, string? division, Expression<Func<T, string>> field)
+    {
+        if (string.IsNullOrEmpty(division))
+            return rows;
+        var area = DivisionScope.Prefix(division);
+        return rows.Where(field.Is(value => value.StartsWith(area)));
+    }
+
+    /// <summary>Rows whose instant lies in the days asked for (Beijing days, both included).</summary>
+    public static IQueryable<T> Between<T>(this IQueryable<T> rows, ListQuery query, Expression<Func<T, DateTimeOffset?>> at)
+    {
+        if (query.Since is { } since)
+            rows = rows.Where(at.Is(value => value >= since));
+        return query.Until is { } until ? rows.Where(at.Is(value => value < until)) : rows;
+    }
+
+    /// <summary>Rows whose day is one of those asked for.</summary>
+    public static IQueryable<T> Between<T>(this IQueryable<T> rows, ListQuery query, Expression<Func<T, DateOnly?>> on)
+    {
+        if (query.From is { } from)
+            rows = rows.Where(on.Is(value => value >= from));
+        return query.To is { } to ? rows.Where(on.Is(value => value <= to)) : rows;
+    }
+
+    /// <summary>Rows whose period touches the days asked for.</summary>
+    public static IQueryable<T> Between<T>(
+        this IQueryable<T> rows,
+        ListQuery query,
+        Expression<Func<T, DateTimeOffset?>> from,
+        Expression<Func<T, DateTimeOffset?>> to
+    )
+    {
+        if (query.Since is { } since)
+            rows = rows.Where(to.Is(value => value > since));
+        return query.Until is { } until ? rows.Where(from.Is(value => value < until)) : rows;
+    }
+
+    /// <summary>Rows with this text in a field.</summary>
+    public static IQueryable<T> WhereEquals<T>(this IQueryable<T> rows, Expression<Func<T, string?>> field, string? text) =>
+        string.IsNullOrEmpty(text) ? rows : rows.Where(field.Is(value => value == text));
+
+    /// <summary>Rows with this value in a field.</summary>
+    public static IQueryable<T> WhereEquals<T, TEnum>(this IQueryable<T> rows, Expression<Func<T, TEnum>> field, Word<TEnum>? word)
+        where TEnum : struct, Enum => word is { Value: var value } ? rows.Where(field.Equal(value)) : rows;
+
+    /// <summary>For a list in memory: the free text is part of one of the words, whatever their capitals.</summary>
+    public static bool Matches(this ListQuery query, params ReadOnlySpan<string?> words)
+    {
+        if (query.Text is not { } text)
+            return true;
+        foreach (var parts in SearchedText.Readings(text).Select(Parts))
+        foreach (var word in words)
+            if (word is not null && Holds(word, parts))
+                return true;
+        return false;
+    }
+
+    private static string[] Parts(string text) => text.Split([' ', '\u3000', '\t', .. Listing.Brackets], StringSplitOptions.RemoveEmptyEntries);
+
+    // In their order, as Listing.Contains asks of the database.
+    private static bool Holds(ReadOnlySpan<char> word, string[] parts)
+    {
+        foreach (var part in parts)
+        {
+            var at = word.IndexOf(part, StringComparison.OrdinalIgnoreCase);
+            if (at < 0)
+                return false;
+            word = word[(at + part.Length)..];
+        }
+        return true;
+    }
+
+    /// <summary>The condition on a field that holds the value, which stays a parameter of the query.</summary>
+    internal static Expression<Func<T, bool>> Equal<T, TValue>(this Expression<Func<T, TValue>> field, TValue value)
+    {
+        Expression<Func<TValue>> wanted = () => value;
+        return Expression.Lambda<Func<T, bool>>(Expression.Equal(field.Body, wanted.Body), field.Parameters);
+    }
+
+    public static Expression<Func<T, bool>> Is<T, TValue>(this Expression<Func<T, TValue>> field, Expression<Func<TValue, bool>> condition) =>
+        Expression.Lambda<Func<T, bool>>(condition.On(field.Body), field.Parameters);
+
+    private static Expression On<TIn, TOut>(this Expression<Func<TIn, TOut>> condition, Expression value) =>
+        ReplacingExpressionVisitor.Replace(condition.Parameters[0], value, condition.Body);
+}

@@ -1,0 +1,283 @@
+using System.Linq.Expressions;
+using System.Reflection;
+using Microsoft.EntityFrameworkCore.Query;
+using Qingjian.Platform.Core.Storage;
+
+namespace Qingjian.Platform.Core.Http;
+
+/// <summary>What every list takes: page from 1, at most 200 rows a page, a sort field with a leading minus for descending.</summary>
+/// <param name="Q">Free text: part of a name or number.</param>
+/// <param name="Page">Page number from 1.</param>
+/// <param name="Size">Rows a page, 1 to 200.</param>
+/// <param name="Sort">One of the list's named orders, <c>-</c> in front for descending.</param>
+/// <param name="Division">Division code: only rows in it.</param>
+/// <param name="State">State tab.</param>
+/// <param name="From">First Beijing day, inclusive.</param>
+/// <param name="To">Last Beijing day, inclusive.</param>
+/// <param name="Segment">Label of sources: only what belongs to one that bears it. Works at every address that reads; see <see cref="Storage.ModuleDb.Segment"/>.</param>
+public sealed record ListQuery(
+    string? Q = null,
+    int Page = 1,
+    int Size = 20,
+    string? Sort = null,
+    string? Division = null,
+    string? State = null,
+    DateOnly? From = null,
+    DateOnly? To = null,
+    string? Segment = null
+)
+{
+    /// <summary>Most rows of one export.</summary>
+    public const int ExportLimit = 1_000_000;
+
+    /// <summary>It is asked for an export: its one page holds every row, and what only a page shows need not be worked out.</summary>
+    public bool Whole { get; internal init; }
+
+    /// <summary>Ids of the enterprises that the free text finds by a new name, which their older matters do not bear.</summary>
+    internal List<string>? Renamed { get; init; }
+
+    /// <summary>Lets the free text find what an enterprise did under its former name.</summary>
+    public async Task<ListQuery> WithRenamed(IEnterpriseNames names, CancellationToken ct) =>
+        Text is { } text ? this with { Renamed = [.. await names.RenamedTo(text, ct)] } : this;
+
+    internal int Skip => Whole ? 0 : (Math.Clamp(Page, 1, 1_000_000) - 1) * Take;
+    internal int Take => Whole ? ExportLimit : Math.Clamp(Size, 1, 200);
+
+    /// <summary>The free text without what nobody sees, or null.</summary>
+    public string? Text => UserInput.Text(Q) is { Length: > 0 } text ? text : null;
+
+    /// <summary>The filter in words for the head of an export, or null for all rows.</summary>
+    public string? Scope
+    {
+        get
+        {
+            List<string> words = [];
+            if (Text is { } text)
+                words.Add($"搜索“{text}”");
+            if (!string.IsNullOrEmpty(Division))
+                words.Add($"行政区 {Division}");
+            if (!string.IsNullOrEmpty(Segment))
+                words.Add($"污染源标签“{Segment}”");
+            if (From is { } from)
+                words.Add($"自{from:yyyy-MM-dd}");
+            if (To is { } to)
+                words.Add($"至{to:yyyy-MM-dd}");
+            return words.Count > 0 ? string.Join("，", words) : null;
+        }
+    }
+
+    /// <summary>Beginning of the first day as an instant, Beijing time.</summary>
+    public DateTimeOffset? Since => From is { } day ? BeijingTime.StartOf(day) : null;
+
+    /// <summary>End of the last day (exclusive) as an instant, Beijing time.</summary>
+    public DateTimeOffset? Until => To is { } day ? BeijingTime.StartOf(day.AddDays(1)) : null;
+}
+
+/// <summary>One page of a list.</summary>
+/// <param name="Items">Rows.</param>
+/// <param name="Total">Rows that match, over all pages.</param>
+/// <param name="Number">Page number from 1.</param>
+/// <param name="Size">Rows a page.</param>
+/// <param name="Counts">Rows per state, for the tabs.</param>
+[StableSchema("Page")]
+public sealed record Page<T>(
+    IReadOnlyList<T> Items,
+    int Total,
+    [property: System.Text.Json.Serialization.JsonPropertyName("page")] int Number,
+    int Size,
+    [property: PagesOnly] IReadOnlyDictionary<string, int>? Counts = null
+)
+{
+    /// <summary>For each row what its page shows beyond its fields; only where the query says <c>cells=true</c>.</summary>
+    [PagesOnly]
+    public IReadOnlyList<RowCells>? Cells { get; init; }
+
+    /// <summary>The same page with each row as it is shown.</summary>
+    public Page<TView> As<TView>(Func<T, TView> view) => new([.. Items.Select(view)], Total, Number, Size, Counts);
+
+    /// <summary>The same page with its rows, in their order, as they are shown.</summary>
+    public Page<TView> As<TView>(IReadOnlyList<TView> items) => new(items, Total, Number, Size, Counts);
+}
+
+/// <summary>What a page shows of a row beyond its fields.</summary>
+/// <param name="Values">Cells that are worked out, by the key of their column.</param>
+/// <param name="Running">Keys of the columns whose deadline is running.</param>
+public sealed record RowCells(IReadOnlyDictionary<string, object?> Values, IReadOnlyList<string> Running);
+
+/// <summary>Orders by name: the only fields a list may be sorted by.</summary>
+/// <param name="unasked">The order of a list nobody has sorted, <c>-</c> in front for descending; the first entry when null.</param>
+public sealed class Orders<T>(string? unasked = null) : Dictionary<string, Expression<Func<T, object?>>>
+{
+    internal string? Unasked => unasked;
+}
+
+/// <summary>Cuts queries into pages.</summary>
+public static class Listing
+{
+    /// <summary>Sorts by one of <paramref name="orders"/> (first entry when the asked one is unknown), then takes the page.</summary>
+    public static async Task<Page<TView>> ToPage<T, TView>(
+        this IQueryable<T> rows,
+        ListQuery query,
+        Orders<T> orders,
+        Expression<Func<T, TView>> view,
+        CancellationToken ct,
+        IReadOnlyDictionary<string, int>? counts = null
+    ) => await rows.PageOf(await rows.SharedCount(ct), query, orders, view, counts, ct);
+
+    /// <summary>The rows themselves, for a list that makes what it shows outside the database.</summary>
+    public static Task<Page<T>> ToPage<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders, CancellationToken ct) =>
+        rows.ToPage(query, orders, row => row, ct);
+
+    /// <summary>Counts what stands under each tab and takes the page of the tab that is asked.</summary>
+    public static async Task<Page<TView>> ToPage<T, TView>(
+        this IQueryable<T> rows,
+        ListQuery query,
+        Orders<T> orders,
+        Tabs<T> tabs,
+        Expression<Func<T, TView>> view,
+        CancellationToken ct
+    )
+    {
+        if (query.Text is not null)
+            rows = await rows.Searched(ct);
+        var (counts, under) = (await tabs.Counts(rows, ct), rows.Under(tabs, query.State));
+        var total = tabs.Total(counts, query.State) ?? await under.SharedCount(ct);
+        return await under.PageOf(total, query, orders, view, counts, ct);
+    }
+
+    // Where a search finds few rows, counts and page ask for these alone.
+    private static async Task<IQueryable<T>> Searched<T>(this IQueryable<T> rows, CancellationToken ct)
+    {
+        const int few = 1_000;
+        if (Ties<T>.TextId is not { } id)
+            return rows;
+        var found = await rows.Select(id).Take(few).ToListAsync(ct);
+        return found.Count < few ? rows.WithoutSearchIndex().Where(id.Is(each => EF.Parameter(found).Contains(each))) : rows;
+    }
+
+    // Where a search finds very many, a page of them is soonest found by reading the list in its order.
+    private static IQueryable<T> ForPage<T>(this IQueryable<T> rows, int total, ListQuery query) =>
+        query.Text is not null && total > 10_000 ? rows.WithoutSearchIndex() : rows;
+
+    /// <summary>The page of rows that are counted already.</summary>
+    internal static async Task<Page<TView>> PageOf<T, TView>(
+        this IQueryable<T> rows,
+        int total,
+        ListQuery query,
+        Orders<T> orders,
+        Expression<Func<T, TView>> view,
+        IReadOnlyDictionary<string, int>? counts,
+        CancellationToken ct
+    )
+    {
+        // A kept count may not know yet of what another process has just written.
+        var items =
+            total == 0 && SharedAnswers.Asker is null
+                ? []
+                : await rows.ForPage(total, query).Sorted(query, orders).Skip(query.Skip).Take(query.Take).Select(view).ToListAsync(ct);
+        return new(items, Math.Max(total, items.Count), Math.Max(1, query.Page), query.Take, counts);
+    }
+
+    /// <summary>The same with the rows themselves.</summary>
+    public static Task<Page<T>> ToPage<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders, Tabs<T> tabs, CancellationToken ct) =>
+        rows.ToPage(query, orders, tabs, row => row, ct);
+
+    /// <summary>A page of a list that is in memory already, found and sorted.</summary>
+    public static Page<T> ToPage<T>(this IReadOnlyList<T> found, ListQuery query, IReadOnlyDictionary<string, int>? counts = null) =>
+        found.ToPage(query, counts, row => row);
+
+    /// <summary>The same, with only the rows of the page made into what is shown.</summary>
+    public static Page<TView> ToPage<T, TView>(this IReadOnlyList<T> found, ListQuery query, IReadOnlyDictionary<string, int>? counts, Func<T, TView> view) =>
+        new([.. found.Skip(query.Skip).Take(query.Take).Select(view)], found.Count, Math.Max(1, query.Page), query.Take, counts);
+
+    /// <summary>Sorts by the asked order, names by pinyin. Rows without a value come last in both directions. Without an order none moves.</summary>
+    public static IQueryable<T> Sorted<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders)
+    {
+        if (orders.Count == 0)
+            return rows;
+        var sort = (string.IsNullOrEmpty(query.Sort) ? orders.Unasked : query.Sort) ?? "";
+        var descending = sort.StartsWith('-');
+        var name = sort.TrimStart('-');
+        if (!orders.TryGetValue(name, out var order))
+            order = orders.Values.First();
+        var filled = Lacking(order) is { } lacking ? rows.OrderBy(lacking) : null;
+        // The order of a list that nobody has sorted stays as its index has it.
+        var chosen = orders.ContainsKey(name) && name != orders.Unasked?.TrimStart('-');
+        var numbered = name.EndsWith("number", StringComparison.OrdinalIgnoreCase);
+        var keys = chosen && numbered ? SeriesAndLength(order) : [];
+        keys.Add((chosen && !numbered) || name.EndsWith("name", StringComparison.OrdinalIgnoreCase) ? PinyinOrder.Of(AsNumber(order)) : AsNumber(order));
+        var sorted = descending ? filled?.ThenByDescending(keys[0]) ?? rows.OrderByDescending(keys[0]) : filled?.ThenBy(keys[0]) ?? rows.OrderBy(keys[0]);
+        foreach (var key in keys.Skip(1))
+            sorted = descending ? sorted.ThenByDescending(key) : sorted.ThenBy(key);
+        return Ties<T>.ById is { } id ? sorted.ThenBy(id) : sorted;
+    }
+
+    // As text, 〔2026〕10号 stands before 〔2026〕9号. Within a series the shorter number comes first; numbers of other forms stay texts.
+    private static List<Expression<Func<T, object?>>> SeriesAndLength<T>(Expression<Func<T, object?>> order)
+    {
+        var key = order.Body is UnaryExpression { NodeType: ExpressionType.Convert } widened ? widened.Operand : order.Body;
+        if (key.Type != typeof(string))
+            return [];
+        var filled = Expression.Coalesce(key, Expression.Constant(""));
+#pragma warning disable CA1307, CA1310, CA1847, CA1866 // Both databases translate these overloads.
+        return [Of(text => text.Substring(0, text.IndexOf("〕") + 1)), Of(text => text.Contains("〕") ? text.Length : 0)];
+#pragma warning restore CA1307, CA1310, CA1847, CA1866
+
+        Expression<Func<T, object?>> Of(Expression<Func<string, object?>> part) =>
+            Expression.Lambda<Func<T, object?>>(ReplacingExpressionVisitor.Replace(part.Parameters[0], filled, part.Body), order.Parameters);
+    }
+
+    // A decimal is stored as text, in which 10.5 stands before 9.2.
+    private static Expression<Func<T, object?>> AsNumber<T>(Expression<Func<T, object?>> order) =>
+        order.Body is UnaryExpression { NodeType: ExpressionType.Convert, Operand: var key } && (key.Type == typeof(decimal) || key.Type == typeof(decimal?))
+            ? Expression.Lambda<Func<T, object?>>(Expression.Convert(Expression.Convert(key, typeof(double?)), typeof(object)), order.Parameters)
+            : order;
+
+    // SQLite takes null for the least value and PostgreSQL for the greatest. A field that always has one is left alone, and so keeps its index.
+    private static Expression<Func<T, bool>>? Lacking<T>(Expression<Func<T, object?>> order)
+    {
+        var key = order.Body;
+        while (key is UnaryExpression { NodeType: ExpressionType.Convert } widened)
+            key = widened.Operand;
+        var mayLack = key is MemberExpression { Member: PropertyInfo field }
+            ? new NullabilityInfoContext().Create(field).ReadState == NullabilityState.Nullable
+            : Nullable.GetUnderlyingType(key.Type) is not null;
+        return mayLack ? Expression.Lambda<Func<T, bool>>(Expression.Equal(key, Expression.Constant(null, key.Type)), order.Parameters) : null;
+    }
+
+    // Equal rows keep one order, else a row could stand on two pages or on none.
+    internal static class Ties<T>
+    {
+        public static readonly Expression<Func<T, object?>>? ById = Make();
+
+        public static readonly Expression<Func<T, string>>? TextId =
+            ById?.Body is UnaryExpression { Operand: var id } && id.Type == typeof(string) ? Expression.Lambda<Func<T, string>>(id, ById.Parameters) : null;
+
+        private static Expression<Func<T, object?>>? Make()
+        {
+            if (typeof(T).GetProperty("Id") is not { } id)
+                return null;
+            var row = Expression.Parameter(typeof(T));
+            return Expression.Lambda<Func<T, object?>>(Expression.Convert(Expression.Property(row, id), typeof(object)), row);
+        }
+    }
+
+    /// <summary>The brackets that people type for one another: 〔2026〕 is on no keyboard.</summary>
+    internal const string Brackets = "()（）[]［］【】〔〕﹝﹞﹙﹚〖〗〘〙〈〉<>＜＞《》{}｛｝「」『』❲❳";
+
+    /// <summary>A LIKE pattern, escaped by a backslash, for whatever holds the words of a text in their order.</summary>
+    public static string Contains(string text) => ContainsAsTyped(SearchedText.Plain(text));
+
+    /// <summary>The same without <see cref="SearchedText.Plain"/>, for what may be stored in full width.</summary>
+    public static string ContainsAsTyped(string text) =>
+        $"%{string.Join('%', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Select(Pattern))}%";
+
+    /// <summary>A text as part of such a pattern; a bracket fits one of any kind.</summary>
+    public static string Pattern(string text)
+    {
+        var escaped = text.Replace("\\", "\\\\", StringComparison.Ordinal)
+            .Replace("%", "\\%", StringComparison.Ordinal)
+            .Replace("_", "\\_", StringComparison.Ordinal);
+        return string.Concat(escaped.Select(c => Brackets.Contains(c, StringComparison.Ordinal) ? '_' : c));
+    }
+}

@@ -1,0 +1,59 @@
+using Microsoft.AspNetCore.HttpOverrides;
+using Microsoft.Extensions.Configuration;
+using IPNetwork = System.Net.IPNetwork;
+
+namespace Qingjian.Platform.Core.Http;
+
+/// <summary>A proxy in front ends TLS: scheme and address of the person stand in its headers. Only a trusted proxy is believed.</summary>
+public static class Proxies
+{
+    private const string Setting = "Proxy:TrustedNetworks";
+
+    // Marks a request whose trusted proxy does not say how the person reached it.
+    private static readonly object SchemeUntold = new();
+
+    /// <summary>Whether the settings name a proxy.</summary>
+    public static bool AreNamed(IConfiguration configuration) => Trusted(configuration.GetSection(Setting)).Count > 0;
+
+    /// <summary>Whether a request came from another machine without TLS, directly or through a proxy that says so.</summary>
+    public static bool CameUnencrypted(HttpContext http) =>
+        !http.Request.IsHttps && http.Connection.RemoteIpAddress is { } from && !Networks.IsLoopback(from) && !http.Items.ContainsKey(SchemeUntold);
+
+    /// <summary>Reads <c>X-Forwarded-For</c> and <c>X-Forwarded-Proto</c> of the machine itself and of the configured proxies.
+    /// Stands before all that asks for scheme or address.</summary>
+    internal static void UseForwarded(this IApplicationBuilder app)
+    {
+        // One step back only: further ones would believe a person within the trusted network, whose own header the proxy hands on.
+        var options = new ForwardedHeadersOptions { ForwardedHeaders = ForwardedHeaders.XForwardedFor | ForwardedHeaders.XForwardedProto, ForwardLimit = 1 };
+        foreach (var network in Trusted(app.ApplicationServices.GetRequiredService<IConfiguration>().GetSection(Setting)))
+            options.KnownIPNetworks.Add(network);
+        app.Use(
+            (http, next) =>
+            {
+                if (http.Connection.RemoteIpAddress is { } peer && !http.Request.Headers.ContainsKey(options.ForwardedProtoHeaderName))
+                    if (Networks.IsLoopback(peer) || options.KnownIPNetworks.Any(network => network.Contains(peer)))
+                        http.Items[SchemeUntold] = true;
+                return next(http);
+            }
+        );
+        app.UseForwardedHeaders(options);
+    }
+
+    /// <summary>The networks of the setting: a list, or one text with commas.</summary>
+    /// <exception cref="OptionsValidationException">One is no address and no network, or would trust everybody.</exception>
+    internal static List<IPNetwork> Trusted(IConfigurationSection setting)
+    {
+        var listed = (setting.Value ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries);
+        var texts = setting.GetChildren().Select(each => each.Value ?? "").Concat(listed).Select(text => text.Trim()).ToList();
+        var wrong = texts.Where(text => Networks.Read(text) is null).ToList();
+        if (wrong.Count == 0)
+            return texts.ConvertAll(text => Networks.Read(text)!.Value);
+        throw new OptionsValidationException(
+            Setting,
+            typeof(IPNetwork),
+            wrong.Select(text =>
+                $"{Setting} 里的“{text}”不能用。请写代理服务器的地址（例如 10.0.0.5）或者它所在的网段（例如 10.0.0.0/24），不写域名，也不能包括所有地址"
+            )
+        );
+    }
+}

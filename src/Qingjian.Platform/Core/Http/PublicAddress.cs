@@ -1,0 +1,45 @@
+using System.Net;
+using System.Net.Sockets;
+
+namespace Qingjian.Platform.Core.Http;
+
+/// <summary>Tells addresses of the internet from those that lead into somebody's own network, or nowhere.</summary>
+internal static class PublicAddress
+{
+    private static readonly IPNetwork Global = IPNetwork.Parse("2000::/3"),
+        Nat64 = IPNetwork.Parse("64:ff9b::/96");
+
+    private static readonly IPNetwork[] Special =
+    [
+        .. new[]
+        {
+            "0.0.0.0/8", // this network
+            "10.0.0.0/8",
+            "100.64.0.0/10", // carriers
+            "127.0.0.0/8",
+            "168.63.129.16/32", // a cloud's own services
+            "169.254.0.0/16",
+            "172.16.0.0/12",
+            "192.0.0.0/24", // protocols
+            "192.0.2.0/24", // documentation
+            "192.88.99.0/24", // relays of 6to4
+            "192.168.0.0/16",
+            "198.18.0.0/15", // benchmarks
+            "198.51.100.0/24", // documentation
+            "203.0.113.0/24", // documentation
+            "224.0.0.0/3", // multicast, reserved, broadcast
+            "2001::/23", // protocols, among them Teredo, which carries an IPv4 address
+            "2001:db8::/32", // documentation
+            "2002::/16", // 6to4, which does too
+            "3fff::/20", // documentation
+        }.Select(IPNetwork.Parse),
+    ];
+
+    /// <summary>An IPv4 address is judged as such also inside an IPv6 one. Of IPv6 only global unicast is public: so are none of its forms to come.</summary>
+    public static bool Is(IPAddress address)
+    {
+        if (address.IsIPv4MappedToIPv6 || Nat64.Contains(address))
+            address = new(address.GetAddressBytes().AsSpan(12));
+        return (address.AddressFamily == AddressFamily.InterNetwork || Global.Contains(address)) && !Array.Exists(Special, each => each.Contains(address));
+    }
+}

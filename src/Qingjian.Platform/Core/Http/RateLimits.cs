@@ -1,0 +1,31 @@
+using System.Net;
+using System.Threading.RateLimiting;
+
+namespace Qingjian.Platform.Core.Http;
+
+/// <summary>Holds back whoever floods an open endpoint. Each process counts for itself: this spares the house, nothing depends on it.</summary>
+public static class RateLimits
+{
+    /// <summary>Answers 429 beyond so many calls an hour from one address.</summary>
+    /// <param name="endpoint">Endpoint.</param>
+    /// <param name="times">Calls an hour.</param>
+    /// <param name="words">What the caller is told, Chinese.</param>
+    public static RouteHandlerBuilder AtMost(this RouteHandlerBuilder endpoint, int times, string words)
+    {
+        var limiter = PartitionedRateLimiter.Create<HttpContext, IPAddress>(http =>
+            RateLimitPartition.GetSlidingWindowLimiter(http.Connection.RemoteIpAddress ?? IPAddress.None, _ => new()
+                {
+                    PermitLimit = times,
+                    Window = TimeSpan.FromHours(1),
+                    SegmentsPerWindow = 6,
+                })
+        );
+        return endpoint.AddEndpointFilter(
+            async (context, next) =>
+            {
+                using var lease = limiter.AttemptAcquire(context.HttpContext);
+                return lease.IsAcquired ? await next(context) : Problems.Make(429, "too-many", words);
+            }
+        );
+    }
+}

@@ -1,0 +1,42 @@
+using System.Collections.Concurrent;
+
+namespace Qingjian.Platform.Core.Http;
+
+/// <summary>Reads rows on one thread while another writes them, and never far ahead of it.</summary>
+internal static class ReadAhead
+{
+    private const int Batch = 250,
+        MaxBatches = 4;
+
+    /// <summary>The same rows. A fault of the reading is thrown at their end, and the reading has ended when the enumerator is disposed of.</summary>
+    public static IEnumerable<T> Of<T>(IAsyncEnumerable<T> rows, CancellationToken ct)
+    {
+        using var left = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        using var ready = new BlockingCollection<T[]>(MaxBatches);
+        var reading = Task.Run(Read, CancellationToken.None);
+        try
+        {
+            foreach (var row in ready.GetConsumingEnumerable(ct).SelectMany(some => some))
+                yield return row;
+            reading.GetAwaiter().GetResult();
+        }
+        finally
+        {
+            left.Cancel();
+            reading.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing).GetAwaiter().GetResult();
+        }
+
+        async Task Read()
+        {
+            try
+            {
+                await foreach (var some in rows.Chunk(Batch).WithCancellation(left.Token))
+                    ready.Add(some, left.Token);
+            }
+            finally
+            {
+                ready.CompleteAdding();
+            }
+        }
+    }
+}

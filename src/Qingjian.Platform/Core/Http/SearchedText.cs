@@ -1,0 +1,40 @@
+namespace Qingjian.Platform.Core.Http;
+
+/// <summary>The ways in which the text of a search may be meant.</summary>
+public static partial class SearchedText
+{
+    /// <summary>With letters and digits in half width, and 怀远热力公司 as two words, so that it finds 怀远热力有限公司.</summary>
+    public static string Plain(string text) =>
+        Company().Replace(string.Concat(text.Select(sign => Wide().IsMatch([sign]) ? CodeText.Narrow(sign) : sign)), "${limited} 公司");
+
+    /// <summary>With letters and digits in full width.</summary>
+    internal static string InFullWidth(string text) => string.Concat(text.Select(sign => char.IsAsciiLetterOrDigit(sign) ? (char)(sign + 'Ａ' - 'A') : sign));
+
+    /// <summary>As it was typed, plain, and as a paper's number is written: 环罚〔2026〕8号 for 环罚字[2026]第08号. Often these are one.</summary>
+    internal static List<string> Readings(string text) => [.. new[] { text, Plain(text), AsNumber(text) }.Distinct()];
+
+    /// <summary>What a number that is meant ends in, without its 号. Noughts that were typed before its count stay.</summary>
+    internal static string Ending(string word) => (Padded().IsMatch(Plain(word)) ? Plain(word) : AsNumber(word)).TrimEnd('号').ToLowerInvariant();
+
+    private static string AsNumber(string text) => Customary().Replace(YearAndCount().Replace(Plain(text), "〔${year}〕${count}"), "");
+
+    [GeneratedRegex("(?<![0-9])0[0-9]+号?$")]
+    private static partial Regex Padded();
+
+    [GeneratedRegex("[０-９Ａ-Ｚａ-ｚ－＃．／＿]")]
+    private static partial Regex Wide();
+
+    [GeneratedRegex(@"(?<=\w{2}|[)）])(?<!有限|责任)(?:(?<limited>有限)(?:责任)?)?公司")]
+    private static partial Regex Company();
+
+    // Without its brackets a number is told by its 号, or by the word before it.
+    [GeneratedRegex(
+        @"字?\s*(?:[^\w\s]\s*(?<year>(?:19|20)[0-9]{2})\s*年?[^\w\s.-]\s*第?\s*0*(?<count>[0-9]{1,6})(?![0-9])"
+            + @"|(?<![0-9A-Za-z])(?<year>(?:19|20)[0-9]{2})\s*[年-]?\s*第?\s*0*(?<count>[0-9]{1,6})(?=\s*号)"
+            + @"|(?<=\p{Lo})(?<year>(?:19|20)[0-9]{2})[年-]第?0*(?<count>[0-9]{1,6})$)"
+    )]
+    private static partial Regex YearAndCount();
+
+    [GeneratedRegex(@"第(?=[0-9]+号$)|(?<=〕[0-9]+)\s+(?=号)|(?<=环\w{1,4})字(?=$|[^\w\s](?:19|20)[0-9]{2})")]
+    private static partial Regex Customary();
+}

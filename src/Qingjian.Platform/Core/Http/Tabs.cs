@@ -1,0 +1,112 @@
+using System.Linq.Expressions;
+
+namespace Qingjian.Platform.Core.Http;
+
+/// <summary>The tabs above a list: conditions by name. A name that is none of them means all rows.</summary>
+public class Tabs<T>() : Dictionary<string, Expression<Func<T, bool>>>(StringComparer.OrdinalIgnoreCase)
+{
+    private readonly List<ShownTab> worded = [];
+
+    /// <summary>There is no tab to count.</summary>
+    internal virtual bool IsEmpty => Count == 0;
+
+    /// <summary>A tab with its word, which the page then shows.</summary>
+    /// <param name="name">Its name in <c>state</c>.</param>
+    /// <param name="word">Chinese.</param>
+    /// <param name="condition">Which rows stand under it.</param>
+    /// <param name="across">Its rows stand under other tabs too.</param>
+    public void Add(string name, string word, Expression<Func<T, bool>> condition, bool across = false)
+    {
+        Add(name, condition);
+        worded.Add(new(name, word, across));
+    }
+
+    /// <summary>The tabs that a page shows.</summary>
+    internal virtual IEnumerable<ShownTab> Shown() => worded;
+
+    /// <summary>Rows in memory under each tab.</summary>
+    internal virtual Dictionary<string, int> CountsOf(IReadOnlyList<T> rows) =>
+        this.ToDictionary(tab => tab.Key, tab => rows.Count(tab.Value.CompileFor(rows.Count)));
+
+    /// <summary>Rows under each tab.</summary>
+    public virtual async Task<Dictionary<string, int>> Counts(IQueryable<T> rows, CancellationToken ct)
+    {
+        var counts = new Dictionary<string, int>();
+        foreach (var (name, condition) in this)
+            counts[name] = await rows.Where(condition).SharedCount(ct);
+        return counts;
+    }
+
+    /// <summary>Rows under the tab of this name as far as <see cref="Counts"/> tells; null when they must be counted.</summary>
+    internal virtual int? Total(IReadOnlyDictionary<string, int> counts, string? name) =>
+        name is not null && ContainsKey(name) && counts.TryGetValue(name, out var count) ? count : null;
+
+    /// <summary>The condition of a tab, or null for all rows.</summary>
+    internal virtual Expression<Func<T, bool>>? Of(string? name) => name is not null && TryGetValue(name, out var condition) ? condition : null;
+}
+
+/// <summary>A tab for each state that rows are in, by its camelCase word, beside those with a condition of their own.</summary>
+/// <param name="state">The state of a row.</param>
+public sealed class Tabs<T, TState>(Expression<Func<T, TState>> state) : Tabs<T>
+    where TState : struct, Enum
+{
+    /// <summary>Counts the states while answers are shared, for a list whose filter names the person who asks.</summary>
+    public Func<IQueryable<T>, CancellationToken, Task<IReadOnlyDictionary<TState, int>>>? InCrowd { get; init; }
+
+    internal override bool IsEmpty => false;
+
+    /// <summary>Every row is in one state, so a tab with a condition of its own counts none anew.</summary>
+    internal override IEnumerable<ShownTab> Shown() =>
+        [
+            .. base.Shown().Select(tab => tab with { Across = true }),
+            .. EnumLabels.Of(typeof(TState)).Select(each => new ShownTab(JsonNamingPolicy.CamelCase.ConvertName(each.Key), each.Value.Word, false)),
+        ];
+
+    internal override Dictionary<string, int> CountsOf(IReadOnlyList<T> rows)
+    {
+        var counts = base.CountsOf(rows);
+        foreach (var (each, count) in rows.CountBy(state.CompileFor(rows.Count)))
+            counts[Key(each)] = count;
+        return counts;
+    }
+
+    /// <summary>Rows in each state that occurs, counted in one query, and under each other tab.</summary>
+    public override async Task<Dictionary<string, int>> Counts(IQueryable<T> rows, CancellationToken ct)
+    {
+        var counts = await base.Counts(rows, ct);
+        foreach (var (each, count) in await (InCrowd is null || SharedAnswers.Asker is null ? rows.CountsBy(state, ct) : InCrowd(rows, ct)))
+            counts[Key(each)] = count;
+        return counts;
+    }
+
+    /// <summary>Every row is in one state, so that the states add up to all.</summary>
+    internal override int? Total(IReadOnlyDictionary<string, int> counts, string? name) =>
+        base.Total(counts, name)
+        ?? (
+            Enum.TryParse<TState>(name, ignoreCase: true, out var asked)
+                ? counts.GetValueOrDefault(Key(asked))
+                : Enum.GetValues<TState>().Sum(each => counts.GetValueOrDefault(Key(each)))
+        );
+
+    internal override Expression<Func<T, bool>>? Of(string? name) =>
+        base.Of(name) ?? (Enum.TryParse<TState>(name, ignoreCase: true, out var asked) ? state.Equal(asked) : null);
+
+    private static string Key(TState state) => JsonNamingPolicy.CamelCase.ConvertName(state.ToString());
+}
+
+/// <summary>A tab above a list.</summary>
+/// <param name="Key">Its name in <c>state</c>.</param>
+/// <param name="Word">Chinese.</param>
+/// <param name="Across">Its rows stand under other tabs too, so it does not count towards all.</param>
+public sealed record ShownTab(string Key, string Word, bool Across);
+
+/// <summary>Takes the rows of a tab.</summary>
+public static class TabbedRows
+{
+    /// <summary>The rows under a tab; all of them without one.</summary>
+    public static IQueryable<T> Under<T>(this IQueryable<T> rows, Tabs<T> tabs, string? name) => tabs.Of(name) is { } condition ? rows.Where(condition) : rows;
+
+    /// <summary>Machine code takes a millisecond to make, which pays only for many rows.</summary>
+    internal static Func<T, TValue> CompileFor<T, TValue>(this Expression<Func<T, TValue>> field, int rows) =>
+        field.Compile(preferInterpretation: rows < 2_000);
+}

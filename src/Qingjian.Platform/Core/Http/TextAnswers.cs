@@ -1,0 +1,19 @@
+namespace Qingjian.Platform.Core.Http;
+
+/// <summary>Hands on the answers of an outside service in UTF-8, so that libraries too can read one that answers in GBK.</summary>
+/// <param name="inner">The line to the service.</param>
+/// <param name="largest">The most bytes of an answer.</param>
+public sealed class TextAnswers(HttpMessageHandler inner, int largest) : DelegatingHandler(inner)
+{
+    /// <inheritdoc/>
+    protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken ct)
+    {
+        var answer = await base.SendAsync(request, ct);
+        using var sent = answer.Content;
+        await sent.LoadIntoBufferAsync(largest, ct);
+        var type = sent.Headers.ContentType;
+        var text = EncodedText.OfAnswer(await sent.ReadAsByteArrayAsync(ct), type?.CharSet);
+        answer.Content = new StringContent(text, Encoding.UTF8, type?.MediaType ?? "text/plain");
+        return answer;
+    }
+}

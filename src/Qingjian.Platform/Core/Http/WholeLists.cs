@@ -1,0 +1,113 @@
+using System.Collections;
+using System.Linq.Expressions;
+using Microsoft.EntityFrameworkCore.Query;
+
+namespace Qingjian.Platform.Core.Http;
+
+/// <summary>
+/// Every row of a list in the asked order, for an export. The rows are counted at once and read while they are written, so memory does not grow with them.
+/// Above <see cref="ListQuery.ExportLimit"/> the request is refused (422).
+/// </summary>
+public static class WholeLists
+{
+    private const int AtOnce = 500;
+
+    /// <summary>Rows that are sorted already. While they are gone through, the context can be asked nothing else.</summary>
+    public static async Task<IReadOnlyCollection<T>> ToAll<T>(this IQueryable<T> sorted, CancellationToken ct) =>
+        new Counted<T>(Allowed(await sorted.CountAsync(ct)), sorted.AsAsyncEnumerable(), ct);
+
+    /// <summary>The rows as the database shows them.</summary>
+    public static Task<IReadOnlyCollection<TView>> ToAll<T, TView>(
+        this IQueryable<T> rows,
+        ListQuery query,
+        Orders<T> orders,
+        Expression<Func<T, TView>> view,
+        CancellationToken ct
+    ) => rows.Sorted(query, orders).Select(view).ToAll(ct);
+
+    /// <summary>Every row itself.</summary>
+    public static Task<IReadOnlyCollection<T>> ToAll<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders, CancellationToken ct) =>
+        rows.ToAll(query, orders, row => row, ct);
+
+    /// <summary>Every row of the tab that is asked.</summary>
+    public static Task<IReadOnlyCollection<TView>> ToAll<T, TView>(
+        this IQueryable<T> rows,
+        ListQuery query,
+        Orders<T> orders,
+        Tabs<T> tabs,
+        Expression<Func<T, TView>> view,
+        CancellationToken ct
+    ) => rows.Under(tabs, query.State).ToAll(query, orders, view, ct);
+
+    /// <summary>Every row itself of the tab that is asked.</summary>
+    public static Task<IReadOnlyCollection<T>> ToAll<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders, Tabs<T> tabs, CancellationToken ct) =>
+        rows.Under(tabs, query.State).ToAll(query, orders, ct);
+
+    /// <summary>For rows with a text as id that need further questions to be shown: <paramref name="dress"/> is given some hundred at a time.</summary>
+    public static Task<IReadOnlyCollection<TView>> ToAllDressed<T, TView>(
+        this IQueryable<T> rows,
+        ListQuery query,
+        Orders<T> orders,
+        Tabs<T> tabs,
+        Func<IReadOnlyList<T>, Task<List<TView>>> dress,
+        CancellationToken ct
+    ) => rows.Under(tabs, query.State).ToAllDressed(query, orders, row => row, dress, ct);
+
+    /// <summary>The same, where only a <paramref name="part"/> of each row is read.</summary>
+    internal static async Task<IReadOnlyCollection<TView>> ToAllDressed<T, TView>(
+        this IQueryable<T> rows,
+        ListQuery query,
+        Orders<T> orders,
+        Expression<Func<T, T>> part,
+        Func<IReadOnlyList<T>, Task<List<TView>>> dress,
+        CancellationToken ct
+    )
+    {
+        var id = Listing.Ties<T>.TextId ?? throw new InvalidOperationException($"{typeof(T).Name} has no text as id.");
+        var ids = await rows.Sorted(query, orders).Select(id).Take(ListQuery.ExportLimit + 1).ToListAsync(ct);
+        if (ids.Count > ListQuery.ExportLimit)
+            throw TooMany(await rows.CountAsync(ct));
+        var table = WithoutConditions(rows.Expression) is { } bare ? rows.Provider.CreateQuery<T>(bare) : rows;
+        return new Counted<TView>(ids.Count, Dressed(), ct);
+
+        async IAsyncEnumerable<TView> Dressed()
+        {
+            var idOf = id.Compile();
+            foreach (var some in ids.Chunk(AtOnce))
+            {
+                var found = (await table.Where(id.Is(each => EF.Parameter(some).Contains(each))).Select(part).ToListAsync(ct)).ToDictionary(idOf);
+                foreach (var row in await dress([.. some.Where(found.ContainsKey).Select(each => found[each])]))
+                    yield return row;
+            }
+        }
+    }
+
+    /// <summary>The rows of a page that was cut for a <see cref="ListQuery.Whole"/> query.</summary>
+    internal static IReadOnlyList<T> ToAll<T>(this Page<T> whole) => Allowed(whole.Total) > 0 ? whole.Items : [];
+
+    // The conditions have found the ids. Asked again with each batch, they let the database prefer their index to the key, and read all rows every time.
+    // The filters of what the caller may see stay. Null for a query that is more than one table with conditions.
+    private static Expression? WithoutConditions(Expression query) =>
+        query switch
+        {
+            EntityQueryRootExpression root when root.EntityType.FindPrimaryKey()?.Properties is [{ Name: "Id" }] => root,
+            MethodCallExpression { Method.Name: nameof(Queryable.Where) } where => WithoutConditions(where.Arguments[0]),
+            MethodCallExpression { Method.Name: nameof(EntityFrameworkQueryableExtensions.AsNoTracking) } call
+                when WithoutConditions(call.Arguments[0]) is { } bare => call.Update(null, [bare]),
+            _ => null,
+        };
+
+    private static int Allowed(int count) => count <= ListQuery.ExportLimit ? count : throw TooMany(count);
+
+    private static RefusedException TooMany(int count) =>
+        new(Refusal.Of("too-many-rows", $"符合条件的有 {count} 条，一次最多导出 {ListQuery.ExportLimit} 条。请按日期或行政区分批导出。"));
+
+    private sealed class Counted<T>(int count, IAsyncEnumerable<T> rows, CancellationToken ct) : IReadOnlyCollection<T>
+    {
+        public int Count => count;
+
+        public IEnumerator<T> GetEnumerator() => ReadAhead.Of(rows, ct).GetEnumerator();
+
+        IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
+    }
+}

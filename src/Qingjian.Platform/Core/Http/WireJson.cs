@@ -1,0 +1,59 @@
+using System.Collections;
+using System.Reflection;
+using System.Text.Json.Serialization.Metadata;
+using Qingjian.Platform.Core.Storage;
+
+namespace Qingjian.Platform.Core.Http;
+
+/// <summary>JSON at the HTTP edge: what a request type cannot do without must be there, and what has no meaning is never stored.</summary>
+internal static class WireJson
+{
+    public static void Apply(JsonSerializerOptions options)
+    {
+        StoredJson.Apply(options);
+        options.RespectNullableAnnotations = true;
+        options.TypeInfoResolver = new DefaultJsonTypeInfoResolver().WithAddedModifier(RequireWhatCannotBeNull).WithAddedModifier(NoteWhatHasNoMeaning);
+    }
+
+    private static void RequireWhatCannotBeNull(JsonTypeInfo type)
+    {
+        foreach (var property in type.Properties)
+            if (
+                property is { Set: not null, AssociatedParameter: { IsNullable: false, HasDefaultValue: false } parameter }
+                && Nullable.GetUnderlyingType(parameter.ParameterType) is null
+            )
+                property.IsRequired = true;
+    }
+
+    // The reader lets a null through within a list, takes any number for one of a choice, and 1e999 for infinity.
+    private static void NoteWhatHasNoMeaning(JsonTypeInfo type)
+    {
+        if (type.Kind != JsonTypeInfoKind.Object)
+            return;
+        var fields = new Lazy<List<(JsonPropertyInfo Field, NullabilityInfo Shape)>>(() =>
+            [
+                .. from field in type.Properties
+                where field is { Get: not null, AttributeProvider: PropertyInfo } && (field.Set is not null || field.AssociatedParameter is not null)
+                select (field, new NullabilityInfoContext().Create((PropertyInfo)field.AttributeProvider!)),
+            ]
+        );
+        type.OnDeserialized += read =>
+        {
+            foreach (var (field, shape) in fields.Value)
+                if (field.Get!(read) is { } value && !Means(value, shape))
+                    UnfitBody.Note(new("A null or a number that stands for nothing.", $"$.{field.Name}", null, null));
+        };
+    }
+
+    private static bool Means(object? value, NullabilityInfo? shape) =>
+        value switch
+        {
+            null => shape?.ReadState != NullabilityState.NotNull,
+            Enum choice => Enum.IsDefined(choice.GetType(), choice) || choice.GetType().IsDefined(typeof(FlagsAttribute)),
+            double number => double.IsFinite(number),
+            string or byte[] => true,
+            IDictionary named => named.Values.Cast<object?>().All(each => Means(each, shape?.GenericTypeArguments.LastOrDefault())),
+            IList list => list.Cast<object?>().All(each => Means(each, shape?.ElementType ?? shape?.GenericTypeArguments.FirstOrDefault())),
+            _ => true,
+        };
+}

@@ -1,0 +1,44 @@
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Documents.Papers.Issuing;
+
+namespace Qingjian.Platform.Core.Workflows;
+
+/// <summary>What the page of one thing reads.</summary>
+/// <param name="Thing">What the page shows of it.</param>
+/// <param name="Version">To be sent back with an act.</param>
+/// <param name="Steps">Its time line, newest first.</param>
+/// <param name="Next">What the caller may do now.</param>
+/// <param name="Papers">The papers that its acts issued, oldest first; none for a caller who may not open them.</param>
+public sealed record EntityDetails<TRow>(TRow Thing, long Version, IReadOnlyList<StepView> Steps, IReadOnlyList<NextAction> Next, IReadOnlyList<PaperLink> Papers)
+{
+    /// <summary>Its deadline is running: as its list says, or where that shows none, while a step with a deadline waits.</summary>
+    public bool Running { get; init; }
+
+    internal static void Map<T>(RouteGroupBuilder group, Permission reads, Func<T, TRow> view, Func<T, bool?>? runs)
+        where T : class, IStateful =>
+        group
+            .MapGet(
+                "/{id}",
+                async Task<Results<Ok<EntityDetails<TRow>>, ProblemHttpResult>> (string id, Workflow<T> workflow, CallerContext caller, CancellationToken ct) =>
+                    await workflow.All.FirstOrDefaultAsync(entity => entity.Id == id, ct) is { } entity
+                        ? TypedResults.Ok(
+                            new EntityDetails<TRow>(
+                                caller.Shown(view(entity)),
+                                entity.Version,
+                                await workflow.ReadHistory(entity, ct),
+                                await workflow.NextActions(entity, ct),
+                                await workflow.Papers(entity, ct)
+                            )
+                            {
+                                Running = runs?.Invoke(entity) ?? entity.DescribeForInbox().Entries.Any(entry => entry.Due is not null),
+                            }
+                        )
+                        : Problems.NotFound()
+            )
+            .Requires(reads)
+            .WithMetadata(SearchedByTitle.Of<T>())
+            .Add(endpoint =>
+                endpoint.Metadata.Add(new EndpointSummaryAttribute($"{endpoint.ApplicationServices.GetRequiredService<StateMachine<T>>().Label}：详情、经过和可办的事"))
+            );
+}

@@ -1,0 +1,199 @@
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+
+namespace Qingjian.Platform.Core.Workflows;
+
+/// <summary>The inbox entry of an entity: how it is shown there, and whose turn it is to act.</summary>
+/// <param name="ObjectType">Kind of the thing, as in its steps.</param>
+/// <param name="Kind">Chinese word for the kind of matter, e.g. 督办; also the filter of the inbox.</param>
+/// <param name="Title">Number and target.</param>
+/// <param name="From">Who or what it came from.</param>
+/// <param name="State">Chinese word for its state.</param>
+/// <param name="Path">Address of its page in the console.</param>
+/// <param name="Entries">Whose turn it is; none once it has ended.</param>
+public sealed record InboxSummary(string ObjectType, string Kind, string Title, string From, string State, string Path, params IReadOnlyList<InboxEntry> Entries)
+{
+    /// <summary>The enterprise in whose file it stands while it is open. Things that belong to one (<see cref="IOfEnterprise"/>) need not say it.</summary>
+    public string? EnterpriseId { get; init; }
+
+    /// <summary>How the audit trail names it, where the title says more than an auditor needs.</summary>
+    public string? AuditTitle { get; init; }
+
+    /// <summary>What is wrong, in a line (<see cref="Headline"/>). Rows lead with it; without it they lead with the title.</summary>
+    public string? Matter { get; init; }
+
+    /// <summary>Where it came from, in a word, e.g. 双随机.</summary>
+    public string? Tag { get; init; }
+
+    /// <summary>Things of one kind that wait for the same step and say the same here are one row of the workbench.</summary>
+    public string? Alike { get; init; }
+
+    /// <summary>The section of the workbench for those of its turns that name none.</summary>
+    public WorkGroup Group { get; init; } = WorkGroup.Other;
+}
+
+/// <summary>An inbox item (a to-do): the step that waits, and who is shown it. A user sees it only if all conditions that are set hold for him.</summary>
+/// <param name="Step">What is to be done, e.g. 初核.</param>
+/// <param name="Since">When it came to him.</param>
+/// <param name="Group">Its section of the workbench, where that is not <see cref="InboxSummary.Group"/>.</param>
+public sealed record InboxEntry(string Step, DateTimeOffset Since, WorkGroup? Group = null)
+{
+    /// <summary>The box it lies in. Lies in two: say it twice. 已办 is filled by itself; said here, it only gives those with the duty another page.</summary>
+    public InboxBox Box { get; init; } = InboxBox.Todo;
+
+    /// <summary>Posts with this duty; null where only <see cref="People"/> decide.</summary>
+    public Permission? Permission { get; init; }
+
+    /// <summary>Ids of the only persons, as in <see cref="Caller.PersonId"/>; empty for everybody who holds the duty.</summary>
+    public IReadOnlyList<string> People { get; init; } = [];
+
+    /// <summary>Ids of persons who may not: nobody checks his own work.</summary>
+    public IReadOnlyList<string> Except { get; init; } = [];
+
+    /// <summary>Only posts of this organisation.</summary>
+    public string? Organisation { get; init; }
+
+    /// <summary>Only posts of these roles; empty for all that hold the duty.</summary>
+    public IReadOnlyList<Role> Roles { get; init; } = [];
+
+    /// <summary>Division in whose inbox it lies, where that is not the thing's own: that of a guest, or of the bureau above.</summary>
+    public string? Division { get; init; }
+
+    /// <summary>When the step is due.</summary>
+    public DateTimeOffset? Due { get; init; }
+
+    /// <summary>Shows from this instant on, e.g. once it is late.</summary>
+    public DateTimeOffset? ShowsFrom { get; init; }
+
+    /// <summary>Shows until this instant.</summary>
+    public DateTimeOffset? ShowsUntil { get; init; }
+
+    /// <summary>From <see cref="Due"/> on it lies in 督办 of the inbox as well.</summary>
+    public bool EscalatesWhenDue { get; init; }
+
+    /// <summary>Another page than the thing's own, e.g. that of the party.</summary>
+    public string? Path { get; init; }
+
+    /// <summary>Whether it is the turn of somebody who sees the thing, at an instant.</summary>
+    public bool IsFor(Caller caller, DateTimeOffset at)
+    {
+        ArgumentNullException.ThrowIfNull(caller);
+        return (Permission is not { } permission || caller.May(permission))
+            && (People.Count == 0 || caller.IsAmong(People))
+            && !caller.IsAmong(Except)
+            && caller
+                .InEachPost()
+                .Any(post => (Roles.Count == 0 || Roles.Any(role => role == post.Role)) && (Organisation is null || Organisation == post.OrganisationId))
+            && !(at < ShowsFrom || at >= ShowsUntil);
+    }
+}
+
+/// <summary>One turn as it lies in the house, found by whoever opens his inbox. The row of <see cref="InboxBox.Done"/> stands for the thing itself.</summary>
+internal sealed class TurnRow : ITellsOfTask
+{
+    public required string ObjectType { get; init; }
+
+    [UnderSeal, NamesVisit]
+    public required string ObjectId { get; init; }
+
+    /// <summary>0 for the thing itself, then one for each turn; -1 for the thing as it shows to those with a page of their own.</summary>
+    public int Ordinal { get; init; }
+
+    /// <summary>Empty for a thing of the whole house.</summary>
+    public required string Division { get; set; }
+    public string? EnterpriseId { get; set; }
+    public required string Kind { get; set; }
+    public required string Title { get; set; }
+    public required string FromWhom { get; set; }
+    public required string State { get; set; }
+    public required string Path { get; set; }
+
+    /// <summary>Empty where the thing says none; null in a row of an earlier build.</summary>
+    public string? Matter { get; set; }
+    public string? Tag { get; set; }
+    public string? Alike { get; set; }
+    public InboxBox Box { get; set; }
+    public WorkGroup WorkGroup { get; set; }
+    public required string Step { get; set; }
+    public DateTimeOffset Since { get; set; }
+    public Permission? Duty { get; set; }
+
+    /// <summary>Ids between bars, <c>|a|b|</c>; empty for everybody.</summary>
+    public required string People { get; set; }
+    public required string NotPeople { get; set; }
+    public string Roles { get; set; } = "";
+    public string? OrganisationId { get; set; }
+    public DateTimeOffset? DueAt { get; set; }
+    public DateTimeOffset? ShowsFrom { get; set; }
+    public DateTimeOffset? ShowsUntil { get; set; }
+
+    public string? TaskTold() => ObjectType == "task" ? ObjectId : null;
+
+    /// <summary>What it is about, and then where it came from.</summary>
+    public string?[] Texts() => [Title, Matter, FromWhom, Tag, Kind];
+
+    public static IEnumerable<TurnRow> Of(IStateful entity, DateTimeOffset now)
+    {
+        var summary = entity.DescribeForInbox();
+        var enterprise = summary.EnterpriseId ?? (entity as IOfEnterprise)?.EnterpriseId;
+        yield return Row(0, new InboxEntry("", now) { Box = InboxBox.Done });
+        var ordinal = 0;
+        foreach (var entry in summary.Entries)
+        {
+            yield return entry.Box == InboxBox.Done ? Row(-1, entry with { Since = now }) : Row(++ordinal, entry);
+            if (entry is { EscalatesWhenDue: true, Due: { } due })
+                yield return Row(++ordinal, entry with { Box = InboxBox.Urged, Since = due, ShowsFrom = due });
+        }
+
+        TurnRow Row(int at, InboxEntry entry) =>
+            new()
+            {
+                ObjectType = summary.ObjectType,
+                ObjectId = entity.Id,
+                Ordinal = at,
+                Division = entry.Division ?? entity.Division,
+                EnterpriseId = enterprise,
+                Kind = summary.Kind,
+                Title = summary.Title,
+                Matter = summary.Matter ?? "",
+                Tag = summary.Tag,
+                Alike = summary.Alike,
+                FromWhom = summary.From,
+                State = summary.State,
+                Path = entry.Path ?? summary.Path,
+                Box = entry.Box,
+                WorkGroup = entry.Box == InboxBox.Done ? WorkGroup.Other : entry.Group ?? summary.Group,
+                Step = entry.Step,
+                Since = entry.Since,
+                Duty = entry.Permission,
+                People = NameList.Of(entry.People),
+                NotPeople = NameList.Of(entry.Except),
+                Roles = NameList.Of(entry.Roles.Select(role => $"{role}")),
+                OrganisationId = entry.Organisation,
+                DueAt = entry.Due,
+                ShowsFrom = entry.ShowsFrom,
+                ShowsUntil = entry.ShowsUntil,
+            };
+    }
+
+    /// <summary>What is wrong, as far as he may read it: people from outside read it only of what was given to them to do.</summary>
+    public string? MatterFor(Caller caller) =>
+        Matter is { Length: > 0 } && ((caller.EnterpriseId is null && !caller.IsOutside) || (Duty is { } permission && caller.May(permission))) ? Matter : null;
+
+    /// <summary>Whether it is the turn of this caller, as the inbox asks it.</summary>
+    public bool IsFor(Caller caller) =>
+        (Duty is not { } permission || caller.May(permission))
+        && (People.Length == 0 || caller.IsAmong(NameList.In(People)))
+        && !caller.IsAmong(NameList.In(NotPeople))
+        && ((Roles.Length == 0 && OrganisationId is null) || caller.InEachPost().Any(NamesPost));
+
+    /// <summary>Its section of the workbench. What only a head may do is an approval, unless the turn says more.</summary>
+    public WorkGroup Section() =>
+        Duty is not (Access.Permission.ApproveFiling or Access.Permission.DecideCases or Access.Permission.ManageSeals or Access.Permission.ApproveReports) ? WorkGroup
+        : WorkGroup is WorkGroup.Depart or WorkGroup.Approve or WorkGroup.Seal or WorkGroup.Watch ? WorkGroup
+        : WorkGroup == WorkGroup.Cases ? WorkGroup.Approve
+        : WorkGroup.Consent;
+
+    private bool NamesPost(Caller post) =>
+        (Roles.Length == 0 || Roles.Contains($"|{post.Role}|", StringComparison.Ordinal)) && (OrganisationId is null || OrganisationId == post.OrganisationId);
+}

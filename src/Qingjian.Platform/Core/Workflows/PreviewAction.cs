@@ -1,0 +1,39 @@
+using Microsoft.AspNetCore.Http.Json;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Documents.Papers.Issuing;
+
+namespace Qingjian.Platform.Core.Workflows;
+
+/// <summary>文书预览: one address at which the papers of any act on a thing with a life are read before the act is taken.</summary>
+internal static class PreviewAction
+{
+    /// <summary>How the desk of one kind of thing is asked, with the id of the thing, the name of the act and its body.</summary>
+    internal sealed record Kind(
+        string Type,
+        Func<HttpContext, string, string, JsonElement, Task<Results<Ok<IReadOnlyList<ReadPaper.PaperSheet>>, ProblemHttpResult>>> Ask
+    );
+
+    public static Kind Of<T>(StateMachine<T> stateMachine)
+        where T : class, IStateful =>
+        new(stateMachine.Type, (http, id, act, body) =>
+            http
+                .RequestServices.GetRequiredService<Workflow<T>>()
+                .Preview(id, act, body, http.RequestServices.GetRequiredService<IOptions<JsonOptions>>().Value.SerializerOptions, http.RequestAborted)
+        );
+
+    public static string PathOf(string type, string id, string act) => $"/api/previews/{type}/{id}/{act}";
+
+    public static void Map(IEndpointRouteBuilder app) =>
+        app.MapPost("/api/previews/{type}/{id}/{act}", Handle).WithTags("papers").Requires(ReadPaper.Reads).WithSummary("预览任一事项的一个步骤将出具的文书");
+
+    private static async Task<Results<Ok<IReadOnlyList<ReadPaper.PaperSheet>>, ProblemHttpResult>> Handle(
+        string type,
+        string id,
+        string act,
+        JsonElement body,
+        HttpContext http
+    ) =>
+        http.RequestServices.GetServices<Kind>().FirstOrDefault(kind => kind.Type == type) is { } found
+            ? await found.Ask(http, id, act, body)
+            : Problems.NotFound();
+}

@@ -1,0 +1,25 @@
+using Qingjian.Platform.Core.Lists;
+
+namespace Qingjian.Platform.Core.Workflows;
+
+/// <summary>Things whose list is worked out in memory are found by their titles, by those who may read their pages.</summary>
+internal static class SearchedByTitle
+{
+    public static Searchable Of<T>()
+        where T : class, IStateful =>
+        new(() =>
+            new(typeof(T), OtherNumbers: false, Among<T>, [], async (ids, services, ct) =>
+                await All<T>(services)
+                    .Where(entity => ids.Contains(entity.Id))
+                    .Select(entity => new DescribedRow(entity.Id, Array.Empty<string>(), Array.Empty<ListedFact>()))
+                    .ToListAsync(ct)
+            )
+        );
+
+    private static IQueryable<T> All<T>(IServiceProvider services)
+        where T : class, IStateful => services.GetRequiredService<Workflow<T>>().All;
+
+    private static async Task<List<string>> Among<T>(IReadOnlyList<string> ids, string? word, IServiceProvider services, CancellationToken ct)
+        where T : class, IStateful =>
+        word is null ? await All<T>(services).Where(entity => ids.Contains(entity.Id)).Select(entity => entity.Id).ToListAsync(ct) : [];
+}

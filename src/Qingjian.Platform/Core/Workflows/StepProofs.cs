@@ -1,0 +1,102 @@
+using Qingjian.Evidence.Entries;
+using Qingjian.Evidence.Notes;
+using Qingjian.Evidence.Tree;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Files.EvidenceLog;
+
+namespace Qingjian.Platform.Core.Workflows;
+
+/// <summary>What the evidence log says of a line of a time line.</summary>
+public enum StepProof
+{
+    /// <summary>It says what was entered, and the entry leads to the root of the signed checkpoint.</summary>
+    [Label("与存证一致", Tone.Good)]
+    Proved,
+
+    /// <summary>It says what stands in the log; the next checkpoint will cover it.</summary>
+    [Label("一致，待签检查点", Tone.Blue)]
+    Entered,
+
+    /// <summary>Its entry has not reached the log, or another process holds the log.</summary>
+    [Label("暂未核对", Tone.Near)]
+    Waiting,
+
+    /// <summary>The line, its record or its entry was changed.</summary>
+    [Label("与存证不符", Tone.Bad)]
+    Differs,
+}
+
+/// <summary>A line with its proof.</summary>
+/// <param name="Step">The line.</param>
+/// <param name="LogIndex">Place of its entry in the log, from 0.</param>
+/// <param name="Sha256">Digest in that entry.</param>
+/// <param name="Proof">What the log says.</param>
+public sealed record ProvedStep(Step Step, long? LogIndex, string? Sha256, StepProof Proof);
+
+/// <summary>A time line held against the log.</summary>
+/// <param name="Steps">Oldest first.</param>
+/// <param name="Lost">Steps that were entered and are no longer on the line.</param>
+/// <param name="LogSize">Entries under the checkpoint; null where this process cannot read the log.</param>
+/// <param name="Root">Its root, hexadecimal SHA-256.</param>
+public sealed record ProvedLine(IReadOnlyList<ProvedStep> Steps, int Lost, long? LogSize, string? Root);
+
+/// <summary>Holds time lines against the evidence log: line to record, record to digest, digest to entry, entry to checkpoint.</summary>
+public sealed class StepProofs
+{
+    private readonly PlatformDb db;
+    private readonly LocalEvidenceLog evidenceLog;
+    private readonly Sequencer sequencer;
+
+    internal StepProofs(PlatformDb db, LocalEvidenceLog evidenceLog, Sequencer sequencer) => (this.db, this.evidenceLog, this.sequencer) = (db, evidenceLog, sequencer);
+
+    /// <summary>The lines of some objects, which the caller may see.</summary>
+    /// <param name="objects">The objects.</param>
+    /// <param name="sign">Has a checkpoint signed first where the last one does not cover them: for a proof that is printed.</param>
+    /// <param name="ct">Cancels.</param>
+    public async Task<ProvedLine> Of(IReadOnlyCollection<EvidenceObject> objects, bool sign, CancellationToken ct)
+    {
+        if (sign)
+            await sequencer.CatchUp(ct);
+        var (types, ids) = (objects.Select(each => each.Type).Distinct().ToList(), objects.Select(each => each.Id).ToList());
+        // Entries first: a step that is taken meanwhile must not look lost.
+        var entries = db.Evidence.AsNoTracking().Where(row => types.Contains(row.ObjectType) && ids.Contains(row.ObjectId));
+        var known = await entries.Where(row => row.Content!.Contains(KeptSteps.OfLine)).Select(row => row.Id).ToListAsync(ct);
+        var steps = await db.Set<Step>().AsNoTracking().Where(step => ids.Contains(step.ObjectId)).OrderBy(step => step.Position).ToListAsync(ct);
+        var rows = await entries.ToDictionaryAsync(row => row.Id, ct);
+        if (sign && rows.Values.Max(row => row.LogIndex) is { } last)
+            await sequencer.SignUpTo(last, ct);
+        var log = evidenceLog.Current;
+        var head = log?.Head()?.Checkpoint;
+        return new(
+            steps.ConvertAll(step =>
+                rows.GetValueOrDefault(step.EntryId ?? "") is { } row
+                    ? new ProvedStep(step, row.LogIndex, row.Sha256, Prove(step, row, log, head))
+                    : new(step, null, null, StepProof.Differs)
+            ),
+            known.Except(steps.Select(step => step.EntryId)).Count(),
+            head?.Size,
+            head?.Root.ToHex()
+        );
+    }
+
+    private static StepProof Prove(Step step, EvidenceRow row, ISignedLog? log, Checkpoint? head)
+    {
+        if (
+            row.Content is not { } record
+            || SaltedDigest.Of(Encoding.UTF8.GetBytes(record), row.Salt).ToHex() != row.Sha256
+            || KeptSteps.Fault(step, row) is not null
+        )
+            return StepProof.Differs;
+        if (row.LogIndex is not { } index || log is null)
+            return StepProof.Waiting;
+        var entry = LogEntries.Of(row).ToBytes();
+        if (index < 0 || index >= log.Size || !log.Entry(index).AsSpan().SequenceEqual(entry))
+            return StepProof.Differs;
+        if (head is null || index >= head.Size)
+            return StepProof.Entered;
+        var hash = Sha256TreeHash.Instance;
+        return InclusionProof.Verify(hash, hash.Leaf(entry), index, head.Size, log.Inclusion(index, head.Size), head.Root)
+            ? StepProof.Proved
+            : StepProof.Differs;
+    }
+}

@@ -1,0 +1,45 @@
+using Qingjian.Platform.Core.Storage;
+
+namespace Qingjian.Platform.Core.Workflows;
+
+/// <summary>A step of a thing that is about an enterprise.</summary>
+/// <param name="Step">The step.</param>
+/// <param name="Kind">Chinese word for the kind of the thing, e.g. 信用评价.</param>
+/// <param name="Title">Its number and target.</param>
+/// <param name="Path">Its page in the console.</param>
+public sealed record StepAbout(Step Step, string Kind, string Title, string Path);
+
+/// <summary>Reads what was done with the things of an enterprise.</summary>
+public static class StepsAbout
+{
+    /// <summary>The latest first.</summary>
+    /// <param name="db">Any module's context.</param>
+    /// <param name="enterpriseId">The enterprise; the caller must be allowed to see it.</param>
+    /// <param name="types">Kinds of thing that he may read, as in their steps.</param>
+    /// <param name="until">Nothing after this moment; null for all.</param>
+    /// <param name="max">Steps wanted.</param>
+    /// <param name="ct">Cancels.</param>
+    public static Task<List<StepAbout>> StepsOf(
+        this ModuleDb db,
+        string enterpriseId,
+        IReadOnlyCollection<string> types,
+        DateTimeOffset? until,
+        int max,
+        CancellationToken ct
+    )
+    {
+        ArgumentNullException.ThrowIfNull(db);
+        var area = db.Caller.Division;
+        return (
+            from entity in db.Set<TurnRow>()
+            where entity.EnterpriseId == enterpriseId && entity.Ordinal == 0 && types.Contains(entity.ObjectType) && entity.Division.StartsWith(area)
+            join step in db.KnownSteps() on entity.ObjectId equals step.ObjectId
+            where until == null || step.At <= until
+            orderby step.Position descending
+            select new StepAbout(step, entity.Kind, entity.Title, entity.Path)
+        )
+            .AsNoTracking()
+            .Take(max)
+            .ToListAsync(ct);
+    }
+}

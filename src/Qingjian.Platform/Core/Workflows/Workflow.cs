@@ -1,0 +1,424 @@
+using System.Linq.Expressions;
+using Qingjian.Platform.Core.Audit;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Papers;
+using Qingjian.Platform.Documents.Papers.Issuing;
+using Qingjian.Platform.Messaging.Live;
+
+namespace Qingjian.Platform.Core.Workflows;
+
+/// <summary>What the caller may do next with a thing, and what still stands in the way.</summary>
+/// <param name="Act">Name of the act in camelCase, e.g. <c>sendBack</c>.</param>
+/// <param name="Word">Chinese word for the button.</param>
+/// <param name="Blocked">Why it cannot be done yet; null when it can.</param>
+/// <param name="Asks">What has to be filled in for it.</param>
+public sealed record NextAction(string Act, string Word, string? Blocked, InputKind Asks)
+{
+    /// <summary>Console address of the form in which what stands in the way is mended; null where there is none.</summary>
+    public string? MendPath { get; init; }
+
+    /// <summary>Its papers can be read before it is done.</summary>
+    public bool Previews { get; init; }
+
+    /// <summary>Where the body of the act is sent to read them; null where there are none, or the caller may not read papers.</summary>
+    public string? PreviewPath { get; init; }
+}
+
+/// <summary>What an act wants to know from whoever takes it.</summary>
+public enum InputKind
+{
+    /// <summary>Nothing: a click is enough.</summary>
+    Nothing,
+
+    /// <summary>The reason alone.</summary>
+    Reason,
+
+    /// <summary>Fields of its own.</summary>
+    Form,
+}
+
+/// <summary>
+/// The command handler of one entity type. It loads the row as far as the caller may see it, and checks state, version, reason and guard in this order. Then
+/// it runs the act and commits the change with its time line, audit record, evidence, inbox items and events in one transaction.
+/// </summary>
+/// <typeparam name="T">The thing.</typeparam>
+public sealed partial class Workflow<T>
+    where T : class, IStateful
+{
+    private readonly ModuleDb db;
+    private readonly StateMachine<T> stateMachine;
+    private readonly IServiceProvider services;
+    private readonly AuditTrail auditTrail;
+    private readonly LiveSignals live;
+
+    internal Workflow(ModuleDb db, StateMachine<T> stateMachine, IServiceProvider services, AuditTrail auditTrail, LiveSignals live) =>
+        (this.db, this.stateMachine, this.services, this.auditTrail, this.live) = (db, stateMachine, services, auditTrail, live);
+
+    /// <summary>Runs and commits an act that the program itself asks for, such as a listener or another module, on a row that is already loaded.</summary>
+    /// <returns>Why it may not be done; null when it was. A refusal forgets every pending change of the module's context.</returns>
+    /// <exception cref="DbUpdateConcurrencyException">Somebody else changed the thing meanwhile; nothing was written.</exception>
+    public async Task<Refusal?> Run<TAction, TRequest>(T entity, TRequest request, CancellationToken ct)
+        where TAction : EntityAction<T, TRequest>
+        where TRequest : notnull => (await RunAndCommit(stateMachine.FindAction(typeof(TAction), entity), entity, null, request, ct)).Refused;
+
+    /// <summary>Checks the state only: says why it does not allow the act, or null when it does. Call it before storing something that the act needs.</summary>
+    public async Task<Refusal?> StateRefusal<TAction>(T entity, CancellationToken ct) =>
+        stateMachine.FindAction(typeof(TAction), entity) is var row && row.IsAllowedFor(entity) ? null : await Closed(row, entity, ct);
+
+    /// <summary>One act on many things, each in a commit of its own. What another process took meanwhile, or what is refused, is left out.</summary>
+    /// <param name="ids">Ids of the things.</param>
+    /// <param name="request">What is asked of each; null leaves it alone.</param>
+    /// <param name="ct">Cancels.</param>
+    /// <returns>How many were done.</returns>
+    public Task<int> RunOnEach<TAction, TRequest>(IEnumerable<string> ids, Func<T, TRequest?> request, CancellationToken ct)
+        where TAction : EntityAction<T, TRequest>
+        where TRequest : class => RunOnEach<TAction, TRequest>(db.Set<T>(), ids, request, ct);
+
+    /// <summary>The same on things that are found among other rows than those the caller may know of.</summary>
+    public Task<int> RunOnEach<TAction, TRequest>(IQueryable<T> among, IEnumerable<string> ids, Func<T, TRequest?> request, CancellationToken ct)
+        where TAction : EntityAction<T, TRequest>
+        where TRequest : class
+    {
+        ArgumentNullException.ThrowIfNull(ids);
+        ArgumentNullException.ThrowIfNull(request);
+        return OneByOne(ids, async id =>
+            await among.FirstOrDefaultAsync(each => each.Id == id, ct) is { } entity
+            && request(entity) is { } asked
+            && await Run<TAction, TRequest>(entity, asked, ct) is null
+        );
+    }
+
+    /// <summary>The same for a change that moves them nowhere, on those that are <paramref name="still"/> meant. It gives its line, or null for none.</summary>
+    internal Task<int> Amend(IEnumerable<string> ids, Expression<Func<T, bool>> still, string name, Func<T, string?> change, CancellationToken ct) =>
+        OneByOne(ids, async id =>
+        {
+            if (await db.Set<T>().Where(still).FirstOrDefaultAsync(entity => entity.Id == id, ct) is not { } entity || change(entity) is not { } line)
+            {
+                await db.DiscardChanges();
+                return false;
+            }
+            await Commit(entity, BeginChange(entity, name, line, ct));
+            return true;
+        });
+
+    private async Task<int> OneByOne(IEnumerable<string> ids, Func<string, Task<bool>> did)
+    {
+        var (done, held) = (0, db.ChangeTracker.Entries().Select(entry => entry.Entity).ToHashSet(ReferenceEqualityComparer.Instance));
+        foreach (var id in ids)
+        {
+            try
+            {
+                if (await did(id))
+                    done++;
+            }
+            catch (DbUpdateConcurrencyException)
+            {
+                await db.DiscardChanges();
+            }
+            // A commit goes through all that the context holds: without this the thousandth would pay for all before it.
+            foreach (var written in db.ChangeTracker.Entries().Where(entry => entry.State == EntityState.Unchanged && !held.Contains(entry.Entity)).ToList())
+                written.State = EntityState.Detached;
+        }
+        return done;
+    }
+
+    /// <summary>Starts the creation of an entity with the first line of its time line. <see cref="Commit"/> commits it.</summary>
+    /// <param name="entity">The thing; added to the context when it is not yet.</param>
+    /// <param name="name">Name of the act, e.g. <c>issue</c>.</param>
+    /// <param name="title">Chinese line.</param>
+    /// <param name="ct">Cancels.</param>
+    public UnitOfWork BeginCreate(T entity, string name, string title, CancellationToken ct)
+    {
+        if (db.Entry(entity).State == EntityState.Detached)
+            db.Add(entity);
+        db.StandFor(entity);
+        return WorkOn(entity, name, title, ct);
+    }
+
+    /// <summary>Starts a change that leaves the state as it is and has its own line in the time line. <see cref="Commit"/> commits it.</summary>
+    public UnitOfWork BeginChange(T entity, string name, string title, CancellationToken ct) => WorkOn(entity, name, title, ct);
+
+    /// <summary>Commits what <see cref="BeginCreate"/> or <see cref="BeginChange"/> started.</summary>
+    public async Task Commit(T entity, UnitOfWork work)
+    {
+        ArgumentNullException.ThrowIfNull(work);
+        var state = stateMachine.StateOf(entity);
+        Note(entity, work, db.Entry(entity).State == EntityState.Added ? null : state, state);
+        await Save(work);
+    }
+
+    /// <summary>What the caller may do with the thing now. What he may not do, or the state does not allow, is not offered.</summary>
+    public Task<IReadOnlyList<NextAction>> NextActions(T entity, CancellationToken ct) => NextActions(entity, null, ct);
+
+    /// <summary>What the caller may do next with a part of the thing.</summary>
+    public async Task<IReadOnlyList<NextAction>> NextActions(T entity, object? part, CancellationToken ct)
+    {
+        var next = new List<NextAction>();
+        if (entity is IWithdrawable && db.OpenedId == entity.Id && await db.Withdrawals.AnyAsync(mark => mark.Id == entity.Id, ct))
+            return next;
+        var looking = db.Caller;
+        db.StandFor(entity);
+        db.Caller = db.Caller.InAllPosts();
+        try
+        {
+            foreach (
+                var row in stateMachine.Actions.Where(row => row.OfPart == (part is not null) && row.Suits(db.Caller) && row.IsAllowedFor(entity) && !OnlyWatches(row, entity))
+            )
+            {
+                var (_, useful, blocked) = await BestPost(row, entity, part, ct);
+                if (useful && blocked?.OfPerson != true)
+                    next.Add(
+                        new(Camel(row.Name), row.Label, blocked?.Message, row.Asks)
+                        {
+                            Previews = row.Previews,
+                            PreviewPath = PreviewPath(row, entity),
+                            MendPath = blocked?.Path,
+                        }
+                    );
+            }
+        }
+        finally
+        {
+            db.Caller = looking;
+        }
+        return next;
+    }
+
+    /// <summary>Loads the row, then runs and commits an act that a user requested through a hand-written endpoint.</summary>
+    /// <param name="id">Id of the thing; one beyond the caller's area is a 404.</param>
+    /// <param name="request">What is asked; the version counts where it is an <see cref="IRequest"/>.</param>
+    /// <param name="ct">Cancels.</param>
+    public Task<Answer> RunForUser<TAction, TRequest>(string id, TRequest request, CancellationToken ct)
+        where TAction : EntityAction<T, TRequest>
+        where TRequest : notnull => RunForUser<TAction, TRequest>(id, null, request, ct);
+
+    /// <summary>The same on a part of the thing; null where there is no such part, which the act then says.</summary>
+    public async Task<Answer> RunForUser<TAction, TRequest>(string id, object? part, TRequest request, CancellationToken ct)
+        where TAction : EntityAction<T, TRequest>
+        where TRequest : notnull => await Find(id, ct) is { } entity ? await RunForUser(stateMachine.FindAction(typeof(TAction), entity), entity, part, request, ct) : new(Problems.NotFound());
+
+    internal async Task<Answer> RunForUser(ActionDefinition<T> row, string id, IRequest request, CancellationToken ct) =>
+        await Find(id, ct) is { } entity ? await RunForUser(row, entity, null, request, ct) : new(Problems.NotFound());
+
+    private async Task<Answer> RunForUser(ActionDefinition<T> row, T entity, object? part, object request, CancellationToken ct)
+    {
+        db.StandFor(entity);
+        var shown = db.IsSigning ? entity.Version : (request as IRequest)?.Version ?? entity.Version;
+        if (!row.IsAllowedFor(entity))
+            return new((await Closed(row, entity, ct)).ToProblem());
+        if (entity.Version != shown)
+            return new(Problems.ChangedByOther());
+        db.ExpectVersion(entity, shown);
+        await TakePost(row, entity, part, ct);
+        var (work, refused) = await RunAndCommit(row, entity, part, request, ct);
+        return refused is null ? new(entity, work) : new(refused.ToProblem());
+    }
+
+    /// <summary>The papers that an act would issue now. It runs whole, and everything it changed is forgotten: no number is taken.</summary>
+    /// <param name="id">Id of the thing; one beyond the caller's area is a 404.</param>
+    /// <param name="act">Name of the act as <see cref="NextAction"/> has it.</param>
+    /// <param name="body">What would be sent with the act.</param>
+    /// <param name="json">How bodies are read.</param>
+    /// <param name="ct">Cancels.</param>
+    internal async Task<Results<Ok<IReadOnlyList<ReadPaper.PaperSheet>>, ProblemHttpResult>> Preview(
+        string id,
+        string act,
+        JsonElement body,
+        JsonSerializerOptions json,
+        CancellationToken ct
+    )
+    {
+        var rows = stateMachine.Actions.Where(row => row.Previews && Camel(row.Name) == act && row.Suits(db.Caller.InAllPosts())).ToList();
+        if (await Find(id, ct) is not { } entity || (rows.Find(row => row.IsAllowedFor(entity)) ?? rows.FirstOrDefault()) is not { } row)
+            return Problems.NotFound();
+        await TakePost(row, entity, null, ct);
+        var work = WorkOn(entity, row.Name, row.Label, ct);
+        try
+        {
+            return await Try(row, entity, row.Read(body, json), work) is { } why
+                ? why.ToProblem()
+                : TypedResults.Ok<IReadOnlyList<ReadPaper.PaperSheet>>([
+                    .. work.Papers.Select(paper =>
+                        ReadPaper.PaperSheet.Of(PaperContent.FromJson(paper.Content)) with
+                        {
+                            Number = null,
+                            Head = null,
+                            Margins = null,
+                        }
+                    ),
+                ]);
+        }
+        finally
+        {
+            await db.DiscardChanges();
+        }
+    }
+
+    /// <summary>Moves a thing as part of another's act; the other's commit writes it.</summary>
+    internal async Task<Refusal?> Join<TAction, TRequest>(UnitOfWork with, T entity, TRequest request, object? part = null)
+        where TAction : EntityAction<T, TRequest>
+    {
+        var row = stateMachine.FindAction(typeof(TAction), entity);
+        var work = WorkOn(entity, row.Name, row.Label, with.Cancellation, part);
+        if (await Try(row, entity, request!, work) is { } why)
+            return why;
+        with.Topics.UnionWith(work.Topics);
+        with.Audit.Merge(work.Audit);
+        with.Papers.AddRange(work.Papers);
+        return null;
+    }
+
+    /// <summary>Writes the line of a change that <see cref="BeginChange"/> started, as part of another's act.</summary>
+    internal void AddChange(UnitOfWork with, T entity, UnitOfWork work)
+    {
+        Note(entity, work, stateMachine.StateOf(entity), stateMachine.StateOf(entity));
+        with.Topics.UnionWith(work.Topics);
+        with.Audit.Merge(work.Audit);
+    }
+
+    /// <summary>The desk of another kind on this one's context.</summary>
+    internal Workflow<TOther> For<TOther>(StateMachine<TOther> other)
+        where TOther : class, IStateful => new(db, other, services, auditTrail, live);
+
+    internal ModuleDb Db => db;
+
+    /// <summary>Creates an entity within a commit that other code makes outside any act, such as a job that finds several at once.</summary>
+    /// <param name="entity">In its first state; added to the context when it is not yet.</param>
+    /// <param name="name">Name of the act it begins by.</param>
+    /// <param name="title">Chinese line.</param>
+    /// <param name="detail">What else its evidence entry is to keep.</param>
+    /// <param name="reason">Why.</param>
+    /// <returns>Topics of live signals to raise after the commit.</returns>
+    public IReadOnlySet<string> AddNew(T entity, string name, string title, object? detail = null, string? reason = null)
+    {
+        if (db.Entry(entity).State == EntityState.Detached)
+            db.Add(entity);
+        var work = WorkOn(entity, name, title, default).WithReason(reason);
+        if (detail is not null)
+            work.AddEvidenceDetail(detail);
+        Note(entity, work, null, stateMachine.StateOf(entity));
+        return work.Topics;
+    }
+
+    private async Task<(UnitOfWork Work, Refusal? Refused)> RunAndCommit(ActionDefinition<T> row, T entity, object? part, object request, CancellationToken ct)
+    {
+        var work = WorkOn(entity, row.Name, row.Label, ct, part);
+        if (await Try(row, entity, request, work) is { } why)
+        {
+            await db.DiscardChanges();
+            if (why.OfPerson)
+                await auditTrail.RecordRefusal(work.Audit, why.Message, ct);
+            return (work, why);
+        }
+        await Save(work);
+        return (work, null);
+    }
+
+    private async Task<Refusal?> Try(ActionDefinition<T> row, T entity, object request, UnitOfWork work)
+    {
+        if (!row.IsAllowedFor(entity))
+            return await Closed(row, entity, work.Cancellation);
+        if (OnlyWatches(row, entity))
+            return Watches(row);
+        if (request is IHasReason { Reason: var reason })
+        {
+            if (string.IsNullOrWhiteSpace(reason))
+                return Refusal.OfField("reason-missing", "reason", $"请写明{row.Label}的理由，理由会留在经过里。");
+            work.WithReason(reason);
+        }
+        if (await row.Guard(services, entity, work) is { } blocked)
+            return blocked;
+        if (FormFields.Validate(request, work.Today) is { } unfit)
+            return unfit;
+        var was = stateMachine.StateOf(entity);
+        if (await row.Execute(services, entity, request, work) is { } refused)
+            return refused;
+        if (services.GetService<IAfterEachAction<T>>() is { } after)
+            await after.Run(entity, work);
+        row.Lead(entity, was);
+        Note(entity, work, was, stateMachine.StateOf(entity));
+        return null;
+    }
+
+    private string? PreviewPath(ActionDefinition<T> row, T entity) =>
+        row.Previews && db.Caller.May(ReadPaper.Reads) ? PreviewAction.PathOf(stateMachine.Type, entity.Id, Camel(row.Name)) : null;
+
+    private Refusal Watches(ActionDefinition<T> row) => Refusal.OfCaller("guest-watches", $"这个{stateMachine.Label}由其他单位主办，您可以查看，不能{row.Label}。");
+
+    private bool OnlyWatches(ActionDefinition<T> row, T entity) =>
+        entity is IShared && !row.ForGuests && !entity.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal);
+
+    private async Task<Refusal> Closed(ActionDefinition<T> row, T entity, CancellationToken ct) =>
+        row.Closed(services, entity)
+        ?? stateMachine.StateRefusal(row, entity, [.. (await NextActions(entity, ct)).Where(next => next.Blocked is null).Select(next => next.Word).Distinct()]);
+
+    private void Note(T entity, UnitOfWork work, object? from, object to)
+    {
+        if (!to.Equals(from))
+            stateMachine.Entered?.Invoke(services, entity, work.Now);
+        var line = work.Audit.Title;
+        var summary = entity.DescribeForInbox();
+        work.AddHistory($"{summary.AuditTitle ?? summary.Title} {line}");
+        db.Note(work.Audit, from, to, work.Sha256, work.Path, work.Detail, line, declared: true);
+    }
+
+    private async Task Save(UnitOfWork work)
+    {
+        await db.Commit(work.Audit, work.Cancellation);
+        live.RaiseFor(db, work.Topics);
+    }
+
+    private UnitOfWork WorkOn(T entity, string name, string title, CancellationToken ct, object? part = null) =>
+        new(db, services, entity, new AuditRecord($"{stateMachine.AuditPrefix}.{name}", stateMachine.Type, entity.Id, title), ct) { Topics = { stateMachine.Topic }, Part = part };
+
+    /// <summary>The things of the caller's area, to be read.</summary>
+    internal IQueryable<T> All => db.Set<T>().AsNoTracking();
+
+    internal async Task<IReadOnlyList<PaperLink>> Papers(T entity, CancellationToken ct) =>
+        db.Caller.May(ReadPaper.Reads) ? await db.Papers(entity.Id, ct) : [];
+
+    internal async Task<List<StepView>> ReadHistory(T entity, CancellationToken ct)
+    {
+        var steps = await db.KnownSteps().Of([entity.Id, .. (entity as IAccompanied)?.Companions() ?? []]).ToListAsync(ct);
+        // An act that moves both at once is told once.
+        var own = steps.Where(step => step.ObjectId == entity.Id).Select(step => step.Title).ToHashSet();
+        return steps.FindAll(step => step.ObjectId == entity.Id || !own.Contains(step.Title));
+    }
+
+    // One of his posts may know of a planned visit of which another does not.
+    private async Task<T?> Find(string id, CancellationToken ct)
+    {
+        var post = db.Caller;
+        db.Caller = post.InAllPosts();
+        try
+        {
+            return await db.Set<T>().FirstOrDefaultAsync(entity => entity.Id == id, ct);
+        }
+        finally
+        {
+            db.Caller = post;
+        }
+    }
+
+    internal static string Camel(string name) =>
+        string.Concat(name.Split('-').Select((part, at) => at == 0 ? part : char.ToUpperInvariant(part[0]) + part[1..]));
+
+    /// <summary>The thing and what was done with it, or the problem to answer.</summary>
+    public readonly struct Answer
+    {
+        private readonly ProblemHttpResult? problem;
+        private readonly (T Thing, UnitOfWork Work) done;
+
+        internal Answer(T entity, UnitOfWork work) => done = (entity, work);
+
+        internal Answer(ProblemHttpResult problem) => this.problem = problem;
+
+        /// <summary>True with the thing and the work when it was done; false with the problem when not.</summary>
+        public bool Try(out (T Thing, UnitOfWork Work) done, out ProblemHttpResult problem)
+        {
+            (done, problem) = (this.done, this.problem!);
+            return this.problem is null;
+        }
+    }
+}

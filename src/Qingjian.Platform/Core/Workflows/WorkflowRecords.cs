@@ -1,0 +1,105 @@
+using Microsoft.EntityFrameworkCore.ChangeTracking;
+using Qingjian.Evidence.Entries;
+using Qingjian.Platform.Core.Storage;
+
+namespace Qingjian.Platform.Core.Workflows;
+
+/// <summary>What a commit writes beside the things that moved: the evidence of each step, and whose turn it is then.</summary>
+internal static class WorkflowRecords
+{
+    /// <summary>The living things that the commit touches.</summary>
+    /// <exception cref="InvalidOperationException">One of them begins or changes its state without a declared step.</exception>
+    public static IReadOnlyList<IStateful> Moved(ChangeTracker changes, IReadOnlyList<Step> steps)
+    {
+        var moved = new List<IStateful>();
+        foreach (var entry in changes.Entries<IStateful>().Where(e => e.State is EntityState.Added or EntityState.Modified or EntityState.Deleted))
+        {
+            var state = entry.Property(nameof(IStateful<>.State));
+            if (
+                (entry.State == EntityState.Added || (entry.State == EntityState.Modified && state.IsModified))
+                && !steps.Any(s => s.Declared && s.ObjectId == entry.Entity.Id && s.ToState == state.CurrentValue!.ToString())
+            )
+                throw new InvalidOperationException(
+                    $"{entry.Metadata.ClrType.Name} became {state.CurrentValue} beside its table of acts. Declare the act in its life and take it through the "
+                        + $"desk."
+                );
+            moved.Add(entry.Entity);
+        }
+        return moved;
+    }
+
+    /// <summary>The line as the log keeps it.</summary>
+    /// <param name="step">The line.</param>
+    /// <param name="late">It is entered long after the act.</param>
+    public static EvidenceItem EvidenceOf(Step step, bool late = false) => EvidenceItem.Of(EntryTypes.CaseStep, RecordOf(step, late));
+
+    /// <summary>What of the line is digested.</summary>
+    public static object RecordOf(Step step, bool late = false) =>
+        new StepRecord(
+            step.Id,
+            step.ObjectType,
+            step.ObjectId,
+            step.Kind,
+            step.At,
+            step.PersonId,
+            step.FromState,
+            step.ToState,
+            step.Reason,
+            step.Sha256,
+            step.Detail,
+            late ? true : null,
+            step.PersonName,
+            step.Post,
+            step.Title,
+            step.Path
+        );
+
+    /// <summary>The rows that say whose turn it is, added, changed or marked for deletion; to be saved with the commit.</summary>
+    public static async Task<IReadOnlyList<TurnRow>> Turns(ModuleDb db, IReadOnlyList<IStateful> entities, DateTimeOffset now, CancellationToken ct)
+    {
+        if (entities.Count == 0)
+            return [];
+        var ids = entities.Select(entity => entity.Id).ToList();
+        var known = (await db.Set<TurnRow>().IgnoreQueryFilters().Where(row => ids.Contains(row.ObjectId)).ToListAsync(ct)).ToDictionary(row =>
+            (row.ObjectType, row.ObjectId, row.Ordinal)
+        );
+        var all = new List<TurnRow>(known.Values);
+        var withdrawn = db.ChangeTracker.Entries<Withdrawal>().Select(mark => mark.Entity.Id).ToHashSet();
+        foreach (var row in entities.Where(entity => db.Entry(entity).State != EntityState.Deleted).SelectMany(entity => TurnRow.Of(entity, now)))
+        {
+            // What is withdrawn waits for nobody, and stands in the file of no enterprise.
+            if (withdrawn.Contains(row.ObjectId))
+            {
+                if (row.Ordinal != 0)
+                    continue;
+                (row.State, row.EnterpriseId) = (Withdrawal.Word, null);
+            }
+            if (known.Remove((row.ObjectType, row.ObjectId, row.Ordinal), out var old))
+                db.Entry(old).CurrentValues.SetValues(row);
+            else
+                all.Add(row);
+        }
+        foreach (var over in known.Values)
+            db.Remove(over);
+        return all;
+    }
+
+    private sealed record StepRecord(
+        string Id,
+        string ObjectType,
+        string ObjectId,
+        string Kind,
+        DateTimeOffset At,
+        string PersonId,
+        string? FromState,
+        string? ToState,
+        string? Reason,
+        string? Sha256,
+        object? Detail,
+        bool? EnteredLate,
+        string PersonName,
+        string Post,
+        string Title,
+        string? Path
+    );
+}

@@ -1,0 +1,123 @@
+using System.Linq.Expressions;
+using Microsoft.AspNetCore.Http.Json;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Audit;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Lists;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Files.EvidenceLog;
+using Qingjian.Platform.Messaging.Live;
+
+namespace Qingjian.Platform.Core.Workflows;
+
+/// <summary>A module's doors to its lives.</summary>
+public static class WorkflowsModule
+{
+    /// <summary>Registers a life with its acts and its desk.</summary>
+    /// <typeparam name="TDb">Context that maps the thing.</typeparam>
+    /// <typeparam name="T">The thing.</typeparam>
+    public static IServiceCollection AddWorkflow<TDb, T>(this IServiceCollection services, StateMachine<T> stateMachine)
+        where TDb : ModuleDb
+        where T : class, IStateful
+    {
+        ArgumentNullException.ThrowIfNull(stateMachine);
+        foreach (var row in stateMachine.Actions)
+            row.Register(services);
+        services
+            .AddSingleton(stateMachine)
+            .AddSingleton<IStateMachine>(stateMachine)
+            .AddSingleton(new EntityStore(typeof(T), stateMachine.Type, stateMachine.Label, scope => scope.GetRequiredService<TDb>()))
+            .AddSingleton(new KindWord(stateMachine.Type, stateMachine.Label))
+            .AddSingleton(PreviewAction.Of(stateMachine))
+            .AddSingleton(EntityLookup.CreateFor(stateMachine))
+            .AddSingleton<IBulkActions>(new BulkActions<T>(stateMachine))
+            .AddSingleton(new RowActions(typeof(T), new BulkActions<T>(stateMachine).Duties))
+            .AddSingleton(new InboxEntriesOf((scope, ct) => WriteMissingTurns.Turns<T>(scope.GetRequiredService<TDb>(), ct)));
+        return services.AddScoped(scope => new Workflow<T>(
+            scope.GetRequiredService<TDb>(),
+            stateMachine,
+            scope,
+            scope.GetRequiredService<AuditTrail>(),
+            scope.GetRequiredService<LiveSignals>()
+        ));
+    }
+
+    /// <summary>Maps every act for people as <c>POST /{id}/name</c>, each with its duty.</summary>
+    /// <param name="group">Address of the things.</param>
+    /// <param name="stateMachine">Their life.</param>
+    /// <param name="answer">What each act answers.</param>
+    public static void MapWorkflow<T, TAnswer>(this RouteGroupBuilder group, StateMachine<T> stateMachine, Func<T, UnitOfWork, Task<TAnswer>> answer)
+        where T : class, IStateful
+    {
+        ArgumentNullException.ThrowIfNull(stateMachine);
+        foreach (var row in stateMachine.Actions)
+            row.Map(group, row.Permission, answer);
+    }
+
+    /// <summary>Maps <c>POST /{id}/preview/{act}</c>: the papers that an act would issue with this body. It changes nothing.</summary>
+    /// <param name="group">Address of the things.</param>
+    /// <param name="stateMachine">Their life.</param>
+    /// <param name="reads">Duty of whoever may look at the thing; the act's own duty is asked besides.</param>
+    public static void MapPreview<T>(this RouteGroupBuilder group, StateMachine<T> stateMachine, Permission reads)
+        where T : class, IStateful =>
+        group
+            .MapPost("/{id}/preview/{act}", (string id, string act, JsonElement body, Workflow<T> workflow, IOptions<JsonOptions> json, CancellationToken ct) =>
+                workflow.Preview(id, act, body, json.Value.SerializerOptions, ct)
+            )
+            .Requires(reads)
+            .WithSummary($"{stateMachine.Label}：预览一个步骤将出具的文书");
+
+    /// <summary>Maps all a plain thing needs: its list, its export, the page of one thing, and every act for people, which answers nothing.</summary>
+    public static void MapWorkflow<T, TState, TRow>(this RouteGroupBuilder group, StateMachine<T, TState> stateMachine, ListDefinition<T, TRow> definition)
+        where T : class, IStateful<TState>
+        where TState : struct, Enum
+    {
+        ArgumentNullException.ThrowIfNull(definition);
+        group.MapList(stateMachine, definition);
+        // Compiled when the first is opened: the start would pay for every kind.
+        var view = new Lazy<Func<T, TRow>>(definition.View.Compile);
+        group.MapDetails(definition.Reads, (T entity) => view.Value(entity), entity => definition.Runs(view.Value(entity)));
+        group.MapWorkflow(stateMachine);
+    }
+
+    /// <summary>Maps <c>GET /</c> and <c>GET /export</c>.</summary>
+    public static void MapList<T, TState, TRow>(this RouteGroupBuilder group, StateMachine<T, TState> stateMachine, ListDefinition<T, TRow> definition)
+        where T : class, IStateful<TState>
+        where TState : struct, Enum
+    {
+        ArgumentNullException.ThrowIfNull(stateMachine);
+        ArgumentNullException.ThrowIfNull(definition);
+        var entity = Expression.Parameter(typeof(T));
+        var tabs = definition.Tabs ?? new Tabs<T, TState>(Expression.Lambda<Func<T, TState>>(Expression.Property(entity, nameof(IStateful<>.State)), entity));
+        var from = definition.Source ?? (static (Workflow<T> workflow) => workflow.All);
+        definition
+            .Map<NoFilter>(group, "/", from, tabs, definition.Topic ?? stateMachine.Topic, ($"{stateMachine.AuditPrefix}.export", stateMachine.Type, "list"))
+            .WithSummary($"列出{definition.Title}");
+    }
+
+    /// <summary>Maps <c>GET /{id}</c>, which answers a <see cref="EntityDetails{TRow}"/>.</summary>
+    /// <param name="group">Address of the things.</param>
+    /// <param name="reads">Duty of whoever may look.</param>
+    /// <param name="view">What the page shows of the thing.</param>
+    /// <param name="runs">Whether its deadline is running, where its list says so. Without it the steps that wait tell.</param>
+    public static void MapDetails<T, TRow>(this RouteGroupBuilder group, Permission reads, Func<T, TRow> view, Func<T, bool?>? runs = null)
+        where T : class, IStateful => EntityDetails<TRow>.Map(group, reads, view, runs);
+
+    /// <summary>Maps the acts that a further duty may do too, at an address of its own: the party on its own cases.</summary>
+    public static void MapWorkflow<T, TAnswer>(this RouteGroupBuilder group, StateMachine<T> stateMachine, Permission also, Func<T, UnitOfWork, Task<TAnswer>> answer)
+        where T : class, IStateful
+    {
+        ArgumentNullException.ThrowIfNull(stateMachine);
+        foreach (var row in stateMachine.Actions.Where(row => row.Also == also))
+            row.Map(group, also, answer);
+    }
+
+    /// <summary>The same for acts that answer nothing.</summary>
+    public static void MapWorkflow<T>(this RouteGroupBuilder group, StateMachine<T> stateMachine)
+        where T : class, IStateful
+    {
+        ArgumentNullException.ThrowIfNull(stateMachine);
+        foreach (var row in stateMachine.Actions)
+            row.Map<object>(group, row.Permission, null);
+    }
+}

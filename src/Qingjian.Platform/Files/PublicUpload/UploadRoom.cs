@@ -1,0 +1,64 @@
+using Microsoft.AspNetCore.Http.Features;
+using Microsoft.AspNetCore.Http.Metadata;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+
+namespace Qingjian.Platform.Files.PublicUpload;
+
+/// <summary>Before a form with files is read: the disk has room for it above the reserve, and a stranger's is within the day's budget.</summary>
+internal static class UploadRoom
+{
+    private const string Stands = "投诉已经收到，照常办理。请保留原件，";
+
+    /// <summary>Whether a route takes files.</summary>
+    public static bool TakesFiles(Endpoint? endpoint) =>
+        endpoint?.Metadata.GetMetadata<IAcceptsMetadata>()?.ContentTypes.Contains("multipart/form-data") == true;
+
+    public static async Task Guard(HttpContext http, RequestDelegate next)
+    {
+        if (!TakesFiles(http.GetEndpoint()))
+        {
+            await next(http);
+            return;
+        }
+        var stranger = http.GetEndpoint()!.Metadata.GetMetadata<AccessRule>()?.Permission is null;
+        var (length, reserves) = (http.Request.ContentLength ?? 0, stranger ? DiskReserve.TimesForStrangers : 1);
+        // The form waits among the temporary files until it is stored.
+        var room =
+            DiskReserve.HasRoom(http.RequestServices.GetRequiredService<MainDatabase>().Folder, length, reserves)
+            && DiskReserve.HasRoom(Path.GetTempPath(), length);
+        if (!room)
+            await BodyLimits.Refuse(http, stranger ? NoRoom() : Problems.DiskReserved());
+        else if (stranger)
+            await WithinBudget(http, next);
+        else
+            await next(http);
+    }
+
+    private static async Task WithinBudget(HttpContext http, RequestDelegate next)
+    {
+        var (budget, limit) = (http.RequestServices.GetRequiredService<PublicUploadBudget>(), http.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>());
+        var max = limit.MaxRequestBodySize ?? FileKinds.Max;
+        if (await budget.Take(http.Connection.RemoteIpAddress, http.Request.ContentLength, max, http.RequestAborted) is not { } claim)
+        {
+            await BodyLimits.Refuse(http, Spent());
+            return;
+        }
+        try
+        {
+            limit.MaxRequestBodySize = claim.Bytes;
+            await next(http);
+            if (http.Response is { StatusCode: StatusCodes.Status413PayloadTooLarge, HasStarted: false } && claim.Bytes < max)
+                await Spent().ExecuteAsync(http);
+        }
+        finally
+        {
+            await budget.Settle(claim, http.RequestServices.GetRequiredService<PublicUploads>().Noted);
+        }
+    }
+
+    private static ProblemHttpResult Spent() =>
+        Problems.Make(429, "upload-budget", $"今天能收的照片和录像已经到了上限，这个文件没有收下。{Stands}明天凭查询码补传。");
+
+    private static ProblemHttpResult NoRoom() => Problems.Make(507, "disk-full", $"现在不能接收照片和录像，这个文件没有收下。{Stands}过几天凭查询码补传。");
+}

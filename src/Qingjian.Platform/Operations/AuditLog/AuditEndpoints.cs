@@ -1,0 +1,154 @@
+using System.Linq.Expressions;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Audit;
+using Qingjian.Platform.Core.Http;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Masking;
+using Qingjian.Platform.Files;
+using Qingjian.Platform.Files.Sheets;
+
+namespace Qingjian.Platform.Operations.AuditLog;
+
+/// <summary>The audit administrator's desk: reads, never writes.</summary>
+internal static class AuditEndpoints
+{
+    internal sealed record View(
+        long Position,
+        DateTimeOffset At,
+        string Person,
+        string Post,
+        string? Address,
+        string Kind,
+        string ObjectType,
+        string ObjectId,
+        string Title,
+        string Result,
+        string? Reason
+    )
+    {
+        public string Title { get; init; } = KeptLines.Shown(ObjectType, Kind, Title);
+        public string? Reason { get; init; } = KeptLines.Shown(ObjectType, Kind, Reason);
+    }
+
+    /// <param name="Person">Part of a name.</param>
+    /// <param name="ObjectType">Kind of thing, e.g. <c>case</c>.</param>
+    /// <param name="ObjectId">One thing.</param>
+    /// <param name="Kind">Kind of act, e.g. <c>case.decide</c>.</param>
+    /// <param name="Days">Only so many last Beijing days, today included; not heeded beside <c>from</c> or <c>to</c>.</param>
+    internal sealed record Filter(string? Person = null, string? ObjectType = null, string? ObjectId = null, string? Kind = null, int? Days = null);
+
+    private const int MaxDays = 36_500,
+        FewMatches = 20_000;
+
+    private static readonly Orders<AuditRow> Orders = new("-position") { ["position"] = r => r.Position, ["at"] = r => r.At };
+
+    // An informant's file is named as it is called now: the name under which it was sent is sealed.
+    private static Expression<Func<AuditRow, View>> Row(PlatformDb db) =>
+        r => new View(
+            r.Position,
+            r.At,
+            r.PersonName,
+            r.Post,
+            r.Address,
+            r.Kind,
+            r.ObjectType,
+            r.ObjectId,
+            r.Kind == FileStore.Stored && db.Set<InformantFile>().Any(file => file.Id == r.ObjectId)
+                ? FileStore.StoredLine + db.Set<InformantFile>().Where(file => file.Id == r.ObjectId).Select(file => file.Name).First()
+                : r.Title,
+            r.Result,
+            r.Reason
+        );
+
+    private static readonly SheetColumns<View> Columns = new()
+    {
+        ["title"] = new("事项", r => r.Title, 40),
+        ["at"] = new("时间", r => r.At, 20),
+        ["person"] = new("人员", r => r.Person),
+        ["post"] = new("岗位", r => r.Post),
+        ["result"] = new("结果", r => r.Result switch
+            {
+                "done" => "成功",
+                "refused" => "拒绝",
+                _ => "失败",
+            }),
+        ["reason"] = new("理由", r => r.Reason, 30),
+        ["address"] = new("来自", r => r.Address),
+        ["position"] = new("序号", r => r.Position),
+    };
+
+    public static void Map(IEndpointRouteBuilder app)
+    {
+        app.MapGet("/api/audit", List).Requires(Permission.ReadAudit).WithTags("audit").WithSummary("列出审计记录");
+        app.MapGet("/api/audit/export", Export).Requires(Permission.ReadAudit).WithTags("audit");
+    }
+
+    private static async Task<FileStreamHttpResult> Export(
+        [AsParameters] ListQuery query,
+        [AsParameters] Filter filter,
+        [AsParameters] SheetRequest sheet,
+        PlatformDb db,
+        ISuperiors superiors,
+        CancellationToken ct
+    )
+    {
+        // Only what was there when it was asked for: the export itself is a record too.
+        var last = await db.Audit.MaxAsync(r => (long?)r.Position, ct);
+        var rows = await (await Rows(db, await superiors.Hold(Role.AuditAdministrator, ct), query, filter, ct))
+            .Where(r => r.Position <= last)
+            .WhereEquals(r => r.Result, query.State)
+            .ToAll(query, Orders, Row(db), ct);
+        return await sheet.Answer("审计记录", scope: null, Columns, rows, new AuditRecord("audit.export", "list", "audit", $"导出审计记录{rows.Count}条"), ct);
+    }
+
+    private static async Task<Ok<Page<View>>> List(
+        [AsParameters] ListQuery query,
+        [AsParameters] Filter filter,
+        PlatformDb db,
+        ISuperiors superiors,
+        CancellationToken ct
+    )
+    {
+        var rows = await Rows(db, await superiors.Hold(Role.AuditAdministrator, ct), query, filter, ct);
+        var counts = await rows.GroupBy(r => r.Result).Select(g => new { g.Key, Count = g.Count() }).ToDictionaryAsync(g => g.Key, g => g.Count, ct);
+        var total = string.IsNullOrEmpty(query.State) ? counts.Values.Sum() : counts.GetValueOrDefault(query.State);
+        return TypedResults.Ok(await rows.WhereEquals(r => r.Result, query.State).PageOf(total, query, Orders, Row(db), counts, ct));
+    }
+
+    // What the house did by itself, and what strangers tried, has no area and may name anybody.
+    private static async Task<IQueryable<AuditRow>> Rows(PlatformDb db, bool hasSuperior, ListQuery query, Filter filter, CancellationToken ct)
+    {
+        var scope = db.Caller.Division;
+        var rows = db
+            .Audit.AsNoTracking()
+            .Where(hasSuperior ? r => r.Division.StartsWith(scope) : r => r.Division.StartsWith(scope) || r.Division == "-" || r.PersonId == "system")
+            .WhereContains(query, [r => r.PersonName, r => r.Title, r => r.Kind], exactly: r => r.ObjectId)
+            .WhereContains(new ListQuery(filter.Person), r => r.PersonName)
+            .WhereEquals(r => r.ObjectType, filter.ObjectType)
+            .WhereEquals(r => r.ObjectId, filter.ObjectId)
+            .WhereEquals(r => r.Kind, filter.Kind)
+            .Between(Bounded(query, filter.Days, db.Today), r => r.At);
+        if (query.Text is not { } text)
+            return rows;
+        // A search index would cost every act, so the records of the asked days are read, and where few match, only once.
+        var found = await rows.Select(r => r.Position).Take(FewMatches).ToListAsync(ct);
+        if (found.Count < FewMatches)
+            rows = db.Audit.AsNoTracking().Where(r => found.Contains(r.Position));
+        // What is hidden in a line must not find it either.
+        var masked = await rows.Where(r => KeptLines.Types.Contains(r.ObjectType) || db.Set<InformantFile>().Any(file => file.Id == r.ObjectId))
+            .Select(Row(db))
+            .ToListAsync(ct);
+        var hidden = masked
+            .Where(r => r.ObjectId != text && !new[] { r.Person, r.Title, r.Kind }.Any(shown => shown.Contains(text, StringComparison.OrdinalIgnoreCase)))
+            .Select(r => r.Position)
+            .ToList();
+        return hidden.Count == 0 ? rows : rows.Where(r => !hidden.Contains(r.Position));
+    }
+
+    // SQLite takes the index of times only for days that have both ends; with one it reads every record.
+    private static ListQuery Bounded(ListQuery query, int? days, DateOnly today)
+    {
+        var from = query is { From: null, To: null } && days is > 0 and <= MaxDays ? today.AddDays(1 - days.Value) : query.From;
+        return from is null ? query : query with { From = from, To = query.To ?? today.AddDays(MaxDays) };
+    }
+}

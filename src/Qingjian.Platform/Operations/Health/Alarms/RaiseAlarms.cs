@@ -1,0 +1,61 @@
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Messaging.Messages;
+using Qingjian.Platform.Operations.Cluster;
+using Qingjian.Platform.Operations.Schedule;
+
+namespace Qingjian.Platform.Operations.Health.Alarms;
+
+/// <summary>Makes the alarms agree with the reports of all programs. Any program does it, since any other may be what is missing; all read the same
+/// reports, and one at a time.</summary>
+[Job("发出和解除系统告警", InEach = Node.AnyRole)]
+internal sealed class RaiseAlarms(PlatformDb db, Workflow<SystemAlarm> workflow, TellAlarm tell, Leases leases, Node node, SendMessages messages) : IRecurringJob
+{
+    public static readonly TimeSpan Every = TimeSpan.FromSeconds(30);
+
+    public async Task Run(CancellationToken ct)
+    {
+        await using (var lease = await leases.TryTake("system alarms", ct))
+            if (lease is not null)
+                await Agree(ct);
+        if (node.Plays(NodeRoles.Web) && !node.Plays(NodeRoles.Worker))
+            await SendForWorkers(ct);
+    }
+
+    private async Task Agree(CancellationToken ct)
+    {
+        var reports = await ProcessHealth.Stored(db, ct);
+        // After a long stop nothing is known until the first beat.
+        if (reports.TrueForAll(report => report.IsSilent(db.Now)))
+            return;
+        var troubles = Trouble.In(reports, db.Now);
+        foreach (var alarm in await db.Set<SystemAlarm>().Where(alarm => alarm.EndedAt == null).ToListAsync(ct))
+            if (!troubles.Remove(alarm.Part, out var trouble))
+                await workflow.Run<EndAlarm, EmptyRequest>(alarm, new(alarm.Version), ct);
+            else if (alarm.IsOutgrownBy(trouble))
+                await workflow.Run<WidenAlarm, Trouble>(alarm, trouble, ct);
+        foreach (var (part, trouble) in troubles)
+        {
+            var alarm = new SystemAlarm
+            {
+                Id = NewId.Make(),
+                Part = part,
+                BeganAt = db.Now,
+            };
+            alarm.Learn(trouble);
+            await tell.Add(alarm, ct);
+            await workflow.Commit(alarm, workflow.BeginCreate(alarm, "raise", "发出告警", ct));
+        }
+    }
+
+    // That the last worker is gone must be told by somebody else. Web programs reach the channels: they test them.
+    private async Task SendForWorkers(CancellationToken ct)
+    {
+        var now = db.Now;
+        if (!await db.Messages.AnyAsync(message => message.NextAt != null && message.NextAt <= now && message.Kind == TellAlarm.Kind, ct))
+            return;
+        await using var free = await leases.TryTake(SendMessages.Work, ct);
+        if (free is not null)
+            await messages.Step(ct);
+    }
+}

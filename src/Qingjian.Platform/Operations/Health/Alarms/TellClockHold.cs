@@ -1,0 +1,18 @@
+using Qingjian.Platform.Core.Clocks;
+using Qingjian.Platform.Core.Storage;
+
+namespace Qingjian.Platform.Operations.Health.Alarms;
+
+/// <summary>Sends the alarm of a held clock and of its end. <see cref="RaiseAlarms"/> cannot, because it is a job and waits meanwhile.</summary>
+internal sealed class TellClockHold(PlatformDb db, TellAlarm tell) : IClockHoldListener
+{
+    public async Task Changed(bool held, CancellationToken ct)
+    {
+        // An alarm that was due by the wrong clock would leave when that day comes. No quiet hours and no pause last a day.
+        var (now, tooLate) = (db.Now, db.Now.AddDays(1));
+        await db
+            .Messages.Where(message => message.Kind == TellAlarm.Kind && message.NextAt > tooLate)
+            .ExecuteUpdateAsync(set => set.SetProperty(message => message.NextAt, now), ct);
+        await tell.Add("服务器日期待确认", grave: true, ended: !held, ct);
+    }
+}

@@ -1,0 +1,17 @@
+using Qingjian.Platform.Core.Workflows;
+
+namespace Qingjian.Platform.Operations.Health.Alarms;
+
+/// <summary>It shows in a further program, or has become grave: it lies in the inbox again. Only the second is worth another message.</summary>
+internal sealed class WidenAlarm(TellAlarm tell) : EntityAction<SystemAlarm, Trouble>
+{
+    public override async Task<Refusal?> Execute(SystemAlarm entity, Trouble request, UnitOfWork work)
+    {
+        var graver = request.Part.Grave && !entity.Grave;
+        work.AddHistory(graver ? "升为最高级别" : $"也出现在 {string.Join("、", request.Programs.Except(entity.Programs))}");
+        entity.Learn(request);
+        if (graver)
+            await tell.Add(entity, work.Cancellation);
+        return null;
+    }
+}

@@ -1,0 +1,57 @@
+using Qingjian.Platform.Core.Storage;
+
+namespace Qingjian.Platform.Operations.Health;
+
+/// <summary>What a program measured of itself in one minute. No data of the house: it is written and forgotten without a record.</summary>
+internal sealed class Beat
+{
+    public static readonly TimeSpan Kept = TimeSpan.FromDays(7);
+
+    public required string Program { get; init; }
+
+    /// <summary>Unix milliseconds, as a number so that the store can divide it into steps.</summary>
+    public long At { get; init; }
+
+    /// <summary>Per cent of all cores, since the beat before.</summary>
+    public int Cpu { get; init; }
+    public long MemoryBytes { get; init; }
+
+    /// <summary>How long the database took for a small question.</summary>
+    public double StoreMillis { get; init; }
+
+    /// <summary>On the disk of the data folder.</summary>
+    public long FreeBytes { get; init; }
+
+    /// <inheritdoc cref="Traffic" />
+    public long? Packets { get; init; }
+    public long? AnswerMillis { get; init; }
+    public long? Backlog { get; init; }
+
+    /// <summary>Writes it, and forgets those of its program that are older than <see cref="Kept"/>.</summary>
+    public async Task Keep(PlatformDb db, CancellationToken ct)
+    {
+        await db.Database.ExecuteSqlAsync(
+            $"""
+            INSERT INTO platform_beat (program, at, cpu, memory_bytes, store_millis, free_bytes, packets, answer_millis, backlog)
+            VALUES ({Program}, {At}, {Cpu}, {MemoryBytes}, {StoreMillis}, {FreeBytes}, {Packets}, {AnswerMillis}, {Backlog})
+            ON CONFLICT (program, at) DO NOTHING
+            """,
+            ct
+        );
+        var (program, oldest) = (Program, At - (long)Kept.TotalMilliseconds);
+        await db.Set<Beat>().Where(beat => beat.Program == program && beat.At < oldest).ExecuteDeleteAsync(ct);
+    }
+}
+
+/// <summary>What came over the lines of the loggers since the beat before. What a program does not do is null.</summary>
+/// <param name="Packets">Stored, a minute.</param>
+/// <param name="AnswerMillis">The longest that one waited for its answer; null also when none came.</param>
+/// <param name="Backlog">Commits of packets that are not yet made into readings.</param>
+public sealed record Traffic(long? Packets, long? AnswerMillis, long? Backlog);
+
+/// <summary>The room that has the gateway tells its traffic.</summary>
+public interface ITrafficSource
+{
+    /// <summary>Since it was last asked; only the pulse asks.</summary>
+    Traffic Take();
+}

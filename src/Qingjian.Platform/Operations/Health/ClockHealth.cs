@@ -1,0 +1,40 @@
+using Qingjian.Platform.Core.Clocks;
+using Qingjian.Platform.Core.Storage;
+
+namespace Qingjian.Platform.Operations.Health;
+
+/// <summary>Whether the clock of this machine is right. Only a database on another machine tells it to the second; the other witnesses tell minutes.</summary>
+internal sealed class ClockHealth(MainDatabase database, MachineClock witnesses, WatchClockHold hold, TimeProvider clock) : IHealthSource
+{
+    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(2);
+
+    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct)
+    {
+        if (hold.Notice is { } notice)
+            return [new("时钟", HealthLevel.Faulty, "日期待确认", $"{notice}。") { Advice = "请校正服务器的时钟；如时间无误，请在页面顶部确认日期。" }];
+        var (asked, said, answered) = (clock.GetUtcNow(), await AskDatabaseClock.Time(database, ct), clock.GetUtcNow());
+        return [Part(witnesses.Doubted(), said is { } time ? Ahead(asked, time, answered) : null)];
+    }
+
+    /// <summary>How far this clock is ahead at least: the other was read somewhere between question and answer, so a slow answer is no wrong clock.</summary>
+    public static TimeSpan Ahead(DateTimeOffset asked, DateTimeOffset said, DateTimeOffset answered) =>
+        said < asked ? asked - said
+        : said > answered ? answered - said
+        : TimeSpan.Zero;
+
+    /// <param name="ahead">Of the database; null where that has the same clock.</param>
+    public static HealthPart Part(MachineClock.Doubt? doubt, TimeSpan? ahead)
+    {
+        const string advice = "时钟不准会拒收数采仪的数据，并使各项时限算错。请让每台服务器都向授时服务器对时。";
+        if (doubt is not null)
+            return new("时钟", HealthLevel.Faulty, "可能不准", $"{doubt}。") { Advice = advice };
+        if (ahead is not { } off)
+            return new("时钟", HealthLevel.Sound, "未见偏差", "与数采仪和消息服务器的时间比对，只能发现一分钟以上的偏差。");
+        var figure = $"{(off >= TimeSpan.Zero ? "快" : "慢")} {off.Duration().TotalSeconds:0.0} 秒";
+        return new HealthPart("时钟", HealthLevel.Sound, off.Duration().TotalSeconds < 0.05 ? "一致" : figure, "与数据库服务器的时间相比。").Unless(
+            off.Duration() > Limit,
+            HealthLevel.Faulty,
+            advice
+        );
+    }
+}

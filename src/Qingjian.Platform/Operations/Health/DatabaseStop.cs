@@ -1,0 +1,31 @@
+namespace Qingjian.Platform.Operations.Health;
+
+/// <summary>A time in which the database of a cluster could not commit.</summary>
+public sealed record DatabaseStop(DateTimeOffset Since, DateTimeOffset Until)
+{
+    /// <summary>A shorter one is an ordinary fail-over.</summary>
+    internal static readonly TimeSpan Shortest = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan ShownFor = TimeSpan.FromMinutes(10);
+
+    /// <summary>As people read it.</summary>
+    public string InWords() => $"数据库自{BeijingTime.ClockOf(Since):M月d日HH:mm}至{BeijingTime.ClockOf(Until):M月d日HH:mm}不能写入";
+
+    /// <summary>Whether it covers most of a time in which no packet was stored.</summary>
+    public bool Explains(DateTimeOffset from, DateTimeOffset to) => (Until < to ? Until : to) - (Since > from ? Since : from) > (to - from) / 2;
+
+    /// <summary>No alarm can be written meanwhile. So the stop counts as a fault for some minutes afterwards, which raises one.</summary>
+    internal HealthPart? PartAt(DateTimeOffset now) =>
+        (now - Until).Duration() >= ShownFor
+            ? null
+            : new("数据库中断", HealthLevel.Faulty, $"约 {(Until - Since).TotalMinutes:0} 分钟", $"有程序发现{InWords()}。")
+            {
+                Advice = "请查明数据库服务器或者网络为什么停止。同时出现的任务失败、应答过慢多半由此引起。恢复十分钟后此项自动解除。",
+                OfHouse = true,
+            };
+}
+
+internal sealed class DatabaseStopHealth(StandbyWatch watch, TimeProvider clock) : IHealthSource
+{
+    public Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct) =>
+        Task.FromResult<IReadOnlyList<HealthPart>>(watch.LastStop?.PartAt(clock.GetUtcNow()) is { } part ? [part] : []);
+}

@@ -1,0 +1,23 @@
+using Qingjian.Platform.Core.Storage;
+
+namespace Qingjian.Platform.Operations.Health;
+
+/// <summary>A program that has died says nothing: the others of its cluster miss it.</summary>
+internal sealed class MissedPrograms(ProcessHealth processHealth, PlatformDb db) : IHealthSource
+{
+    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct) =>
+        [
+            .. from report in await processHealth.Others(db, ct)
+            where report.Roles.Count > 0 && report.IsSilent(db.Now)
+            select Part($"程序 {report.Machine}", HealthLevel.Faulty, report) with
+            {
+                OfHouse = true,
+            },
+        ];
+
+    public static HealthPart Part(string name, HealthLevel state, ProgramReport last) =>
+        new(name, state, "没有音讯", $"它最后一次报告运行状况是在{BeijingTime.ClockOf(last.At):yyyy-MM-dd HH:mm}。")
+        {
+            Advice = "请登录这台服务器查看程序是否在运行。有意停掉的，请在系统健康里点“不再使用”。",
+        };
+}

@@ -1,0 +1,179 @@
+using System.Diagnostics;
+using System.Reflection;
+using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Cluster;
+using Qingjian.Platform.Operations.Schedule;
+
+namespace Qingjian.Platform.Operations.Health;
+
+/// <summary>The last report of a program, for the others that share its database. No data of the house: it is overwritten without a record.</summary>
+internal sealed class ProgramRow
+{
+    public required string Id { get; init; }
+
+    /// <summary>A <see cref="ProgramReport"/> as JSON, read leniently: another version may have written it.</summary>
+    public required string Report { get; init; }
+}
+
+internal sealed record ProgramReport(
+    string Id,
+    string Machine,
+    string Version,
+    DateTimeOffset StartedAt,
+    DateTimeOffset At,
+    IReadOnlyList<HealthPart> Parts,
+    IReadOnlyList<JobRun> Jobs
+)
+{
+    /// <summary>Name of the part that says that others could not be looked at.</summary>
+    public const string Blind = "自检";
+
+    /// <summary>None where it serves alone.</summary>
+    public IReadOnlyList<string> Roles { get; init; } = [];
+
+    /// <summary>The parts that are worth an alarm: faulty at two beats in a row, and not yet well at two in a row.</summary>
+    public IReadOnlyList<HealthPart> Lasting { get; init; } = [];
+
+    public bool IsSilent(DateTimeOffset now) => At < now - ProcessHealth.Silent;
+
+    /// <summary>The same as the beat that follows another.</summary>
+    public ProgramReport After(ProgramReport? earlier)
+    {
+        if (earlier is null)
+            return this;
+        var begun = Faulty().Where(part => earlier.Faulty().Concat(earlier.Lasting).Any(before => before.Name == part.Name));
+        // What could not be looked at is not well for that.
+        var unseen = earlier.Lasting.Where(part => Parts.Any(each => each.Name == Blind) && Parts.All(each => each.Name != part.Name));
+        var fading = earlier.Lasting.Where(part => earlier.Faulty().Any(before => before.Name == part.Name)).Concat(unseen);
+        return this with { Lasting = [.. begun.Concat(fading).DistinctBy(part => part.Name)] };
+    }
+
+    private IEnumerable<HealthPart> Faulty() => Parts.Where(part => part.State == HealthLevel.Faulty);
+}
+
+/// <summary>How this program is, and what the others last said of themselves.</summary>
+internal sealed class ProcessHealth(
+    MainDatabase database,
+    Node node,
+    Jobs jobs,
+    IEnumerable<ITrafficSource> lines,
+    IServiceScopeFactory scopes,
+    TimeProvider clock,
+    ILogger<ProcessHealth> log
+)
+{
+    public static readonly TimeSpan Silent = TimeSpan.FromMinutes(5);
+    public static readonly string Version = Assembly.GetEntryAssembly()!.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
+
+    private readonly DateTimeOffset startedAt = clock.GetUtcNow();
+    private (long At, TimeSpan Cpu) before = (Stopwatch.GetTimestamp(), Environment.CpuUsage.TotalTime);
+
+    /// <summary>An embedded store has one program, wherever it is moved; one of a cluster is known by its name.</summary>
+    public string Id { get; } =
+        database.Kind == StorageKind.Embedded ? "only"
+        : node.Clustered ? $"named {node.Name}"
+        : Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{Environment.MachineName} {Path.GetFullPath(database.Folder)}")))[..16];
+
+    public string Name => node.Name;
+
+    /// <summary>That of the data folder.</summary>
+    public DriveInfo Disk => new(Path.GetFullPath(database.Folder));
+
+    /// <summary>What it said at the last beat; null before the first.</summary>
+    public ProgramReport? Last { get; private set; }
+
+    public async Task<ProgramReport> Look(CancellationToken ct)
+    {
+        await using var scope = scopes.AsSystem();
+        var (parts, broken) = (new List<HealthPart>(), 0);
+        foreach (var source in scope.ServiceProvider.GetServices<IHealthSource>())
+            try
+            {
+                parts.AddRange(await source.Look(ct));
+            }
+            // One that breaks must not silence the others.
+            catch (Exception fault) when (!ct.IsCancellationRequested)
+            {
+                log.LogError(fault, "{Source} could not say how it is.", source.GetType().Name);
+                broken++;
+            }
+        if (broken > 0)
+            parts.Add(
+                new(ProgramReport.Blind, HealthLevel.Faulty, $"{broken} 项查不了", "这些部分的状况现在不明。")
+                {
+                    Advice = "请查看这个程序的日志，或者联系技术支持。",
+                }
+            );
+        return new(Id, Name, Version, startedAt, clock.GetUtcNow(), parts, jobs.Runs) { Roles = node.Roles };
+    }
+
+    public async Task<List<ProgramReport>> Others(PlatformDb db, CancellationToken ct) => (await Stored(db, ct)).FindAll(report => report.Id != Id);
+
+    /// <summary>The runs that this program last reported. Those from before an upgrade, a restore or a change of law do not count.</summary>
+    public async Task<List<JobRun>> EarlierRuns(CancellationToken ct)
+    {
+        await using var scope = scopes.AsSystem();
+        var since = await scope.ServiceProvider.GetRequiredService<CaughtUp>().EndedAt(ct);
+        var stored = await Stored(scope.ServiceProvider.GetRequiredService<PlatformDb>(), ct);
+        return [.. stored.Where(report => report.Id == Id).SelectMany(report => report.Jobs).Where(run => run.StartedAt > since)];
+    }
+
+    public async Task Tell(PlatformDb db, CancellationToken ct)
+    {
+        var stored = await Stored(db, ct);
+        var earlier = Last ?? stored.Find(report => report.Id == Id);
+        if (Last is null && earlier is not null)
+            jobs.Recall(earlier.Jobs);
+        await (await Measure(db, ct)).Keep(db, ct);
+        var own = (await Look(ct)).After(earlier);
+        foreach (var part in own.Lasting.Where(part => node.Clustered && Last?.Lasting.Any(before => before.Name == part.Name) != true))
+            log.LogWarning("{Part}需处理：{Advice}", part.Name, part.Advice);
+        var text = JsonSerializer.Serialize(own, JsonSerializerOptions.Web);
+        await db.Database.ExecuteSqlAsync(
+            $"INSERT INTO platform_program (id, report) VALUES ({Id}, {text}) ON CONFLICT (id) DO UPDATE SET report = excluded.report",
+            ct
+        );
+        Last = own;
+        foreach (var gone in stored.Where(report => report.Id != Id && report.At < own.At - Beat.Kept))
+        {
+            await db.Set<Beat>().Where(beat => beat.Program == gone.Id).ExecuteDeleteAsync(ct);
+            await db.Set<ProgramRow>().Where(row => row.Id == gone.Id).ExecuteDeleteAsync(ct);
+        }
+    }
+
+    private async Task<Beat> Measure(PlatformDb db, CancellationToken ct)
+    {
+        var now = (At: Stopwatch.GetTimestamp(), Cpu: Environment.CpuUsage.TotalTime);
+        var share = (now.Cpu - before.Cpu) / Stopwatch.GetElapsedTime(before.At, now.At) / Environment.ProcessorCount;
+        before = now;
+        await db.Database.ExecuteSqlAsync($"SELECT count(*) FROM platform_program", ct);
+        var took = Stopwatch.GetElapsedTime(now.At).TotalMilliseconds.RoundTo(1);
+        var traffic = lines.FirstOrDefault()?.Take();
+        return new()
+        {
+            Program = Id,
+            At = clock.GetUtcNow().ToUnixTimeMilliseconds(),
+            Cpu = (int)Math.Clamp(100 * share, 0, 100),
+            MemoryBytes = Environment.WorkingSet,
+            StoreMillis = took,
+            FreeBytes = Disk.AvailableFreeSpace,
+            Packets = traffic?.Packets,
+            AnswerMillis = traffic?.AnswerMillis,
+            Backlog = traffic?.Backlog,
+        };
+    }
+
+    /// <summary>The last reports of all programs.</summary>
+    public static async Task<List<ProgramReport>> Stored(PlatformDb db, CancellationToken ct) =>
+        (await db.Set<ProgramRow>().OrderBy(row => row.Id).Select(row => row.Report).ToListAsync(ct)).ConvertAll(text =>
+            JsonSerializer.Deserialize<ProgramReport>(text, JsonSerializerOptions.Web)!
+        );
+}
+
+/// <summary>Writes down how this program is.</summary>
+[Job("记录运行状况", InEach = Node.AnyRole)]
+internal sealed class TellPulse(ProcessHealth processHealth, PlatformDb db) : IRecurringJob
+{
+    public Task Run(CancellationToken ct) => processHealth.Tell(db, ct);
+}

@@ -1,0 +1,71 @@
+using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Health.Alarms;
+
+namespace Qingjian.Platform.Operations.Health;
+
+/// <summary>系统健康: the house, and each program that serves it.</summary>
+internal static class ReadHealth
+{
+    /// <param name="State">The worst of all parts.</param>
+    /// <param name="Programs">The one that answers first.</param>
+    /// <param name="AlarmsHeard">Somebody is told of alarms outside the house.</param>
+    internal sealed record View(
+        HealthLevel State,
+        DateTimeOffset At,
+        IReadOnlyList<HealthPart> Parts,
+        IReadOnlyList<Process> Programs,
+        IReadOnlyList<Standby> Standbys,
+        bool AlarmsHeard
+    );
+
+    /// <param name="At">When it was last heard.</param>
+    internal sealed record Process(
+        string Id,
+        string Machine,
+        string Version,
+        DateTimeOffset StartedAt,
+        DateTimeOffset At,
+        IReadOnlyList<HealthPart> Parts,
+        bool Silent,
+        IReadOnlyList<string> Roles
+    );
+
+    public static async Task<Ok<View>> Handle(ProcessHealth processHealth, Standbys standbys, StandbyWatch watch, TellAlarm tell, PlatformDb db, CancellationToken ct)
+    {
+        var own = await processHealth.Look(ct);
+        List<Process> programs =
+        [
+            .. (await processHealth.Others(db, ct))
+                .Prepend(own)
+                .Select(report => new Process(
+                    report.Id,
+                    report.Machine,
+                    Short(report.Version),
+                    report.StartedAt,
+                    report.At,
+                    Shown(PartsOf(report, own)),
+                    report.IsSilent(own.At),
+                    report.Roles
+                )),
+        ];
+        var shared = Shown([.. own.Parts.Where(part => part.OfHouse)]);
+        var worst = programs.SelectMany(each => each.Parts).Concat(shared).Max(part => part.State);
+        return TypedResults.Ok(new View(worst, own.At, shared, programs, await standbys.Read(ct), (await tell.Hearers(ct)).Count > 0));
+
+        List<HealthPart> Shown(List<HealthPart> parts) => watch.CannotCommit ? Standbys.CauseFirst(parts) : parts;
+    }
+
+    // What a silent program last said of itself holds no more. One of a cluster is missed among the parts of the house.
+    private static List<HealthPart> PartsOf(ProgramReport report, ProgramReport own)
+    {
+        if (report.IsSilent(own.At))
+            return report.Roles.Count > 0 ? [] : [MissedPrograms.Part("程序", HealthLevel.Doubtful, report)];
+        List<HealthPart> parts = [.. report.Parts.Where(part => !part.OfHouse)];
+        if (report.Version != own.Version)
+            parts.Add(new("版本", HealthLevel.Doubtful, "不一致", "它与正在回答的程序不是同一版本。") { Advice = "请把所有程序升级到同一版本。" });
+        return parts;
+    }
+
+    // Behind the plus stands the commit, whose first signs are enough.
+    private static string Short(string version) => version.Split('+') is [var number, { Length: > 8 } commit] ? $"{number}+{commit[..8]}" : version;
+}
